@@ -46,9 +46,11 @@ export async function attempted(
 
 /** The tests rely on them, too. Code that changes one gets an error at that line. */
 function freezeBuiltIns(): void {
-  // A frozen Array.prototype makes every array slower. Its methods alone don't.
+  // A frozen Array.prototype makes every array slower. Its methods alone don't. But once anything touches its
+  // `constructor`, V8 gives up its quick map, filter and slice for good, and they take six times as long.
   for (const name of Object.getOwnPropertyNames(Array.prototype)) {
-    if (name !== 'length') Object.defineProperty(Array.prototype, name, { writable: false });
+    if (name === 'length' || name === 'constructor') continue;
+    Object.defineProperty(Array.prototype, name, { writable: false });
   }
   for (const { prototype } of [Map, Set, String, Number]) Object.freeze(prototype);
   for (const builtIn of [Array, Object, JSON, Math, Date]) Object.freeze(builtIn);

@@ -125,7 +125,9 @@ const order: Law<Deed, Past> = (deed, _, { writes }) => {
 
 /** A read at t sees the last write up to t, also if that's committed only afterwards. */
 const history: Law<Deed, Past> = (deed, _, { writes, reads }) => {
-  const { store } = deed;
+  const { store, message } = deed;
+  // A look at the clock changes no answer.
+  if (message === undefined) return undefined;
   const own = writes.filter((write) => write.store === store);
   const written = own.find(({ replied }) => replied === deed);
   const twin = own.find((each) => each !== written && each.timestamp === written?.timestamp);
