@@ -5,6 +5,7 @@ import { type Exercise, exercises } from '../cli/exercises/catalog.ts';
 import { checkedIn } from '../cli/exercises/checked.ts';
 import { knownFailures, knownFailuresFile } from '../cli/exercises/known-failures.ts';
 import { findMistake, knownMistakes } from '../cli/exercises/known-mistakes.ts';
+import type { Guarantee } from '../guarantee/guarantee.ts';
 import { judge } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 import { catcherOf, mistakesOf, wrongCode } from './mistakes-of.ts';
@@ -19,7 +20,8 @@ describe.each(exercises().map((exercise) => [exercise.id, exercise] as const))(
     const told: Record<string, string> = {};
 
     test.for(Object.entries(all))('%s', async ([name, mistake]) => {
-      const outcome = judge(await catcherOf(exercise, mistake));
+      const catcher = await catcherOf(exercise, mistake);
+      const outcome = judge(catcher);
       const { verdict, story, shrunk } = outcome;
       const lines = story.split('\n').length;
       told[name] = sentenceIn(story);
@@ -27,6 +29,7 @@ describe.each(exercises().map((exercise) => [exercise.id, exercise] as const))(
       expect(shrunk?.to ?? 0, story).toBeLessThanOrEqual(MOST_SHRUNK);
       expect(lines, story).toBeLessThanOrEqual(MOST_LINES);
       expect(told[name], REFRESH(exercise)).toBe(updates ? told[name] : known[name]);
+      expectDeepEnough(catcher);
       await sameInBrowser(exercise, wrongCode(exercise, mistake), [outcome]);
     });
 
@@ -54,6 +57,15 @@ describe.each(exercises().map((exercise) => [exercise.id, exercise] as const))(
     });
   },
 );
+
+/** A search has to find its mistakes by its depth alone. Otherwise one more field in the code would hide them. */
+function expectDeepEnough(guarantee: Guarantee): void {
+  const { check } = guarantee;
+  if (check.kind !== 'explored') return;
+  const explorations = () => check.explorations().map((each) => ({ ...each, firstStates: 0 }));
+  const { verdict } = judge({ ...guarantee, check: { ...check, explorations } });
+  expect(verdict, 'raise deepEnough in the system that shows this mistake').toBe('violated');
+}
 
 const updates = process.env['KATA_UPDATE'] !== undefined;
 const REFRESH = ({ id }: Exercise) =>

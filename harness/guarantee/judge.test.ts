@@ -481,11 +481,17 @@ describe('every order of events', () => {
   test('several systems, one after the other', async () => {
     const two = [system, { ...system, calls: claims('a') }];
     expect(await explored(() => two)).toMatchObject({ explored: { states: 34, all: true } });
-    const first = [system, { ...system, firstStates: 3 }];
+    const first = [system, { ...system, firstStates: 3, deepEnough: 1 }];
     expect(await explored(() => first)).toMatchObject({
       verdict: 'holds',
-      explored: { states: 32, all: false },
+      explored: { all: false },
     });
+  });
+
+  test("a search that was cut short isn't a pass by itself", async () => {
+    const outcome = await explored(() => ({ ...system, firstStates: 3 }));
+    expect(outcome).toMatchObject({ verdict: 'not decided', points: 0 });
+    expect(outcome.story).toContain('bugs hide in');
   });
 
   test('violated, with the shortest run as a story', async () => {

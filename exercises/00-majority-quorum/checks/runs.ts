@@ -130,6 +130,7 @@ function rivalry(asked: readonly ProcessId[]): Rivalry {
     processes: Object.fromEntries(asked.map((id) => [id, Replica])),
     clients: { anna: Coordinator, ben: Coordinator },
     calls: { anna: [{ label, act }], ben: [{ label, act }] },
+    deepEnough: 10,
     watch: {
       kinds: ['note'],
       start: undefined,

@@ -38,6 +38,7 @@ function small(
     clients: Object.fromEntries(ids.map((id) => [id, Client])),
     calls: Object.fromEntries(ids.map((id) => [id, [nextOf(id, does[id] ?? '', quorum)]])),
     // An attempt that keeps or sends more has more states. Looking at the first ones is enough.
+    deepEnough: 8,
     firstStates: 100_000,
     ...limits,
     watch: {

@@ -28,8 +28,7 @@ function small(calls: readonly Call<Replica | AbdRegister>[]): Small {
     processes: { r1: Ahead, r2: Replica, r3: Replica },
     clients: { alice: Client, bob: Client, carol: Client },
     calls: { alice: calls },
-    // An attempt that keeps or sends more has more states. Looking at the first ones is enough.
-    firstStates: 500_000,
+    deepEnough: 20,
     watch: {
       kinds: ['note'],
       start: [{ kind: 'invoked', client: 'carol', op: 'write', argument: 'new' }],

@@ -155,7 +155,7 @@ export const covers = { requests: percentsOf(answering), runs: percentsOf(racing
 
 type Small = Exploration<Process<Message>, Past, 'note' | 'send' | 'restart'>;
 
-/** There's room for more states than our solution has. With more, those nearest to the start are tried. */
+/** There's room for more states than our solution has. */
 export const smallSystems = (): readonly Small[] => {
   const running = { label: 'runs', act: calls.runs };
   const both = [running, { label: 'writes', act: calls.writes }];
@@ -173,6 +173,7 @@ function small(n: number, calls: NonNullable<Small['calls']>, budgets: Partial<S
     processes: Object.fromEntries(replicas.slice(0, n).map((id) => [id, Replica])),
     clients: { east: Coordinator, west: Coordinator },
     calls,
+    deepEnough: 9,
     ...budgets,
     watch: {
       kinds: ['note', 'send', 'restart'],

@@ -76,6 +76,7 @@ function small(logs: Logs, budgets: Partial<Small>): Small {
   return {
     processes: serversWith(logs, Elector),
     ...budgets,
+    deepEnough: 4,
     firstStates: 400_000,
     watch: {
       kinds: ['send', 'note'],

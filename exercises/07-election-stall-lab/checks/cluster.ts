@@ -92,6 +92,7 @@ function small(logs: Logs, budgets: Partial<Small>): Small {
       ]),
     ),
     ...budgets,
+    deepEnough: 8,
     firstStates: 700_000,
     watch: {
       kinds: ['send', 'note'],

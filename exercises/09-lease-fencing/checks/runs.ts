@@ -163,10 +163,9 @@ class Swift extends Worker {
   }
 }
 
-/** Our solution has 37,000 states. With more than `firstStates`, those nearest to the start are tried. */
 export const smallSystems = (): readonly Small[] => [
   ledgerWithTokens,
-  // Both finish their work, and a lease runs out. The longest way to a known mistake needs 20 steps.
+  // Both finish their work, and a lease runs out.
   workers(0, { timeouts: 1 }),
   // Nobody finishes, so two more things can go wrong.
   workers(LONG_MS, { timeouts: 1, crashes: 1 }),
@@ -188,6 +187,7 @@ function workers(ms: number, budgets: Pick<Small, 'timeouts' | 'crashes'>): Smal
     processes: { store: Store, ledger: Ledger },
     clients: { anna: Swift, ben: Swift },
     calls: { anna: calls, ben: calls },
+    deepEnough: 19,
     firstStates: 40_000,
     ...budgets,
     watch,
@@ -203,6 +203,7 @@ const ledgerWithTokens: Small = {
     ben: [shows({ type: 'read', token: 10 }), shows({ type: 'write', token: 10, balance: 2 })],
   },
   crashes: 2,
+  deepEnough: 10,
   watch,
 };
 

@@ -111,6 +111,7 @@ function small(alice: ReturnType<typeof calls>, bob: ReturnType<typeof calls>): 
     crashes: 2,
     timeouts: 2,
     losses: LOSSES,
+    deepEnough: 4,
     watch: {
       kinds: KINDS,
       start: laws.nothing,

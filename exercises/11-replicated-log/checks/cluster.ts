@@ -124,6 +124,7 @@ function small(
     processes: serversWith(logs, Server),
     clients: { alice: Puppet<Message> },
     ...budgets,
+    deepEnough: 6,
     firstStates: 1_000_000,
     watch: {
       kinds: ['write', 'append', 'forgot', 'note', 'crash', 'send'],

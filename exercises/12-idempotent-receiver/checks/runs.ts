@@ -161,6 +161,7 @@ function small(
     clients: { log: TimelessLog, alice: Client, bob: Client },
     calls,
     crashes,
+    deepEnough: 6,
     watch: {
       kinds: ['note'],
       start: [],
