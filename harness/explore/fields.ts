@@ -1,5 +1,5 @@
 import { Process } from '../world/process.ts';
-import { RuleBroken } from '../world/rules.ts';
+import { constants, RuleBroken } from '../world/rules.ts';
 
 /**
  * Copies everything that a process may keep in a field: plain data, Map and Set, typed arrays, and
@@ -186,7 +186,7 @@ function isFrozenThrough(value: object): boolean {
   if (known !== undefined) return known;
   const prototype: unknown = Object.getPrototypeOf(value);
   const answer =
-    Object.isFrozen(value) &&
+    isFixed(value) &&
     (Array.isArray(value) || prototype === Object.prototype || prototype === null) &&
     Object.values(value).every((item) =>
       typeof item === 'object' && item !== null
@@ -196,6 +196,11 @@ function isFrozenThrough(value: object): boolean {
   // What is not frozen yet may be so later.
   if (answer) frozenThrough.set(value, true);
   return answer;
+}
+
+/** A copy of a constant would be another object, and code may compare a field with it: `this.best === nothing`. */
+function isFixed(value: object): boolean {
+  return Object.isFrozen(value) || constants.has(value);
 }
 
 const frozenThrough = new WeakMap<object, true>();
@@ -280,7 +285,7 @@ export class Texts {
   #partsOf(value: object): string {
     const met = this.#met.get(value);
     if (met !== undefined) return `^${met}`;
-    if (!Object.isFrozen(value)) this.#met.set(value, this.#met.size);
+    if (!isFixed(value)) this.#met.set(value, this.#met.size);
     // Without the length, a single hole would look like nothing.
     if (Array.isArray(value)) {
       return `${value.length}[${value.map((item) => this.#part(item)).join()}]`;

@@ -6,6 +6,19 @@ const timer = "    if (timer === 'operation') this.end(";
 
 export default alsoRight(
   {
+    'compares a field with a constant, to see that no reply has come': [
+      [fields, `${fields}  best = neverWritten;\n`],
+      [
+        '    this.replies.set(from, { version, value });\n',
+        `    const isFirst = this.best === neverWritten;
+    this.best = isFirst ? { version, value } : this.best;
+    if (request === 1 && isFirst !== (this.replies.size === 0)) throw new Error('a copy');
+    this.replies.set(from, { version, value });
+`,
+      ],
+    ],
+  },
+  {
     'skips the write-back if a majority has it, and otherwise tells only those that are behind': [
       [
         writeBack,
