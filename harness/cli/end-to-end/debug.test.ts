@@ -4,11 +4,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { afterAll, afterEach, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SEED } from '../../guarantee/guarantee.ts';
 import { type Exercise, findExercise, ROOT } from '../exercises/catalog.ts';
 import { tokenOf, versionOf } from '../memory/last-failure.ts';
 import { command, outsideOfVitest } from './command.ts';
+import { hasTmux, terminal } from './terminal.ts';
 
 const paxos = findExercise('05');
 const quorum = findExercise('00');
@@ -136,6 +137,17 @@ test('npm run replay -- --debug plays the run that a search found, and each hand
   const printed = run.all().matchAll(/^answer of (.*)$/gm);
   expect([...printed].map(([, replica]) => replica)).toEqual(['r1', 'r2', 'r3', 'r4']);
 });
+
+test.skipIf(!hasTmux)(
+  'in a terminal, it also waits for a failure that has no diagram',
+  async () => {
+    attempt(quorum, [['Math.floor(n / 2) + 1', 'Math.ceil(n / 2)']], 'receive');
+    const typed = `node ${LAUNCH} test 00 majority --from "${from}" --port 0`;
+    const screen = terminal(typed, { cwd: ROOT, env: { KATA_FORGETS: '1' } });
+    onTestFinished(() => screen.close());
+    await screen.says('Next: attach your debugger');
+  },
+);
 
 test('a taken port is told in one sentence, with the next command', async () => {
   const server = createServer().listen(0, '127.0.0.1');

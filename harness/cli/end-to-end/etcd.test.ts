@@ -49,6 +49,9 @@ test.skipIf(missing !== undefined)(
     });
     screen.press('k');
     const killed = /s\d/.exec(await screen.says(/leader s\d is dead/))?.[0];
+    // The command on the screen names a server that's alive.
+    const printed = /127\S+/.exec(await screen.says(/etcdctl --endpoints=\S+ put/))?.[0];
+    options.env.ETCDCTL_ENDPOINTS = String(printed);
     expect(await etcdctl('put', 'sky', 'grey')).toBe('OK\n');
     await hearsGrey;
     expect(watched).toBe('PUT\nsky\nblue\nPUT\nsky\ngrey\n');

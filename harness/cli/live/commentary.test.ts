@@ -14,7 +14,6 @@ test('says where a server is now, if its port was taken while it was down', () =
   begins('restart', 40_123);
   expect(said.slice(1)).toEqual([
     'etcd endpoints: 127.0.0.1:2379',
-    'etcdctl --endpoints=127.0.0.1:2379 put sky blue',
     'kill -9 9: s1 is dead.',
     's1 is back.',
     'kill -9 9: s1 is dead.',
