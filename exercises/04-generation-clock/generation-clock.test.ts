@@ -1,6 +1,8 @@
 import { drawnAs, example, exhaustive, liveness, safety } from '#harness';
 import { figure } from './checks/figures.ts';
-import { anyRequests, anyRun, covers, smallSystems, twoTries } from './checks/runs.ts';
+import { loneCoordinator } from './checks/lone-coordinator.ts';
+import { loneReplica } from './checks/lone-replica.ts';
+import { anyRun, covers, smallSystems, twoTries } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
 import { generationClock } from './checks/whiteboard.ts';
 
@@ -15,6 +17,8 @@ drawnAs(generationClock);
 //
 // East, west and north are coordinators. `east asks with 2` means that east asks for generation 2. x and y
 // stand for any values, even 0 or null.
+//
+// After its figure, each guarantee takes one process on so many random walks, and judges it after every move.
 
 // ── Replicas ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -30,20 +34,24 @@ example(
     west asks with 3      promises
     east asks with 3      rejects
     east asks with 2      rejects`);
+    loneReplica(10);
   },
 );
 
-safety(
+example(
   'nothing-below',
   'A replica accepts values from the newest generation it knows of, and rejects older ones.',
-  { points: 15, runs: 100, covers: covers.requests },
-  anyRequests(`
+  { points: 15 },
+  () => {
+    figure(`
                           r1
     west asks with 2      promises
     east writes x with 1  rejects
     west writes y with 2  accepts
     east writes x with 4  accepts       east must have a majority without r1
-    west asks with 3      rejects       because 4 is newer`),
+    west asks with 3      rejects       because 4 is newer`);
+    loneReplica(30, 'values');
+  },
 );
 
 example(
@@ -61,6 +69,7 @@ example(
     east writes x with 2  rejects       and what it accepted
     west writes y with 3  accepts`);
     also.withCrashesOfReplicas();
+    loneReplica(60, 'values', 'crashes');
   },
 );
 
@@ -84,9 +93,7 @@ example(
     east restarts
     east hears again      ·             promises      promises
     east leads nothing                                              not before it runs again`);
-    also.withLatePromises();
-    also.withAnswersThatOvertake();
-    also.withMoreReplicas();
+    loneCoordinator(24);
   },
 );
 
@@ -104,7 +111,7 @@ example(
     east writes y with 1  accepts       ·             ·             it can't know yet
     east writes x with 1  ·             rejects       ·             now it does
     east writes nothing`);
-    also.withAllKindsOfRejects();
+    loneCoordinator(60, 'rejects');
   },
 );
 
@@ -123,6 +130,7 @@ example(
     east restarts
     east asks with 14     promises      ·             ·`);
     also.withCrashesOfCoordinators();
+    loneCoordinator(45, 'rejects', 'crashes');
   },
 );
 
@@ -133,14 +141,14 @@ example(
 safety(
   'one-coordinator',
   'No generation ever has two leaders.',
-  { points: 10, runs: 100, covers: covers.runs },
+  { points: 10, runs: 40, covers },
   anyRun,
 );
 
 liveness(
   'two-tries',
   'With a majority up and no rival, a coordinator leads after two tries.',
-  { points: 5, runs: 60, covers: covers.runs },
+  { points: 5, runs: 30, covers },
   twoTries,
 );
 

@@ -9,7 +9,6 @@ export default alsoRight(
   promised = this.vote?.term ?? 0;`,
       ],
       ['if (generation > this.promised)', 'if (this.mayFollow(generation, from))'],
-      ['if (generation >= this.promised)', 'if (this.mayFollow(generation, from))'],
       [
         `this.keep(generation);
       this.send(from, { type: 'promise'`,
@@ -29,7 +28,7 @@ export default alsoRight(
   }
 
   keep(generation: number, from: ProcessId): void {
-    this.vote = { term: generation, for: from };`,
+    if (generation > this.promised) this.vote = { term: generation, for: from };`,
       ],
       [`this.disk.write('promised', generation);`, `this.disk.write('vote', this.vote);`],
     ],

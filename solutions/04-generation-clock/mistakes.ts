@@ -340,7 +340,7 @@ export default mistakes({
     }`,
       ],
     ],
-    breaks: 'majority-leads',
+    breaks: 'steps-down',
     lesson:
       'If its request arrives twice, a replica promises it and then rejects it. That reject can arrive first. Only a higher generation ends a run.',
   },
@@ -499,5 +499,24 @@ export default mistakes({
     breaks: 'jumps-ahead',
     lesson:
       "If it crashes in between, the replicas know the number, but its own disk doesn't. So it uses the number again.",
+  },
+  'accepts values only from the coordinator that got its promise': {
+    edit: [
+      [
+        'if (generation >= this.promised)',
+        'if (generation > this.promised || (generation === this.promised && (this.owners.get(generation) ?? from) === from))',
+      ],
+      [
+        "this.send(from, { type: 'promise', generation });",
+        "this.owners.set(generation, from);\n      this.send(from, { type: 'promise', generation });",
+      ],
+      [
+        '  keep(generation: number)',
+        '  owners = new Map<number, ProcessId>();\n\n  keep(generation: number)',
+      ],
+    ],
+    breaks: 'nothing-below',
+    lesson:
+      'A rival can win the same generation with the other replicas. Only a leader sends values, so the number is enough.',
   },
 });

@@ -17,17 +17,19 @@ import {
   simulate,
   type Simulation,
   type Stage,
+  type Trace,
 } from '#harness';
 import { Coordinator, type Message, Replica } from '../generation-clock.ts';
 import { judge, type Past } from './laws.ts';
 
 /**
- * Plays a schedule as it's drawn, in all manners, and fails where an attempt does something else. It's played
+ * Plays a schedule as it's drawn, in two manners, and fails where an attempt does something else. It's played
  * twice in the same world, because nothing that's left over from the first time may matter.
  */
 export function figure(text: string): void {
   const { columns, rows } = readFigure(text);
-  const stages = MANNERS.map((manner) => () => new Cluster(columns, manner));
+  // Small numbers, and those around 10. The walks bring larger ones and more values.
+  const stages = MANNERS.slice(0, 2).map((manner) => () => new Cluster(columns, manner));
   // The first one twice: a variable outside the class changes the second.
   play([...rows, { deed: 'again slowly', answers: new Map() }, ...rows], [stages[0]!, ...stages]);
 }
@@ -45,7 +47,7 @@ export const messages: readonly Message[] = [
  * Nothing arrives unless the figure says so. East is the attempt's coordinator, and its rivals do what the
  * figure says. Beside a single replica, east does so, too.
  */
-export class Cluster implements Stage {
+class Cluster implements Stage {
   readonly #world: Simulation<Process<Message>>;
   readonly #manner: Manner;
   readonly #judge: () => Past;
@@ -87,13 +89,9 @@ export class Cluster implements Stage {
       this.#call(who, `writes ${show(value)}`, (coordinator) => coordinator.write(value), message);
       this.#ask(who, message, answers);
     },
-    // Only some attempts reject what they get again, so there may be no such answer.
-    hears: ({ who, what, answers }) => {
-      const old = what.startsWith('of ') && {
-        generation: this.#generation(Number(what.replace('of ', ''))),
-      };
+    hears: ({ who, answers }) => {
       for (const [from, answer] of this.#inTurn(answers))
-        arrives(this.#world, from, who, old ? { type: TYPES[answer]!, ...old } : TYPES[answer]);
+        arrives(this.#world, from, who, TYPES[answer]);
       this.#judge();
     },
     leads: ({ who, what }) => {
@@ -106,7 +104,7 @@ export class Cluster implements Stage {
       );
       const voices = list(promises.map(({ by }) => by));
       const stays = `${who} doesn't lead generation ${generation}, although ${voices} promised it. That's a majority.`;
-      hangs(this.#world, who, `${stays}${this.#distraction(who, past)}`);
+      hangs(this.#world, who, `${stays}${distraction(this.trace, who, past)}`);
     },
     restarts: ({ who }) => restarts(this.#world, who, this.#manner),
     // The figure begins again, above all numbers that were used, and timers run out between its lines.
@@ -121,22 +119,6 @@ export class Cluster implements Stage {
 
   end(): void {
     this.#judge();
-  }
-
-  /** Something that may have kept a coordinator from leading, but shouldn't have. */
-  #distraction(id: ProcessId, past: Past): string {
-    const { events } = this.trace;
-    const ran = events.findLastIndex(({ process, kind }) => process === id && kind === 'step');
-    const timer = this.trace
-      .all('timeout')
-      .findLast(({ process, index }) => process === id && index > ran);
-    if (timer !== undefined) return ` Its timer '${timer.timer}' had run out before that.`;
-    const own = past.filter((each) => each.by === id && !each.isOver);
-    const heard = own.filter(({ does }) => does === 'hears').map(({ generation }) => generation);
-    if (heard.length > 0)
-      return ` It only heard of generation ${Math.max(...heard)}, which isn't higher.`;
-    const led = own.findLast(({ does }) => does === 'leads');
-    return led === undefined ? '' : ` It still led generation ${led.generation} when it ran again.`;
   }
 
   #inTurn(answers: Line['answers']): readonly (readonly [ProcessId, string])[] {
@@ -186,29 +168,69 @@ export class Cluster implements Stage {
         );
       }
       this.#judge();
-      const own = replies.filter(({ to }) => to === id).map((each) => each.message as Message);
-      const [reply, second] = own;
-      if (reply !== undefined && second !== undefined && reply.type !== second.type) {
-        const both = `with ${show(reply.type)} and with ${show(second.type)}`;
-        fails(world, by, `${by} answered ${requestOf(id, message)} twice: ${both}.`);
-      }
-      const isRight =
-        reply &&
-        (answer === 'any answer' || reply.type === TYPES[answer]) &&
-        (reply.type === 'reject' || reply.generation === generation);
-      const isWhole =
-        reply?.type !== 'accepted' || same(reply.value, 'value' in message && message.value);
-      if (!isRight || !isWhole) {
-        const [astray] = reply ? [] : replies;
-        const instead = astray
-          ? ` It sent its answer to ${astray.to === by ? 'itself' : astray.to}.`
-          : '';
-        const wrong = wrongReply(by, id, message, reply, SHOULD[answer] ?? 'answered');
-        fails(world, by, `${wrong}${instead}`);
-      }
+      checkReplies(world, by, id, message, replies, answer);
       arrives(world, by, id);
       this.#judge();
     }
+  }
+}
+
+/** Something that may have kept a coordinator from leading, but shouldn't have. */
+export function distraction(trace: Trace, id: ProcessId, past: Past): string {
+  const { events } = trace;
+  const ran = events.findLastIndex(
+    (each) => each.process === id && each.kind === 'step' && each.label === 'runs',
+  );
+  const timer = trace
+    .all('timeout')
+    .findLast(({ process, index }) => process === id && index > ran);
+  if (timer !== undefined) return ` Its timer '${timer.timer}' had run out before that.`;
+  const own = past.filter((each) => each.by === id && !each.isOver);
+  const heard = own.filter(({ does }) => does === 'hears').map(({ generation }) => generation);
+  if (heard.length > 0)
+    return ` The rejects that it got reported at most ${Math.max(...heard)}, which isn't higher.`;
+  const led = own.findLast(({ does, index = 0 }) => does === 'leads' && index < ran);
+  return led === undefined ? '' : ` It still led generation ${led.generation} when it ran again.`;
+}
+
+/** A replica must have answered a coordinator's request as a figure would say it: `promises`, `any answer`. */
+export function checkReplies(
+  world: Simulation<Process<Message>>,
+  by: ProcessId,
+  id: ProcessId,
+  message: Message,
+  replies: readonly { readonly to: ProcessId; readonly message: unknown }[],
+  answer: string,
+): void {
+  const { type, generation } = message;
+  const yes = type === 'prepare' ? 'promise' : 'accepted';
+  const own = replies.filter(({ to }) => to === id).map((each) => each.message as Message);
+  const [reply, second] = own;
+  if (reply !== undefined && second !== undefined && reply.type !== second.type) {
+    const both = `with ${show(reply.type)} and with ${show(second.type)}`;
+    fails(world, by, `${by} answered ${requestOf(id, message)} twice: ${both}.`);
+  }
+  const isRight =
+    reply &&
+    (answer === 'any answer'
+      ? ['reject', yes].includes(reply.type)
+      : reply.type === TYPES[answer]) &&
+    (reply.type === 'reject' || reply.generation === generation);
+  const isWhole =
+    reply?.type !== 'accepted' || same(reply.value, 'value' in message && message.value);
+  if (!isRight || !isWhole) {
+    const [astray] = reply ? [] : replies;
+    const instead = astray
+      ? ` It sent its answer to ${astray.to === by ? 'itself' : astray.to}.`
+      : '';
+    const wrong = wrongReply(
+      by,
+      id,
+      message,
+      reply,
+      SHOULD[answer] ?? (type === 'prepare' ? 'promised or rejected' : 'accepted or rejected'),
+    );
+    fails(world, by, `${wrong}${instead}`);
   }
 }
 

@@ -130,7 +130,8 @@ const numbers: Law<Deed, Past> = ({ does, by, generation }, past) => {
   if (does !== 'prepare') return undefined;
   const own = past.filter((each) => each.by === by);
   const asked = `${by} asked for generation ${generation}`;
-  if (generation <= 0) return [`${asked}, but generations are numbers from 1 up.`];
+  if (generation <= 0 || !Number.isInteger(generation))
+    return [`${asked}, but generations are whole numbers from 1 up.`];
   const higher = own.find((each) => each.generation >= generation);
   if (higher?.does === 'prepare' && higher.generation === generation) {
     return [`${asked} for the second time. Every run needs a new one.`, higher];
@@ -142,6 +143,7 @@ const numbers: Law<Deed, Past> = ({ does, by, generation }, past) => {
 
 function deedsIn(event: Happened): Past {
   const { kind, process: by, at, index } = event;
+  if (kind === 'deliver' && isReplica(by)) return [];
   const place = at === undefined ? {} : { at, index };
   if (kind === 'restart') return [{ by, does: 'restarts', generation: 0, ...place }];
   if (event.label === 'runs') return [{ by, does: 'runs', generation: 0, ...place }];
@@ -149,7 +151,7 @@ function deedsIn(event: Happened): Past {
     const { leads } = (event.about ?? {}) as { readonly leads?: unknown };
     return typeof leads === 'number' ? [{ by, does: 'leads', generation: leads, ...place }] : [];
   }
-  const isTold = kind === 'deliver' && !isReplica(by);
+  const isTold = kind === 'deliver';
   if (kind !== 'send' && !isTold) return [];
   const { type, generation, promised = 0 } = event.message as Message & { promised?: number };
   if (isTold) {
@@ -178,6 +180,8 @@ function remember(past: Past, deed: Deed): Past {
       !each.isOver,
   );
   if (does === 'accept' || does === 'reject' || (does !== 'runs' && isKnown)) return past;
+  if (deed.at !== undefined) return [...past, deed];
+  // While every order is explored, the past must not tell which process came first.
   return [...past, deed].toSorted((a, b) => Number(a.by > b.by) - Number(a.by < b.by));
 }
 

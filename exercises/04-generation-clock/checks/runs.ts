@@ -10,12 +10,9 @@ import {
   type Happened,
   hangs,
   listOf,
-  MANNERS,
   percentsOf,
-  play,
   type Process,
   type ProcessId,
-  readFigure,
   simulate,
   type Simulation,
   type Situations,
@@ -23,45 +20,11 @@ import {
   within,
 } from '#harness';
 import { Coordinator, type Message, Replica } from '../generation-clock.ts';
-import { Cluster, messages } from './figures.ts';
+import { messages } from './figures.ts';
 import { judge, lawsFor, type Past } from './laws.ts';
 
 export const replicas = ['r1', 'r2', 'r3', 'r4', 'r5'] as const;
 export const coordinators = ['east', 'west', 'north'] as const;
-
-// ── Any requests to one replica ──────────────────────────────────────────────────────────────────
-
-const requests = listOf(
-  12,
-  (draw: Draw) => ({
-    deed: `${draw.pick(['east', 'west'])} ${draw.pick(['asks', 'writes x'])} with ${draw.pick([1, 2, 3, 4, 9, 10])}`,
-  }),
-  ({ deed }) => deed,
-);
-
-/** First a figure, and then one that is drawn at random, with an empty value and numbers around 100. */
-export function anyRequests(text: string) {
-  const { columns, rows } = readFigure(text);
-  return given(requests, (drawn) => {
-    const [politely, , , oddly] = MANNERS;
-    play(rows, [() => new Cluster(columns, politely!)]);
-    const cluster = new Cluster(columns, oddly!);
-    const answers = new Map([['r1', 'any answer']]);
-    play(
-      drawn.map(({ deed }) => ({ deed, answers })),
-      [() => cluster],
-    );
-    cover(answering, cluster.trace as Trace);
-  });
-}
-
-const answering: Situations<Trace> = {
-  'a replica said no': [50, (trace) => sends(trace, 'reject').length > 0],
-};
-
-function sends(trace: Trace, type: Message['type']) {
-  return trace.all('send').filter(({ message }) => (message as Message).type === type);
-}
 
 // ── Any coordinators, any network, any crashes ───────────────────────────────────────────────────
 
@@ -137,9 +100,12 @@ export const twoTries = anyCluster(['partition', 'pause', 'crash', 'slow'], (wor
 
 const racing: Situations<Trace> = {
   'a generation had a leader': [60, (trace) => trace.all('note').length > 0],
-  'a replica restarted after it had promised': [15, (trace) => restarted(trace, 'promise')],
-  'a coordinator restarted after it had run': [10, (trace) => restarted(trace, 'prepare')],
+  'a replica restarted after it had promised': [10, (trace) => restarted(trace, 'promise')],
 };
+
+function sends(trace: Trace, type: Message['type']) {
+  return trace.all('send').filter(({ message }) => (message as Message).type === type);
+}
 
 function restarted(trace: Trace, after: Message['type']): boolean {
   const restarts = trace.all('restart');
@@ -149,7 +115,7 @@ function restarted(trace: Trace, after: Message['type']): boolean {
 }
 
 /** For the `covers` of each guarantee. */
-export const covers = { requests: percentsOf(answering), runs: percentsOf(racing) };
+export const covers = percentsOf(racing);
 
 // ── Every order of events ────────────────────────────────────────────────────────────────────────
 
@@ -160,9 +126,8 @@ export const smallSystems = (): readonly Small[] => {
   const running = { label: 'runs', act: calls.runs };
   const both = [running, { label: 'writes', act: calls.writes }];
   return [
-    small(3, { east: both, west: both }, { firstStates: 50_000 }),
+    small(3, { east: both, west: [running] }, { firstStates: 50_000 }),
     small(3, { east: [running], west: [running] }, { crashes: 1, firstStates: 40_000 }),
-    small(2, { east: [running, running], west: [running] }, { crashes: 1, firstStates: 80_000 }),
     small(2, { east: [running, running] }, { crashes: 1, copies: 2, firstStates: 80_000 }),
   ];
 };

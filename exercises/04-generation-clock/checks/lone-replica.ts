@@ -1,0 +1,103 @@
+import {
+  type Draw,
+  fails,
+  type Process,
+  type ProcessId,
+  Puppet,
+  says,
+  simulate,
+  VALUES,
+} from '#harness';
+import { type Message, Replica } from '../generation-clock.ts';
+import { anyCrash, type Crash, crashes } from './crash.ts';
+import { checkReplies, messages } from './figures.ts';
+import { judge } from './laws.ts';
+import { coordinators } from './runs.ts';
+import { walks } from './walks.ts';
+
+interface Request {
+  readonly does: 'prepare' | 'accept';
+  readonly who: ProcessId;
+  readonly generation: number;
+  readonly value: unknown;
+}
+
+type Move = Request | Crash | { readonly does: 'waits' };
+type Trouble = 'values' | 'crashes';
+
+/** One replica gets requests around its promise: new ones, late ones and repeated ones. */
+export function loneReplica(count: number, ...troubles: readonly Trouble[]): void {
+  walks(count, (draw) => movesOf(draw, troubles), walk);
+}
+
+const WRITTEN = VALUES.flatMap(Object.values<unknown>);
+
+function movesOf(draw: Draw, troubles: readonly Trouble[]): readonly Move[] {
+  const leaders = new Map<number, ProcessId>();
+  const requests: Request[] = [];
+  let top = draw.pick([0, 0, 7, 97, 997, 65_534]);
+  const [length, crashesOneIn] = draw.pick([
+    [15, 3],
+    [20, 3],
+    [25, 4],
+    [60, 15],
+  ] as const);
+  return Array.from({ length }, (): Move => {
+    if (draw.chance(20)) return { does: 'waits' };
+    if (troubles.includes('crashes') && draw.chance(crashesOneIn)) return anyCrash(draw);
+    const does = troubles.includes('values') && draw.chance(2) ? 'accept' : 'prepare';
+    if (requests.length > 0 && draw.chance(4))
+      return draw.pick(requests.slice(-draw.pick([1, 3, 60])));
+    const generation = Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12]));
+    top = Math.max(top, generation);
+    // A generation has one leader, but this replica may have promised it to a rival.
+    if (!leaders.has(generation)) leaders.set(generation, draw.pick(coordinators));
+    const who = does === 'accept' ? leaders.get(generation)! : draw.pick(coordinators);
+    requests.push({ does, who, generation, value: draw.pick(WRITTEN) });
+    return requests.at(-1)!;
+  });
+}
+
+function walk(moves: readonly Move[]): void {
+  const clients = { east: Puppet, west: Puppet, north: Puppet };
+  const world = simulate<Process<Message>>({ processes: { r1: Replica }, clients, messages });
+  const judged = judge(world.trace, 'replicas');
+  /** The highest generation of any request. The laws know when it must say no, and this when it must say yes. */
+  let top = 0;
+  /** Requests that a crash cut off, so it may have saved a promise that the laws never saw. */
+  const unheard = new Set<string>();
+  const led = new Set<number>();
+
+  const asks = ({ does: type, who, generation, value }: Request): void => {
+    if (type === 'accept') led.add(generation);
+    else if (led.has(generation) && unheard.has(`${who} ${generation}`)) return;
+    const message: Message = type === 'accept' ? { type, generation, value } : { type, generation };
+    const yes = type === 'accept' ? generation >= top && 'accepts' : generation > top && 'promises';
+    top = Math.max(top, generation);
+    says(world, who, 'r1', message);
+    const { length } = world.trace;
+    const events = world.runFor(ROUND_TRIP_MS).trace.events.slice(length);
+    judged();
+    if (events.some(({ kind }) => kind === 'crash'))
+      return void unheard.add(`${who} ${generation}`);
+    const replies = events.filter((event) => event.kind === 'send');
+    checkReplies(world, 'r1', who, message, replies, yes || 'any answer');
+    const reply = replies.find(({ to }) => to === who)?.message as Message;
+    if (reply.type !== 'reject' || reply.promised <= top) return;
+    fails(
+      world,
+      'r1',
+      `r1 told ${who} that it had promised generation ${reply.promised}, but no request was above ${top}.`,
+    );
+  };
+
+  for (const move of moves) {
+    if (move.does === 'crashes') crashes(world, 'r1', move);
+    else if (move.does === 'waits') world.runFor(LONG_MS);
+    else asks(move);
+  }
+}
+
+const ROUND_TRIP_MS = 20;
+/** A promise doesn't expire. */
+const LONG_MS = 100_000;
