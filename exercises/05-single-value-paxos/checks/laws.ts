@@ -180,7 +180,7 @@ function judgeP2c(proposal: Deed, now: Deed, past: Past, n: number): Breach<Deed
   );
   // The paper lets an acceptor accept what it hasn't promised, and then promise something lower. That
   // promise reports a proposal from above, whose value is as safe as one from below.
-  const above = accepted.filter((each) => isAbove(each, proposal));
+  const above = only(past, 'proposes').filter((each) => isAbove(each, proposal));
   if ([...safe, ...above].some(({ value }) => same(value, proposal.value))) return undefined;
   const values = [...new Set(safe.map(({ value }) => show(value)))].join(' or ');
   const sentence =
@@ -205,7 +205,8 @@ function deedsIn(event: Happened): Past {
   if (does !== 'promises') return [deed(does, ballot, value)];
   const reported = reportedIn({ accepted });
   const promise = { ...deed(does, ballot, null), reported };
-  if (reported === undefined) return [promise];
+  // A report from above its own ballot is no vote: no majority can make one, so no proposer can count it.
+  if (reported === undefined || isAbove(reported, promise)) return [promise];
   // A crash may have kept it from saying earlier that it accepted this.
   return [promise, { ...deed('accepts', reported.ballot, reported.value), reported }];
 }
@@ -263,8 +264,8 @@ function votesFor(past: Past, proposal: Proposal): Past {
   return only(past, 'accepts').filter((each) => isSame(each, proposal));
 }
 
-function highest(deeds: Past): Deed | undefined {
-  return deeds.toSorted((a, b) => compare(b.ballot, a.ballot))[0];
+export function highest<P extends Proposal>(proposals: readonly P[]): P | undefined {
+  return proposals.toSorted((a, b) => compare(b.ballot, a.ballot))[0];
 }
 
 export function isAbove(a: Pick<Proposal, 'ballot'>, b: Pick<Proposal, 'ballot'>): boolean {
@@ -295,7 +296,7 @@ export function name(ballot: Ballot): string {
   return typeof ballot === 'object' ? Object.values(ballot).join('.') : String(ballot);
 }
 
-function title({ value, ballot }: Proposal): string {
+export function title({ value, ballot }: Proposal): string {
   return `${show(value)} in ballot ${name(ballot)}`;
 }
 

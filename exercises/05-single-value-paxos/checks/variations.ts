@@ -10,6 +10,8 @@ export function withCrashesAnywhere(): void {
     ['prepare 1', 'accept 1 x', 'a1 restarts', 'prepare 2'],
     ['prepare 1', 'accept 2 y', 'a1 restarts', 'accept 1 x', 'prepare 3'],
     ['accept 2 y', 'accept 1 x', 'prepare 4', 'a1 restarts', 'accept 3 x', 'prepare 5'],
+    // A request comes again, after a crash left half of its work.
+    ['accept 2 y', 'accept 2 y', 'accept 1 x', 'prepare 3'],
     // One record replaces another.
     ['accept 1 x', 'accept 2 y', 'prepare 3'],
   ];
@@ -82,35 +84,4 @@ export function withLatePromises(): void {
     p3 proposes z
     p3 prepares        ·             ·             reports x
     p3 proposes z`);
-}
-
-/** A ballot of a second attempt is used up, too. */
-export function withASecondBallot(): void {
-  figure(`
-                       a1            a2            a3
-    p1 prepares
-    p1 tries again     promises      promises      ·
-    p1 proposes x
-    p1 restarts
-    p1 hears again     promises      promises      ·             but nobody has asked it since
-    p1 proposes nothing
-    p1 wants z
-    p1 hears again     promises      promises      ·
-    p1 proposes nothing`);
-}
-
-/** It tries so often that its ballots have two digits, and then twice more after a restart. */
-export function withManyAttempts(): void {
-  const attempt = `
-    p1 tries again     promises      promises      ·
-    p1 proposes x`;
-  figure(`
-                       a1            a2            a3
-    p1 prepares        ·             ·             ·${attempt.repeat(11)}
-    p1 restarts
-    p1 wants z
-    p1 prepares        promises      promises      ·
-    p1 proposes z
-    p1 tries again     promises      promises      ·
-    p1 proposes z`);
 }
