@@ -1,6 +1,8 @@
-import { drawnAs, example, exhaustive, liveness, safety } from '#harness';
+import { drawnAs, example, exhaustive, liveness } from '#harness';
 import { figure, figureOnce } from './checks/figures.ts';
-import { anyTokens, anyTrouble, covers, smallSystems } from './checks/runs.ts';
+import { loneLedger } from './checks/lone-ledger.ts';
+import { loneWorker } from './checks/lone-worker.ts';
+import { anyTrouble, covers, smallSystems } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
 import { office } from './checks/whiteboard.ts';
 
@@ -9,18 +11,21 @@ drawnAs(office);
 // A figure shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,
 // or what a worker thinks: it `holds 1` if it has the lease with token 1, and it `waits` if somebody else has it.
 // Only the order of tokens counts. Each figure also runs in a faster network, and with clocks that are an hour apart.
+//
+// `loneLedger` and `loneWorker` take one process on so many random walks, and judge it after every move.
 
-safety(
+example(
   'newest-token',
   'The ledger serves the newest token that it has seen, and only one worker with it.',
-  { points: 15, runs: 50, covers: covers.tokens },
-  anyTokens(`
+  { points: 15 },
+  figure(`
                           ledger
     anna reads with 1     agrees
     ben reads with 2      agrees        anna's lease ran out, but she doesn't know it
     anna writes with 1    refuses       so two workers think that they have it, and only one can write
     ben writes with 2     agrees
     cara reads with 2     refuses       ben has that one`),
+  loneLedger(20),
 );
 
 example(
@@ -33,6 +38,7 @@ example(
     ledger restarts
     anna writes with 1    refuses`),
   also.withCrashes,
+  loneLedger(40, 'crashes'),
 );
 
 example(
@@ -71,6 +77,7 @@ example(
     3 leases later        holds 1       holds 2       both think so, and that's fine`),
   also.withTwoInLine,
   also.withLongestWait,
+  loneWorker(15, 'rivals'),
 );
 
 example(
@@ -85,6 +92,7 @@ example(
     ben finishes
     anna works            holds 3`),
   also.withLostGiveUp,
+  loneWorker(15, 'rivals', 'tasks'),
 );
 
 example(
@@ -104,6 +112,7 @@ example(
   also.withTroubledRenewals,
   also.withUnheardRenewal,
   also.withRestart,
+  loneWorker(25, 'tasks', 'failures'),
 );
 
 example(
@@ -118,8 +127,7 @@ example(
     3 leases later        holds 1       holds 2
     anna wakes up                       holds 2       she can't renew it anymore`),
   also.withLateGiveUp,
-  also.withConflict,
-  also.withLostRenewal,
+  loneWorker(35, 'rivals', 'tasks', 'failures', 'pauses'),
 );
 
 // `covers` says what must have happened in some of these runs. Otherwise a green result wouldn't mean much.
@@ -127,7 +135,7 @@ example(
 liveness(
   'any-trouble',
   "Whatever goes wrong, tokens only grow. And when it's over, everybody's work gets done.",
-  { points: 5, runs: 100, covers: covers.trouble },
+  { points: 5, runs: 40, covers },
   anyTrouble,
 );
 

@@ -110,6 +110,10 @@ export default alsoRight(
 
     'asks for the lock again after every 409 and every silence': [
       ['      this.put(lock, condition);', '      this.get();'],
+      [
+        'const hasRunOut =',
+        'if (this.token > 0 && lock.holder !== this.id) return this.lose();\n    const hasRunOut =',
+      ],
     ],
   },
 );

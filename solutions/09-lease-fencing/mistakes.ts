@@ -317,4 +317,25 @@ export default mistakes({
     lesson:
       "After a time-out, it asked for the ETag, and used it to renew. But by then it was the ETag of somebody else's lease. Look at the name in the lock, too.",
   },
+  'counts a renewal as done after a 409': {
+    edit: [
+      '} else if (answer.status === 412) {',
+      '} else if (answer.status === 409 && this.token > 0) {\n      this.hold(this.token);\n    } else if (answer.status === 412) {',
+    ],
+    breaks: 'no-answer',
+    lesson:
+      'Nothing was written, so the lease keeps running out. After three of these, another worker can take it.',
+  },
+  'knows a free lock by its time': {
+    edit: ["lock.holder === '' ||", 'lock.until === 0 ||'],
+    breaks: 'only-one',
+    lesson:
+      'Other workers may write any `until` when they give up. Only an empty `holder` says that the lease is free.',
+  },
+  'sees another holder, and goes on working': {
+    edit: ['      this.put(lock, condition);', '      this.get();'],
+    breaks: 'not-yours',
+    lesson:
+      'It looks at the lock after a failed renewal, and remembers the ETag of the new holder. When its work is done, it gives up that lease. Call `lose()` as soon as you see another name.',
+  },
 });

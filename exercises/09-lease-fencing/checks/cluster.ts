@@ -57,3 +57,7 @@ export function works(ms: number) {
     if (process instanceof Worker) process.work(10, ms);
   };
 }
+
+/** Work that only ends when a script says so. */
+export const FOREVER_MS = 1e9;
+export const HOUR_MS = 3_600_000;

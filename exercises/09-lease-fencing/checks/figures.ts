@@ -1,6 +1,5 @@
 import {
   fails,
-  hangs,
   isRunning,
   type Line,
   type Manner,
@@ -12,13 +11,20 @@ import {
   type Row,
   says,
   type Stage,
-  type Trace,
-  type TraceEvent,
   when,
 } from '#harness';
 import { answerMs, leaseMs, type Lock, type Message } from '../lease-fencing.ts';
-import { cluster, ledgerAlone, WORKERS, works, type World } from './cluster.ts';
+import {
+  cluster,
+  FOREVER_MS,
+  HOUR_MS,
+  ledgerAlone,
+  WORKERS,
+  works,
+  type World,
+} from './cluster.ts';
 import { judge, type Past } from './laws.ts';
+import { lacks } from './no-lease.ts';
 import { conflicts, hadLease } from './store.ts';
 
 /** Plays a figure as it's drawn, twice in the same world, because nothing that's left over may matter. */
@@ -33,8 +39,8 @@ export function figureOnce(text: string): () => void {
   return () => playAnywhere(readFigure(text).rows);
 }
 
-/** Plays it in one place only, because it takes a long time. */
-export function longFigure(text: string): () => void {
+/** Plays it in one place only, because it takes a long time, or because the walks try the others. */
+export function figureInOnePlace(text: string): () => void {
   return () => play(readFigure(text).rows, [() => new Office()]);
 }
 
@@ -49,10 +55,8 @@ export function figureAtAnyTime(text: string): () => void {
  * ahead, and then anna's.
  */
 function playAnywhere(rows: readonly Row[], isAlone = false): void {
-  if (isAlone)
-    return play(rows, [() => new Desk(), ...MANNERS.map((each) => () => new Desk(each))]);
-  play(rows, [() => new Office(), () => new Office()]);
-  play(rows, [() => new Office({ latencyMs: 1 })]);
+  if (isAlone) return play(rows, [() => new Desk(), () => new Desk(MANNERS[1])]);
+  play(rows, [() => new Office(), () => new Office({ latencyMs: 1 })]);
   for (const [i, early] of ['ben', 'anna'].entries()) {
     play(rows, [() => new Office({ early, before: [8, 98][i] as number })]);
   }
@@ -70,7 +74,7 @@ export function figureWithSameUntil(text: string): () => void {
 }
 
 /** The ledger alone. Workers show it the tokens of the figure. */
-export class Desk implements Stage {
+class Desk implements Stage {
   readonly #world: World = ledgerAlone();
   readonly #judge = judge(this.#world.trace, 'ledger');
   readonly #manner: Manner | undefined;
@@ -80,10 +84,6 @@ export class Desk implements Stage {
   constructor(manner?: Manner) {
     this.#manner = manner;
     this.#before = manner?.before ?? 0;
-  }
-
-  get trace(): Trace {
-    return this.#world.trace;
   }
 
   readonly verbs: Stage['verbs'] = {
@@ -224,7 +224,7 @@ class Office implements Stage {
 
   /** Its work is finished, so it writes the new balance. */
   #write(id: ProcessId): void {
-    if (!this.#isAtWork(id)) this.#lacks(id, this.#judge());
+    if (!this.#isAtWork(id)) lacks(this.#world, id, this.#judge());
     this.#world.fire(id, 'work');
   }
 
@@ -240,13 +240,17 @@ class Office implements Stage {
 
   #untilLooks(id: ProcessId): void {
     const { trace } = this.#world;
-    const looks = () => {
-      return trace
-        .all('deliver')
-        .filter(({ process, message }) => process === id && 'lock' in (message as object));
-    };
-    const { length } = looks();
-    for (let ms = 0; ms < 3 * leaseMs && looks().length === length; ms++) this.#world.runFor(1);
+    for (let ms = 0; ms < 3 * leaseMs; ms++) {
+      const { length } = trace;
+      const events = this.#world.runFor(1).trace.events.slice(length);
+      if (
+        events.some(
+          (each) =>
+            each.kind === 'deliver' && each.process === id && 'lock' in (each.message as object),
+        )
+      )
+        return;
+    }
   }
 
   /** A few requests later. */
@@ -300,7 +304,7 @@ class Office implements Stage {
         .all('note')
         .findLast(({ process, index }) => process === id && index > (restart?.index ?? -1));
       const { leads } = (note?.about ?? {}) as { readonly leads?: number };
-      return leads === undefined ? this.#lacks(id, past) : this.#keeps(id, does, leads);
+      return leads === undefined ? lacks(this.#world, id, past) : this.#keeps(id, does, leads);
     }
     if (past['lock']?.worker !== id) return;
     const theirs = Object.values(past).find((each) => each.does === 'locks' && each.worker !== id);
@@ -328,78 +332,7 @@ class Office implements Stage {
       : '';
     fails(this.#world, id, `${what}.${why}`);
   }
-
-  /** It should have the lease by now. The first sentence says what happened instead. */
-  #lacks(id: ProcessId, { lock }: Past): never {
-    const world = this.#world;
-    const instead = this.#instead(id, lock);
-    if (lock === undefined) hangs(world, id, `${instead}. Nobody has ever had the lease.`);
-    const { worker, token } = lock;
-    const last = world.trace.all('note').findLast(({ process }) => process === worker);
-    if (worker !== id && last?.text === 'done') {
-      const finished = `${worker} finished its work${when(last)}`;
-      const refused = world.trace.events.find(
-        (event) => event.index > last.index && event.process === worker && typeOf(event) === '412',
-      );
-      const wait = `${id} has to wait until the lease runs out`;
-      hangs(
-        world,
-        worker,
-        refused
-          ? `${finished}, but gave up the lease with an old ETag. The store refused that, so ${wait}.`
-          : `${finished}, but the lock still has its name in it. So ${wait}.`,
-      );
-    }
-    if (worker === id) {
-      const gave = `The store gave ${id} the lease${when(lock)}, with token ${token}`;
-      hangs(world, id, `${gave}, but ${id} doesn't know that. ${instead}.`);
-    }
-    const why =
-      worker === ''
-        ? `The lease has been free since ${Math.round(lock.at ?? 0)} ms`
-        : `${worker} last renewed the lease${when(lock)}, and it lasts ${leaseMs} ms`;
-    hangs(world, id, `${instead}. ${why}.`);
-  }
-
-  /** What a worker did since the lock was last written, instead of taking it. */
-  #instead(id: ProcessId, { index: since = 0 }: Partial<Past[string]> = {}): string {
-    const { trace } = this.#world;
-    const own = trace.events.filter(({ process }) => process === id);
-    const asked = own.filter((event) => event.kind === 'send' && event.to === 'store');
-    const recent = asked.filter(({ index }) => index > since).map(typeOf);
-    if (recent.length > 1 && !recent.includes('PUT')) {
-      return `${id} looked at the lock ${recent.length} times, but never tried to take it`;
-    }
-    const timer = own.findLast((event) => event.kind === 'timer-set' && event.timer === 'get');
-    if (timer?.kind === 'timer-set' && isRunning(trace, id, 'get')) {
-      const ms = timer.ms.toLocaleString('en', { useGrouping: 'min2' });
-      return `${id} set a timer for ${ms} ms${when(timer)}`;
-    }
-    const last = asked.at(-1);
-    if (last === undefined) return `${id} never asked the store for the lock`;
-    const answers = own.filter((event) => event.kind === 'deliver' && event.from === 'store');
-    const answer = answers.at(-1);
-    const refusal = answers.findLast((event) => typeOf(event) === '412' && event.index > since);
-    const isSilent = answer === undefined || answer.index < last.index;
-    if (isSilent && this.#world.nowMs - last.at > answerMs) {
-      return `${id} got no answer to its ${typeOf(last)}${when(last)}, and never tried again`;
-    }
-    if (isSilent) {
-      return refusal === undefined
-        ? `${id} has asked the store ${recent.length} times, and still has no lease`
-        : `The store refuses each PUT from ${id}, the last one${when(refusal)}`;
-    }
-    const said = `The store said ${typeOf(answer)} to ${id}${when(answer)}`;
-    const isTaken = typeOf(last) === 'PUT' && typeOf(answer) === '200';
-    return `${said}, and ${id} never ${isTaken ? 'called hold()' : 'tried again'}`;
-  }
-}
-
-function typeOf(event: TraceEvent): string {
-  return 'message' in event ? (event.message as Message).type : '';
 }
 
 const LATENCY_MS = 10;
 const ROUND_TRIP_MS = 2 * LATENCY_MS;
-const FOREVER_MS = 1e9;
-const HOUR_MS = 3_600_000;

@@ -74,7 +74,9 @@ function hasNewToken(
     const gone = `${lock.by} removed the last token from the store${when(lock)}`;
     return [`${gone}. So ${took}, although ${had}.`, lock];
   }
-  const why = haveOneClock(trace, by, newest.worker) ? '' : DIFFERENT_CLOCKS;
+  // Tokens that are this far apart look like times.
+  const isTime = newest.token - token > leaseMs && !haveOneClock(trace, by, newest.worker);
+  const why = isTime ? DIFFERENT_CLOCKS : '';
   return [`${took}, but ${had}.${why}`, newest];
 }
 
@@ -93,9 +95,21 @@ function hasRunOut(
     const same = `${lock.worker} renewed its lease${when(lock)}, but it wrote the same as before`;
     return [`${same}. So the ETag didn't change, and ${took}.`, lock];
   }
-  const why = haveOneClock(trace, by, lock.worker) ? '' : DIFFERENT_CLOCKS;
+  const why = watched(trace, by, lock, at);
   const last = `${lock.worker} had written the lock${when(lock)}`;
   return [`${took}, although ${last}, and a lease lasts ${leaseMs} ms.${why}`, lock];
+}
+
+/** How long a worker had watched the lock that it took. Clocks are only a suspect if it didn't wait at all. */
+function watched(trace: Trace | undefined, id: ProcessId, lock: Deed, tookMs: number): string {
+  const looks = (trace?.all('deliver') ?? []).filter(
+    ({ process, message, cause = 0, at }) =>
+      process === id && cause > (lock.index ?? 0) && at < tookMs && 'lock' in (message as object),
+  );
+  const [first, last] = [looks[0], looks.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  if (first !== last) return ` ${id} had only watched that ETag for ${last.at - first.at} ms.`;
+  return ` ${id} had seen that ETag only once.${haveOneClock(trace, id, lock.worker) ? '' : DIFFERENT_CLOCKS}`;
 }
 
 const DIFFERENT_CLOCKS = ' Their clocks show different times.';
@@ -119,12 +133,14 @@ function isFenced(
   _: Past,
   trace?: Trace,
 ): Breach<Deed> {
-  const restart = trace
-    ?.all('restart')
-    .findLast((each) => each.process === 'ledger' && each.index < (index ?? 0));
+  const lastRestart = () =>
+    trace
+      ?.all('restart')
+      .findLast((each) => each.process === 'ledger' && each.index < (index ?? 0));
   if (does === 'refuses') {
     if (token !== shown?.token || worker !== shown.worker) return undefined;
     const refused = `The ledger refused ${worker}${when({ at })}, although its token ${token} is the newest`;
+    const restart = lastRestart();
     const hasRestarted = restart !== undefined && restart.index > (shown.index ?? 0);
     return [
       `${refused}.${hasRestarted ? ` It restarted in between, ${foundBy(trace, restart)}.` : ''}`,
@@ -135,6 +151,7 @@ function isFenced(
   const did = `let ${worker} ${answer === 'written' ? 'write' : 'read'} with token ${token}`;
   const isSame = token === served.token;
   const had = `${served.worker} had shown it ${isSame ? 'the same one' : `token ${served.token}`}`;
+  const restart = lastRestart();
   const hasForgotten = restart !== undefined && restart.index > (served.index ?? 0);
   const why = hasForgotten ? ` It restarted in between, ${foundBy(trace, restart)}.` : '';
   return [`The ledger ${did}${when({ at })}, although ${had}${when(served)}.${why}`, served];
@@ -150,12 +167,15 @@ function foundBy(trace: Trace | undefined, restart: TraceEvent): string {
 }
 
 function deedsIn(event: Happened): readonly Deed[] {
-  const { kind, process, from = '', to = '', about, at, index } = event;
+  const { kind, process } = event;
+  if (kind !== 'note' && process !== 'ledger') return [];
+  const { from = '', to = '', about, at, index } = event;
   const place = at === undefined ? {} : { at, index };
   if (kind === 'note' && process === 'store') {
     const { by, lock, before } = about as Change;
     const { holder: worker, token } = lock ?? { holder: '', token: 0 };
-    const isSame = lock !== undefined && etagOf(lock) === etagOf(before);
+    const isSame =
+      lock !== undefined && lock.until === before?.until && etagOf(lock) === etagOf(before);
     return [{ by, does: 'locks', worker, token, isSame, ...place }];
   }
   if (kind === 'note') {
@@ -163,10 +183,10 @@ function deedsIn(event: Happened): readonly Deed[] {
     if (leads === undefined) return [];
     return [{ by: process, does: 'holds', worker: process, token: leads, ...place }];
   }
-  if (process === 'ledger' && kind === 'restart') {
+  if (kind === 'restart') {
     return [{ by: process, does: 'restarts', worker: '', token: 0, ...place }];
   }
-  if (process !== 'ledger' || (kind !== 'deliver' && kind !== 'send')) return [];
+  if (kind !== 'deliver' && kind !== 'send') return [];
   const { type, token } = event.message as Message & { readonly token: number };
   if (kind === 'deliver') return [{ by: from, does: 'shows', worker: from, token, ...place }];
   const does = type === 'refused' ? 'refuses' : 'serves';
@@ -193,12 +213,10 @@ function remember(past: Past, deed: Deed): Past {
     refuses: [],
     serves: ['served'],
   }[does];
-  const news = keys.flatMap((key) => {
-    const isNew = HIGHEST.has(key) ? token > (past[key]?.token ?? 0) : true;
-    return isNew ? [[key, deed] as const] : [];
-  });
+  const news = keys.filter((key) => !HIGHEST.has(key) || token > (past[key]?.token ?? 0));
   if (news.length === 0) return past;
-  const now = { ...past, ...Object.fromEntries(news) };
+  const now = { ...past };
+  for (const key of news) now[key] = deed;
   // While every order is explored, the result must not tell which deed came first.
   return at === undefined
     ? Object.fromEntries(Object.entries(now).toSorted(([a], [b]) => (a < b ? -1 : 1)))

@@ -9,50 +9,15 @@ import {
   hangs,
   listOf,
   percentsOf,
-  play,
   type Process,
   Puppet,
-  readFigure,
   type Situations,
   type Trace,
 } from '#harness';
-import { leaseMs, Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
-import { cluster, WORKERS, works, type World } from './cluster.ts';
-import { Desk } from './figures.ts';
+import { leaseMs, Ledger, type Message, Worker } from '../lease-fencing.ts';
+import { cluster, FOREVER_MS, WORKERS, works, type World } from './cluster.ts';
 import { judge, laws, type Past } from './laws.ts';
 import { type Change, conflicts, Store } from './store.ts';
-
-// ── Any tokens at the ledger ─────────────────────────────────────────────────────────────────────
-
-const requests = listOf(
-  12,
-  (draw: Draw) => ({
-    deed: `${draw.pick(WORKERS)} ${draw.pick(['reads', 'writes'])} with ${draw.pick([1, 2, 3, 4, 9, 10])}`,
-  }),
-  ({ deed }) => deed,
-);
-
-/** First a figure, and then one that is drawn at random. */
-export function anyTokens(text: string) {
-  const { rows } = readFigure(text);
-  return given(requests, (drawn) => {
-    const desk = new Desk();
-    play(rows, [() => desk, () => new Desk()]);
-    const other = new Desk();
-    play(
-      drawn.map(({ deed }) => ({ deed, answers: new Map() })),
-      [() => other],
-    );
-    cover(asking, other.trace);
-  });
-}
-
-const asking: Situations<Trace> = {
-  'the ledger refused somebody': [
-    50,
-    (trace) => trace.all('send').some(({ message }) => (message as Message).type === 'refused'),
-  ],
-};
 
 // ── Any workers, any network, any crashes ────────────────────────────────────────────────────────
 
@@ -76,8 +41,7 @@ const steps = listOf(
 );
 
 const troubled: Situations<Trace> = {
-  'a lease was taken over': [10, (trace) => trace.all('note').some(isTakeover)],
-  'a PUT worked, but its answer got lost': [2, (trace) => trace.all('lose').some(isUnheard)],
+  'a lease was taken over': [5, (trace) => trace.all('note').some(isTakeover)],
 };
 
 const UNTIL_MS = 5_000;
@@ -115,9 +79,11 @@ function checkRun(world: World): void {
   world.runFor(LONGEST_MS);
   for (const id of WORKERS) {
     const last = world.trace.events.findLast(
-      ({ process, kind, ...event }) =>
-        process === id &&
-        (kind === 'restart' || kind === 'step' || ('text' in event && event.text === 'done')),
+      (event) =>
+        event.process === id &&
+        (event.kind === 'restart' ||
+          event.kind === 'step' ||
+          ('text' in event && event.text === 'done')),
     );
     if (last?.kind === 'step') hangs(world, id, `${id} never finished its work.`);
   }
@@ -136,16 +102,7 @@ function isNext({ about }: { readonly about?: unknown }): boolean {
   return lock !== undefined && lock.holder !== 'anna' && lock.token > 1;
 }
 
-function isUnheard({ message }: { readonly message: unknown }): boolean {
-  const { type, lock } = message as Message & { readonly lock?: Lock };
-  return type === '200' && lock === undefined;
-}
-
-/** For the `covers` of each guarantee. */
-export const covers = {
-  tokens: percentsOf(asking),
-  trouble: percentsOf(troubled),
-};
+export const covers = percentsOf(troubled);
 
 // ── Every order of events ────────────────────────────────────────────────────────────────────────
 
@@ -167,9 +124,8 @@ export const smallSystems = (): readonly Small[] => [
   ledgerWithTokens,
   // Both finish their work, and a lease runs out.
   workers(0, { timeouts: 1 }),
-  // Nobody finishes, so two more things can go wrong.
-  workers(LONG_MS, { timeouts: 1, crashes: 1 }),
-  workers(LONG_MS, { timeouts: 2 }),
+  // Nobody finishes, so two timers can run out.
+  workers(FOREVER_MS, { timeouts: 2 }),
 ];
 
 const watch: NonNullable<Small['watch']> = {
@@ -181,7 +137,7 @@ const watch: NonNullable<Small['watch']> = {
   },
 };
 
-function workers(ms: number, budgets: Pick<Small, 'timeouts' | 'crashes'>): Small {
+function workers(ms: number, budgets: Pick<Small, 'timeouts'>): Small {
   const calls = [{ label: 'wants to work', act: works(ms) }];
   return {
     processes: { store: Store, ledger: Ledger },
@@ -215,5 +171,3 @@ function shows(message: Message & { readonly token: number }) {
     },
   };
 }
-
-const LONG_MS = 1e9;

@@ -64,7 +64,8 @@ export interface Change {
 /** As in S3, it only depends on the contents. If somebody writes the same again, it stays the same. */
 export function etagOf(lock: Lock | undefined): string {
   let hash = 0;
-  for (const char of JSON.stringify(lock ?? '')) hash = (31 * hash + char.charCodeAt(0)) % 0xffffff;
+  const text = JSON.stringify(lock ?? '');
+  for (let i = 0; i < text.length; i++) hash = (31 * hash + text.charCodeAt(i)) % 0xffffff;
   return hash.toString(16);
 }
 
@@ -75,9 +76,9 @@ export function conflicts(count: number) {
   };
 }
 
-/** Somebody gave up a lease with this token, long ago. */
+/** Somebody gave up a lease with this token, long ago. Only `holder` says that it's free. */
 export function hadLease(token: number) {
   return (process: Process<Message>): void => {
-    if (process instanceof Store) process.change({ holder: '', token, until: 0 }, '');
+    if (process instanceof Store) process.change({ holder: '', token, until: 5_000 }, '');
   };
 }

@@ -1,6 +1,6 @@
 import { crashAnywhere, says } from '#harness';
 import { ledgerAlone } from './cluster.ts';
-import { figureOnce, figureAtAnyTime, figureWithSameUntil, longFigure } from './figures.ts';
+import { figureOnce, figureAtAnyTime, figureWithSameUntil, figureInOnePlace } from './figures.ts';
 import { judge } from './laws.ts';
 
 // More schedules for the guarantees that have a figure.
@@ -40,7 +40,7 @@ export const withTwoInLine = figureOnce(`
     9 leases later`);
 
 /** Ben was too late, and has looked many times. Now he has to look twice more, and nobody ever has to wait longer. */
-export const withLongestWait = longFigure(`
+export const withLongestWait = figureInOnePlace(`
                           anna          ben
     both work
     30 leases later
@@ -58,7 +58,7 @@ export const withShortestWait = figureAtAnyTime(`
     3 leases later`);
 
 /** She has forgotten everything, and the lock has her name in it. */
-export const withRestart = figureOnce(`
+export const withRestart = figureInOnePlace(`
                           anna
     anna works            holds 1
     anna restarts
@@ -74,7 +74,7 @@ export const withSameUntil = figureWithSameUntil(`
     2 leases later`);
 
 /** The lock still has anna's name in it, and an old write of hers may arrive later. */
-export const withLostGiveUp = figureOnce(`
+export const withLostGiveUp = figureInOnePlace(`
                           anna
     anna works            holds 1
     next PUT gets lost
@@ -82,7 +82,7 @@ export const withLostGiveUp = figureOnce(`
     anna works            holds 2`);
 
 /** The same for renewals, while somebody else is waiting for the lease. */
-export const withTroubledRenewals = figureOnce(`
+export const withTroubledRenewals = figureInOnePlace(`
                           anna          ben
     anna works            holds 1
     ben works             holds         waits
@@ -94,7 +94,7 @@ export const withTroubledRenewals = figureOnce(`
     1 leases later        holds         waits`);
 
 /** Her renewal worked. If she doesn't find that out, she has an old ETag when she gives up. */
-export const withUnheardRenewal = figureOnce(`
+export const withUnheardRenewal = figureInOnePlace(`
                           anna          ben
     anna works            holds 1
     next answer gets lost
@@ -103,7 +103,7 @@ export const withUnheardRenewal = figureOnce(`
     ben works                           holds`);
 
 /** Her last renewals, and the PUT that gives up the lease, only arrive when it's somebody else's. */
-export const withLateGiveUp = figureOnce(`
+export const withLateGiveUp = figureInOnePlace(`
                           anna          ben
     anna works            holds 1
     ben works             holds         waits
@@ -112,18 +112,3 @@ export const withLateGiveUp = figureOnce(`
     anna finishes                                     the ledger still serves her
     3 leases later                      holds
     anna is back                        holds`);
-
-const wakesUpTo = (trouble: string) =>
-  figureOnce(`
-                          anna          ben
-    anna works            holds 1
-    ben works             holds         waits
-    anna pauses
-    3 leases later        holds         holds
-    next PUT gets ${trouble}
-    anna wakes up                       holds
-    2 leases later                      holds`);
-
-/** A worker that wakes up can't even find out at once that its lease is over. */
-export const withConflict = wakesUpTo('a 409');
-export const withLostRenewal = wakesUpTo('lost');

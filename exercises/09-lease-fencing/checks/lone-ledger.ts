@@ -1,0 +1,62 @@
+import { type Draw, type ProcessId, says } from '#harness';
+import { ledgerAlone, WORKERS } from './cluster.ts';
+import { anyCrash, type Crash, crashes } from './crash.ts';
+import { judge } from './laws.ts';
+import { walks } from './walks.ts';
+
+interface Request {
+  readonly does: 'read' | 'write';
+  readonly who: ProcessId;
+  readonly token: number;
+}
+
+type Move = Request | Crash | { readonly does: 'waits' };
+
+/** The ledger is shown tokens around the newest one: new ones, old ones, and those of other workers. */
+export function loneLedger(count: number, trouble?: 'crashes'): () => void {
+  return () => walks(count, (draw) => movesOf(draw, trouble === 'crashes'), walk);
+}
+
+function movesOf(draw: Draw, hasCrashes: boolean): readonly Move[] {
+  const requests: Request[] = [];
+  let top = draw.pick([0, 0, 7, 97, 997, 65_534]);
+  const [length, crashesOneIn] = draw.pick([
+    [15, 3],
+    [20, 3],
+    [25, 4],
+    [60, 15],
+  ] as const);
+  return Array.from({ length }, (): Move => {
+    if (hasCrashes && draw.chance(crashesOneIn)) return anyCrash(draw);
+    if (draw.chance(20)) return { does: 'waits' };
+    if (requests.length > 0 && draw.chance(4))
+      return draw.pick(requests.slice(-draw.pick([1, 3, 60])));
+    const token = Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 120]));
+    top = Math.max(top, token);
+    requests.push({ does: draw.pick(['read', 'write']), who: draw.pick(WORKERS), token });
+    return requests.at(-1)!;
+  });
+}
+
+function walk(moves: readonly Move[]): void {
+  const world = ledgerAlone();
+  for (const move of moves) {
+    if (move.does === 'crashes') crashes(world, 'ledger', move);
+    else if (move.does === 'waits') world.runFor(LONG_MS);
+    else {
+      const { does: type, who, token } = move;
+      says(
+        world,
+        who,
+        'ledger',
+        type === 'write' ? { type, token, balance: token } : { type, token },
+      );
+      world.runFor(ROUND_TRIP_MS);
+    }
+  }
+  judge(world.trace, 'ledger')();
+}
+
+const ROUND_TRIP_MS = 20;
+/** A lease expires, but what the ledger knows doesn't. */
+const LONG_MS = 100_000;

@@ -1,0 +1,216 @@
+import { type Draw, isRunning, type Process, restarts, simulate } from '#harness';
+import { leaseMs, Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
+import { FOREVER_MS, HOUR_MS, messages, works, type World } from './cluster.ts';
+import { conflicts, Store } from './store.ts';
+import { walks } from './walks.ts';
+import { Duties } from './worker-duties.ts';
+
+interface Move {
+  readonly does:
+    | 'works'
+    | 'looks slowly'
+    | 'finishes'
+    | 'restarts'
+    | 'pauses'
+    | 'waits'
+    | 'rival takes'
+    | 'rival renews'
+    | 'rival gives up'
+    | 'conflicts'
+    | 'loses requests'
+    | 'loses answers'
+    | 'slow requests'
+    | 'slow answers';
+  /** How often, or which of a few ways. From 1 up. */
+  readonly n: number;
+  /** The time until the next move. */
+  readonly ms: number;
+}
+
+/** Moves that belong together. A walk is a list of such scenes. */
+const SCENES = {
+  rivals: [
+    ['restarts', 'waits', 'rival takes', 'works', 'rival renews'],
+    ['rival renews', 'rival renews', 'rival renews'],
+    ['rival takes', 'works'],
+    ['rival gives up', 'rival takes'],
+    ['rival gives up', 'works'],
+    ['waits'],
+  ],
+  tasks: [
+    ['finishes', 'works'],
+    ['finishes', 'rival takes', 'looks slowly'],
+    ['finishes', 'rival takes', 'works'],
+    ['finishes', 'rival takes', 'rival gives up', 'works'],
+  ],
+  failures: [
+    ['conflicts', 'waits'],
+    ['finishes', 'conflicts', 'works'],
+    ['conflicts', 'finishes', 'works'],
+    ['loses requests'],
+    ['loses answers'],
+    ['finishes', 'loses requests', 'works'],
+    ['finishes', 'loses answers', 'works'],
+    ['slow requests'],
+    ['slow answers'],
+    ['restarts', 'works'],
+  ],
+  pauses: [
+    ['pauses'],
+    ['pauses', 'finishes', 'works'],
+    ['pauses', 'rival renews', 'rival renews'],
+    ['conflicts', 'pauses', 'finishes', 'works'],
+    ['loses answers', 'pauses'],
+  ],
+} as const satisfies Record<string, readonly (readonly Move['does'][])[]>;
+
+/** Anna works again and again, next to rivals that write anything into the lock that the brief allows. */
+export function loneWorker(count: number, ...kinds: readonly (keyof typeof SCENES)[]): () => void {
+  const scenes = kinds.flatMap((kind): readonly (readonly Move['does'][])[] => SCENES[kind]);
+  const movesOf = (draw: Draw): readonly Move[] => {
+    const drawn = Array.from({ length: draw.pick([5, 10, 30]) }, () => draw.pick(scenes)).flat();
+    return [draw.pick(['works', 'rival takes'] as const), 'works' as const, ...drawn].map(
+      (does) => ({
+        does,
+        n: draw.pick([1, 1, 1, 2, 2, 3, 3, 6, 12]),
+        ms: draw.pick([1, 15, 50, 120, 300, 300, 600, 950]),
+      }),
+    );
+  };
+  return () => walks(count, movesOf, (moves, nth) => new Walk(nth).play(moves));
+}
+
+class Walk {
+  readonly #world: World;
+  readonly #duties: Duties;
+  /** The last `until` that a rival wrote. */
+  #until = 0;
+
+  constructor(nth: number) {
+    this.#world = simulate<Process<Message>>({
+      latencyMs: nth % 2 === 0 ? 10 : 1,
+      processes: { store: Store, ledger: Ledger },
+      clients: { anna: Worker },
+      messages,
+    }).boot();
+    if (nth % 3 === 2) this.#world.stepClock('anna', HOUR_MS);
+    this.#duties = new Duties(this.#world);
+  }
+
+  play(moves: readonly Move[]): void {
+    for (const move of moves) if (this.#moves[move.does](move) !== false) this.#pass(move.ms);
+    this.#pass(3.2 * leaseMs);
+  }
+
+  /** Each returns false if it's impossible now. */
+  readonly #moves: Record<Move['does'], (move: Move) => unknown> = {
+    works: () =>
+      this.#duties.beganMs === undefined &&
+      this.#world.call('anna', 'wants to work', works(FOREVER_MS)),
+    // A rival renews while her first GET is on its way, so the lock is younger than her request.
+    'looks slowly': (move) => {
+      this.#world.slow('anna', 'store', SLOW_MS);
+      this.#moves.works(move);
+      this.#world.slow('anna', 'store', -SLOW_MS);
+      this.#pass(SLOW_MS);
+      this.#moves['rival renews'](move);
+    },
+    finishes: () =>
+      isRunning(this.#world.trace, 'anna', 'work') &&
+      this.#world.fire('anna', 'work').runFor(GIVE_UP_MS),
+    restarts: ({ n }) => {
+      restarts(this.#world, 'anna', { restartsTwice: n === 2 });
+      // A request from before may still be on its way.
+      this.#pass(GIVE_UP_MS);
+    },
+    waits: () => this.#pass(leaseMs),
+    pauses: (move) => {
+      const ms = move.n === 2 ? leaseMs / 2 : 1.1 * leaseMs;
+      this.#duties.troubles.push({ kind: 'paused', atMs: this.#world.nowMs + ms });
+      this.#world.pause('anna');
+      this.#pass(ms);
+      if (move.n !== 6) this.#moves['rival takes'](move);
+      if (move.n === 3) this.#moves['rival gives up'](move);
+      this.#world.resume('anna');
+    },
+    'rival takes': ({ n, ms }) => {
+      const { lock, newest } = this.#duties.past;
+      const { nowMs } = this.#world;
+      if (lock?.worker && nowMs - lock.at! < leaseMs) return false;
+      const token = Math.max(lock?.token ?? 0, newest?.token ?? 0) + (n > 3 ? 8 * n : 1);
+      // Its clock may show anything, even the time that the last rival wrote.
+      const until = [nowMs + leaseMs, this.#until, nowMs + 2 * HOUR_MS][(n - 1) % 4] ?? 0;
+      return this.#writes({ holder: ms < 300 ? 'ben' : 'cara', token, until });
+    },
+    'rival renews': () => {
+      const lock = this.#rivals();
+      return (
+        lock !== undefined &&
+        this.#writes({
+          ...lock,
+          until: lock.until + this.#world.nowMs - this.#duties.past['lock']!.at!,
+        })
+      );
+    },
+    'rival gives up': ({ n }) => {
+      const lock = this.#rivals();
+      return (
+        lock !== undefined &&
+        this.#writes({ ...lock, holder: '', until: n === 2 ? 0 : lock.until }, lock.holder)
+      );
+    },
+    conflicts: ({ n }) => this.#world.call('store', 'is busy', conflicts(n)),
+    'loses requests': (move) => this.#loses('anna', 'store', move),
+    'loses answers': (move) => this.#loses('store', 'anna', move),
+    'slow requests': (move) => this.#slows('anna', 'store', move),
+    'slow answers': (move) => this.#slows('store', 'anna', move),
+  };
+
+  /** The lock, if a rival has it. */
+  #rivals(): Lock | undefined {
+    const { worker: holder = '', token = 0 } = this.#duties.past['lock'] ?? {};
+    return holder === '' || holder === 'anna' ? undefined : { holder, token, until: this.#until };
+  }
+
+  #writes(lock: Lock, by = lock.holder): void {
+    this.#until = lock.until;
+    this.#world.call('store', `gets a PUT from ${by}`, (store) => {
+      if (store instanceof Store) store.change(lock, by);
+    });
+    this.#duties.check();
+  }
+
+  /** Loses the next messages on a link. One may get through first, such as the GET before a PUT. */
+  #loses(from: string, to: string, { n, ms }: Move): void {
+    const sent = this.#world.trace
+      .all('send')
+      .filter((each) => each.process === from && each.to === to);
+    const first = sent.length + (ms < 300 ? 2 : 1);
+    for (let nth = first; nth < first + n; nth++)
+      this.#world.setFate(from, to, nth, { lose: true });
+  }
+
+  /** For a while, messages on a link arrive just in time, or long after later ones. */
+  #slows(from: string, to: string, { n }: Move): void {
+    const world = this.#world;
+    const [byMs, forMs] = n === 1 ? [SLOW_MS, leaseMs] : [150 * n, leaseMs / 2];
+    const endMs = world.nowMs + forMs;
+    world.slow(from, to, byMs).faultAt(endMs, () => world.slow(from, to, -byMs));
+    for (const kind of ['failed', 'paused'] as const)
+      this.#duties.troubles.push({ kind, atMs: endMs + byMs + GIVE_UP_MS });
+  }
+
+  #pass(ms: number): void {
+    for (let left = ms; left > 0; left -= TICK_MS) {
+      this.#world.runFor(Math.min(left, TICK_MS));
+      this.#duties.check();
+    }
+  }
+}
+
+/** How often the limits are checked. */
+const TICK_MS = 50;
+/** Time to write to the ledger, and then to the store. */
+const GIVE_UP_MS = 40;
+/** A delay after which an answer is still in time. */
+const SLOW_MS = 75;

@@ -1,0 +1,83 @@
+import { hangs, isRunning, type ProcessId, type TraceEvent, when } from '#harness';
+import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
+import type { World } from './cluster.ts';
+import type { Past } from './laws.ts';
+
+/** A worker should have the lease by now. The first sentence says what happened instead. */
+export function lacks(world: World, id: ProcessId, { lock }: Past): never {
+  const instead = insteadOf(world, id, lock);
+  if (lock === undefined) hangs(world, id, `${instead}. Nobody has ever had the lease.`);
+  const { worker, token } = lock;
+  const last = world.trace.all('note').findLast(({ process }) => process === worker);
+  if (worker !== id && last?.text === 'done') {
+    const finished = `${worker} finished its work${when(last)}`;
+    const refused = world.trace.events.find(
+      (event) => event.index > last.index && event.process === worker && typeOf(event) === '412',
+    );
+    const wait = `${id} has to wait until the lease runs out`;
+    hangs(
+      world,
+      worker,
+      refused
+        ? `${finished}, but gave up the lease with an old ETag. The store refused that, so ${wait}.`
+        : `${finished}, but the lock still has its name in it. So ${wait}.`,
+    );
+  }
+  if (worker === id) {
+    const gave = `The store gave ${id} the lease${when(lock)}, with token ${token}`;
+    const hasRestarted = world.trace
+      .all('restart')
+      .some(({ process, index }) => process === id && index > (lock.index ?? 0));
+    hangs(
+      world,
+      id,
+      `${gave}, but ${id} ${hasRestarted ? 'has restarted, and ' : ''}doesn't know that. ${instead}.`,
+    );
+  }
+  const why =
+    worker === ''
+      ? `The lease has been free since ${Math.round(lock.at ?? 0)} ms: its holder is ''`
+      : `${worker} last renewed the lease${when(lock)}, and it lasts ${leaseMs} ms`;
+  hangs(world, id, `${instead}. ${why}.`);
+}
+
+/** What a worker did since the lock was last written, instead of taking it. */
+function insteadOf(
+  world: World,
+  id: ProcessId,
+  { index: since = 0 }: Partial<Past[string]> = {},
+): string {
+  const { trace } = world;
+  const own = trace.events.filter(({ process }) => process === id);
+  const asked = own.filter((event) => event.kind === 'send' && event.to === 'store');
+  const recent = asked.filter(({ index }) => index > since).map(typeOf);
+  if (recent.length > 1 && !recent.includes('PUT')) {
+    return `${id} looked at the lock ${recent.length} times, but never tried to take it`;
+  }
+  const timer = own.findLast((event) => event.kind === 'timer-set' && event.timer === 'get');
+  if (timer?.kind === 'timer-set' && isRunning(trace, id, 'get')) {
+    const ms = timer.ms.toLocaleString('en', { useGrouping: 'min2' });
+    return `${id} set a timer for ${ms} ms${when(timer)}`;
+  }
+  const last = asked.at(-1);
+  if (last === undefined) return `${id} never asked the store for the lock`;
+  const answers = own.filter((event) => event.kind === 'deliver' && event.from === 'store');
+  const answer = answers.at(-1);
+  const refusal = answers.findLast((event) => typeOf(event) === '412' && event.index > since);
+  const isSilent = answer === undefined || answer.index < last.index;
+  if (isSilent && world.nowMs - last.at > answerMs) {
+    return `${id} got no answer to its ${typeOf(last)}${when(last)}, and never tried again`;
+  }
+  if (isSilent) {
+    return refusal === undefined
+      ? `${id} has asked the store ${recent.length} times, and still has no lease`
+      : `The store refuses each PUT from ${id}, the last one${when(refusal)}`;
+  }
+  const said = `The store said ${typeOf(answer)} to ${id}${when(answer)}`;
+  const isTaken = typeOf(last) === 'PUT' && typeOf(answer) === '200';
+  return `${said}, and ${id} never ${isTaken ? 'called hold()' : 'tried again'}`;
+}
+
+function typeOf(event: TraceEvent): string {
+  return 'message' in event ? (event.message as Message).type : '';
+}
