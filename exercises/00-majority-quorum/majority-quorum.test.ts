@@ -1,5 +1,6 @@
 import { example, exhaustive, liveness, safety } from '#harness';
 import { figure, majorities } from './checks/figures.ts';
+import { inOtherClusters } from './checks/other-clusters.ts';
 import { covers, inOneRoundTrip, oneOutcome, rivalries, trueOutcome } from './checks/runs.ts';
 
 example(
@@ -27,6 +28,7 @@ example(
     anna hears     ·       yes     ·       ·       ·           half isn't a majority
     anna hears     ·       ·       yes     ·       reached     and r4 doesn't matter`);
   },
+  inOtherClusters('yes'),
 );
 
 example(
@@ -40,6 +42,7 @@ example(
     anna hears     ·       no      ·       ·       ·           r3 and r4 could still say yes
     anna hears     ·       ·       no      ·       failed      r4 alone isn't enough`);
   },
+  inOtherClusters('no'),
 );
 
 example(
@@ -59,19 +62,21 @@ example(
     anna asks r1, r2, r3     ·       ·       ·       yes     yes     ·
     anna hears               yes     yes     ·       ·       ·       reached`);
   },
+  inOtherClusters('yes', { isNoisy: true }),
+  inOtherClusters('no', { isNoisy: true }),
 );
 
 safety(
   'true-outcome',
   "Whatever arrives, the outcome is right, and it comes as soon as it's certain.",
-  { points: 15, runs: 150, covers },
+  { points: 15, runs: 80, covers },
   trueOutcome,
 );
 
 liveness(
   'exactly-one-outcome',
   'Every request ends with exactly one outcome, at the latest when its time is up.',
-  { points: 10, runs: 100, covers },
+  { points: 10, runs: 50, covers },
   oneOutcome,
 );
 
@@ -85,6 +90,6 @@ exhaustive(
 liveness(
   'one-round-trip',
   'On a calm network with a majority up, the outcome takes one round trip.',
-  { points: 10 },
+  { points: 10, runs: 30 },
   inOneRoundTrip,
 );

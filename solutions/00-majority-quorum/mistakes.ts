@@ -116,4 +116,19 @@ export default mistakes({
     lesson:
       '“Failed” means that a majority is impossible. After a time-out, nobody knows: all the replicas may have said yes, and the answers got lost.',
   },
+  'crosses replicas off the list that it was given': {
+    edit: [
+      ['  constructor(', '  missing: ProcessId[];\n\n  constructor('],
+      [
+        'this.replicas = replicas;',
+        'this.replicas = [...replicas];\n    this.missing = replicas as ProcessId[];',
+      ],
+      [
+        'this.answers.set(from, answer);',
+        'this.answers.set(from, answer);\n    this.missing.splice(this.missing.indexOf(from), 1);',
+      ],
+    ],
+    breaks: 'reached-at-once',
+    lesson: 'The caller needs that list for its next request. Cross replicas off a copy.',
+  },
 });

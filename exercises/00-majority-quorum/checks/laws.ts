@@ -5,6 +5,7 @@ import type { Answer, Outcome } from '../majority-quorum.ts';
 export function check(trace: Trace, id: ProcessId): void {
   const outcomes = outcomesOf(trace, id);
   for (const event of trace.events.filter(({ process }) => process === id)) {
+    if (!['step', 'deliver', 'timeout'].includes(event.kind)) continue;
     const votes = votesAt(trace, event);
     const noted = outcomes.find(({ cause }) => cause === event.index);
     if (noted?.text !== votes.outcome) {
@@ -16,13 +17,9 @@ export function check(trace: Trace, id: ProcessId): void {
 
 /** What a coordinator did wrong when it noted this, or nothing. */
 function mistakeIn(noted: string | undefined, votes: Votes, at: string): string {
-  const {
-    n,
-    yes,
-    no,
-    outcome,
-    uncounted: [extra],
-  } = votes;
+  const { n, yes, no, outcome, uncounted } = votes;
+  // The last one is nearest to the wrong outcome. At a timeout, no answer tipped it.
+  const extra = outcome === 'timed out' ? undefined : uncounted.at(-1);
   if (noted !== undefined && !OUTCOMES.has(noted)) {
     return `noted “${noted}”${at}, which isn't an outcome. Return 'reached', 'failed', 'timed out' or undefined.`;
   }

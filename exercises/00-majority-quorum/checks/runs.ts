@@ -21,14 +21,14 @@ import { asks, cluster, Replica, replicas } from './cluster.ts';
 import { check, outcomeIn, outcomesOf, votesAt } from './laws.ts';
 
 /** In the last one, names begin and end alike, and like that of r1, which nobody asked. */
-const CLUSTERS = [...[3, 4, 5, 2, 1].map((n) => replicas.slice(0, n)), ['r2', 'r11', 'r21']];
+const CLUSTERS = [...[3, 4, 5, 2, 1, 6].map((n) => replicas.slice(0, n)), ['r2', 'r11', 'r21']];
 
 // ── Any answers, over any network ────────────────────────────────────────────────────────────────
 
 const answers = listOf(
-  16,
+  24,
   (draw: Draw) => ({
-    waitMs: draw.integer(0, 19) * 10,
+    waitMs: draw.integer(0, 22) * 10,
     replica: draw.pick(replicas),
     answer: draw.pick<Answer>(['yes', 'no']),
   }),
