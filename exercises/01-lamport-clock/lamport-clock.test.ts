@@ -1,5 +1,5 @@
 import { example, safety } from '#harness';
-import { figure } from './checks/figures.ts';
+import { figure, withADistantClock } from './checks/figures.ts';
 import { anyLetters, covers } from './checks/runs.ts';
 
 // Cities write letters to each other, and each city has a clock. In a figure, time runs from top to bottom, and
@@ -61,19 +61,20 @@ example(
     byzantium works                   6
     athens writes        4            7              now athens is behind, but no clock goes back`);
   },
+  withADistantClock,
 );
 
 safety(
   'clock-condition',
   'If a happened before b, then C(a) < C(b).',
-  { points: 30, covers },
+  { points: 30, runs: 80, covers },
   anyLetters('clock'),
 );
 
 safety(
   'total-order',
   'compare puts all events into the same order for everybody, and causes come first.',
-  { points: 25, covers },
+  { points: 25, runs: 30, covers },
   anyLetters(
     'order',
     `

@@ -131,4 +131,10 @@ export default mistakes({
     breaks: 'letters-move-clocks',
     lesson: 'Reading a letter is an event, whoever wrote it.',
   },
+  'compares only the beginnings of names': {
+    edit: ['a.process === b.process', 'a.process.slice(0, 3) === b.process.slice(0, 3)'],
+    breaks: 'total-order',
+    lesson:
+      'Only the whole name tells two processes apart. A part of it or a hash can be the same.',
+  },
 });

@@ -18,10 +18,13 @@ interface Letter {
   readonly stamp: Timestamp;
 }
 
+type Clock = Pick<LamportClock, 'tick' | 'send' | 'receive'>;
+
 /** Asks the clock under test for the time of each of its events. */
 export class City extends Process<Letter> {
-  clock = new LamportClock(this.id);
-  readonly #returned = new Set<Timestamp>();
+  clock: Clock = new LamportClock(this.id);
+  /** Each timestamp, and the time that it had at first. */
+  readonly #returned = new Map<Timestamp, number>();
 
   work(): void {
     this.#stamp('works', this.clock.tick());
@@ -42,17 +45,45 @@ export class City extends Process<Letter> {
         `${this.id}'s clock returned ${show(returned)} when ${this.id} ${PAST[does]}. It should return { time, process }, where time is a number and process is '${this.id}'.`,
       );
     }
-    if (this.#returned.has(returned)) {
+    for (const [old, time] of this.#returned) {
+      if (old.time === time) continue;
+      const did =
+        old === returned
+          ? 'returned the same object for two events, so'
+          : 'wrote to an object that it had returned, so';
       violated(
-        `${this.id}'s clock returned the same object for two events, so the first timestamp changed, too. Return a new object each time.`,
+        `${this.id}'s clock ${did} an earlier timestamp changed from ${time} to ${old.time}. Return a new object each time, and leave it alone.`,
       );
     }
-    this.#returned.add(returned);
+    this.#returned.set(returned, stamp.time);
     const about: Stamped = { does, stamp, letter: letter && timeAndPlace(letter) };
     this.note(`${does}, C = ${stamp.time}`, about);
     return returned;
   }
 }
+
+/** Has a clock of ours, which is right, but takes odd steps. */
+export class ForeignCity extends City {
+  #time = 0;
+  #events = 0;
+
+  override clock: Clock = {
+    tick: () => this.#after(0),
+    send: () => this.#after(0),
+    receive: ({ time }) => this.#after(time),
+  };
+
+  leap(by: number): void {
+    this.#time += by;
+  }
+
+  #after(time: number): Timestamp {
+    this.#time = Math.max(this.#time, time) + (STEPS[this.#events++] ?? 1);
+    return { time: this.#time, process: this.id };
+  }
+}
+
+const STEPS = [0.5, 0.25, 8, 90, 1_000, 100_000];
 
 function timeAndPlace(stamp: Timestamp | undefined): Timestamp {
   const { time, process } = (stamp ?? {}) as Timestamp;

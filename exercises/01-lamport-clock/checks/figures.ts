@@ -9,7 +9,7 @@ import {
   violated,
 } from '#harness';
 import { LamportClock } from '../lamport-clock.ts';
-import { City, type Stamped } from './cities.ts';
+import { City, ForeignCity, type Stamped } from './cities.ts';
 import { laws, wrongOrder } from './laws.ts';
 
 /** Plays the lines. A letter arrives if the figure has a time for reading it. Then the same once more with old clocks. */
@@ -90,6 +90,18 @@ function checkAlone(trace: Trace, id: ProcessId, before: number): void {
 
 /** Next comes 1, then a number with two digits, then one that a byte has no room for. */
 const AGES = [0, 8, 1_022];
+
+/** A letter from a clock that began at a number with more than 32 bits. */
+export function withADistantClock(): void {
+  const world = simulate<City>({ processes: { athens: City, argos: ForeignCity } });
+  world.call('argos', 'writes to athens', (city) => {
+    if (city instanceof ForeignCity) city.leap(5e9);
+    city.write('athens');
+  });
+  world.run().call('athens', 'works', (city) => city.work());
+  world.call('athens', 'writes to argos', (city) => city.write('argos'));
+  laws.check(world.trace, 'clock');
+}
 
 /** Checks `compare` with a table of timestamps. */
 export function compared(table: string): void {

@@ -25,6 +25,21 @@ export const laws = new Laws<Event, Past, 'clock' | 'order'>({
         ];
       }
       const clock = `${event.by}'s clock`;
+      const first =
+        event.letter &&
+        past.find(({ stamp, letter }) => same(letter, event.letter) && same(stamp, event.stamp));
+      if (first !== undefined) {
+        return [
+          `${event.by} read the same letter twice, and both arrivals got time ${time}. Each arrival is an event of its own.`,
+          first,
+        ];
+      }
+      if (time === before && cause.does === 'reads' && event.does !== 'reads') {
+        return [
+          `${event.by} read a letter at time ${time}, and its next event got the same time. The clock has to move on from there.`,
+          cause,
+        ];
+      }
       if (time === before) {
         return [`${clock} stayed at ${time} when ${did}. Every event needs a later time.`, cause];
       }
@@ -56,7 +71,8 @@ export const laws = new Laws<Event, Past, 'clock' | 'order'>({
 /** The event before it in the same city, and the writing of its letter. */
 function causesOf({ by, letter }: Event, past: Past): Past {
   const before = past.findLast((each) => each.by === by);
-  const writing = past.find(({ does, stamp }) => does === 'writes' && same(stamp, letter));
+  const writing =
+    letter && past.find(({ does, stamp }) => does === 'writes' && same(stamp, letter));
   return [before, writing].filter((each) => each !== undefined);
 }
 

@@ -11,9 +11,10 @@ import {
   type Trace,
   type TraceEvent,
 } from '#harness';
-import { cities, City } from './cities.ts';
+import { cities, City, ForeignCity } from './cities.ts';
 import { compared } from './figures.ts';
 import { laws } from './laws.ts';
+import { compareLookalikes } from './lookalikes.ts';
 
 const deeds = listOf(
   40,
@@ -48,9 +49,11 @@ export const covers = percentsOf(situations);
 export const anyLetters = (law: 'clock' | 'order', table = '') =>
   given(faultPlans({ processes: cities }), deeds, (faults, all) => {
     const world = simulate({
-      processes: Object.fromEntries(cities.map((id) => [id, City])),
+      processes: Object.fromEntries(cities.map((id) => [id, id === 'argos' ? ForeignCity : City])),
       faults,
     });
+    // A fault plan rarely repeats a letter that was really sent.
+    for (const from of cities) world.setFate(from, 'byzantium', 1, { copiesAfterMs: [1, 80] });
     for (const { atMs, city, to } of all) {
       world.callAt(atMs, city, labelOf(city, to), (process) =>
         city === to ? process.work() : process.write(to),
@@ -58,6 +61,9 @@ export const anyLetters = (law: 'clock' | 'order', table = '') =>
     }
     const { trace } = world.run();
     laws.check(trace, law);
-    if (table !== '') compared(table);
+    if (table !== '') {
+      compared(table);
+      compareLookalikes(all.length);
+    }
     cover(situations, trace);
   });
