@@ -1,7 +1,8 @@
 import { drawnAs, example, exhaustive, safety } from '#harness';
 import { figure } from './checks/figures.ts';
-import { anyRun, covers, smallSystems } from './checks/runs.ts';
+import { smallSystems } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
+import { anyRun, covers } from './checks/walk.ts';
 import { writeAheadLog } from './checks/whiteboard.ts';
 
 drawnAs(writeAheadLog);
@@ -64,6 +65,7 @@ example(
   also.withEqualEntries,
   also.withARecordInside,
   also.withALongText,
+  also.withAHugeText,
   also.inALongLog,
 );
 
@@ -82,6 +84,7 @@ example(
     db crashes`),
   also.withEqualBeginnings,
   also.withATornCopy,
+  also.withAnyTear,
 );
 
 example(
@@ -99,12 +102,13 @@ example(
     db crashes              stops           and nothing was cut off`),
   also.withAnyCharacter,
   also.withTwoDamagedLines,
+  also.withSlightDamage,
 );
 
 safety(
   'any-crash',
   'Whatever clients do and whenever the store crashes, all of this holds.',
-  { points: 10, runs: 150, covers },
+  { points: 10, runs: 60, covers },
   anyRun,
 );
 

@@ -10,7 +10,7 @@ export default alsoRight(
       [
         "return line.slice(0, line.lastIndexOf(' '));",
         `try {
-    return (JSON.parse(line) as [string, string])[1];
+    return String((JSON.parse(line) as unknown[])[1]);
   } catch {
     return '';
   }`,

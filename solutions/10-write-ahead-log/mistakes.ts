@@ -24,7 +24,7 @@ export default mistakes({
     this.entries.push`,
       ],
     ],
-    breaks: 'survives-crashes',
+    breaks: 'flush-first',
     lesson: 'A flush saves everything that was written before it, and nothing after it.',
   },
   'forgets that entries have stopped waiting': {
@@ -93,7 +93,7 @@ export default mistakes({
       "this.entries.splice(index);\n    this.file.cut(this.entries.map(toRecord).join('').length);\n    this.file.flush();",
       'this.entries.splice(index);',
     ],
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson: 'They come back after the next restart.',
   },
   'removes entries without a flush': {
@@ -158,7 +158,7 @@ export default mistakes({
   'cuts the log off at any bad record': {
     classic: true,
     edit: [
-      `if (lines.slice(whole.length).some(isWhole)) throw new Damaged(\`line \${torn + 1}\`);\n`,
+      `if (lines.slice(whole.length).some(endsWhole)) throw new Damaged(\`line \${torn + 1}\`);\n`,
       '',
     ],
     breaks: 'damage-is-reported',
@@ -201,10 +201,10 @@ export default mistakes({
   },
   'cuts off a torn write before it looks for damage': {
     edit: [
-      'if (lines.slice(whole.length).some(isWhole))',
+      'if (lines.slice(whole.length).some(endsWhole))',
       `this.file.cut(lines.map((line) => \`\${line}\\n\`).join('').length);
     this.file.flush();
-    if (lines.slice(whole.length).some(isWhole))`,
+    if (lines.slice(whole.length).some(endsWhole))`,
     ],
     breaks: 'damage-is-reported',
     lesson:
@@ -217,7 +217,7 @@ export default mistakes({
         'const whole = lines.filter(isWhole);',
       ],
       [
-        `if (lines.slice(whole.length).some(isWhole)) throw new Damaged(\`line \${torn + 1}\`);\n`,
+        `if (lines.slice(whole.length).some(endsWhole)) throw new Damaged(\`line \${torn + 1}\`);\n`,
         '',
       ],
     ],
@@ -225,7 +225,7 @@ export default mistakes({
     lesson: 'An entry only makes sense after all those before it.',
   },
   'calls every torn write damage': {
-    edit: ['if (lines.slice(whole.length).some(isWhole))', 'if (torn >= 0)'],
+    edit: ['if (lines.slice(whole.length).some(endsWhole))', 'if (torn >= 0)'],
     breaks: 'torn-write',
     lesson:
       'Torn writes at the end are normal, because the plug can be pulled at any time. Then nobody has heard of them, and the store has to start again without help.',
@@ -300,5 +300,11 @@ export default mistakes({
     edit: ["line.lastIndexOf(' ')", "line.indexOf(' ')"],
     breaks: 'survives-crashes',
     lesson: 'Entries can contain spaces. The checksum is behind the last one.',
+  },
+  'believes that a line break is never damaged': {
+    edit: ['.some(endsWhole)', '.some(isWhole)'],
+    breaks: 'damage-is-reported',
+    lesson:
+      'The last two lines become one bad line, which looks torn. But it ends in a whole record, and a torn line never does.',
   },
 });

@@ -37,7 +37,7 @@ export class Log {
     const lines = this.file.read().split('\n').slice(0, -1);
     const torn = lines.findIndex((line) => !isWhole(line));
     const whole = torn < 0 ? lines : lines.slice(0, torn);
-    if (lines.slice(whole.length).some(isWhole)) throw new Damaged(`line ${torn + 1}`);
+    if (lines.slice(whole.length).some(endsWhole)) throw new Damaged(`line ${torn + 1}`);
     this.entries = whole.map(toEntry);
     this.truncateFrom(whole.length);
   }
@@ -54,6 +54,11 @@ function toEntry(line: string): string {
 
 function isWhole(line: string): boolean {
   return `${line}\n` === toRecord(toEntry(line));
+}
+
+/** A damaged line break joins two lines, so a whole record can begin anywhere in a line. */
+function endsWhole(line: string): boolean {
+  return line.split('').some((_, start) => isWhole(line.slice(start)));
 }
 
 // ── Nothing to write below this line ─────────────────────────────────────────────────────────────

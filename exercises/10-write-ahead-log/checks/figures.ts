@@ -57,8 +57,13 @@ export function figure(text: string, losses = LOSSES): () => void {
   const rows = rowsOf(text);
   return () => {
     for (const [i, loss] of losses.entries()) {
-      const stage = () => new Desk(withLoss(newWorld(), loss), { ...MANNERS[i] });
-      play(rows, [stage, stage]);
+      const world = withLoss(newWorld(), loss);
+      const stage = () => new Desk(withLoss(newWorld(), loss));
+      // Twice at once, so that two stores can't share anything.
+      if (i === 0 && losses.length > 1) play(rows, [stage, stage]);
+      else play(rows, [() => new Desk(world, { ...MANNERS[i] })]);
+      // If there was nothing to tear, the other crashes are the same.
+      if (loss === 'torn-tail' && world.trace.all('forgot').length === 0) return;
     }
   };
 }
@@ -126,9 +131,9 @@ export class Desk implements Stage {
     },
     has: ({ what }) => {
       for (let i = 0; i < Number.parseInt(what, 10); i++) {
-        // Each of them twice in a row.
+        // Each of them twice in a row, and most of them in one flush.
         const value = TEXTS[Math.floor(i / 2) % TEXTS.length] ?? recordIn(this.#world.trace);
-        this.#says('alice', { type: 'set', key: 'z', value }, ARRIVES_MS);
+        this.#says('alice', { type: 'set', key: 'z', value }, i < 10 ? ARRIVES_MS : 0);
       }
       this.#runs(FLUSHED_MS);
     },
@@ -143,12 +148,14 @@ export class Desk implements Stage {
     },
     flushes: () => {
       const { log } = this.#runs(FLUSHED_MS);
-      const silent = log.find(({ isSafe, told }) => isSafe && !told);
-      if (silent === undefined || this.#isRough) return;
+      const isDown =
+        this.#world.trace.all('crash').length > this.#world.trace.all('restart').length;
+      const silent = log.find(({ told }) => !told);
+      if (silent === undefined || isDown) return;
       hangs(
         this.#world,
         'db',
-        `db flushed its log, but ${silent.client} never heard that ${silent.text} was saved. After a flush, all entries have to be in \`entries\`, the old ones first.`,
+        `db called flush(), but ${silent.client} never heard that ${named(silent.text)} was saved. After a flush, all entries have to be in \`entries\`, the old ones first.`,
       );
     },
     rewinds: ({ who, what }) => {
@@ -174,10 +181,36 @@ export class Desk implements Stage {
   damagesCharacter(at: number, into?: string): void {
     const old = this.file.charAt(at);
     const other = into ?? String.fromCodePoint(1 + (old.codePointAt(0) ?? 0));
+    if (other === old) return;
     const name = (text: string) => (text === '\n' ? 'a line break' : `“${visible(text)}”`);
     this.damages(`${name(old)} into ${name(other)}`, (text) => {
       return text.slice(0, at) + other + text.slice(at + 1);
     });
+  }
+
+  /** Only so many characters of the last write reach the disk. False if it's flushed, or no longer than that. */
+  tears(kept: number, hasGarbage: boolean): boolean {
+    const last = this.#world.trace.events.findLast(({ kind }) =>
+      ['append', 'write', 'flush'].includes(kind),
+    );
+    if (last?.kind !== 'append' || last.key !== 'log' || kept >= last.text.length) return false;
+    const lost = last.text.length - kept;
+    this.#world.call('db', 'the power fails in mid-write', (db) => {
+      if (!(db instanceof Store)) return;
+      const { file } = db.log;
+      file.disk.write('log', file.read().slice(0, -lost) + '▒'.repeat(hasGarbage ? lost : 0));
+    });
+    this.#restarts(undefined);
+    return true;
+  }
+
+  /** Plays lines of a figure that have no answers. */
+  plays(...deeds: readonly string[]): this {
+    play(
+      deeds.map((deed) => ({ deed, answers: new Map() })),
+      [() => this],
+    );
+    return this;
   }
 
   damages(what: string, change: (text: string) => string): void {
@@ -197,9 +230,13 @@ export class Desk implements Stage {
     this.#judge();
     const notes = trace.all('note').filter(({ index }) => index >= length);
     const did = notes.at(-1)?.text.replace(/^stops.*/s, 'stops') ?? 'nothing';
-    const [found = '', left = ''] = notes.map((note) => `${diskAt(trace, note)['log']}`);
+    const [found = '', left = ''] = (did === 'stops' ? notes : []).map(
+      (note) => `${diskAt(trace, note)['log']}`,
+    );
     if (did === 'stops' && !left.startsWith(found)) {
-      this.#misses(
+      fails(
+        this.#world,
+        'db',
         'db reported damage, but it had cut off the end of its log before that. Leave the file as it is.',
       );
     }
@@ -245,6 +282,9 @@ export const TEXTS: readonly (string | undefined)[] = [
   '  indented',
   'long '.repeat(200),
   '',
+  'C:\\new\\',
+  '"a"\t#1;$&%20',
+  'Cafe\u0301 ▒ ',
   ...new Set(VALUES.flatMap((values) => Object.values(values)).map(String)),
 ];
 

@@ -9,6 +9,7 @@ import {
   when,
 } from '#harness';
 import {
+  DAMAGE,
   type Deed,
   deedsIn,
   type Entry,
@@ -24,10 +25,15 @@ import { named } from './visible.ts';
 const early: Law<Deed, Past> = (deed, past) => {
   const { by, does, client, to } = deed;
   const entry = named(deed.entry ?? '');
-  if (does === 'says rewound' && past.isDirty) {
+  if (
+    does === 'says rewound' &&
+    (past.isDirty || past.isUntouched) &&
+    (to ?? 0) < past.log.length
+  ) {
+    const undone = past.isDirty ? 'flushed that' : 'changed its file';
     const gone = textsOf(past.log.slice(to));
     return [
-      `${by} told ${client}${when(deed)} that it had removed ${gone}, but hadn't flushed that. A crash could bring back what's gone.`,
+      `${by} told ${client}${when(deed)} that it had removed ${gone}, but hadn't ${undone}. A crash could bring back what's gone.`,
     ];
   }
   const found = past.log[indexOf(past, deed)];
@@ -36,7 +42,8 @@ const early: Law<Deed, Past> = (deed, past) => {
     does === 'shows'
       ? `showed ${client} ${entry}${when(deed)}`
       : `told ${client}${when(deed)} that ${entry} was saved`;
-  return [`${by} ${did}, but hadn't flushed it. If it crashed now, ${entry} would be gone.`];
+  const undone = found.isUnwritten ? 'written it to the file' : 'flushed it';
+  return [`${by} ${did}, but hadn't ${undone}. If it crashed now, ${entry} would be gone.`];
 };
 
 /** Clients hear of their own entries, and see the newest value that counts. */
@@ -73,6 +80,13 @@ const recovered: Law<Deed, Past> = (deed, past, _, trace) => {
   const { by, does, entries = [] } = deed;
   const { log, isDamaged, rewindsTo = Infinity } = past;
   if (does === 'stops' && !isDamaged) {
+    for (const entry of log) {
+      const line = joinedLine(entry, deed, trace);
+      if (line === undefined) continue;
+      return [
+        `${by} appended ${named(entry.text)} in the middle of a line: “${named(line)}”. After a restart, it took that for damage.`,
+      ];
+    }
     return [
       log.every(({ isSafe }) => isSafe)
         ? `${by} reported damage (${deed.where}), but its file is just as it was written.`
@@ -86,8 +100,11 @@ const recovered: Law<Deed, Past> = (deed, past, _, trace) => {
   const [first] = lost;
   if (first === undefined) return undefined;
   if (isDamaged) {
+    const isJoined = trace
+      ?.all('step')
+      .some(({ label }) => label.startsWith(`${DAMAGE} a line break`));
     return [
-      `${by} silently cut off ${textsOf(lost)}. But that was no torn write: its disk had damaged the log, and there were good entries after that. Report the damage instead.`,
+      `${by} silently cut off ${textsOf(lost)}. But that was no torn write: its disk had damaged ${isJoined ? 'a line break' : 'the log'}, and there were good entries after that. Report the damage instead.`,
       first.told as Deed,
     ];
   }
@@ -152,9 +169,10 @@ function joinedLine({ text }: Entry, { by, index = 0 }: Deed, trace?: Trace): st
   // A log without line breaks has no lines to share.
   if (restart === undefined || !written?.endsWith('\n')) return undefined;
   const own = written.split('\n').find((line) => line.includes(text)) as string;
-  return String(diskAt(trace, restart)['log'])
-    .split('\n')
-    .find((line) => line !== own && line.endsWith(own));
+  const lines = String(diskAt(trace, restart)['log']).split('\n');
+  // A value may be a copy of a record.
+  if (lines.includes(own)) return undefined;
+  return lines.find((line) => line.endsWith(own));
 }
 
 function textsOf(entries: readonly Entry[]): string {

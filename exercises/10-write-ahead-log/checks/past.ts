@@ -26,9 +26,11 @@ export interface Deed extends AnyDeed {
 
 export interface Entry {
   readonly text: string;
-  /** The client who wrote it. */
+  /** The client who wrote it. After a restart, it gets no reply. */
   readonly client?: ProcessId | undefined;
   readonly isDrawn?: true;
+  /** Nothing has gone to the file since it arrived, so a flush doesn't save it. */
+  readonly isUnwritten?: boolean;
   /** It was flushed after it was written. */
   readonly isSafe?: true;
   /** The deed by which somebody first heard of it. From then on, it counts. */
@@ -44,6 +46,8 @@ export interface Past {
   readonly rewindsTo?: number | undefined;
   /** Something was written since then, but not flushed. */
   readonly isDirty?: boolean;
+  /** Nothing was written since then. */
+  readonly isUntouched?: boolean;
   readonly isDamaged?: true;
 }
 
@@ -88,14 +92,25 @@ export function remember(past: Past, deed: Deed): Past {
   switch (does) {
     case 'appends': {
       const isDrawn = !entry.includes('=');
-      return { ...past, log: [...log, { text: entry, client, ...(isDrawn && { isDrawn }) }] };
+      return {
+        ...past,
+        log: [...log, { text: entry, client, isUnwritten: true, ...(isDrawn && { isDrawn }) }],
+      };
     }
-    case 'writes':
-      return past.rewindsTo === undefined ? past : { ...past, isDirty: true };
-    case 'flushes':
-      return { ...past, isDirty: false, log: log.map((each) => ({ ...each, isSafe })) };
+    case 'writes': {
+      const written = log.map((each) =>
+        each.isUnwritten ? { ...each, isUnwritten: false } : each,
+      );
+      return { ...past, log: written, isUntouched: false, isDirty: past.rewindsTo !== undefined };
+    }
+    case 'flushes': {
+      const flushed = log.map((each): Entry =>
+        each.isSafe || each.isUnwritten ? each : { ...each, isSafe },
+      );
+      return { ...past, isDirty: false, log: flushed };
+    }
     case 'rewinds':
-      return { ...past, rewindsTo: to };
+      return { ...past, rewindsTo: to, isUntouched: to < log.length };
     case 'says rewound': {
       const gone = log.slice(to).map(({ text }): Deed => ({ ...deed, entry: text }));
       const removed = [...past.removed, ...gone];
@@ -110,8 +125,14 @@ export function remember(past: Past, deed: Deed): Past {
     }
     case 'recovers': {
       // Now readers can see all of them.
-      const back = entries.map((text, i): Entry => ({ told: deed, ...log[i], text, isSafe }));
-      return { ...past, log: back, rewindsTo: undefined, isDirty: false };
+      const back = entries.map((text, i): Entry => ({
+        told: deed,
+        ...log[i],
+        client: undefined,
+        text,
+        isSafe,
+      }));
+      return { ...past, log: back, rewindsTo: undefined, isUntouched: false, isDirty: false };
     }
     case 'is damaged':
       return { ...past, isDamaged: true };

@@ -52,6 +52,11 @@ export const withALongText = figure(`
     db crashes
     db crashes`);
 
+/** Its length has five digits. */
+export function withAHugeText(): void {
+  new Desk(newWorld()).plays(`alice sets a=${'long'.repeat(2_500)}`, 'db flushes', 'db crashes');
+}
+
 /** The log already has many entries, and most of them look odd. */
 const before = Math.max(...MANNERS.map((manner) => manner.before)) + 10;
 export const inALongLog = figure(
@@ -117,29 +122,44 @@ export const withATornCopy = figure(`
 
 /** The disk damages any one character, be it in an entry, in a checksum, a length or a line break. */
 export function withAnyCharacter(): void {
-  const start = rowsOf(`
-                            db
-    alice sets b=red
-    bob sets a=blue
-    db flushes              saved`);
-  const rest = rowsOf(`
-                            db
-    db crashes              stops
-    db crashes              stops`);
-  const others = rowsOf(`
-                            db
-    alice sets c=green
-    bob sets d=gold
-    db flushes              saved`);
-  const desk = () => new Desk(newWorld());
-  const probe = desk();
-  play(start, [() => probe]);
-  for (const at of probe.file.split('').keys()) {
-    for (const into of [undefined, '\n']) {
-      const damaged = desk();
-      play([...start, ...others], [() => damaged]);
-      damaged.damagesCharacter(at, into);
-      play(rest, [() => damaged]);
+  const start = () =>
+    new Desk(newWorld()).plays('alice sets b=red', 'bob sets a=blue', 'db flushes');
+  for (const at of start().file.split('').keys()) {
+    for (const into of [undefined, '\n', at % 2 === 0 ? '▒' : '9']) {
+      const desk = start().plays('alice sets c=green', 'db flushes');
+      desk.damagesCharacter(at, into);
+      desk.plays('db crashes', 'db crashes');
+    }
+  }
+}
+
+/** Damage far from both ends of the log, and damage that a lenient comparison overlooks. */
+export function withSlightDamage(): void {
+  for (const [others, damage] of [
+    [25, 'blue into glue'],
+    [0, 'blue into Blue'],
+    [0, 'blue  into blue\t'],
+  ] as const) {
+    const many = `db has ${others} entries`;
+    new Desk(newWorld()).plays(
+      many,
+      'alice sets a=blue ',
+      many,
+      'bob sets b=red',
+      'db flushes',
+      `its disk turns ${damage}`,
+      'db crashes',
+    );
+  }
+}
+
+/** A write can end after any character, and the rest may be garbage. */
+export function withAnyTear(): void {
+  for (const hasGarbage of [false, true]) {
+    for (let kept = 0; ; kept++) {
+      const desk = new Desk(newWorld()).plays('alice sets a=blue', 'db flushes', 'bob sets b=red');
+      if (!desk.tears(kept, hasGarbage)) break;
+      desk.plays('alice sets c=green', 'db flushes', 'db crashes');
     }
   }
 }
