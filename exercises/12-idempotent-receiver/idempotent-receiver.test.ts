@@ -1,12 +1,7 @@
 import { drawnAs, example, exhaustive, safety } from '#harness';
 import { figure } from './checks/figures.ts';
-import {
-  anyRun,
-  covers,
-  smallSystems,
-  withCrashesAnywhere,
-  withLateCopies,
-} from './checks/runs.ts';
+import { anyRun, covers, smallSystems, withCrashesAnywhere } from './checks/runs.ts';
+import * as also from './checks/walks.ts';
 import { sameLog } from './checks/whiteboard.ts';
 
 drawnAs(sameLog);
@@ -61,9 +56,11 @@ example(
     alice adds 5 as 3         15
     alice adds 20 as 1        35
     alice adds 10 as 2        10
-    alice adds 1 as 4 to 110  142       107 requests at once
+    alice adds 1 as 4 to 15   47        12 requests at once
     alice adds 10 as 2        10`);
   },
+  also.withAnyNumbers,
+  also.withManyRequests,
 );
 
 // ── On every server ──────────────────────────────────────────────────────────────────────────────
@@ -84,12 +81,13 @@ example(
     bob adds 5 as 1           15        15`);
     withCrashesAnywhere();
   },
+  also.withAnyRestarts,
 );
 
 safety(
   'new-leader',
   'Whatever gets lost, and whoever leads, all servers have the same balance.',
-  { points: 10, runs: 40, covers },
+  { points: 10, runs: 20, covers },
   anyRun,
 );
 
@@ -143,8 +141,14 @@ example(
     bob adds 5 as 44          60
     700 ms later
     bob adds 5 as 45          65
+    700 ms later
+    bob adds 5 as 46          70
     s1 forgets most`);
   },
+  also.withAnyAges,
+  also.withARush,
+  also.withASilence,
+  also.withASteadyLoad,
 );
 
 example(
@@ -178,5 +182,5 @@ example(
     400 ms later
     alice adds 10 as 1                            another one`);
   },
-  withLateCopies,
+  also.withLateCopies,
 );

@@ -306,7 +306,7 @@ export default mistakes({
       ['= { reply, at };', '= { reply, at: first };'],
     ],
     breaks: 'forgets',
-    lesson: 'Each request has its own half a second in which it may come again.',
+    lesson: 'Each request has its own second in which it may come again.',
   },
 
   // ── At the same place in the log ─────────────────────────────────────────────────────────────
@@ -381,5 +381,26 @@ export default mistakes({
     breaks: 'same-time',
     lesson:
       "A timer runs by the server's own clock, and a restart stops it. So each server forgets at another place in the log.",
+  },
+  'forgets after half a session': {
+    edit: ['at - done.at > sessionMs', 'at - done.at > sessionMs / 2'],
+    breaks: 'forgets',
+    lesson: 'A client may ask again until the last ms of the session.',
+  },
+  'forgets the lower numbers with an old request': {
+    edit: [
+      'delete this.state.done[request];',
+      `{
+        const [client, seq] = request.split(/ (?=\\d+$)/);
+        for (let lower = 0; lower <= Number(seq); lower++) delete this.state.done[client + ' ' + lower];
+      }`,
+    ],
+    breaks: 'forgets',
+    lesson: 'A lower number can be younger, because requests overtake each other.',
+  },
+  'takes the time 0 for no time': {
+    edit: ['at - done.at > sessionMs', 'done.at && at - done.at > sessionMs'],
+    breaks: 'forgets',
+    lesson: '0 is a time like any other, so that request has to go as well.',
   },
 });

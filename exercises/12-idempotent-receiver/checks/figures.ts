@@ -11,25 +11,22 @@ import {
   violated,
 } from '#harness';
 import { asks, cluster, type World } from './cluster.ts';
+import { FORGOTTEN_MS } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
 import { isSame } from './server.ts';
 
 /** Plays a schedule as it's drawn, and in other manners. */
 export function figure(text: string): void {
   const { columns, rows } = readFigure(text);
+  const kiosks = text.includes('kiosks') ? ['kiosk', '1kiosk', ...KIOSKS] : ['kiosk1'];
   play(
     rows,
-    manners.map((manner) => () => new Bank(columns, manner)),
+    manners.map((manner) => () => new Bank(columns, ['alice', 'bob', ...kiosks], manner)),
   );
 }
 
 /** There are no values here, so only the numbers and restarts differ. */
-const manners = MANNERS.filter(
-  ({ before }, i) => MANNERS.findIndex((other) => other.before === before) === i,
-);
-
-/** The brief's limit. */
-const FORGOTTEN_MS = 3_000;
+const manners = MANNERS.slice(0, 2);
 
 const KIOSKS = Array.from({ length: 30 }, (_, i) => `kiosk${i + 1}`);
 
@@ -41,8 +38,7 @@ class Bank implements Stage {
   readonly #manner: Manner;
   readonly #down = new Set<ProcessId>();
 
-  constructor(servers: readonly ProcessId[], manner: Manner) {
-    const clients = ['alice', 'bob', 'kiosk', '1kiosk', ...KIOSKS];
+  constructor(servers: readonly ProcessId[], clients: readonly ProcessId[], manner: Manner) {
     this.#servers = servers;
     this.#manner = manner;
     this.#world = cluster(servers, clients);

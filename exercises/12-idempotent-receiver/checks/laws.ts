@@ -8,7 +8,6 @@ import {
   type Trace,
   when,
 } from '#harness';
-import type { Request } from '../idempotent-receiver.ts';
 import { type Handled, isLate, isSame, isTick, type Saved } from './server.ts';
 
 /** A server handled an entry of the log. */
@@ -17,47 +16,43 @@ export interface Deed extends AnyDeed, Handled {}
 /** Everything that was handled, in the order of the log. */
 export type Past = readonly Deed[];
 
+/** The balance before an entry. The past has been judged, so any server's will do. */
+function balanceBefore(past: Past, n: number): number {
+  return past.findLast((each) => each.n < n)?.balance ?? 0;
+}
+
 /** What every server has to reply to an entry, and the balance that it has to have then. */
-function rightAt(past: Past, n: number): Pick<Deed, 'reply' | 'balance'> {
-  const first = new Map<string, { readonly request: Request; readonly reply: unknown }>();
-  let [done, balance] = [0, 0];
-  let reply: unknown;
-  for (const each of past) {
-    const { n: next, request } = each;
-    // Several servers handle the same entry.
-    if (next !== done + 1 || next > n) continue;
-    done++;
-    const name = `${request.client} ${request.seq}`;
-    const before = first.get(name);
-    if (before === undefined) {
-      reply = balance += request.command;
-      first.set(name, { request, reply });
-    } else if (isLate(request, before.request)) {
-      // It may count again, or not. But all servers have to do the same as the first one that handled it.
-      ({ reply, balance } = each);
-    } else {
-      reply = before.reply;
-    }
-  }
-  return { reply, balance };
+function rightFor(deed: Deed, past: Past): Pick<Deed, 'reply' | 'balance'> {
+  const { n, request } = deed;
+  const other = past.findLast((each) => each.n <= n);
+  if (other?.n === n) return other;
+  const before = balanceBefore(past, n);
+  const after = before + request.command;
+  const first = past.find((each) => isSame(each.request, request));
+  if (first === undefined) return { reply: after, balance: after };
+  // A late copy may count again, or not. The first server that handles it decides for all.
+  if (isLate(request, first.request) && [before, after].includes(deed.balance)) return deed;
+  return { reply: first.reply, balance: before };
 }
 
 /** Each request has one effect, and always gets the same reply. So all servers agree. */
 function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
   const { by, n, request, reply, balance } = deed;
   const { client, seq, command } = request;
-  const right = rightAt([...past, deed], n);
+  const right = rightFor(deed, past);
   if (reply === right.reply && balance === right.balance) return undefined;
 
   const its = `${client}'s request ${seq}`;
-  const before = rightAt(past, n - 1).balance;
+  const before = balanceBefore(past, n);
   const earlier = past.filter((each) => each.n < n);
   const own = earlier.filter((each) => each.by === by);
   const isCopy = (each: Deed) => isSame(each.request, request);
   const first = own.find(isCopy) ?? earlier.find(isCopy);
   const other = past.find((each) => each.n === n);
   if (first !== undefined && other !== undefined && isLate(request, first.request)) {
-    const [knew, forgot] = balance === before ? [by, other.by] : [other.by, by];
+    const [knew, forgot] = (command === 0 ? reply !== balance : balance === before)
+      ? [by, other.by]
+      : [other.by, by];
     const again = `When ${its} came again after ${request.at - first.request.at} ms`;
     const differ = `${again}, ${knew} still knew it, and ${forgot} had forgotten it.`;
     return [`${differ}${whyOnly(deed, past, trace)}`, first, other];
@@ -123,7 +118,10 @@ function whyTwice(deed: Deed, first: Deed, past: Past, trace?: Trace): string {
   if (clock !== '') return `.${clock}`;
   const between = [...past.filter((each) => each.n > first.n && each.n < n), { n, request }];
   const tick = between.find((each) => isTick(first.request.at, each.request.at));
-  if (tick !== undefined) return `, after expire(${tick.request.at}).`;
+  if (tick !== undefined) {
+    const { at } = tick.request;
+    return `, after expire(${at}), when it was only ${at - first.request.at} ms old.`;
+  }
   const others = new Set(between.slice(0, -1).map((each) => each.n)).size;
   return others < MANY ? '.' : `, after ${others} other requests.`;
 }
@@ -138,10 +136,11 @@ export const laws = new Laws<Deed, Past, 'once'>({
     if (!('n' in about && 'request' in about)) return [];
     return [{ by, ...(about as Handled), ...(at !== undefined && { at, index }) }];
   },
-  remember: (past, deed) =>
-    past.some(({ by, n }) => by === deed.by && n === deed.n)
-      ? past
-      : [...past, deed].toSorted((a, b) => a.n - b.n || Number(a.by > b.by) - Number(a.by < b.by)),
+  remember: (past, deed) => {
+    const at = past.findLastIndex(({ by, n }) => n < deed.n || (n === deed.n && by <= deed.by));
+    const isKnown = past[at]?.n === deed.n && past[at].by === deed.by;
+    return isKnown ? past : past.toSpliced(at + 1, 0, deed);
+  },
   showDisk,
   laws: { once },
 });

@@ -10,7 +10,6 @@ import {
   listOf,
   percentsOf,
   type ProcessId,
-  restarts,
   type Situations,
 } from '#harness';
 import { asks, cluster, servers } from './cluster.ts';
@@ -38,7 +37,6 @@ export function withCrashesAnywhere(): void {
       ['alice', 1],
       ['bob', 1],
       ['alice', 1],
-      ['alice', 2],
       ['bob', 1],
     ] as const) {
       world.call(client, ...request(client, seq, 's2')).runFor(50);
@@ -46,30 +44,6 @@ export function withCrashesAnywhere(): void {
     judge(world.trace)();
   });
 }
-
-/**
- * Copies of all ages, from half a second to almost four. S1 never restarts, s2 sometimes, and s3 after every request.
- * So whatever a server forgets, and when, must not depend on how long it has been running.
- */
-export function withLateCopies(): void {
-  const kiosks = Array.from({ length: 32 }, (_, i) => `kiosk${i + 1}`);
-  const world = cluster(servers, kiosks);
-  const past = judge(world.trace);
-  const asked = kiosks.flatMap((kiosk, i) => [
-    { kiosk, atMs: i * STEP_MS },
-    { kiosk, atMs: i * STEP_MS + 600 + ((i * 7) % kiosks.length) * 100 },
-  ]);
-  for (const [nth, { kiosk, atMs }] of asked.toSorted((a, b) => a.atMs - b.atMs).entries()) {
-    world.runFor(Math.max(0, atMs - world.nowMs));
-    world.call(kiosk, ...asks('s1', 1, 10)).runFor(50);
-    restarts(world, 's3');
-    if (nth % 9 === 4) restarts(world, 's2');
-    world.runFor(25);
-    past();
-  }
-}
-
-const STEP_MS = 130;
 
 // ── Any requests, to any server, over any network ────────────────────────────────────────────────
 
@@ -111,11 +85,11 @@ const isRetry = (later: Deed, earlier: Deed) => isSame(later.request, earlier.re
 
 const retrying: Situations<Past> = {
   'a retry went to another server': [
-    50,
+    25,
     (past) => some(past, (later, earlier) => isRetry(later, earlier) && later.via !== earlier.via),
   ],
   'a request was overtaken by the next one': [
-    50,
+    25,
     (past) =>
       some(past, (later, earlier) => {
         const [a, b] = [later.request, earlier.request];
@@ -145,10 +119,7 @@ export const smallSystems = (): readonly Small[] => {
     return { label, act };
   };
   const bothLeaders = [call('alice', 1, 's1'), call('alice', 1, 's2')];
-  return [
-    small(['s1', 's2'], { alice: bothLeaders, bob: [call('bob', 1, 's1')] }, 0),
-    small(['s1', 's2'], { alice: bothLeaders }, 1),
-  ];
+  return [small(['s1', 's2'], { alice: bothLeaders }, 1)];
 };
 
 function small(

@@ -1,0 +1,60 @@
+import { type Trace, violated } from '#harness';
+import type { Past } from './laws.ts';
+import type { Saved } from './server.ts';
+
+/** The brief's limit. */
+export const FORGOTTEN_MS = 3_000;
+
+/** No time and no request number is a multiple of this amount, so a reply can be recognised on disk. */
+export const LARGE = 1_000_000;
+
+/** The state that a server has just saved has no name and no reply that only old requests have. */
+export function checkForgotten(trace: Trace, past: Past): void {
+  const write = savesIn(trace).at(-1);
+  if (write === undefined) return;
+  const { at: now, state } = write.value as Saved;
+  const text = JSON.stringify(state);
+  const numbers = new Set(text.match(/\d+/g)?.map(Number));
+  const young = past.filter(({ request }) => now - request.at <= FORGOTTEN_MS);
+  for (const {
+    reply,
+    balance,
+    request: { command },
+  } of young) {
+    for (const each of [reply, balance, command, balance - command])
+      numbers.delete(Math.abs(Number(each)));
+  }
+  for (const { by, request, reply, index = 0 } of past.slice(0, -young.length).toReversed()) {
+    const { client, seq, at } = request;
+    const isSilent = !young.some((each) => each.request.client.includes(client));
+    const hasName = isSilent && text.includes(client);
+    if (!hasName && !(Number(reply) >= LARGE && numbers.has(Number(reply)))) continue;
+    const what = hasName
+      ? `${client}, whose last request`
+      : `its reply to ${client}'s request ${seq}, which`;
+    violated(
+      `${by} still remembers ${what} got into the log at ${at} ms. It should be gone after expire(${now}).`,
+      trace,
+      trace.at(index),
+      write,
+    );
+  }
+}
+
+/** Under a steady load, the state stops growing. Its numbers may get longer. */
+export function checkSteady(trace: Trace): void {
+  const saves = savesIn(trace);
+  const sizes = saves.map(({ value }) => JSON.stringify(value).replaceAll(/\d+/g, '0').length);
+  const half = Math.floor(sizes.length / 2);
+  if (Math.min(...sizes.slice(-half / 2)) <= Math.max(...sizes.slice(0, half))) return;
+  const last = saves.at(-1);
+  violated(
+    `${last?.process}'s state keeps growing, although requests come at a steady rate. Something stays when a request is forgotten.`,
+    trace,
+    last,
+  );
+}
+
+function savesIn(trace: Trace) {
+  return trace.all('write').filter(({ key }) => key === 'saved');
+}

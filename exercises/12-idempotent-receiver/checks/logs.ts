@@ -1,0 +1,83 @@
+import { RunStopped } from '#harness';
+import type { Request } from '../idempotent-receiver.ts';
+import { LARGE } from './forgetting.ts';
+
+export interface Step extends Request {
+  /** Whether a server restarts before this request. */
+  readonly isRestart?: boolean;
+}
+
+/** Names that are easy to mix up, and some with separators in it. */
+export const NAMES = [
+  'alice',
+  'alice',
+  'alice',
+  'Alice',
+  'alice1',
+  'bob',
+  'till /|,_#.-:1',
+  'till /|,_#.-:2',
+];
+/** In no order as text, and some are the same in 5 or 8 bits. */
+const NUMBERS = [0, 1, 2, 3, 9, 10, 11, 33, 100, 257];
+
+/** Logs with new requests and copies of earlier ones, in any order. They're the same in every run. */
+export function anyLogs(
+  count: number,
+  startsMs: readonly number[],
+  gapsMs: readonly number[],
+): readonly (readonly Step[])[] {
+  // Park and Miller's generator. An example gets no random numbers from the judge.
+  let seed = count;
+  const pick = <T>(choices: readonly T[]): T => {
+    seed = (seed * 48_271) % 0x7f_ff_ff_ff;
+    return choices[seed % choices.length] as T;
+  };
+  return Array.from({ length: count }, (_, nth) => {
+    const log: Step[] = [];
+    for (let at = startsMs[nth % startsMs.length] ?? 0; log.length < LENGTH; at += pick(gapsMs)) {
+      const recent = log.slice(-pick([1, 3, 3, LENGTH]));
+      const { client, seq } =
+        recent.length > 0 && pick([true, false])
+          ? pick(recent)
+          : { client: pick(NAMES), seq: pick(NUMBERS) };
+      const first = log.find((each) => each.client === client && each.seq === seq);
+      const command = first?.command ?? LARGE * pick([1, 1, 2, 3, 0, -1]);
+      log.push({ client, seq, command, at, isRestart: pick([true, false, false, false]) });
+    }
+    return log;
+  });
+}
+
+const LENGTH = 20;
+
+/** The same log with one more copy of each request, this long after the first. */
+export function withCopies(log: readonly Step[], afterMs: number): readonly Step[] {
+  const copies = log
+    .filter(
+      (step) => step === log.find((each) => each.client === step.client && each.seq === step.seq),
+    )
+    .map((step) => ({ ...step, at: step.at + afterMs, isRestart: false }));
+  return [...log, ...copies].toSorted((a, b) => a.at - b.at);
+}
+
+/** Runs a check. If it fails, it fails with only those steps that it takes. */
+export function checkShortest(log: readonly Step[], check: (log: readonly Step[]) => void): void {
+  const fails = (steps: readonly Step[]): boolean => {
+    try {
+      check(steps);
+      return false;
+    } catch (error) {
+      // Code that throws or never ends isn't tried again.
+      if (error instanceof RunStopped) throw error;
+      return true;
+    }
+  };
+  if (!fails(log)) return;
+  let shortest = log;
+  for (const [i, step] of [...log.entries()].toReversed()) {
+    const simpler = [shortest.toSpliced(i, 1), shortest.with(i, { ...step, isRestart: false })];
+    shortest = simpler.find(fails) ?? shortest;
+  }
+  check(shortest);
+}

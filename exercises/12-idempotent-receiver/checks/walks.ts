@@ -1,0 +1,161 @@
+import { type ProcessId, Puppet, restarts, simulate, type Simulation } from '#harness';
+import { sessionMs } from '../idempotent-receiver.ts';
+import { checkForgotten, checkSteady, FORGOTTEN_MS, LARGE } from './forgetting.ts';
+import { judge, type Past } from './laws.ts';
+import { anyLogs, checkShortest, NAMES, type Step, withCopies } from './logs.ts';
+import { isTick, type Saved, Server } from './server.ts';
+
+const LONGEST_GAP_MS = 100_000;
+
+/** Hands a log straight to some servers, without clients or a network. Only the last server restarts. */
+class Feed {
+  readonly world: Simulation<Server | Puppet>;
+  readonly past: () => Past;
+  readonly #servers: readonly ProcessId[];
+  #n = 0;
+  #at = 0;
+
+  constructor(servers: readonly ProcessId[] = ['s1'], kind = Server) {
+    const processes = Object.fromEntries(servers.map((id) => [id, kind]));
+    this.#servers = servers;
+    this.world = simulate<Server | Puppet>({ processes, clients: { log: Puppet }, latencyMs: 0 });
+    this.past = judge(this.world.trace);
+  }
+
+  takes(log: readonly Step[]): this {
+    const { world } = this;
+    for (const { client, seq, command, at, isRestart } of log) {
+      // The servers' own time lags after a long silence, in case they have timers.
+      world.runFor(Math.min(at - this.#at, LONGEST_GAP_MS));
+      this.#at = at;
+      if (isRestart) restarts(world, this.#servers.at(-1) as ProcessId);
+      const entry = {
+        type: 'entry',
+        n: ++this.#n,
+        request: { client, seq, command, at },
+        via: 'log',
+      };
+      world.call('log', `entry ${entry.n}`, (puppet) => {
+        if (puppet instanceof Puppet) for (const id of this.#servers) puppet.say(id, entry);
+      });
+      world.runFor(0);
+      this.past();
+    }
+    return this;
+  }
+}
+
+/** They end within the first second, so nobody has to forget anything. */
+const quickLogs = () => anyLogs(4, [0], [0, 0, 1, 20]).map((log) => withCopies(log, 500));
+/** Their times begin at 0, or get another digit. */
+const slowLogs = (count: number) =>
+  anyLogs(count, [0, 8_000, 1, 98_500], [0, 1, 99, 200, 400, 700]);
+
+export function withAnyNumbers(): void {
+  // Numbers that end alike, and amounts that a 32-bit integer can't hold.
+  const odd = [0.5, 5e9, 1].map((command, i) => ({
+    client: 'bob',
+    seq: [1, 1_001, 1_025][i] ?? 0,
+    command,
+    at: 1,
+  }));
+  const alike = [...new Set(NAMES)].map((client) => ({ client, seq: 2, command: 1, at: 1 }));
+  for (const log of [odd, alike]) new Feed().takes(withCopies(log, 1));
+  for (const log of quickLogs()) {
+    const calm = log.map((step) => ({ ...step, isRestart: false }));
+    checkShortest(calm, (steps) => new Feed().takes(steps));
+  }
+}
+
+export function withAnyRestarts(): void {
+  for (const log of quickLogs()) checkShortest(log, (steps) => new Feed().takes(steps));
+}
+
+/** Each request comes again at the last moment, and has to be gone in time. */
+export function withAnyAges(): void {
+  for (const log of slowLogs(12)) checkShortest(withCopies(log, sessionMs - 1), checkForgets);
+  // A request that never comes again.
+  for (const log of slowLogs(4)) checkShortest(log, checkForgets);
+}
+
+/** Alice fills each second without a request, because a server may count the calls of `expire`. */
+function checkForgets(log: readonly Step[], kind = Server): void {
+  const feed = new Feed(['s1'], kind);
+  const { world } = feed;
+  const takes = (step: Step): void => {
+    const isExpired = isTick(world.nowMs, step.at);
+    feed.takes([step]);
+    if (isExpired) checkForgotten(world.trace, feed.past());
+  };
+  let seq = 300;
+  const fillsUntil = (ms: number): void => {
+    while (world.nowMs + 1_000 < ms)
+      takes({ client: 'alice', seq: ++seq, command: LARGE, at: world.nowMs + 1_000 });
+  };
+  for (const [i, step] of log.entries()) {
+    if (i > 0) fillsUntil(step.at);
+    takes(step);
+  }
+  fillsUntil(world.nowMs + FORGOTTEN_MS + 2_000);
+}
+
+const RUSH_MS = 900;
+
+/** Doesn't save its state during a rush, in which it never crashes. Copying it each time would take too long. */
+class Rushed extends Server {
+  override saveAll(saved: Saved): void {
+    super.saveAll(saved.at === RUSH_MS ? { ...saved, state: {} as Saved['state'] } : saved);
+  }
+}
+
+/** Many requests at once, and then the first of them again. */
+function rush(againAt: number): readonly Step[] {
+  const request = (seq: number, at = RUSH_MS): Step => ({ client: 'bob', seq, command: 1, at });
+  return [...Array.from({ length: 260 }, (_, i) => request(i + 1)), request(1, againAt)];
+}
+
+/** More than a small cache holds. */
+export function withManyRequests(): void {
+  new Feed(['s1'], Rushed).takes(rush(950));
+}
+
+/** All of them expire at once. */
+export function withARush(): void {
+  checkForgets(rush(1_000), Rushed);
+}
+
+/** What was there before a long silence has to go, too. After it, times need more than 32 bits. */
+export function withASilence(): void {
+  const feed = new Feed().takes([{ client: 'bob', seq: 1, command: LARGE, at: 1 }]);
+  const log = [1, 2, 3, 4, 5].map((seq) => ({
+    client: 'alice',
+    seq,
+    command: LARGE,
+    at: 5e9 + seq * 999,
+  }));
+  checkForgotten(feed.takes(withCopies(log, 500)).world.trace, feed.past());
+}
+
+export function withASteadyLoad(): void {
+  const log = Array.from({ length: 60 }, (_, i) => ({
+    client: 'bob',
+    seq: i + 1,
+    command: 1,
+    at: i * 500,
+  }));
+  checkSteady(new Feed().takes(log).world.trace);
+}
+
+/** Late copies of all ages. s1 never restarts, and s2 sometimes does, or before every request. */
+export function withLateCopies(): void {
+  for (const [i, log] of slowLogs(12).entries()) {
+    const late = withCopies(log, sessionMs + i * 170).map((step) =>
+      i % 4 === 3 ? { ...step, isRestart: true } : step,
+    );
+    checkShortest(late, (steps) => {
+      const feed = new Feed(['s1', 's2']);
+      if (i >= 8) feed.world.boot().stepClock('s2', i % 2 === 0 ? 2_500 : -2_500);
+      feed.takes(steps);
+    });
+  }
+}
