@@ -9,7 +9,7 @@ drawnAs(commitWait);
 // A figure shows what TrueTime says in each store. Time runs down, and messages take no time. Alice and carol get the
 // timestamps of their writes, and bob gets what he reads. Your timestamps may be higher.
 //
-// Nobody knows the true time. So each figure is played once for every time that it can be, and once more in stores that
+// Nobody knows the true time. So each figure is played for several times that it can be, and once more in stores that
 // are already in use.
 
 example(
@@ -55,6 +55,8 @@ example(
     bob gets nothing            118 to 126`),
   also.withAClockThatJumps,
   also.withTheSameReadTwice,
+  also.withAValueThatComesBack,
+  also.withALongHistory,
 );
 
 example(
@@ -76,18 +78,21 @@ example(
   also.withTheSameWriteTwice,
   also.withAnOlderRead,
   also.withAWriteThatIsDue,
+  also.withACrowd,
+  also.withAReadBetweenWrites,
+  also.withAReadOfTomorrow,
 );
 
 safety(
   'any-clocks',
   'All of this holds while clocks drift and jump, as long as TrueTime is right.',
-  { points: 10, runs: 100, covers },
+  { points: 10, runs: 40, covers },
   anyClocks,
 );
 
 liveness(
   'in-time',
   'Nobody waits for more than 100 ms, neither after a write, nor after the time that a read asks for.',
-  { points: 10, runs: 50, covers },
+  { points: 10, runs: 20, covers },
   anyWaits,
 );

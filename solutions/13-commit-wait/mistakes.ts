@@ -269,4 +269,31 @@ ${waitForRead}`,
     lesson:
       "It's safe, but every write pays for it. TrueTime says exactly how long is long enough.",
   },
+  'keeps no version of a value that it has had before': {
+    edit: [
+      'this.versions.findLast(',
+      'this.versions.filter((each, i, all) => all.findIndex(({ value }) => value === each.value) === i).findLast(',
+    ],
+    breaks: 'reads-the-past',
+    lesson: 'After x, y and x, the value is x. Every write is a version of its own.',
+  },
+  'skips a null that was written': {
+    edit: [
+      '({ timestamp }) => timestamp <= time',
+      '({ timestamp, value }) => value !== null && timestamp <= time',
+    ],
+    breaks: 'reads-the-past',
+    lesson: 'A client who writes null wants the old value gone.',
+  },
+  'looks at the clock less and less often': {
+    edit: [
+      ['  versions: Version[] = [];', '  versions: Version[] = [];\n  pauseMs = 1;'],
+      [
+        "this.setTimer('look again', 1);",
+        "this.setTimer('look again', this.pauseMs++);\n    else this.pauseMs = 1;",
+      ],
+    ],
+    breaks: 'in-time',
+    lesson: 'While one read waits for a distant time, the pauses grow. New writes pay for that.',
+  },
 });

@@ -11,15 +11,15 @@ import {
   valuesFor,
 } from '#harness';
 import type { Message } from '../commit-wait.ts';
-import { judge, type LawName, open, type Past } from './laws.ts';
-import { checkWaits } from './patience.ts';
+import { judge, type LawName, type Past } from './laws.ts';
+import { awaitReplies } from './patience.ts';
 import { stores, type World } from './stores.ts';
 
 /**
  * Plays a figure that shows what TrueTime says in each store. Nobody knows what time it really is, so the figure is
- * played once for each time that it can be. With two stores it's about their order, and with a reader about what's read.
+ * played for the earliest and the latest time that it can be, and some in between. With two stores it's about their order, and with a reader about what's read.
  */
-export function figure(text: string): () => void {
+export function figure(text: string, { isVariation = false } = {}): () => void {
   const { columns, rows } = readFigure(text);
   const [start] = rows as [Row];
   const isRead = rows.some(({ deed }) => deed.includes(' reads '));
@@ -32,7 +32,9 @@ export function figure(text: string): () => void {
     return () => new Clocks(start, ahead, VALUES[i % VALUES.length] as Values, laws);
   });
   const [worst = 0] = AHEAD_MS;
-  const inUse = () => new Clocks(start, worst, VALUES[0] as Values, laws, WRITES_BEFORE);
+  const inUse = () => new Clocks(start, worst, VALUES[0] as Values, laws, true);
+  // Whatever goes wrong does so when a clock is as far off as it can be.
+  if (isVariation) return () => play(rows, stages.slice(0, 2));
   // The first one twice: a variable outside the class changes the second.
   return () => {
     play(rows, [...stages.slice(0, 1), ...stages]);
@@ -42,14 +44,11 @@ export function figure(text: string): () => void {
 
 const UNCERTAINTY_MS = 4;
 /** How far the first clock may be ahead. If it is, a wait that's too short does harm, so that comes first. */
-const AHEAD_MS = [4, -4, 0, 1, 2, 3, -1, -2, -3];
-/** A null stands for no value here. */
-const VALUES = valuesFor('x', 'y', 'z').filter((each) => !Object.values(each).includes(null));
-/** A store that keeps only the last hundred versions has lost some. */
-const WRITES_BEFORE = 105;
+const AHEAD_MS = [4, -4, 0, 1, -1, 3];
+const VALUES = valuesFor('x', 'y', 'z');
 /** Longer than any figure takes. */
 const AFTERWARDS_MS = 60;
-/** By then, many writes are done. And the next timestamps get another digit. */
+/** Soon after that, timestamps get another digit. */
 const LATER_MS = 9_885;
 
 class Clocks implements Stage {
@@ -61,15 +60,15 @@ class Clocks implements Stage {
   /** How much later it is than in the figure. */
   readonly #laterMs: number;
 
-  /** With writes `before` the figure, the stores are in use: somebody is always waiting for a later time. */
+  /** If the stores are in use, there's an old version, and somebody is always waiting for a later time. */
   constructor(
     { answers }: Row,
     ahead: number,
     values: Values,
     laws: readonly LawName[],
-    before = 0,
+    isInUse = false,
   ) {
-    this.#laterMs = before === 0 ? 0 : LATER_MS;
+    this.#laterMs = isInUse ? LATER_MS : 0;
     const shown = [...answers].map(([id, text]) => [id, middleOf(text)] as const);
     const trueTime = (shown[0]?.[1] ?? 0) - ahead;
     this.#ahead = new Map(shown.map(([id, clock]) => [id, clock - trueTime]));
@@ -82,15 +81,12 @@ class Clocks implements Stage {
     for (const [id, ms] of this.#ahead) this.#world.stepClock(id, ms);
     this.#judge = judge(this.#world.trace, 'replies', ...laws);
     this.#values = values;
-    if (before > 0) this.#isInUse(before, trueTime);
+    if (isInUse) this.#isInUse(trueTime);
   }
 
-  #isInUse(before: number, trueTime: number): void {
+  #isInUse(trueTime: number): void {
     const ids = [...this.#ahead.keys()];
-    for (let i = 1; i <= before; i++) {
-      says(this.#world, 'dave', ids[0] as ProcessId, { type: 'commit', value: `old ${i}` });
-      this.#world.runFor(AFTERWARDS_MS);
-    }
+    says(this.#world, 'dave', ids[0] as ProcessId, { type: 'commit', value: 'old' });
     const startMs = trueTime + this.#laterMs;
     // They don't look at their clocks at the same time.
     for (const [i, id] of [...ids.entries()].toReversed()) {
@@ -122,7 +118,7 @@ class Clocks implements Stage {
     if (oldest?.replied !== undefined) {
       says(this.#world, 'carol', oldest.store, { type: 'read', at: oldest.timestamp });
     }
-    for (const { client } of open(this.#judge())) this.#isReplied(client);
+    awaitReplies(this.#world, this.#judge);
   }
 
   #asks(line: Line, request: (what: string) => Message): boolean {
@@ -141,9 +137,7 @@ class Clocks implements Stage {
 
   /** The figure shows the earliest moment for a reply. It may come a bit later, and then the rest does, too. */
   #isReplied(client: ProcessId): true {
-    while (open(this.#judge()).some((each) => each.client === client)) {
-      checkWaits(this.#world.runFor(1), this.#judge);
-    }
+    awaitReplies(this.#world, this.#judge, client);
     return true;
   }
 

@@ -54,7 +54,7 @@ export interface Past {
   readonly says: Readonly<Record<ProcessId, Interval>>;
 }
 
-/** A reply goes to the client that asked. It may come twice. */
+/** A reply goes to the client that asked, and only once. */
 const replies: Law<Deed, Past> = ({ store, client = '', message }, { writes, reads }) => {
   if (message?.type !== 'committed' && message?.type !== 'answer') return undefined;
   const [all, what, did] =
@@ -69,8 +69,21 @@ const replies: Law<Deed, Past> = ({ store, client = '', message }, { writes, rea
           `what the value was at ${message.at}`,
           'asked for that time',
         ];
+  const own = all.filter((each) => each.store === store && each.client === client);
+  if (own.some(({ replied }) => replied === undefined)) return undefined;
   const askers = all.filter((each) => each.store === store).map((each) => each.client);
-  if (askers.includes(client)) return undefined;
+  const waiting = writes.find(
+    (each) => each.store === store && each.client === client && !each.replied,
+  );
+  if (message.type === 'committed' && waiting !== undefined) {
+    return [
+      `${store} told ${client} ${what}, but ${client} had written ${show(waiting.value)}.`,
+      waiting.asked,
+    ];
+  }
+  const before = own.at(-1)?.replied;
+  if (before !== undefined)
+    return [`${store} told ${client} again ${what}. Each request gets only one reply.`, before];
   const told = `${store} told ${client === store ? 'itself' : client} ${what}`;
   return [
     askers.length > 0
@@ -92,17 +105,44 @@ function tooEarly({ store, value, timestamp, saidThen, replied }: Write): string
 }
 
 /** Until then, nobody sees it. */
-const hides: Law<Deed, Past> = (deed, _, { writes, reads }) => {
-  const write = writes.find(({ replied }) => replied === deed);
-  if (write === undefined) return undefined;
-  const { store, value, timestamp } = write;
-  const early = reads.find((read) => sees(read, write) && timeOf(read.replied) <= timestamp);
-  if (early?.replied === undefined) return undefined;
-  return [
-    `${store} showed ${show(value)} to ${early.client}${when(early.replied)}, although its timestamp, ${timestamp}, wasn't over yet.`,
-    early.replied,
-  ];
+const hides: Law<Deed, Past> = (deed, _, past) => {
+  for (const { read, writes } of answersAfter(deed, past)) {
+    const { store, client, value, at, replied } = read;
+    const seen = lastUpTo(at, writes);
+    if (!replied || !seen || !same(seen.value, value) || seen.timestamp < timeOf(replied)) continue;
+    // An older version may have the same value.
+    const over = writes.filter(({ timestamp }) => timestamp < timeOf(replied));
+    if (same(lastUpTo(at, over)?.value ?? null, value)) continue;
+    return [
+      `${store} showed ${show(value)} to ${client}${when(replied)}, although its timestamp, ${seen.timestamp}, wasn't over yet.`,
+      replied,
+    ];
+  }
+  return undefined;
 };
+
+/** The answers that a reply says something new about, each with the writes of its store. */
+function answersAfter(deed: Deed, past: Past) {
+  const { store, message } = deed;
+  if (message?.type !== 'committed' && message?.type !== 'answer') return [];
+  const writes = past.writes.filter((write) => write.store === store);
+  return (
+    past.reads
+      .filter((read) => read.store === store && read.replied !== undefined)
+      .filter(({ replied }) => message.type === 'committed' || replied === deed)
+      // It may have seen a write whose timestamp nobody knows yet.
+      .filter(({ value }) => !writes.some((write) => !write.replied && same(write.value, value)))
+      .map((read) => ({ read, writes }))
+  );
+}
+
+function lastUpTo(at: number, writes: readonly Write[]): Write | undefined {
+  let last: Write | undefined;
+  for (const write of writes) {
+    if (write.timestamp <= at && write.timestamp > (last?.timestamp ?? -Infinity)) last = write;
+  }
+  return last;
+}
 
 /** If one write was committed before another one began, it has the lower timestamp. */
 const order: Law<Deed, Past> = (deed, _, { writes }) => {
@@ -124,11 +164,11 @@ const order: Law<Deed, Past> = (deed, _, { writes }) => {
 };
 
 /** A read at t sees the last write up to t, also if that's committed only afterwards. */
-const history: Law<Deed, Past> = (deed, _, { writes, reads }) => {
+const history: Law<Deed, Past> = (deed, _, past) => {
   const { store, message } = deed;
-  // A look at the clock changes no answer.
-  if (message === undefined) return undefined;
-  const own = writes.filter((write) => write.store === store);
+  // Only a reply shows something new.
+  if (message?.type !== 'committed' && message?.type !== 'answer') return undefined;
+  const own = past.writes.filter((write) => write.store === store);
   const written = own.find(({ replied }) => replied === deed);
   const twin = own.find((each) => each !== written && each.timestamp === written?.timestamp);
   if (written !== undefined && twin?.replied !== undefined) {
@@ -137,8 +177,8 @@ const history: Law<Deed, Past> = (deed, _, { writes, reads }) => {
       twin.replied,
     ];
   }
-  for (const read of reads) {
-    const breach = read.store === store && read.replied ? wrongAnswer(read, own) : undefined;
+  for (const { read, writes } of answersAfter(deed, past)) {
+    const breach = wrongAnswer(read, writes);
     if (breach !== undefined) return breach;
   }
   return undefined;
@@ -146,13 +186,10 @@ const history: Law<Deed, Past> = (deed, _, { writes, reads }) => {
 
 function wrongAnswer(read: Read, writes: readonly Write[]): Breach<Deed> {
   const { store, client, at, value, replied } = read;
-  const seen = writes.find((write) => sees(read, write));
-  // Until it's committed, nobody knows its timestamp.
-  if (replied === undefined || (seen && !seen.replied)) return undefined;
-  const last = writes
-    .filter(({ timestamp }) => timestamp <= at)
-    .toSorted((a, b) => b.timestamp - a.timestamp)[0];
-  if (last === seen && (seen !== undefined || value === null)) return undefined;
+  const last = lastUpTo(at, writes);
+  if (replied === undefined || same(last?.value ?? null, value)) return undefined;
+  const alike = writes.filter((write) => value !== null && same(write.value, value));
+  const seen = lastUpTo(at, alike) ?? alike[0];
   const what =
     value === null ? `nothing was written by ${at}` : `${show(value)} was the value at ${at}`;
   const answer = `${store} told ${client}${when(replied)} that ${what}`;
@@ -184,11 +221,6 @@ export function isDuring(deed: Deed, { asked, replied }: Request): boolean {
 /** The requests without a reply. */
 export function open({ writes, reads }: Past): readonly Request[] {
   return [...writes, ...reads].filter(({ replied }) => replied === undefined);
-}
-
-/** Whether a read returned what this write wrote. */
-function sees({ store, value, replied }: Read, write: Write): boolean {
-  return replied !== undefined && store === write.store && same(value, write.value);
 }
 
 export function isBefore(one: Deed | undefined, other: Deed): boolean {
@@ -237,9 +269,11 @@ function remember(past: Past, deed: Deed): Past {
   const { store, client = '', message, says } = deed;
   const { writes, reads } = past;
   if (says !== undefined) {
-    const hears = (each: Write) =>
-      each.store === store && each.asked.at === deed.at ? { ...each, said: says } : each;
-    return { reads, writes: writes.map(hears), says: { ...past.says, [store]: says } };
+    // Messages take no time, so only the last write can just have arrived.
+    const last = writes.at(-1);
+    const isNew = last?.store === store && last.asked.at === deed.at;
+    const now = isNew ? writes.with(-1, { ...last, said: says }) : writes;
+    return { reads, writes: now, says: { ...past.says, [store]: says } };
   }
   const isOpen = (each: Request) => each.store === store && each.client === client && !each.replied;
   const asked = { store, client, asked: deed, said: past.says[store] };

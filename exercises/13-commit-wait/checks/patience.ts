@@ -1,21 +1,22 @@
 import { neverReplied, stuck } from '#harness';
-import type { Past, Request } from './laws.ts';
+import { open, type Past, type Request } from './laws.ts';
 import type { World } from './stores.ts';
 
 /** More than ten times the uncertainty of any store. */
 const PATIENCE_MS = 100;
 
-/** Writes more than some stores can commit in time, and never waits for a reply. So nobody judges how long that takes. */
-export const STREAMER = 'dave';
+/** A store may commit its writes one by one. With more of them at once, the brief sets no limit. */
+const FEW_WRITES = 3;
 
 /** Nobody waits for long: not after a write, and not after the time that a read is about. */
 export function checkWaits(world: World, judge: () => Past): void {
   const past = judge();
-  const late = [...past.writes, ...past.reads].find(
-    (request) =>
-      request.client !== STREAMER &&
-      (request.replied?.at ?? world.nowMs) - dueMs(request) > PATIENCE_MS,
-  );
+  const late = [...past.writes, ...past.reads].find((request) => {
+    const waitedMs = (request.replied?.at ?? world.nowMs) - dueMs(request);
+    if (waitedMs <= PATIENCE_MS) return false;
+    const queue = queueOf(request, past);
+    return queue <= FEW_WRITES || waitedMs > queue * PATIENCE_MS;
+  });
   if (late === undefined) return;
   const { store, client, asked } = late;
   const { trace } = world.runFor(10 * PATIENCE_MS);
@@ -30,6 +31,27 @@ export function checkWaits(world: World, judge: () => Past): void {
     arrived,
     trace.events[reply?.index ?? -1],
   );
+}
+
+/** Time passes until a client has all its replies, or until all clients have. */
+export function awaitReplies(world: World, judge: () => Past, client?: string): void {
+  const isWaiting = () => open(judge()).some((each) => (client ?? each.client) === each.client);
+  // A client goes on in the very ms of its reply.
+  const stepMs = client === undefined ? 10 : 1;
+  for (let ms = stepMs; isWaiting(); ms += stepMs) {
+    world.runFor(stepMs);
+    if (ms % PATIENCE_MS === 0) checkWaits(world, judge);
+  }
+  checkWaits(world, judge);
+}
+
+/** The number of writes that were waiting in its store when a request became due. */
+function queueOf(request: Request, { writes }: Past): number {
+  const ms = dueMs(request);
+  return writes.filter(
+    ({ store, asked, replied }) =>
+      store === request.store && (asked.at ?? 0) <= ms && ms < (replied?.at ?? Infinity),
+  ).length;
 }
 
 /** The moment from which on a client waits for nothing but the clocks. */

@@ -4,155 +4,185 @@ import {
   given,
   listOf,
   percentsOf,
-  Process,
   type ProcessId,
+  show,
   type Situations,
 } from '#harness';
-import type { Message } from '../commit-wait.ts';
-import { isBefore, isDuring, judge, type Past } from './laws.ts';
-import { checkWaits, STREAMER } from './patience.ts';
-import { stores, type World } from './stores.ts';
+import { isBefore, isDuring, type LawName, type Past } from './laws.ts';
+import { awaitReplies } from './patience.ts';
+import { clients, Visit } from './visit.ts';
 
-// Clients go from store to store without a break, while the clocks drift and jump. But no clock is ever off by more
-// than TrueTime says.
+// Writes, reads and jumps of the clocks follow each other closely. No clock is ever off by more than TrueTime says.
 
-const clients = ['alice', 'bob', 'carol'] as const;
-const places = ['paris', 'tokyo'] as const;
-const uncertainties = { paris: 4, tokyo: 7 } as const;
-const drifts = { paris: 0, tokyo: 1_000 } as const;
-/** Soon after that, timestamps get another digit. */
-const START_MS = 950;
-const RUN_MS = 2_000;
-const FAR_MS = 250;
-/** By then, everybody has done their errands. */
-const STREAM_MS = 1_450;
+type Place = 'paris' | 'tokyo';
 
-interface Errand {
-  readonly client: ProcessId;
-  readonly store: ProcessId;
-  /** How far ahead the time is that a read asks for. A write has none. */
-  readonly ahead?: number;
+interface Setting {
+  readonly paris: number;
+  readonly tokyo: number;
+  /** Times begin at 0, or soon get another digit. */
+  readonly start: number;
 }
 
-const errands = listOf(
-  24,
-  (draw: Draw): Errand => ({
-    client: draw.pick(clients),
-    store: draw.pick(places),
-    // Now and then somebody asks for a time that's far away, or long over.
-    ...(draw.chance(2) && {
-      ahead: draw.chance(8) ? FAR_MS : draw.integer(draw.chance(4) ? -150 : -10, 10),
-    }),
-  }),
-  ({ client, store, ahead }) => `${client} ${ahead === undefined ? 'writes' : 'reads'} in ${store}`,
-);
+const USUAL: Setting = { paris: 4, tokyo: 7, start: 970 };
+const EARLY: Setting = { paris: 4, tokyo: 4, start: 8 };
+const EXACT: Setting = { paris: 0, tokyo: 0, start: 0 };
+const VAGUE: Setting = { paris: 20, tokyo: 12, start: 50 };
 
-interface Jump {
-  readonly atMs: number;
-  readonly store: (typeof places)[number];
-  readonly aheadMs: number;
-}
-
-const jumps = listOf(
-  8,
-  (draw: Draw): Jump => {
-    const store = draw.pick(places);
-    // A clock that drifts needs room for that.
-    const most = uncertainties[store] - Math.abs(drifts[store] * RUN_MS) / 1e6;
-    return { atMs: draw.integer(0, 60), store, aheadMs: draw.pick([-most, most, 0]) };
-  },
-  ({ atMs, store, aheadMs }) =>
-    `at ${START_MS + atMs} ms, the clock in ${store} is set to ${Math.abs(aheadMs)} ms ${aheadMs < 0 ? 'behind' : 'ahead'}`,
-);
-
-/** Somebody writes, and then dave keeps writing. So a store can't wait for a pause. */
-const streams = listOf(
-  1,
-  // In ms. It's no time that could shrink to 0.
-  (draw: Draw) => ({ client: draw.pick(clients), pause: draw.integer(10, 14) }),
-  ({ client, pause }) =>
-    `at ${STREAM_MS} ms ${client} writes, and after that, dave does every ${pause} ms`,
-);
-
-/** Does its errands one after the other. Only if a time is far away, it doesn't wait for the answer. */
-class Client extends Process<Message> {
-  readonly #errands: Errand[];
-  readonly #writer: string;
-  #writes = 0;
-
-  constructor(todo: readonly Errand[], writer: string) {
-    super();
-    this.#errands = [...todo];
-    this.#writer = writer;
-  }
-
-  receive(): void {
-    const next = this.#errands.shift();
-    if (next === undefined) return;
-    const { store, ahead } = next;
-    if (ahead === undefined) this.write(store);
-    else {
-      this.send(store, { type: 'read', at: this.now() + ahead });
-      if (ahead === FAR_MS) this.receive();
-    }
-  }
-
-  write(store: ProcessId): void {
-    this.send(store, { type: 'commit', value: `${this.#writer}${++this.#writes}` });
-  }
-}
-
-/** Each value shows who wrote it, unless all clients write the same ones. */
-function anyRun(jumped: readonly Jump[], todo: readonly Errand[], writer?: string): World {
-  const does = (id: ProcessId) => {
-    const own = todo.filter(({ client }) => client === id);
-    return () => new Client(own, writer ?? id.charAt(0));
-  };
-  const world = stores(
-    uncertainties,
-    Object.fromEntries([...clients, STREAMER].map((id) => [id, does(id)])),
+const settings = (...all: readonly Setting[]) =>
+  listOf(
+    1,
+    (draw: Draw) => draw.pick(all),
+    ({ paris, tokyo }) => `TrueTime allows for ${paris} ms in paris, and ${tokyo} in tokyo`,
   );
-  for (const id of places) world.driftClock(id, drifts[id]);
-  const ahead = { paris: 0, tokyo: 0 };
-  for (const { atMs, store, aheadMs } of jumped.toSorted((a, b) => a.atMs - b.atMs)) {
-    const byMs = aheadMs - ahead[store];
-    ahead[store] = aheadMs;
-    // A clock that's wrong from the start doesn't jump.
-    if (atMs === 0) world.stepClock(store, byMs);
-    else world.faultAt(START_MS + atMs, () => world.stepClock(store, byMs));
-  }
-  for (const id of clients) {
-    world.callAt(START_MS, id, 'begins', (client) => client instanceof Client && client.receive());
-  }
-  return world;
-}
 
-export const anyClocks = given(jumps, errands, (jumped, todo) => {
-  const { trace } = anyRun(jumped, todo).runFor(RUN_MS);
-  cover(situations, judge(trace)());
-});
+type Step = { readonly store: Place; readonly afterMs: number } & (
+  | {
+      readonly does: 'writes';
+      readonly client: ProcessId;
+      readonly value: unknown;
+      readonly waits: boolean;
+    }
+  | { readonly does: 'reads'; readonly client: ProcessId; readonly aheadMs: number }
+  | { readonly does: 'jumps'; readonly side: number }
+);
 
-export const anyWaits = given(jumps, errands, streams, (jumped, todo, streaming) => {
-  const world = anyRun(jumped, todo, 'x');
-  for (const { client, pause } of streaming) {
-    for (let ms = 0; ms < 150; ms += pause) {
-      const id = ms === 0 ? client : STREAMER;
-      world.callAt(
-        STREAM_MS + ms,
-        id,
-        'writes',
-        (each) => each instanceof Client && each.write('tokyo'),
-      );
+const VALUES = [
+  'x',
+  'y',
+  'z',
+  'x',
+  'y',
+  null,
+  0,
+  '0',
+  '',
+  false,
+  { value: 1 },
+  { value: 2 },
+  ['x'],
+];
+/** A client who asks for such a time mustn't hold up the others. */
+const FAR_MS = 150;
+
+const steps = listOf(
+  30,
+  (draw: Draw): Step => {
+    const store = draw.pick<Place>(['paris', 'paris', 'tokyo']);
+    const [afterMs, client] = [draw.pick([0, 0, 0, 0, 1, 2, 5]), draw.pick(clients)];
+    if (draw.chance(4)) return { store, afterMs, does: 'jumps', side: draw.pick([-1, 1]) };
+    if (draw.chance(2))
+      return {
+        store,
+        afterMs,
+        does: 'writes',
+        client,
+        value: draw.pick(VALUES),
+        waits: draw.chance(3),
+      };
+    const aheadMs = draw.chance(8) ? draw.pick([FAR_MS, 30, -30]) : draw.integer(-10, 12);
+    return { store, afterMs, does: 'reads', client, aheadMs };
+  },
+  (step) =>
+    step.does === 'jumps'
+      ? `the clock in ${step.store} is set ${step.side < 0 ? 'back' : 'forward'}`
+      : `${step.client} ${step.does === 'writes' ? `writes ${show(step.value)}` : 'reads'} in ${step.store}`,
+);
+
+/** The usual clock in tokyo drifts. It needs room for that, which lasts for 20 seconds. */
+const DRIFT = { ppm: 100, roomMs: 2 };
+
+function walk(setting: Setting, todo: readonly Step[], ...laws: readonly LawName[]): Visit {
+  const { start, ...most } = setting;
+  const visit = new Visit({ ...most }, ...laws);
+  const { world } = visit;
+  if (most.tokyo === USUAL.tokyo) {
+    world.driftClock('tokyo', DRIFT.ppm);
+    most.tokyo -= DRIFT.roomMs;
+  }
+  // They begin as far apart as they can be.
+  const ahead = { paris: most.paris, tokyo: -most.tokyo };
+  world.stepClock('paris', ahead.paris).stepClock('tokyo', ahead.tokyo).runFor(start);
+  for (const step of todo) {
+    const { store } = step;
+    visit.waits(step.afterMs);
+    if (step.does === 'reads')
+      visit.reads(step.client, store, Math.max(0, world.nowMs + step.aheadMs));
+    else if (step.does === 'writes') {
+      visit.writes(step.client, store, step.value);
+      if (step.waits) visit.awaitsCommit();
+    } else {
+      const byMs = step.side * most[store] - ahead[store];
+      if (byMs !== 0) world.stepClock(store, byMs);
+      ahead[store] += byMs;
     }
   }
-  const follow = judge(world.trace, 'replies');
-  while (world.nowMs < RUN_MS) checkWaits(world.runFor(20), follow);
-  cover(situations, follow());
-});
+  return visit;
+}
+
+export const anyClocks = given(
+  settings(USUAL, USUAL, EARLY, EARLY, EXACT, VAGUE),
+  steps,
+  ([setting = USUAL], todo) => {
+    const visit = walk(setting, todo).settles();
+    cover(situations, visit.past());
+    // In the end, each version is still there.
+    for (const { store, timestamp, replied } of visit.past().writes) {
+      if (replied) visit.reads('bob', store, Math.ceil(timestamp));
+    }
+    visit.settles();
+  },
+);
+
+/** Long enough for a store that looks at its clock less and less often. */
+const VIGIL_MS = 6_000;
+
+/** Requests keep coming while a client waits, so a store can't wait for a pause. Or a read waits for seconds. */
+const endings = listOf(
+  1,
+  // The pause is in ms. It's no time that could shrink to 0.
+  (draw: Draw) => ({
+    kind: draw.chance(15) ? 'vigil' : draw.pick(['writes', 'reads']),
+    pause: draw.pick([1, 4, 14]),
+  }),
+  ({ kind, pause }) =>
+    kind === 'vigil'
+      ? `bob asks for a time ${VIGIL_MS} ms ahead, and alice writes near the end`
+      : `alice writes, and then bob ${kind} every ${pause} ms`,
+);
+
+export const anyWaits = given(
+  settings(USUAL, USUAL, EARLY, EXACT),
+  steps,
+  endings,
+  ([setting = USUAL], todo, ending) => {
+    const visit = walk(setting, todo, 'replies');
+    const { world, past } = visit;
+    awaitReplies(world, past);
+    cover(situations, past());
+    for (const { kind, pause } of ending) {
+      if (kind === 'vigil') {
+        visit.reads('bob', 'paris', world.nowMs + VIGIL_MS).waits(VIGIL_MS - 300);
+        for (const value of ['x', 'y']) visit.writes('alice', 'paris', value).awaitsCommit();
+      } else {
+        visit.writes('alice', 'tokyo', 'x');
+        const nth = past().writes.length - 1;
+        for (
+          let ms = 0;
+          ms < FAR_MS && !visit.waits(pause).past().writes[nth]?.replied;
+          ms += pause
+        ) {
+          if (kind === 'writes') visit.writes('bob', 'tokyo', ms);
+          else visit.reads('bob', 'tokyo', world.nowMs + pause);
+        }
+      }
+      awaitReplies(world, past);
+    }
+  },
+);
 
 const situations: Situations<Past> = {
   'a write began as soon as one elsewhere was committed': [
-    30,
+    1,
     ({ writes }) =>
       writes.some(({ store, asked }) =>
         writes.some((other) => other.store !== store && other.replied?.at === asked.at),

@@ -21,10 +21,13 @@ export function stores(
   clients: Readonly<Record<ProcessId, Client>>,
 ): World {
   const processes = Object.fromEntries(
-    Object.entries(uncertainties).map(([id, ms]) => [id, storeWith(ms)]),
+    Object.entries(uncertainties).map(([id, ms]) => [id, (kinds[ms] ??= storeWith(ms))]),
   );
   return simulate<Process<Message>>({ processes, clients, messages, latencyMs: 0 });
 }
+
+/** By uncertainty. A new class for each run would keep the engine from optimising it. */
+const kinds: Record<number, typeof Store> = {};
 
 /** A store that notes what TrueTime says whenever it gets a request or replies to one. */
 function storeWith(uncertaintyMs: number): typeof Store {

@@ -1,9 +1,13 @@
 import { figure } from './figures.ts';
+import { awaitReplies } from './patience.ts';
+import { Visit } from './visit.ts';
 
 // More schedules for the guarantees that have a figure.
 
+const variation = (text: string) => figure(text, { isVariation: true });
+
 /** A write that comes later may get a lower timestamp, and both are over at the same moment. */
-export const withAClockThatJumps = figure(`
+export const withAClockThatJumps = variation(`
                                 paris
     alice commits x             100 to 108
     paris's clock jumps by -8   92 to 100
@@ -14,7 +18,7 @@ export const withAClockThatJumps = figure(`
     bob gets x                  116 to 124`);
 
 /** He gets an answer to each, even if he asks for the same time twice. */
-export const withTheSameReadTwice = figure(`
+export const withTheSameReadTwice = variation(`
                                 paris
     alice commits x             100 to 108
     bob reads 108
@@ -23,7 +27,7 @@ export const withTheSameReadTwice = figure(`
     bob gets x                  109 to 117`);
 
 /** The same value twice is still two writes, also from one client. Each has a timestamp and a reply of its own. */
-export const withTheSameWriteTwice = figure(`
+export const withTheSameWriteTwice = variation(`
                                 paris
     bob reads 50                100 to 108
     bob gets nothing            100 to 108
@@ -32,7 +36,7 @@ export const withTheSameWriteTwice = figure(`
     carol commits y`);
 
 /** What bob was told about 107 still counts when carol has asked about 50. */
-export const withAnOlderRead = figure(`
+export const withAnOlderRead = variation(`
                                 paris
     bob reads 107               100 to 108
     carol reads 50
@@ -42,10 +46,65 @@ export const withAnOlderRead = figure(`
     alice commits x                             it has to be above 107`);
 
 /** The time of a write is over, but nobody has looked at the clock since. */
-export const withAWriteThatIsDue = figure(`
+export const withAWriteThatIsDue = variation(`
                                 paris
     alice commits x             92 to 100       x gets 100
     alice waits                 95 to 103
     paris's clock jumps by 8    103 to 111      now 100 is over
     bob reads 100
     bob gets x                  103 to 111`);
+
+/** A value that comes back is a new version. */
+export const withAValueThatComesBack = variation(`
+                                paris
+    alice commits x             100 to 108
+    alice commits y             110 to 118
+    alice commits x             120 to 128
+    bob reads 150
+    bob gets x                  151 to 159`);
+
+/** Old versions are still there after many more, and after weeks, when times need more than 31 bits. */
+export function withALongHistory(): void {
+  const visit = new Visit({ paris: 4 }, 'replies', 'history').waits(100);
+  for (let i = 1; i <= 130; i++) {
+    visit.writes('alice', 'paris', `v${i}`);
+    if (i % 10 === 0) awaitReplies(visit.world, visit.past);
+  }
+  // Each pair of pauses gives the times another digit.
+  for (const [i, idleMs] of [0, 2 ** 16, 2 ** 16, 2 ** 19, 2 ** 19, 2 ** 31].entries()) {
+    visit.idles(idleMs).writes('alice', 'paris', `w${i}`);
+    awaitReplies(visit.world, visit.past);
+    for (const nth of [0, 1, 64, -2, -1]) {
+      visit.reads('bob', 'paris', visit.past().writes.at(nth)?.timestamp ?? 0);
+    }
+    awaitReplies(visit.world, visit.past);
+  }
+}
+
+/** Many requests wait at once, and all of them get their replies. */
+export function withACrowd(): void {
+  const visit = new Visit({ paris: 4 }, 'replies', 'history').waits(100);
+  for (let i = 1; i <= 20; i++)
+    visit.writes('alice', 'paris', `v${i}`).reads('bob', 'paris', 104 + i);
+  awaitReplies(visit.world, visit.past);
+}
+
+/** A read at any moment of a write's wait. Right after the commit, the clock goes back, and the next write comes. */
+export function withAReadBetweenWrites(): void {
+  for (let afterMs = 0; afterMs <= 12; afterMs++) {
+    for (const aheadMs of [7, 15]) {
+      const visit = new Visit({ paris: 4 }, 'replies', 'history', 'hides');
+      const world = visit.world.stepClock('paris', 4).runFor(100);
+      visit.writes('alice', 'paris', 'x').waits(afterMs);
+      visit.reads('bob', 'paris', world.nowMs + aheadMs).awaitsCommit();
+      world.stepClock('paris', -8);
+      visit.writes('alice', 'paris', 'y').settles();
+    }
+  }
+}
+
+/** However far away the time of a read is, writes can still come before it. */
+export function withAReadOfTomorrow(): void {
+  const visit = new Visit({ paris: 4 }, 'replies', 'history').waits(100);
+  visit.reads('bob', 'paris', 86_400_000).waits(250).writes('alice', 'paris', 'x').awaitsCommit();
+}
