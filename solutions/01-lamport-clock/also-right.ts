@@ -27,7 +27,7 @@ export default alsoRight(
       ['return this.tick();', 'this.tick();\n    return this.tick();'],
     ],
 
-    'counts in tens, and freezes its timestamps': [
+    'counts in tens until it is late enough, and freezes its timestamps': [
       ['this.time += 1;\n    return {', 'this.time += 10;\n    return Object.freeze({'],
       [
         'process: this.process };\n  }\n\n  /** TODO 2',
@@ -35,7 +35,7 @@ export default alsoRight(
       ],
       [
         'this.time = Math.max(this.time, remote.time) + 1;',
-        'this.time = 10 * Math.floor(Math.max(this.time, remote.time) / 10) + 10;',
+        'do this.time += 10;\n    while (this.time <= remote.time);',
       ],
     ],
   },

@@ -7,7 +7,7 @@ const COMPARE =
 
 export default alsoRight(
   {
-    'has whole numbers for ballots': [
+    'has whole numbers for ballots, and asks only the acceptors that promised': [
       [BALLOT, 'export type Ballot = number;'],
       ["{ round: 0, proposer: '' };", '0;'],
       [
@@ -15,6 +15,14 @@ export default alsoRight(
         'above - (above % 10) + 10 + Number(proposer.at(-1))',
       ],
       [COMPARE, 'return a - b;'],
+      [
+        "this.enter('accept');\n    this.broadcast({ type: 'accept', ballot: this.ballot, value: this.highest.value });",
+        `const promised = [...this.voices];
+    this.enter('accept');
+    for (const id of promised) {
+      this.send(id, { type: 'accept', ballot: this.ballot, value: this.highest.value });
+    }`,
+      ],
     ],
 
     'says no, and jumps above the ballot in its way': [

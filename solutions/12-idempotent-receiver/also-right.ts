@@ -34,7 +34,7 @@ export default alsoRight(
       [
         'const before',
         `for (const [other, done] of Object.entries(this.state.done)) {
-      if (at - done.at >= sessionMs) delete this.state.done[other];
+      if (at - done.at >= 3 * sessionMs / 4) delete this.state.done[other];
     }
     const before`,
       ],

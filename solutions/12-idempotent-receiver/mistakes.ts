@@ -382,10 +382,10 @@ export default mistakes({
     lesson:
       "A timer runs by the server's own clock, and a restart stops it. So each server forgets at another place in the log.",
   },
-  'forgets after half a session': {
-    edit: ['at - done.at > sessionMs', 'at - done.at > sessionMs / 2'],
+  'forgets after a third of a session': {
+    edit: ['at - done.at > sessionMs', 'at - done.at > sessionMs / 3'],
     breaks: 'forgets',
-    lesson: 'A client may ask again until the last ms of the session.',
+    lesson: 'A client may ask again for half a second.',
   },
   'forgets the lower numbers with an old request': {
     edit: [

@@ -81,7 +81,8 @@ export class Duties {
     if (this.#current === undefined) return undefined;
     const { ballot, prepare, accept, promises, votes } = this.#current;
     const [type, asked] = accept.size > 0 ? ['accept', accept] : ['prepare', prepare];
-    if (asked.size < this.#ids.length) {
+    // As in the paper, the value may go only to those that promised.
+    if (type === 'accept' ? !this.#isMajority(asked) : asked.size < this.#ids.length) {
       return `p2 sent its ${type} for ballot ${name(ballot)} only to ${list([...asked.keys()])}. Ask all acceptors, because any of them may be down.`;
     }
     if (accept.size === 0 && this.#isMajority(promises)) {

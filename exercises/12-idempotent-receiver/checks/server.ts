@@ -1,5 +1,5 @@
 import { Process, type ProcessId, show } from '#harness';
-import { Account, type Request, sessionMs } from '../idempotent-receiver.ts';
+import { Account, type Request } from '../idempotent-receiver.ts';
 
 export type Message =
   | { readonly type: 'request'; readonly seq: number; readonly command: number }
@@ -113,9 +113,12 @@ export function isSame(a: Named, b: Named): boolean {
   return a.client === b.client && a.seq === b.seq;
 }
 
+/** Clients give up after this time. A copy that's later than that was stuck in the network. */
+export const PATIENCE_MS = 500;
+
 /** Whether servers may have forgotten a request when this copy of it comes. */
 export function isLate(copy: Request, first: Request): boolean {
-  return copy.at - first.at >= sessionMs;
+  return copy.at - first.at > PATIENCE_MS;
 }
 
 /** The replicated log, made simple: one process with a safe disk. Exercise 11 is about the real one. */

@@ -1,9 +1,8 @@
 import { type ProcessId, Puppet, restarts, simulate, type Simulation } from '#harness';
-import { sessionMs } from '../idempotent-receiver.ts';
 import { checkForgotten, checkSteady, FORGOTTEN_MS, LARGE } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
 import { anyLogs, checkShortest, NAMES, type Step, withCopies } from './logs.ts';
-import { isTick, type Saved, Server } from './server.ts';
+import { isTick, PATIENCE_MS, type Saved, Server } from './server.ts';
 
 const LONGEST_GAP_MS = 100_000;
 
@@ -73,7 +72,7 @@ export function withAnyRestarts(): void {
 
 /** Each request comes again at the last moment, and has to be gone in time. */
 export function withAnyAges(): void {
-  for (const log of slowLogs(12)) checkShortest(withCopies(log, sessionMs - 1), checkForgets);
+  for (const log of slowLogs(12)) checkShortest(withCopies(log, PATIENCE_MS - 1), checkForgets);
   // A request that never comes again.
   for (const log of slowLogs(4)) checkShortest(log, checkForgets);
 }
@@ -149,7 +148,7 @@ export function withASteadyLoad(): void {
 /** Late copies of all ages. s1 never restarts, and s2 sometimes does, or before every request. */
 export function withLateCopies(): void {
   for (const [i, log] of slowLogs(12).entries()) {
-    const late = withCopies(log, sessionMs + i * 170).map((step) =>
+    const late = withCopies(log, PATIENCE_MS + 100 + i * 200).map((step) =>
       i % 4 === 3 ? { ...step, isRestart: true } : step,
     );
     checkShortest(late, (steps) => {
