@@ -25,9 +25,11 @@ export function keep<D extends ElectionDeed>(
   key: string,
   deed: D,
 ): Elections<D> {
-  const now = { ...past, [key]: deed };
-  if (deed.at !== undefined) return now;
-  return Object.fromEntries(Object.entries(now).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  if (deed.at !== undefined) return { ...past, [key]: deed };
+  const now: Record<string, D> = {};
+  for (const each of [...Object.keys(past), key].sort())
+    now[each] = each === key ? deed : (past[each] as D);
+  return now;
 }
 
 /**
