@@ -64,10 +64,8 @@ type Small = Exploration<RaftServer, Past, 'send' | 'note'>;
 export const smallSystems = (): readonly Small[] => [
   // With four, a vote that counts twice would make a majority.
   small({ s1: [1], s2: [1], s3: [1], s4: [1] }, { timeouts: 1, copies: 1 }),
-  // Two campaigns, in one term or in two, with different logs.
-  small({ s1: [1, 1, 2, 2], s2: [1, 3], s3: [1] }, { timeouts: 2 }),
-  // Two campaigns, all logs alike, and a crash at any moment.
-  small({ s1: [1], s2: [1], s3: [1] }, { timeouts: 2, crashes: 1 }),
+  // Two campaigns, in one term or in two, and a crash at any moment. The longest log is behind.
+  small({ s1: [1, 3], s2: [1, 3], s3: [1, 1, 2] }, { timeouts: 2, crashes: 1 }),
 ];
 
 /** A cluster with these logs. The budgets say what may happen, and how often. */

@@ -102,10 +102,15 @@ export function deedsIn(event: Happened): readonly Deed[] {
   const message = event.message as Message;
   const { type, term } = message;
   if (kind === 'deliver') {
-    const leader = type === 'AppendEntries' && from !== undefined ? { whom: from } : {};
-    return [{ does: 'hears', by, term, ...leader, ...place }];
+    const isLeader = type === 'AppendEntries' && from !== undefined;
+    return [
+      isLeader
+        ? { does: 'hears', by, term, whom: from, at, index }
+        : { does: 'hears', by, term, at, index },
+    ];
   }
-  const says: Deed = { does: 'says', by, term, ...place };
+  const says: Deed =
+    at === undefined ? { does: 'says', by, term } : { does: 'says', by, term, at, index };
   if (type === 'RequestVote') return [{ ...says, does: 'votes', whom: by }, says];
   if (type === 'AppendEntries') return [says, { ...says, does: 'beats' }];
   const isVote = type === 'RequestVoteReply' && message.voteGranted && to !== undefined;
