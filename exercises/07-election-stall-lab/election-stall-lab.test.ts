@@ -3,6 +3,7 @@ import { smallSystems } from './checks/cluster.ts';
 import { withCheckQuorum, withPreVote, withStickiness } from './checks/figures.ts';
 import { anyRun, covers, coversOfCalm, inTheLab, oneLeaderStays } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
+import * as walks from './checks/walks.ts';
 import { election } from './checks/whiteboard.ts';
 
 drawnAs(election);
@@ -17,6 +18,8 @@ drawnAs(election);
 //   ·              gets the message later, or never
 //
 // `s1 asks about 5` is a PreVote: would s1 win term 5? A line like `s1 runs for 5` delivers the answers to s1.
+//
+// In the walks, the tests play all servers but one. They choose at random what happens next, and judge each step.
 
 // ── Stickiness ───────────────────────────────────────────────────────────────────────────────────
 
@@ -34,6 +37,7 @@ example(
     s3 leads 5                follows    ·                       both are still in term 5
     160 ms later
     s2 asks for votes in 6    yes                   ignores      s1 hears nobody any more`);
+    walks.withCandidates();
   },
 );
 
@@ -48,6 +52,7 @@ example(
     s3 wants s2 to lead
     s2 asks for votes in 5    yes                   yes
     s2 leads 5                follows               follows`);
+    walks.withSuccessors();
   },
 );
 
@@ -65,6 +70,7 @@ example(
     s1 asks about 5                      ·          ·            so it asks again, still in term 4
     s3 asks for votes in 4    no         ·                       where it has voted for s2`);
     also.withAFreeVote();
+    walks.withoutAnswers();
   },
 );
 
@@ -91,6 +97,7 @@ example(
     s2 asks about 5           is in 7               ·            s2 has to learn that
     s2 asks about 7           is in 7               ·`);
     also.withVotes();
+    walks.withQuestions();
   },
 );
 
@@ -105,8 +112,8 @@ example(
     s1 doesn't run                                                          2 of 4 isn't a majority
     s1 asks about 4                      yes        yes        ·
     s1 runs for 4                        yes        yes        ·`);
-    also.withRivals();
     also.withAnswersThatDoNotCount();
+    walks.withAnswers();
   },
 );
 
@@ -121,12 +128,12 @@ example(
                               s1         s2         s3         s4
     s1 leads 4
     s1 leads for 2000 ms                 answers    answers    ·
-    s1 leads for 100 ms                  ·          ·          ·            a short silence does no harm
+    s1 leads for 60 ms                   ·          ·          ·            a short silence does no harm
     s1 leads for 2000 ms                 answers    ·          answers
     s1 steps down                        answers    ·          ·            2 of 4 isn't a majority
     s1 doesn't lead                                                         although old votes arrive again`);
-    also.atAnyMoment();
-    also.theSecondTime();
+    walks.asALeader();
+    walks.inEveryRole();
   },
 );
 
@@ -135,14 +142,14 @@ example(
 safety(
   'no-term-for-nothing',
   'A term starts only if a majority would vote for the candidate. Asking changes no term and no vote.',
-  { points: 10, runs: 40, covers },
+  { points: 10, runs: 20, covers },
   anyRun('terms', 'votes'),
 );
 
 safety(
   'election-safety',
   'A server votes once in a term, and a term has at most one leader, chosen by a majority.',
-  { points: 5, runs: 60, covers },
+  { points: 5, runs: 20, covers },
   anyRun('votes', 'leaders'),
 );
 

@@ -34,7 +34,7 @@ export default alsoRight(
 
     'stays silent while it has a leader': [
       'const { nextTerm } = request;',
-      'const { nextTerm } = request;\n    if (this.isLeaderAlive()) return;',
+      'const { nextTerm } = request;\n    if (this.isLeaderAlive() && nextTerm > this.currentTerm) return;',
     ],
 
     'counts pre-votes by term': [

@@ -308,4 +308,36 @@ export default mistakes({
     lesson:
       'Now s1 wins and everything works again, but an entry that a majority has is gone. The stall was the better choice.',
   },
+  'ignores the timeout in its settings': {
+    edit: ['< this.settings.electionTimeoutMs.min', '< 150'],
+    breaks: 'leader-alive',
+    lesson: 'Operators tune the timeouts. Loyalty has to last as long as the shortest one.',
+  },
+  'repeats a yes although its leader is back': {
+    edit: [
+      [
+        'preVotes = new Set<ProcessId>();',
+        'preVotes = new Set<ProcessId>();\n  granted = new Map<ProcessId, number>();',
+      ],
+      [
+        'this.isUpToDate(request) && !this.isLeaderAlive();',
+        'this.isUpToDate(request) && (this.granted.get(from) === nextTerm || !this.isLeaderAlive());\n    if (voteGranted) this.granted.set(from, nextTerm);',
+      ],
+    ],
+    breaks: 'would-vote',
+    lesson:
+      "A pre-vote isn't a vote. It only holds for the moment, so each question gets a new answer.",
+  },
+  'adds an old answer to a new one': {
+    edit: [
+      ["'check-quorum', this.settings.electionTimeoutMs.max", "'check-quorum', 590"],
+      [
+        'this.answered.add(from);',
+        'this.answered.add(from);\n    if (2 * this.answered.size > this.everyone.length) this.watchQuorum();',
+      ],
+    ],
+    breaks: 'check-quorum',
+    lesson:
+      'A majority is as old as its oldest answer. A timer that starts at the newest one runs out too late.',
+  },
 });

@@ -16,6 +16,12 @@ import { FIRST_TERM, lawsFor, type Past } from './laws.ts';
 
 export const servers = ['s1', 's2', 's3', 's4', 's5'] as const;
 export const OPERATOR = 'operator';
+export const noRemedies: Settings = {
+  ...allRemedies,
+  stickiness: false,
+  preVote: false,
+  checkQuorum: false,
+};
 
 /** The terms of the entries of each server's log. */
 export type Logs = Readonly<Record<ProcessId, readonly number[]>>;
@@ -51,15 +57,7 @@ export const messages: readonly Message[] = [
 /** A cluster whose servers have lived before, and have these logs; and an operator that can send a leader. */
 export function cluster(logs: Logs, options: Options = {}): World {
   const { settings = allRemedies, faults = [], firstTerm: currentTerm = FIRST_TERM } = options;
-  class Member extends RaftServer {
-    override get settings(): Settings {
-      return settings;
-    }
-
-    protected override setTimer(timer: string, ms: number): void {
-      super.setTimer(timer, options.isPatient && timer === 'election' ? 1e9 : ms);
-    }
-  }
+  const Member = memberWith(settings, options.isPatient);
   return simulate<RaftServer | Puppet<Message>>({
     processes: Object.fromEntries(
       Object.entries(logs).map(([id, log]) => [id, () => new Member({ currentTerm, log })]),
@@ -70,6 +68,26 @@ export function cluster(logs: Logs, options: Options = {}): World {
     faults: within(Object.keys(logs), faults),
   });
 }
+
+/** The attempt with these settings. A new class for each run would keep V8 from optimising its methods. */
+export function memberWith(settings: Settings, isPatient = false): typeof RaftServer {
+  const key = JSON.stringify([settings, isPatient]);
+  const Member =
+    members.get(key) ??
+    class extends RaftServer {
+      override get settings(): Settings {
+        return settings;
+      }
+
+      protected override setTimer(timer: string, ms: number): void {
+        super.setTimer(timer, isPatient && timer === 'election' ? 1e9 : ms);
+      }
+    };
+  members.set(key, Member);
+  return Member;
+}
+
+const members = new Map<string, typeof RaftServer>();
 
 // ── Every order of events, in systems small enough to try them all ───────────────────────────────
 

@@ -23,8 +23,8 @@ import {
   voteOf,
 } from '#harness';
 import {
-  allRemedies,
   type AppendEntriesReply,
+  heartbeatMs,
   type Message,
   type PreVote,
   type PreVoteReply,
@@ -32,30 +32,21 @@ import {
   type RequestVoteReply,
   type Settings,
 } from '../election-stall-lab.ts';
-import { cluster, type Logs, OPERATOR, type World } from './cluster.ts';
+import { cluster, type Logs, noRemedies, OPERATOR, type World } from './cluster.ts';
+import { PATIENCE_MS, SHORT_SILENCE_MS } from './duties.ts';
 import { FIRST_TERM, lawsFor, type Past } from './laws.ts';
 
-const none: Settings = { ...allRemedies, stickiness: false, preVote: false, checkQuorum: false };
+export const withStickiness = figureWith({ ...noRemedies, stickiness: true });
+export const withPreVote = figureWith({ ...noRemedies, preVote: true });
+export const withCheckQuorum = figureWith({ ...noRemedies, checkQuorum: true });
 
-export const withStickiness = figureWith({ ...none, stickiness: true });
-export const withPreVote = figureWith({ ...none, preVote: true });
-export const withCheckQuorum = figureWith({ ...none, checkQuorum: true });
-export const withAllThree = figureWith(allRemedies);
-
-/**
- * Plays a schedule as it's drawn, and fails where an attempt does something else. `twice` then plays it once
- * more in the same cluster, some terms later: nothing may be left over from the first time.
- */
+/** Plays a schedule as it's drawn, and fails where an attempt does something else. */
 function figureWith(settings: Settings) {
-  const playFigure = (drawn: Figure) => {
+  return (text: string) => {
+    const drawn = readFigure(text);
     const stages = [0, 1, 2].map((turn) => () => new Cluster(drawn, settings, turn));
     play(drawn.rows, stages);
   };
-  const twice = (text: string) => {
-    const { columns, rows } = readFigure(text);
-    playFigure({ columns, rows: [...rows, { deed: 'again', answers: new Map() }, ...rows] });
-  };
-  return Object.assign((text: string) => playFigure(readFigure(text)), { twice });
 }
 
 /** Servers on a network that holds everything back until the figure lets it arrive. */
@@ -69,7 +60,7 @@ class Cluster implements Stage {
   readonly #world: World;
   readonly #judge: () => Past;
   /** How many terms came before those of the figure. */
-  #before: number;
+  readonly #before: number;
 
   constructor({ columns, rows }: Figure, settings: Settings, turn: number) {
     this.#ids = columns;
@@ -117,14 +108,13 @@ class Cluster implements Stage {
       const why =
         voices.length === 0
           ? 'although the silence has been short'
-          : `although ${list(voices)} kept answering. With itself, that's ${voices.length + 1} of ${this.#ids.length}`;
+          : `although ${list(voices)} answered, and no silence was longer than ${SHORT_SILENCE_MS} ms. With itself, that's ${voices.length + 1} of ${this.#ids.length}`;
       const ms = Number.parseInt(what.slice(4));
       this.#talks(id, ms, answers, () => this.#checkLeads(id, why));
     },
     runs: ({ who, what, answers }) => this.#runs(this.#id(who), this.#term(what), answers),
     steps: ({ who, answers }) => this.#stepsDown(this.#id(who), answers),
     "doesn't": ({ who, what }) => this.#doesNot(this.#id(who), what),
-    again: () => this.#again(),
   };
 
   #id(who: string): ProcessId {
@@ -149,16 +139,6 @@ class Cluster implements Stage {
 
   #termOf(id: ProcessId): number {
     return this.#after(0)[`${id} knows`]?.term ?? FIRST_TERM;
-  }
-
-  /** A leader of a new term is heard once, and then no more. */
-  #again(): void {
-    this.#before += LATER;
-    const term = FIRST_TERM + this.#before;
-    for (const id of this.#ids) {
-      tells(this.#world, OPERATOR, id, { type: 'AppendEntries', term, leaderId: OPERATOR });
-    }
-    this.#after(SOME_TIME_MS);
   }
 
   // ── Pre-votes ──────────────────────────────────────────────────────────────────────────────────
@@ -367,6 +347,19 @@ class Cluster implements Stage {
     const { nowMs } = this.#world;
     const lastMs = this.#lastBeatMs(id) ?? 0;
     if (nowMs - lastMs <= 100) return;
+    const { trace } = this.#world;
+    const wonMs = trace.all('note').findLast(({ process }) => process === id)?.at ?? 0;
+    const waits = trace
+      .all('timer-set')
+      .find(({ process, timer, at }) => process === id && timer === 'election' && at > wonMs);
+    if (
+      waits &&
+      waits.at - wonMs <= SHORT_SILENCE_MS &&
+      trace.at(waits.cause ?? 0).kind === 'timeout'
+    ) {
+      const what = `${id} stepped down only ${Math.round(waits.at - wonMs)} ms after it won`;
+      violated(`${what}. A silence of ${SHORT_SILENCE_MS} ms is no reason to.`, trace, waits);
+    }
     fails(
       this.#world,
       id,
@@ -374,19 +367,14 @@ class Cluster implements Stage {
     );
   }
 
-  /** Every 50 ms, or as often as the figure says, its last heartbeat arrives, and then the answer to it. */
+  /** Every 50 ms, its last heartbeat arrives, and then the answer to it. */
   #talks(id: ProcessId, ms: number, answers: Line['answers'], judge = () => {}): void {
     const world = this.#world;
-    const everyMs = Number(/\d+(?= ms)/.exec([...answers.values()].join())?.[0] ?? 50);
-    for (let left = ms; left > 0; left -= everyMs) {
-      this.#after(Math.min(left, everyMs));
-      for (const [who, answer] of answers) {
-        const follower = this.#id(who);
-        // Old answers: `answers 4`
-        const term = / (\d+)$/.exec(answer)?.[1];
-        if (term === undefined) arrives(world, id, follower, 'AppendEntries');
-        const pattern = term === undefined ? {} : { term: Number(term) + this.#before };
-        arrives(world, follower, id, { type: 'AppendEntriesReply', ...pattern });
+    for (let left = ms; left > 0; left -= heartbeatMs) {
+      this.#after(Math.min(left, heartbeatMs));
+      for (const follower of this.#othersIn(answers)) {
+        arrives(world, id, follower, 'AppendEntries');
+        arrives(world, follower, id, 'AppendEntriesReply');
         this.#after(0);
       }
       judge();
@@ -405,18 +393,9 @@ class Cluster implements Stage {
     this.#after(100);
     const [beat] = this.#said(id, from, 'AppendEntries');
     if (beat !== undefined) {
-      const isOld = [...answers.values()].some((answer) => / \d+$/.test(answer));
-      const voices = isOld ? [] : this.#othersIn(answers);
+      const voices = this.#othersIn(answers);
       const who = voices.length === 0 ? 'nobody' : `only ${list(voices)}`;
-      const terms = trace.all('note').flatMap(({ process, about }) => {
-        return process === id ? [(about as { readonly leads?: number }).leads] : [];
-      });
-      const more = isOld
-        ? ' in its term. Answers from an old term arrived late'
-        : terms.length > 1
-          ? `. It has led before, in term ${terms[0]}`
-          : '';
-      const what = `${id} is still leading, although ${who} has answered it for ${PATIENCE_MS} ms${more}`;
+      const what = `${id} is still leading, although ${who} has answered it for ${PATIENCE_MS} ms`;
       violated(`${what}.`, trace, last, beat);
     }
     this.#checkWaits(id);
@@ -483,9 +462,3 @@ function typeOf(message: unknown): Message['type'] {
 }
 
 const ANY = 'any answer';
-/** Longer than any figure has terms. */
-const LATER = 6;
-/** How long a leader may go on without a majority. */
-const PATIENCE_MS = 600;
-/** Longer than anybody is loyal to a leader that it doesn't hear. */
-const SOME_TIME_MS = 400;

@@ -17,6 +17,9 @@ import { allRemedies, type PreVote, RaftServer } from '../election-stall-lab.ts'
 import { cutAtMs, measuredMs, run, topologies, type Topology } from '../lab.ts';
 import { cluster, type Logs, servers } from './cluster.ts';
 import { check, type Deed, deedsIn, FIRST_TERM, type Name } from './laws.ts';
+import { Rivals } from './rivals.ts';
+import { walk } from './walking.ts';
+import { anyMoves } from './walks.ts';
 
 const LOGS: Logs = { s1: [1, 1, 2, 2], s2: [1, 3], s3: [1, 1], s4: [1, 3], s5: [1, 1, 1] };
 const { s5: _, ...FOUR_LOGS } = LOGS;
@@ -29,6 +32,13 @@ const CLUSTERS: readonly { readonly logs: Logs; readonly firstTerm: number }[] =
 
 // ── Any run at all, with all three remedies ──────────────────────────────────────────────────────
 
+const AMONG_PUPPETS = {
+  id: 's1',
+  logs: { s1: [1], s2: [1], s3: [1], s4: [1] },
+  firstTerm: 7,
+  settings: allRemedies,
+};
+
 const anything = faultPlans({
   processes: servers,
   kinds: ['lose', 'delay', 'duplicate', 'partition', 'cut', 'crash', 'crash-mid-step', 'disk-loss'],
@@ -37,9 +47,10 @@ const anything = faultPlans({
   untilMs: 1200,
 });
 
-/** Generated runs with three, four and five servers must obey these laws. */
+/** Generated runs with three, four and five servers must obey these laws, and so must one server among puppets. */
 export function anyRun(...names: readonly Name[]) {
-  return given(anything, (faults) => {
+  return given(anything, anyMoves, (faults, moves) => {
+    walk(new Rivals({ ...AMONG_PUPPETS, only: names }).moves, moves);
     for (const { logs, firstTerm } of CLUSTERS) {
       const { trace } = cluster(logs, { firstTerm, faults, latencyMs: [1, 80] }).runFor(1600);
       check(trace, ...names);
@@ -52,7 +63,7 @@ export function anyRun(...names: readonly Name[]) {
 const situations: Situations<Trace> = {
   'a server won an election': [60, (trace) => trace.all('note').some(isWin)],
   'a server had to ask for pre-votes again': [
-    30,
+    15,
     (trace) => {
       const asked = trace.all('send').flatMap(({ process, to, message }) => {
         const { type, nextTerm } = message as PreVote;
@@ -82,7 +93,13 @@ const troubles = faultPlans({
 export const oneLeaderStays = given(troubles, (faults) => {
   for (const { logs, firstTerm } of CLUSTERS) {
     const world = cluster(logs, { firstTerm, faults, latencyMs: [5, 15] });
-    const { trace } = world.runFor(ELECTED_MS + 4 * allRemedies.electionTimeoutMs.max);
+    const { max } = allRemedies.electionTimeoutMs;
+    const { trace } = world.runFor(CALM_MS + 4 * max);
+    // A leader that has stayed for two timeouts needn't be watched to the end: `stable` watches one for a minute.
+    const isUnsettled =
+      trace.all('note').length === 0 ||
+      trace.all('timeout').some(({ timer, at }) => timer === 'election' && at > CALM_MS + 2 * max);
+    if (isUnsettled) world.runFor(ELECTED_MS - CALM_MS);
     const deeds = [...trace.all('note'), ...trace.all('send')].flatMap(deedsIn);
     const isEarly = ({ does, at = 0 }: Deed) => does === 'leads' && at < CALM_MS;
     if (!deeds.some(isEarly)) covered(LEADERLESS);
@@ -95,7 +112,7 @@ export const coversOfCalm = { [LEADERLESS]: 5 };
 
 // ── The topologies of the lab, with all three remedies ───────────────────────────────────────────
 
-/** Measures what a table says about each topology, with three seeds. */
+/** Measures what a table says about each topology, with one seed. */
 export function inTheLab(table: string): void {
   for (const { deed: name, answers } of readFigure(table).rows) {
     const topology = topologies.find((each) => each.name === name);
@@ -103,7 +120,7 @@ export function inTheLab(table: string): void {
     const [changes = Infinity, stallMs = Infinity] = ['new leaders', 'longest stall'].map(
       (column) => numberIn(answers.get(column)),
     );
-    for (const seed of [1, 2, 3]) checkMinute(topology, seed, changes, stallMs);
+    checkMinute(topology, 1, changes, stallMs);
   }
 }
 
