@@ -343,4 +343,35 @@ export default mistakes({
     breaks: 'honest-answers',
     lesson: 'At this moment, the entry is on one machine. It may still be lost.',
   },
+  'mixes up the numbers of two clients': {
+    edit: [
+      '    this.log = [...this.log, { term: this.currentTerm, command }];',
+      '    if ([...this.waiting.values()].some((each) => each.id === id)) return;\n    this.log = [...this.log, { term: this.currentTerm, command }];',
+    ],
+    breaks: 'honest-answers',
+    lesson:
+      'Each client counts for itself. Only its name and its number together identify a write.',
+  },
+  'stops applying at an empty entry': {
+    edit: [
+      'while (this.lastApplied < this.commitIndex)',
+      'while (this.lastApplied < this.commitIndex && this.log[this.lastApplied]?.command)',
+    ],
+    breaks: 'committed',
+    lesson:
+      "Other leaders may add an empty entry, even if yours doesn't. It's applied like any other.",
+  },
+  'trusts a match from an earlier term': {
+    edit: [
+      ['  /** TODO 1 (§5.3)', '  matched = new Map<ProcessId, number>();\n\n  /** TODO 1 (§5.3)'],
+      ['const fits = this', 'const fits = prevLogIndex <= (this.matched.get(from) ?? 0) || this'],
+      [
+        '    this.reply(from, true, matchIndex);',
+        '    this.matched.set(from, matchIndex);\n    this.reply(from, true, matchIndex);',
+      ],
+    ],
+    breaks: 'committed',
+    lesson:
+      'Between two of its terms, a leader may have lost entries. A match with its log only holds for one term.',
+  },
 });

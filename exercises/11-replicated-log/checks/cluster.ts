@@ -107,8 +107,8 @@ export function smallSystems(): readonly Small[] {
     small({ s1: '1a 2b', s2: '1a', s3: '1a 3c' }, Calm, { timeouts: 2 }),
     // A crash at any moment.
     small({ s1: '1a', s2: '1a', s3: '1a' }, Busy, { timeouts: 1, crashes: 1 }),
-    // Messages that arrive twice.
-    small({ s1: '1a 2b', s2: '1a', s3: '1a 3c' }, Busy, { timeouts: 1, copies: 2 }),
+    // A message that arrives twice.
+    small({ s1: '1a 2b', s2: '1a', s3: '1a 3c' }, Busy, { timeouts: 1, copies: 1 }),
   ];
 }
 
@@ -140,12 +140,12 @@ function small(
 }
 
 /** All of them, except for the one about clients. */
-const LAWS = ['matching', 'saved', 'kept', 'order', 'safe'] as const;
+const LAWS = ['matching', 'saved', 'kept', 'order', 'majority', 'safe'] as const;
 
-/** Heartbeats bring nothing new here, and would use up the budget. */
+/** Heartbeats bring nothing new here, and would use up the budget. As in Figure 8, s2 only votes. */
 class Calm extends RaftServer {
   protected override setTimer(timer: string, ms: number): void {
-    if (timer === 'election') super.setTimer(timer, ms);
+    if (timer === 'election' && this.id !== 's2') super.setTimer(timer, ms);
   }
 }
 

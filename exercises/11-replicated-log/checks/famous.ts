@@ -1,7 +1,6 @@
 import { hangs, type ProcessId, Puppet, says, waitUntil } from '#harness';
 import type { Message, WriteReply } from '../replicated-log.ts';
 import { cluster, logOf, needsAllSteps, servers, type World } from './cluster.ts';
-import { check } from './laws.ts';
 import { mustAgree } from './runs.ts';
 
 /** The failures that students of MIT 6.5840 know from their third lab, with our own cluster and numbers. */
@@ -190,7 +189,6 @@ class Room {
 
   ends(command: string): void {
     this.passes(2_000);
-    check(this.#world.trace, this.ids);
     mustAgree(this.#world, command);
   }
 

@@ -25,7 +25,7 @@ import {
   heartbeatMs,
   patienceMs,
   type Message,
-  RaftServer,
+  type RaftServer,
   type Write,
   type WriteReply,
 } from '../replicated-log.ts';
@@ -35,11 +35,13 @@ import {
   lastNews,
   lawsFor,
   type Log,
+  LOG_LAWS,
   type Logs,
   type Name,
   type Past,
   showLog,
 } from './laws.ts';
+import { Careful, Patient } from './partners.ts';
 
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
 export function figure(text: string): void {
@@ -47,7 +49,7 @@ export function figure(text: string): void {
   // Without these lines, it's about logs, and steps 1 to 4 are enough.
   const isAboutCommits = drawn.rows.some(({ deed }) => /^applied|hears/.test(deed));
   if (isAboutCommits) needsAllSteps();
-  const laws: readonly Name[] = isAboutCommits ? [] : ['matching', 'saved', 'kept'];
+  const laws: readonly Name[] = isAboutCommits ? [] : ['kept', ...LOG_LAWS];
   play(
     drawn.rows,
     SETTINGS.map((setting) => () => new Cluster(drawn, setting, laws)),
@@ -60,37 +62,6 @@ interface Setting {
   readonly server: typeof RaftServer;
   /** Its `before` is how many terms and entries came before those of the figure. As text, 10 is less than 9. */
   readonly manner: Manner;
-}
-
-/** A server that campaigns only when the figure says so. */
-export class Patient extends RaftServer {
-  protected override setTimer(timer: string, ms: number): void {
-    super.setTimer(timer, timer === 'election' ? 1e9 : ms);
-  }
-}
-
-/**
- * As a leader with several entries, it first asks whether the follower has the one before them. Then it goes back further than it
- * has to, and sends one entry at a time. A follower has to cope with any right leader.
- */
-class Careful extends Patient {
-  readonly #asked = new Set<string>();
-
-  protected override send(to: ProcessId, message: Message): void {
-    if (message.type !== 'AppendEntries') return super.send(to, message);
-    const question = `${to} ${message.term} ${message.prevLogIndex}`;
-    const hasAsked = this.#asked.has(question);
-    this.#asked.add(question);
-    const last = message.prevLogIndex + message.entries.length;
-    const isMany = message.entries.length > 1;
-    if ((isMany && !hasAsked) || last === 0) return super.send(to, { ...message, entries: [] });
-    const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - 2);
-    for (let prevLogIndex = first; prevLogIndex < last; prevLogIndex++) {
-      const entries = this.log.slice(prevLogIndex, prevLogIndex + 1);
-      const prevLogTerm = this.termAt(prevLogIndex);
-      super.send(to, { ...message, prevLogIndex, prevLogTerm, entries });
-    }
-  }
 }
 
 const SERVERS = [Patient, Patient, Careful];
@@ -410,9 +381,27 @@ export class Cluster implements Stage {
       hangs(
         world,
         id,
-        `${id} applied ${own}, but it should have applied ${should.join(' ') || NOTHING} by now.${why}`,
+        `${id} applied ${own}, but it should have applied ${should.join(' ') || NOTHING} by now.${why}${this.#knownTo(id)}`,
       );
     }
+  }
+
+  /** What a leader has heard from its followers, or a follower from its leader. */
+  #knownTo(id: ProcessId): string {
+    const got = this.#world.trace.all('deliver').filter(({ process }) => process === id);
+    const news = new Map<ProcessId, string>();
+    for (const { from, message: its } of got) {
+      const message = its as Message;
+      if (message.type === 'AppendEntries' && from === this.#leader) {
+        news.set(from, `${from} last told it that ${message.leaderCommit} entries are committed`);
+      }
+      if (message.type === 'AppendEntriesReply' && message.success && id === this.#leader) {
+        news.set(from, `${from} last confirmed ${message.matchIndex} entries`);
+      }
+    }
+    return news.size === 0
+      ? ''
+      : ` There are ${this.#ids.length} servers. ${list([...news.values()])}.`;
   }
 
   /** The last answer that a client got. */

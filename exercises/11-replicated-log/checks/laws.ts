@@ -42,7 +42,17 @@ export interface Past {
   readonly asked: Readonly<Record<string, string>>;
 }
 
-export type Name = 'matching' | 'saved' | 'kept' | 'order' | 'safe' | 'answers';
+export type Name =
+  | 'matching'
+  | 'saved'
+  | 'kept'
+  | 'shared'
+  | 'order'
+  | 'majority'
+  | 'safe'
+  | 'answers';
+/** The laws about steps 1 to 4. A wrong commit doesn't break them. */
+export const LOG_LAWS: readonly Name[] = ['matching', 'saved', 'shared'];
 
 export const lawsFor = (servers: readonly ProcessId[]) =>
   new Laws<LogDeed, Past, Name>({
@@ -77,7 +87,7 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
       },
 
       /** A follower only says yes to what it has saved, and if its leader has the same. */
-      saved: (deed, { logs, led }) => {
+      saved: (deed, { logs, led }, _, trace) => {
         if (deed.does !== 'agrees') return undefined;
         const { by, upTo, whom, term } = deed;
         const [own, its] = [logs[by] ?? [], logs[whom] ?? []];
@@ -89,8 +99,8 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
         // A leader whose term is over ignores the answer.
         const at = its.slice(0, upTo).findIndex((entry, i) => !isSame(entry, own[i]));
         if (led[whom] !== term || at < 0) return undefined;
-        const differ = `as entry ${at + 1}, ${by} has ${named(own[at])}, and ${whom} has ${named(its[at])}`;
-        return [`${what}. But ${differ}.`];
+        const differ = `as entry ${at + 1}, ${by} has ${named(own[at])} on disk, and ${whom} has ${named(its[at])}`;
+        return [`${what}. But ${differ}.${answeredWhat(deed, at + 1, trace)}`];
       },
 
       /** Nobody removes a committed entry. A crash may take it from a disk, as long as a majority has it. */
@@ -101,7 +111,7 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
         const at = committed.findIndex(
           (entry, i) => isSame(logs[by]?.[i], entry) && !isSame(log[i], entry),
         );
-        if (at < 0) return keepsWhatItsLeaderHas(deed, past);
+        if (at < 0) return undefined;
         const first = firstToApply(at + 1, trace);
         const known = `although ${first?.by ?? 'a server'} had already applied it${when(first ?? {})}`;
         if (does === 'loses') {
@@ -114,6 +124,9 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
         const what = `${by} had entry ${at + 1}, ${named(committed[at])}, and ${instead}${when(deed)}`;
         return [`${what}, ${known}.`, ...(first ? [first] : [])];
       },
+
+      shared: (deed, past) =>
+        deed.does === 'saves' ? keepsWhatItsLeaderHas(deed, past) : undefined,
 
       /** Everybody applies the same entries in the same order, each of them once. */
       order: (deed, { committed, applied }, _, trace) => {
@@ -142,8 +155,8 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
         return [`${what}, but ${other}.${unchecked(deed, trace)}`, ...(first ? [first] : [])];
       },
 
-      /** An entry is only applied when no server can win an election without it. */
-      safe: (deed, { logs, committed }, _, trace) => {
+      /** An entry is only applied when a majority has it. */
+      majority: (deed, { logs, committed }, _, trace) => {
         if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
         const { by, nth, entry } = deed;
         if (committed[nth - 1] !== undefined) return undefined;
@@ -155,8 +168,17 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
             `${what}, when ${whose} had it on disk. That's no majority of ${servers.length}.${oldYes(deed, have, trace)}`,
           ];
         }
-        const rival = rivalOf(nth, entry, logs, servers);
+        return undefined;
+      },
+
+      /** An entry is only applied when no server can win an election without it. */
+      safe: (deed, { logs, committed }) => {
+        if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
+        const { by, nth, entry } = deed;
+        const rival = committed[nth - 1] ? undefined : rivalOf(nth, entry, logs, servers);
         if (rival === undefined) return undefined;
+        const have = servers.filter((id) => isSame(logs[id]?.[nth - 1], entry));
+        const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
         const why = `Its last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, servers))} can vote for it`;
         return [
           `${what}, because ${list(have)} had it. But ${rival} can still win an election without it, and replace it. ${why}.`,
@@ -196,6 +218,7 @@ export function check(
 }
 
 function deedsIn(event: Happened, servers: readonly ProcessId[]): readonly LogDeed[] {
+  if (!TELLING.has(event.kind)) return [];
   const { kind, process: by, at, index, about, message, from, to, key } = event;
   // Without a place, deeds of different runs are the same: that keeps the number of states small.
   const place = at === undefined ? { by } : { by, at, index };
@@ -217,7 +240,7 @@ function deedsIn(event: Happened, servers: readonly ProcessId[]): readonly LogDe
   }
   const { type, id, command, outcome } = (message ?? {}) as Partial<Message & Words>;
   if (kind === 'deliver' && type === 'AppendEntries' && from !== undefined) {
-    return [{ does: 'follows', whom: from, term: (message as AppendEntries).term, ...place }];
+    return [{ does: 'follows', whom: from, term: (message as AppendEntries).term, by, at, index }];
   }
   if (kind === 'deliver' && type === 'Write') {
     return [{ does: 'hears', write: `${from} ${id}`, command: command ?? '', ...place }];
@@ -230,6 +253,16 @@ function deedsIn(event: Happened, servers: readonly ProcessId[]): readonly LogDe
   if (outcome === 'done') return [{ does: 'confirms', write: `${to} ${id}`, ...place }];
   return outcome === 'not leader' ? [{ does: 'refuses', write: `${to} ${id}`, ...place }] : [];
 }
+
+const TELLING: ReadonlySet<string> = new Set([
+  'crash',
+  'write',
+  'append',
+  'forgot',
+  'note',
+  'deliver',
+  'send',
+]);
 
 function each<Value>(ids: readonly ProcessId[], value: Value): Readonly<Record<ProcessId, Value>> {
   return Object.fromEntries(ids.map((id) => [id, value]));
@@ -339,7 +372,11 @@ function rivalOf(
   );
 }
 
-function votersFor(id: ProcessId, logs: Logs, servers: readonly ProcessId[]): readonly ProcessId[] {
+export function votersFor(
+  id: ProcessId,
+  logs: Logs,
+  servers: readonly ProcessId[],
+): readonly ProcessId[] {
   return servers.filter((voter) => isUpToDate(logs[id] ?? [], logs[voter] ?? []));
 }
 
@@ -371,6 +408,19 @@ function unchecked({ by, nth }: LogDeed & { readonly does: 'applies' }, trace?: 
   const upTo = (prevLogIndex ?? 0) + (entries?.length ?? 0);
   if (last === undefined || type !== 'AppendEntries' || upTo >= nth) return '';
   return ` ${last.from}'s message only covers the log up to entry ${upTo}.`;
+}
+
+/** What a follower answered. If it has just got this entry and written nothing, its field `log` may well be right. */
+function answeredWhat({ by, index = 0 }: LogDeed, nth: number, trace?: Trace): string {
+  const got = trace?.events[trace.at(index).cause ?? -1];
+  if (got?.kind !== 'deliver') return '';
+  const { prevLogIndex, entries = [] } = got.message as AppendEntries;
+  if (entries.length === 0) return ' That was its answer to a heartbeat without entries.';
+  const hasSaved = trace?.events
+    .slice(got.index, index)
+    .some((event) => 'key' in event && event.key === 'log');
+  if (hasSaved || entries[nth - 1 - prevLogIndex] === undefined) return '';
+  return ` ${by} had just got that entry, but didn't save it.`;
 }
 
 function firstToApply(nth: number, trace?: Trace): Deed | undefined {

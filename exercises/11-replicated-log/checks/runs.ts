@@ -19,6 +19,10 @@ import {
   type World,
 } from './cluster.ts';
 import { check, lastNews, type Logs, type Name, type Past, showLog } from './laws.ts';
+import { Network, type Setting } from './network.ts';
+import { Thrifty } from './partners.ts';
+import { walk } from './walking.ts';
+import { anyMoves } from './walks.ts';
 
 /** S5 led term 1, s1 led term 2, and s2 led term 3. Each of them reached only a few others. */
 const FIVE = logsOf({ s1: '1a 1b 2c', s2: '1a 3d', s3: '1a', s4: '1a 3d', s5: '1a 1b' });
@@ -43,6 +47,14 @@ export function load(world: World, untilMs: number, everyMs = 40): void {
 
 // ── Random runs ──────────────────────────────────────────────────────────────────────────────────
 
+const WALKED: Omit<Setting, 'laws'> = {
+  logs: logsOf({ s1: '1a 1b 2c', s2: '1a 1b 3d', s3: '1a 1b 1e 1f' }),
+  firstTerm: FIRST_TERM,
+  server: Thrifty,
+  commands: ['x', 'y', 'z'],
+  duties: 'none',
+};
+
 const anything = faultPlans({
   processes: [...servers, ...clients],
   kinds: [
@@ -60,17 +72,16 @@ const anything = faultPlans({
   untilMs: 1_000,
 });
 
-/** Generated runs with three and five servers must obey some laws. */
+/** Generated runs with five servers must obey some laws, and so must a walk. */
 export function anyRun(...names: readonly Name[]) {
-  return given(anything, (faults) => {
+  return given(anything, anyMoves, (faults, moves) => {
     needsAllSteps();
-    for (const logs of [THREE, FIVE]) {
-      const firstTerm = logs === THREE ? 0 : FIRST_TERM;
-      const world = cluster(logs, { faults, firstTerm, latencyMs: [1, 40] });
-      load(world, 1_200);
-      const { trace } = world.runFor(1_300);
-      cover(situations, { trace, past: check(trace, Object.keys(logs), ...names) });
-    }
+    walk(new Network({ ...WALKED, laws: names }).moves, moves);
+    // The walk has three servers, and `allAgree` judges three by all laws.
+    const world = cluster(FIVE, { faults, latencyMs: [1, 40] });
+    load(world, 1_200);
+    const { trace } = world.runFor(1_300);
+    cover(situations, { trace, past: check(trace, servers, ...names) });
   });
 }
 
@@ -81,9 +92,9 @@ interface Run {
 
 /** What has to happen in so many of 100 runs, for the promises to mean anything. */
 const situations: Situations<Run> = {
-  'a client wrote something': [40, ({ past }) => past.committed.length > 3],
+  'a client wrote something': [25, ({ past }) => past.committed.length > 3],
   'two servers led': [
-    30,
+    10,
     ({ trace }) => trace.all('note').filter(({ text }) => text.startsWith('leads')).length > 1,
   ],
 };

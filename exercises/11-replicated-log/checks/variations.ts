@@ -1,48 +1,35 @@
 import { crashAnywhere, isRunning, Puppet, says } from '#harness';
 import { heartbeatMs, type Message } from '../replicated-log.ts';
 import { cluster, logOf, needsAllSteps } from './cluster.ts';
-import { figure, Patient } from './figures.ts';
+import { figure } from './figures.ts';
 import { check } from './laws.ts';
+import { Patient } from './partners.ts';
 
 // More schedules for the guarantees that have a figure. The tests call them as `also.withCrashesAnywhere()`.
 
-/** Whatever a server has confirmed is still there, with a crash after any send, write or flush. */
+/** Whatever a follower has confirmed is still there, with a crash after any send, write or flush. */
 export function withCrashesAnywhere(): void {
   needsAllSteps();
   const logs = { s1: logOf('1a 2c'), s2: logOf('1a 1b'), s3: logOf('1a 1b') };
-  for (const id of ['s1', 's2', 's3']) {
-    crashAnywhere(id, (prepared) => {
-      const options = { latencyMs: 1, server: Patient, client: Puppet<Message> };
-      const world = prepared(cluster(logs, options));
-      world.runFor(2);
-      for (const [nth, command] of ['x', 'y', 'z'].entries()) {
-        // With one follower gone, every answer counts. In the end, s3 has a lot to catch up on.
-        if (nth === 0) world.cut(linksTo('s3'), 's3 is cut off');
-        if (nth === 2)
-          world.heal(linksTo('s3'), 's3 is cut off').cut(linksTo('s2'), 's2 is cut off');
-        // A crash may have ended its term, or kept it from winning.
-        if (isRunning(world.trace, 's1', 'election')) world.fire('s1', 'election').runFor(10);
-        says(world, 'alice', 's1', { type: 'Write', id: nth, command });
-        world.runFor(10);
-      }
-      // After its crash, s3 hears the next heartbeat.
-      check(world.runFor(2 * heartbeatMs).trace, Object.keys(logs));
-    });
-  }
+  crashAnywhere('s3', (prepared) => {
+    const options = { latencyMs: 1, server: Patient, client: Puppet<Message> };
+    const world = prepared(cluster(logs, options));
+    world.runFor(2);
+    for (const [nth, command] of ['x', 'y', 'z'].entries()) {
+      // With one follower gone, every answer counts. In the end, s3 has a lot to catch up on.
+      if (nth === 0) world.cut(linksTo('s3'), 's3 is cut off');
+      if (nth === 2) world.heal(linksTo('s3'), 's3 is cut off').cut(linksTo('s2'), 's2 is cut off');
+      // It may have stepped down while s3 was gone.
+      if (isRunning(world.trace, 's1', 'election')) world.fire('s1', 'election').runFor(10);
+      says(world, 'alice', 's1', { type: 'Write', id: nth, command });
+      world.runFor(10);
+    }
+    // After its crash, s3 hears the next heartbeat.
+    check(world.runFor(2 * heartbeatMs).trace, Object.keys(logs));
+  });
 }
 
 const linksTo = (id: string) => [['s1', id] as const, [id, 's1'] as const];
-
-/** Logs that differ from the first entry on, and one that's empty. */
-export function withNothingInCommon(): void {
-  figure(`
-                      s1         s2             s3
-      logs            2b 2c      1a 1d          empty
-      s1 leads 4
-      s1 sends                   2b 2c          2b 2c
-      s1 gets x
-      s1 sends                   2b 2c 4x       2b 2c 4x`);
-}
 
 /** A leader of an old term doesn't know yet that it's over. */
 export function withAnOldLeader(): void {

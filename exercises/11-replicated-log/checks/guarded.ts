@@ -1,0 +1,64 @@
+import { type ProcessId, RuleBroken, show } from '#harness';
+import { type Entry, type Message, RaftServer } from '../replicated-log.ts';
+
+/** The attempt, stopped at the line that passes on a bad index or entry. Later, another server would get the blame. */
+export class Guarded extends RaftServer {
+  protected override send(to: ProcessId, message: Message): void {
+    try {
+      super.send(to, message);
+    } catch (error) {
+      // The world names the line that called it, which is this one.
+      throw error instanceof RuleBroken ? Object.assign(error, { where: ownLine() }) : error;
+    }
+    if (message.type === 'AppendEntriesReply' && message.success) {
+      checkIndex(this, 'said yes with the matchIndex', message.matchIndex);
+    }
+    if (message.type !== 'AppendEntries') return;
+    checkIndex(this, 'sent the prevLogIndex', message.prevLogIndex);
+    checkEntries(this, 'sent', message.entries);
+  }
+
+  override apply(index: number): void {
+    if (!(index >= 1))
+      stop(`${this.id} applied entry ${show(index)}, but entries are numbered from 1.`);
+    checkIndex(this, 'applied entry', index);
+    super.apply(index);
+  }
+
+  override saveLog(): void {
+    checkEntries(this, 'saved', this.log);
+    super.saveLog();
+  }
+}
+
+function checkIndex({ id, lastLogIndex }: RaftServer, did: string, index: number): void {
+  if (index <= lastLogIndex) return;
+  stop(
+    `${id} ${did} ${index}, but its log ${lastLogIndex === 0 ? 'is empty' : `ends at entry ${lastLogIndex}`}.`,
+  );
+}
+
+function checkEntries(
+  { id }: RaftServer,
+  did: string,
+  entries: readonly (Entry | undefined)[],
+): void {
+  if (!Array.isArray(entries)) stop(`${id} ${did} ${show(entries)} instead of a list of entries.`);
+  const at = entries.findIndex((entry) => entry?.term === undefined || entry.command === undefined);
+  if (at >= 0)
+    stop(`${id} ${did} ${show(entries[at])} as an entry, but an entry needs a term and a command.`);
+}
+
+function stop(sentence: string): never {
+  const at = ownLine();
+  throw new RuleBroken(sentence, at === undefined ? 'nowhere' : { at });
+}
+
+/** The attempt's innermost line in the stack. The given `reply` only passes on its arguments. */
+function ownLine(): string | undefined {
+  const frames = (new Error().stack ?? '').split('\n');
+  const frame = frames.find(
+    (each) => /replicated-log\.ts:\d/.test(each) && !/\breply( \(|@)/.test(each),
+  );
+  return frame?.replace(/^\s*at (.*? \()?|^[^@\s]*@|\)$/g, '');
+}

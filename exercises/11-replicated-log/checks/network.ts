@@ -1,0 +1,271 @@
+import { type Draw, isRunning, type ProcessId, Puppet, restarts, says, violated } from '#harness';
+import { heartbeatMs, type Message, type RaftServer } from '../replicated-log.ts';
+import { clients, cluster, type World } from './cluster.ts';
+import { Duties, type Topic } from './duties.ts';
+import { lawsFor, type Logs, type Name, type Past, showLog, votersFor } from './laws.ts';
+import { type Posted, type Step, stepsIn } from './walking.ts';
+
+export interface Setting {
+  readonly logs: Logs;
+  readonly firstTerm: number;
+  readonly server: typeof RaftServer;
+  readonly commands: readonly string[];
+  /** The laws that are judged. An empty list means all of them. */
+  readonly laws: readonly Name[];
+  readonly duties: Topic | 'none';
+}
+
+export type MoveName = keyof Network['moves'];
+
+/**
+ * Servers on a network that holds everything back until a move lets it arrive. All of them run the attempt, because
+ * it may add fields to its messages that a puppet wouldn't know.
+ */
+export class Network {
+  readonly #setting: Setting;
+  readonly #ids: readonly ProcessId[];
+  readonly #world: World;
+  readonly #duties: Duties;
+  readonly #laws: () => Past;
+  readonly #newSteps: () => readonly Step<Message>[];
+  #past: Past;
+  /** All entries and answers that were ever sent. */
+  readonly #sent: Posted<Message>[] = [];
+  /** By link: the messages of the sender's last step, unless they have arrived. */
+  readonly #fresh = new Map<string, Posted<Message>[]>();
+  /** Each client counts its own writes. */
+  readonly #numbers = new Map<ProcessId, number>();
+
+  constructor(setting: Setting) {
+    const { logs, firstTerm, server, laws, duties } = setting;
+    this.#setting = setting;
+    this.#ids = Object.keys(logs);
+    this.#world = cluster(logs, { firstTerm, server, latencyMs: 0, client: Puppet<Message> });
+    for (const from of this.#ids) for (const to of this.#ids) this.#world.hold(from, to);
+    const { trace } = this.#world.boot();
+    this.#duties = new Duties(this.#ids, firstTerm, trace, duties === 'none' ? 'logs' : duties);
+    this.#laws = lawsFor(this.#ids).following(trace, ...laws);
+    this.#newSteps = stepsIn(trace, this.#ids);
+    this.#past = this.#laws();
+  }
+
+  readonly moves = {
+    'another server is elected': (draw: Draw) => this.#elects(draw),
+    'a server campaigns in vain': (draw: Draw) => {
+      const id = draw.pick(this.#ids);
+      this.#campaigns(id);
+      this.#arrives(id, draw.pick(this.#others(id)));
+    },
+    'a leader gets writes': (draw: Draw) => {
+      const id = this.#leader(draw);
+      for (let left = draw.pick([1, 1, 1, 2, 3]); left > 0; left--) this.#writes(id, draw);
+    },
+    'a server gets a write': (draw: Draw) => this.#writes(draw.pick(this.#ids), draw),
+    'a follower gets a message': (draw: Draw) => {
+      const id = this.#leader(draw);
+      this.#arrives(id, draw.pick(this.#others(id)));
+    },
+    'a leader talks to a follower': (draw: Draw) => {
+      const id = this.#leader(draw);
+      const peer = draw.pick(this.#others(id));
+      if (!this.#fresh.has(`${id} ${peer}`)) this.#passes(heartbeatMs);
+      this.#talks(id, peer, draw.pick([1, 2, 6]));
+    },
+    'a heartbeat is due': () => this.#passes(heartbeatMs),
+    'old messages arrive': (draw: Draw) => {
+      for (let left = 3; left > 0 && this.#sent.length > 0; left--) {
+        this.#delivers(draw.pick(draw.chance(2) ? this.#sent : this.#sent.slice(-12)));
+      }
+    },
+    'a majority catches up': (draw: Draw) => {
+      const id = this.#leader(draw);
+      const others = draw.chance(2) ? this.#others(id) : this.#others(id).toReversed();
+      this.#settles(
+        id,
+        draw.chance(3) ? others : others.slice(Math.floor(others.length / 2)),
+        draw,
+      );
+    },
+    'a follower misses some leaders': (draw: Draw) => this.#leavesOut(draw),
+    'a server restarts': (draw: Draw) => {
+      restarts(this.#world, draw.pick(this.#ids), { restartsTwice: draw.chance(3) });
+      this.#passes(0);
+    },
+    'a server will crash between two lines': (draw: Draw) => {
+      const id = draw.pick(this.#ids);
+      const own = this.#world.trace.events.filter(({ process }) => process === id);
+      const count = (...kinds: readonly string[]) =>
+        own.filter(({ kind }) => kinds.includes(kind)).length;
+      this.#world
+        .loseAtCrash(id, count('crash') + 1, draw.pick(['nothing', 'unflushed'] as const))
+        .crashAfterEffect(id, count('send', 'write', 'append', 'flush') + draw.integer(1, 6), 0);
+    },
+  };
+
+  #others(id: ProcessId): readonly ProcessId[] {
+    return this.#ids.filter((each) => each !== id);
+  }
+
+  /** Mostly the newest one. */
+  #leader(draw: Draw): ProcessId {
+    if (this.#duties.leaders.length === 0) this.#elects(draw);
+    const { leaders } = this.#duties;
+    return (draw.chance(5) ? leaders[0] : leaders.at(-1)) ?? draw.pick(this.#ids);
+  }
+
+  #elects(draw: Draw, candidates = this.#ids): void {
+    const duties = this.#duties;
+    const votersOf = (id: ProcessId) => votersFor(id, this.#past.logs, this.#ids);
+    const able = candidates.filter(
+      (id) => !duties.leaders.includes(id) && 2 * votersOf(id).length > this.#ids.length,
+    );
+    if (able.length === 0) return;
+    const id = draw.pick(able);
+    const highest = Math.max(...this.#ids.map((each) => duties.termOf(each)));
+    for (let term = duties.termOf(id); term <= highest; term++) this.#campaigns(id);
+    const voters = this.#others(id);
+    for (const voter of draw.chance(2) ? voters : voters.toReversed()) {
+      if (!duties.leaders.includes(id)) this.#talks(id, voter, 1);
+    }
+  }
+
+  #campaigns(id: ProcessId): void {
+    if (isRunning(this.#world.trace, id, 'election')) this.#world.fire(id, 'election');
+    this.#passes(0);
+  }
+
+  #writes(id: ProcessId, draw: Draw): void {
+    const client = draw.pick(clients);
+    const number = this.#numbers.get(client) ?? 0;
+    this.#numbers.set(client, number + 1);
+    says(this.#world, client, id, {
+      type: 'Write',
+      id: number,
+      command: draw.pick(this.#setting.commands),
+    });
+    this.#passes(0);
+  }
+
+  /** Only one follower gets some entries, and a rival replaces them. Then the first leader may come back. */
+  #leavesOut(draw: Draw): void {
+    const first = this.#leader(draw);
+    const away = draw.pick(this.#others(first));
+    this.#settles(first, this.#others(first), draw);
+    for (let left = draw.integer(1, 3); left > 0; left--) this.#writes(first, draw);
+    this.#talks(first, away, 8);
+    const rivals = this.#others(first).filter((id) => id !== away);
+    for (const candidates of draw.chance(4) ? [rivals] : [rivals, [first]]) {
+      this.#elects(draw, candidates);
+      const id = this.#duties.leaders.at(-1) ?? first;
+      for (let left = draw.integer(1, 2); left > 0; left--) this.#writes(id, draw);
+      this.#settles(
+        id,
+        this.#others(id).filter((peer) => peer !== away),
+        draw,
+      );
+    }
+    const last = this.#duties.leaders.at(-1) ?? first;
+    this.#settles(last, this.#others(last), draw);
+  }
+
+  /** With all messages between them arriving, a leader and a majority get everything done. */
+  #settles(id: ProcessId, followers: readonly ProcessId[], draw: Draw): void {
+    const longest = Math.max(...Object.values(this.#past.logs).map(({ length }) => length));
+    // Enough to go back by one entry in each heartbeat, and then forward again.
+    const most = 2 * longest + SPARE_HEARTBEATS;
+    for (let beats = 0; beats <= most; beats++) {
+      for (const peer of followers) this.#talks(id, peer, longest + 2);
+      if (
+        !this.#duties.leaders.includes(id) ||
+        followers.some((peer) => this.#duties.termOf(peer) > this.#duties.termOf(id))
+      )
+        return;
+      const report = this.#duties.missing(id, followers, this.#past);
+      if (this.#setting.duties === 'none' && beats > 0) return;
+      if (report === undefined)
+        return draw.chance(4) && this.#setting.duties !== 'none'
+          ? this.#checkRests(id, followers, most)
+          : undefined;
+      if (beats === most) report();
+      this.#passes(heartbeatMs);
+    }
+  }
+
+  /** Its followers have everything. So its heartbeats go on, and soon they bring nothing. */
+  #checkRests(id: ProcessId, followers: readonly ProcessId[], beatsLeft: number): void {
+    const { trace } = this.#world;
+    this.#passes(heartbeatMs);
+    if (!this.#duties.leaders.includes(id)) return;
+    const lastTo = (peer: ProcessId) => this.#fresh.get(`${id} ${peer}`)?.at(-1);
+    const entriesFor = (peer: ProcessId) => {
+      const message = lastTo(peer)?.message;
+      return message?.type === 'AppendEntries' ? message.entries : undefined;
+    };
+    const [peer, ...more] = followers.filter((each) => entriesFor(each)?.length !== 0);
+    if (peer === undefined) return;
+    if (beatsLeft === 0) {
+      const entries = entriesFor(peer);
+      const what = entries
+        ? `keeps sending ${showLog(entries)} to ${peer}, although ${peer} has its whole log`
+        : `leads, but sends ${peer} no more heartbeats`;
+      violated(
+        `${id} ${what}.`,
+        trace,
+        lastTo(peer) ?? trace.events.findLast(({ process }) => process === id),
+      );
+    }
+    for (const each of followers) this.#talks(id, each, 4);
+    this.#checkRests(id, [peer, ...more], beatsLeft - 1);
+  }
+
+  #talks(id: ProcessId, peer: ProcessId, rounds: number): void {
+    for (let left = rounds; left > 0 && this.#fresh.has(`${id} ${peer}`); left--) {
+      for (const request of this.#takeFresh(id, peer)) {
+        this.#delivers(request);
+        this.#arrives(peer, id);
+      }
+    }
+  }
+
+  #arrives(from: ProcessId, to: ProcessId): void {
+    for (const sent of this.#takeFresh(from, to)) this.#delivers(sent);
+  }
+
+  #takeFresh(from: ProcessId, to: ProcessId): readonly Posted<Message>[] {
+    const fresh = this.#fresh.get(`${from} ${to}`) ?? [];
+    this.#fresh.delete(`${from} ${to}`);
+    return fresh;
+  }
+
+  #delivers({ from, to, message }: Posted<Message>): void {
+    const isIt = (each: unknown) => each === message;
+    // Only entries and their answers arrive again. The fewer messages are held, the sooner one is found.
+    if (message.type.startsWith('Append')) this.#world.deliverCopy(from, to, isIt);
+    else this.#world.deliver(from, to, isIt);
+    this.#passes(0);
+  }
+
+  #passes(ms: number): void {
+    this.#world.runFor(ms);
+    const before = this.#past;
+    this.#past = this.#laws();
+    const steps = this.#newSteps();
+    for (const step of steps) {
+      this.#duties.follow(step);
+      if (this.#setting.duties !== 'none') this.#duties.judge(step, before, this.#past);
+      for (const sent of step.sent) this.#keeps(sent);
+    }
+  }
+
+  #keeps(sent: Posted<Message>): void {
+    const { from, to, message, cause } = sent;
+    if (to === from || !this.#ids.includes(to)) return;
+    if (message.type.startsWith('Append')) this.#sent.push(sent);
+    const fresh = this.#fresh.get(`${from} ${to}`);
+    if (fresh && fresh[0]?.cause === cause) fresh.push(sent);
+    else this.#fresh.set(`${from} ${to}`, [sent]);
+  }
+}
+
+/** For writes that aren't on any disk yet, for crashes, and for the news of what's committed. */
+const SPARE_HEARTBEATS = 20;

@@ -1,0 +1,62 @@
+import type { ProcessId } from '#harness';
+import type { Message } from '../replicated-log.ts';
+import { Guarded } from './guarded.ts';
+
+// The attempt, with the habits of other right leaders.
+
+/** A server that campaigns only when the script says so. */
+export class Patient extends Guarded {
+  protected override setTimer(timer: string, ms: number): void {
+    super.setTimer(timer, timer === 'election' ? 1e9 : ms);
+  }
+}
+
+/**
+ * As a leader with several entries, it first asks whether the follower has the one before them. Then it goes back further than it
+ * has to, and sends one entry at a time. A follower has to cope with any right leader.
+ */
+export class Careful extends Patient {
+  readonly #asked = new Set<string>();
+
+  protected override send(to: ProcessId, message: Message): void {
+    if (message.type !== 'AppendEntries') return super.send(to, message);
+    const question = `${to} ${message.term} ${message.prevLogIndex}`;
+    const hasAsked = this.#asked.has(question);
+    this.#asked.add(question);
+    const last = message.prevLogIndex + message.entries.length;
+    const isMany = message.entries.length > 1;
+    if ((isMany && !hasAsked) || last === 0) return super.send(to, { ...message, entries: [] });
+    const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - 2);
+    for (let prevLogIndex = first; prevLogIndex < last; prevLogIndex++) {
+      const entries = this.log.slice(prevLogIndex, prevLogIndex + 1);
+      const prevLogTerm = this.termAt(prevLogIndex);
+      super.send(to, { ...message, prevLogIndex, prevLogTerm, entries });
+    }
+  }
+}
+
+/** As a new leader, it adds an empty entry, unless the attempt does that itself. */
+export class Eager extends Patient {
+  override becomeLeader(): void {
+    super.becomeLeader();
+    if (this.lastLogTerm === this.currentTerm) return;
+    this.log = [...this.log, { term: this.currentTerm, command: '' }];
+    this.saveLog();
+  }
+}
+
+/** As a leader, it sends only one or two new entries. It repeats the one before them, in the same message or in its own. */
+export class Thrifty extends Patient {
+  protected override send(to: ProcessId, message: Message): void {
+    if (message.type !== 'AppendEntries' || message.entries.length === 0)
+      return super.send(to, message);
+    const entries = message.entries.slice(0, 1 + (message.term % 2));
+    const prevLogIndex = message.prevLogIndex - 1;
+    const old = this.log[prevLogIndex];
+    const earlier = { ...message, prevLogIndex, prevLogTerm: this.termAt(prevLogIndex) };
+    if (old && message.term % 3 === 0)
+      return super.send(to, { ...earlier, entries: [old, ...entries] });
+    if (old) super.send(to, { ...earlier, entries: [old] });
+    super.send(to, { ...message, entries });
+  }
+}

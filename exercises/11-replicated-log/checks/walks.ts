@@ -1,0 +1,111 @@
+import type { Draw } from '#harness';
+import type { Entry } from '../replicated-log.ts';
+import { needsAllSteps, servers } from './cluster.ts';
+import type { Topic } from './duties.ts';
+import { LOG_LAWS, type Log, type Name } from './laws.ts';
+import { type MoveName, Network, type Setting } from './network.ts';
+import { Eager, Patient, Thrifty } from './partners.ts';
+import { listOfMoves, walks } from './walking.ts';
+
+// Random walks in which leaders change often, and reach few followers.
+
+const TALKING: readonly MoveName[] = [
+  'another server is elected',
+  'a leader gets writes',
+  'a leader talks to a follower',
+  'a leader talks to a follower',
+  'a follower gets a message',
+];
+const USUAL: readonly MoveName[] = [
+  ...TALKING,
+  ...TALKING,
+  'a majority catches up',
+  'a heartbeat is due',
+];
+const LATE: readonly MoveName[] = [...USUAL, 'old messages arrive', 'old messages arrive'];
+const CRASHING: readonly MoveName[] = [
+  ...LATE,
+  'a server restarts',
+  'a server restarts',
+  'a server will crash between two lines',
+];
+
+export const withOtherLogs = () => walksOf(20, 20, USUAL, 'logs');
+export const withOldMessages = () => walksOf(15, 30, LATE, 'logs');
+export const withCommits = () => walksOf(15, 25, LATE, 'commits');
+export const withManyLeaders = () =>
+  walksOf(
+    20,
+    40,
+    [...LATE, ...TALKING, 'another server is elected', 'another server is elected'],
+    'old terms',
+  );
+/** It takes five servers to replace entries that two of them have. */
+export const withComebacks = () =>
+  walksOf(16, 1, ['a follower misses some leaders'], 'commits', [5]);
+export const withCrashes = () => walksOf(25, 35, CRASHING, 'old terms');
+export const withClients = () =>
+  walksOf(
+    30,
+    35,
+    [
+      ...LATE,
+      'a server gets a write',
+      'a server gets a write',
+      'a server gets a write',
+      'a server campaigns in vain',
+      'a majority catches up',
+      'a server restarts',
+    ],
+    'clients',
+  );
+
+/** For the random runs. */
+export const anyMoves = listOfMoves(40, CRASHING);
+
+function walksOf(
+  count: number,
+  length: number,
+  mix: readonly MoveName[],
+  duties: Topic,
+  sizes = [3, 3, 3, 4, 5],
+): void {
+  if (duties !== 'logs') needsAllSteps();
+  const laws = LAWS[duties] ?? [];
+  walks({
+    count,
+    length,
+    mix,
+    begin: (draw) => new Network({ ...clusterFrom(draw, sizes), laws, duties }).moves,
+  });
+}
+
+/** Three leaders in a row have added entries to a part of an earlier log. Each server has a part of one of these. */
+function clusterFrom(draw: Draw, sizes: readonly number[]): Omit<Setting, 'laws' | 'duties'> {
+  const ids = servers.slice(0, draw.pick(sizes));
+  const firstTerm = draw.pick([0, 4, 4, 8, 11, 98]);
+  const commands = draw.pick(COMMANDS);
+  const entries = (length: number, term: number) =>
+    Array.from({ length }, (): Entry => ({ term, command: draw.pick(commands) }));
+  const common = entries(firstTerm === 0 ? 0 : draw.pick([0, 0, 1, 7, 8]), 1);
+  const led: Log[] = [common];
+  const part = () => {
+    const log = draw.pick(led);
+    return log.slice(0, Math.max(common.length, log.length - draw.pick([0, 0, 1, 2])));
+  };
+  for (const term of firstTerm === 0 ? [] : [firstTerm - 2, firstTerm - 1, firstTerm]) {
+    const own = draw.chance(3) ? [{ term, command: '' }] : [];
+    led.push([...part(), ...own, ...entries(draw.integer(1, 3), term)]);
+  }
+  const logs = Object.fromEntries(ids.map((id) => [id, draw.chance(10) ? [] : part()]));
+  return { logs, firstTerm, commands, server: draw.pick([Patient, Eager, Thrifty]) };
+}
+
+/** Few, so that different writes look the same. */
+const COMMANDS = [['x'], ['x', 'y'], ['x', 'y', 'z'], ['x', ' x ', 'X', '0', 'a:b|c=1, 🦉']];
+
+/** The early guarantees leave out the laws that a later one teaches. */
+const LAWS: Partial<Record<Topic, readonly Name[]>> = {
+  logs: LOG_LAWS,
+  commits: [...LOG_LAWS, 'order', 'majority'],
+};
