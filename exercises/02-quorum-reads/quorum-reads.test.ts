@@ -1,9 +1,11 @@
 import { drawnAs, example, exhaustive, liveness, safety } from '#harness';
 import { figure, predicts } from './checks/figures.ts';
 import { smallSystems } from './checks/orders.ts';
-import { anyRequests, anyRun, covers, someStayUp } from './checks/runs.ts';
+import { anyRequests, replicaCovers, withManyKeys } from './checks/replica.ts';
+import { anyRun, covers, someStayUp } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
 import { oldestFirst } from './checks/versions.ts';
+import * as walk from './checks/walks.ts';
 import { sloppyRead } from './quorum-reads.ts';
 import { quorumReads } from './checks/whiteboard.ts';
 
@@ -16,7 +18,8 @@ drawnAs(quorumReads);
 //   ·             gets no message in this row
 //
 // There are N = 3 replicas, with R = 2 and W = 2. Each figure runs several times: also with replies that
-// arrive twice or in reverse order, and with values like 0 and null.
+// arrive twice or in reverse order, and with values like 0 and null. Then a walk takes one client
+// through hundreds of operations, with other keys, R and W.
 
 // ── Versions and replicas ────────────────────────────────────────────────────────────────────────
 
@@ -25,14 +28,27 @@ example(
   'The newest reply is the one with the highest version, no matter which arrived first.',
   { points: 5 },
   () => {
-    oldestFirst('0.nobody', '1.alice', '1.bob', '2.alice', '9.ben', '9.bob', '10.alice', '10.bob');
+    oldestFirst(
+      '0.nobody',
+      '1.alice',
+      '1.bob',
+      '2.alice',
+      '9.ben',
+      '9.bob',
+      '10.alice',
+      '10.bob',
+      '99.anna',
+      '99.annabel',
+      '100.alice',
+      '1000.alice',
+    );
   },
 );
 
 safety(
   'replica-keeps-newest',
   'A replica replies to every request, and never goes back to an older version.',
-  { points: 15, covers: covers.one },
+  { points: 15, runs: 150, covers: replicaCovers },
   anyRequests,
 );
 
@@ -47,8 +63,7 @@ example(
                          r1            r2            r3
     at first             old           new           old
     bob reads new        old           new           ·             two replies are enough`);
-    also.readsWithAnyR();
-    also.withAnotherQuorum();
+    walk.reads();
   },
 );
 
@@ -64,8 +79,7 @@ example(
     alice writes newer   stored        new           ·             one replica has it
     alice is done        ·             ·             stored        two have it
     bob reads newer      ·             new           newer         its version is higher`);
-    also.writesWithAnyW();
-    also.withTheSameValue();
+    walk.writes();
   },
 );
 
@@ -81,10 +95,7 @@ example(
     alice gives up                                                 somebody may read it, so it's pending
     alice writes newer   ·             stored        stored        with a new version
     bob reads newer      new           newer         ·`);
-    also.withEarlierReplies(); // a read timed out, and its replies don't count for the next one
-    also.withFewReplies(); // with fewer than R, alice can't choose a version yet
-    also.withNothingWritten(); // no replica got alice's value, so she can't read it either
-    also.withAnotherKeyBetween(); // a write of another key doesn't free the version
+    walk.timeOuts();
   },
 );
 
@@ -100,9 +111,7 @@ example(
     bob repairs          new           ·             ·             he sends r1 what r2 has
     bob reads new        ·             new           old
     bob repairs          ·             ·             new`);
-    also.withNothingThere();
-    also.withTwoBehind(); // with R = 3
-    also.withAcknowledgements(); // a replica acknowledges every store, and a write counts only its own
+    walk.repairs();
   },
 );
 
@@ -118,6 +127,7 @@ example(
     r1 restarts                                                    and loses what it hasn't flushed
     bob reads new        new           ·             old`);
     also.withCrashesAnywhere();
+    withManyKeys();
   },
 );
 
@@ -126,21 +136,21 @@ example(
 safety(
   'one-version-each',
   'Every write has its own version, above those of all writes that were done before it began.',
-  { points: 10, covers: covers.versions },
+  { points: 10, runs: 80, covers: covers.versions },
   anyRun('versions', 'pending', 'once'), // and a client never calls a write failed that it has sent
 );
 
 safety(
   'fresh-reads',
   'With R + W > N, a read never returns a value older than a write that was done before it began.',
-  { points: 10, covers: covers.fresh },
+  { points: 10, runs: 80, covers: covers.fresh },
   anyRun('fresh', 'once'),
 );
 
 liveness(
   'ends-in-time',
   'Every operation ends in time, and it succeeds if enough replicas stay up.',
-  { points: 5, covers: covers.ending },
+  { points: 5, runs: 80, covers: covers.ending },
   someStayUp,
 );
 

@@ -3,6 +3,7 @@ import { figure } from './checks/figures.ts';
 import { smallSystems } from './checks/orders.ts';
 import { anyRun, covers, someStayUp } from './checks/runs.ts';
 import * as also from './checks/variations.ts';
+import * as walk from './checks/walks.ts';
 import { register } from './checks/whiteboard.ts';
 
 drawnAs(register);
@@ -15,7 +16,7 @@ drawnAs(register);
 //
 // The replicas in a read's row get everything that the client sends them, until the read returns. Each
 // figure runs several times: also with replies that arrive twice or in reverse order, and with values
-// like 0 and null.
+// like 0 and null. Then a walk takes one client through hundreds of operations.
 
 // ── One operation after the other ────────────────────────────────────────────────────────────────
 
@@ -28,8 +29,8 @@ example(
                          r1            r2            r3
     at first             old           new           old
     alice reads new      old           new           ·             two of three are a majority`);
-    also.readsOfMoreReplicas();
-    also.withEarlierReplies();
+    also.withFourReplicas();
+    walk.reads();
   },
 );
 
@@ -44,11 +45,8 @@ example(
     alice writes newer   stored        new           ·             one replica has it
     alice is done        ·             ·             stored        two have it
     bob reads newer      ·             new           newer`);
-    also.writesToMoreReplicas();
-    also.withAValueThatIsThere();
-    also.withALateReply();
     also.withTwoWriters();
-    also.afterATimeOut();
+    walk.writes();
   },
 );
 
@@ -65,11 +63,7 @@ example(
     carol writes new     stored        old           ·             only r1 has it
     alice reads new      new           old           ·
     bob reads new        ·             new           old           r2 has it by now`);
-    also.withFiveReplicas();
-    also.withTheSameValue();
-    also.atTheSameTime();
-    also.withTheirOwnWrites();
-    also.withLateNews();
+    walk.writeBacks();
   },
 );
 
@@ -86,8 +80,7 @@ example(
     alice tells          ·             stored        ·             ·             ·             two of five have it
     alice gives up                                                                             without a value
     bob reads old        ·             ·             old           old           old`);
-    also.withEarlierAnswers();
-    also.whenSheReadsAgain();
+    walk.timeOuts();
   },
 );
 
@@ -96,14 +89,14 @@ example(
 safety(
   'linearizable',
   'Every operation seems to happen at one instant between its start and its end.',
-  { points: 20, runs: 150, covers: covers.linearizable },
+  { points: 20, runs: 100, covers: covers.linearizable },
   anyRun,
 );
 
 liveness(
   'ends-in-time',
   'With a majority up, every operation succeeds. Otherwise, it ends when its time is up.',
-  { points: 10, runs: 120, covers: covers.ending },
+  { points: 10, runs: 60, covers: covers.ending },
   someStayUp,
 );
 

@@ -113,10 +113,25 @@ function tooEarly(
     if (2 * had.length > replicas.length || later.length === 0) continue;
     return [
       `${client}'s read returned ${what} when only ${list(had)} had it.`,
+      writeBackOf(read, trace),
       `After that, ${list(later.map((each) => `${each.client} read ${show(each.result)}`))}.`,
     ];
   }
   return undefined;
+}
+
+/** How far a read had got with passing its value on. */
+function writeBackOf({ client, invokedAt, respondedAt }: Operation, trace: Trace): string {
+  const during = (kind: 'send' | 'deliver', type: string) =>
+    trace.all(kind).filter(({ process, index, message }) => {
+      const isIts = process === client && index > invokedAt && index < (respondedAt ?? 0);
+      return isIts && (message as { readonly type?: string }).type === type;
+    });
+  const { cause = 0 } = trace.at(respondedAt ?? 0);
+  if (trace.at(cause).kind === 'timeout') return `${client} responded when a timer ran out.`;
+  if (during('send', 'store').length === 0) return `${client} hadn't passed it on.`;
+  const { length } = during('deliver', 'stored');
+  return `${client} had sent 'store', and waited for ${length === 1 ? '1 reply' : `${length} replies`}.`;
 }
 
 /** The value that a read returned, and the replicas that had it at that moment. */

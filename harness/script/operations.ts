@@ -26,7 +26,7 @@ export interface Ending extends Deed {
 export function beginningIn<More = object>(event: Happened): (ClientOperation & More) | undefined {
   const { invoked } = aboutOf(event);
   if (typeof invoked !== 'object' || invoked === null || !('op' in invoked)) return undefined;
-  return { ...(invoked as ClientOperation & More), ...placeOf(event) };
+  return Object.assign({}, invoked as ClientOperation & More, placeOf(event));
 }
 
 /** The end of an operation, if this event is one. Clients may note other things, too. */
@@ -37,7 +37,7 @@ export function endingIn(event: Happened): Ending | undefined {
     return undefined;
   }
   const how = 'gaveUp' in about ? (about.outcome ?? 'pending') : 'responded';
-  return { ...placeOf(event), how, value: about.value };
+  return Object.assign(placeOf(event), { how, value: about.value } as const);
 }
 
 interface About {
@@ -145,4 +145,19 @@ export function came({ op, end }: ClientOperation): string {
   if (how === 'crashed') return `ended in a crash${when(end)}`;
   if (how !== 'responded') return `was given up as ${how}${when(end)}`;
   return op === 'read' ? `returned ${show(value)}${when(end)}` : `was done${when(end)}`;
+}
+
+/** The sentence for an operation that took longer than it may. */
+export function overdue(operation: ClientOperation, trace: Trace, patienceMs: number): string {
+  const { by, at = 0 } = operation;
+  const again = trace.all('timer-set').find((each) => {
+    return (
+      each.process === by &&
+      each.timer === 'operation' &&
+      each.at > at &&
+      each.at <= at + patienceMs
+    );
+  });
+  const why = again ? ` ${by} set the timer 'operation' again${when(again)}.` : '';
+  return `${named(operation)} was still open after its ${patienceMs} ms were up.${why}`;
 }

@@ -13,8 +13,17 @@ import {
   isDone,
   named,
   operations,
+  overdue,
 } from './operations.ts';
-import { isAbove, nameOf, type Version, type Versioned, withVersion } from './versions.ts';
+import {
+  isAbove,
+  isSame,
+  nameOf,
+  NEVER,
+  type Version,
+  type Versioned,
+  withVersion,
+} from './versions.ts';
 import { list, when } from './wording.ts';
 
 /** The replicas that keep a value, and the number of them that a read (R) and a write (W) wait for. */
@@ -116,9 +125,10 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
   asks: (deed, past) => {
     if (deed.does !== 'asks' && deed.does !== 'sends') return undefined;
     const own = past.operations.filter(({ by }) => by === deed.by);
-    const replicas = [...new Set(own.flatMap((each) => quorumOf(each).replicas))];
     const last = own.at(-1);
-    if (last === undefined || replicas.includes(deed.peer)) return undefined;
+    if (last === undefined || own.some((each) => quorumOf(each).replicas.includes(deed.peer)))
+      return undefined;
+    const { replicas } = quorumOf(last);
     const what = deed.does === 'asks' ? 'asked' : 'sent a value to';
     return [
       `${deed.by} ${what} ${deed.peer}, but only ${list(replicas)} keep ${last.key ?? 'it'}.`,
@@ -127,13 +137,17 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
   },
 
   /** A read waits for R replicas. */
-  waits: (deed, past) => {
+  waits: (deed, past, _, trace) => {
     const read = underWay(past, deed.by, 'read');
     if (read === undefined || !responds(deed)) return undefined;
     const { replicas, R } = quorumOf(read);
     const heard = read.heard.filter(({ peer }) => replicas.includes(peer));
     const names = replicasIn(heard);
-    if (names.length < R) return [`${got(read, deed)}, ${tooFew(names, 'replied to it', R)}`, read];
+    if (names.length < R)
+      return [
+        `${got(read, deed)}, ${tooFew(names, 'replied to it', R)}${stale(read, deed, trace)}`,
+        read,
+      ];
     return undefined;
   },
 
@@ -182,7 +196,7 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
   },
 
   /** A write is done when W replicas have its value, in a version that's new enough. */
-  reaches: (deed, past) => {
+  reaches: (deed, past, _, trace) => {
     const write = underWay(past, deed.by, 'write');
     if (write === undefined || !responds(deed)) return undefined;
     const { replicas, W } = quorumOf(write);
@@ -197,8 +211,14 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
         replicas.filter((id) => reached.includes(id)).length >= W,
     );
     if (names.length >= W || isFound) return undefined;
+    if (sent === undefined) {
+      return [
+        `${write.by} said that the write of ${show(write.value)} was done, but hadn't sent out a new version for it.${stale(write, deed, trace)}`,
+        write,
+      ];
+    }
     return [
-      `${write.by} said that the write of ${show(write.value)} was done, ${tooFew(names, 'got it', W)}`,
+      `${write.by} said that the write of ${show(write.value)} was done, ${tooFew(names, 'got it', W)}${stale(write, deed, trace)}`,
       write,
     ];
   },
@@ -268,6 +288,7 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
     if (deed.does === 'ends' && !ENDINGS.has(deed.how)) {
       return [`${deed.by} gave up with ${show(deed.how)}. Say 'pending' or 'failed'.`];
     }
+    if (deed.does !== 'ends' && deed.does !== 'sends') return undefined;
     const own = now.operations.filter(({ by, op }) => by === deed.by && op === 'write');
     const write = own.find((each) => each.end?.how === 'failed' && sentFor(each, now));
     if (write === undefined) return undefined;
@@ -322,10 +343,17 @@ function got(read: ClientOperation, { value }: Ending): string {
 }
 
 /** `but only r1 had replied to it. It needs 2 different replicas.` */
-function tooFew(names: readonly ProcessId[], did: string, needed: number): string {
+export function tooFew(names: readonly ProcessId[], did: string, needed: number): string {
   const only = names.length === 0 ? 'nobody' : `only ${list(names)}`;
   const replicas = needed === 1 ? '1 replica' : `${needed} different replicas`;
   return `but ${only} had ${did}. It needs ${replicas}.`;
+}
+
+/** One more sentence, if a reply to another operation has ended this one. */
+function stale({ request }: ClientOperation, { index = 0 }: Ending, trace?: Trace): string {
+  const reply = trace?.events[trace.at(index).cause ?? -1];
+  if (reply?.kind !== 'deliver' || (reply.message as Copy).request === request) return '';
+  return ` ${reply.from}'s last reply was for an earlier operation.`;
 }
 
 /** The versions under which a value was sent. Before anybody writes, replicas have null. */
@@ -346,12 +374,13 @@ function versionsOf(
 export function checkEnds<More>(
   trace: Trace,
   quorumOf: (operation: ClientOperation & More) => Quorum,
+  patienceMs: number,
 ): void {
   const down = new Set(trace.all('crash').map(({ process }) => process));
   for (const one of operations<More>(trace)) {
     const marks = [one, one.end].map((deed) => trace.events[deed?.index ?? -1]);
-    if (one.end === undefined) {
-      stuck(`${named(one)} was still open after its time was up.`, trace, ...marks);
+    if (one.end === undefined || Math.round((one.end.at ?? 0) - (one.at ?? 0)) > patienceMs) {
+      stuck(overdue(one, trace, patienceMs), trace, ...marks);
     }
     const { replicas, R, W } = quorumOf(one);
     const up = replicas.filter((id) => !down.has(id));
@@ -387,18 +416,23 @@ function deedsIn(event: Happened): readonly QuorumDeed[] {
     if (begun !== undefined) return [{ does: 'begins', ...begun }];
     return end === undefined ? [] : [{ does: 'ends', ...end }];
   }
-  const does = MESSAGES[`${kind} ${(message as { readonly type?: string } | undefined)?.type}`];
+  if (kind !== 'send' && kind !== 'deliver') return [];
+  const does = MESSAGES[kind].get((message as { readonly type?: string } | undefined)?.type);
   if (does === undefined) return [];
-  const { type: _, ...copy } = message as Copy & { readonly type: string };
-  const place = at === undefined ? {} : { at, index };
-  return [{ does, by, peer: from === by ? to : from, ...place, ...copy }];
+  // Field by field, because spreading a message takes several times as long.
+  const { key, request, version, value } = message as Required<Copy>;
+  return [{ does, by, peer: from === by ? to : from, at, index, key, request, version, value }];
 }
 
-const MESSAGES: Readonly<Record<string, MessageDeed['does']>> = {
-  'send fetch': 'asks',
-  'deliver fetched': 'hears',
-  'send store': 'sends',
-  'deliver store': 'gets',
+const MESSAGES = {
+  send: new Map<unknown, MessageDeed['does']>([
+    ['fetch', 'asks'],
+    ['store', 'sends'],
+  ]),
+  deliver: new Map<unknown, MessageDeed['does']>([
+    ['fetched', 'hears'],
+    ['store', 'gets'],
+  ]),
 };
 
 /** Keeps only what the laws need, in an order that doesn't depend on time. */
@@ -472,7 +506,7 @@ function isPartOf(message: Copy & Deed, { by, key, request }: ClientOperation): 
 }
 
 function isVersion(a: Named, b: Named): boolean {
-  return a.key === b.key && nameOf(a.version) === nameOf(b.version);
+  return a.key === b.key && isSame(a.version, b.version);
 }
 
 interface Named {
@@ -483,6 +517,3 @@ interface Named {
 function replicasIn(replies: readonly MessageDeed[]): readonly ProcessId[] {
   return [...new Set(replies.map(({ peer }) => peer))];
 }
-
-/** Older than every write. */
-const NEVER: Version = { counter: 0, writer: 'nobody' };

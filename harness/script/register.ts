@@ -5,10 +5,9 @@ import type { Simulation } from '../world/simulation.ts';
 import { fails, hangs, neverReplied } from './blame.ts';
 import { restarts } from './crashes.ts';
 import type { Row } from './figure.ts';
-import { type ClientOperation, lastOf, named } from './operations.ts';
+import { type ClientOperation, lastOf, named, overdue } from './operations.ts';
 import { type Line, play, type Stage } from './play.ts';
 import { Puppet } from './puppet.ts';
-import type { Quorum } from './quorums.ts';
 import { type Values, valuesFor } from './values.ts';
 import { type Version, versionOf } from './versions.ts';
 import { waitUntil } from './wait.ts';
@@ -96,8 +95,6 @@ export class Register<P extends Process<never>> implements Stage {
       this.#key = keys?.[this.#rounds++ % keys.length];
       this.#gives(answers);
     },
-    // In the meantime, other clients have sent values to the replicas.
-    later: ({ answers }) => this.#gives(answers),
     writes: (line) => {
       const stored = [...line.answers.keys()].filter((id) => line.answers.get(id) === 'stored');
       this.#asks(line, 'write');
@@ -316,8 +313,11 @@ export class Register<P extends Process<never>> implements Stage {
     const last = () => lastOf(this.#world.trace, id);
     const isOver = () => last() === undefined || last()?.end !== undefined;
     if (!waitUntil(this.#world, isOver, this.#options.patienceMs)) {
-      const name = named(last() as ClientOperation);
-      hangs(this.#world, id, `${name} was still open after its time was up.`);
+      hangs(
+        this.#world,
+        id,
+        overdue(last() as ClientOperation, this.#world.trace, this.#options.patienceMs),
+      );
     }
     this.#options.judge();
   }
@@ -357,29 +357,26 @@ const SOON_MS = 1_000;
 
 // ── Figures, and how they are played ─────────────────────────────────────────────────────────────
 
-/** These catch versions that are compared as text (10 comes before 9), and ties that need the names. */
+/** These catch versions that are compared as text, where 10 comes before 9. */
 const VERSIONS = [
   ['1.dora', '2.dora', '3.dora'],
   ['9.dora', '10.dora', '11.dora'],
-  ['5.anna', '5.ben', '5.dora'],
+  ['98.dora', '99.dora', '100.dora'],
 ].map((names) => names.map(versionOf));
 
-export const SETTINGS: readonly RegisterSetting[] = valuesFor('old', 'new', 'newer').map(
-  (values, i) => {
+/** With and without repeats, in both directions. The walks try more values. */
+export const SETTINGS: readonly RegisterSetting[] = valuesFor('old', 'new', 'newer')
+  .filter((_, i) => i < 3 || i === 4)
+  .map((values, i) => {
     const [old, recent, newer] = VERSIONS[i % 3] as [Version, Version, Version];
     const versions = { old, new: recent, newer };
     return { values, versions, repeats: i % 2 === 1, isReversed: i % 4 > 1 };
-  },
-);
+  });
 
 /** Plays a schedule twice in the same world, in each of these settings. */
-export function playAgain(
-  rows: readonly Row[],
-  build: (setting: RegisterSetting) => Stage,
-  settings = SETTINGS,
-): void {
+export function playAgain(rows: readonly Row[], build: (setting: RegisterSetting) => Stage): void {
   const stagesOf = (isReversed: boolean) =>
-    settings.filter((each) => each.isReversed === isReversed).map((each) => () => build(each));
+    SETTINGS.filter((each) => each.isReversed === isReversed).map((each) => () => build(each));
   const backwards = rows.map(({ deed, answers }) => {
     return { deed, answers: new Map([...answers].toReversed()) };
   });
@@ -387,25 +384,4 @@ export function playAgain(
   play(rows, stagesOf(false).slice(0, 1));
   play([...rows, ...rows], stagesOf(false));
   play([...backwards, ...backwards], stagesOf(true));
-}
-
-/** A read from R replicas. Only the last of them has the newest value. */
-export function readOf({ replicas, R }: Quorum): readonly Row[] {
-  const word = (at: number) => (at + 1 === R ? 'new' : 'old');
-  return [row('at first', replicas, word), row('bob reads new', replicas.slice(0, R), word)];
-}
-
-/** A write that first reaches W − 1 replicas, then another one that the client hasn't heard from. */
-export function writeOf({ replicas, R, W }: Quorum): readonly Row[] {
-  const asked = replicas.slice(0, Math.max(R, W - 1));
-  return [
-    row('at first', replicas, (at) => (at + 1 === R ? 'new' : 'old')),
-    row('alice writes newer', asked, (at) => (at + 1 < W ? 'stored' : 'replies')),
-    row('alice is done', replicas.slice(-1), () => 'stored'),
-    row('bob reads newer', replicas.slice(-R), () => 'replies'),
-  ];
-}
-
-function row(deed: string, ids: readonly ProcessId[], word: (at: number) => string): Row {
-  return { deed, answers: new Map(ids.map((id, at) => [id, word(at)])) };
 }

@@ -17,6 +17,13 @@ export function isAbove(a: Version, b: Version): boolean {
   return a.counter === b.counter ? a.writer > b.writer : a.counter > b.counter;
 }
 
+export function isSame(a: Version, b: Version): boolean {
+  return a.counter === b.counter && a.writer === b.writer;
+}
+
+/** Older than every write. */
+export const NEVER: Version = { counter: 0, writer: 'nobody' };
+
 /** `3.alice`, as in diagrams. */
 export function nameOf(version: Version | undefined): string {
   return `${version?.counter}.${version?.writer}`;

@@ -97,6 +97,8 @@ ${held}`,
   rumours: (Versioned & { from: ProcessId; key: string })[] = [];
 
   repair(): void {
+    // A read that's still open needs its replies so far.
+    if (this.operation !== undefined) return this.setTimer('repair', 70);
     for (const { from, key, version } of this.rumours) {
       const latest = newest(this.rumours.filter((each) => each.key === key));
       const { value } = latest;

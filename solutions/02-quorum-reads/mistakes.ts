@@ -128,7 +128,7 @@ export default mistakes({
     if (mine.counter === version.counter && mine.writer === version.writer) return;
     if (isNewer(version, mine)) {`,
     ],
-    breaks: 'read-repair',
+    breaks: 'replica-keeps-newest',
     lesson:
       'The value may have come from a repair. The client that wrote it still waits for its acknowledgement.',
   },
@@ -197,7 +197,7 @@ export default mistakes({
       'if (operation?.request !== request) return;\n    const { R }',
       'if (operation === undefined) return;\n    const { R }',
     ],
-    breaks: 'fresh-reads',
+    breaks: 'read-hears-r',
     lesson:
       'A late reply says what the replica had back then. Compare its request number with the current one.',
   },
@@ -462,5 +462,46 @@ export default mistakes({
     breaks: 'sloppy-quorum',
     lesson:
       'R + W > N only helps if both groups come from the same N replicas. With substitutes, writes always succeed, but a read can miss them.',
+  },
+  'restarts the timer for the second half': {
+    edit: [
+      '    this.acks.clear();\n',
+      "    this.acks.clear();\n    this.setTimer('operation', operationTimeoutMs);\n",
+    ],
+    breaks: 'ends-in-time',
+    lesson: 'The 200 ms are for the whole operation. Its caller relies on that.',
+  },
+  'forgets its counter after a read': {
+    edit: [
+      '    this.respond(latest.value);\n',
+      '    this.counter = latest.version.counter;\n    this.respond(latest.value);\n',
+    ],
+    breaks: 'time-out-is-pending',
+    lesson:
+      "A read can miss a pending write. That write's version is still taken, so the counter must never go down.",
+  },
+  'does not repeat a repair that got lost': {
+    edit: [
+      ['  counter = 0;\n', '  counter = 0;\n  repaired = new Set<string>();\n'],
+      [
+        'if (!isNewer(version, reply.version)) continue;',
+        'if (!isNewer(version, reply.version)) continue;\n      const repair = JSON.stringify([replica, key, version]);\n      if (this.repaired.has(repair)) continue;\n      this.repaired.add(repair);',
+      ],
+    ],
+    breaks: 'read-repair',
+    lesson:
+      'A repair can get lost. If a replica still replies with something older, send it again.',
+  },
+  'answers a second read from memory': {
+    edit: [
+      ['  counter = 0;\n', '  counter = 0;\n  cache = new Map<string, Value>();\n'],
+      [
+        'this.respond(latest.value);',
+        'if (!this.cache.has(operation.key)) this.cache.set(operation.key, latest.value);\n    this.respond(this.cache.get(operation.key));',
+      ],
+    ],
+    breaks: 'fresh-reads',
+    lesson:
+      'Any client may have written since the last read. Only the replies to this read can tell.',
   },
 });

@@ -107,7 +107,7 @@ export default mistakes({
       '    this.store(operation, latest);\n',
       '    if (latest.version.writer === this.id) return this.respond(latest.value);\n    this.store(operation, latest);\n',
     ],
-    breaks: 'new-old-inversion',
+    breaks: 'one-ack-is-too-few',
     lesson: "The client's own write may have timed out, and be on one replica only.",
   },
   'returns something newer that it hears during the write-back': {
@@ -331,5 +331,13 @@ export default mistakes({
     breaks: 'new-old-inversion',
     lesson:
       'All objects of a class share its static fields. Real clients run on different machines and share nothing, so keep everything in normal fields.',
+  },
+  'restarts the timer for the second half': {
+    edit: [
+      '    this.acks.clear();\n',
+      "    this.acks.clear();\n    this.setTimer('operation', operationTimeoutMs);\n",
+    ],
+    breaks: 'ends-in-time',
+    lesson: 'The 200 ms are for the whole operation. Its caller relies on that.',
   },
 });

@@ -9,7 +9,6 @@ import {
   readFigure,
   Register,
   type RegisterSetting,
-  type Row,
   SETTINGS,
   show,
   type Stage,
@@ -22,14 +21,7 @@ import { clients, replicas } from './laws.ts';
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
 export function figure(text: string): void {
   const { columns, rows } = readFigure(text);
-  schedule(rows, majorityOf(columns));
-}
-
-export function schedule(
-  rows: readonly Row[],
-  quorum: Quorum,
-  settings?: readonly RegisterSetting[],
-): void {
+  const quorum = majorityOf(columns);
   const build = (setting: RegisterSetting) => {
     const world = cluster();
     const judges = [replicas.following(world.trace), clients.following(world.trace)];
@@ -38,7 +30,7 @@ export function schedule(
       judge: () => judges.forEach((each) => each()),
     });
   };
-  playAgain(rows, build, settings);
+  playAgain(rows, build);
 }
 
 function stage(

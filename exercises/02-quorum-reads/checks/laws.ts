@@ -3,8 +3,8 @@ import {
   type Deed,
   type Happened,
   isAbove,
+  isSame,
   Laws,
-  nameOf,
   type ProcessId,
   type Quorum,
   quorumLaws,
@@ -35,9 +35,10 @@ interface ReplicaDeed extends Deed {
 export const replicas = new Laws<ReplicaDeed, readonly ReplicaDeed[], 'keeps'>({
   nothing: [],
   deedsIn: ({ kind, process: by, from = '', to = '', message, at, index }: Happened) => {
-    const does = DEEDS[`${kind} ${(message as Message | undefined)?.type}`];
+    const does = DEEDS[kind]?.[(message as Message | undefined)?.type ?? ''];
     if (does === undefined) return [];
-    return [{ ...(message as Store), does, by, client: from === by ? to : from, at, index }];
+    const { request, key, version, value } = message as Store;
+    return [{ does, by, client: from === by ? to : from, request, key, version, value, at, index }];
   },
   remember: (past, deed) => [...past, deed],
   laws: {
@@ -47,7 +48,7 @@ export const replicas = new Laws<ReplicaDeed, readonly ReplicaDeed[], 'keeps'>({
       if (does !== 'replied') return undefined;
       const own = past.filter((each) => each.by === by && each.key === key);
       const got = own.filter((each) => each.does === 'got');
-      const same = got.find((each) => nameOf(each.version) === nameOf(version));
+      const same = got.find((each) => isSame(each.version, version));
       const isNothing = version?.counter === 0 && value === null;
       if (!isNothing && same?.value !== value) {
         const mine = past.filter((each) => each.by === by && each.does === 'got');
@@ -55,6 +56,7 @@ export const replicas = new Laws<ReplicaDeed, readonly ReplicaDeed[], 'keeps'>({
         const but = its ? `it got ${withVersion(its)} for ${its.key}` : 'it never got that';
         return [`${by} replied ${withVersion(reply)} for ${key}, but ${but}.`, its ?? reply];
       }
+      if (!got.some((each) => isAbove(each.version, version))) return undefined;
       const shown = own.flatMap((each) => {
         if (each.does !== 'acknowledged') return each.does === 'replied' ? [each] : [];
         const isIts = ({ client, request }: ReplicaDeed) =>
@@ -74,8 +76,7 @@ export const replicas = new Laws<ReplicaDeed, readonly ReplicaDeed[], 'keeps'>({
   },
 });
 
-const DEEDS: Readonly<Record<string, ReplicaDeed['does']>> = {
-  'deliver store': 'got',
-  'send stored': 'acknowledged',
-  'send fetched': 'replied',
+const DEEDS: Readonly<Record<string, Readonly<Record<string, ReplicaDeed['does']>>>> = {
+  deliver: { store: 'got' },
+  send: { stored: 'acknowledged', fetched: 'replied' },
 };

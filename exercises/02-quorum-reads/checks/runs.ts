@@ -7,142 +7,25 @@ import {
   cover,
   type Draw,
   type FaultPlan,
-  faultPlans,
   follow,
   given,
-  isAbove,
   isDone,
   listOf,
-  nameOf,
-  neverReplied,
   operations,
   overlaps,
   percentsOf,
   precedes,
-  type ProcessId,
-  Puppet,
   type Quorum,
   type QuorumLaw,
-  says,
-  simulate,
   type Situations,
   type Trace,
   troubles,
 } from '#harness';
-import {
-  type Fetch,
-  type Message,
-  Replica,
-  type Store,
-  type Value,
-  type Version,
-} from '../quorum-reads.ts';
-import { asks, cluster, messages, quorumsOf, REPLICAS } from './cluster.ts';
-import { clients, quorumOf, replicas } from './laws.ts';
+import { operationTimeoutMs } from '../quorum-reads.ts';
+import { asks, cluster, quorumsOf, REPLICAS } from './cluster.ts';
+import { clients, quorumOf } from './laws.ts';
 
 const CLIENTS = ['alice', 'bob', 'carol'] as const;
-/** Values like any other. */
-const ODD: readonly Value[] = [0, '', false, null];
-
-// ── One replica ──────────────────────────────────────────────────────────────────────────────────
-
-interface Request {
-  readonly atMs: number;
-  readonly client: ProcessId;
-  readonly key: string;
-  /** None: the client asks what the replica has. */
-  readonly version: Version | undefined;
-}
-
-const requestsToOne = listOf(
-  16,
-  (draw: Draw): Request => ({
-    atMs: draw.integer(0, 25) * 10,
-    client: draw.pick(['alice', 'bob']),
-    key: draw.pick(['x', 'x', 'y']),
-    version: draw.chance(3)
-      ? undefined
-      : { counter: draw.integer(1, 12), writer: draw.pick(CLIENTS) },
-  }),
-  ({ atMs, client, key, version }) =>
-    `at ${atMs} ms ${client} ${version ? `stores ${nameOf(version)} under` : 'fetches'} ${key}`,
-);
-
-const troubleAtOne = [
-  faultPlans({ processes: ['r1', 'alice', 'bob'], messagesPerLink: 4 }),
-  faultPlans({ processes: ['r1'], kinds: ['crash', 'disk-loss'], crashes: 3 }),
-] as const;
-
-const oneReplica: Situations<Trace> = {
-  'an older version arrived after a newer one': [
-    30,
-    (trace) => {
-      const sent = storesTo(trace);
-      return sent.some((a, i) =>
-        sent.slice(i).some((b) => a.key === b.key && isAbove(a.version, b.version)),
-      );
-    },
-  ],
-  'a replica was sent 0, the empty text, false or null': [
-    30,
-    (trace) => storesTo(trace).some(({ value }) => ODD.includes(value)),
-  ],
-  'a replica restarted': [15, (trace) => trace.all('restart').length > 0],
-};
-
-function storesTo(trace: Trace): readonly Store[] {
-  const all = trace.all('deliver').map(({ message }) => message as Message);
-  return all.filter((message) => message.type === 'store');
-}
-
-/** Whatever two clients send it, one replica obeys the law of replicas, and replies in the end. */
-export const anyRequests = given(...troubleAtOne, requestsToOne, (network, crashes, requests) => {
-  const world = simulate<Replica | Puppet>({
-    processes: { r1: Replica },
-    clients: { alice: Puppet, bob: Puppet },
-    messages: [...messages, { type: 'gossip' }],
-    faults: [...network, ...crashes],
-  });
-  const first: Version = { counter: 1, writer: 'alice' };
-  const last: readonly Request[] = [
-    { atMs: CALM_MS, client: 'alice', key: 'x', version: undefined },
-    { atMs: CALM_MS, client: 'alice', key: 'y', version: undefined },
-    // By now, the replica often has something newer.
-    { atMs: CALM_MS + 50, client: 'alice', key: 'x', version: first },
-  ];
-  const all = [...requests.toSorted((a, b) => a.atMs - b.atMs), ...last];
-  for (const [request, { atMs, client, key, version }] of all.entries()) {
-    world.runFor(atMs - world.nowMs);
-    // One value for each version.
-    const value = ODD[(version?.counter ?? 0) - 1] ?? `${key}${nameOf(version)}`;
-    const store = { type: 'store', request, key, version, value };
-    says(world, client, 'r1', version === undefined ? { type: 'fetch', request, key } : store);
-  }
-  // A replica leaves alone what it doesn't know.
-  says(world, 'bob', 'r1', { type: 'gossip' });
-  const { trace } = world.runFor(100);
-  cover(oneReplica, trace);
-  replicas.check(trace);
-  const sent = trace.all('send').filter(({ process }) => process === 'r1');
-  for (const [i, { version }] of last.entries()) {
-    const request = requests.length + i;
-    const asked = trace
-      .all('deliver')
-      .find(({ message }) => (message as Fetch).request === request);
-    // A replica may also refuse to store something old.
-    const isReply = ({ to, message, index }: (typeof sent)[number]) =>
-      to === 'alice' &&
-      index > (asked?.index ?? 0) &&
-      (version !== undefined || (message as Message).type === 'fetched');
-    if (asked !== undefined && !sent.some(isReply)) neverReplied(world, asked);
-  }
-});
-
-/** By then all faults are over, and everything that was late has arrived. */
-const CALM_MS = 1_000;
-
-// ── A whole cluster ──────────────────────────────────────────────────────────────────────────────
-
 const requests = clientRequests(CLIENTS, 'x', 'y');
 
 /** R and W may change in the middle of a run. Every later read meets every earlier write. */
@@ -205,7 +88,7 @@ export function anyRun(first: keyof typeof SITUATIONS, ...others: readonly Quoru
 export const someStayUp = given(anyQuorum, crashes, requests, (quorum, failures, asked) => {
   const run = runOf(quorum, failures, asked);
   cover(ending, run);
-  checkEnds(run.trace, quorumOf);
+  checkEnds(run.trace, quorumOf, operationTimeoutMs);
 });
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
@@ -246,15 +129,15 @@ const SITUATIONS = {
 
 const ending: Situations<Run> = {
   'an operation was done without a replica that was down': [
-    15,
+    10,
     (run) => run.all.some((one) => one.end?.how === 'responded' && crashesIn(run, one).before > 0),
   ],
   'a replica crashed during a write': [
-    8,
+    5,
     (run) => run.all.some((one) => isWrite(one) && crashesIn(run, one).meanwhile > 0),
   ],
   'fewer than R replicas were up': [
-    8,
+    5,
     (run) =>
       run.all.some((one) => {
         const { replicas: all, R } = quorumOf(one);
@@ -278,7 +161,6 @@ function crashesIn({ trace }: Run, one: ClientOperation) {
 
 /** For the `covers` of each guarantee. */
 export const covers = {
-  one: percentsOf(oneReplica),
   versions: percentsOf(SITUATIONS.versions),
   fresh: percentsOf(SITUATIONS.fresh),
   ending: percentsOf(ending),

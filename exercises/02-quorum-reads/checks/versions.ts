@@ -15,6 +15,13 @@ export function oldestFirst(...names: readonly string[]): void {
       }
     }
   }
+  // Any three, also with equal values, and with an older one in the majority.
+  const all = names.map((name, i) => reply(name, i % 3 === 0 ? null : 'a'));
+  for (const a of all)
+    for (const b of all)
+      for (const c of all) {
+        checkNewest([a, b, c], all.findLast((each) => [a, b, c].includes(each)) as Versioned);
+      }
 }
 
 function reply(name: string, value: Value): Versioned {
@@ -27,7 +34,7 @@ function checkNewer(a: string, b: string, should: boolean): void {
 }
 
 function checkNewest(replies: readonly Versioned[], should: Versioned): void {
-  const found = newest(replies) as Versioned | undefined;
+  const found = newest([...replies]) as Versioned | undefined;
   if (found !== undefined && withVersion(found) === withVersion(should)) return;
   const is = found === undefined ? 'undefined' : withVersion(found);
   violated(

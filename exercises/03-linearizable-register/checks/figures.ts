@@ -6,7 +6,6 @@ import {
   readFigure,
   Register,
   type RegisterSetting,
-  type Row,
   type Stage,
 } from '#harness';
 import { operationTimeoutMs, type Value } from '../linearizable-register.ts';
@@ -15,11 +14,7 @@ import { asks, cluster, quorumOf } from './cluster.ts';
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
 export function figure(text: string): void {
   const { columns, rows } = readFigure(text);
-  schedule(rows, columns.length);
-}
-
-export function schedule(rows: readonly Row[], n: number): void {
-  playAgain(rows, (setting) => stage(n, setting));
+  playAgain(rows, (setting) => stage(columns.length, setting));
 }
 
 function stage(n: number, setting: RegisterSetting): Stage {

@@ -1,0 +1,71 @@
+import type { ProcessId } from '../../world/process.ts';
+import type { TraceEvent } from '../../world/trace.ts';
+import type { ClientOperation, Ending } from '../operations.ts';
+import { isAbove, isSame, NEVER, type Version, type Versioned } from '../versions.ts';
+import type { Task } from './moves.ts';
+
+/** A message, when it's sent or when it arrives. Only `fetched` and `store` have a value and a version. */
+export type Letter = Extract<TraceEvent, { kind: 'send' | 'deliver' }> & {
+  readonly message: Versioned & {
+    readonly type: string;
+    readonly request: number;
+    readonly key?: string;
+  };
+};
+
+/** A value, and the event that shows it. */
+export interface Shown extends Versioned {
+  readonly event?: Letter;
+}
+
+/** An operation of the client, as far as it has got. */
+export interface Turn extends ClientOperation {
+  readonly task: Task;
+  readonly at: number;
+  readonly index: number;
+  /** The numbers of its `fetch` messages. */
+  readonly requests: Set<number>;
+  /** The oldest reply of each replica, in the order in which they first replied. */
+  readonly heard: Map<ProcessId, Shown>;
+  readonly replies: Shown[];
+  readonly stores: Letter[];
+  /** The version that it chose. */
+  made: Shown | undefined;
+  end: Ending | undefined;
+}
+
+const NOTHING: Shown = { version: NEVER, value: null };
+
+/** The versions of one key, and which of them each replica has. */
+export class Ledger {
+  readonly written: Shown[] = [NOTHING];
+  readonly #held = new Map<ProcessId, Shown>();
+  /** The highest counter that has reached a replica. */
+  highest = 0;
+
+  find(version: Version): Shown | undefined {
+    return this.written.findLast((each) => isSame(each.version, version));
+  }
+
+  heldBy(id: ProcessId): Shown {
+    return this.#held.get(id) ?? NOTHING;
+  }
+
+  /** Whether a replica has this version, or a newer one. */
+  has(id: ProcessId, { version }: Versioned): boolean {
+    return !isAbove(version, this.heldBy(id).version);
+  }
+
+  keep(id: ProcessId, copy: Shown): void {
+    if (!this.has(id, copy)) this.#held.set(id, copy);
+    this.highest = Math.max(this.highest, copy.version.counter);
+  }
+}
+
+export function shownBy(event: Letter): Shown {
+  return { version: event.message.version, value: event.message.value, event };
+}
+
+export function newestOf(copies: readonly Shown[]): Shown {
+  return copies.reduce((a, b) => (isAbove(b.version, a.version) ? b : a), copies[0] ?? NOTHING);
+}

@@ -1,0 +1,134 @@
+import type { Draw } from '../../faults/lists.ts';
+import type { ProcessId } from '../../world/process.ts';
+import type { Quorum } from '../quorums.ts';
+import { shuffled } from '../samples.ts';
+
+/** An operation, and what it promises. */
+export interface Task {
+  readonly op: 'read' | 'write';
+  readonly key?: string;
+  /** The client may be one of the replicas. Then it counts itself. */
+  readonly quorum: Quorum;
+  /** Whether a read may only return a value that no later read can miss. */
+  readonly isAtomic?: boolean;
+}
+
+export type Stored = string | number | boolean | null;
+
+/** One thing that happens in a walk. Any move can be left out, and the rest is still a legal run. */
+export type Move<T extends Task> =
+  | { readonly does: 'begin'; readonly task: T; readonly value: Stored }
+  /** Another client's write reaches a replica. Its counter is `ahead` of the highest at any replica. */
+  | {
+      readonly does: 'give';
+      readonly to: ProcessId;
+      readonly key: string | undefined;
+      readonly writer: ProcessId;
+      readonly ahead: number;
+      readonly value: Stored;
+    }
+  /** A replica gets this operation's messages of one type. */
+  | {
+      readonly does: 'reach';
+      readonly to: ProcessId;
+      readonly type: 'fetch' | 'store';
+      readonly isHeard: boolean;
+    }
+  /** An earlier request to a replica, or a reply from it, arrives late or again. 1 is the last one. */
+  | { readonly does: 'ask again' | 'reply again'; readonly at: ProcessId; readonly back: number }
+  /** Just enough replicas answer each half of the operation, in these orders. */
+  | {
+      readonly does: 'finish';
+      readonly first: readonly ProcessId[];
+      readonly second: readonly ProcessId[];
+    }
+  | { readonly does: 'wait'; readonly ms: number }
+  | { readonly does: 'settle' | 'restart' };
+
+export interface Cast<T extends Task> {
+  /** The process under test. */
+  readonly client: ProcessId;
+  /** Puppets that write. One name should come before the client's, and one after it. */
+  readonly writers: readonly ProcessId[];
+  readonly task: () => T;
+  /** Without time-outs, every operation gets enough replies. */
+  readonly timesOut: boolean;
+}
+
+/** Few values in each walk, so that different writes often have the same one. */
+const ALPHABETS: readonly (readonly Stored[])[] = [
+  ['a', 'b', 'c'],
+  ['a', 'b', null],
+  [0, '', false, null],
+  [1, '1', true],
+  [null, 'a', 'a:b|c=1, 🦉'],
+];
+
+/** The moves of so many operations. */
+export function movesOf<T extends Task>(cast: Cast<T>, length: number, draw: Draw): Move<T>[] {
+  const values = draw.pick(ALPHABETS);
+  // What a client remembers only misleads it while few others write.
+  const quiet = draw.pick([1, 2, 6]);
+  const leap = draw.pick([1, 2, 8, 9, 98, 999]);
+  const moves: Move<T>[] = [];
+  for (let count = 0; count < length; count++) {
+    const task = cast.task();
+    const { replicas, R, W } = task.quorum;
+    const others = replicas.filter((id) => id !== cast.client);
+    const own = replicas.length - others.length;
+    let holders: readonly ProcessId[] = [];
+    const gives = (among = replicas) => {
+      const write = { key: task.key, writer: draw.pick(cast.writers), value: draw.pick(values) };
+      const ahead = draw.pick([-1, 0, 0, 1, 1, leap]);
+      const reached = shuffled(among, draw).slice(
+        0,
+        draw.pick([1, 1, 2, Math.max(1, R - 1), replicas.length - 1, replicas.length]),
+      );
+      holders = reached.filter((id) => id !== cast.client);
+      for (const [i, to] of reached.entries()) {
+        moves.push({ does: 'give', to, ahead: i === 0 ? ahead : Math.min(ahead, 0), ...write });
+      }
+    };
+    const disturbs = () => {
+      if (draw.chance(8 * quiet)) gives();
+      while (draw.chance(4)) {
+        const [at, back] = [draw.pick(others), draw.pick([1, 1, 2, 3, draw.integer(1, 20)])];
+        if (draw.chance(3)) moves.push({ does: 'ask again', at, back });
+        moves.push({ does: 'reply again', at, back: draw.pick([1, back]) });
+      }
+      if (cast.timesOut && draw.chance(30)) moves.push({ does: 'wait', ms: 120 });
+    };
+    const reaches = (type: 'fetch' | 'store', many: number) => {
+      // A value looks safer than it is if all of its few holders reply.
+      const first = draw.chance(2) ? holders : [];
+      const some = [...new Set([...first, ...shuffled(others, draw)])].slice(0, Math.max(0, many));
+      for (const to of shuffled(some, draw)) {
+        moves.push({ does: 'reach', to, type, isHeard: !draw.chance(10) });
+        disturbs();
+      }
+      // One reply short of a quorum, a repeated one matters most.
+      if (draw.chance(4)) for (const at of some) moves.push({ does: 'reply again', at, back: 1 });
+    };
+
+    if (draw.chance(quiet)) gives();
+    moves.push({ does: 'begin', task, value: draw.pick(values) });
+    if (draw.chance(10)) {
+      // Everything that one replica has ever replied arrives again.
+      const at = draw.pick(others);
+      for (let back = 2 * count; back > 0; back--) moves.push({ does: 'reply again', at, back });
+    }
+    disturbs();
+    reaches('fetch', R - own + draw.pick([-1, 0, 0, 0, 0, 1]));
+    reaches('store', draw.pick([0, 0, 1, W - own - 1]));
+    if (own > 0 && draw.chance(4)) gives([cast.client]);
+    if (draw.chance(4)) reaches('fetch', 2);
+    if (!cast.timesOut || draw.chance(2)) {
+      moves.push({ does: 'finish', first: shuffled(others, draw), second: shuffled(others, draw) });
+    }
+    if (draw.chance(2)) moves.push({ does: 'settle' });
+    disturbs();
+    // Replicas crash, but other clients don't.
+    if (own > 0) while (draw.chance(8)) moves.push({ does: 'restart' });
+  }
+  return moves;
+}
