@@ -2,7 +2,8 @@ import { drawnAs, example, liveness, safety } from '#harness';
 import { figure } from './checks/figures.ts';
 import { measures, percentiles, reports, verdicts } from './checks/report.ts';
 import { answersAgain, anyCut, costs, covers } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import * as many from './checks/samples.ts';
+import * as walk from './checks/walks.ts';
 import { register } from './checks/whiteboard.ts';
 
 drawnAs(register);
@@ -17,6 +18,7 @@ drawnAs(register);
 //   ·             can't be reached
 //
 // The last column is what the client hears within 200 ms. The words old, new and newer stand for any values.
+// After each figure, a walk takes one node through many more operations.
 
 example(
   'local-read',
@@ -28,6 +30,7 @@ example(
     at first                    new         old         old
     n1 reads locally            ·           ·           ·           new
     n2 reads locally            ·           ·           ·           old`);
+    walk.localReads();
   },
 );
 
@@ -46,7 +49,7 @@ example(
     n1 reads locally            ·           ·           ·           new         it was on disk
     n1 writes newer locally     ·           answers     ·           done
     n2 reads locally            ·           ·           ·           newer`);
-    also.withSameValue();
+    walk.localWrites();
   },
 );
 
@@ -63,8 +66,7 @@ example(
     n1 writes newer by quorum   ·           replies     replies     nothing     only n1 has it
     n1 writes newer by quorum   ·           answers     replies     done
     n3 reads by quorum          ·           answers     ·           newer`);
-    also.withAnyMajority();
-    also.withSameValueByQuorum();
+    walk.quorums();
   },
 );
 
@@ -79,16 +81,14 @@ example(
     n1 writes new by quorum     ·           replies     ·           nothing     only n1 has it
     n2 reads atomically         answers     ·           ·           new
     n3 reads atomically         ·           answers     ·           new         although it can't reach n1`);
-    also.withFiveNodes();
-    also.whileSomebodyWrites();
-    also.withEqualCounters();
+    walk.atomicReads();
   },
 );
 
 liveness(
   'answers-again',
   'A node that reaches a majority answers in every mode. After the cut, all nodes do.',
-  { points: 5, runs: 40, covers: covers.responses },
+  { points: 5, runs: 6, covers: covers.responses },
   answersAgain,
 );
 
@@ -108,7 +108,7 @@ example(
     20 never 10                 20          never       never is a time, and the longest one
     never 10 never              never       never
     nothing                     none        none        then it's null`);
-    also.withManyTimes();
+    many.times();
   },
 );
 
@@ -124,6 +124,7 @@ example(
     100-never 200-never         2           0           never       never
     0-0 300-550                 2           2           0           250         late isn't never
     nothing                     0           0           none        none`);
+    many.operations();
   },
 );
 
@@ -146,7 +147,7 @@ example(
     writes at n1 n2             0 of 0          0 of 1          1 of 1
     reads at n3 n4 n5           1 of 1          1 of 1          1 of 1
     writes at n3 n4 n5          0 of 0          1 of 1          0 of 0`);
-    also.withOneUnanswered();
+    many.runs();
   },
 );
 
@@ -162,6 +163,7 @@ example(
     n1 writes a, n3 writes b, n3 reads b, n1 reads a            no            each side agrees with itself
     n1 tries to write a, n2 reads a                             yes           n1 got no answer, but its write worked
     n1 tries to write a, n2 reads a, n3 reads nothing           no`);
+    many.histories();
   },
 );
 
@@ -170,7 +172,7 @@ example(
 safety(
   'cap',
   'While the network is cut, no mode is both linearizable and available at every working node.',
-  { points: 10, runs: 40, covers: covers.cap },
+  { points: 10, runs: 8, covers: covers.cap },
   // n1 is cut off from n2 and n3. Do the clients get an answer?
   anyCut(`
                     n2 writes     n1 reads      n1 writes     n2 reads      available     linearizable

@@ -447,4 +447,21 @@ export default mistakes({
     lesson:
       'The other nodes may have newer values by now. A quorum read has to ask every time, and that costs a round trip.',
   },
+  'divides before it multiplies': {
+    edit: ['(percent * times.length) / 100', '(percent / 100) * times.length'],
+    breaks: 'percentile',
+    lesson:
+      'Most hundredths have no exact floating-point number. Rounding up turns that tiny error into a whole rank.',
+  },
+  'looks for a name in the text of a side': {
+    edit: ['side.includes(each.client)', 'side.join().includes(each.client)'],
+    breaks: 'both-sides',
+    lesson: "The text 'n10' contains 'n1'. Compare whole names.",
+  },
+  'is available if the 99th percentile is': {
+    edit: ['({ asked, answered }) => answered === asked', '({ p99Ms }) => p99Ms !== Infinity'],
+    breaks: 'both-sides',
+    lesson:
+      'The 99th percentile hides one operation in a hundred. The theorem demands an answer to every one.',
+  },
 });

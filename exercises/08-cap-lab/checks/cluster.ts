@@ -72,11 +72,6 @@ export function asksNobody(mode: Mode, op: 'read' | 'write'): boolean {
   return mode === 'local' || (mode === 'mixed' && op === 'read');
 }
 
-/** More than half of `n`. */
-export function majority(n: number): number {
-  return Math.floor(n / 2) + 1;
-}
-
 /** What was asked of the nodes, with times in ms. Without a response there is no `respondedAt`. */
 export function historyIn(trace: Trace): readonly Operation[] {
   return operations(trace).map(({ by: client, op, value, at = 0, end }): Operation => {

@@ -15,7 +15,6 @@ import {
   type ProcessId,
   readFigure,
   restarts,
-  type Row,
   same,
   show,
   type Stage,
@@ -40,24 +39,17 @@ import { answered, cluster, type NodeOperation, request, type World } from './cl
  */
 export function figure(text: string): void {
   const { columns, rows } = readFigure(text);
-  schedule(columns.slice(0, -1), rows);
-}
-
-export function schedule(
-  nodes: readonly ProcessId[],
-  rows: readonly Row[],
-  manners: readonly Manner[] = MANNERS,
-): void {
+  const nodes = columns.slice(0, -1);
   const values = valuesFor('old', 'new', 'newer');
-  const stages = manners.map((manner) => () => {
+  const stages = MANNERS.map((manner) => () => {
     return new Nodes(nodes, { ...manner, values: values[MANNERS.indexOf(manner)] ?? {} });
   });
   play([...rows, ...rows], stages);
 }
 
 /**
- * Nothing arrives unless the figure says so. The last column says what the client hears: a value, `done`,
- * `nothing`, or that it still `waits`. With `maybe old` it may have heard that already.
+ * Nothing arrives unless the figure says so. The last column says what the client hears: a value, `done`
+ * or `nothing`.
  */
 class Nodes implements Stage {
   readonly #nodes: readonly ProcessId[];
@@ -98,14 +90,6 @@ class Nodes implements Stage {
     writes: ({ who, what, answers }) => {
       const [word = '', ...how] = what.split(' ');
       this.#begins(who, how.join(' '), this.#values[word] as Value, answers);
-    },
-    goes: ({ who, answers }) => this.#goesOn(who, answers),
-    // `messages get lost`: those on their way never arrive.
-    get: () => {
-      const ids = this.#nodes;
-      for (const from of ids) {
-        for (const to of ids) for (const one of this.#world.held(from, to)) this.#arrived.add(one);
-      }
     },
     restarts: ({ who }) => restarts(this.#world, who, this.#manner),
   };
@@ -170,13 +154,11 @@ class Nodes implements Stage {
   }
 
   #checkHeard(id: ProcessId, cells: Line['answers']): void {
-    const cell = cells.get('client') ?? 'nothing';
-    const word = cell.replace('maybe ', '');
+    const word = cells.get('client') ?? 'nothing';
     const last = this.#last(id);
     const at = this.trace.events[last.end?.index ?? -1];
     if (last.op === 'read' && last.mode === 'atomic') checkVersions(this.trace, last);
-    if ((word === 'waits' || word !== cell) && last.end === undefined) return;
-    if (word === 'waits' || word === 'nothing') {
+    if (word === 'nothing') {
       if (last.end !== undefined) violated(tooFew(last, cells), this.trace, at);
       this.#world.runFor(operationTimeoutMs);
       const { end } = this.#last(id);
@@ -195,7 +177,7 @@ class Nodes implements Stage {
       checkHistory(historyOf(all), this.trace, this.#nodes);
     }
     const should = this.#values[word];
-    if (word === 'done' || word === 'anything' || last.end.value === should) return;
+    if (word === 'done' || last.end.value === should) return;
     const read = `${id} read ${show(last.end.value)} instead of ${show(should)}.`;
     const cause = whyMissed(this.trace, last, should);
     if (cause === undefined) violated(read, this.trace, at);

@@ -51,8 +51,14 @@ export function checkPercentile(
   const given = isShort ? `[${times.join(', ')}]` : `${times.length} times`;
   const sorted = list(times.toSorted((a, b) => a - b).map(String));
   const order = isShort && times.length > 1 ? ` In order, they're ${sorted}.` : '';
+  const place = (percent / 100) * times.length;
+  const isRounded =
+    is !== undefined && is === times.toSorted((a, b) => a - b)[Math.ceil(place) - 1];
+  const why = isRounded
+    ? ` In floating point, ${percent} / 100 * ${times.length} is ${place}. Multiply before you divide.`
+    : '';
   violated(
-    `percentile(${given}, ${percent}) returned ${show(is)} instead of ${show(should)}.${order}`,
+    `percentile(${given}, ${percent}) returned ${show(is)} instead of ${show(should)}.${order}${why}`,
   );
 }
 
@@ -88,18 +94,7 @@ export function reports(text: string): void {
   play(rows, [() => ({ verbs: { reads: asks('read'), writes: asks('write'), fails } })]);
   const sides = [...new Set(totals.map(({ what }) => what))].map((what) => what.split(' '));
   const run: Run = { mode: 'quorum', sides, cutAtMs: 100, healedAtMs: 500, failed };
-  for (const each of history) {
-    const [is, should] = [phaseOf(each, run), phaseAt(each.invokedAt, run)];
-    if (is === should) continue;
-    const { invokedAt, respondedAt } = each;
-    const lasted =
-      respondedAt === undefined
-        ? `from ${invokedAt} ms on`
-        : `from ${invokedAt} to ${respondedAt} ms`;
-    violated(
-      `phaseOf returned '${is}' for an operation ${lasted}. It was invoked ${should} the cut, which began at 100 ms and was over at 500 ms.`,
-    );
-  }
+  for (const each of history) checkPhase(each, run);
   const told = checkReport(history, run);
   for (const { what, op, answers } of totals) {
     for (const [phase, cell] of answers) {
@@ -110,6 +105,19 @@ export function reports(text: string): void {
         throw new BadFigure(`${op}s ${what}`, `${phase} the cut it isn't ${cell}`);
     }
   }
+}
+
+export function checkPhase(each: Operation, run: Run): void {
+  const [is, should] = [phaseOf(each, run), phaseAt(each.invokedAt, run)];
+  if (is === should) return;
+  const { invokedAt, respondedAt } = each;
+  const lasted =
+    respondedAt === undefined
+      ? `from ${invokedAt} ms on`
+      : `from ${invokedAt} to ${respondedAt} ms`;
+  violated(
+    `phaseOf returned '${is}' for an operation ${lasted}. It was invoked ${should} the cut, which began at ${run.cutAtMs} ms and was over at ${run.healedAtMs} ms.`,
+  );
 }
 
 /** Operations one after the other, and whether one register explains them, whatever the run was like. */
@@ -193,12 +201,22 @@ function phaseAt(ms: number, { cutAtMs, healedAtMs }: Run): Phase {
 }
 
 /** Everything that a report says must follow from the history. */
-export function checkReport(
-  history: readonly Operation[],
-  run: Run,
-  trace: Trace | undefined = pictureOf(history, run),
-): Report {
-  for (const each of history) checkPlace(each, run, trace);
+export function checkReport(history: readonly Operation[], run: Run, trace?: Trace): Report {
+  try {
+    return compare(history, run, trace);
+  } catch (error) {
+    // Only a wrong report is worth a picture, and a search for the operation that it misplaces.
+    const picture = trace ?? (history.length > MOST_DRAWN ? undefined : pictureOf(history, run));
+    for (const each of history) checkPlace(each, run, picture);
+    compare(history, run, picture);
+    throw error;
+  }
+}
+
+/** A picture of more operations doesn't fit on the screen. */
+const MOST_DRAWN = 20;
+
+function compare(history: readonly Operation[], run: Run, trace: Trace | undefined): Report {
   const told = report([...history], run);
   const working = history.filter(({ client }) => !run.failed.includes(client));
   for (const side of run.sides) {
@@ -206,9 +224,10 @@ export function checkReport(
       for (const op of ['read', 'write'] as const) {
         const rows = told.rows.filter(
           (row) =>
-            row.side.toSorted().join() === side.toSorted().join() &&
             row.phase === phase &&
-            row.op === op,
+            row.op === op &&
+            row.side.length === side.length &&
+            side.every((id) => row.side.includes(id)),
         );
         const what = `${op}s at ${list(side)} ${phase} the cut`;
         if (rows.length !== 1)
@@ -224,12 +243,18 @@ export function checkReport(
       }
     }
   }
+  if (told.rows.length > 6 * run.sides.length) {
+    violated(
+      `The report has ${told.rows.length} rows. It needs ${6 * run.sides.length}: one for each side, phase and op.`,
+      trace,
+    );
+  }
   const silent = working.find(({ respondedAt }) => respondedAt === undefined);
   if (told.available !== (silent === undefined)) {
     const why =
       silent === undefined
         ? 'every node that never failed answered everything'
-        : `${silent.client} never answered the ${silent.op} at ${Math.round(silent.invokedAt)} ms`;
+        : `${silent.client} never answered the ${silent.op} at ${Math.round(silent.invokedAt)} ms. Available means all operations, and ${measuresOf(working).answered} of ${working.length} were answered`;
     violated(
       `The report says that the run was${told.available ? '' : "n't"} available. But ${why}.`,
       trace,
@@ -268,7 +293,7 @@ function checkPlace(each: Operation, run: Run, trace: Trace | undefined): void {
   if (rows.length === 0) violated(`The report doesn't count ${its}.`, trace);
 }
 
-function checkMeasures(
+export function checkMeasures(
   found: Measures | undefined,
   all: readonly Operation[],
   what: string,
@@ -302,11 +327,13 @@ function inTurn(history: readonly Operation[]): string | undefined {
 
 /** A history written by hand, as a run in which nothing else happens. */
 function pictureOf(history: readonly Operation[], { sides, cutAtMs, healedAtMs }: Run): Trace {
-  const forMs = healedAtMs - cutAtMs;
+  const lastMs = Math.max(cutAtMs, ...history.map((each) => each.respondedAt ?? each.invokedAt));
+  // A fault has to end. If the cut doesn't, the picture ends first.
+  const forMs = (healedAtMs === Infinity ? lastMs + 1 : healedAtMs) - cutAtMs;
   const cut: Fault = { kind: 'partition', groups: sides, atMs: cutAtMs, forMs };
   const world = simulate<Puppet>({
     processes: Object.fromEntries(sides.flat().map((id) => [id, Puppet])),
-    faults: cutAtMs === Infinity ? [] : [cut],
+    faults: sides.length > 1 && forMs > 0 ? [cut] : [],
   });
   for (const { client, op, argument, result, invokedAt, respondedAt } of history) {
     const asked = op === 'read' ? 'reads' : `writes ${show(argument)}`;
@@ -314,5 +341,5 @@ function pictureOf(history: readonly Operation[], { sides, cutAtMs, healedAtMs }
     if (respondedAt === undefined) continue;
     world.callAt(respondedAt, client, op === 'read' ? `gets ${show(result)}` : 'done', () => {});
   }
-  return world.run().trace;
+  return (healedAtMs === Infinity ? world.runFor(lastMs) : world.run()).trace;
 }
