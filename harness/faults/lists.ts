@@ -39,7 +39,10 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
   }
 
   override generate(random: fc.Random): fc.Value<readonly Item[]> {
-    return new fc.Value(this.#generate(drawWith(random)), undefined);
+    return new fc.Value(
+      this.#generate(drawWith((min, max) => random.nextInt(min, max))),
+      undefined,
+    );
   }
 
   override canShrinkWithoutContext(value: unknown): value is readonly Item[] {
@@ -123,8 +126,7 @@ function* earlier<Item extends object>(item: Item): IterableIterator<Item> {
   }
 }
 
-function drawWith(random: fc.Random): Draw {
-  const integer = (min: number, max: number): number => random.nextInt(min, max);
+export function drawWith(integer: Draw['integer']): Draw {
   return {
     integer,
     pick: <T>(choices: readonly T[]) => choices[integer(0, choices.length - 1)] as T,

@@ -1,4 +1,7 @@
 import {
+  anyCrash,
+  type Crash,
+  crashes,
   type Draw,
   fails,
   hangs,
@@ -9,13 +12,12 @@ import {
   says,
   simulate,
   type Simulation,
+  walks,
 } from '#harness';
 import { Coordinator, type Message } from '../generation-clock.ts';
-import { anyCrash, type Crash, crashes } from './crash.ts';
 import { distraction, messages } from './figures.ts';
 import { judge, type Past } from './laws.ts';
 import { calls, replicas } from './runs.ts';
-import { walks } from './walks.ts';
 
 interface Answer {
   readonly does: 'promise' | 'reject';

@@ -1,4 +1,7 @@
 import {
+  anyCrash,
+  type Crash,
+  crashes,
   type Draw,
   fails,
   type Process,
@@ -7,13 +10,12 @@ import {
   says,
   simulate,
   VALUES,
+  walks,
 } from '#harness';
 import { type Message, Replica } from '../generation-clock.ts';
-import { anyCrash, type Crash, crashes } from './crash.ts';
 import { checkReplies, messages } from './figures.ts';
 import { judge } from './laws.ts';
 import { coordinators } from './runs.ts';
-import { walks } from './walks.ts';
 
 interface Request {
   readonly does: 'prepare' | 'accept';

@@ -1,8 +1,10 @@
 import {
   diskAt,
   list,
+  type Posted,
   type ProcessId,
   show,
+  type Step,
   type Trace,
   type TraceEvent,
   violated,
@@ -11,7 +13,6 @@ import { electionTimeoutMs, type Message, type RequestVote } from '../raft-leade
 import type { Logs } from './cluster.ts';
 import { isUpToDate, type Name } from './laws.ts';
 import { isElectionTimer } from './patience.ts';
-import type { Posted, Step } from './walking.ts';
 
 /** The laws, the rules for old votes and the timer 'election', and all that a server has to do so that one can lead. */
 export type Duty = Name | 'old votes' | 'patience' | 'progress';

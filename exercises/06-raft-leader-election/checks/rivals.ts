@@ -6,12 +6,13 @@ import {
   says,
   simulate,
   type Simulation,
+  type Step,
+  stepsIn,
 } from '#harness';
 import { heartbeatMs, type Message, RaftServer } from '../raft-leader-election.ts';
 import { type Logs, messages } from './cluster.ts';
 import { Duties, type Duty, SAME_WAITS } from './duties.ts';
 import { isUpToDate } from './laws.ts';
-import { type Step, stepsIn } from './walking.ts';
 
 export interface Setting {
   /** The server that's judged. All others are puppets. */

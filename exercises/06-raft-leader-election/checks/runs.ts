@@ -8,13 +8,13 @@ import {
   percentsOf,
   type Situations,
   type Trace,
+  walk,
 } from '#harness';
 import { electionTimeoutMs } from '../raft-leader-election.ts';
 import { cluster, FIRST_TERM, type Logs, servers } from './cluster.ts';
 import { check, type Deed, deedsIn, type Name } from './laws.ts';
 import { checkPatience } from './patience.ts';
 import { Rivals, type Setting } from './rivals.ts';
-import { walk } from './walking.ts';
 import { movesFor } from './walks.ts';
 
 /** S5 led term 1 and wrote three entries. S1 had two of them and led term 2. S2 had one and led term 3. */

@@ -1,9 +1,8 @@
-import type { Draw } from '#harness';
+import { type Draw, listOfMoves, walk, walksOfMoves } from '#harness';
 import { servers } from './cluster.ts';
 import type { Duty } from './duties.ts';
 import type { Log } from './laws.ts';
 import { type MoveName, Rivals, type Setting } from './rivals.ts';
-import { listOfMoves, walk, walks } from './walking.ts';
 
 // Random walks of one server among puppets. Each needs only the steps that its guarantee needs.
 
@@ -113,7 +112,7 @@ function walksOf(
   logsFor: typeof anyLogs,
   { judged = JUDGED, neverStepsDown = false } = {},
 ): void {
-  walks({
+  walksOfMoves({
     count,
     length,
     mix,

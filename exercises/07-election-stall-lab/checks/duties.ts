@@ -1,8 +1,10 @@
 import {
   list,
   newsFor,
+  type Posted,
   type ProcessId,
   show,
+  type Step,
   type Trace,
   type TraceEvent,
   violated,
@@ -16,7 +18,6 @@ import {
 } from '../election-stall-lab.ts';
 import type { Logs } from './cluster.ts';
 import type { Name } from './laws.ts';
-import type { Posted, Step } from './walking.ts';
 
 export interface Setting {
   /** The server that's judged. All others are puppets. */

@@ -1,8 +1,16 @@
-import { type Draw, type ProcessId, Puppet, restarts, says, simulate } from '#harness';
+import {
+  type Draw,
+  type ProcessId,
+  Puppet,
+  restarts,
+  says,
+  simulate,
+  type Step,
+  stepsIn,
+} from '#harness';
 import { heartbeatMs, type Message } from '../election-stall-lab.ts';
 import { memberWith, messages, type World } from './cluster.ts';
 import { Duties, endOf, PATIENCE_MS, type Setting, SHORT_SILENCE_MS, wouldVote } from './duties.ts';
-import { type Step, stepsIn } from './walking.ts';
 
 export type MoveName = keyof Rivals['moves'];
 

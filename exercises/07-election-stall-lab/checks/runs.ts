@@ -11,6 +11,7 @@ import {
   type Trace,
   type TraceEvent,
   violated,
+  walk,
   when,
 } from '#harness';
 import { allRemedies, type PreVote, RaftServer } from '../election-stall-lab.ts';
@@ -18,7 +19,6 @@ import { cutAtMs, measuredMs, run, topologies, type Topology } from '../lab.ts';
 import { cluster, type Logs, servers } from './cluster.ts';
 import { check, type Deed, deedsIn, FIRST_TERM, type Name } from './laws.ts';
 import { Rivals } from './rivals.ts';
-import { walk } from './walking.ts';
 import { anyMoves } from './walks.ts';
 
 const LOGS: Logs = { s1: [1, 1, 2, 2], s2: [1, 3], s3: [1, 1], s4: [1, 3], s5: [1, 1, 1] };

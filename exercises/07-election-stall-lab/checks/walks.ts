@@ -1,9 +1,8 @@
-import type { Draw } from '#harness';
+import { type Draw, listOfMoves, walksOfMoves } from '#harness';
 import { allRemedies, type Settings } from '../election-stall-lab.ts';
 import { noRemedies, servers } from './cluster.ts';
 import type { Setting } from './duties.ts';
 import { type MoveName, Rivals } from './rivals.ts';
-import { listOfMoves, walks } from './walking.ts';
 
 // Random walks of one server among puppets. Each needs only the steps that its guarantee needs.
 
@@ -84,7 +83,7 @@ function walksOf(
   mix: readonly MoveName[],
   logsFor = goodLogs,
 ): void {
-  walks({
+  walksOfMoves({
     count,
     length,
     mix,

@@ -1,8 +1,6 @@
-import { type Draw, type ProcessId, says } from '#harness';
+import { anyCrash, type Crash, crashes, type Draw, type ProcessId, says, walks } from '#harness';
 import { ledgerAlone, WORKERS } from './cluster.ts';
-import { anyCrash, type Crash, crashes } from './crash.ts';
 import { judge } from './laws.ts';
-import { walks } from './walks.ts';
 
 interface Request {
   readonly does: 'read' | 'write';

@@ -1,8 +1,7 @@
-import { type Draw, isRunning, type Process, restarts, simulate } from '#harness';
+import { type Draw, isRunning, type Process, restarts, simulate, walks } from '#harness';
 import { leaseMs, Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, messages, works, type World } from './cluster.ts';
 import { conflicts, Store } from './store.ts';
-import { walks } from './walks.ts';
 import { Duties } from './worker-duties.ts';
 
 interface Move {

@@ -1,4 +1,12 @@
-import { list, type ProcessId, type Trace, type TraceEvent, violated } from '#harness';
+import {
+  list,
+  type Posted,
+  type ProcessId,
+  type Step,
+  type Trace,
+  type TraceEvent,
+  violated,
+} from '#harness';
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -9,7 +17,6 @@ import {
   type WriteReply,
 } from '../replicated-log.ts';
 import { isSame, lastNews, type Log, named, type Past, showLog } from './laws.ts';
-import type { Posted, Step } from './walking.ts';
 
 /** What's judged. Each includes those before it, and for logs, steps 1 to 4 are enough. */
 export type Topic = 'logs' | 'commits' | 'old terms' | 'clients';

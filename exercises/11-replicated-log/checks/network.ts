@@ -1,9 +1,19 @@
-import { type Draw, isRunning, type ProcessId, Puppet, restarts, says, violated } from '#harness';
+import {
+  type Draw,
+  isRunning,
+  type Posted,
+  type ProcessId,
+  Puppet,
+  restarts,
+  says,
+  type Step,
+  stepsIn,
+  violated,
+} from '#harness';
 import { heartbeatMs, type Message, type RaftServer } from '../replicated-log.ts';
 import { clients, cluster, type World } from './cluster.ts';
 import { Duties, type Topic } from './duties.ts';
 import { lawsFor, type Logs, type Name, type Past, showLog, votersFor } from './laws.ts';
-import { type Posted, type Step, stepsIn } from './walking.ts';
 
 export interface Setting {
   readonly logs: Logs;

@@ -7,6 +7,7 @@ import {
   type ProcessId,
   type Situations,
   type Trace,
+  walk,
 } from '#harness';
 import { electionTimeoutMs } from '../replicated-log.ts';
 import {
@@ -21,7 +22,6 @@ import {
 import { check, lastNews, type Logs, type Name, type Past, showLog } from './laws.ts';
 import { Network, type Setting } from './network.ts';
 import { Thrifty } from './partners.ts';
-import { walk } from './walking.ts';
 import { anyMoves } from './walks.ts';
 
 /** S5 led term 1, s1 led term 2, and s2 led term 3. Each of them reached only a few others. */

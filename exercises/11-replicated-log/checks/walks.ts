@@ -1,11 +1,10 @@
-import type { Draw } from '#harness';
+import { type Draw, listOfMoves, walksOfMoves } from '#harness';
 import type { Entry } from '../replicated-log.ts';
 import { needsAllSteps, servers } from './cluster.ts';
 import type { Topic } from './duties.ts';
 import { LOG_LAWS, type Log, type Name } from './laws.ts';
 import { type MoveName, Network, type Setting } from './network.ts';
 import { Eager, Patient, Thrifty } from './partners.ts';
-import { listOfMoves, walks } from './walking.ts';
 
 // Random walks in which leaders change often, and reach few followers.
 
@@ -72,7 +71,7 @@ function walksOf(
 ): void {
   if (duties !== 'logs') needsAllSteps();
   const laws = LAWS[duties] ?? [];
-  walks({
+  walksOfMoves({
     count,
     length,
     mix,

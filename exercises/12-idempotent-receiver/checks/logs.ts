@@ -1,4 +1,4 @@
-import { RunStopped } from '#harness';
+import { checkShortest, drawFor } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
 import { LARGE } from './forgetting.ts';
 
@@ -21,18 +21,13 @@ export const NAMES = [
 /** In no order as text, and some are the same in 5 or 8 bits. */
 const NUMBERS = [0, 1, 2, 3, 9, 10, 11, 33, 100, 257];
 
-/** Logs with new requests and copies of earlier ones, in any order. They're the same in every run. */
+/** Logs with new requests and copies of earlier ones, in any order. */
 export function anyLogs(
   count: number,
   startsMs: readonly number[],
   gapsMs: readonly number[],
 ): readonly (readonly Step[])[] {
-  // Park and Miller's generator. An example gets no random numbers from the judge.
-  let seed = count;
-  const pick = <T>(choices: readonly T[]): T => {
-    seed = (seed * 48_271) % 0x7f_ff_ff_ff;
-    return choices[seed % choices.length] as T;
-  };
+  const { pick } = drawFor(`${count} logs`);
   return Array.from({ length: count }, (_, nth) => {
     const log: Step[] = [];
     for (let at = startsMs[nth % startsMs.length] ?? 0; log.length < LENGTH; at += pick(gapsMs)) {
@@ -61,23 +56,14 @@ export function withCopies(log: readonly Step[], afterMs: number): readonly Step
   return [...log, ...copies].toSorted((a, b) => a.at - b.at);
 }
 
-/** Runs a check. If it fails, it fails with only those steps that it takes. */
-export function checkShortest(log: readonly Step[], check: (log: readonly Step[]) => void): void {
-  const fails = (steps: readonly Step[]): boolean => {
-    try {
-      check(steps);
-      return false;
-    } catch (error) {
-      // Code that throws or never ends isn't tried again.
-      if (error instanceof RunStopped) throw error;
-      return true;
-    }
-  };
-  if (!fails(log)) return;
-  let shortest = log;
-  for (const [i, step] of [...log.entries()].toReversed()) {
-    const simpler = [shortest.toSpliced(i, 1), shortest.with(i, { ...step, isRestart: false })];
-    shortest = simpler.find(fails) ?? shortest;
-  }
-  check(shortest);
+/** Runs a check. If it fails, it fails with only those requests and restarts that it takes. */
+export function checkLog(log: readonly Step[], check: (log: readonly Step[]) => void): void {
+  const moves = log.flatMap((step) => (step.isRestart ? ['restart' as const, step] : [step]));
+  checkShortest(moves, (some) =>
+    check(
+      some.flatMap((move, i) =>
+        move === 'restart' ? [] : { ...move, isRestart: some[i - 1] === 'restart' },
+      ),
+    ),
+  );
 }

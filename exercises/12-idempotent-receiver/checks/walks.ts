@@ -1,7 +1,7 @@
 import { type ProcessId, Puppet, restarts, simulate, type Simulation } from '#harness';
 import { checkForgotten, checkSteady, FORGOTTEN_MS, LARGE } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
-import { anyLogs, checkShortest, NAMES, type Step, withCopies } from './logs.ts';
+import { anyLogs, checkLog, NAMES, type Step, withCopies } from './logs.ts';
 import { isTick, PATIENCE_MS, type Saved, Server } from './server.ts';
 
 const LONGEST_GAP_MS = 100_000;
@@ -62,19 +62,19 @@ export function withAnyNumbers(): void {
   for (const log of [odd, alike]) new Feed().takes(withCopies(log, 1));
   for (const log of quickLogs()) {
     const calm = log.map((step) => ({ ...step, isRestart: false }));
-    checkShortest(calm, (steps) => new Feed().takes(steps));
+    checkLog(calm, (steps) => new Feed().takes(steps));
   }
 }
 
 export function withAnyRestarts(): void {
-  for (const log of quickLogs()) checkShortest(log, (steps) => new Feed().takes(steps));
+  for (const log of quickLogs()) checkLog(log, (steps) => new Feed().takes(steps));
 }
 
 /** Each request comes again at the last moment, and has to be gone in time. */
 export function withAnyAges(): void {
-  for (const log of slowLogs(12)) checkShortest(withCopies(log, PATIENCE_MS - 1), checkForgets);
+  for (const log of slowLogs(12)) checkLog(withCopies(log, PATIENCE_MS - 1), checkForgets);
   // A request that never comes again.
-  for (const log of slowLogs(4)) checkShortest(log, checkForgets);
+  for (const log of slowLogs(4)) checkLog(log, checkForgets);
 }
 
 /** Alice fills each second without a request, because a server may count the calls of `expire`. */
@@ -151,7 +151,7 @@ export function withLateCopies(): void {
     const late = withCopies(log, PATIENCE_MS + 100 + i * 200).map((step) =>
       i % 4 === 3 ? { ...step, isRestart: true } : step,
     );
-    checkShortest(late, (steps) => {
+    checkLog(late, (steps) => {
       const feed = new Feed(['s1', 's2']);
       if (i >= 8) feed.world.boot().stepClock('s2', i % 2 === 0 ? 2_500 : -2_500);
       feed.takes(steps);

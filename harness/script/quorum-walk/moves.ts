@@ -1,7 +1,7 @@
 import type { Draw } from '../../faults/lists.ts';
 import type { ProcessId } from '../../world/process.ts';
 import type { Quorum } from '../quorums.ts';
-import { shuffled } from '../samples.ts';
+import { shuffled } from '../walks/walks.ts';
 
 /** An operation, and what it promises. */
 export interface Task {

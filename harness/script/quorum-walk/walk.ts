@@ -7,7 +7,7 @@ import { fails, hangs, neverReplied } from '../blame.ts';
 import { restarts } from '../crashes.ts';
 import { endingIn, named, overdue } from '../operations.ts';
 import { says } from '../puppet.ts';
-import { checkShortest, drawFor } from '../samples.ts';
+import { checkShortest, drawFor } from '../walks/walks.ts';
 import { isAbove } from '../versions.ts';
 import { list } from '../wording.ts';
 import { Ledger, type Letter, newestOf, shownBy, type Turn } from './ledger.ts';

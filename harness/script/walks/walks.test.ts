@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { violated } from '../guarantee/verdict.ts';
-import { checkShortest } from './samples.ts';
+import { violated } from '../../guarantee/verdict.ts';
+import { checkShortest } from './walks.ts';
 
 const check = (numbers: readonly number[]) => {
   if (numbers.includes(2) && numbers.includes(6)) violated(`[${numbers.join()}]`);

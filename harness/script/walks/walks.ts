@@ -1,18 +1,27 @@
-import type { Draw } from '../faults/lists.ts';
-import { Broken } from '../guarantee/verdict.ts';
-import { RandomStream } from '../world/random.ts';
-import { running } from '../world/rules.ts';
+import { type Draw, drawWith } from '../../faults/lists.ts';
+import { Broken } from '../../guarantee/verdict.ts';
+import { RandomStream } from '../../world/random.ts';
+import { running } from '../../world/rules.ts';
 
-/** Random choices for an example. The same name gives the same choices, whatever the seed is. */
-export function drawFor(name: string): Draw {
-  const stream = new RandomStream(1, name);
-  const integer = (min: number, max: number) =>
-    min + Math.floor(stream.fraction() * (max - min + 1));
-  return {
-    integer,
-    pick: <T>(choices: readonly T[]) => choices[integer(0, choices.length - 1)] as T,
-    chance: (oneIn) => integer(1, oneIn) === 1,
-  };
+/** Random choices that only depend on their arguments. Without a seed, it's the one that `--seed` chose. */
+export function drawFor(name: string, seed = running.walkSeed): Draw {
+  const stream = new RandomStream(seed, name);
+  return drawWith((min, max) => min + Math.floor(stream.fraction() * (max - min + 1)));
+}
+
+/**
+ * Plays random lists of moves, usually against a single process. Unlike a cluster, puppets get into every corner.
+ * A walk that fails is shortened, so `play` has to skip a move that's impossible.
+ *
+ * @throws Broken
+ */
+export function walks<Move>(
+  count: number,
+  movesOf: (draw: Draw) => readonly Move[],
+  play: (moves: readonly Move[], nth: number) => void,
+): void {
+  const draw = drawFor('walks');
+  for (let nth = 0; nth < count; nth++) checkShortest(movesOf(draw), (moves) => play(moves, nth));
 }
 
 /** The same items in a random order. */

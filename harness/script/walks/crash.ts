@@ -1,11 +1,8 @@
-import {
-  type DiskLoss,
-  type Draw,
-  type Process,
-  type ProcessId,
-  restarts,
-  type Simulation,
-} from '#harness';
+import type { Draw } from '../../faults/lists.ts';
+import type { DiskLoss } from '../../world/disk.ts';
+import type { Process, ProcessId } from '../../world/process.ts';
+import type { Simulation } from '../../world/simulation.ts';
+import { restarts } from '../crashes.ts';
 
 /** A move of a walk: the process crashes, and restarts at once. */
 export interface Crash {

@@ -1,0 +1,53 @@
+import { type Draw, listOf } from '../../faults/lists.ts';
+import { drawFor, walks } from './walks.ts';
+
+// Walks whose moves choose their details only when they're played, so that each makes sense in any state.
+
+export interface Move<Name extends string> {
+  readonly does: Name;
+  /** Decides the details, such as the server and the term. */
+  readonly seed: number;
+}
+
+/** One function for each move, in a new world. It throws if the attempt does something wrong. */
+export type Moves<Name extends string> = Readonly<Record<Name, (draw: Draw) => void>>;
+
+export interface Walks<Name extends string> {
+  readonly count: number;
+  readonly length: number;
+  /** A move that's listed twice is twice as likely. */
+  readonly mix: readonly Name[];
+  readonly begin: (draw: Draw) => Moves<Name>;
+}
+
+/** Plays many walks. @throws Broken */
+export function walksOfMoves<Name extends string>({
+  count,
+  length,
+  mix,
+  begin,
+}: Walks<Name>): void {
+  const movesOf = (draw: Draw) => {
+    // Each walk has its own favourites. With even odds, nothing would happen five times in a row.
+    const own = mix.flatMap((does) => Array<Name>(draw.pick([1, 1, 2, 6])).fill(does));
+    return Array.from({ length }, () => moveFrom(own, draw));
+  };
+  walks(count, movesOf, (moves, nth) => walk(begin(drawFor(`world ${nth}`)), moves));
+}
+
+export function walk<Name extends string>(world: Moves<Name>, moves: readonly Move<Name>[]): void {
+  for (const { does, seed } of moves) world[does](drawFor('move', seed));
+}
+
+/** Walks for `given`, which chooses and shortens them itself. */
+export function listOfMoves<Name extends string>(maxLength: number, mix: readonly Name[]) {
+  return listOf(
+    maxLength,
+    (draw) => moveFrom(mix, draw),
+    ({ does }) => does,
+  );
+}
+
+function moveFrom<Name extends string>(mix: readonly Name[], draw: Draw): Move<Name> {
+  return { does: draw.pick(mix), seed: draw.integer(0, 2 ** 30) };
+}
