@@ -67,7 +67,7 @@ example(
 safety(
   'clock-condition',
   'If a happened before b, then C(a) < C(b).',
-  { points: 30, runs: 80, covers },
+  { points: 30, laws: ['clock'], runs: 80, covers },
   anyLetters('clock'),
 );
 

@@ -86,7 +86,7 @@ example(
 example(
   'time-out-is-pending',
   'A write that was sent and timed out is pending. The client never undoes it or reuses its version.',
-  { points: 15 },
+  { points: 15, laws: ['pending'] },
   () => {
     figure(`
                          r1            r2            r3
@@ -136,14 +136,14 @@ example(
 safety(
   'one-version-each',
   'Every write has its own version, above those of all writes that were done before it began.',
-  { points: 10, runs: 80, covers: covers.versions },
+  { points: 10, laws: ['versions'], runs: 80, covers: covers.versions },
   anyRun('versions', 'pending', 'once'), // and a client never calls a write failed that it has sent
 );
 
 safety(
   'fresh-reads',
   'With R + W > N, a read never returns a value older than a write that was done before it began.',
-  { points: 10, runs: 80, covers: covers.fresh },
+  { points: 10, laws: ['fresh'], runs: 80, covers: covers.fresh },
   anyRun('fresh', 'once'),
 );
 

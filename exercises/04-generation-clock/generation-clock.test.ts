@@ -118,7 +118,7 @@ example(
 example(
   'jumps-ahead',
   'Each run asks for a generation above all that the coordinator has used or heard of.',
-  { points: 10 },
+  { points: 10, laws: ['numbers'] },
   () => {
     figure(`
                           r1            r2            r3
@@ -141,7 +141,7 @@ example(
 safety(
   'one-coordinator',
   'No generation ever has two leaders.',
-  { points: 10, runs: 40, covers },
+  { points: 10, laws: ['leaders'], runs: 40, covers },
   anyRun,
 );
 
@@ -155,6 +155,6 @@ liveness(
 exhaustive(
   'every-order',
   'Whatever the order of events, no promise is broken, and no generation has two leaders.',
-  { points: 10, covers: ['a generation had a leader'] },
+  { points: 10, laws: ['replicas', 'leaders'], covers: ['a generation had a leader'] },
   smallSystems,
 );

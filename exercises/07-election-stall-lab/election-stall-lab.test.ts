@@ -142,14 +142,14 @@ example(
 safety(
   'no-term-for-nothing',
   'A term starts only if a majority would vote for the candidate. Asking changes no term and no vote.',
-  { points: 10, runs: 20, covers },
+  { points: 10, laws: ['terms'], runs: 20, covers },
   anyRun('terms', 'votes'),
 );
 
 safety(
   'election-safety',
   'A server votes once in a term, and a term has at most one leader, chosen by a majority.',
-  { points: 5, runs: 20, covers },
+  { points: 5, laws: ['votes', 'leaders'], runs: 20, covers },
   anyRun('votes', 'leaders'),
 );
 
@@ -194,6 +194,10 @@ example(
 exhaustive(
   'every-order',
   'No order of events makes a server vote twice in a term, or gives a term two leaders.',
-  { points: 5, covers: ['a term had two candidates', 'a server won an election'] },
+  {
+    points: 5,
+    laws: ['votes', 'leaders'],
+    covers: ['a term had two candidates', 'a server won an election'],
+  },
   smallSystems,
 );

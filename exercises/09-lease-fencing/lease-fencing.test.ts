@@ -135,13 +135,13 @@ example(
 liveness(
   'any-trouble',
   "Whatever goes wrong, tokens only grow. And when it's over, everybody's work gets done.",
-  { points: 5, runs: 40, covers },
+  { points: 5, laws: ['tokens'], runs: 40, covers },
   anyTrouble,
 );
 
 exhaustive(
   'every-order',
   'Whatever the order of events, tokens only grow, and the ledger never goes back.',
-  { points: 5, covers: ['a second worker got the lease'] },
+  { points: 5, laws: ['tokens', 'ledger'], covers: ['a second worker got the lease'] },
   smallSystems,
 );

@@ -14,7 +14,7 @@ drawnAs(writeAheadLog);
 example(
   'flush-first',
   'Nobody hears of an entry before it is safe on disk. After the flush, everybody can.',
-  { points: 15 },
+  { points: 15, laws: ['early'] },
   figure(`
                             db
     alice sets a=blue
@@ -108,7 +108,7 @@ example(
 safety(
   'any-crash',
   'Whatever clients do and whenever the store crashes, all of this holds.',
-  { points: 10, runs: 60, covers },
+  { points: 10, laws: ['early', 'shown', 'recovered'], runs: 60, covers },
   anyRun,
 );
 

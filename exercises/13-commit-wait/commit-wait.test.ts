@@ -15,7 +15,7 @@ drawnAs(commitWait);
 example(
   'waits-it-out',
   'A write is committed only once its timestamp is definitely over.',
-  { points: 25 },
+  { points: 25, laws: ['waits'] },
   figure(`
                                 paris
     alice commits x             100 to 108      it's 108 at the latest, so x gets 108
@@ -27,7 +27,7 @@ example(
 example(
   'real-time-order',
   'If one write is committed before another one begins, it has the lower timestamp.',
-  { points: 20 },
+  { points: 20, laws: ['order'] },
   figure(`
                                 paris           tokyo
     alice commits x in paris    100 to 108      92 to 100       it's 100, and x gets 108
@@ -86,7 +86,7 @@ example(
 safety(
   'any-clocks',
   'All of this holds while clocks drift and jump, as long as TrueTime is right.',
-  { points: 10, runs: 40, covers },
+  { points: 10, laws: ['waits', 'hides', 'order', 'history'], runs: 40, covers },
   anyClocks,
 );
 

@@ -34,7 +34,7 @@ test('a replayed run is the one that was found, on every machine', async () => {
   }
   expect(hashes).toMatchInlineSnapshot(`
     {
-      "01-lamport-clock": "77996c1835500e6d",
+      "01-lamport-clock": "e451ed6b76eb6767",
       "04-generation-clock": "137936b10fcd8c44",
       "06-raft-leader-election": "a6f6e6f9396248dc",
     }

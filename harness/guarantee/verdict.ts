@@ -18,12 +18,14 @@ export class Broken extends Error {
   override readonly name = 'Broken';
   readonly evidence: Evidence | undefined;
   readonly stuck: boolean;
+  readonly law: string | undefined;
 
-  constructor(sentence: string, evidence: Evidence | undefined, stuck: boolean) {
+  constructor(sentence: string, evidence: Evidence | undefined, stuck: boolean, law?: string) {
     // Timers may be set to any fraction of a ms, but nobody wants to read it.
     super(sentence.replaceAll(/\d+\.\d+(?= ms\b)/g, (ms) => `${Math.round(Number(ms))}`));
     this.evidence = evidence;
     this.stuck = stuck;
+    this.law = law;
   }
 }
 
@@ -39,6 +41,16 @@ export function violated(
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
   throw new Broken(sentence, trace && { trace, at }, false);
+}
+
+/** The same for a law with a name. Each guarantee that has it among its `laws` is broken with it. */
+export function breaksLaw(
+  law: string,
+  sentence: string,
+  trace?: Trace,
+  ...at: readonly (TraceEvent | undefined)[]
+): never {
+  throw new Broken(sentence, trace && { trace, at }, false, law);
 }
 
 /**

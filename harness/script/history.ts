@@ -2,7 +2,7 @@ import type { Operation } from '../linearizability/history.ts';
 import { linearizable } from '../linearizability/linearizability.ts';
 import { register } from '../linearizability/models.ts';
 import { type ClientEvent, operationsOf, unfold } from '../linearizability/unfolding.ts';
-import { violated } from '../guarantee/verdict.ts';
+import { breaksLaw } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../world/process.ts';
 import { show } from '../world/show.ts';
 import type { Trace } from '../world/trace.ts';
@@ -90,7 +90,8 @@ export function checkHistory(
     ...times,
     ...new Set(pending),
   ];
-  violated(
+  breaksLaw(
+    'linearizable',
     sentences.join(' '),
     trace,
     ...marks.toSorted((a, b) => a - b).map((index) => trace?.at(index)),

@@ -1,4 +1,4 @@
-import { violated } from '../guarantee/verdict.ts';
+import { breaksLaw } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../world/process.ts';
 import { show } from '../world/show.ts';
 import type { Trace, TraceEvent } from '../world/trace.ts';
@@ -115,7 +115,7 @@ export class Laws<D extends Deed, Past, Name extends string> {
       const now = remember(before, deed);
       for (const name of judges) {
         const breach = laws[name](deed, before, now, trace);
-        if (breach !== undefined) tell(breach, deed, trace, this.#book.showDisk);
+        if (breach !== undefined) tell(name, breach, deed, trace, this.#book.showDisk);
       }
       before = now;
     }
@@ -124,6 +124,7 @@ export class Laws<D extends Deed, Past, Name extends string> {
 }
 
 function tell(
+  law: string,
   [sentence, ...deeds]: NonNullable<Breach<Deed>>,
   deed: Deed,
   trace?: Trace,
@@ -137,18 +138,18 @@ function tell(
     .findLast(({ process, index }) => process === deed.by && index < (deed.index ?? 0));
   const isWhy =
     before !== undefined && restart !== undefined && restart.index > (before.index ?? 0);
-  if (!isWhy) violated(sentence, trace, ...marks);
+  if (!isWhy) breaksLaw(law, sentence, trace, ...marks);
   const disk = diskAt(trace, restart);
   const ignored = ignoredOn(disk, trace?.keysRead.get(restart.index));
   if (ignored !== undefined) {
     const [rest, missing] = ignored;
     const instead = missing.length === 0 ? '' : `: it looked for ${list(missing)} instead`;
     const what = `${deed.by} restarted, but never read ${(showDisk ?? show)(rest)} from its disk`;
-    violated(`${what}${instead}. ${sentence}`, trace, ...marks);
+    breaksLaw(law, `${what}${instead}. ${sentence}`, trace, ...marks);
   }
   const kept = Object.keys(disk).length === 0 ? 'nothing' : showDisk?.(disk);
   const found = showDisk && `, and found ${kept} on its disk`;
-  violated(`${sentence} ${deed.by} restarted in between${found ?? ''}.`, trace, ...marks);
+  breaksLaw(law, `${sentence} ${deed.by} restarted in between${found ?? ''}.`, trace, ...marks);
 }
 
 /** What a process never read from its disk, and the keys that it did read, but that weren't there. */

@@ -1,4 +1,5 @@
 import {
+  breaksLaw,
   fails,
   hangs,
   list,
@@ -160,7 +161,8 @@ export class Duties {
       ([id, each]) => `${id} reported ${each ? title(each) : 'nothing'}`,
     );
     const why = top ? `${show(top.value)} had the highest ballot` : 'no client asked for that';
-    violated(
+    breaksLaw(
+      'p2c',
       `p2 proposed ${title(proposal)}${when(event)}, but ${why}: ${list(reports)}.`,
       this.#world.trace,
       event,
@@ -179,7 +181,12 @@ export class Duties {
       told.length === 0
         ? 'no acceptor had told it of that value'
         : `it knew of no majority of the ${this.#ids.length} acceptors in one ballot. It only knew of votes by ${list(told)}`;
-    violated(`p2 learned ${show(value)}${when(event)}, but ${why}.`, this.#world.trace, event);
+    breaksLaw(
+      'learned',
+      `p2 learned ${show(value)}${when(event)}, but ${why}.`,
+      this.#world.trace,
+      event,
+    );
   }
 
   #roundOf({ ballot }: Message): Round | undefined {

@@ -113,6 +113,13 @@ export class Rivals {
     },
     'a majority keeps answering': (draw: Draw) => this.#keepAnswering(this.#needed - 1, draw),
     'a minority keeps answering': (draw: Draw) => this.#keepAnswering(this.#needed - 2, draw),
+    'followers answer one by one, with long gaps': (draw: Draw) => {
+      for (const from of this.#peers.slice(0, this.#needed - 1)) {
+        if (this.#duties.role !== 'leader') return;
+        this.#tells(from, { type: 'AppendEntriesReply', term: this.#duties.term });
+        this.#passes(draw.integer(250, 550));
+      }
+    },
     'the leader only gets requests and old answers': (draw: Draw) => {
       const move = draw.pick(['a candidate asks', 'a PreVote arrives'] as const);
       const term = [...this.#led].at(-2);

@@ -35,6 +35,7 @@ const LEADING: readonly MoveName[] = [
   'a heartbeat is answered',
   'a majority keeps answering',
   'a minority keeps answering',
+  'followers answer one by one, with long gaps',
   'the leader only gets requests and old answers',
   'time passes',
   'a successor asks',
@@ -69,7 +70,16 @@ export const withoutAnswers = () =>
   walksOf(15, 20, PRE_VOTE, [...ASKING, 'no message arrives for a while']);
 export const withQuestions = () =>
   walksOf(50, 40, PRE_VOTE, [...ASKING, ...Array<MoveName>(6).fill('a PreVote arrives')], anyLogs);
-export const withAnswers = () => walksOf(60, 50, PRE_VOTE, [...FOLLOWING, ...COUNTING]);
+export const withAnswers = () => {
+  walksOf(60, 50, PRE_VOTE, [...FOLLOWING, ...COUNTING]);
+  // Nobody leads, so several servers ask at the same time.
+  walksOf(30, 20, PRE_VOTE, [
+    'a timer runs out',
+    'a PreVote arrives',
+    'a PreVote is answered',
+    'a PreVote is answered',
+  ]);
+};
 export const asALeader = () => walksOf(40, 25, [{ ...noRemedies, checkQuorum: true }], LEADING);
 export const inEveryRole = () => walksOf(40, 50, [allRemedies], ANYTHING);
 

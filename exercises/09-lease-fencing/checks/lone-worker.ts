@@ -60,6 +60,7 @@ const SCENES = {
     ['pauses', 'rival renews', 'rival renews'],
     ['conflicts', 'pauses', 'finishes', 'works'],
     ['loses answers', 'pauses'],
+    ['works', 'waits', 'loses requests', 'pauses', 'finishes'],
   ],
 } as const satisfies Record<string, readonly (readonly Move['does'][])[]>;
 

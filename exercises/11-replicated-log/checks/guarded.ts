@@ -1,4 +1,4 @@
-import { type ProcessId, RuleBroken, show } from '#harness';
+import { FieldMissing, type ProcessId, RuleBroken, show } from '#harness';
 import { type Entry, type Message, RaftServer } from '../replicated-log.ts';
 
 /** The attempt, stopped at the line that passes on a bad index or entry. Later, another server would get the blame. */
@@ -51,7 +51,7 @@ function checkEntries(
 
 function stop(sentence: string): never {
   const at = ownLine();
-  throw new RuleBroken(sentence, at === undefined ? 'nowhere' : { at });
+  throw new FieldMissing(sentence, at === undefined ? 'nowhere' : { at });
 }
 
 /** The attempt's innermost line in the stack. The given `reply` only passes on its arguments. */

@@ -41,7 +41,7 @@ export const withManyLeaders = () =>
   );
 /** It takes five servers to replace entries that two of them have. */
 export const withComebacks = () =>
-  walksOf(16, 1, ['a follower misses some leaders'], 'commits', [5]);
+  walksOf(32, 1, ['a follower misses some leaders'], 'commits', [5]);
 export const withCrashes = () => walksOf(25, 35, CRASHING, 'old terms');
 export const withClients = () =>
   walksOf(

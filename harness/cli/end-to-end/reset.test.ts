@@ -52,8 +52,7 @@ test('a page for others has the stub, and not what somebody wrote into it', () =
   const page = checkout.read('.kata', 'playground', 'playground.html');
   const [, packed = ''] = /id="packed">([^<]+)</.exec(page) ?? [];
   const { data } = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
-  const exercises = JSON.parse(data) as readonly { readonly id: string; readonly stub: string }[];
-  expect(exercises.find(({ id }) => stub.includes(id))?.stub).toBe(pristine);
+  expect(JSON.parse(data).stub[1]).toBe(pristine);
 });
 
 describe('npm run reset', () => {

@@ -2,13 +2,15 @@ import type { CompiledTests } from '../../attempt/load.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { compiledTests } from '../run/compiled-tests.ts';
 
-/** An exercise's tests, or another file of it, for a page. There, files have no folders, and code has no comments. */
+/** An exercise's tests, or another file of it, for a page. There, files have no folders, and only classes keep their names. */
 export async function testsOnPage(
   exercise: Exercise,
   file = exercise.test,
 ): Promise<CompiledTests> {
   const { minifySync } = await import('rolldown/utils');
   const tests = await compiledTests(exercise, file);
-  const { code } = minifySync(file, tests.code, { compress: false, mangle: false });
+  const { code } = minifySync(file, tests.code, {
+    mangle: { toplevel: true, keepNames: { class: true, function: false } },
+  });
   return { ...tests, code, path: `file:///harness/${exercise.id}.js` };
 }

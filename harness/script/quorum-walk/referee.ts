@@ -1,4 +1,4 @@
-import { stuck, violated } from '../../guarantee/verdict.ts';
+import { breaksLaw, stuck, violated } from '../../guarantee/verdict.ts';
 import type { ProcessId } from '../../world/process.ts';
 import { show } from '../../world/show.ts';
 import type { Trace, TraceEvent } from '../../world/trace.ts';
@@ -68,7 +68,13 @@ export class Referee {
           ? `${by} used version ${nameOf(version)}`
           : `Version ${nameOf(version)} was used`;
       const both = `for ${show(known.value)}${when(known.event ?? {})} and for ${show(value)}${when(event)}`;
-      this.#fails(`${used} twice: ${both}. ${this.#between(known)}${OWN}`, known.event, event);
+      breaksLaw(
+        'versions',
+        `${used} twice: ${both}. ${this.#between(known)}${OWN}`,
+        this.#trace,
+        known.event,
+        event,
+      );
     }
     if (turn.made !== undefined) {
       const both = `${withVersion(turn.made)} and ${withVersion(message)}`;
@@ -216,7 +222,13 @@ export class Referee {
     const few = having(copy).length === 0 ? 'no replica' : `only ${list(having(copy))}`;
     const risk =
       op === 'read' ? ', so a later read can miss it' : `. It needs ${W} of ${replicas.length}`;
-    this.#fails(`${named(turn)} ${did} when ${few} had it${risk}.${why}`, copy.event, event);
+    breaksLaw(
+      'spread',
+      `${named(turn)} ${did} when ${few} had it${risk}.${why}`,
+      this.#trace,
+      copy.event,
+      event,
+    );
   }
 
   #checkPending({ by, value, end, made }: Turn): void {
