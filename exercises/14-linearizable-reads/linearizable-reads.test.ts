@@ -1,4 +1,5 @@
 import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import * as calm from './checks/calm-walks.ts';
 import { drawing, figure } from './checks/figures.ts';
 import * as long from './checks/long-runs.ts';
 import { smallSystems } from './checks/orders.ts';
@@ -57,6 +58,9 @@ example(
   long.withInterruptedReads,
   long.withAFollowerLost,
   long.withAPartnerThatAsks,
+  calm.withAnyOrder,
+  calm.withAnyLosses,
+  calm.withAFastClock,
 );
 
 example(
@@ -160,6 +164,7 @@ example(
   also.withTwoReadsAndAWriteBetween,
   also.withAReadThatWaitsForTheNextTerm,
   also.withAWriteThatGetsLost,
+  also.withAValueThatComesBack,
   long.withALongWait,
   long.withABacklog,
 );

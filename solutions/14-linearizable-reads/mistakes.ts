@@ -82,6 +82,29 @@ export default mistakes({
     lesson:
       'Read 11 of c1 and read 1 of c11 have the same key. A read needs no cache: it can run twice.',
   },
+  'drops a read after half a second on its own clock': {
+    needs: 'a clock that runs fast',
+    edit: [
+      [fields, `${fields}\n  private began = new Map<number, number>();`],
+      [newRound, `${newRound}    this.began.set(this.round, this.now());\n`],
+      [
+        ignores,
+        `${ignores}\n    this.reads = this.reads.filter((read) => this.now() - (this.began.get(read.round) ?? 0) < 500);`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      "Its clock says nothing about the client's patience. If you give up on a read, refuse it.",
+  },
+  'asks again only for a read without any yes': {
+    needs: 'five servers, and a read that is asked again',
+    edit: [
+      newRound,
+      `    if (this.reads.some((read) => read.client === client && read.id === id && read.confirmedBy.size > 1)) return;\n${newRound}`,
+    ],
+    breaks: 'gets-a-value',
+    lesson: "One yes isn't a majority of five. The other answers may be lost.",
+  },
   'keeps only the newest read of each client': {
     needs: 'a client with several reads open',
     edit: [

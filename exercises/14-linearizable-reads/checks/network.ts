@@ -16,6 +16,8 @@ interface Serving {
   readonly asksAgain?: boolean;
   /** Which read of a kiosk. Other clients have only one. */
   readonly id?: number | undefined;
+  /** What else the sentence should say, if there's no value. */
+  readonly more?: string;
 }
 
 /** An attempt may collect reads for this long before it asks. */
@@ -145,7 +147,7 @@ export class Network {
     client: ProcessId,
     leader: ProcessId,
     followers: readonly ProcessId[],
-    { withinMs = ANSWER_MS, asksAgain = false, id }: Serving = {},
+    { withinMs = ANSWER_MS, asksAgain = false, id, more = '' }: Serving = {},
   ): void {
     const { world } = this;
     const hasValue = () =>
@@ -153,6 +155,7 @@ export class Network {
         ? lastOf(world.trace, client)?.end !== undefined
         : this.#placeOf('Value', client, id) !== undefined;
     const untilMs = world.nowMs + withinMs;
+    const after = asksAgain ? world.trace.length : 0;
     let ticks = 0;
     while (!hasValue()) {
       this.#exchange(leader, followers, isAboutReads);
@@ -160,11 +163,11 @@ export class Network {
       this.#exchange(leader, followers);
       if (hasValue()) return;
       if (world.nowMs > untilMs) {
-        const more = asksAgain ? `Messages got lost at first, and ${client} kept asking.` : '';
-        this.neverAnswered(client, leader, followers, more, { withinMs, id });
+        const lost = asksAgain ? `Messages got lost at first, and ${client} kept asking. ` : '';
+        this.neverAnswered(client, leader, followers, lost + more, { withinMs, id }, after);
       }
       if (asksAgain && ticks % TICKS_TO_ASK_AGAIN === 0)
-        this.#fire(client, 'asks again', 'refused');
+        this.#fire(client, 'asks again', String(id ?? 'refused'));
       world.runFor(TICK_MS);
       // A follower that answers reads itself has to hear what's committed.
       if (++ticks === ANSWER_MS / TICK_MS / 2) {
@@ -181,13 +184,16 @@ export class Network {
     followers: readonly ProcessId[],
     more: string,
     { withinMs = ANSWER_MS, id }: Serving = {},
+    after = 0,
   ): never {
     const { trace } = this.world;
     // The checker can't try all orders of a crowd's reads.
     if (trace.processes.length > MOST_PROCESSES) checkCauses(trace, this.ids, { onlyValues: true });
     else checkReads(trace);
     const since =
-      (id === undefined ? lastOf(trace, client)?.index : this.#placeOf('Read', client, id)) ?? 0;
+      (id === undefined
+        ? lastOf(trace, client)?.index
+        : this.#placeOf('Read', client, id, after)) ?? 0;
     const why = whyNoValue(trace, since, client, leader, followers);
     const read = id === undefined ? 'read' : `read ${id}`;
     const majority = `${followers.length + 1} of ${this.ids.length} servers can talk`;
@@ -196,8 +202,9 @@ export class Network {
   }
 
   /** Where in the trace a kiosk's read, or its value, was first sent. */
-  #placeOf(type: 'Read' | 'Value', kiosk: ProcessId, id: number): number | undefined {
+  #placeOf(type: 'Read' | 'Value', kiosk: ProcessId, id: number, after = 0): number | undefined {
     return this.world.trace.events.find((event) => {
+      if (event.index < after) return false;
       if (event.kind !== 'send' || (event.to !== kiosk && event.from !== kiosk)) return false;
       const message = event.message as AnyMessage;
       return message.type === type && message.id === id;
@@ -234,17 +241,19 @@ export class Network {
     this.#settle();
   }
 
-  /** Copies of all that some servers have ever said about reads reach some others, the oldest first. */
+  /** Copies of all that some servers have ever said about reads reach some others, usually the oldest first. */
   replay(
     from: readonly ProcessId[],
     to: readonly ProcessId[],
-    { before = Infinity, newest = Infinity } = {},
+    { before = Infinity, newest = Infinity, backwards = false } = {},
   ): void {
     const past = this.world.trace.all('send').filter((each) => {
       const isBetween = from.includes(each.process) && to.includes(each.to);
       return isBetween && each.index < before && isAboutReads(each.message as AnyMessage);
     });
-    for (const { index } of past.slice(-newest)) this.world.deliverAgain(index);
+    const copies = past.slice(-newest);
+    for (const { index } of backwards ? copies.toReversed() : copies)
+      this.world.deliverAgain(index);
     this.#settle();
   }
 

@@ -154,6 +154,19 @@ export const withTwoReadsAndAWriteBetween = figure(`
     bob gets x or y                     talks     talks
     carol gets y                        talks     talks`);
 
+export const withAValueThatComesBack = figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    s1 lags
+    alice writes y at s1                stores    stores
+    alice writes x at s1
+    bob reads at s1
+    s1 asks                             answers   answers
+    s1 applies
+    carol reads at s1
+    s1 asks                             answers   answers`);
+
 export const withAFastClock = figure(`
                               s1        s2        s3
     s1 leads                            votes
