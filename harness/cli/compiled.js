@@ -28,11 +28,12 @@ const CACHE = join(ROOT, '.kata', 'compiled');
  * @throws ERR_MODULE_NOT_FOUND if the packages aren't installed
  */
 export function compiled() {
-  return (known ??= find());
+  return (shared[KNOWN] ??= find());
 }
 
-/** @type {Promise<string> | undefined} */
-let known;
+// This file runs twice in a command: as it is, and compiled.
+const KNOWN = Symbol.for('kata: compiled');
+const shared = /** @type {Record<symbol, Promise<string>>} */ (/** @type {unknown} */ (globalThis));
 
 async function find() {
   const sources = FOLDERS.flatMap((folder) =>
@@ -72,7 +73,8 @@ async function compile(/** @type {readonly string[]} */ sources, /** @type {stri
     writeFileSync(file, `${code}\n//# sourceMappingURL=${basename(file)}.map\n`);
     writeFileSync(`${file}.map`, mapped);
   }
-  await Promise.all(BUNDLED.map((name) => bundle(join(own, 'harness', 'cli', `${name}.js`))));
+  const cli = join(own, 'harness', 'cli');
+  await Promise.all([...BUNDLED.map((name) => bundle(join(cli, `${name}.js`))), bundleQuick(cli)]);
   if (!own.startsWith(CACHE)) return own;
   try {
     renameSync(own, folder);
@@ -103,6 +105,22 @@ async function bundle(/** @type {string} */ input) {
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name].cjs',
   });
+  await build.close();
+}
+
+/** The commands that people wait for. They're also in `cli/quick/`, as a few large files instead of hundreds. */
+export const QUICK = ['test', 'start', 'etcd'];
+
+async function bundleQuick(/** @type {string} */ cli) {
+  const { rolldown } = await import('rolldown');
+  const names = ['main', 'run/spare-process', ...QUICK.map((name) => `commands/${name}`)];
+  const build = await rolldown({
+    input: Object.fromEntries(names.map((name) => [name, join(cli, `${name}.js`)])),
+    platform: 'node',
+    external: [/^(rolldown|playwright-core|vitest|tsx)\b/],
+    logLevel: 'silent',
+  });
+  await build.write({ dir: join(cli, 'quick') });
   await build.close();
 }
 

@@ -34,8 +34,8 @@ async function run(/** @type {readonly string[]} */ args) {
   const { hasPackages, install } = await import('./setup/packages.js');
   // The doctor says what's missing, and changes as little as it can.
   if (name !== 'doctor' || !hasPackages(root)) install(root);
-  const { compiled } = await import('./compiled.js');
-  const cli = new URL('cli/', await compiled());
+  const { compiled, QUICK } = await import('./compiled.js');
+  const cli = new URL(QUICK.includes(name) ? 'cli/quick/' : 'cli/', await compiled());
   await (await import(new URL('run/spare-process.js', cli).href)).prepareFor(args);
   const { main } = await import(new URL('main.js', cli).href);
   await main(args);
