@@ -34,12 +34,14 @@ export class BehindDoor {
   readonly #doorway: Doorway;
   readonly #server: Server;
   readonly #etcd: OwnEtcd;
+  readonly #hurries: boolean;
   /** The last term that this server led. */
   #ledTerm = 0;
 
   constructor(role: Role, ids: readonly ProcessId[], door: Door, doorway: Doorway, server: Server) {
     [this.#role, this.#doorway, this.#server] = [role, doorway, server];
     const { id } = role;
+    this.#hurries = role.isAlone && role.life === 0 && id === ids[0];
     const pass = (to: ProcessId, what: Pick<Sent, 'message' | 'aboutLogs'>) => {
       const own = { key: server.name(), at: machineMs(), log: this.logs.number };
       server.pass(to, { ...own, from: OUTSIDE, by: id, ...what });
@@ -66,6 +68,11 @@ export class BehindDoor {
         return new Promise((resolve) => tell({ kind: 'happened', events }, () => resolve()));
       }),
     );
+  }
+
+  /** As in etcd, the first election of a new cluster doesn't wait for a whole timeout. */
+  begun(): void {
+    if (this.#hurries) this.#server.startTimer(this.#doorway.electionTimer, FIRST_MS);
   }
 
   /** Where each server's door is. */
@@ -121,3 +128,5 @@ const LARGE = 100_000;
 const MOST_ENTRIES = 1e9;
 /** For its last messages of the old log to leave. If the others are still saving, they read its request afterwards. */
 const HURRY_MS = 5;
+/** For the others to begin. */
+const FIRST_MS = 20;

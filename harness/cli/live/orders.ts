@@ -1,5 +1,6 @@
 import type { CompiledTests } from '../../attempt/load.ts';
 import type { ProcessId } from '../../world/process.ts';
+import type { Erased } from '../run/load-attempt.ts';
 import type { Reported } from './reported.ts';
 
 // What the command and its participants tell each other.
@@ -11,6 +12,7 @@ export interface Role {
   readonly life: number;
   readonly live: CompiledTests;
   readonly attempt: string;
+  readonly erased: Erased;
   /** Where the disks are. */
   readonly folder: string;
   /** The port that the others know, if it has been up before. */

@@ -7,7 +7,9 @@ import { endsJudging } from './reported.ts';
 import type { Sweeper } from './sweeper.ts';
 
 /** What all participants run: a program of ours, which loads the exercise's `checks/live.ts` and the attempt. */
-export type Code = Pick<Role, 'live' | 'attempt' | 'isAlone'> & { readonly program: string };
+export type Code = Pick<Role, 'live' | 'attempt' | 'erased' | 'isAlone'> & {
+  readonly program: string;
+};
 
 /** The attendee's classes, one process for each participant. */
 export class OwnCluster extends LiveCluster {
