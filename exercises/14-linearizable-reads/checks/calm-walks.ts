@@ -1,4 +1,4 @@
-import { type Draw, type ProcessId, walksOfMoves } from '#harness';
+import { type Draw, LARGE, type ProcessId, walksOfMoves } from '#harness';
 import { checkCauses } from './causes.ts';
 import { Kiosk } from './client.ts';
 import { type AnyMessage, isAboutReads } from './messages.ts';
@@ -9,7 +9,7 @@ import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
 const KIOSKS = ['kiosk1', 'kiosk2'];
 /** Few, so that an old value comes back. */
 const VALUES = ['x', 'y'];
-/** Twenty times the true speed. With a slow clock, collecting reads would take longer than the brief allows. */
+/** Twenty times the true speed, and it leaps as well. With a slow clock, collecting reads would take longer than the brief allows. */
 const FAST_PPM = 19_000_000;
 
 const MIX = [
@@ -68,7 +68,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
     for (const id of followers) network.overtake(id, 's1');
     judge();
     network.apply('s1');
-    const clock = isFast ? "s1's clock runs 20 times too fast." : '';
+    const clock = isFast ? "s1's clock is racing." : '';
     const more = hasLost ? clock : `No message was lost. ${clock}`;
     for (const { kiosk, id } of open.splice(0))
       network.serve(kiosk, 's1', followers, { id, asksAgain: hasLost, more });
@@ -85,6 +85,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
     'a client reads': (draw) => {
       const [kiosk, id] = [draw.pick(KIOSKS), ++reads];
       open.push({ kiosk, id, sinceMs: world.nowMs });
+      if (isFast) world.stepClock('s1', LARGE.quietMs);
       network.open([[kiosk, id]], 's1');
       ask(some(draw));
       world.runFor(draw.pick([0, COLLECT_MS]));

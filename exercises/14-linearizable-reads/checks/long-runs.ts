@@ -116,13 +116,13 @@ export function withAFollowerLost(): void {
   }
 }
 
-/** A partner leads, and its rounds go down and repeat. Once it has been replaced, it may also get no answer. */
+/** A partner leads, and its rounds are any numbers: they go down and repeat. Once it has been replaced, it may also get no answer. */
 export function withAPartnerThatAsks(): void {
   // An attempt that reads through the log needs no step 3.
   if (!keepsToTheTable('ConfirmReply')) return;
   const network = withOneWrite(THREE, clients, { s1: Asks });
   const { trace } = network.world;
-  for (const round of [7, 3, 7]) {
+  for (const round of [7, 3, 7, 0, -1, 0.5, LARGE.clockMs]) {
     const { question, replies } = askS2(network, round);
     if (replies.some(({ reply }) => reply.yes && reply.round === round)) continue;
     const [first] = replies;
