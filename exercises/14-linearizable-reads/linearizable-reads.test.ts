@@ -55,6 +55,7 @@ example(
   long.withOpenReads,
   long.withTwoLeftBehind,
   long.withSteadyLoad,
+  long.withSteadyLag,
   long.withInterruptedReads,
   long.withAFollowerLost,
   long.withAPartnerThatAsks,

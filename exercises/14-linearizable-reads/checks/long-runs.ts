@@ -6,7 +6,7 @@ import { clients } from './figures.ts';
 import { checkReads } from './laws.ts';
 import { type AnyMessage, isAboutReads, messages } from './messages.ts';
 import { ANSWER_MS, type Cast, COLLECT_MS, Network, TICK_MS } from './network.ts';
-import { Asks, SaysNo, Server, TIMERS } from './server.ts';
+import { Asks, SaysNo, Server } from './server.ts';
 
 // Runs that are too long to draw. They go past the limits that people give their batches, caches, queues and timers.
 
@@ -156,10 +156,12 @@ function askS2({ world }: Network, round: number) {
 }
 
 /** Each millisecond brings a read and a write. So it's never quiet, and there's always a newer round and entry. */
-export function withSteadyLoad(): Network {
+export function withSteadyLoad(behind = 0): Network {
   const network = withOneWrite(THREE);
   const { world } = network;
   const followers = ['s2', 's3'];
+  if (behind > 0) network.lagging.add('s1');
+  for (let n = 0; n < behind; n++) write(network, 's1', `w${n}`, followers);
   const untilMs = world.nowMs + ANSWER_MS;
   world.call('bob', 'turns to s1', (it) => 'reads' in it && it.reads('s1'));
   while (lastOf(world.trace, 'bob')?.end === undefined) {
@@ -169,11 +171,18 @@ export function withSteadyLoad(): Network {
     world.call('alice', 'goes on', (it) => 'writes' in it && it.writes(`v${world.nowMs}`, 's1'));
     network.readAtOnce(['carol'], 's1');
     flow(world, followers, ['s1']);
-    world.call('s1', 'gets round to applying', (it) => it.timeout(TIMERS.apply));
+    world.call('s1', 'gets round to applying', (it) => {
+      if (it instanceof Server) it.raftApply(Math.max(it.lastApplied, it.commitIndex - behind));
+    });
     flow(world, ['s1'], followers);
   }
   judgeValues(network);
   return network;
+}
+
+/** The leader always has a few entries left to apply. The first read comes when that's so already. */
+export function withSteadyLag(): void {
+  withSteadyLoad(3);
 }
 
 /** The leader loses its term, or restarts, at each stage of a read. Once it leads again, reads work as before. */
@@ -201,10 +210,11 @@ export function withInterruptedReads(): Network {
 }
 
 /** The questions for a read get lost, or its value does. The client asks again, with the same number. */
-export function withASecondTry(withinMs: number): void {
+export function withASecondTry(withinMs: number, sparesDisks = false): void {
   for (const lost of [['s2', 's3'], ['bob']]) {
     const network = withOneWrite(THREE);
     const { world } = network;
+    const since = world.trace.length;
     const links = lost.map((id) => ['s1', id] as const);
     world.cut(links, "s1's messages get lost");
     network.read('bob', 's1');
@@ -214,15 +224,24 @@ export function withASecondTry(withinMs: number): void {
     }
     world.heal(links, "s1's messages get lost");
     network.serve('bob', 's1', ['s2', 's3'], { withinMs, asksAgain: true });
+    if (sparesDisks) network.mustNotHaveWritten(since);
     judgeValues(network);
   }
 }
 
 // ── Late answers ─────────────────────────────────────────────────────────────────────────────────
 
-/** No round may look like an earlier one, as 10 does like 1, or 1,024 like 0. */
+/** No round may look like an earlier one, as 10 does like 1, or 1,024 like 0. Nor like one of the last term. */
 export function withManyRounds(): void {
-  replaceAndReplay(afterManyReads(LARGE.many).network);
+  const { network } = afterManyReads(LARGE.many);
+  network.read('carol', 's1');
+  network.world.runFor(COLLECT_MS);
+  network.replay(['s2'], ['s1']);
+  judge(network);
+  network.world.crash('s1').restart('s1');
+  network.elect('s1', ['s2', 's3']);
+  network.replicate('s1', ['s2', 's3']);
+  replaceAndReplay(network);
 }
 
 /** One of five falls silent before round 10. Later, only one other server answers. */
@@ -393,10 +412,11 @@ export function withABacklog(): void {
 
 // ── The disk ─────────────────────────────────────────────────────────────────────────────────────
 
-/** Not every hundredth read may write, either. */
+/** Not every hundredth read may write, either, nor one that's asked again. */
 export function withManyReads(): void {
   const { network, since } = afterManyReads(CROWD.length);
   network.mustNotHaveWritten(since);
+  withASecondTry(2 * ANSWER_MS, true);
 }
 
 function afterManyReads(count: number) {
