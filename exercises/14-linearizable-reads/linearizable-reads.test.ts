@@ -57,6 +57,7 @@ example(
   long.withSteadyLoad,
   long.withSteadyLag,
   long.withInterruptedReads,
+  long.withAShorterLog,
   long.withAFollowerLost,
   long.withAPartnerThatAsks,
   calm.withAnyOrder,

@@ -185,6 +185,20 @@ export function withSteadyLag(): void {
   withSteadyLoad(3);
 }
 
+/** A server leads again without a restart, and its log is shorter than at its last election. */
+export function withAShorterLog(): void {
+  const network = withOneWrite(THREE);
+  for (let n = 0; n < 12; n++) network.write('alice', `lost${n}`, 's1');
+  network.elect('s2', ['s1', 's3']);
+  network.elect('s1', ['s3']);
+  network.read('bob', 's1');
+  network.elect('s2', ['s3']);
+  network.replicate('s2', ['s1', 's3']);
+  network.elect('s1', ['s2', 's3']);
+  serve(network, 'carol', ['s2', 's3']);
+  judgeValues(network);
+}
+
 /** The leader loses its term, or restarts, at each stage of a read. Once it leads again, reads work as before. */
 export function withInterruptedReads(): Network {
   const network = withOneWrite(THREE);
@@ -218,9 +232,11 @@ export function withASecondTry(withinMs: number, sparesDisks = false): void {
     const links = lost.map((id) => ['s1', id] as const);
     world.cut(links, "s1's messages get lost");
     network.read('bob', 's1');
-    for (let n = 0; n < 2; n++) {
+    for (let n = 0; n < (sparesDisks ? LARGE.setbacks : 2); n++) {
       network.ask('s1', ['s2', 's3']);
       network.hear('s1', ['s2', 's3']);
+      if (sparesDisks)
+        world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
     }
     world.heal(links, "s1's messages get lost");
     network.serve('bob', 's1', ['s2', 's3'], { withinMs, asksAgain: true });
@@ -414,7 +430,7 @@ export function withABacklog(): void {
 
 /** Not every hundredth read may write, either, nor one that's asked again. */
 export function withManyReads(): void {
-  const { network, since } = afterManyReads(CROWD.length);
+  const { network, since } = afterManyReads(LARGE.many);
   network.mustNotHaveWritten(since);
   withASecondTry(2 * ANSWER_MS, true);
 }
