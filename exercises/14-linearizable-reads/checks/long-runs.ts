@@ -102,7 +102,7 @@ function afterTwelveReads(lastThree: readonly ProcessId[]): Network {
   return network;
 }
 
-/** A follower that has answered many reads goes down. The next read gets its value without a second try. */
+/** A follower that has answered many reads goes down, and then the leader restarts. Each next read gets its value without a second try. */
 export function withAFollowerLost(): void {
   for (const [lost, left] of [
     ['s2', 's3'],
@@ -111,6 +111,9 @@ export function withAFollowerLost(): void {
     const network = withOneWrite(THREE);
     for (let n = 0; n < 40; n++) serve(network, 'bob', [lost, left]);
     network.world.crash(lost);
+    serve(network, 'bob', [left]);
+    network.world.crash('s1').restart('s1');
+    network.elect('s1', [left]);
     serve(network, 'bob', [left]);
     judgeValues(network);
   }
@@ -257,6 +260,7 @@ export function withManyRounds(): void {
   network.world.crash('s1').restart('s1');
   network.elect('s1', ['s2', 's3']);
   network.replicate('s1', ['s2', 's3']);
+  serve(network, 'bob', ['s2']);
   replaceAndReplay(network);
 }
 
