@@ -3,16 +3,16 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  readFileSync,
   renameSync,
   rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, sep } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -42,7 +42,7 @@ async function find() {
     ),
   ).filter((name) => /\.(ts|js)$/.test(name) && !name.endsWith('.test.ts'));
   const folder = join(CACHE, fingerprint(sources));
-  return urlOf(existsSync(folder) ? folder : await compile(sources, folder));
+  return urlOf(existsSync(folder) ? folder : compile(sources, folder));
 }
 
 /** A digest of all sources and of their folder, because the compiled files name it. */
@@ -55,26 +55,18 @@ function fingerprint(/** @type {readonly string[]} */ sources) {
   return hash.digest('hex').slice(0, 16);
 }
 
-async function compile(/** @type {readonly string[]} */ sources, /** @type {string} */ folder) {
-  const { transformSync } = await import('rolldown/utils');
+function compile(/** @type {readonly string[]} */ sources, /** @type {string} */ folder) {
   const own = newFolder();
-  for (const name of sources) {
-    const url = pathToFileURL(join(ROOT, name)).href;
-    const { code, map, errors } = transformSync(name, readFileSync(join(ROOT, name), 'utf8'), {
-      define: { 'import.meta.url': JSON.stringify(url) },
-      typescript: { rewriteImportExtensions: 'rewrite' },
-      sourcemap: true,
-      tsconfig: false,
-    });
-    if (errors.length > 0) throw new Error(`${name}: ${errors[0]?.message}`);
-    const file = join(own, name.replace(/\.ts$/, '.js'));
-    const mapped = JSON.stringify({ ...map, sources: [url], sourcesContent: undefined });
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, `${code}\n//# sourceMappingURL=${basename(file)}.map\n`);
-    writeFileSync(`${file}.map`, mapped);
+  const compiler = fileURLToPath(new URL('compiler.js', import.meta.url));
+  const { status, stderr } = spawnSync(process.execPath, [compiler, own], {
+    input: JSON.stringify(sources),
+    encoding: 'utf8',
+    env: { ...process.env, ...FRUGAL },
+  });
+  if (status !== 0) {
+    const code = /ERR_MODULE_NOT_FOUND|ENOSPC/.exec(stderr)?.[0];
+    throw Object.assign(new Error(stderr.trim()), { code });
   }
-  const cli = join(own, 'harness', 'cli');
-  await Promise.all([...BUNDLED.map((name) => bundle(join(cli, `${name}.js`))), bundleQuick(cli)]);
   if (!own.startsWith(CACHE)) return own;
   try {
     renameSync(own, folder);
@@ -87,42 +79,11 @@ async function compile(/** @type {readonly string[]} */ sources, /** @type {stri
   return folder;
 }
 
-/** The programs of the processes that run an attendee's code. */
-const BUNDLED = ['run/judging', 'live/participant'];
-
-/** Puts a program into one file, which loads in half the time. */
-async function bundle(/** @type {string} */ input) {
-  const { rolldown } = await import('rolldown');
-  const build = await rolldown({
-    input,
-    platform: 'node',
-    external: ['rolldown/utils'],
-    logLevel: 'silent',
-  });
-  await build.write({
-    dir: dirname(input),
-    format: 'cjs',
-    entryFileNames: '[name].cjs',
-    chunkFileNames: '[name].cjs',
-  });
-  await build.close();
-}
-
 /** The commands that people wait for. They're also in `cli/quick/`, as a few large files instead of hundreds. */
 export const QUICK = ['test', 'start', 'etcd'];
 
-async function bundleQuick(/** @type {string} */ cli) {
-  const { rolldown } = await import('rolldown');
-  const names = ['main', 'run/spare-process', ...QUICK.map((name) => `commands/${name}`)];
-  const build = await rolldown({
-    input: Object.fromEntries(names.map((name) => [name, join(cli, `${name}.js`)])),
-    platform: 'node',
-    external: [/^(rolldown|playwright-core|vitest|tsx)\b/],
-    logLevel: 'silent',
-  });
-  await build.write({ dir: join(cli, 'quick') });
-  await build.close();
-}
+/** With these variables, the bundler gives memory back as it goes. That saves a quarter. */
+export const FRUGAL = { MIMALLOC_PURGE_DELAY: '0', MALLOC_ARENA_MAX: '1' };
 
 /** Keeps a few, because a command that started before a change still needs its own. */
 function removeOld() {

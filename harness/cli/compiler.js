@@ -1,0 +1,69 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { QUICK } from './compiled.js';
+
+// The program that compiles the harness for compiled.js. It's a process of its own, because the compiler would keep
+// 300 MB for as long as a command runs. It gets the folder as its argument, and the sources as its input.
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+
+async function compile(/** @type {readonly string[]} */ sources, /** @type {string} */ own) {
+  const { transformSync } = await import('rolldown/utils');
+  for (const name of sources) {
+    const url = pathToFileURL(join(ROOT, name)).href;
+    const { code, map, errors } = transformSync(name, readFileSync(join(ROOT, name), 'utf8'), {
+      define: { 'import.meta.url': JSON.stringify(url) },
+      typescript: { rewriteImportExtensions: 'rewrite' },
+      sourcemap: true,
+      tsconfig: false,
+    });
+    if (errors.length > 0) throw new Error(`${name}: ${errors[0]?.message}`);
+    const file = join(own, name.replace(/\.ts$/, '.js'));
+    const mapped = JSON.stringify({ ...map, sources: [url], sourcesContent: undefined });
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, `${code}\n//# sourceMappingURL=${basename(file)}.map\n`);
+    writeFileSync(`${file}.map`, mapped);
+  }
+  const cli = join(own, 'harness', 'cli');
+  await Promise.all([...BUNDLED.map((name) => bundle(join(cli, `${name}.js`))), bundleQuick(cli)]);
+}
+
+/** The programs of the processes that run an attendee's code. */
+const BUNDLED = ['run/judging', 'live/participant'];
+
+/** Puts a program into one file, which loads in half the time. */
+async function bundle(/** @type {string} */ input) {
+  const { rolldown } = await import('rolldown');
+  const build = await rolldown({
+    input,
+    platform: 'node',
+    external: ['rolldown/utils'],
+    logLevel: 'silent',
+  });
+  await build.write({
+    dir: dirname(input),
+    format: 'cjs',
+    entryFileNames: '[name].cjs',
+    chunkFileNames: '[name].cjs',
+  });
+  await build.close();
+}
+
+async function bundleQuick(/** @type {string} */ cli) {
+  const names = ['main', 'run/spare-process', ...QUICK.map((name) => `commands/${name}`)];
+  const { rolldown } = await import('rolldown');
+  const build = await rolldown({
+    input: Object.fromEntries(names.map((name) => [name, join(cli, `${name}.js`)])),
+    platform: 'node',
+    external: [/^(rolldown|playwright-core|vitest|tsx)\b/],
+    logLevel: 'silent',
+  });
+  await build.write({ dir: join(cli, 'quick') });
+  await build.close();
+}
+
+compile(JSON.parse(readFileSync(0, 'utf8')), process.argv[2] ?? '').catch((error) => {
+  process.stderr.write(`${error.code ?? ''} ${error.message}\n`);
+  process.exitCode = 1;
+});
