@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { compiled } from '../compiled.js';
+import type { Sandbox } from './sandbox.ts';
 
 // Node takes a tenth of a second to start. This file imports little, so that the processes which run an attendee's code
 // can start while a command is still loading itself.
@@ -29,14 +30,19 @@ export function spare(program: Program): ChildProcess | undefined {
 }
 
 /** Unless it's `silent`, it prints to our terminal. */
-export async function judgingProcess(silent: boolean): Promise<ChildProcess> {
-  return (silent ? spare('run/judging') : undefined) ?? started('run/judging', silent);
+export async function judgingProcess(silent: boolean, sandbox?: Sandbox): Promise<ChildProcess> {
+  const ready = silent && sandbox === undefined ? spare('run/judging') : undefined;
+  return ready ?? started('run/judging', silent, sandbox);
 }
 
-async function started(program: Program, silent: boolean): Promise<ChildProcess> {
+async function started(
+  program: Program,
+  silent: boolean,
+  sandbox?: Sandbox,
+): Promise<ChildProcess> {
   const entry = fileURLToPath(new URL('cli/run/start-bundle.js', await compiled()));
-  const execArgv = NODE_OPTIONS_FOR_ATTEMPTS;
-  const child = fork(entry, [program], { execArgv, serialization: 'advanced', silent });
+  const execArgv = [...(sandbox?.execArgv ?? []), ...NODE_OPTIONS_FOR_ATTEMPTS];
+  const child = fork(entry, [program], { ...sandbox, execArgv, serialization: 'advanced', silent });
   alive.add(child);
   // Whoever waits for it hears that it's closed.
   child.on('error', () => {}).once('close', () => alive.delete(child));

@@ -1,0 +1,52 @@
+import { realpathSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { cannotLoad, markedIn } from '../../guarantee/attempted.ts';
+import { attemptFile } from './attempt-file.ts';
+
+// A process in a sandbox can neither read an attempt nor load the compiler. Others do that, and hand over the result.
+
+/** A value, or why the attempt can't be loaded, as plain data. */
+export type Handed<Value> =
+  | { readonly value: Value }
+  | { readonly cannot: readonly [sentence: string, where: string] };
+
+export function handed<Value>(make: () => Value): Handed<Value> {
+  try {
+    return { value: make() };
+  } catch (error) {
+    const cannot = markedIn(error);
+    if (cannot === undefined) throw error;
+    return { cannot };
+  }
+}
+
+/** @throws the error that fails each guarantee */
+export function taken<Value>(given: Handed<Value>): Value {
+  if ('cannot' in given) throw cannotLoad(...given.cannot);
+  return given.value;
+}
+
+/** The text of somebody else's attempt. A link could lead to one of the instructor's files, or to a device without an end. */
+export function foreignAttempt(path: string): Handed<string> {
+  return handed(() => {
+    const trouble = troubleAt(path);
+    if (trouble !== undefined) throw cannotLoad(`${basename(path)} ${trouble}`, path);
+    return attemptFile(path);
+  });
+}
+
+function troubleAt(path: string): string | undefined {
+  try {
+    const file = statSync(path);
+    if (file.isDirectory()) return undefined;
+    const isSame = basename(realpathSync(path)).toLowerCase() === basename(path).toLowerCase();
+    if (!file.isFile() || !isSame) return "is a link or a device, so it isn't read.";
+    return file.size > MOST_BYTES ? "has more than a megabyte, so it isn't read." : undefined;
+  } catch {
+    // `attemptFile` says what's wrong.
+    return undefined;
+  }
+}
+
+/** The longest solution has a fiftieth of it. */
+export const MOST_BYTES = 1_000_000;

@@ -1,0 +1,83 @@
+import { execFile } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import { findExercise, ROOT } from '../exercises/catalog.ts';
+import { HERE, listen } from '../localhost.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { run } from './run.ts';
+import { isForeign, type Sandbox, sandboxes, works } from './sandbox.ts';
+
+const folder = temporaryFolder();
+const [secret, written] = [join(folder, 'secret'), join(folder, 'written')];
+writeFileSync(secret, 'the password');
+const server = createServer((socket) => socket.end());
+const port = await listen(server, 0);
+afterAll(() => void server.close());
+vi.stubEnv('PASSWORD', 'ours');
+const all = await sandboxes();
+
+/** Code that has got past all checks of an attempt. It prints what it could do. */
+const ESCAPED = `
+  const could = (what, act) => { try { if (act() !== false) console.log(what); } catch {} };
+  could('read', () => require('fs').readFileSync(${JSON.stringify(secret)}));
+  could('write', () => require('fs').writeFileSync(${JSON.stringify(written)}, ''));
+  could('signal', () => process.kill(${process.pid}, 0));
+  could('variables', () => 'PASSWORD' in process.env);
+  could('', () => {
+    const socket = require('net').connect(${port}, '${HERE}', () => console.log('connect'));
+    socket.on('error', () => {}).resume();
+  });`;
+
+async function could({ execPath, execArgv, env }: Omit<Sandbox, 'sentences'>) {
+  const { stdout } = await promisify(execFile)(execPath, [...execArgv, '-e', ESCAPED], { env });
+  return stdout.split('\n').filter((line) => line !== '');
+}
+
+test.each(all.filter(works))('in $execPath, code reaches no file', async (sandbox) => {
+  const mayDo = sandbox.execPath === process.execPath ? ['signal', 'connect'] : [];
+  expect((await could(sandbox)).filter((what) => !mayDo.includes(what))).toEqual([]);
+  expect(existsSync(written)).toBe(false);
+});
+
+const bubblewrap = all.filter(works).find(({ execPath }) => execPath === 'bwrap');
+
+test.runIf(bubblewrap)("bubblewrap holds even if Node's permissions don't", async () => {
+  const { execArgv } = bubblewrap as Sandbox;
+  const without = execArgv.slice(0, execArgv.lastIndexOf(process.execPath) + 1);
+  expect(await could({ ...(bubblewrap as Sandbox), execArgv: without })).toEqual([]);
+});
+
+test('without a sandbox, the same code can do all of it', async () => {
+  const did = await could({ execPath: process.execPath, execArgv: [], env: process.env });
+  expect(did).toEqual(['read', 'write', 'signal', 'variables', 'connect']);
+});
+
+test("only this checkout's own folders are trusted", () => {
+  const folders = ['exercises', 'solutions', '.kata/room/today/ada/exercises', '../ada/exercises'];
+  expect(folders.map((each) => isForeign(join(ROOT, each)))).toEqual([false, false, true, true]);
+});
+
+describe("somebody else's attempt", () => {
+  const exercise = findExercise('00');
+  const solution = readFileSync(exercise.solution, 'utf8');
+  async function judged(put: (path: string) => void) {
+    const from = temporaryFolder();
+    mkdirSync(join(from, exercise.id));
+    put(join(from, exercise.id, exercise.file));
+    const [result] = await run([exercise], { from, only: 'majority' });
+    return result?.guarantees[0];
+  }
+
+  test('is compiled outside of the sandbox, if it needs a compiler', async () => {
+    const outcome = await judged((path) => writeFileSync(path, `${solution}\nenum Vote { Yes }`));
+    expect(outcome?.verdict).toBe('holds');
+  });
+
+  test.skipIf(process.platform === 'win32')("isn't read through a link", async () => {
+    const outcome = await judged((path) => symlinkSync(secret, path));
+    expect(outcome?.story).toContain("is a link or a device, so it isn't read.");
+  });
+});

@@ -1,0 +1,85 @@
+import { spawnSync } from 'node:child_process';
+import { realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { compiled } from '../compiled.js';
+import { ROOT } from '../exercises/catalog.ts';
+
+// Other people's code runs behind two walls. The inner one is Node's permission model, which its makers call a seat
+// belt: https://nodejs.org/api/permissions.html. The outer one is the operating system's, where it has one for us.
+
+/** How to start a process of Node that has no rights. */
+export interface Sandbox {
+  readonly execPath: string;
+  /** Node's own options may follow. */
+  readonly execArgv: readonly string[];
+  /** Ours may have passwords in it. */
+  readonly env: NodeJS.ProcessEnv;
+  /** For the instructor: what protects, and what doesn't. */
+  readonly sentences: string;
+}
+
+/** The best one that works on this machine. */
+export function sandbox(): Promise<Sandbox> {
+  return (best ??= sandboxes().then((all) => all.find(works) ?? (all.at(-1) as Sandbox)));
+}
+
+let best: Promise<Sandbox> | undefined;
+
+/** From the strongest to the weakest. Each can read the compiled harness, and no attempt: that's handed to it. */
+export async function sandboxes(): Promise<readonly Sandbox[]> {
+  const readable = [fileURLToPath(new URL('..', await compiled())), join(ROOT, 'package.json')];
+  const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
+  const belt = [
+    isStable ? '--permission' : '--experimental-permission',
+    '--no-warnings',
+    ...readable.map((path) => `--allow-fs-read=${path}`),
+  ];
+  const { PATH, SystemRoot } = process.env;
+  const node = process.execPath;
+  const start = ([execPath = '', ...args]: readonly string[], sentences: string): Sandbox => ({
+    execPath,
+    execArgv: [...args, ...belt],
+    env: { PATH, SystemRoot },
+    sentences,
+  });
+  const alone = start([node], ONLY_NODE);
+  if (process.platform !== 'linux') return [alone];
+  const mounts = [...SYSTEM, node, ...readable].flatMap((path) => ['--ro-bind-try', path, path]);
+  return [
+    start([...BUBBLEWRAP, ...mounts, '--remount-ro', '/', node], IN_BUBBLEWRAP),
+    start([...NAMESPACES, node], IN_NAMESPACES),
+    alone,
+  ];
+}
+
+/** A program may be missing, and some systems let nobody but root have namespaces. */
+export function works({ execPath, execArgv, env }: Sandbox): boolean {
+  return spawnSync(execPath, [...execArgv, '--version'], { env, stdio: 'ignore' }).status === 0;
+}
+
+/** Whether a folder of attempts is any other than this checkout's own ones. */
+export function isForeign(folder: string): boolean {
+  return !OWN.some((own) => real(join(ROOT, own)) === real(folder));
+}
+
+function real(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return path;
+  }
+}
+
+const OWN = ['exercises', 'solutions', join('.kata', 'mistake')];
+/** Where Node's libraries are. */
+const SYSTEM = ['/usr', '/lib', '/lib64', '/etc/ld.so.cache', '/nix/store'];
+const BUBBLEWRAP = 'bwrap --unshare-all --cap-drop ALL --new-session --die-with-parent'.split(' ');
+const NAMESPACES = 'unshare --user --net --ipc --pid --fork --kill-child'.split(' ');
+
+const FORGED = 'Code that is made to cheat could still report wrong points for itself.';
+const BELT =
+  "Node refuses their code your files and programs, but that isn't proof against attackers";
+const IN_BUBBLEWRAP = `Their code runs in a sandbox, without your files, your programs or the network. ${FORGED}`;
+const IN_NAMESPACES = `${BELT}. Linux refuses it the network. For a real sandbox, install bubblewrap.`;
+const ONLY_NODE = `${BELT}, and the network may be open. Grade strangers on Linux with bubblewrap, or with the workflow in WORKSHOP.md.`;
