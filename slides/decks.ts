@@ -1,5 +1,5 @@
 /// <reference types="vite/types/importMeta.d.ts" />
-import { deck } from './deck.ts';
+import { deck } from '../harness/story/deck.ts';
 
 // A new deck needs no registration: a file whose name fits is a deck, and Vite reloads the page when
 // one comes, goes or changes.

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { deck } from './deck.ts';
+import { deck } from '../harness/story/deck.ts';
 import { unsourcedFigures } from './figures.ts';
 
 const folder = new URL('./', import.meta.url);

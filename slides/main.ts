@@ -3,7 +3,7 @@ import Highlight from 'reveal.js/plugin/highlight';
 import Markdown from 'reveal.js/plugin/markdown';
 import Notes from 'reveal.js/plugin/notes';
 import { browser, element } from '../harness/page/dom.ts';
-import { separators } from './deck.ts';
+import { separators } from '../harness/story/deck.ts';
 import { decks } from './decks.ts';
 import './get-the-kata.ts';
 import './live-scene.ts';

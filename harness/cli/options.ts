@@ -47,7 +47,7 @@ export function wholeNumber(text: string): number {
   throw new InvalidArgumentError('It has to be a whole number.');
 }
 
-function positive(text: string): number {
+export function positive(text: string): number {
   const number = wholeNumber(text);
   if (number >= 1) return number;
   throw new InvalidArgumentError('It has to be a whole number, 1 or more.');

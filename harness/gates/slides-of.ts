@@ -1,4 +1,4 @@
-import { deck } from '../../slides/deck.ts';
+import { deck } from '../story/deck.ts';
 import type { Exercise } from '../cli/exercises/catalog.ts';
 import { filesOf, read } from '../cli/verify/files.ts';
 

@@ -1,7 +1,8 @@
+import { table } from '../story/csv.ts';
 import type { Result } from './lab.ts';
 
 /**
- * Writes all samples as CSV (RFC 4180), so that people can draw their own charts.
+ * Writes all samples as CSV, so that people can draw their own charts.
  *
  * ```ts
  * csv([{ job: 'a, b', samples: [{ virtualMs: 5, tries: 2 }] }]); // → '"job","seed","virtualMs","tries"\n"a, b",1,5,2\n'
@@ -14,11 +15,5 @@ export function csv(results: readonly Result[]): string {
   const lines = results.flatMap(({ job, samples }) =>
     samples.map((sample, i) => [job, i + 1, ...columns.map((column) => sample[column] ?? '')]),
   );
-  return [['job', 'seed', ...columns], ...lines]
-    .map((cells) => `${cells.map(cell).join(',')}\n`)
-    .join('');
-}
-
-function cell(value: string | number): string {
-  return typeof value === 'number' ? String(value) : `"${value.replaceAll('"', '""')}"`;
+  return table([['job', 'seed', ...columns], ...lines]);
 }

@@ -37,7 +37,7 @@ describe('npm run grade', () => {
     const [head, ...rows] = stdout
       .trim()
       .split('\n')
-      .filter((line) => !line.includes(folder))
+      .filter((line) => line.includes('  '))
       .map((line) => line.trim().split(/ +/));
     const numbers = exercises().map(({ id }) => id.slice(0, 2));
     expect(head).toEqual(['checkout', ...numbers, 'total']);
@@ -49,10 +49,12 @@ describe('npm run grade', () => {
     ]);
     expect(stdout).toContain("! code that couldn't run");
     expect(stdout).toContain('– not in the checkout');
-    expect(stdout).toContain(` ${ada}\n`);
-    const lines = stdout.split('\n').filter((line) => !line.includes(folder));
+    expect(stdout).toContain(' bob/kata-main\n');
+    expect(stdout).toContain(' 01: the solution = ada\n');
+    expect(stderr).toMatch(/their code/i);
+    const lines = stdout.split('\n');
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-    expect(stderr).toContain("cara.zip isn't graded: unpack it first.");
+    expect(stderr).toContain("cara.zip isn't graded: it's damaged");
     expect(stderr).toContain("dan isn't graded: there are no exercises in it.");
     expect(exitCode).toBe(0);
   });
@@ -105,6 +107,28 @@ describe('npm run grade', () => {
     expect(exitCode).toBe(1);
   });
 
+  test('puts parts together, finds the same code in them, and writes a table', () => {
+    const own = solution.replace('tick(): Timestamp {', 'tick(): Timestamp { void 0;');
+    const paths = [
+      checkout(join('.class', '=eve'), own),
+      checkout(join('.class', 'fay'), `// Mine!\n${own.replaceAll('  ', '\t')}`),
+    ];
+    const room = join(folder, '.class');
+    const parts = paths.map((_, i) => {
+      const { stdout } = command(['grade', room, '--part', `${i + 1}/2`, '--only', '01', '--json']);
+      writeFileSync(join(room, `${i}.json`), stdout);
+      return join(room, `${i}.json`);
+    });
+    expect(command(['grade', parts[0] as string]).stderr).toContain('Part 2 of 2 is missing.');
+    const csv = join(room, 'grades.csv');
+    expect(command(['grade', ...parts, '--csv', csv]).stdout).toContain(' 01: =eve = fay\n');
+    expect(readFileSync(csv, 'utf8').split('\n').slice(1)).toEqual([
+      `"'=eve","${paths[0]}",100,100,100,"01: the same as fay"`,
+      `"fay","${paths[1]}",100,100,100,"01: the same as =eve"`,
+      '',
+    ]);
+  });
+
   test('writes a JUnit report', () => {
     const junit = join(folder, 'report.xml');
     const { exitCode } = command(['grade', '--from', ada, '--junit', junit]);
@@ -116,6 +140,8 @@ describe('npm run grade', () => {
 
   test.each([
     ['a folder that is not there', ['--from', 'nowhere'], /There is no folder/],
+    ['a part that is none', ['--part', '3/2'], /has to be 3\/20/],
+    ['results that are none', ['package.json'], /isn't what npm run grade prints/],
     ['a report of several', ['--from', ada, '--from', bob, '--junit', 'x'], /for one checkout/],
     ['a report that cannot be written', ['--junit', join('LICENSE', 'x')], /can't be written/],
   ])('%s gets one sentence before anything runs', (_, args, sentence) => {

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -161,11 +161,24 @@ describe.skipIf(executablePath === undefined || !hasTmux)('a workshop', () => {
     await projector.getByText(/\d+ bugs with 2 rows/).waitFor();
   });
 
+  test('the projector shows the deck, a break, and the deck where it was', async () => {
+    const projector = await open(room.addresses.projector);
+    const deck = projector.frameLocator('#deck');
+    await button(instructor, 'Deck').click();
+    await deck.locator('.reveal.ready').waitFor();
+    await projector.keyboard.press('ArrowRight');
+    await deck.locator('.slide-number-a', { hasText: '2' }).waitFor();
+    await button(instructor, 'Break').click();
+    await projector.getByText('We go on at').waitFor();
+    await button(instructor, 'Deck').click();
+    await deck.locator('.slide-number-a', { hasText: '2' }).waitFor();
+  });
+
   test('`npm run grade` takes what was collected', async () => {
     const next = await instructor.getByText(/npm run grade/).innerText();
     const [, collected = ''] = /npm run grade (\S+)/.exec(next) ?? [];
     const { stdout } = checkout.told('grade', collected);
-    expect(stdout).toMatch(/p01-ada +10 .*\n.*p02-bob +0 +0/);
+    expect(stdout).toMatch(/ Ada +10 .*\n Bob +0 +0/);
     expect(problems.flat()).toEqual([]);
   });
 });
@@ -176,6 +189,7 @@ test.each([
     'room --address 203.0.113.9',
     "203.0.113.9 isn't an address of this laptop. Next: npm run room ",
   ],
+  ['room --prepare 9999', 'A room has at most 500 seats. Next: npm run room -- --prepare 40 '],
   ['start --room abc', /^abc isn't the address of a room\..* Next: npm start -- --room \S+ $/],
 ])('%s gets a sentence and the next command', (typed, answer) => {
   const { exitCode, said } = checkout.told(...typed.split(' '));
@@ -190,6 +204,18 @@ test.skipIf(!hasTmux)('Ctrl-C also ends the question for a name', async () => {
   screen.press('C-c');
   await screen.says('it ended with 130');
   screen.close();
+});
+
+test('before the day, there is a mail with the address, a page for each seat, and the notes', () => {
+  const read = (name: string) => checkout.read(join('.kata', 'before', name));
+  expect(checkout.told('room', '--prepare').said).toContain('Git has no remote on the web');
+  const remote = 'https://ada:secret@example.com/our/kata.git';
+  spawnSync('git', ['remote', 'add', 'origin', remote], { cwd: checkout.root });
+  checkout.told('room', '--prepare', '3');
+  spawnSync('git', ['remote', 'remove', 'origin'], { cwd: checkout.root });
+  expect(read('mail.txt')).toContain('git clone https://example.com/our/kata kata\n');
+  expect(read('seats.html').match(/<h1>Seat \d<\/h1>/g)).toHaveLength(3);
+  expect(read('notes.html')).toMatch(/<p><strong>4\. An acceptor .*\(2 min\)<br> No, [^<]*<\/p>/);
 });
 
 test('a certain port that somebody else has is refused', () => {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { deck } from '../../../slides/deck.ts';
+import { deck } from '../../story/deck.ts';
 import { ROOT } from '../exercises/catalog.ts';
 import { serveSlides, type SlidesServer } from '../slides/slides-server.ts';
 import { command } from './command.ts';

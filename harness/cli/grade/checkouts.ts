@@ -1,57 +1,176 @@
-import { readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { standing } from '../exercises/asked-exercise.ts';
+import { lstatSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { attemptsFolder } from '../exercises/attempts-folder.ts';
+import { exercises, placeOf } from '../exercises/catalog.ts';
+import { standing, typedPath } from '../exercises/typed-path.ts';
+import { type Collection, COLLECTION, collectionIn } from '../room/collection.ts';
+import { foreignAttempt } from '../run/handed-over.ts';
+import { save } from '../save.ts';
+import { Complaint } from '../setup/complaint.js';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { ARCHIVE, unpacked } from './archive.ts';
+
+/** Somebody's work. */
+export interface Checkout {
+  /** Its path, as it was typed. It may lead through archives. */
+  readonly checkout: string;
+  /** The name with which they joined the room, or else the path from the folder that was typed. */
+  readonly name: string;
+  /** Where their `NN-name/` folders are, or why there's no such place. */
+  readonly folder: string | Complaint;
+  /** The exercises for which their room's clock ran. */
+  readonly taught?: readonly string[] | undefined;
+}
 
 export interface Found {
-  readonly checkouts: readonly string[];
+  readonly checkouts: Checkout[];
   /** A sentence for each folder or archive that may be somebody's work, and isn't graded. */
-  readonly leftOut: readonly string[];
+  readonly leftOut: string[];
 }
 
-/** The checkouts in a folder that isn't one itself, or else the folder. */
-export function checkoutsIn(name: string): Found {
-  if (isCheckout(name)) return { checkouts: [name], leftOut: [] };
-  const entries = entriesOf(name).map((path) => ({ path, inside: below(path, MOST_LEVELS) }));
-  const checkouts = entries.flatMap(({ inside }) => inside);
-  const leftOut = entries.flatMap(({ path, inside }) => {
-    if (inside.length > 0) return [];
-    if (ARCHIVE.test(path)) return [`${path} isn't graded: unpack it first.`];
-    return checkouts.length > 0 && isFolder(path)
-      ? [`${path} isn't graded: there are no exercises in it.`]
-      : [];
-  });
-  return { checkouts: checkouts.length > 0 ? checkouts : [name], leftOut };
+/** The checkouts in a folder or an archive, however they're nested. Or else the one that it is itself. */
+export function checkoutsIn(typed: string): Found {
+  const path = typedPath(typed, standing());
+  const search = new Search(typed);
+  if (path !== undefined && placeOf(path) === undefined) search.look(path, [], 0);
+  const { checkouts, leftOut } = search;
+  if (checkouts.length > 0) return { checkouts, leftOut };
+  const isArchive = path !== undefined && ARCHIVE.test(path) && leftOut[0] !== undefined;
+  const folder = isArchive ? new Complaint(leftOut.pop() ?? '', NEXT) : folderOf(typed);
+  const others = folder instanceof Complaint ? leftOut : [];
+  return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: others };
 }
 
-function below(path: string, levels: number): readonly string[] {
-  if (isCheckout(path)) return [path];
-  return levels === 0 ? [] : entriesOf(path).flatMap((each) => below(each, levels - 1));
-}
-
-function isCheckout(path: string): boolean {
+/** It also knows a single file, and the folder of one exercise. */
+function folderOf(typed: string): string | Complaint {
   try {
-    return attemptsFolder(path, standing()) !== '';
-  } catch {
-    return false;
+    return attemptsFolder(typed, standing());
+  } catch (error) {
+    if (error instanceof Complaint) return error;
+    throw error;
   }
 }
 
-function isFolder(path: string): boolean {
-  return statSync(resolve(standing(), path), { throwIfNoEntry: false })?.isDirectory() ?? false;
+class Search implements Found {
+  readonly checkouts: Checkout[] = [];
+  readonly leftOut: string[] = [];
+  readonly #typed: string;
+  readonly #exercises = exercises();
+
+  constructor(typed: string) {
+    this.#typed = typed;
+  }
+
+  /** `way` leads from what was typed to the path. Returns whether it found or said anything. */
+  look(path: string, way: readonly string[], archives: number, room?: Collection): boolean {
+    const leaveOut = (why: string) =>
+      this.leftOut.push(`${join(this.#typed, ...way)} isn't graded: ${why}.`) > 0;
+    const kind = kindOf(path);
+    if (kind === 'file' && ARCHIVE.test(path)) {
+      if (archives >= MOST_ARCHIVES) return leaveOut('unpack it first');
+      try {
+        const folder = unpacked(path, (parts) => this.#isWanted(parts));
+        return this.look(folder, way, archives + 1) || leaveOut(EMPTY);
+      } catch (error) {
+        return leaveOut((error as Error).message);
+      }
+    }
+    const folder = kind === 'file' ? this.#around(path) : this.#attemptsIn(path, way.length === 0);
+    if (folder !== undefined) {
+      const { people, taught } = room ?? collectionIn(dirname(path)) ?? {};
+      const person = people?.find((each) => each.folder === basename(path));
+      const name = person?.name ?? (way.join('/') || this.#typed);
+      return this.checkouts.push({ checkout: join(this.#typed, ...way), name, folder, taught }) > 0;
+    }
+    if (kind !== 'folder' || way.length >= MOST_LEVELS) return false;
+    const own = collectionIn(path);
+    const looked = namesIn(path).map((name) => {
+      const inner = join(path, name);
+      // Only the instructor's own links are followed. Others could lead anywhere, or in circles.
+      const isStray = way.length > 0 && lstatSync(inner).isSymbolicLink();
+      return { name, isFound: !isStray && this.look(inner, [...way, name], archives, own) };
+    });
+    if (!looked.some(({ isFound }) => isFound)) return false;
+    for (const { name, isFound } of looked) {
+      const inner = join(path, name);
+      const isWork = kindOf(inner) === 'folder' || name.endsWith('.ts');
+      if (!isFound && isWork)
+        this.leftOut.push(`${join(this.#typed, ...way, name)} isn't graded: ${EMPTY}.`);
+    }
+    return true;
+  }
+
+  /** The folder of `NN-name/` folders, if this one is somebody's. Loose files get a temporary one. */
+  #attemptsIn(path: string, isTyped: boolean): string | undefined {
+    const numbered = (folder: string) =>
+      this.#exercises.some(({ id }) => kindOf(join(folder, id)) === 'folder');
+    const whole = [join(path, 'exercises'), path].find(numbered);
+    if (whole !== undefined) return whole;
+    const names = namesIn(path);
+    const loose = this.#exercises.flatMap((each) => {
+      const name = names.find((it) => it.toLowerCase() === each.file);
+      return name === undefined ? [] : [{ ...each, name }];
+    });
+    // Next to other people's folders or files, it's only one more of them.
+    const isShared = names.some((name) => {
+      if (loose.some((each) => each.name === name)) return false;
+      return this.#isWanted([name]) || (isTyped && kindOf(join(path, name)) === 'folder');
+    });
+    if (loose.length === 0 || isShared) return undefined;
+    const folder = temporaryFolder();
+    for (const { id, file, name } of loose) copy(join(path, name), join(folder, id, file));
+    return folder;
+  }
+
+  /** A temporary folder for a file that came alone. */
+  #around(path: string): string | undefined {
+    const exercise = this.#exercises.find(({ file }) => isNamedLike(basename(path), file));
+    if (exercise === undefined) return undefined;
+    const folder = temporaryFolder();
+    copy(path, join(folder, exercise.id, exercise.file));
+    return folder;
+  }
+
+  #isWanted(parts: readonly string[]): boolean {
+    const name = parts.at(-1) ?? '';
+    if (parts.some((part) => NO_WORK.test(part))) return false;
+    const isAttempt = this.#exercises.some(({ file }) => isNamedLike(name, file));
+    return isAttempt || ARCHIVE.test(name) || name === COLLECTION;
+  }
 }
 
-function entriesOf(path: string): readonly string[] {
+/** Such as `ada_1234_lamport-clock (1).ts`, as course platforms and browsers save it. */
+function isNamedLike(name: string, file: string): boolean {
+  return /(?<!\.test)\.ts$/i.test(name) && name.toLowerCase().includes(basename(file, '.ts'));
+}
+
+function copy(from: string, to: string): void {
+  const read = foreignAttempt(from);
+  save(to, 'value' in read ? read.value : '');
+}
+
+function kindOf(path: string): 'file' | 'folder' | undefined {
   try {
-    const names = readdirSync(resolve(standing(), path)).filter((name) => !NO_WORK.test(name));
-    return names.toSorted().map((name) => join(path, name));
+    return statSync(path).isDirectory() ? 'folder' : 'file';
+  } catch {
+    return undefined;
+  }
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => !NO_WORK.test(name))
+      .toSorted();
   } catch {
     return [];
   }
 }
 
-/** An archive often has a folder in it, and unpacking puts another one around that. */
-const MOST_LEVELS = 2;
-const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar\.\w+)$/i;
+/** A course platform puts folders and an archive around people's own archives. */
+const MOST_LEVELS = 8;
+const MOST_ARCHIVES = 2;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
 const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;
+const EMPTY = 'there are no exercises in it';
+const NEXT = 'npm run grade -- --help';

@@ -1,9 +1,13 @@
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Verdict } from '../../guarantee/verdict.ts';
-import type { Exercise } from '../exercises/catalog.ts';
+import { type Exercise, ROOT } from '../exercises/catalog.ts';
 import { checkedIn } from '../exercises/checked.ts';
+import { foreignAttempt } from '../run/handed-over.ts';
 import { type ExerciseResult, run } from '../run/run.ts';
+import { Complaint } from '../setup/complaint.js';
 
 /** The points of one checkout. */
 export interface Grade {
@@ -14,11 +18,20 @@ export interface Grade {
   readonly trouble?: string;
 }
 
+/** The grade of somebody. */
+export interface Graded extends Grade {
+  /** The checkout as it was named. */
+  readonly checkout: string;
+  readonly name: string;
+}
+
 export interface ExerciseGrade {
   readonly id: string;
   readonly points: number;
   readonly of: number;
   readonly guarantees: readonly GuaranteeGrade[];
+  /** It's the same for the same code, whatever its comments and its layout. */
+  readonly digest?: string | undefined;
 }
 
 export interface GuaranteeGrade {
@@ -29,24 +42,64 @@ export interface GuaranteeGrade {
   readonly story: string;
 }
 
-/** Grades these exercises of a checkout, or of this one if `from` is undefined. */
-export async function gradeCheckout(
-  from: string | undefined,
+/**
+ * Grades these exercises of each checkout, on all cores. Undefined stands for this one. A text that several people have,
+ * such as a stub, is judged once.
+ */
+export async function gradeCheckouts(
+  folders: readonly (string | Complaint | undefined)[],
   all: readonly Exercise[],
-): Promise<Grade> {
-  const there = all.filter(({ id }) => from === undefined || existsSync(join(from, id)));
-  const results = await run(there, { from });
-  return sumOf(all.map((exercise) => gradeOf(exercise, results)));
+  begins: (nth: number) => void,
+): Promise<readonly Grade[]> {
+  const known = new Map<string, Promise<ExerciseGrade>>();
+  const grades = folders.map((): Promise<ExerciseGrade>[] => []);
+  const waiting = folders
+    .flatMap((from, nth) => all.map((exercise) => ({ from, nth, exercise })))
+    .values();
+  const work = async () => {
+    for (const { from, nth, exercise } of waiting) {
+      if (exercise === all[0]) begins(nth);
+      if (
+        from instanceof Complaint ||
+        (from !== undefined && !existsSync(join(from, exercise.id)))
+      ) {
+        grades[nth]?.push(Promise.resolve(gradeOf(exercise)));
+        continue;
+      }
+      const read = foreignAttempt(
+        from === undefined ? exercise.stub : join(from, exercise.id, exercise.file),
+      );
+      const digest = 'value' in read ? digestOf(read.value) : undefined;
+      const key = JSON.stringify([exercise.id, read]);
+      const isNew = !known.has(key);
+      const judged = async () => ({
+        ...gradeOf(exercise, ...(await run([exercise], { from }))),
+        digest,
+      });
+      const grade = known.get(key) ?? judged();
+      known.set(key, grade);
+      grades[nth]?.push(grade);
+      if (isNew) await grade;
+    }
+  };
+  // It leaves machine code behind, which a process in a sandbox can use but not write.
+  if (folders.length > 1) await run(all.slice(0, 1), { from: join(ROOT, 'solutions') });
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+  return Promise.all(
+    folders.map(async (from, nth) => ({
+      ...sumOf(await Promise.all(grades[nth] ?? [])),
+      ...(from instanceof Complaint && { trouble: from.message }),
+    })),
+  );
 }
 
-/** The grade of a checkout that can't be read, and why. */
-export function noCheckout(trouble: string, all: readonly Exercise[]): Grade {
-  return { ...sumOf(all.map((exercise) => gradeOf(exercise, []))), trouble };
+/** It's the same for the same code, whatever its comments, its spaces, its quotes and its semicolons. */
+export function digestOf(code: string): string {
+  const bare = code.replaceAll(/\/\/.*|\/\*[^]*?(?:\*\/|$)/g, '').replaceAll(/[\s;,'"]/g, '');
+  return createHash('sha256').update(bare).digest('hex').slice(0, 16);
 }
 
-function gradeOf(exercise: Exercise, results: readonly ExerciseResult[]): ExerciseGrade {
-  const { id } = exercise;
-  const result = results.find((each) => each.exercise.id === id);
+function gradeOf(exercise: Exercise, result?: ExerciseResult): ExerciseGrade {
   const guarantees =
     result?.guarantees.map(({ id, verdict, points, of, story }) => {
       return { id, verdict, points, of, story };
@@ -55,7 +108,7 @@ function gradeOf(exercise: Exercise, results: readonly ExerciseResult[]): Exerci
       return { id, verdict: 'error' as const, points: 0, of: points, story: NOT_THERE };
     });
   const { points, of } = sumOf(guarantees);
-  return { id, points, of, guarantees };
+  return { id: exercise.id, points, of, guarantees };
 }
 
 function sumOf<Part extends { readonly points: number; readonly of: number }>(

@@ -1,10 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { compiled, FRUGAL } from '../compiled.js';
 import { ROOT } from '../exercises/catalog.ts';
-import { buildPlayground } from '../slides/playground-build.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { pageScript } from '../trace/page-script.ts';
-import { asset, type Reply } from './http.ts';
+import type { Pages } from './build-pages.ts';
+import { asset, type Reply, text } from './http.ts';
 
 const page = (name: string, body: string) =>
   asset(
@@ -24,6 +27,10 @@ ${body}
     true,
   );
 
+/** If a frame filled the screen by itself, it would cover what the instructor shows next. */
+const frame = (id: string) =>
+  `<iframe id="${id}" title="The ${id}" allow="fullscreen 'none'" hidden></iframe>`;
+
 /** The pages of a room. Their scripts, in `harness/room/`, fill them. */
 export const PAGES = {
   attendee: page(
@@ -31,35 +38,81 @@ export const PAGES = {
     `<header><div id="bar"></div><time id="left"></time></header>
 <iframe id="kata" name="kata" src="/playground.html" title="The kata"></iframe>`,
   ),
-  projector: page('projector', '<main id="page"></main>'),
+  projector: page(
+    'projector',
+    `<main id="page"></main>${frame('deck')}${frame('outages')}<time id="left"></time>`,
+  ),
   instructor: page(
     'instructor',
     `<main id="page"></main>
 <div id="code"></div>
 <form>
+<p>
 <select id="exercise" aria-label="Exercise"></select>
-<input id="minutes" aria-label="Minutes" placeholder="minutes" size="7">
+<button type="button" id="deck">Deck</button>
 <button type="button" id="begin">Start the clock</button>
-<button type="button" id="catch">Catch the bugs</button> <time id="left"></time>
-<button type="button" id="collect">Collect</button> <span id="collected"></span>
+<button type="button" id="catch">Catch the bugs</button>
+<button type="button" id="break">Break</button>
+<input id="minutes" aria-label="Minutes, if not the usual ones" placeholder="minutes" size="7">
+<time id="left"></time>
+</p>
+<p>
+<button type="button" id="room">The room</button>
+<button type="button" id="outages">Outages</button>
+<button type="button" id="between">Hello and goodbye</button>
+<a id="screen" target="projector">Open the projector</a>
+<button type="button" id="collect">Collect</button>
+<span id="collected" role="status"></span>
+</p>
 </form>`,
   ),
 };
 
-/** Builds everything that the pages load, by how it's asked for: `GET /style.css`. */
-export async function buildAssets(): Promise<ReadonlyMap<string, Reply>> {
-  const read = (...path: string[]) => readFileSync(join(ROOT, ...path), 'utf8');
-  const style = read('slides', 'colours.css') + read('harness', 'room', 'style.css');
-  const scripts = Object.keys(PAGES).map(async (name) => {
-    const script = await pageScript(`room/${name}.ts`);
-    return [`GET /${name}.js`, asset('text/javascript', script)] as const;
-  });
-  const { playground, game } = await buildPlayground(temporaryFolder());
-  return new Map([
-    ...(await Promise.all(scripts)),
-    ['GET /style.css', asset('text/css', style)],
-    // These have rules of their own: they may run code, but reach nothing.
-    ['GET /playground.html', asset('text/html', readFileSync(playground, 'utf8'))],
-    ['GET /catch.html', asset('text/html', readFileSync(game, 'utf8'))],
-  ]);
+/** What each build makes. Those that people need first come first. The kata may run code, but reaches nothing. */
+const FILES: Readonly<Record<Pages, readonly string[]>> = {
+  scripts: Object.keys(PAGES).map((name) => `${name}.js`),
+  kata: ['playground.html', 'catch.html', 'outages.html'],
+  decks: ['index.html', 'slides.js', 'slides.css'],
+};
+
+/** Builds everything that the pages load, one after the other, by how it's asked for: `GET /style.css`. */
+export function buildAssets(ended: AbortSignal): ReadonlyMap<string, Promise<Reply>> {
+  const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
+  const style = read(ROOT, 'slides', 'colours.css') + read(ROOT, 'harness', 'room', 'style.css');
+  const assets = new Map([['GET /style.css', Promise.resolve(asset('text/css', style))]]);
+  const folder = temporaryFolder();
+  let built = Promise.resolve();
+  for (const [pages, names] of Object.entries(FILES)) {
+    built = built.then(() => build(pages as Pages, folder, ended));
+    for (const name of names) {
+      const reply = () =>
+        existsSync(join(folder, name))
+          ? asset(TYPES[extname(name)] ?? '', read(folder, name))
+          : text(500, FAILED);
+      assets.set(`GET /${name}`, built.then(reply));
+    }
+  }
+  return assets;
 }
+
+async function build(pages: Pages, folder: string, ended: AbortSignal): Promise<void> {
+  const program = fileURLToPath(new URL('cli/room/build-pages.js', await compiled()));
+  if (ended.aborted) return;
+  const child = spawn(process.execPath, ['--max-semi-space-size=2', program, pages, folder], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+    // What it leaves behind goes with our folder.
+    env: { ...process.env, ...FRUGAL, TMPDIR: folder, TEMP: folder },
+  });
+  const stop = () => child.kill('SIGKILL');
+  process.prependOnceListener('exit', stop);
+  ended.addEventListener('abort', stop);
+  await once(child, 'close');
+  process.off('exit', stop);
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+};
+const FAILED = "This page couldn't be built. To see why: npm run slides -- --build";

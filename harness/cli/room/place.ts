@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { newKey } from '../../room/report.ts';
-import { remember, rememberedJson } from '../memory/memory.ts';
+import type { Decided } from './day.ts';
+import { forget, remember, rememberedJson } from '../memory/memory.ts';
 
 /** Where a room and its instructor are found. */
 export interface Place {
@@ -24,9 +25,20 @@ export function rememberPlace(place: Place): void {
   remember(FILE, JSON.stringify(place));
 }
 
+/** What the instructor has decided today, unless Ctrl-C has ended that room. */
+export function decidedToday(): Decided | undefined {
+  const last = rememberedJson<{ date: string; decided: Decided }>(DAY);
+  return last?.date === new Date().toDateString() ? last.decided : undefined;
+}
+
+export function rememberDecided(decided: Decided): void {
+  remember(DAY, JSON.stringify({ date: new Date().toDateString(), decided }));
+}
+
 /** The next room has other words, but the same ports: browsers keep drafts for an address with its port. */
 export function forgetWords(): void {
   remember(FILE, JSON.stringify({ ports: rememberedJson<Place>(FILE)?.ports }));
+  forget(DAY);
 }
 
 /** Easy to read from the last row, and to type. There are 387 million. */
@@ -35,4 +47,5 @@ function newWord(): string {
 }
 
 const FILE = 'own-room.json';
+const DAY = 'own-day.json';
 const LETTERS = 'abcdefghjkmnpqrstuvwxyz2345';

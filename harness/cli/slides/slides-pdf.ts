@@ -1,12 +1,12 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { Complaint } from '../setup/complaint.js';
 import { save } from '../save.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { deckNames } from './deck-names.ts';
 import { findChromium } from './find-chromium.ts';
-import { buildSlides, SLIDES } from './slides-build.ts';
+import { buildSlides } from './slides-build.ts';
 
 export interface PrintedDeck {
   readonly deck: string;
@@ -37,14 +37,6 @@ export async function printSlides(folder: string): Promise<readonly PrintedDeck[
   } finally {
     await browser.close();
   }
-}
-
-/** The names of the decks, in order. */
-export function deckNames(): readonly string[] {
-  return readdirSync(SLIDES)
-    .filter((file) => /^(?:\d\d-.*|between)\.md$/.test(file))
-    .map((file) => file.slice(0, -'.md'.length))
-    .toSorted();
 }
 
 /** Prints one deck of a built folder. */

@@ -21,8 +21,11 @@ export const separators = {
   notesSeparator: '^Note:',
 } as const;
 
+/** In the notes, each answer to a question gets a line of its own: `**2** (3 min): No.` */
+const BEFORE_AN_ANSWER = / (?=\*\*\d+\*\* \()/g;
+
 export function deck(text: string): Deck {
-  const markdown = text.replaceAll('\r\n', '\n');
+  const markdown = text.replaceAll('\r\n', '\n').replaceAll(BEFORE_AN_ANSWER, '\n\n');
   const between = new RegExp(`${separators.separator}|${separators.verticalSeparator}`);
   const slides = markdown.split(between).map(slide);
   return { title: titleOf(slides[0]?.text ?? ''), slides, markdown };

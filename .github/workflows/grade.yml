@@ -1,0 +1,73 @@
+name: grade
+
+# Grades a large class. In a private copy of the kata, push people's folders or archives to a branch of their own. Then
+# start this workflow by hand. The tests are those of the branch that you start it on.
+on:
+  workflow_dispatch:
+    inputs:
+      branch:
+        description: The branch with the attempts
+        default: attempts
+      only:
+        description: The exercises that count, such as 00 01 04. Empty for all
+
+permissions:
+  contents: read
+
+jobs:
+  part:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        nth: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
+    steps:
+      - if: ${{ !github.event.repository.private }}
+        run: echo '::error::In a public repository, everybody could read the grades. Use a private copy.' && exit 1
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/checkout@v6
+        with:
+          ref: ${{ inputs.branch }}
+          path: attempts
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      # Ubuntu only lets programs that it knows have namespaces.
+      - run: sudo apt-get update && sudo apt-get install -y bubblewrap && sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm -s run grade attempts -- --part "$PART" ${ONLY:+--only "${ONLY// /,}"} --json > "part-${PART%/*}.json"
+        env:
+          PART: ${{ matrix.nth }}/${{ strategy.job-total }}
+          ONLY: ${{ inputs.only }}
+      - uses: actions/upload-artifact@v6
+        with:
+          name: part-${{ matrix.nth }}
+          path: part-*.json
+          retention-days: 1
+
+  together:
+    needs: part
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - uses: actions/download-artifact@v6
+        with:
+          merge-multiple: true
+      - run: npm -s run grade part-*.json -- --csv grades.csv --json > grades.json
+      - uses: actions/upload-artifact@v6
+        with:
+          name: grades
+          path: grades.*

@@ -1,0 +1,78 @@
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { unzipSync } from 'fflate';
+import { parseTar } from 'nanotar';
+import { MOST_BYTES } from '../run/handed-over.ts';
+import { save } from '../save.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+
+export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar\.\w+)$/i;
+
+/**
+ * Unpacks the wanted files of an archive into a temporary folder, and returns that. Links aren't unpacked, and no name
+ * leads out of the folder.
+ *
+ * @throws an error that says why it can't
+ */
+export function unpacked(path: string, isWanted: (parts: readonly string[]) => boolean): string {
+  if (!/\.(zip|tar|tgz|tar\.gz)$/i.test(path)) throw new Error('unpack it first');
+  const file = statSync(path);
+  if (!file.isFile() || file.size > MOST_IN_ARCHIVE) throw new Error(TOO_LARGE);
+  let total = 0;
+  const takes = (name: string, size: number) => {
+    if (!isWanted(partsOf(name))) return false;
+    total += Math.max(size, BLOCK);
+    if (total > MOST_IN_ARCHIVE || (size > MOST_BYTES && !ARCHIVE.test(name)))
+      throw new Error(TOO_LARGE);
+    return true;
+  };
+  const folder = temporaryFolder();
+  try {
+    for (const [name, data] of filesIn(path, takes)) save(join(folder, ...partsOf(name)), data);
+  } catch (error) {
+    const { message, code } = error as NodeJS.ErrnoException;
+    const isLarge = message === TOO_LARGE || code === 'ERR_BUFFER_TOO_LARGE';
+    throw new Error(isLarge ? TOO_LARGE : DAMAGED, { cause: error });
+  }
+  return folder;
+}
+
+function filesIn(path: string, takes: (name: string, size: number) => boolean) {
+  const bytes = readFileSync(path);
+  if (/\.zip$/i.test(path)) {
+    const filter = (file: { name: string; size: number; originalSize: number }) =>
+      takes(file.name, Math.max(file.size, file.originalSize));
+    return Object.entries(unzipSync(bytes, { filter }));
+  }
+  const tar = /gz$/i.test(path) ? gunzipSync(bytes, { maxOutputLength: MOST_IN_ARCHIVE }) : bytes;
+  // The parser needs a buffer that begins with the archive.
+  return parseTar(new Uint8Array(tar), {
+    filter({ name, type, size = 0 }) {
+      // It would go back to an earlier entry, for ever.
+      if (size < 0) throw new Error(DAMAGED);
+      return type === 'file' && takes(name, size);
+    },
+  }).map(({ name, data = new Uint8Array() }) => [name, data] as const);
+}
+
+function partsOf(name: string): readonly string[] {
+  return utf8(name)
+    .split(/[\\/]/)
+    .filter((part) => !/^[. ]*$/.test(part))
+    .map((part) => part.replaceAll(/[<>:"|?*\p{Cc}]/gu, '_'));
+}
+
+/** Many programs write UTF-8 into a ZIP file without saying so. It's then read byte by byte. */
+function utf8(name: string): string {
+  const bytes = Buffer.from(name, 'latin1');
+  const decoded = bytes.toString('utf8');
+  return bytes.toString('latin1') === name && !decoded.includes('\uFFFD') ? decoded : name;
+}
+
+/** In bytes, packed or not. A checkout with its packages has half of it. */
+const MOST_IN_ARCHIVE = 300_000_000;
+/** What even an empty file takes on a disk. */
+const BLOCK = 4_096;
+const TOO_LARGE = "it's too large, so unpack it yourself";
+const DAMAGED = "it's damaged, or has a password";

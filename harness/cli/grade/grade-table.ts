@@ -1,0 +1,78 @@
+import { spreadsheet } from '../../story/csv.ts';
+import { paragraph } from '../screen/paragraph.ts';
+import { visible } from '../screen/visible.ts';
+import { type Copy, remarksOn } from './copies.ts';
+import { type ExerciseGrade, type Graded, NOT_THERE } from './grade-checkout.ts';
+
+/** For the screen: a row for each checkout, what its marks mean, and who has the same code. */
+export function gradeTable(grades: readonly Graded[], copies: readonly Copy[]): string {
+  const marks = grades.flatMap(({ exercises }) => exercises.map(pointsOf)).join('');
+  const notes = [
+    ...LEGEND.filter(([mark]) => marks.includes(mark)).map(([, line]) => line),
+    ...grades.flatMap(({ trouble }) => (trouble === undefined ? [] : [` ${visible(trouble)}`])),
+  ];
+  const parts = [rowsOf(grades), notes.join('\n'), copies.length === 0 ? '' : sameCode(copies)];
+  return `\n${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+/** For a spreadsheet. An exercise that isn't in a checkout has an empty cell. */
+export function gradeSheet(grades: readonly Graded[], copies: readonly Copy[]): string {
+  const ids = grades[0]?.exercises.map(({ id }) => id) ?? [];
+  const rows = grades.map((person) => {
+    const { name, checkout, exercises, points, of, trouble } = person;
+    const remarks = trouble === undefined ? remarksOn(person, copies).join('; ') : trouble;
+    const each = exercises.map((it) => (isThere(it) ? it.points : ''));
+    return [name, checkout, ...each, points, of, remarks];
+  });
+  return spreadsheet([['name', 'checkout', ...ids, 'total', 'of', 'remarks'], ...rows]);
+}
+
+function rowsOf(grades: readonly Graded[]): string {
+  const numbers = grades[0]?.exercises.map(({ id }) => id.slice(0, 2)) ?? [];
+  const totals = ['total', ...grades.map(({ points, of }) => `${points}/${of}`)];
+  const cells = [numbers, ...grades.map(({ exercises }) => exercises.map(pointsOf))];
+  const widest = Math.max(...totals.map(({ length }) => length));
+  const rows = cells.map(
+    (row, i) => `${row.map((cell) => cell.padStart(4)).join('')}  ${totals[i]?.padStart(widest)}`,
+  );
+  const names = [TITLE, ...grades.map(nameOf)];
+  const longest = Math.max(...names.map(({ length }) => length));
+  const width = Math.max(0, Math.min(WIDTH - (rows[0]?.length ?? 0), longest + 1));
+  // A name that doesn't fit gets a line of its own.
+  const line = (name: string, i: number) =>
+    name.length + 1 > width
+      ? ` ${name}\n${' '.repeat(width)}${rows[i]}`
+      : ` ${name}`.padEnd(width) + rows[i];
+  return names.map(line).join('\n');
+}
+
+function sameCode(copies: readonly Copy[]): string {
+  const lines = copies.map(({ numbers, isSolution, people }) => {
+    const names = [...(isSolution ? ['the solution'] : []), ...people.map(nameOf)].join(' = ');
+    return ` ${paragraph(`${numbers.join(' ')}: ${names}`, WIDTH - 4, '   ').trimStart()}`;
+  });
+  return [paragraph(SAME), ...lines].join('\n');
+}
+
+function nameOf({ name }: Graded): string {
+  return visible(name).replaceAll(/\s/g, ' ');
+}
+
+/** Points, and whether there's more to say than that some guarantee doesn't hold. */
+function pointsOf(grade: ExerciseGrade): string {
+  if (!isThere(grade)) return '–';
+  return `${grade.points}${grade.guarantees.some(({ verdict }) => verdict === 'error') ? '!' : ''}`;
+}
+
+function isThere({ guarantees }: ExerciseGrade): boolean {
+  return guarantees.some(({ story }) => story !== NOT_THERE);
+}
+
+const WIDTH = 80;
+const TITLE = 'checkout';
+const LEGEND = [
+  ['!', " ! code that couldn't run, or came to no end: --json tells more"],
+  ['–', ' – not in the checkout'],
+] as const;
+const SAME =
+  'The same code, apart from comments and layout. That proves nothing: pairs, hints and catch-up lead to it as well.';

@@ -1,0 +1,98 @@
+import type { Shown } from '../../room/overview.ts';
+
+/** All that the instructor has decided, as plain data. With it, a room that starts again goes on where it was. */
+export interface Decided {
+  readonly shown: Shown;
+  /** The exercise that everybody does, and when its time is up, in working time. */
+  readonly timer?: { readonly id: string; readonly endsAt: number; readonly isGame: boolean };
+  readonly taught: readonly string[];
+  /** The last break, in true time, and how long those before it took. */
+  readonly rest: { readonly from: number; readonly until: number; readonly earlierMs: number };
+  /** Where attempts are collected. */
+  readonly collectsIn?: string;
+}
+
+/** What the room does now: the clock, the break, and what the projector shows. */
+export class Day {
+  readonly now: () => number;
+  #decided: Decided;
+  readonly #keep: (decided: Decided) => void;
+
+  constructor(now = Date.now, decided = NOTHING, keep: (decided: Decided) => void = () => {}) {
+    [this.now, this.#decided, this.#keep] = [now, decided, keep];
+  }
+
+  get shown(): Shown {
+    return this.#decided.shown;
+  }
+
+  get taught(): readonly string[] {
+    return this.#decided.taught;
+  }
+
+  get collectsIn(): string | undefined {
+    return this.#decided.collectsIn;
+  }
+
+  /** It doesn't move during a break, so nobody gets stuck over lunch, and the exercise's clock waits. */
+  get workingMs(): number {
+    return this.now() - this.#restedMs();
+  }
+
+  get timer():
+    | { readonly id: string; readonly seconds: number; readonly isGame: boolean }
+    | undefined {
+    const { timer } = this.#decided;
+    return timer && { ...timer, seconds: seconds(timer.endsAt - this.workingMs) };
+  }
+
+  /** What's left of the break. Undefined if there's none. */
+  get restSeconds(): number | undefined {
+    return this.shown.kind === 'break' ? seconds(this.#decided.rest.until - this.now()) : undefined;
+  }
+
+  /** Starts the clock of an exercise, or of its game. */
+  begin(id: string, minutes: number, isGame = false): void {
+    this.show({ kind: 'room' });
+    const timer = { id, endsAt: this.workingMs + minutes * MINUTE_MS, isGame };
+    this.#decide({ timer, taught: [...new Set([...this.taught, id])] });
+  }
+
+  rest(minutes: number): void {
+    this.#decide({ shown: { kind: 'break' }, rest: this.#restFor(minutes) });
+  }
+
+  /** It ends a break. */
+  show(shown: Shown): void {
+    this.#decide({ shown, rest: this.#restFor(0) });
+  }
+
+  collectIn(collectsIn: string): void {
+    this.#decide({ collectsIn });
+  }
+
+  #restFor(minutes: number): Decided['rest'] {
+    const from = this.now();
+    return { from, until: from + minutes * MINUTE_MS, earlierMs: this.#restedMs() };
+  }
+
+  #restedMs(): number {
+    const { from, until, earlierMs } = this.#decided.rest;
+    return earlierMs + Math.min(this.now(), until) - from;
+  }
+
+  #decide(more: Partial<Decided>): void {
+    this.#keep((this.#decided = { ...this.#decided, ...more }));
+  }
+}
+
+function seconds(ms: number): number {
+  return Math.max(0, Math.round(ms / 1000));
+}
+
+const MINUTE_MS = 60_000;
+const NOTHING: Decided = {
+  shown: { kind: 'room' },
+  taught: [],
+  rest: { from: 0, until: 0, earlierMs: 0 },
+};

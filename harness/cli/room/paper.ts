@@ -1,0 +1,121 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { marked } from 'marked';
+import { renderSVG } from 'uqr';
+import { deck, type Slide } from '../../story/deck.ts';
+import { Html, html } from '../../room/html.ts';
+import { ROOT } from '../exercises/catalog.ts';
+import { deckNames } from '../slides/deck-names.ts';
+
+// What an instructor sends and prints before the day. `address` is the repository's, or '' if it has none.
+
+export function mail(address: string): string {
+  return `Subject: Ten minutes before the workshop
+
+Hello,
+
+Please bring a laptop with Node (https://nodejs.org), git and an editor.
+Node 24 is best, and 20.19 or 22.12 will do. The Wi-Fi may be slow, so
+type this at home:
+
+    ${clone(address)}
+    cd kata
+    npm start
+
+You should see a list of exercises. Please send me a screenshot of it.
+If you don't see it, send me what "npm run doctor" says.
+
+Can't install anything? Come anyway, because a browser will do.
+
+You should be able to read a class in TypeScript. You don't need to know
+anything about distributed systems.
+
+See you there!
+`;
+}
+
+/** A page for each seat. Its number is large, because that's how the instructor finds somebody. */
+export function seats(address: string, count: number): string {
+  const seat = (number: number) =>
+    html`<section class="seat">
+      <h1>Seat ${number}</h1>
+      <p class="blank">Wi-Fi</p>
+      <p class="blank">The room's address, from the projector</p>
+      <h2>Nothing installed?</h2>
+      <p>Open the room's address in a browser, and join as <b>Seat ${number}</b>.</p>
+      <h2>With Node and git</h2>
+      <div>
+        ${address === '' ? '' : new Html(renderSVG(address, { border: 0 }))}
+        <pre>
+${clone(address)}
+cd kata
+npm start -- --room &lt;the room's address&gt;</pre>
+      </div>
+      <h2>In each exercise</h2>
+      <ol>
+        <li>Read its <code>README.md</code>.</li>
+        <li>Write one step that's marked <code>TODO</code>, and save.</li>
+        <li>Is something red? Read the sentence, then the rows with a ✗.</li>
+      </ol>
+      <h2>Stuck?</h2>
+      <table>
+        ${STUCK.map(
+          ([what, how]) =>
+            html`<tr>
+              <td>${what}</td>
+              <td><code>${how}</code></td>
+            </tr>`,
+        )}
+      </table>
+    </section>`;
+  return paper(
+    'A page for each seat',
+    Array.from({ length: count }, (_, i) => seat(i + 1)),
+  );
+}
+
+const STUCK = [
+  ['A hint', 'h'],
+  ['Ask the instructor to come', 'w'],
+  ['Step through the run that fails', 'npm run trace'],
+  ['Skip to the end of exercise 01', 'npm run catch-up 01'],
+  ['Nothing works', 'npm run doctor'],
+] as const;
+
+/** The speaker's notes. Each deck begins a page, so some can be printed without the others. */
+export function notes(): string {
+  const decks = deckNames().map((name) => {
+    const { title, slides } = deck(readFileSync(join(ROOT, 'slides', `${name}.md`), 'utf8'));
+    return html`<section>
+      <h1>${/^\d+/.exec(name)?.[0] ?? ''} ${title}</h1>
+      ${slides.map(notesOf)}
+    </section>`;
+  });
+  return paper("The speaker's notes", decks);
+}
+
+/** An answer follows its question. */
+function notesOf({ text, notes: said = '' }: Slide, i: number): Html {
+  const [, heading = ''] = /^#+ (.+)$/m.exec(text) ?? [];
+  const asked = (all: string, number: string, minutes: string) => {
+    const [, question] = new RegExp(`^${number}\\. (.+)$`, 'm').exec(text) ?? [];
+    return question === undefined ? all : `**${number}. ${question}** ${minutes}<br>`;
+  };
+  const withQuestions = said.replaceAll(/^\*\*(\d+)\*\* (\([^)]*\)):?/gm, asked);
+  return html`<article>
+    <h2><span>${i + 1}</span> ${new Html(String(marked.parseInline(heading)))}</h2>
+    ${new Html(String(marked.parse(withQuestions)))}
+  </article>`;
+}
+
+function clone(address: string): string {
+  return `git clone ${address === '' ? NO_ADDRESS : address} kata`;
+}
+
+export const NO_ADDRESS = '<the address of the kata>';
+
+function paper(title: string, sections: readonly Html[]): string {
+  const style = readFileSync(join(ROOT, 'harness', 'room', 'paper.css'), 'utf8');
+  const head = `<meta charset="utf-8"><title>${title}</title><style>${style}</style>`;
+  return `<!doctype html><html lang="en">${head}${html`${sections}`.text}</html>\n`;
+}
