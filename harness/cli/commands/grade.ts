@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { Command } from 'commander';
-import { pasted, standing } from '../exercises/typed-path.ts';
+import { Command, InvalidArgumentError } from 'commander';
+import { pasted, standing, typedPath } from '../exercises/typed-path.ts';
 import { Complaint } from '../setup/complaint.js';
 import {
   type Exercise,
@@ -29,7 +29,7 @@ export const command = new Command()
   .argument('[checkouts...]', 'checkouts, folders and archives of them, or the results of --json')
   .addOption(from().argParser((name: string, before: readonly string[] = []) => [...before, name]))
   .option('--only <exercises...>', 'count only these, for example 00 01 04')
-  .option('--csv <file>', 'write a table for a spreadsheet as well')
+  .option('--csv <file>', 'write a table for a spreadsheet as well', fileName)
   .option('--json', 'print the grades as JSON, and nothing else')
   .option('--part <nth/of>', 'grade only a part of the checkouts, for example 3/20', readPart)
   .option('--classroom', "print what GitHub's autograding reporter takes")
@@ -59,13 +59,24 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const write = (file: string | undefined, text: () => string) =>
     file === undefined || save(resolve(standing(), file), text());
   const isJoined = typed.length > 0 && typed.every((name) => name.endsWith('.json'));
+  if (isJoined && options.only !== undefined)
+    throw new Complaint('Results keep their exercises, so --only belongs to the parts.', HELP);
+  const numbers = typed.filter((name) => /^\d\d$/.test(name) && !typedPath(name, standing()));
+  if (numbers.length > 0)
+    throw new Complaint(
+      `There is no folder ${numbers[0]}. Options need two dashes before them.`,
+      `npm run grade ${pasted(typed[0] ?? '.')} -- --only 00 01`,
+    );
   const earlier = isJoined ? joined(typed) : undefined;
   const found = isJoined ? [] : typed.map(checkoutsIn);
   const leftOut = earlier?.leftOut ?? found.flatMap((each) => each.leftOut);
   for (const line of leftOut) process.stderr.write(` ${visible(line)}\n`);
-  const all = found.flatMap(({ checkouts }) => checkouts);
-  if (all.length === 1 && all[0]?.folder instanceof Complaint) throw all[0].folder;
   const isForOne = options.junit !== undefined || options.classroom || options.classroom50;
+  // A copy that somebody keeps in their checkout is no second person.
+  const all = found.flatMap(({ checkouts }, i) =>
+    isForOne && checkouts[0]?.name === typed[i] ? checkouts.slice(0, 1) : checkouts,
+  );
+  if (all.length === 1 && all[0]?.folder instanceof Complaint) throw all[0].folder;
   if (isForOne && ((earlier?.checkouts ?? all).length > 1 || options.part !== undefined))
     throw new Complaint(ONE_ONLY, `npm run grade ${pasted(typed[0] ?? '.')} -- --json`);
   const submission = options.classroom50 ? submissionIn(process.env) : undefined;
@@ -82,7 +93,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const results: Results = { checkouts, leftOut, part: options.part };
   if (options.classroom) process.stdout.write(`${JSON.stringify(classroom(first))}\n`);
   else process.stdout.write(options.json ? json(results) : gradeTable(grades, copies));
-  write(options.csv, () => gradeSheet(grades, copies));
+  write(options.csv, () => gradeSheet(grades, copies, leftOut));
   write(options.junit, () => junit(first));
   if (submission) write('result.json', () => json(classroom50(first, submission, new Date())));
   return grades.every(({ trouble }) => trouble === undefined);
@@ -125,6 +136,11 @@ function countedBy(only: readonly string[] | undefined): readonly Exercise[] {
   throw new Complaint('Only exercises with a number have points.', 'npm run grade -- --only 00 01');
 }
 
+function fileName(typed: string): string {
+  if (!typed.startsWith('--')) return typed;
+  throw new InvalidArgumentError('It needs the name of a file, such as grades.csv.');
+}
+
 function json(value: object): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
@@ -134,4 +150,5 @@ function say(sentences: string): void {
   process.stderr.write(`${paragraph(visible(sentences))}\n`);
 }
 
+const HELP = 'npm run grade -- --help';
 const ONE_ONLY = '--junit, --classroom and --classroom50 are for one checkout.';

@@ -215,7 +215,7 @@ test('before the day, there is a mail with the address, a page for each seat, an
   spawnSync('git', ['remote', 'remove', 'origin'], { cwd: checkout.root });
   expect(read('mail.txt')).toContain('git clone https://example.com/our/kata kata\n');
   expect(read('seats.html').match(/<h1>Seat \d<\/h1>/g)).toHaveLength(3);
-  expect(read('notes.html')).toMatch(/<p><strong>4\. An acceptor .*\(2 min\)<br> No, [^<]*<\/p>/);
+  expect(read('notes.html')).toMatch(/<p><strong>4\. An acceptor .*\(2\smin\)<br> No, [^<]*<\/p>/);
 });
 
 test('a certain port that somebody else has is refused', () => {

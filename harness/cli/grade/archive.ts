@@ -1,5 +1,5 @@
-import { readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
 import { parseTar } from 'nanotar';
@@ -20,8 +20,12 @@ export function unpacked(path: string, isWanted: (parts: readonly string[]) => b
   const file = statSync(path);
   if (!file.isFile() || file.size > MOST_IN_ARCHIVE) throw new Error(TOO_LARGE);
   let total = 0;
+  const others: string[] = [];
   const takes = (name: string, size: number) => {
-    if (!isWanted(partsOf(name))) return false;
+    if (!isWanted(partsOf(name))) {
+      others.push(name);
+      return false;
+    }
     total += Math.max(size, BLOCK);
     if (total > MOST_IN_ARCHIVE || (size > MOST_BYTES && !ARCHIVE.test(name)))
       throw new Error(TOO_LARGE);
@@ -30,12 +34,25 @@ export function unpacked(path: string, isWanted: (parts: readonly string[]) => b
   const folder = temporaryFolder();
   try {
     for (const [name, data] of filesIn(path, takes)) save(join(folder, ...partsOf(name)), data);
+    const empty = new Set<string>();
+    for (const name of others.slice(0, MOST_OTHERS)) leaveName(folder, name, empty);
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
     const isLarge = message === TOO_LARGE || code === 'ERR_BUFFER_TOO_LARGE';
     throw new Error(isLarge ? TOO_LARGE : DAMAGED, { cause: error });
   }
   return folder;
+}
+
+/** So that what's left out can be named: the first folder or file on its path that isn't there, without anything in it. */
+function leaveName(folder: string, name: string, empty: Set<string>): void {
+  const parts = partsOf(name);
+  const paths = parts.map((_, i) => join(folder, ...parts.slice(0, i + 1)));
+  const first = paths.find((each) => !existsSync(each));
+  if (first === undefined || empty.has(dirname(first))) return;
+  empty.add(first);
+  if (first === paths.at(-1) && !name.endsWith('/')) save(first, '');
+  else mkdirSync(first);
 }
 
 function filesIn(path: string, takes: (name: string, size: number) => boolean) {
@@ -57,22 +74,27 @@ function filesIn(path: string, takes: (name: string, size: number) => boolean) {
 }
 
 function partsOf(name: string): readonly string[] {
-  return utf8(name)
+  return decodedName(name)
     .split(/[\\/]/)
     .filter((part) => !/^[. ]*$/.test(part))
     .map((part) => part.replaceAll(/[<>:"|?*\p{Cc}]/gu, '_'));
 }
 
-/** Many programs write UTF-8 into a ZIP file without saying so. It's then read byte by byte. */
-function utf8(name: string): string {
+/** Many programs write UTF-8 or the letters of DOS into a ZIP file, and don't say so. It's then read byte by byte. */
+function decodedName(name: string): string {
   const bytes = Buffer.from(name, 'latin1');
   const decoded = bytes.toString('utf8');
-  return bytes.toString('latin1') === name && !decoded.includes('\uFFFD') ? decoded : name;
+  if (bytes.toString('latin1') !== name) return name;
+  if (!decoded.includes('\uFFFD')) return decoded;
+  return name.replaceAll(/[\u0080-\u00A5]/g, (each) => DOS[each.charCodeAt(0) - 0x80] ?? '_');
 }
 
 /** In bytes, packed or not. A checkout with its packages has half of it. */
 const MOST_IN_ARCHIVE = 300_000_000;
 /** What even an empty file takes on a disk. */
 const BLOCK = 4_096;
+/** Code page 437, from 0x80 on. */
+const DOS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ';
+const MOST_OTHERS = 500_000;
 const TOO_LARGE = "it's too large, so unpack it yourself";
 const DAMAGED = "it's damaged, or has a password";

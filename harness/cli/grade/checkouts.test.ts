@@ -77,6 +77,27 @@ test('says what it leaves out', () => {
   ]);
 });
 
+test("names everybody in a course's archive, and finds work next to a checkout", () => {
+  expect(
+    found({
+      [ATTEMPT]: 'stray',
+      'course.zip': zip({
+        [`ada/exercises/${ATTEMPT}`]: 'stub',
+        'ada/exercises/01-lamport-clock/lamport-clock copy.ts': 'a',
+        'ada/lamport-clock.ts': 'a',
+        'bob/essay/final.pdf': '',
+      }),
+    }),
+  ).toMatchObject({
+    'course.zip/ada': 'stub',
+    'course.zip/ada/lamport-clock.ts': 'a',
+    leftOut: [
+      expect.stringContaining("lamport-clock copy.ts isn't graded"),
+      "course.zip/bob isn't graded: there are no exercises in it.",
+    ],
+  });
+});
+
 test('no name in an archive leads out of its temporary folder', () => {
   const outside = temporaryFolder();
   const name = `${'../'.repeat(9)}${outside}/${ATTEMPT}`;

@@ -1,5 +1,5 @@
 import { lstatSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { attemptsFolder } from '../exercises/attempts-folder.ts';
 import { exercises, placeOf } from '../exercises/catalog.ts';
 import { standing, typedPath } from '../exercises/typed-path.ts';
@@ -46,7 +46,7 @@ function folderOf(typed: string): string | Complaint {
   try {
     return attemptsFolder(typed, standing());
   } catch (error) {
-    if (error instanceof Complaint) return error;
+    if (error instanceof Complaint) return new Complaint(error.message, NEXT);
     throw error;
   }
 }
@@ -63,41 +63,63 @@ class Search implements Found {
 
   /** `way` leads from what was typed to the path. Returns whether it found or said anything. */
   look(path: string, way: readonly string[], archives: number, room?: Collection): boolean {
-    const leaveOut = (why: string) =>
-      this.leftOut.push(`${join(this.#typed, ...way)} isn't graded: ${why}.`) > 0;
     const kind = kindOf(path);
-    if (kind === 'file' && ARCHIVE.test(path)) {
-      if (archives >= MOST_ARCHIVES) return leaveOut('unpack it first');
-      try {
-        const folder = unpacked(path, (parts) => this.#isWanted(parts));
-        return this.look(folder, way, archives + 1) || leaveOut(EMPTY);
-      } catch (error) {
-        return leaveOut((error as Error).message);
-      }
-    }
+    if (kind === 'file' && ARCHIVE.test(path)) return this.#lookInArchive(path, way, archives);
     const folder = kind === 'file' ? this.#around(path) : this.#attemptsIn(path, way.length === 0);
     if (folder !== undefined) {
       const { people, taught } = room ?? collectionIn(dirname(path)) ?? {};
       const person = people?.find((each) => each.folder === basename(path));
       const name = person?.name ?? (way.join('/') || this.#typed);
-      return this.checkouts.push({ checkout: join(this.#typed, ...way), name, folder, taught }) > 0;
+      this.checkouts.push({ checkout: join(this.#typed, ...way), name, folder, taught });
+      // Loose files have been taken.
+      if (!folder.startsWith(path)) return true;
+      this.#nameCopies(folder, [...way, relative(path, folder)]);
     }
-    if (kind !== 'folder' || way.length >= MOST_LEVELS) return false;
+    if (kind !== 'folder' || way.length >= MOST_LEVELS) return folder !== undefined;
+    // Even next to a checkout, there may be newer work, or that of others.
+    const names = namesIn(path).filter((name) => folder === undefined || !this.#isKata(name));
     const own = collectionIn(path);
-    const looked = namesIn(path).map((name) => {
+    const others = names.filter((name) => {
       const inner = join(path, name);
       // Only the instructor's own links are followed. Others could lead anywhere, or in circles.
       const isStray = way.length > 0 && lstatSync(inner).isSymbolicLink();
-      return { name, isFound: !isStray && this.look(inner, [...way, name], archives, own) };
+      return isStray || !this.look(inner, [...way, name], archives, own);
     });
-    if (!looked.some(({ isFound }) => isFound)) return false;
-    for (const { name, isFound } of looked) {
-      const inner = join(path, name);
-      const isWork = kindOf(inner) === 'folder' || name.endsWith('.ts');
-      if (!isFound && isWork)
-        this.leftOut.push(`${join(this.#typed, ...way, name)} isn't graded: ${EMPTY}.`);
+    const found = names.length - others.length;
+    if (folder !== undefined || found === 0) return folder !== undefined;
+    for (const name of others.filter((each) => !OURS.test(each))) {
+      // Next to one checkout, a file is a note. In a class, it may be all that somebody has handed in.
+      const isWork = kindOf(join(path, name)) !== 'file' || way.length === 0 || found > 1;
+      if (isWork) this.#leaveOut([...way, name], EMPTY);
     }
     return true;
+  }
+
+  #lookInArchive(path: string, way: readonly string[], archives: number): boolean {
+    if (archives >= MOST_ARCHIVES) return this.#leaveOut(way, 'unpack it first');
+    try {
+      const folder = unpacked(path, (parts) => this.#isWanted(parts));
+      return this.look(folder, way, archives + 1) || this.#leaveOut(way, EMPTY);
+    } catch (error) {
+      return this.#leaveOut(way, (error as Error).message);
+    }
+  }
+
+  #leaveOut(way: readonly string[], why: string): true {
+    this.leftOut.push(`${join(this.#typed, ...way)} isn't graded: ${why}.`);
+    return true;
+  }
+
+  /** Such as `lamport-clock copy.ts`. */
+  #nameCopies(folder: string, way: readonly string[]): void {
+    for (const { id, file } of this.#exercises) {
+      const copies = namesIn(join(folder, id)).filter((it) => it !== file && isNamedLike(it, file));
+      for (const name of copies) this.#leaveOut([...way, id, name], `only ${file} counts`);
+    }
+  }
+
+  #isKata(name: string): boolean {
+    return KATA.has(name) || this.#exercises.some(({ id }) => id === name);
   }
 
   /** The folder of `NN-name/` folders, if this one is somebody's. Loose files get a temporary one. */
@@ -108,7 +130,7 @@ class Search implements Found {
     if (whole !== undefined) return whole;
     const names = namesIn(path);
     const loose = this.#exercises.flatMap((each) => {
-      const name = names.find((it) => it.toLowerCase() === each.file);
+      const name = names.find((it) => it.toLowerCase().replace(/ \(\d+\)/, '') === each.file);
       return name === undefined ? [] : [{ ...each, name }];
     });
     // Next to other people's folders or files, it's only one more of them.
@@ -172,5 +194,7 @@ const MOST_LEVELS = 8;
 const MOST_ARCHIVES = 2;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
 const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;
+const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
+const OURS = /\.(json|csv|test\.ts)$/;
 const EMPTY = 'there are no exercises in it';
 const NEXT = 'npm run grade -- --help';

@@ -15,16 +15,24 @@ export function gradeTable(grades: readonly Graded[], copies: readonly Copy[]): 
   return `\n${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-/** For a spreadsheet. An exercise that isn't in a checkout has an empty cell. */
-export function gradeSheet(grades: readonly Graded[], copies: readonly Copy[]): string {
+/** For a spreadsheet. An exercise that isn't in a checkout has an empty cell, and what was left out has a row. */
+export function gradeSheet(
+  grades: readonly Graded[],
+  copies: readonly Copy[],
+  leftOut: readonly string[],
+): string {
   const ids = grades[0]?.exercises.map(({ id }) => id) ?? [];
   const rows = grades.map((person) => {
     const { name, checkout, exercises, points, of, trouble } = person;
-    const remarks = trouble === undefined ? remarksOn(person, copies).join('; ') : trouble;
+    const broken = exercises.filter((it) => pointsOf(it).endsWith('!'));
+    const errors = broken.map(({ id }) => `${id.slice(0, 2)}: couldn't run`);
+    const remarks = trouble ?? [...errors, ...remarksOn(person, copies)].join('; ');
     const each = exercises.map((it) => (isThere(it) ? it.points : ''));
     return [name, checkout, ...each, points, of, remarks];
   });
-  return spreadsheet([['name', 'checkout', ...ids, 'total', 'of', 'remarks'], ...rows]);
+  const head = ['name', 'checkout', ...ids, 'total', 'of', 'remarks'];
+  const others = leftOut.map((sentence) => [...head.slice(1).fill(''), sentence]);
+  return spreadsheet([head, ...rows, ...others]);
 }
 
 function rowsOf(grades: readonly Graded[]): string {

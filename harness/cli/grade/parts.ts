@@ -35,8 +35,10 @@ export function joined(files: readonly string[]): Results {
   const of = Math.max(...all.map(({ part }) => part?.of ?? 0));
   for (let nth = 1; nth <= of; nth++) {
     if (all.some(({ part }) => part?.nth === nth && part.of === of)) continue;
-    const next = `npm -s run grade ../room -- --part ${nth}/${of} --json > part-${nth}.json`;
-    throw new Complaint(`Part ${nth} of ${of} is missing.`, next);
+    throw new Complaint(
+      `Part ${nth} of ${of} is missing.`,
+      `grade it as the others, with --part ${nth}/${of}`,
+    );
   }
   const each = new Map(all.flatMap(({ checkouts }) => checkouts).map((it) => [it.checkout, it]));
   const checkouts = [...each.values()]

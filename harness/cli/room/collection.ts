@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, renameSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HandedIn } from '../../room/report.ts';
 import { spreadsheet } from '../../story/csv.ts';
@@ -72,13 +72,8 @@ export class Attempts {
    */
   save({ key, files }: HandedIn, person: Person): boolean {
     const who = digestOf(key);
-    if (!this.#people.has(who)) {
-      if (this.#people.size >= MOST_PEOPLE) return false;
-      // First, so that nobody else gets this folder after a crash.
-      this.#people.set(who, this.#newcomer(who, person.name));
-      this.saveLists();
-    }
-    const known = this.#people.get(who) as Collected;
+    if (!this.#people.has(who) && this.#people.size >= MOST_PEOPLE) return false;
+    const known = this.#people.get(who) ?? this.#newcomer(who, person.name);
     for (const [id, code] of Object.entries(files)) {
       const task = this.#room.tasks.get(id);
       if (task !== undefined) this.#write(join(known.folder, 'exercises', id, task.file), code);
@@ -103,7 +98,7 @@ export class Attempts {
     );
     const collection: Collection = { taught: this.#room.day.taught, people };
     this.#write(COLLECTION, `${JSON.stringify(collection)}\n`);
-    this.#write('room.csv', spreadsheet([['name', 'folder', ...ids], ...rows]));
+    save(join(this.folder, 'room.csv'), spreadsheet([['name', 'folder', ...ids], ...rows]));
   }
 
   /** The folder is such as `p07-ada`. It can't begin with a number, because then it would look like an exercise. */
@@ -113,9 +108,12 @@ export class Attempts {
       .replaceAll(/\p{M}/gu, '')
       .toLowerCase()
       .match(/[a-z\d]+/g);
-    const number = `p${String(this.#people.size + 1).padStart(2, '0')}`;
+    // A crash may have left a folder that isn't in the list.
+    const { length } = readdirSync(this.folder).filter((each) => /^p\d/.test(each));
+    const number = `p${String(length + 1).padStart(2, '0')}`;
     const isTaken = [...this.#people.values()].some((each) => each.name === name);
     const folder = [number, ...(words ?? [])].join('-');
+    mkdirSync(join(this.folder, folder));
     return { who, name: isTaken ? `${name} (${number})` : name, folder, points: {}, isDone: false };
   }
 

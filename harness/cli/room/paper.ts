@@ -57,7 +57,7 @@ npm start -- --room &lt;the room's address&gt;</pre>
         <li>Write one step that's marked <code>TODO</code>, and save.</li>
         <li>Is something red? Read the sentence, then the rows with a ✗.</li>
       </ol>
-      <h2>Stuck?</h2>
+      <h2>Stuck? In the terminal:</h2>
       <table>
         ${STUCK.map(
           ([what, how]) =>
@@ -87,7 +87,7 @@ export function notes(): string {
   const decks = deckNames().map((name) => {
     const { title, slides } = deck(readFileSync(join(ROOT, 'slides', `${name}.md`), 'utf8'));
     return html`<section>
-      <h1>${/^\d+/.exec(name)?.[0] ?? ''} ${title}</h1>
+      <h1>${title}</h1>
       ${slides.map(notesOf)}
     </section>`;
   });
@@ -99,7 +99,9 @@ function notesOf({ text, notes: said = '' }: Slide, i: number): Html {
   const [, heading = ''] = /^#+ (.+)$/m.exec(text) ?? [];
   const asked = (all: string, number: string, minutes: string) => {
     const [, question] = new RegExp(`^${number}\\. (.+)$`, 'm').exec(text) ?? [];
-    return question === undefined ? all : `**${number}. ${question}** ${minutes}<br>`;
+    return question === undefined
+      ? all
+      : `**${number}. ${question}** ${minutes.replace(' ', '\u00A0')}<br>`;
   };
   const withQuestions = said.replaceAll(/^\*\*(\d+)\*\* (\([^)]*\)):?/gm, asked);
   return html`<article>
