@@ -4,12 +4,19 @@ import type { Shown } from '../../room/overview.ts';
 export interface Decided {
   readonly shown: Shown;
   /** The exercise that everybody does, and when its time is up, in working time. */
-  readonly timer?: { readonly id: string; readonly endsAt: number; readonly isGame: boolean };
+  readonly timer?: Timer;
+  /** The same for its game, while that's played instead. */
+  readonly game?: Timer | undefined;
   readonly taught: readonly string[];
   /** The last break, in true time, and how long those before it took. */
   readonly rest: { readonly from: number; readonly until: number; readonly earlierMs: number };
   /** Where attempts are collected. */
   readonly collectsIn?: string;
+}
+
+interface Timer {
+  readonly id: string;
+  readonly endsAt: number;
 }
 
 /** What the room does now: the clock, the break, and what the projector shows. */
@@ -42,8 +49,11 @@ export class Day {
   get timer():
     | { readonly id: string; readonly seconds: number; readonly isGame: boolean }
     | undefined {
-    const { timer } = this.#decided;
-    return timer && { ...timer, seconds: seconds(timer.endsAt - this.workingMs) };
+    const { game, timer } = this.#decided;
+    const now = game ?? timer;
+    return (
+      now && { id: now.id, isGame: now === game, seconds: seconds(now.endsAt - this.workingMs) }
+    );
   }
 
   /** What's left of the break. Undefined if there's none. */
@@ -54,8 +64,14 @@ export class Day {
   /** Starts the clock of an exercise, or of its game. */
   begin(id: string, minutes: number, isGame = false): void {
     this.show({ kind: 'room' });
-    const timer = { id, endsAt: this.workingMs + minutes * MINUTE_MS, isGame };
-    this.#decide({ timer, taught: [...new Set([...this.taught, id])] });
+    const timer = { id, endsAt: this.workingMs + minutes * MINUTE_MS };
+    if (isGame) return this.#decide({ game: timer });
+    this.#decide({ timer, game: undefined, taught: [...new Set([...this.taught, id])] });
+  }
+
+  /** The exercise's clock has gone on meanwhile. */
+  endGame(): void {
+    this.#decide({ game: undefined, shown: { kind: 'room' }, rest: this.#restFor(0) });
   }
 
   rest(minutes: number): void {

@@ -42,7 +42,10 @@ export function seats(address: string, count: number): string {
       <p class="blank">Wi-Fi</p>
       <p class="blank">The room's address, from the projector</p>
       <h2>Nothing installed?</h2>
-      <p>Open the room's address in a browser, and join as <b>Seat ${number}</b>.</p>
+      <p>
+        Open the room's address in a browser, and join as <b>Seat ${number}</b>. If you're stuck,
+        press <i>I need help</i>.
+      </p>
       <h2>With Node and git</h2>
       <div>
         ${address === '' ? '' : new Html(renderSVG(address, { border: 0 }))}
