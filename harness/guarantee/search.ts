@@ -1,13 +1,16 @@
 import fc from 'fast-check';
 import { type Explored, explore } from '../explore/explore.ts';
+import type { Thrown } from '../explore/walk.ts';
 import type { ScheduleList } from '../story/report.ts';
 import { settings, USUAL_SEED, withSettings } from '../world/run-settings.ts';
 import { beginRun } from '../world/runaway.ts';
 import { count } from '../world/show.ts';
+import type { Trace } from '../world/trace.ts';
 import type { Check } from './given.ts';
 import type { Guarantee } from './guarantee.ts';
 import { beginCovering } from './situations.ts';
 import { type Trouble, troubleFrom, troubleIn, withoutRun } from './trouble.ts';
+import { followed, type Route, routeOf } from './walk-through.ts';
 
 export interface SearchOptions {
   /** The number of generated runs, instead of the guarantee's own. */
@@ -28,6 +31,8 @@ export interface Failing {
   readonly runSeed: number;
   /** The number of items in each list before it was shrunk. */
   readonly before: readonly number[];
+  /** If it was found among all orders: its steps. The lists are then empty. */
+  readonly route?: Route;
 }
 
 type Given = Extract<Check, { kind: 'given' }>;
@@ -49,8 +54,11 @@ interface Result {
 export function search(guarantee: Guarantee, seed: number, options: SearchOptions): Result {
   const { id, check } = guarantee;
   if (check.kind === 'once') return tryOnce(() => troubleIn(id, check.run));
-  if (check.kind === 'explored') return tryEveryOrder(guarantee, check, options.quick === true);
   const { replay } = options;
+  if (check.kind === 'explored') {
+    if (replay?.route !== undefined) return tryRoute(guarantee, replay.route);
+    return withRoute(guarantee, tryEveryOrder(guarantee, check, options.quick === true));
+  }
   if (replay === undefined) return tryGenerated(guarantee, check, seed, options);
   const result = tryOnce(() => troubleIn(id, () => check.run(replay.values), replay.runSeed));
   if (result.trouble === undefined || result.trouble.how === 'to do') return result;
@@ -74,6 +82,36 @@ function lookCloser(
 
 /** Before the last mark. That's more than most runs have. */
 const CLOSE_ENTRIES = 1_000;
+
+/** Plays the one run that an earlier search has found. */
+function tryRoute(guarantee: Guarantee, route: Route): Result {
+  const again = (): Trouble | undefined => {
+    let run: ReturnType<typeof followed> | undefined;
+    const trouble = troubleIn(guarantee.id, () => void (run = followed(guarantee, route)));
+    if (trouble !== undefined || run?.breach === undefined) return trouble;
+    return troubleAt({ ...run.breach, trace: run.walk.trace });
+  };
+  const trouble = again();
+  const failing = trouble && { values: [], runSeed: 0, before: [], route };
+  return { trouble, again, failing, explored: { states: 0, all: false } };
+}
+
+/** Adds the way to a failure, if that tells the same. Then nobody has to search for it again. */
+function withRoute(guarantee: Guarantee, result: Result): Result {
+  const { trouble } = result;
+  if (trouble?.how !== 'violated' && trouble?.how !== 'stuck') return result;
+  let route: Route | undefined;
+  troubleIn(guarantee.id, () => void (route = routeOf(guarantee, trouble.trace)));
+  const second = route && tryRoute(guarantee, route);
+  const told = (it: Trouble | undefined) => [it?.sentence, it?.trace?.length, it?.marks].join();
+  return told(second?.trouble) === told(trouble) ? { ...result, failing: second?.failing } : result;
+}
+
+function troubleAt({ by, trace, mark }: Thrown & { readonly trace: Trace }): Trouble {
+  const broken = troubleFrom(by);
+  trace.isAllNeeded = broken.trace !== trace;
+  return { ...broken, trace, marks: broken.trace === trace ? broken.marks : [mark] };
+}
 
 function tryEveryOrder(
   { id, covers }: Guarantee,
@@ -102,12 +140,7 @@ function tryEveryOrder(
       all &&= answer.all;
     }
   });
-  if (trouble === undefined && answer?.verdict === 'violated') {
-    const { by, trace, mark } = answer;
-    const broken = troubleFrom(by);
-    trace.isAllNeeded = broken.trace !== trace;
-    trouble = { ...broken, trace, marks: broken.trace === trace ? broken.marks : [mark] };
-  }
+  if (answer?.verdict === 'violated') trouble ??= troubleAt(answer);
   if (answer?.verdict === 'not decided') {
     const most =
       answer.field === undefined ? '' : ` ${answer.field} has the most different values.`;

@@ -20,7 +20,7 @@ export interface Failure {
   readonly runs?: number | undefined;
   /** The folder that the code came from. Default: `exercises/`. */
   readonly from?: string | undefined;
-  /** The run that failed, if it was generated. */
+  /** The run that failed, if it was generated or searched for. */
   readonly failing?: Failing | undefined;
 }
 
@@ -115,10 +115,11 @@ function isFailure(value: Failure): boolean {
   return texts && numbers && (failing === undefined || isFailing(failing));
 }
 
-function isFailing({ values, runSeed, before }: Failing): boolean {
+function isFailing({ values, runSeed, before, route }: Failing): boolean {
   const isList = (list: unknown) =>
     Array.isArray(list) && list.every((item) => typeof item === 'object' && item !== null);
   return (
+    (route === undefined || Array.isArray(route?.path)) &&
     Array.isArray(values) &&
     values.every(isList) &&
     Number.isSafeInteger(runSeed) &&
