@@ -12,11 +12,17 @@ import { childrenOf, nameOf, type Node, place, visit } from './syntax.ts';
  * This is for a classroom: it catches honest mistakes early, and it isn't a sandbox.
  *
  * @param program the parsed code, with or without types
+ * @param keepsPrivate leaves `#names` as they are, for a debugger. No world can then look into them
  * @throws an error with a sentence for the attendee, and the place in their file
  */
-export function safeCode(code: string, path: string, program: Node): MagicString {
+export function safeCode(
+  code: string,
+  path: string,
+  program: Node,
+  keepsPrivate = false,
+): MagicString {
   const text = new MagicString(code);
-  openPrivateNames(text, program, []);
+  if (!keepsPrivate) openPrivateNames(text, program, []);
   countWork(text, program);
   visit(program, (node) => {
     refuseImport(node, code, path);
@@ -36,29 +42,42 @@ const GUARDS = [
   "const { changesShared: $changes, shared: $shared } = globalThis[Symbol.for('kata.shared')];",
 ].join(' ');
 
-/** What is in private names has to be kept and put back where every order of events is tried. */
-function openPrivateNames(text: MagicString, node: Node, scopes: readonly Scope[]): void {
+/**
+ * What is in private names has to be kept and put back where every order of events is tried. So `#count` becomes a
+ * field with the name `'#count'`.
+ */
+function openPrivateNames(
+  text: MagicString,
+  node: Node,
+  scopes: readonly Scope[],
+  taken = new Set<unknown>(),
+): void {
   let inner = scopes;
   if (node.type === 'ClassBody') {
     const members = (node.body as readonly Node[]).map(({ key }) => key as Node | undefined);
-    const names = members.filter((key) => key?.type === 'PrivateIdentifier');
-    inner = [{ start: node.start, names: new Set(names.map((key) => key?.name)) }, ...scopes];
-  }
-  if (node.type === 'PrivateIdentifier') {
-    const scope = inner.find(({ names }) => names.has(node.name));
+    const names = members
+      .filter((key) => key?.type === 'PrivateIdentifier')
+      .map((key) => key?.name);
     // Two classes, one extending the other, may use the same name for different things.
-    text.overwrite(node.start, node.end, `$${String(node.name)}$${scope?.start ?? ''}`);
+    const scope = new Map(names.map((name) => [name, taken.has(name) ? `$${node.start}` : '']));
+    for (const name of names) taken.add(name);
+    inner = [scope, ...scopes];
   }
-  if (node.type === 'BinaryExpression' && (node.left as Node).type === 'PrivateIdentifier') {
-    text.appendLeft((node.left as Node).start, "'").appendRight((node.left as Node).end, "'");
+  for (const child of childrenOf(node)) {
+    if (child.type !== 'PrivateIdentifier') {
+      openPrivateNames(text, child, inner, taken);
+      continue;
+    }
+    const name = `'#${String(child.name)}${inner.find((each) => each.has(child.name))?.get(child.name) ?? ''}'`;
+    const isMember = node.type === 'MemberExpression';
+    const dot = text.original.lastIndexOf('.', child.start);
+    if (isMember && node.optional !== true) text.update(dot, dot + 1, ' ');
+    text.update(child.start, child.end, isMember ? `[${name}]` : name);
   }
-  for (const child of childrenOf(node)) openPrivateNames(text, child, inner);
 }
 
-interface Scope {
-  readonly start: number;
-  readonly names: ReadonlySet<unknown>;
-}
+/** The private names of a class, each with what tells it from the same name in an earlier class. */
+type Scope = ReadonlyMap<unknown, string>;
 
 /** Code under test sees the world through the harness only: a clock of Node's would not be replayed. */
 function refuseImport(node: Node, code: string, path: string): void {

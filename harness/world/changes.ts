@@ -62,5 +62,5 @@ function isOfAClass(value: unknown): value is object {
   return !isLiteral(value);
 }
 
-/** `#count` as the world sees it: harness/attempt/safe-code.ts opens private names. */
-const OPENED = /^\$(.+)\$\d*$/;
+/** `#count` of a second class that has one: harness/attempt/safe-code.ts opens private names. */
+const OPENED = /^#(.+)\$\d+$/;

@@ -45,8 +45,15 @@ export function isUnderTest(): boolean {
 
 /** Keeps an error that nobody may swallow. It's thrown again after the handler or the check. */
 export function keepBroken(error: Error): void {
-  if (isUnderTest()) now.broken ??= error;
+  if (isUnderTest() && !forgives) now.broken ??= error;
 }
+
+/** For a debugger: what somebody tries in its console mustn't end the run. */
+export function forgiveFromNowOn(): void {
+  forgives = true;
+}
+
+let forgives = false;
 
 /** For the harness, when it has caught an error and deals with it. */
 export function forgetBroken(): void {

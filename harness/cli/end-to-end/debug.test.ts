@@ -102,7 +102,9 @@ test('npm test -- --debug stops in each call that leads to a ✗, and ends by it
   await says(/round: 2, proposer: 'p2'/);
   type('cont');
   expect(await run.ended).toBe(1);
-  expect(run.all()).toMatch(/\n✗ +60 .*accepted.*\nThe run is over\.\n$/);
+  expect(run.all()).toMatch(
+    /\n✗ +60 .*accepted.*\nStopped in a1, before it does that\.\nThe run is over\.\n$/,
+  );
 });
 
 test('npm run replay -- --debug plays the run that a search found, and each handler once', async () => {
@@ -136,6 +138,30 @@ test('npm run replay -- --debug plays the run that a search found, and each hand
   expect(await run.ended).toBe(1);
   const printed = run.all().matchAll(/^answer of (.*)$/gm);
   expect([...printed].map(([, replica]) => replica)).toEqual(['r1', 'r2', 'r3', 'r4']);
+});
+
+test.each([
+  ['true-outcome', 'this.#mine'],
+  // The explorer has to reach into it.
+  ['never-two-winners', "this['#mine']"],
+])('in %s, a private field is %s', async (guarantee, field) => {
+  attempt(
+    quorum,
+    [
+      ['Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'],
+      [
+        'class Coordinator extends Process<Message> {',
+        'class Coordinator extends Process<Message> {\n  #mine = 42;',
+      ],
+      ["case 'answer':", "case 'answer':\n        this.#mine;"],
+    ],
+    'receive',
+  );
+  const run = talkTo(LAUNCH, 'test', '00', guarantee, '--from', from, '--port', '0');
+  const { says, type } = await debuggerOf(run);
+  await says(/break in [^]*?debug> /);
+  type(`exec("${field} + 1")`);
+  expect(await says(/(43|Error.*)/)).toBe('43');
 });
 
 test.skipIf(!hasTmux)(
