@@ -26,7 +26,8 @@ type Reaction = readonly [look: 'good' | 'bad', say: string, more: string];
 /** By the number of the exercise. */
 export const questions: Readonly<Record<string, Question>> = {
   '00': question({
-    more: 'You decide. Type how many of n votes it takes to win.',
+    more: 'You decide. How many of n votes does it take to win?',
+    answers: ['n / 2', 'n', 'Math.floor(n / 2) + 1', 'n - 1'],
     says: (votes) => {
       if (votes <= 2) {
         const why = `majority(4) is ${votes}, so each of them thinks it's the only winner.`;

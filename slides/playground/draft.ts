@@ -57,7 +57,15 @@ export class Draft {
   }
 
   #copies(): readonly string[] {
-    return JSON.parse(kept(`${this.#id}:copies`) ?? '[]') as readonly string[];
+    const text = kept(`${this.#id}:copies`) ?? '[]';
+    try {
+      const copies: unknown = JSON.parse(text);
+      if (Array.isArray(copies) && copies.every((each) => typeof each === 'string')) return copies;
+    } catch {
+      // See below.
+    }
+    // In another format, it may still have somebody's work in it.
+    return [text];
   }
 
   #keepCopies(copies: readonly string[]): void {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Marked, type Token } from 'marked';
+import { escape } from '../../story/escape.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { repository } from './repository.ts';
 
@@ -11,7 +12,10 @@ export interface Brief {
 }
 
 export function briefOf({ readme, minutes }: Exercise): Brief {
-  const text = readFileSync(readme, 'utf8');
+  const text = readFileSync(readme, 'utf8').replaceAll(
+    /`npm run hint \d+`/g,
+    '_Hints_, below a failure,',
+  );
   // The addresses of links stand at the end, for all parts.
   const links = (text.match(/^\[[^\]]+\]: .*$/gm) ?? []).join('\n');
   const marked = new Marked({
@@ -22,6 +26,11 @@ export function briefOf({ readme, minutes }: Exercise): Brief {
       },
     },
     walkTokens: (token) => {
+      if (token.type === 'codespan' && (token['text'] as string).startsWith('npm '))
+        Object.assign(token, {
+          type: 'html',
+          text: `<code>${escape(token['text'] as string)}</code> (in a checkout)`,
+        });
       if (token.type === 'link') token['href'] = addressOf(token['href'] as string);
     },
     hooks: { processAllTokens: withoutCommands },
@@ -33,7 +42,7 @@ export function briefOf({ readme, minutes }: Exercise): Brief {
   const folds = parts.flatMap((part) => {
     const [name, its] = cut(part);
     if (ELSEWHERE.has(name)) return [];
-    return `<details${OPEN.has(name) ? ' open' : ''}><summary>${name}</summary>${html(its)}</details>`;
+    return `<details data-part="${name}"${OPEN.has(name) ? ' open' : ''}><summary>${name}</summary>${html(its)}</details>`;
   });
   return {
     brief: `<header>${html(about)}<small>${minutes} minutes</small></header>${folds.join('')}`,

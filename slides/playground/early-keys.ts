@@ -1,0 +1,21 @@
+import { browser } from '../../harness/page/dom.ts';
+
+// The headline is there before the editor, and some people begin to type at once.
+
+let typed: string | undefined = '';
+
+browser.document.addEventListener('keydown', (event) => {
+  const { key, target, ctrlKey, metaKey } = event;
+  if (typed === undefined || target?.tagName !== 'BODY' || ctrlKey || metaKey) return;
+  if (key === 'Backspace') typed = typed.slice(0, -1);
+  else if (key.length === 1) typed += key;
+  else return;
+  event.preventDefault();
+});
+
+/** What somebody has typed into nothing. From now on, the editor takes keys itself. */
+export function earlyKeys(): string {
+  const keys = typed ?? '';
+  typed = undefined;
+  return keys;
+}
