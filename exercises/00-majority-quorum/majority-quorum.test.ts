@@ -1,7 +1,10 @@
-import { example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
 import { drawing, figure, majorities } from './checks/figures.ts';
 import { inOtherClusters } from './checks/other-clusters.ts';
 import { covers, inOneRoundTrip, oneOutcome, rivalries, trueOutcome } from './checks/runs.ts';
+import { votes } from './checks/whiteboard.ts';
+
+drawnAs(votes);
 
 example(
   'majority',

@@ -1,8 +1,11 @@
-import { example, safety, yourRuns } from '#harness';
+import { drawnAs, example, safety, yourRuns } from '#harness';
 import { drawing, figure, withADistantClock } from './checks/figures.ts';
 import { longLife } from './checks/long-life.ts';
 import { lettersFromLookalikes } from './checks/lookalikes.ts';
 import { anyLetters, covers } from './checks/runs.ts';
+import { clocks } from './checks/whiteboard.ts';
+
+drawnAs(clocks);
 
 // Cities write letters to each other, and each city has a clock. In a figure, time runs from top to bottom, and
 // each city has a column for the times of its events. Your clock may start elsewhere or take larger steps.

@@ -14,3 +14,4 @@ export * from './raft-stage.ts';
 export * from './register-game.ts';
 export * from './register-stage.ts';
 export * from './versions.ts';
+export * from './whiteboards.ts';

@@ -8,8 +8,6 @@ export interface Filter {
   readonly disk: boolean;
   /** Whether setting a timer has a row of its own. */
   readonly timers: boolean;
-  /** If given, only these entries are shown. */
-  readonly only?: ReadonlySet<number>;
 }
 
 /** A message from row to row, and from column to column. */
@@ -150,10 +148,7 @@ function placeRows(
     rowOf[entry.index] = row;
     columnOf[entry.index] = at ?? -1;
     if (at === undefined) return;
-    open.set(entry.process, {
-      row,
-      step: isEffect(entry) ? (entry.cause ?? entry.index) : entry.index,
-    });
+    open.set(entry.process, { row, step: stepOf(entry) });
   };
   const shareRow = (entry: EntryData): boolean => {
     const last = open.get(entry.process);
@@ -164,7 +159,6 @@ function placeRows(
   };
 
   for (const entry of entries) {
-    if (filter.only?.has(entry.index) === false) continue;
     const at = column.get(entry.process);
     const sent = entry.cause === undefined ? undefined : entries[entry.cause];
     switch (entry.kind) {
@@ -188,7 +182,7 @@ function placeRows(
       case 'send':
         if (at === undefined || filter.hiddenTypes.has(entry.type)) break;
         // Its step may not be shown, or be about something else.
-        if (filter.only !== undefined || !shareRow(entry)) ownRow(entry, at);
+        if (!shareRow(entry)) ownRow(entry, at);
         break;
       case 'deliver':
         if (at === undefined) break;
@@ -247,9 +241,9 @@ function stepsWithEffects(entries: readonly EntryData[]): ReadonlySet<number> {
   return steps;
 }
 
-/** Whether the entry happened during a step, so that its cause is that step. */
-function isEffect({ kind }: EntryData): boolean {
-  return EFFECTS.has(kind);
+/** The entry that began the step in which this one happened. That may be itself. */
+export function stepOf({ kind, cause, index }: EntryData): number {
+  return EFFECTS.has(kind) ? (cause ?? index) : index;
 }
 
 function bucket(row: number): number {

@@ -1,6 +1,4 @@
-import { Causes } from '../story/causes.ts';
 import type { TraceData } from '../story/trace-data.ts';
-import { chainOf } from './chain.ts';
 import { browser, element, type PageElement, type PageEvent } from './dom.ts';
 import { draw, heightOf, ROW, widthOf } from './draw.ts';
 import type { Filter } from './layout.ts';
@@ -26,7 +24,6 @@ const PAPER_HEIGHT_TO_WIDTH = 1.15;
 // ── What is shown ──────────────────────────────────────────────────────────────────────────────────
 
 function chosen(): Filter {
-  if (isLarge) return forTheRoom();
   const hidden = (group: string) =>
     new Set(
       [...element('filters').querySelectorAll(`input[data-${group}]`)]
@@ -41,20 +38,11 @@ function chosen(): Filter {
   };
 }
 
-/** Only the chain of causes, and the processes in it. */
-function forTheRoom(): Filter {
-  const only = chainOf(data, new Causes(entries, data.processes));
-  const shown = new Set([...only].map((index) => entries[index]?.process));
-  const hiddenProcesses = new Set(data.processes.filter((id) => !shown.has(id)));
-  return { hiddenProcesses, hiddenTypes: new Set(), disk: false, timers: false, only };
-}
-
 /** Shows the run for a projector, or for one reader again. */
 function toggleLarge(): void {
-  if (marks.length === 0) return;
   isLarge = !isLarge;
   for (const id of ['page', 'run']) element(id).classList.toggle('large', isLarge);
-  show(marks.at(-1) as number);
+  show(marks.at(-1) ?? entries.length - 1);
 }
 
 function show(cursor: number): void {
@@ -63,6 +51,7 @@ function show(cursor: number): void {
     cursor,
     label: `${data.processes.length} processes, ${entries.length} entries`,
     scale: isLarge ? LARGE : 1,
+    hasGist: marks.length > 0 || browser.document.getElementById('story') !== null,
   });
 }
 
@@ -110,7 +99,7 @@ function pressed(event: PageEvent): void {
   if (key === 'l') return toggleLarge();
   const isInPanel = (target?.closest('#moment, details') ?? null) !== null;
   const page = isInPanel ? undefined : PAGES[key];
-  if (page !== undefined) run.picture?.goBy(page);
+  if (page !== undefined) run.goBy(page);
   else if (target?.tagName !== 'BODY' && !(isInPanel && SIDEWAYS.has(key))) return;
   else if (!run.press(key)) return;
   event.preventDefault();
@@ -144,7 +133,10 @@ for (const type of ['mouseover', 'focusin']) {
 for (const type of ['mouseleave', 'focusout']) {
   moment.addEventListener(type, () => picture().pointAt(undefined));
 }
-element('filters').addEventListener('change', () => picture().show(chosen()));
+element('filters').addEventListener('change', () => {
+  run.showWhole(true);
+  picture().show(chosen());
+});
 browser.addEventListener('beforeprint', () => drawOnPaper(picture()));
 browser.addEventListener('afterprint', () => {
   element('paper').innerHTML = '';

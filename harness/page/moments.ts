@@ -10,6 +10,7 @@ export interface Moment {
 
 export interface ProcessNow {
   readonly life: Life;
+  readonly stands: EntryData['stands'];
   /** The fields of the process. `by` is the step that set the current value. */
   readonly fields: ReadonlyMap<string, Pick<Cell, 'value' | 'by'>>;
   readonly disk: ReadonlyMap<string, Cell>;
@@ -49,15 +50,16 @@ export class Moments {
 
   /** The moment after an entry. */
   after(index: number): Moment {
-    const kept = Math.floor(index / EVERY);
-    const state = this.#kept[kept]?.copy() ?? new State(this.#data.processes);
-    for (let i = kept * EVERY; i <= index; i++) state.apply(this.#data.entries[i] as EntryData);
+    const nth = Math.floor(index / EVERY);
+    const state = this.#kept[nth]?.copy() ?? new State(this.#data.processes);
+    for (let i = nth * EVERY; i <= index; i++) state.apply(this.#data.entries[i] as EntryData);
     return state;
   }
 }
 
-interface Standing extends ProcessNow {
+interface Kept extends ProcessNow {
   life: Life;
+  stands: EntryData['stands'];
   readonly fields: Map<string, Pick<Cell, 'value' | 'by'>>;
   readonly disk: Map<string, Cell>;
   readonly timers: Map<string, TimerNow>;
@@ -66,17 +68,17 @@ interface Standing extends ProcessNow {
 }
 
 class State implements Moment {
-  readonly processes: Map<string, Standing>;
+  readonly processes: Map<string, Kept>;
   readonly onTheWay: Map<number, number>;
 
   constructor(ids: readonly string[]) {
-    this.processes = new Map(ids.map((id) => [id, standing()]));
+    this.processes = new Map(ids.map((id) => [id, kept()]));
     this.onTheWay = new Map();
   }
 
   copy(): State {
     const copy = new State([]);
-    for (const [id, now] of this.processes) copy.processes.set(id, standing(now));
+    for (const [id, now] of this.processes) copy.processes.set(id, kept(now));
     for (const [sent, copies] of this.onTheWay) copy.onTheWay.set(sent, copies);
     return copy;
   }
@@ -84,6 +86,7 @@ class State implements Moment {
   apply(entry: EntryData): void {
     const { index, cause } = entry;
     const here = this.processes.get(entry.process);
+    if (here !== undefined) here.stands = entry.stands ?? here.stands;
     if (entry.kind === 'crash') here?.fields.clear();
     for (const [name, value] of entry.fields ?? []) here?.fields.set(name, { value, by: index });
     switch (entry.kind) {
@@ -147,9 +150,10 @@ class State implements Moment {
   }
 }
 
-function standing(like?: Standing): Standing {
+function kept(like?: Kept): Kept {
   return {
     life: like?.life ?? 'up',
+    stands: like?.stands,
     fields: new Map(like?.fields),
     disk: new Map(like?.disk),
     timers: new Map(like?.timers),
@@ -158,7 +162,7 @@ function standing(like?: Standing): Standing {
   };
 }
 
-function flush({ disk }: Standing): void {
+function flush({ disk }: Kept): void {
   for (const [key, cell] of disk) if (!cell.flushed) disk.set(key, { ...cell, flushed: true });
 }
 

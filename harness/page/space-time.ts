@@ -1,6 +1,9 @@
 import type { TraceData } from '../story/trace-data.ts';
+import { Board } from './board.ts';
 import { browser, type PageElement, type PageEvent, type ShadowRoot } from './dom.ts';
 import { spoken } from './draw.ts';
+import { drawGist } from './draw-gist.ts';
+import { FEWEST, Gist, MOST } from './gist.ts';
 import type { Filter } from './layout.ts';
 import { entryOf, Picture } from './picture.ts';
 import { ELEMENT_STYLE } from './style.ts';
@@ -14,6 +17,8 @@ interface Look {
   readonly label: string;
   /** How much larger than usual everything is. */
   readonly scale?: number;
+  /** It opens with the few events that decide, and the whole run is a click away. */
+  readonly hasGist?: boolean;
 }
 
 /**
@@ -25,6 +30,8 @@ export class SpaceTime extends browser.HTMLElement {
   #root: ShadowRoot | undefined;
   #sizes: { disconnect(): void } | undefined;
   #picture: Picture | undefined;
+  #board: Board | undefined;
+  #gist: Gist | undefined;
   #playing: number | undefined;
   #isSpeedChosen = false;
 
@@ -54,7 +61,7 @@ export class SpaceTime extends browser.HTMLElement {
   }
 
   /** Shows a run, in the place of what was shown before. */
-  show(data: TraceData, { filter, cursor, label, scale = 1 }: Look): void {
+  show(data: TraceData, { filter, cursor, label, scale = 1, hasGist = false }: Look): void {
     const showsPast = this.#picture?.showsPast === true;
     const [box, sheet, canvas] = [this.part('picture'), this.part('sheet'), this.part('canvas')];
     box.setAttribute('aria-label', `${label}, ${HOW_TO_GO}`);
@@ -69,7 +76,74 @@ export class SpaceTime extends browser.HTMLElement {
     const frame = { box, sheet, canvas, scale };
     this.#picture = new Picture(data, filter, cursor, frame, () => this.#moved());
     if (showsPast) this.#picture.showsPast = true;
-    this.#picture.drawNow();
+    this.#board = new Board(data);
+    this.#gist = hasGist ? new Gist(data, this.#picture.causes) : undefined;
+    this.part('gist').setAttribute('aria-label', `${label} ${HOW_TO_READ}`);
+    this.part('whole').hidden = !hasGist;
+    this.showWhole(!hasGist);
+  }
+
+  get isWhole(): boolean {
+    return this.part('gist').hidden;
+  }
+
+  /** Shows all events, or only those that decide. */
+  showWhole(wanted: boolean): void {
+    const isWhole = wanted || this.#gist === undefined;
+    const [shown, other] = isWhole ? ['picture', 'gist'] : ['gist', 'picture'];
+    const hasFocus = this.root.activeElement === this.part(other);
+    [this.part(shown).hidden, this.part(other).hidden] = [false, true];
+    this.part('whole').textContent = isWhole ? 'what decides' : 'whole run';
+    this.toggleAttribute('data-gist', !isWhole);
+    if (!isWhole) this.pause();
+    if (hasFocus) this.part(shown).focus();
+    this.#picture?.goTo(this.#picture.cursor);
+    this.#picture?.drawNow();
+    this.#drawGist();
+  }
+
+  /** As many beats as there's room for. */
+  #drawGist(): void {
+    if (this.isWhole || this.#gist === undefined || this.#board === undefined) return;
+    const box = this.part('gist');
+    for (let most = MOST; most >= FEWEST; most--) {
+      box.innerHTML = drawGist(this.#gist, this.#board, most);
+      if (box.scrollHeight <= box.clientHeight) break;
+    }
+    box.scrollTop = box.scrollHeight;
+    this.#markBeat();
+  }
+
+  get #beats(): readonly PageElement[] {
+    return [...this.part('gist').querySelectorAll('.beat')];
+  }
+
+  /** The beat that the cursor is in, if any. */
+  get #beat(): PageElement | undefined {
+    const cursor = String(this.#picture?.cursor);
+    return this.#beats.findLast(({ dataset }) => dataset['entries']?.split(' ').includes(cursor));
+  }
+
+  #markBeat(): void {
+    const now = this.#beat;
+    for (const each of this.#beats) each.classList.toggle('current', each === now);
+  }
+
+  /** Goes so many events on, or back. In the gist, those are its beats. */
+  goBy(steps: number): void {
+    const picture = this.#picture;
+    if (picture === undefined || this.isWhole) return picture?.goBy(steps);
+    const [beats, now] = [this.#beats, this.#beat];
+    const after = beats.findIndex((each) => Number(entryOf(each)) > picture.cursor);
+    const here =
+      now === undefined
+        ? (after < 0 ? beats.length : after) - Number(steps > 0)
+        : beats.indexOf(now);
+    const to = beats[Math.max(0, Math.min(beats.length - 1, here + steps))];
+    if (to === undefined || to === now) return;
+    picture.goTo(entryOf(to));
+    to.scrollIntoView({ block: 'nearest' });
+    this.say(to.innerText);
   }
 
   /** Sets aside what cannot have influenced the entry at the cursor, or shows it again. */
@@ -117,6 +191,9 @@ export class SpaceTime extends browser.HTMLElement {
     canvas.addEventListener('mouseleave', () => this.#picture?.pointAt(undefined));
     // Pointing redraws, and what is redrawn between press and release is never clicked.
     canvas.addEventListener('pointerdown', ({ target }) => this.#picture?.goTo(entryOf(target)));
+    this.part('gist').addEventListener('click', ({ target }) =>
+      this.#picture?.goTo(entryOf(target)),
+    );
     const scrolled = (): void => this.#picture?.redraw();
     this.part('picture').addEventListener('scroll', scrolled, { passive: true });
   }
@@ -124,6 +201,7 @@ export class SpaceTime extends browser.HTMLElement {
   /** It has got another size, be it its first. */
   protected resized(): void {
     this.#picture?.redraw();
+    this.#drawGist();
   }
 
   protected get root(): ShadowRoot {
@@ -142,6 +220,7 @@ export class SpaceTime extends browser.HTMLElement {
   play(): void {
     const picture = this.#picture;
     if (picture === undefined || this.isPlaying) return;
+    this.showWhole(true);
     if (picture.isAtLast) picture.goToFirst();
     let last: number | undefined;
     let due = 0;
@@ -184,7 +263,7 @@ export class SpaceTime extends browser.HTMLElement {
       this.root.activeElement?.blur();
       return;
     }
-    const isAtRun = target === this.part('picture') || target === this.part('seek');
+    const isAtRun = ['picture', 'gist', 'seek'].some((id) => target === this.part(id));
     // Who has just clicked a button may go on with the arrows.
     const isDone = (isAtRun || (target?.tagName === 'BUTTON' && key in STEPS)) && this.press(key);
     if (isDone) event.preventDefault();
@@ -196,6 +275,10 @@ export class SpaceTime extends browser.HTMLElement {
     const { cursor, data } = picture;
     const entry = data.entries[cursor];
     if (entry === undefined) return;
+    const board = this.#board?.at(cursor) ?? '';
+    this.part('board').innerHTML = board;
+    this.part('board').hidden = board === '';
+    this.#markBeat();
     const seek = this.part('seek');
     seek.value = String(cursor);
     seek.setAttribute('aria-valuetext', spoken(entry, data.marks));
@@ -210,25 +293,27 @@ type Acts = Readonly<Record<string, Act>>;
 
 /** Who goes somewhere does not want to be carried on. */
 const go =
-  (act: (picture: Picture) => void): Act =>
+  (act: (picture: Picture, shown: SpaceTime) => void): Act =>
   (shown) => {
     shown.pause();
     const { picture } = shown;
     if (picture === undefined) return;
     const before = picture.cursor;
-    act(picture);
-    shown.say(picture.cursor === before ? NO_FURTHER : '');
+    shown.say('');
+    act(picture, shown);
+    if (picture.cursor === before) shown.say(NO_FURTHER);
   };
 
 const ACTS = {
   first: go((picture) => picture.goToFirst()),
-  back: go((picture) => picture.goBy(-1)),
-  on: go((picture) => picture.goBy(1)),
+  back: go((_, shown) => shown.goBy(-1)),
+  on: go((_, shown) => shown.goBy(1)),
   last: go((picture) => picture.goToLast()),
   play: (shown) => (shown.isPlaying ? shown.pause() : shown.play()),
   'mark-before': go((picture) => picture.goToMark(-1)),
   'mark-after': go((picture) => picture.goToMark(1)),
   past: (shown) => shown.togglePast(),
+  whole: (shown) => shown.showWhole(!shown.isWhole),
 } satisfies Acts;
 const STEPS: Acts = {
   ArrowLeft: ACTS.back,
@@ -243,6 +328,7 @@ const LETTERS: Acts = {
   m: ACTS['mark-after'],
   M: ACTS['mark-before'],
   p: ACTS.past,
+  w: ACTS.whole,
   ' ': ACTS.play,
 };
 /** What buttons, lists and sliders understand by themselves. */
@@ -250,13 +336,19 @@ const NATIVE = new Set([...Object.keys(STEPS), ' ', 'Enter']);
 const HOW_TO_GO =
   'time downwards. Arrow keys step, space plays, c goes to the cause, m to the next mark, p shows the past, escape leaves.';
 
+const HOW_TO_READ = 'The events that decide. Arrow keys step, w shows the whole run.';
+
 /** Entries a second; the slowest that comes to the end in time, unless somebody chooses. */
 const SPEEDS = [3, 12, 60] as const;
 const LONGEST_S = 60;
 
 const PICTURE = `
+<div id="views">
+<div id="board" role="group" aria-label="Everybody's state" hidden></div>
+<div id="gist" tabindex="0" role="group" hidden></div>
 <div id="picture" tabindex="0" role="application" aria-roledescription="space-time diagram">
 <div id="sheet"><svg id="canvas" xmlns="http://www.w3.org/2000/svg"></svg></div>
+</div>
 </div>
 `;
 const PAST_ONLY = 'Set aside: what cannot have influenced this entry.';
@@ -273,6 +365,7 @@ const CONTROLS = `
 <output id="where" for="seek"></output>
 <button type="button" id="mark-before" data-act="mark-before" aria-label="Mark before" title="Mark before (M)">◀ ✗</button>
 <button type="button" id="mark-after" data-act="mark-after" aria-label="Next mark" title="Next mark (m)">✗ ▶</button>
+<button type="button" id="whole" data-act="whole" title="All events, or only those that decide (w)" hidden></button>
 <button type="button" id="past" data-act="past" aria-pressed="false" title="Set aside what cannot have influenced the entry at the cursor (p)">its past only</button>
 <select id="speed" aria-label="Entries a second">
 ${SPEEDS.map((speed, i) => `<option value="${speed}">${['slow', 'fast', 'very fast'][i]}</option>`).join('')}

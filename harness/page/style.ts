@@ -1,3 +1,5 @@
+import { TONES } from './shapes.ts';
+
 /** The style of a run's picture, in light mode, in dark mode and on paper. Message colours from Okabe and Ito. */
 const PICTURE_STYLE = `
 :root, :host {
@@ -77,9 +79,75 @@ input[type='range'] { accent-color: var(--accent); min-width: 60px; }
 :focus-visible { outline: 3px solid var(--accent); outline-offset: 1px; }
 `;
 
+/** Everybody's state, and the gist. Their sizes follow the font's. */
+const BOARD_STYLE = `${TONES}
+#board { flex: none; max-height: 45%; overflow: auto; padding: 0.25em 0.6em; border-bottom: 1px solid var(--rule); background: var(--panel); }
+#board table { border-spacing: 0.2em 0.1em; }
+#board th { font-weight: 650; }
+#board th[scope='row'] { padding-right: 0.3em; text-align: left; }
+#board :is(th[scope='col'], .legend) { color: var(--faint); font-size: 0.88em; font-weight: normal; vertical-align: bottom; }
+#board td:not(.is, .legend) { text-align: center; white-space: nowrap; }
+#board .is { padding-right: 0.5em; }
+#board .down .token { opacity: 0.6; }
+#board small b { color: var(--bad); }
+#views small { color: var(--faint); font-size: 0.9em; }
+#views .sign { width: 1.3em; margin-right: 0.25em; stroke-width: 4; vertical-align: -0.05em; }
+ins { padding: 0.1em 0.2em; border-radius: 0.3em; background: var(--changed); text-decoration: none; box-decoration-break: clone; }
+ins:has(.token) { display: inline-block; padding: 0 0.1em; box-shadow: 0 0.14em var(--ink); }
+del { position: relative; display: inline-block; text-decoration: none; }
+del .token { opacity: 0.65; }
+del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var(--bad); content: ''; rotate: -20deg; }
+.token { position: relative; display: inline-block; min-width: 1.9em; margin: 0.08em 0.05em; padding: 0.15em 0.5em; color: var(--word); font-weight: 650; text-align: center; white-space: nowrap; }
+.token.burst { padding: 0.2em 0.75em; }
+.token svg { position: absolute; inset: 0; width: 100%; height: 100%; }
+.token svg * { stroke-width: 1.3; vector-effect: non-scaling-stroke; }
+.token span { position: relative; }
+.token sub { margin-left: 0.1em; font-size: 0.8em; line-height: 0; vertical-align: -0.15em; }
+#gist { position: relative; flex: 1 1 0; min-width: 0; min-height: 120px; overflow: auto; background: var(--paper); }
+#gist:focus-visible { outline-offset: -3px; }
+#gist ol { padding: 0; list-style: none; }
+#gist :is(li, header) { display: grid; grid-template-columns: 5.2em minmax(0, 1fr); padding-right: 0.5em; --back: var(--paper); background: var(--back); }
+#gist header { position: sticky; top: 0; z-index: 1; padding-block: 0.25em; }
+#gist header div { display: flex; }
+#gist header b { flex: 1 1 0; min-width: 0; overflow-wrap: anywhere; text-align: center; }
+#gist time { padding: 0.15em 0.4em 0 0; color: var(--faint); font-variant-numeric: tabular-nums; text-align: right; white-space: nowrap; }
+#gist :is(time b, strong) { color: var(--bad); }
+#gist li > div { position: relative; grid-column: 2; padding: 0.12em 0; }
+#gist .beat { cursor: pointer; }
+#gist .marked { --back: var(--bad-paper); }
+#gist .current { box-shadow: inset 0.25em 0 var(--accent); }
+#gist .life { position: absolute; inset-block: 0; border-left: 1px solid var(--faint); opacity: 0.55; }
+#gist p { position: relative; display: flex; }
+#gist p > span { flex: none; max-width: 100%; margin-left: -0.3em; padding: 0 0.3em; background: var(--back); overflow-wrap: anywhere; }
+#gist .fold { color: var(--faint); }
+#gist .fold p { font-size: 0.85em; line-height: 1.15; }
+#gist .network { border-bottom: 1px dashed; color: var(--c5); font-weight: 600; }
+#gist .arrow { height: 0.7em; color: var(--accent); }
+#gist .arrow.lost { color: var(--bad); }
+#gist .arrow i { position: absolute; top: 50%; translate: 0 -50%; }
+#gist .shaft { border-top: 0.13em solid; }
+#gist .arrow:not(.arrives) .shaft { border-top-style: dashed; }
+#gist .dot { margin-left: -0.25em; border: 0.27em solid; border-radius: 50%; }
+#gist .tip { border: solid transparent; border-width: 0.35em 0; }
+#gist .tip.right { margin-left: -0.7em; border-left: 0.7em solid currentColor; }
+#gist .tip.left { border-right: 0.7em solid currentColor; }
+.heard { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+#views { display: flex; flex: 1 1 0; flex-direction: column; min-height: 120px; font-size: calc(13px * var(--scale, 1)); line-height: 1.25; }
+@container (min-width: 900px) {
+  :host([data-gist]) #views { flex-direction: row-reverse; font-size: calc(15px * var(--scale, 1)); }
+  :host([data-gist]) #board small { display: block; margin-bottom: 0.4em; }
+  :host([data-gist]) #board { max-width: 46%; max-height: none; border-bottom: 0; border-left: 1px solid var(--rule); }
+}
+:host([data-gist]) #controls :is([data-act='first'], [data-act='last'], #play, #past, #speed, #mark-before, #mark-after) { display: none; }
+@container (max-width: 480px) {
+  :host([data-gist]) :is(#controls #where, #board .also) { display: none; }
+  #gist :is(li, header) { grid-template-columns: 4.4em minmax(0, 1fr); }
+}
+`;
+
 /** The style inside `<space-time>`. */
-export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}
-:host { display: flex; flex-direction: column; min-height: 0; color: var(--ink); }
+export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
+:host { display: flex; flex-direction: column; min-height: 0; color: var(--ink); container-type: inline-size; }
 [hidden] { display: none !important; }
 * { box-sizing: border-box; margin: 0; }
 #picture { flex: 1 1 0; min-height: 120px; overflow: auto; position: relative; background: var(--paper); }
@@ -88,6 +156,7 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}
 #canvas { position: sticky; top: 0; display: block; font-size: 12px; }
 #controls { flex: none; display: flex; flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--rule); background: var(--panel); }
 /* For a projector: the keys do the same as the controls. */
+:host(.large) { --scale: 1.35; }
 :host(.large) #controls { display: none; }
 #said { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 #seek { flex: 1 1 120px; }
@@ -105,7 +174,7 @@ body {
 }
 header { padding: 10px 16px 8px; border-bottom: 1px solid var(--rule); }
 h1 { font-size: 16px; margin: 0; }
-#sentence { margin: 2px 0 6px; max-width: 110ch; max-height: 5.6em; overflow: auto; }
+#sentence { margin: 2px 0 6px; max-width: 150ch; }
 #promise { margin: 2px 0; font-weight: 650; }
 .large main { grid-template-columns: minmax(0, 1fr); }
 .large :is(#extras, #moment, h1) { display: none; }
@@ -121,6 +190,8 @@ legend { float: left; min-width: 6.5em; color: var(--faint); padding: 0; }
 label { white-space: nowrap; display: inline-flex; align-items: center; gap: 5px; }
 .sample { width: 18px; height: 3px; background: currentColor; }
 main { display: grid; grid-template-columns: minmax(0, 1fr) minmax(260px, 340px); min-height: 0; }
+main:has([data-gist]) { grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
+main:has([data-gist]) #moment { display: none; }
 #moment { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; padding: 10px 14px; background: var(--panel); border-left: 1px solid var(--rule); overflow-wrap: anywhere; }
 h2 { font-size: 14px; margin: 0; }
 h3 { font-size: 13px; margin: 8px 0 2px; }
@@ -150,11 +221,15 @@ mark { background: var(--changed); color: inherit; border-radius: 2px; padding: 
   #moment { border-left: 0; border-top: 1px solid var(--rule); grid-template: minmax(0, 1fr) / 1fr 1fr; gap: 12px; }
   #entry { height: auto; border: 0; }
 }
+/* In a low window, or with large letters, the page scrolls. */
+@media (max-height: 560px) {
+  body { grid-template-rows: auto 560px; height: auto; }
+}
 @media print {
   html, body { height: auto; display: block; }
   main { display: block; }
   space-time { display: none; }
-  #paper, #moment, #now, #entry, #sentence { display: block; overflow: visible; max-height: none; height: auto; }
+  main:has([data-gist]) #moment, #paper, #moment, #now, #entry, #sentence { display: block; overflow: visible; max-height: none; height: auto; }
   #paper svg { display: block; width: 100%; height: auto; break-inside: avoid; font-size: 12px; }
   #moment { border: 0; }
   #now { columns: 3; }

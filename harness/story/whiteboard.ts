@@ -1,3 +1,5 @@
+import { STEPS, type Trace, type TraceEvent } from '../world/trace.ts';
+
 /** How an exercise looks when somebody explains it at a whiteboard. */
 export interface Whiteboard<Message extends { readonly type: string }> {
   /** A message as a sentence of its protocol: `append after entry 2 of term 4: nothing new`. */
@@ -6,7 +8,80 @@ export interface Whiteboard<Message extends { readonly type: string }> {
   };
   /** What a process does when this timer runs out: `stops waiting`. */
   readonly timeouts?: (timer: string) => string | undefined;
+  /** A process after one of its events. Undefined if that changed nothing. If it throws, that's the same. */
+  readonly stands?: (seen: Seen<Message>) => Standing | undefined;
+  /** What tokens mean: `entries, with their terms. ✓ committed` */
+  readonly legend?: string;
 }
 
 /** A whiteboard whose types nobody needs any more. */
 export type AnyWhiteboard = Whiteboard<never>;
+
+export interface Seen<Message> {
+  /** Only those that the stub gives can be relied on. People choose the others themselves. */
+  readonly fields: Readonly<Record<string, never>>;
+  /** The event, if it's a message that it sends, or one that it gets, or a note. */
+  readonly sent: Message | undefined;
+  readonly got: Message | undefined;
+  readonly noted: Readonly<Record<string, unknown>>;
+  readonly before: Standing;
+}
+
+/** A process at the whiteboard. */
+export interface Standing {
+  /** `follower in term 4` */
+  readonly is: string;
+  /** In small letters. It's no news if only this changes. */
+  readonly also?: string;
+  /** It wears a crown. */
+  readonly leads?: boolean;
+  readonly has?: readonly Token[];
+}
+
+/** A value that a process has. */
+export interface Token {
+  readonly value: string;
+  /** Its term, its ballot or its version. */
+  readonly small?: string | number;
+  /** Its column, such as its index in a log. Without one, a process has only one token. */
+  readonly place?: number | string;
+  /** The process knows that it's final. */
+  readonly isSure?: boolean;
+}
+
+/** The processes whose standing an entry has changed, by its index. */
+export function standingsIn(trace: Trace): ReadonlyMap<number, Standing> {
+  const { stands } = trace as Trace & AnyWhiteboard;
+  const changed = new Map<number, Standing>();
+  const fields = new Map<string, Seen<never>['fields']>();
+  const now = new Map<string, Standing>();
+  for (const event of stands === undefined ? [] : trace.events) {
+    const { index, kind, process } = event;
+    const after = STEPS.has(kind) ? trace.changes?.get(index)?.after : undefined;
+    if (after !== undefined) fields.set(process, Object.fromEntries(after) as never);
+    const before = now.get(process) ?? { is: '' };
+    try {
+      const next = stands?.({ fields: fields.get(process) ?? {}, ...partsOf(event), before });
+      const standing = next && { ...next, has: next.has?.slice(-MOST_TOKENS) ?? [] };
+      const text = JSON.stringify(standing ?? before);
+      if (standing === undefined || text === JSON.stringify(before) || /undefined/.test(text))
+        continue;
+      now.set(process, standing);
+      changed.set(index, JSON.parse(text) as Standing);
+    } catch {
+      // The fields are an attendee's, so anything may be in them.
+    }
+  }
+  return changed;
+}
+
+function partsOf(event: TraceEvent): Pick<Seen<never>, 'sent' | 'got' | 'noted'> {
+  return {
+    sent: event.kind === 'send' ? (event.message as never) : undefined,
+    got: event.kind === 'deliver' ? (event.message as never) : undefined,
+    noted: event.kind === 'note' ? { ...(event.about as object) } : {},
+  };
+}
+
+/** Of a longer log, only the end is drawn. */
+export const MOST_TOKENS = 8;

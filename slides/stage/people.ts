@@ -1,3 +1,4 @@
+import { CROWN } from '../../harness/page/shapes.ts';
 import { escape } from '../../harness/story/escape.ts';
 import type { Standing } from '../storyboard.ts';
 import { gap, token, wordOf } from './tokens.ts';
@@ -73,4 +74,3 @@ export function order({ stop, now, isThere }: View, places: readonly Place[]): s
 const PERSON = '<circle cy="-25" r="11"/><path d="M-22 5a22 18 0 0 1 44 0z"/>';
 const CLOCK = '<g class="clock"><circle cy="-11" r="19"/><path d="M0 -23v12h9"/></g>';
 const SERVER = '<path d="M-20 -26v26a20 6 0 0 0 40 0v-26a20 6 0 0 0 -40 0z"/>';
-export const CROWN = '<path class="crown" d="M-26 4l-4 -30l14 12l12 -20l12 20l14 -12l-4 30z"/>';

@@ -1,15 +1,11 @@
+import { TONES } from '../../harness/page/shapes.ts';
+
 /** Each shape has a tone of its own. Everything else has the colours of the deck. */
-export const STAGE_STYLE = `
-:host, :root { --cool: #174a7c; --cool-ground: #dbe9f8; --warm: #8a3200; --warm-ground: #ffa54a; }
-@media (prefers-color-scheme: dark) { :host, :root { --cool: #a9cbf2; --cool-ground: #1d3048; --warm: #ffb061; --warm-ground: #ffb061; } }
+export const STAGE_STYLE = `${TONES}
 svg { font: 600 30px var(--prose); fill: var(--ink); stroke-width: 4; }
 #tip { fill: context-stroke; }
 
-.token, .disc { --tone: var(--cool); --fill: var(--cool-ground); --word: var(--cool); }
-.burst { --tone: var(--warm); --fill: var(--warm-ground); --word: #2b1000; }
-.box { --tone: var(--ink); --fill: var(--ground); --word: var(--ink); }
 .question { --tone: var(--quiet); --fill: var(--ground); --word: var(--ink); }
-.token :is(circle, path, rect) { fill: var(--fill); stroke: var(--tone); stroke-linejoin: round; }
 .token text { fill: var(--word); font-weight: 700; text-anchor: middle; }
 .token .detail { font-size: 28px; font-weight: 600; }
 .taken :is(circle, path, rect) { stroke-width: 8; }
@@ -21,7 +17,6 @@ svg { font: 600 30px var(--prose); fill: var(--ink); stroke-width: 4; }
 .floor { fill: none; stroke: var(--quiet); stroke-width: 3; stroke-dasharray: 7 7; opacity: 0.5; }
 
 .head text { font-size: 32px; }
-.crown { fill: var(--warm-ground); stroke: var(--warm); stroke-linejoin: round; }
 .server :is(path, ellipse) { fill: var(--panel); stroke: var(--quiet); stroke-width: 3; }
 .server.shared :is(path, ellipse) { stroke: var(--accent); stroke-width: 7; }
 .life { stroke: var(--line); }

@@ -1,3 +1,4 @@
+import { OUTLINES, type Shape } from '../../harness/page/shapes.ts';
 import { escape } from '../../harness/story/escape.ts';
 import type { Cast } from '../storyboard.ts';
 
@@ -25,7 +26,7 @@ export function gap(x: number, y: number, r: number, sign = '', look = ''): stri
 }
 
 /** A ballot like 1.p2 has the shape of its proposer. */
-export function shapeOf({ shapes }: Cast, value: string): keyof typeof OUTLINES {
+export function shapeOf({ shapes }: Cast, value: string): Shape {
   if (/^(\w\d)?\?$/.test(value)) return 'question';
   const word = wordOf(value);
   return shapes[word] ?? shapes[word.split('.')[1] ?? ''] ?? 'disc';
@@ -39,24 +40,4 @@ export function entriesOf(has: string | undefined): readonly string[] {
 /** A value without its second word. */
 export function wordOf(value: string): string {
   return value.split(' ')[0] ?? '';
-}
-
-const OUTLINES = {
-  disc: circle,
-  question: circle,
-  box(r: number): string {
-    const half = 0.9 * r;
-    return `<rect x="${-half}" y="${-half}" width="${2 * half}" height="${2 * half}" rx="6"/>`;
-  },
-  burst(r: number): string {
-    const points = Array.from({ length: 24 }, (_, i) => {
-      const [turn, far] = [(i * Math.PI) / 12, r * (i % 2 === 0 ? 1.06 : 0.91)];
-      return `${(far * Math.sin(turn)).toFixed(1)} ${(-far * Math.cos(turn)).toFixed(1)}`;
-    });
-    return `<path d="M${points.join('L')}Z"/>`;
-  },
-};
-
-function circle(r: number): string {
-  return `<circle r="${r}"/>`;
 }

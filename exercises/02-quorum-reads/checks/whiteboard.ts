@@ -1,4 +1,5 @@
 import { show, type Whiteboard } from '#harness';
+import { replicaOf, VERSIONS } from '../../shared/whiteboards.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message } from '../quorum-reads.ts';
 
@@ -12,4 +13,6 @@ export const quorumReads: Whiteboard<Message> = {
       `#${request} store ${key} = ${show(value)}, ${nameOf(version)}`,
     stored: ({ request, key }) => `#${request} stored ${key}`,
   },
+  stands: replicaOf,
+  legend: VERSIONS,
 };

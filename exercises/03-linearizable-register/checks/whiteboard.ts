@@ -1,4 +1,5 @@
 import { show, type Whiteboard } from '#harness';
+import { replicaOf, VERSIONS } from '../../shared/whiteboards.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message } from '../linearizable-register.ts';
 
@@ -10,4 +11,6 @@ export const register: Whiteboard<Message> = {
     store: ({ request, value, version }) => `#${request} store ${show(value)}, ${nameOf(version)}`,
     stored: ({ request }) => `#${request} stored`,
   },
+  stands: replicaOf,
+  legend: VERSIONS,
 };

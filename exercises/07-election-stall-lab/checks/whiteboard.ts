@@ -1,4 +1,5 @@
 import type { Whiteboard } from '#harness';
+import { raftVoter, VOTES } from '../../shared/whiteboards.ts';
 import type { Message, PreVote, RequestVote } from '../election-stall-lab.ts';
 
 const log = ({ lastLogIndex, lastLogTerm }: RequestVote | PreVote) =>
@@ -17,4 +18,10 @@ export const election: Whiteboard<Message> = {
     AppendEntriesReply: ({ term }) => `fine, in ${term}`,
     TimeoutNow: ({ term }) => `take over from ${term}`,
   },
+  stands(seen) {
+    const [voter, { leaderHeardAt }] = [raftVoter(seen), seen.fields];
+    const heard = leaderHeardAt === undefined ? '' : `, heard a leader at ${leaderHeardAt}`;
+    return voter && { ...voter, also: voter.also + heard };
+  },
+  legend: VOTES,
 };

@@ -1,4 +1,5 @@
 import { show, type Whiteboard } from '#harness';
+import { replicaOf, VERSIONS } from '../../shared/whiteboards.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message, Versioned } from '../cap-lab.ts';
 
@@ -12,4 +13,6 @@ export const register: Whiteboard<Message> = {
     store: (message) => `store ${held(message)}`,
     stored: () => 'stored',
   },
+  stands: replicaOf,
+  legend: VERSIONS,
 };

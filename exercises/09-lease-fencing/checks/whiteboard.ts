@@ -26,4 +26,27 @@ export const office: Whiteboard<Message> = {
     written: () => 'written',
     refused: ({ token }) => `refuse ${token}`,
   },
+  stands({ fields, sent, before }) {
+    const { lock, balance, token } = fields as Partial<{
+      lock: Lock;
+      balance: number;
+      token: number;
+    }>;
+    if (token !== undefined) {
+      const has = token === 0 ? [] : [{ value: String(token) }];
+      return { is: token === 0 ? 'has no lease' : 'holds the lease', leads: token > 0, has };
+    }
+    if (balance !== undefined) {
+      const admits = sent?.type === 'balance' || sent?.type === 'written';
+      return {
+        is: `balance ${balance}`,
+        has: admits ? [{ value: String(sent.token) }] : (before.has ?? []),
+      };
+    }
+    if (!('conflicts' in fields)) return undefined;
+    if (lock === undefined) return { is: 'no lock' };
+    const is = lock.holder === '' ? 'lock is free' : `${lock.holder} until ${lock.until}`;
+    return { is, has: [{ value: String(lock.token) }] };
+  },
+  legend: 'its token, or the last one that it let in',
 };

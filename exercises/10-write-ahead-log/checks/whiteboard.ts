@@ -12,6 +12,15 @@ export const writeAheadLog: Whiteboard<Message> = {
     rewind: ({ to }) => `go back to ${entries(to)}`,
     rewound: ({ to }) => `back to ${entries(to)}`,
   },
+  stands({ fields }) {
+    const { 'log.entries': log, isDamaged } = fields as Partial<{
+      'log.entries': string[];
+      isDamaged: boolean;
+    }>;
+    const has = log?.map((entry, i) => ({ place: i + 1, value: named(entry) }));
+    return has && { is: isDamaged ? 'damaged' : '', has };
+  },
+  legend: 'the entries that count',
 };
 
 function entries(count: number): string {

@@ -1,5 +1,6 @@
 import { show, type Whiteboard } from '#harness';
-import type { AnyMessage } from './messages.ts';
+import { raftRole } from '../../shared/whiteboards.ts';
+import type { AnyMessage, Logged } from './messages.ts';
 import { TIMERS } from './server.ts';
 
 const TIMEOUTS: Readonly<Record<string, string>> = {
@@ -32,4 +33,18 @@ export const stillTheLeader: Whiteboard<AnyMessage> = {
       `term ${term}: ${success ? 'same up to' : 'go back to'} ${matchIndex}`,
   },
   timeouts: (timer) => TIMEOUTS[timer],
+  stands(seen) {
+    const role = raftRole(seen);
+    const { log = [], commitIndex = 0, lastApplied, value } = seen.fields;
+    const has = log.map((entry: Logged, i) => {
+      return {
+        place: i + 1,
+        value: entry.value ?? '–',
+        small: entry.term,
+        isSure: i < commitIndex,
+      };
+    });
+    return role && { ...role, also: `applied ${lastApplied}: ${show(value)}`, has };
+  },
+  legend: 'entries, with their terms. ✓ committed',
 };

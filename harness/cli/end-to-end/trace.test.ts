@@ -47,9 +47,10 @@ function data(marks: readonly number[] = []): TraceData {
   return traceData(gossip(simulate({ processes: cities })).trace, marks);
 }
 
+const checkout = copiedCheckout();
+afterAll(() => checkout.remove());
+
 describe('npm run trace', () => {
-  const checkout = copiedCheckout();
-  afterAll(() => checkout.remove());
   const page = join(checkout.root, '.kata/trace.html');
 
   test('draws the run that breaks a promise, and prints where the page is', () => {
@@ -119,18 +120,54 @@ describe('the page', () => {
       expect(seen.events).toBeGreaterThan(5);
     });
 
-    test('shows a room the promise, and only what led to the last mark', async () => {
-      const run = data([6, 14]);
-      const { large, again } = await look<{ large: string[]; again: number }>(
-        run,
-        `const press = () => shadow.getElementById('picture').dispatchEvent(new KeyboardEvent('keydown', { key: 'l', bubbles: true, composed: true }));
-        press();
-        const large = [...shadow.querySelectorAll('#canvas .event')].map(({ id }) => id.slice(1));
-        press();
-        return { large, again: shadow.querySelectorAll('#canvas .event').length };`,
+    test('opens with what decides, steps through that, and has large letters for a room', async () => {
+      const { beats, said, sizes } = await look<{ beats: number; said: string; sizes: number[] }>(
+        data([6, 14]),
+        `const gist = shadow.getElementById('gist');
+        const press = (key) => (gist.hidden ? shadow.getElementById('picture') : gist).dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true }));
+        const size = () => parseFloat(getComputedStyle(gist).fontSize);
+        press('w');
+        press('ArrowUp');
+        const [said, small] = [shadow.getElementById('said').textContent, size()];
+        press('l');
+        return { beats: gist.querySelectorAll('.beat').length, said, sizes: [small, size()] };`,
       );
-      expect(large.length).toBeGreaterThan(0);
-      expect(again).toBeGreaterThan(large.length);
+      expect(beats).toBeGreaterThan(1);
+      expect(said).toMatch(/ms:\s+athens hears/);
+      expect(sizes[1]).toBeGreaterThan(sizes[0] as number);
+    });
+
+    test('at any size, no words of a real failure overlap or are cut off', async () => {
+      checkout.told('mistake', '11', 'commits more than it has checked');
+      checkout.told('trace', '11', '--from', '.kata/mistake', '--only', 'committed');
+      const page = await browser.newPage();
+      for (const [width, height] of [
+        [1280, 720],
+        [1024, 768],
+        [390, 844],
+        [640, 360],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        await page.goto(pathToFileURL(join(checkout.root, '.kata/trace.html')).href);
+        const boxes = await page.evaluate<
+          readonly Record<'left' | 'right' | 'top' | 'bottom', number>[]
+        >(
+          `[...document.getElementById('run').shadowRoot.querySelectorAll('#gist p > span, #gist .arrow, #board td, #board th')].map((each) => each.getBoundingClientRect().toJSON())`,
+        );
+        const overlapping = boxes.filter((a) =>
+          boxes.some(
+            (b) =>
+              a !== b &&
+              Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+              Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1,
+          ),
+        );
+        expect(boxes.length).toBeGreaterThan(20);
+        expect([overlapping, boxes.filter(({ left, right }) => left < 0 || right > width)]).toEqual(
+          [[], []],
+        );
+      }
+      await page.close();
     });
 
     test('pointing at an entry highlights its chain of causes, until the pointer leaves', async () => {
@@ -261,7 +298,7 @@ async function look<Found>(
   return looked as Found;
 }
 
-/** Opens a page, presses keys (at once: nobody waits for the next picture), and tells what was seen. */
+/** Opens a page and its whole run, presses keys (at once: nobody waits for the next picture), and tells what was seen. */
 async function browse(
   run: TraceData,
   keys: readonly string[],
@@ -278,6 +315,7 @@ async function browse(
   const seen = await page.evaluate<Omit<Seen, 'problems'>>(`(() => {
     const shadow = document.getElementById('run').shadowRoot;
     const openedMs = document.body.offsetHeight && performance.now();
+    shadow.getElementById('whole').click();
     const at = ${JSON.stringify(keys)}.map((key) => {
       if (key !== '') shadow.getElementById('picture').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true }));
       return Number(shadow.getElementById('seek').value);

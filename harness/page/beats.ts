@@ -1,0 +1,141 @@
+import type { EntryData, TraceData } from '../story/trace-data.ts';
+import type { Standing } from '../story/whiteboard.ts';
+import { stepOf } from './layout.ts';
+
+/** One thing that happens, as somebody would tell it: a message to several servers, a crash and its restart. */
+export interface Beat {
+  /** The `type` of a message, or else its words. */
+  readonly type: string;
+  words: string;
+  /** Without any, it's no message. */
+  from: readonly string[];
+  /** Who gets it or does it. Without any, it's the network. */
+  to: readonly string[];
+  readonly fate: 'arrives' | 'lost' | 'on its way';
+  readonly at: number;
+  /** When it was sent, if other things happened meanwhile. */
+  readonly sentAt?: number | undefined;
+  /** The same may happen several times in a row. */
+  times: number;
+  /** The indexes of its entries, and of the send that it's about. */
+  readonly entries: number[];
+  readonly steps: Step[];
+}
+
+/** What a process did in one handler. */
+export interface Step {
+  readonly first: EntryData;
+  readonly effects: EntryData[];
+  readonly before: Standing | undefined;
+  after: Standing | undefined;
+}
+
+/** The beats of a run, up to the step of an entry. Messages that never arrive only count if a `watched` step sent them. */
+export function beatsOf(
+  { entries }: TraceData,
+  last: number,
+  watched: ReadonlySet<number>,
+): readonly Beat[] {
+  const beyond = entries.findIndex((it) => it.index > last && stepOf(it) === it.index);
+  const told = beyond < 0 ? entries : entries.slice(0, beyond);
+  const ended = new Set(told.filter(isEnd).map(({ cause }) => cause));
+  const standings = new Map<string, Standing | undefined>();
+  const steps = new Map<number, readonly [Step, Beat]>();
+  const beats: Beat[] = [];
+  for (const entry of told) {
+    const { index, process, kind } = entry;
+    if (kind === 'duplicate') continue;
+    const before = standings.get(process);
+    if (entry.stands !== undefined) standings.set(process, entry.stands);
+    const [step, own] = steps.get(stepOf(entry)) ?? [];
+    if (step === undefined || own === undefined) {
+      const next: Step = { first: entry, effects: [], before, after: standings.get(process) };
+      const beat = { ...beatOf(entry, entries), steps: kind === 'lose' ? [] : [next] };
+      steps.set(index, [next, beat]);
+      beats.push(beat);
+      continue;
+    }
+    step.effects.push(entry);
+    step.after = standings.get(process);
+    if (kind !== 'send') own.entries.push(index);
+    else if (!ended.has(index) && watched.has(step.first.index)) beats.push(beatOf(entry, entries));
+  }
+  return joined(beats.filter((beat) => !isIdle(beat, watched)));
+}
+
+function isEnd({ kind }: EntryData): boolean {
+  return kind === 'deliver' || kind === 'lose';
+}
+
+/** A start without a deed, or a script's step that only sends a message. */
+function isIdle({ steps: [step] }: Beat, watched: ReadonlySet<number>): boolean {
+  if (step === undefined || watched.has(step.first.index)) return false;
+  const { first, effects } = step;
+  if (first.kind === 'start')
+    return !effects.some(({ kind }) => kind === 'send' || kind === 'note');
+  return first.kind === 'step' && first.words.startsWith('sends ');
+}
+
+function beatOf(entry: EntryData, entries: readonly EntryData[]): Beat {
+  const { index, at, kind, process, words } = entry;
+  const sent = isEnd(entry) ? entries[entry.cause ?? -1] : entry;
+  const beat = { at, times: 1, steps: [], entries: [index] };
+  if (sent?.kind !== 'send') {
+    const to = kind === 'cut' || kind === 'heal' ? [] : [process];
+    return { ...beat, type: words, words, from: [], to, fate: 'arrives' };
+  }
+  const isOvertaken = entries
+    .slice(sent.index, Math.min(index, sent.index + FAR))
+    .some((it) => it.at > sent.at && it.at < at && it.process === sent.process);
+  return {
+    ...beat,
+    entries: [sent.index, index],
+    type: sent.type,
+    words: sent.label,
+    from: [sent.process],
+    to: [sent.to],
+    fate: kind === 'send' ? 'on its way' : kind === 'lose' ? 'lost' : 'arrives',
+    sentAt: isOvertaken || at - sent.at > LATE_MS ? sent.at : undefined,
+  };
+}
+
+/** Neighbours become one if they say the same. */
+function joined(beats: readonly Beat[]): readonly Beat[] {
+  const all: Beat[] = [];
+  for (const beat of beats) {
+    const last = all.at(-1);
+    if (last !== undefined && joins(last, beat)) {
+      last.entries.push(...beat.entries);
+      last.steps.push(...beat.steps);
+    } else all.push(beat);
+  }
+  return all;
+}
+
+/** Changes the first one if it can stand for both. */
+function joins(first: Beat, next: Beat): boolean {
+  const [isFrom, isTo] = [
+    first.from.join() === next.from.join(),
+    first.to.join() === next.to.join(),
+  ];
+  const isSoon = next.at - first.at <= LATE_MS;
+  if (isTo && isSoon && first.words === 'crashes' && next.words === 'restarts') {
+    first.words = 'crashes and restarts';
+    return true;
+  }
+  if (first.words !== next.words || first.fate !== next.fate) return false;
+  const isNew = (side: 'from' | 'to') =>
+    isSoon && first[side].length < MOST_JOINED && !first[side].includes(next[side][0] ?? '');
+  if (isFrom && isTo) first.times++;
+  else if (first.times > 1 || first.sentAt !== next.sentAt) return false;
+  else if (isFrom && isNew('to')) first.to = [...first.to, ...next.to];
+  else if (isTo && isNew('from')) first.from = [...first.from, ...next.from];
+  else return false;
+  return true;
+}
+
+/** A calm network takes 10 ms. */
+const LATE_MS = 30;
+/** In entries. */
+const FAR = 200;
+const MOST_JOINED = 5;

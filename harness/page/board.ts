@@ -1,0 +1,126 @@
+import { escape } from '../story/escape.ts';
+import type { EntryData, TraceData } from '../story/trace-data.ts';
+import { MOST_TOKENS, type Standing, type Token } from '../story/whiteboard.ts';
+import { shorten } from '../story/wrap.ts';
+import { stepOf } from './layout.ts';
+import { Moments } from './moments.ts';
+import { CROWN, OUTLINES, type Shape } from './shapes.ts';
+
+/** Everybody's state, as at a whiteboard. */
+export class Board {
+  readonly #data: TraceData;
+  readonly #moments: Moments;
+  /** For each group of rivals: all that were ever in it, the first one first. */
+  readonly #rivals = new Map<unknown, string[]>();
+
+  /** The processes that use timers. */
+  readonly #timed: ReadonlySet<string>;
+
+  constructor(data: TraceData) {
+    this.#timed = new Set(
+      data.entries.flatMap((it) => (it.kind === 'timer-set' ? it.process : [])),
+    );
+    this.#data = data;
+    this.#moments = new Moments(data);
+    for (const token of data.entries.flatMap(({ stands }) => stands?.has ?? [])) {
+      const [group, name] = rivalOf(token);
+      const rivals = this.#rivals.get(group) ?? [];
+      if (!rivals.includes(name)) this.#rivals.set(group, [...rivals, name]);
+    }
+  }
+
+  /** A table for the moment after an entry, in which the changes of its step are marked. Empty if nobody has a state. */
+  at(cursor: number): string {
+    const { entries, legend = '' } = this.#data;
+    const entry = entries[cursor];
+    if (entry === undefined) return '';
+    const earlier = this.#moments.after(Math.max(0, stepOf(entry) - 1)).processes;
+    const rows = [...this.#moments.after(cursor).processes]
+      .flatMap(([id, now]) => {
+        const before = id === entry.process ? earlier.get(id)?.stands : undefined;
+        return now.stands === undefined ? [] : { ...now, id, stands: now.stands, before };
+      })
+      .slice(0, MOST_ROWS);
+    if (rows.length === 0) return '';
+    const isWriting = entry.kind === 'write' || entry.kind === 'append';
+    const places = placesOf(rows.flatMap(({ stands, before }) => [stands, before]));
+    const lines = rows.map(({ id, stands, before = stands, life, disk, cutFrom, timers }) => {
+      const unsafe = [...disk].filter(([, { flushed }]) => !flushed).map(([key]) => key);
+      const troubles = [
+        life === 'down' ? 'down' : life === 'still' ? 'paused' : '',
+        cutFrom.size === 0 ? '' : `can't reach ${[...cutFrom.keys()].join(', ')}`,
+        unsafe.length === 0 || isWriting ? '' : `not flushed: ${unsafe.join(', ')}`,
+      ];
+      const also = [
+        stands.also,
+        this.#timed.has(id) && timers.size === 0 ? 'no timer running' : '',
+      ];
+      const trouble = troubles.filter(Boolean).join(' · ');
+      const small = `<span class="also">${escape(also.filter(Boolean).join(', '))}</span> <b>${escape(trouble)}</b>`;
+      const cells = places.map((place) => `<td>${this.#cell(place, stands, before)}</td>`);
+      return `<tr class="${life}"><th scope="row">${escape(id)}</th><td class="is">${role(stands, before)} <small>${small}</small></td>${cells.join('')}</tr>`;
+    });
+    const heads = places.map(
+      (place) => `<th scope="col">${escape(shorten(String(place ?? ''), LONGEST))}</th>`,
+    );
+    const about = `At ${Math.round(entry.at)} ms${places.length === 0 ? '' : ` · ${escape(legend)}`}`;
+    return `<table><tr><td colspan="2" class="legend">${about}</td>${heads.join('')}</tr>${lines.join('')}</table>`;
+  }
+
+  /** What a step has changed, on one line. Empty if that's nothing. */
+  change(before: Standing | undefined, after: Standing | undefined): string {
+    if (after === undefined || !isNews(before, after)) return '';
+    const old = before ?? { is: '' };
+    const hasNew = JSON.stringify(old.has ?? []) !== JSON.stringify(after.has ?? []);
+    const tokens = hasNew ? placesOf([old, after]).map((it) => this.#cell(it, after, old)) : [];
+    return `${old.is === after.is ? '' : role(after, old)} ${tokens.join('')}`;
+  }
+
+  #cell(place: Token['place'], now: Standing, before: Standing): string {
+    const [token, old] = [now, before].map(({ has }) => has?.find((it) => it.place === place));
+    const isSame = old?.value === token?.value && old?.small === token?.small;
+    const gone = old === undefined || isSame ? '' : `<del>${this.#token(old)}</del>`;
+    if (token === undefined) return gone;
+    const isNew = !isSame || old?.isSure !== token.isSure;
+    return gone + (isNew ? `<ins>${this.#token(token)}</ins>` : this.#token(token));
+  }
+
+  #token(token: Token): string {
+    const { value, small = '', isSure } = token;
+    const [group, name] = rivalOf(token);
+    const shape = SHAPES[(this.#rivals.get(group)?.indexOf(name) ?? 0) % SHAPES.length] ?? 'disc';
+    const outline = `<svg viewBox="-32 -32 64 64" preserveAspectRatio="none" aria-hidden="true">${OUTLINES[shape](29)}</svg>`;
+    const words = `${escape(shorten(String(value), LONGEST))}<sub>${escape(String(small))}</sub>${isSure ? '✓' : ''}`;
+    return `<span class="token ${shape}">${outline}<span>${words}</span></span>`;
+  }
+}
+
+export function isNews(before: EntryData['stands'], after: EntryData['stands']): boolean {
+  const text = (it: EntryData['stands']) => JSON.stringify([it?.is ?? '', it?.has ?? []]);
+  return text(before) !== text(after);
+}
+
+/** Entries compete with those at the same place. A vote or a single value keeps its shape wherever it is. */
+function rivalOf({ value, small, place }: Token): readonly [group: unknown, name: string] {
+  return place === undefined || small === undefined
+    ? [undefined, value]
+    : [place, `${value} ${small}`];
+}
+
+function role({ is, leads }: Standing, before: Standing): string {
+  const crown = leads
+    ? `<svg class="sign" viewBox="-34 -38 68 46" aria-hidden="true">${CROWN}</svg>`
+    : '';
+  return crown + (is === before.is ? escape(is) : `<ins>${escape(is)}</ins>`);
+}
+
+/** The last few, in order. */
+function placesOf(all: readonly (Standing | undefined)[]): readonly Token['place'][] {
+  const places = new Set(all.flatMap((it) => it?.has?.map(({ place }) => place) ?? []));
+  return [...places].toSorted((a, b) => Number(a) - Number(b) || 0).slice(-MOST_TOKENS);
+}
+
+const SHAPES: readonly Shape[] = ['disc', 'burst', 'box'];
+const MOST_ROWS = 9;
+/** In characters, of a value. */
+const LONGEST = 14;

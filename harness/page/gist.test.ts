@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../faults/simulate.ts';
+import { Causes } from '../story/causes.ts';
+import { traceData } from '../story/trace-data.ts';
+import type { Whiteboard } from '../story/whiteboard.ts';
+import { Process } from '../world/process.ts';
+import { withSettings } from '../world/run-settings.ts';
+import { Board } from './board.ts';
+import { drawGist } from './draw-gist.ts';
+import { Gist, MOST } from './gist.ts';
+
+type Message = { readonly type: 'ping' } | { readonly type: 'keep'; readonly log: string[] };
+
+class Server extends Process<Message> {
+  log: string[] = [];
+
+  receive(message: Message): void {
+    if (message.type === 'keep') this.log = message.log;
+  }
+
+  tell(message: Message, ...to: readonly string[]): void {
+    for (const id of to) this.send(id, message);
+  }
+}
+
+const whiteboard: Whiteboard<Message> = {
+  says: { ping: () => 'ping', keep: ({ log }) => `keep ${log.join(' ')}` },
+  stands: ({ fields: { log = [] } }) => ({
+    is: 'up',
+    has: log.map((value, i) => ({ place: i + 1, value, small: '' })),
+  }),
+};
+
+/** s2 and s3 get a log, hear many pings, and then s2 loses an entry. */
+const world = withSettings({ remembers: true }, () =>
+  simulate({ processes: { s1: Server, s2: Server, s3: Server } }),
+);
+const tell = (message: Message, ...to: string[]) =>
+  world.call('s1', 'sends it', (it) => it.tell(message, ...to)).run();
+tell({ type: 'keep', log: ['a', '<b>'] }, 's2', 's3');
+for (let i = 0; i < 100; i++) tell({ type: 'ping' }, 's2', 's3');
+tell({ type: 'keep', log: ['a', 'x'] }, 's2');
+const last = world.trace.length - 1;
+const data = traceData(Object.assign(world.trace, whiteboard), [last]);
+const board = new Board(data);
+
+function text(html: string): string {
+  const marked = html
+    .replaceAll(/<del>/g, '-')
+    .replaceAll(/<ins>/g, '+')
+    .replaceAll(/<\/(tr|li)>/g, '\n');
+  return marked
+    .replaceAll(/<[^>]*>/g, ' ')
+    .replaceAll(/ +/g, ' ')
+    .replaceAll(/ ?\n ?/g, '\n')
+    .trim();
+}
+
+describe('the gist of a run', () => {
+  const gist = new Gist(data, new Causes(data.entries, data.processes));
+
+  test('has what changed long ago, and says how often something else was repeated', () => {
+    const told = text(drawGist(gist, board, 2)).split('\n');
+    expect(told).toEqual([
+      expect.stringMatching(/s1 to s2, s3: keep a &#60;b&#62; s2, s3 \+ a \+ &#60;b&#62;$/),
+      '⋯ 200 events: ping ×200',
+      expect.stringMatching(/^✗ .* s1 to s2: keep a x s2 a - &#60;b&#62; \+ x sends nothing$/),
+    ]);
+  });
+
+  test('is never longer than it may be', () => {
+    expect(gist.told(MOST).filter((part) => !Array.isArray(part))).toHaveLength(MOST);
+  });
+});
+
+describe('the board', () => {
+  test('marks only what the step at the cursor has changed', () => {
+    expect(text(board.at(last)).split('\n').slice(1)).toEqual([
+      's1 up',
+      's2 up a - &#60;b&#62; + x',
+      's3 up a &#60;b&#62;',
+    ]);
+    expect(board.at(last - 3)).not.toMatch(/<ins>|<del>/);
+  });
+
+  test('gives rivals at one place different shapes', () => {
+    expect(
+      board
+        .at(last)
+        .match(/token \w+/g)
+        ?.slice(0, 3),
+    ).toEqual(['token disc', 'token disc', 'token burst']);
+  });
+
+  test("is left out if an attempt's fields aren't what the whiteboard expects", () => {
+    const broken = {
+      stands: ({ fields }: { fields: { log: { no: { field: string } } } }) => ({
+        is: fields.log.no.field,
+      }),
+    };
+    expect(new Board(traceData(Object.assign(world.trace, broken), [])).at(last)).toBe('');
+  });
+});

@@ -1,0 +1,95 @@
+import type { Causes } from '../story/causes.ts';
+import type { EntryData, TraceData } from '../story/trace-data.ts';
+import { type Beat, beatsOf } from './beats.ts';
+import { isNews } from './board.ts';
+import { stepOf } from './layout.ts';
+
+/** The few beats that decide a run, and the others between them. */
+export class Gist {
+  readonly data: TraceData;
+  /** The steps with a mark in them. */
+  readonly watched: ReadonlySet<number>;
+  readonly #beats: readonly Beat[];
+  /** The most important one first. */
+  readonly #ranked: readonly Beat[];
+
+  constructor(data: TraceData, causes: Causes) {
+    const { entries, marks } = data;
+    this.data = data;
+    this.watched = new Set(marks.map((mark) => stepOf(entries[mark] as EntryData)));
+    this.#beats = beatsOf(data, marks.at(-1) ?? entries.length, this.watched);
+    const weights = this.#beats.map(weigher(this, causes));
+    this.#ranked = this.#beats
+      .map((beat, i) => ({ beat, weight: (weights[i] ?? 0) + (RECENT * i) / weights.length }))
+      .filter(({ weight }) => weight > RECENT || weights.length <= FEWEST)
+      .toSorted((a, b) => b.weight - a.weight)
+      .map(({ beat }) => beat);
+  }
+
+  isMarked({ entries }: Beat): boolean {
+    return entries.some((index) => this.data.marks.includes(index));
+  }
+
+  /** So many beats in their order. Each list stands for the beats that are folded away there. */
+  told(most: number): readonly (Beat | readonly Beat[])[] {
+    const chosen = new Set(this.#ranked.slice(0, most));
+    const parts: (Beat | Beat[])[] = [];
+    for (const beat of this.#beats) {
+      const last = parts.at(-1);
+      if (chosen.has(beat)) parts.push(beat);
+      else if (Array.isArray(last)) last.push(beat);
+      else parts.push([beat]);
+    }
+    return parts;
+  }
+}
+
+/** Returns a function that says how much a beat explains. */
+function weigher(gist: Gist, causes: Causes): (beat: Beat) => number {
+  const { entries, marks } = gist.data;
+  const past = marks.length === 0 ? undefined : causes.past(marks);
+  const culprits = new Set(marks.map((mark) => entries[mark]?.process));
+  /** How many entries lie between each cause and its mark. A timer's cause is only that it was set. */
+  const depths = new Map<number, number>();
+  for (const mark of marks) {
+    for (const [depth, index] of causes.thread(mark).slice(0, DEEPEST).entries()) {
+      depths.set(index, Math.min(depth, depths.get(index) ?? depth));
+      if (entries[index]?.kind === 'timeout') break;
+    }
+  }
+  const seen = new Map<string, Beat>();
+  return (beat) => {
+    const { steps, from, to, fate, words } = beat;
+    const isOwn = to.some((id) => culprits.has(id));
+    const depth = Math.min(...beat.entries.map((index) => depths.get(index) ?? Infinity));
+    const isPast = past === undefined || beat.entries.some((index) => past[index] === 1);
+    const isFault = to.length === 0 || steps.some(({ first }) => FAULTS.has(first.kind));
+    const hasNews = steps.some(({ before, after }) => isNews(before, after));
+    const speaks = steps.some(({ effects }) => effects.some(({ kind }) => kind === 'note'));
+    const isAnswer = beat.entries.some((index) =>
+      gist.watched.has(stepOf(entries[index] as EntryData)),
+    );
+    const key = [from, to, words].join();
+    const isRepeated = seen.has(key);
+    seen.set(key, beat);
+    if (gist.isMarked(beat)) return 1_000;
+    if (steps.some(({ first }) => gist.watched.has(first.index))) return 500;
+    return Math.max(
+      isAnswer && fate !== 'arrives' ? 70 : 0,
+      80 - 8 * depth,
+      isFault ? (isOwn ? 75 : isPast ? 55 : 44) : 0,
+      hasNews ? (isOwn ? 60 : isPast ? 45 : 25) : 0,
+      speaks ? (isOwn ? 50 : isPast ? 42 : 22) : 0,
+      isRepeated ? (isPast ? 11 : 0) : isOwn || from.some((id) => culprits.has(id)) ? 35 : 0,
+      fate === 'lost' && isPast ? 40 : isPast ? 11 : 0,
+    );
+  };
+}
+
+const FAULTS = new Set<EntryData['kind']>(['crash', 'restart', 'pause', 'resume', 'clock-step']);
+/** What it adds to a beat's weight if it's the last one. */
+const RECENT = 10;
+/** In entries. A message has two. */
+const DEEPEST = 8;
+/** In beats: a gist has no more, and on a small screen no fewer. */
+export const [MOST, FEWEST] = [10, 5];
