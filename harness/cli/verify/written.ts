@@ -38,7 +38,8 @@ export function partsOf(exercise: Exercise): readonly Part[] {
       file: brief,
       what: 'the table of guarantees',
       from: test,
-      write: async (text) => withTable(text, 'What is checked', await tableOfGuarantees(exercise)),
+      write: async (text) =>
+        withTable(text, 'What is checked', await tableOfGuarantees(exercise, text)),
     },
     // With it, a new exercise counts. So its tests have to load first.
     { file: stub, what: 'the stub', from: solution, write: () => stubFor(exercise) },
@@ -103,11 +104,19 @@ async function stubFor(exercise: Exercise): Promise<string> {
   );
 }
 
-async function tableOfGuarantees(exercise: Exercise): Promise<Table> {
+/** The steps that each one needs stand only in the brief. A new guarantee needs all of them, until somebody knows better. */
+async function tableOfGuarantees(exercise: Exercise, brief: string): Promise<Table> {
+  const stepsOf = (id: string) =>
+    new RegExp(`^\\| \`${id}\` \\|.*\\| \\d+ \\| (.+) \\|$`, 'm').exec(brief)?.[1] ?? 'all';
   const all = await promisedBy(exercise, read(filesOf(exercise).solution));
   return [
-    ['guarantee', 'promise', 'points'],
-    ...all.map(({ id, promise, points }) => [`\`${id}\``, promise.replaceAll('|', '\\|'), points]),
+    ['guarantee', 'says', 'points', 'steps'],
+    ...all.map(({ id, promise, points }) => [
+      `\`${id}\``,
+      promise.replaceAll('|', '\\|'),
+      points,
+      stepsOf(id),
+    ]),
   ];
 }
 
@@ -141,7 +150,13 @@ type Table = readonly (readonly (string | number)[])[];
 function withTable(text: string, heading: string, [titles = [], ...rows]: Table): string {
   const lines = (table: Table) => table.map((row) => `| ${row.join(' | ')} |\n`).join('');
   const old = new RegExp(`(^## ${heading}\n(?:(?![#|]).*\n)*\\|.*\n\\|.*\n)(?:\\|.*\n)*`, 'm');
-  if (old.test(text)) return text.replace(old, (_, head: string) => head + lines(rows));
+  const [, head = ''] = old.exec(text) ?? [];
+  // A table from before it had all these columns gets a new head.
+  const isNarrow = (head.trimEnd().split('\n').at(-1) ?? '').split('|').length < titles.length + 2;
+  const top = isNarrow
+    ? head.replace(/(\|.*\n){2}$/, lines([titles, titles.map(() => '---')]))
+    : head;
+  if (head !== '') return text.replace(old, () => top + lines(rows));
   if (!text.includes(`\n## ${heading}\n`)) throw new Error(`Add the heading "## ${heading}"`);
   const table = lines([titles, titles.map(() => '---'), ...rows]);
   return text.replace(`\n## ${heading}\n`, (head) => `${head}\n<!-- prettier-ignore -->\n${table}`);
