@@ -109,7 +109,7 @@ describe('violated', () => {
     expect(outcome.story).toMatch(/· number 9\d\n\s+· number 9\d$/m);
   });
 
-  test('stops after the first run that breaks the promise', async () => {
+  test('stops after the first run that breaks the guarantee', async () => {
     let runs = 0;
     const check = given(numbers, () => {
       runs++;
@@ -209,7 +209,7 @@ describe('not decided', () => {
     const outcome = await judged(check, { runs: 40, covers: { 'two proposers overlapped': 10 } });
     expect(outcome).toMatchObject({ verdict: 'not decided', points: 0 });
     expect(outcome.story.replace(/\s+/g, ' ')).toContain(
-      `Not decided: nothing broke, but the runs hardly tested this promise. ${words}`,
+      `Not decided: nothing broke, but the runs hardly tested this guarantee. ${words}`,
     );
   });
 

@@ -69,7 +69,7 @@ function tryOnce(again: () => Trouble | undefined): Result {
   return { trouble: lookCloser(again(), again), again };
 }
 
-/** Repeats a run that broke the promise, and records how each step changes its process. */
+/** Repeats a run that broke the guarantee, and records how each step changes its process. */
 function lookCloser(
   trouble: Trouble | undefined,
   again: () => Trouble | undefined,
@@ -154,7 +154,7 @@ function tryEveryOrder(
   if (missing !== undefined && !isQuick) {
     trouble ??= withoutRun(
       'not decided',
-      `nothing broke, but this promise wasn't tested. In ${count(states)} states it never happened that ${missing}.`,
+      `nothing broke, but this guarantee wasn't tested. In ${count(states)} states it never happened that ${missing}.`,
     );
   }
   const covered = Object.fromEntries(
@@ -269,7 +269,7 @@ function notCovered(
     const few = times === 0 ? 'none' : `only ${times}`;
     return withoutRun(
       'not decided',
-      `nothing broke, but the runs hardly tested this promise. In ${few} of ${runs} runs ${name}, and at least ${percent}% are needed.`,
+      `nothing broke, but the runs hardly tested this guarantee. In ${few} of ${runs} runs ${name}, and at least ${percent}% are needed.`,
     );
   }
   return undefined;

@@ -47,7 +47,7 @@ export default mistakes({
   'lets the last answer win': {
     edit: ['if (this.answers.has(from)) return undefined;', ''],
     breaks: 'one-voice-each',
-    bet: 'Let replicas change their mind, so that the latest answer counts. Which promise breaks?',
+    bet: 'Let replicas change their mind, so that the latest answer counts. Which guarantee breaks?',
     lesson:
       "Messages can overtake each other, so the last answer to arrive isn't always the newest. That's why only the first one counts.",
   },
@@ -96,7 +96,7 @@ export default mistakes({
   'fails only at a majority of no': {
     edit: ['yes + missing < quorum', 'this.answers.size - yes >= quorum'],
     breaks: 'failed-at-once',
-    bet: "Return 'failed' only when a majority has said no. Which promise breaks?",
+    bet: "Return 'failed' only when a majority has said no. Which guarantee breaks?",
     lesson:
       "With four replicas, two noes aren't a majority. But they leave only two replicas that can say yes, and you need three. So ask whether a majority of yes is still possible.",
   },
@@ -121,7 +121,7 @@ export default mistakes({
   'calls a time-out a failure': {
     edit: [`this.resolve('timed out')`, `this.resolve('failed')`],
     breaks: 'true-outcome',
-    bet: "Return 'failed' instead of 'timed out' when the time is up. Which promise breaks?",
+    bet: "Return 'failed' instead of 'timed out' when the time is up. Which guarantee breaks?",
     lesson:
       '“Failed” means that a majority is impossible. After a time-out, nobody knows: all the replicas may have said yes, and the answers got lost.',
   },

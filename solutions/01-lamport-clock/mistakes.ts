@@ -23,7 +23,7 @@ export default mistakes({
       'return { time: this.time++, process: this.process };',
     ],
     breaks: 'clock-condition',
-    bet: 'In `tick`, return the old time, and count up afterwards. Which promise breaks?',
+    bet: 'In `tick`, return the old time, and count up afterwards. Which guarantee breaks?',
     lesson:
       'This looks right until a letter arrives. Then the next event gets the same time as reading the letter.',
   },
@@ -42,7 +42,7 @@ export default mistakes({
     classic: true,
     edit: ['Math.max(this.time, remote.time) + 1', 'Math.max(this.time, remote.time)'],
     breaks: 'clock-condition',
-    bet: 'In `receive`, set the clock to the later of the two times, and add nothing. Which promise breaks?',
+    bet: 'In `receive`, set the clock to the later of the two times, and add nothing. Which guarantee breaks?',
     lesson: 'Reading a letter has to be later than writing it, so the same time is not enough.',
   },
   'takes the time in the message, plus one': {
@@ -63,7 +63,7 @@ export default mistakes({
       'if (remote.time >= this.time) this.time = remote.time + 1;',
     ],
     breaks: 'clock-condition',
-    bet: "In `receive`, leave the clock alone if it's already ahead of the letter. Which promise breaks?",
+    bet: "In `receive`, leave the clock alone if it's already ahead of the letter. Which guarantee breaks?",
     lesson: 'The clock is already ahead of the letter, but reading it is still an event.',
   },
   'forgets when it read the letter': {

@@ -96,7 +96,7 @@ export default mistakes({
     breaks: 'survives-crashes',
     lesson:
       'If the replica crashes between the two, the client counts on a replica that has nothing. Random runs hardly ever hit that moment, but sooner or later a power cut will.',
-    bet: 'In step 3, send `stored` first and write to disk right after it. Which promise breaks?',
+    bet: 'In step 3, send `stored` first and write to disk right after it. Which guarantee breaks?',
   },
   'saves the value first, then its version': {
     edit: [

@@ -17,7 +17,7 @@ export default mistakes({
     breaks: 'new-old-inversion',
     lesson:
       "Sending isn't enough. The next read may begin before any of these messages has arrived, so wait until a majority has acknowledged the value.",
-    bet: 'In step 3, send the value to all replicas, but return it right away instead of waiting. Which promise breaks?',
+    bet: 'In step 3, send the value to all replicas, but return it right away instead of waiting. Which guarantee breaks?',
   },
   'waits for only one acknowledgement of what it read': {
     edit: [

@@ -214,7 +214,7 @@ export default mistakes({
     });`,
     ],
     breaks: 'new-old-inversion',
-    bet: 'In `readAtomic`, skip the write-back if this node already has the newest value. Which promise breaks?',
+    bet: 'In `readAtomic`, skip the write-back if this node already has the newest value. Which guarantee breaks?',
     lesson:
       'This node may be the only one that has the value. The next reader may ask a majority without it.',
   },
@@ -252,7 +252,7 @@ export default mistakes({
       `if (timer === 'operation' && this.busy) this.respond(this.held().value);`,
     ],
     breaks: 'cap',
-    bet: 'When the time is up, answer with what this node has, instead of giving up. Which promise breaks?',
+    bet: 'When the time is up, answer with what this node has, instead of giving up. Which guarantee breaks?',
     lesson:
       "It looks helpful, but now the client can't tell a majority's answer from a guess. If an old value is good enough, it can ask for a local read.",
   },
@@ -314,7 +314,7 @@ export default mistakes({
       'const times = operations.filter((each) => each.respondedAt !== undefined).map(',
     ],
     breaks: 'time-out-counts',
-    bet: 'In `measure`, take the percentiles of the answered operations only. Which promise breaks?',
+    bet: 'In `measure`, take the percentiles of the answered operations only. Which guarantee breaks?',
     lesson:
       'The slowest operations are the ones that never ended. If you leave them out, the worst network can have the best percentiles.',
   },

@@ -12,7 +12,7 @@ export default mistakes({
     edit: ['this.termAt(prevLogIndex) === prevLogTerm', 'prevLogIndex <= this.lastLogIndex'],
     breaks: 'repair',
     classic: true,
-    bet: 'Let a follower take entries whenever its log is long enough, whatever is in it. Which promise breaks?',
+    bet: 'Let a follower take entries whenever its log is long enough, whatever is in it. Which guarantee breaks?',
     lesson:
       'Two logs of the same length can hold different entries. Only the term tells them apart. Kafka compared offsets alone until it got leader epochs (the second scenario of KIP-101).',
   },
@@ -125,7 +125,7 @@ export default mistakes({
     edit: [' || !isMine', ''],
     breaks: 'figure-8',
     classic: true,
-    bet: 'A majority has an entry from an earlier term. Let the leader commit it at once. Which promise breaks?',
+    bet: 'A majority has an entry from an earlier term. Let the leader commit it at once. Which guarantee breaks?',
     lesson:
       'A server whose last entry is from a later term can still win, and replace it. An entry of your own term on top protects everything below it.',
   },

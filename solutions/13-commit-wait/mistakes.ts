@@ -42,7 +42,7 @@ export default mistakes({
     classic: true,
     edit: [isOver, '({ until }) => until < this.now()'],
     breaks: 'waits-it-out',
-    bet: "In step 2, compare the timestamp with this.now() instead of `earliest`. That's the middle between the two, so the wait is half as long. Which promise breaks?",
+    bet: "In step 2, compare the timestamp with this.now() instead of `earliest`. That's the middle between the two, so the wait is half as long. Which guarantee breaks?",
     lesson:
       "The clock may be ahead. The timestamp is too high by that much already, and then the same clock says too early that it's over. So it takes twice the uncertainty.",
   },
@@ -74,7 +74,7 @@ export default mistakes({
       'return { earliest: now - 1, latest: now + 1 };',
     ],
     breaks: 'real-time-order',
-    bet: "A clock lies: in trueTime(), say that it's never off by more than 1 ms, although it can be 4. Your own code stays as it is. Which promise breaks?",
+    bet: "A clock lies: in trueTime(), say that it's never off by more than 1 ms, although it can be 4. Your own code stays as it is. Which guarantee breaks?",
     lesson:
       "That's to be expected. All of this stands on the bound. Your code did everything right, and the order is wrong all the same. Spanner takes machines out of service if their clocks drift too much.",
   },

@@ -222,7 +222,7 @@ export default mistakes({
       ],
     ],
     breaks: 'old-leader',
-    bet: 'No follower campaigns within 150 ms of a heartbeat. So after a majority has said yes, answer reads for 100 ms without asking. Which promise breaks?',
+    bet: 'No follower campaigns within 150 ms of a heartbeat. So after a majority has said yes, answer reads for 100 ms without asking. Which guarantee breaks?',
     lesson:
       'The leader measures the lease, and the followers measure the election timeout. A lease is only safe with a bound on how much their clocks differ.',
   },
@@ -271,7 +271,7 @@ export default mistakes({
     classic: true,
     edit: [counts, 'read.confirmedBy.add(from);'],
     breaks: 'late-answers',
-    bet: 'In step 4, count a yes of your own term for all reads that wait, whatever its round. Which promise breaks?',
+    bet: 'In step 4, count a yes of your own term for all reads that wait, whatever its round. Which guarantee breaks?',
     lesson:
       'A yes says that you led when it was sent. That tells you nothing about a read that began later.',
   },
@@ -312,7 +312,7 @@ export default mistakes({
   'looks at the term of an answer, and not at its yes': {
     edit: [ignores, "if (this.state !== 'leader' || term !== this.currentTerm) return;"],
     breaks: 'late-answers',
-    bet: "In step 4, don't look at `yes`. It's enough that you still lead, and that the answer has your term. Which promise breaks?",
+    bet: "In step 4, don't look at `yes`. It's enough that you still lead, and that the answer has your term. Which guarantee breaks?",
     lesson:
       'A question from before a restart can arrive late. Its answer has the new term and an old round.',
   },

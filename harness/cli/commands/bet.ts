@@ -10,7 +10,7 @@ import { width } from '../screen/plain.ts';
 import { paragraph } from '../screen/paragraph.ts';
 
 export const command = new Command()
-  .description('Changes a line of the solution, and shows which promise that breaks.')
+  .description('Changes a line of the solution, and shows which guarantee that breaks.')
   .addArgument(exercise())
   .action(bet);
 

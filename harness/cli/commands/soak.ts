@@ -12,7 +12,7 @@ import { paintStory } from '../screen/paint.ts';
 import { pasted } from '../exercises/typed-path.ts';
 
 export const command = new Command()
-  .description('Tries fresh random schedules until one breaks a promise, or enough were tried.')
+  .description('Tries fresh random schedules until one breaks a guarantee, or enough were tried.')
   .addArgument(exercise())
   .addOption(runs('how many schedules for each guarantee').default(20_000, '20,000'))
   .addOption(seed())

@@ -59,7 +59,7 @@ describe.concurrent('npm run live without a terminal', () => {
   test('kills leaders, others take over, and nothing is left behind', async () => {
     const { exitCode, said, left } = await ran('06', '--from', 'solutions');
     expect(said).toMatch(/kill -9 \d+: leader (s\d) is dead\. .*leads term \d+ after [\d,]+ ms/);
-    expect(said).toMatch(/No promise broke in \d+ elections\./);
+    expect(said).toMatch(/No guarantee broke in \d+ elections\./);
     expect([exitCode, left]).toEqual([0, []]);
   });
 
@@ -105,7 +105,7 @@ describe.concurrent('npm run live without a terminal', () => {
 test('passes messages on to an object store, over HTTP', async () => {
   const { exitCode, said, left } = await ran('09', '--from', 'solutions');
   expect(said).toMatch(/store has (anna|ben) \d+\..*(anna|ben) holds \d+/);
-  expect(said).toMatch(/No promise broke in \d+ answers\./);
+  expect(said).toMatch(/No guarantee broke in \d+ answers\./);
   expect([exitCode, left]).toEqual([0, []]);
 });
 
@@ -133,7 +133,7 @@ test.skipIf(!hasTmux)(
     expect(await (await fetch(`${old}?quick`)).text()).not.toBe('red\n');
     await screen.says(`Stale read: ${id} answered`);
     screen.press('j');
-    await screen.says(/No promise broke in/);
+    await screen.says(/No guarantee broke in/);
     screen.press('q');
     await screen.says('Next: npm test 14');
     await screen.says('it ended with 0');

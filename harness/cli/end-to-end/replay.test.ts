@@ -63,7 +63,7 @@ describe('npm run replay', () => {
     expect(storyIn(checkout.told('replay', '--token', token).stdout)).toBe(storyIn(failed));
   });
 
-  test('says that the schedule no longer breaks the promise', () => {
+  test('says that the schedule no longer breaks the guarantee', () => {
     writeFileSync(memory, remembered);
     writeFileSync(stub, solution);
     const { exitCode, said } = checkout.told('replay');

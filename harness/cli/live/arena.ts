@@ -116,7 +116,7 @@ export class Arena {
       } else if (key === 'p') cluster.pause(target);
       if (key === 'j') {
         const { blame, sentences } = commentary.visits.verdict();
-        // "No promise broke" would be wrong.
+        // "No guarantee broke" would be wrong.
         const isSilent = blame === 'log' && side.hasBroken?.() === false;
         if (!isSilent) this.#screen.say(column, machineMs(), side.verdict(commentary));
         if (sentences !== '') this.#screen.say(column, machineMs(), sentences);
