@@ -17,7 +17,7 @@ example(
   },
 );
 
-// In a figure, time runs from top to bottom. Each replica has a column for its answers, and anna's column has
+// In these examples, time runs down. Each replica has a column for its answers, and the column `anna` has
 // the outcome. A dot means that there isn't any yet.
 
 example(
@@ -71,14 +71,14 @@ example(
 
 safety(
   'true-outcome',
-  "Whatever arrives, the outcome is right, and it comes as soon as it's certain.",
+  "The outcome is always correct, and returned as soon as it's certain.",
   { points: 15, runs: 80, covers },
   trueOutcome,
 );
 
 liveness(
   'exactly-one-outcome',
-  'Every request ends with exactly one outcome, at the latest when its time is up.',
+  'Every request ends with exactly one outcome, no later than its timeout.',
   { points: 10, runs: 50, covers },
   oneOutcome,
 );

@@ -19,8 +19,8 @@ export const charts: Readonly<Record<string, string>> = {
   idea: steps([
     [BRACES, 'You write', 'a process'],
     ['M16 -56L-30 10H2L-14 56L32 -12H0Z', 'The world', 'goes wrong'],
-    [CROSS, 'A promise', 'breaks'],
-    ['M-44 -56V56M44 -56V56M-44 -30L40 -8M44 14L-40 36', 'You see the', 'shortest run'],
+    [CROSS, 'A guarantee', 'breaks'],
+    ['M-44 -56V56M44 -56V56M-44 -30L40 -8M44 14L-40 36', 'You see', 'a short run'],
   ]),
   world: `${TIP}<rect class="panel" x="60" y="10" width="1032" height="120" rx="24"/>
 <text class="words large" x="576" y="84">the world: time, faults, one seed</text>

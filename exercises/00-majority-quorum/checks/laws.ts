@@ -31,7 +31,7 @@ function mistakeIn(noted: string | undefined, votes: Votes, at: string): string 
   if (noted !== undefined && !OUTCOMES.has(noted)) {
     return `noted “${noted}”${at}, which isn't an outcome. Return 'reached', 'failed', 'timed out' or undefined.`;
   }
-  const soFar = `${yes} of ${n} replicas had said yes, and ${no} no`;
+  const soFar = `${yes} of ${n} replicas had said yes${no > 0 ? `, and ${no} had said no` : ''}`;
   if (noted === undefined) {
     if (outcome === 'timed out') return `didn't note an outcome when the time was up${at}.`;
     const end =
@@ -40,7 +40,7 @@ function mistakeIn(noted: string | undefined, votes: Votes, at: string): string 
   }
   if (extra !== undefined) {
     const why = extra.isRepeated
-      ? `let ${extra.from} vote twice, but only its first answer counts`
+      ? `counted a second answer from ${extra.from}`
       : `counted the vote of ${extra.from}, but hadn't asked it`;
     return `${why}. So “${noted}”${at} was wrong: ${soFar}.`;
   }
