@@ -7,8 +7,8 @@ import { clocks } from './checks/whiteboard.ts';
 
 drawnAs(clocks);
 
-// Cities write letters to each other, and each city has a clock. In a figure, time runs from top to bottom, and
-// each city has a column for the times of its events. Your clock may start elsewhere or take larger steps.
+// Cities write letters to each other, and each city has a clock. In these examples, time runs down, and
+// each city has a column for the times of its events. Your clock may start elsewhere or advance by more.
 
 example(
   'own-events',
@@ -25,7 +25,7 @@ example(
 
 example(
   'sending-is-an-event',
-  'Writing a letter gets a time of its own, between what came before and what follows.',
+  'Writing a letter is an event: it gets a later time than the event before it, and an earlier one than the next.',
   { points: 10 },
   () => {
     figure(`
@@ -54,7 +54,7 @@ example(
 
 example(
   'letters-move-clocks',
-  'Reading a letter is later than writing it, and later than anything the reader did before.',
+  'A letter is read at a later time than it was written, and later than everything the reader did before.',
   { points: 20 },
   () => {
     figure(`
@@ -80,7 +80,7 @@ safety(
 
 safety(
   'total-order',
-  'compare puts all events into the same order for everybody, and causes come first.',
+  'compare puts all events into the same order in every process, and causes come first.',
   { points: 25, runs: 30, covers },
   anyLetters(
     'order',

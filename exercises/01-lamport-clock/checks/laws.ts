@@ -20,7 +20,7 @@ export const laws = new Laws<Event, Past, 'clock' | 'order'>({
       const before = cause.stamp.time;
       if (cause.by !== event.by) {
         return [
-          `${did} at time ${time}, but ${cause.by} wrote it at time ${before}. Reading has to be later than writing.`,
+          `${cause.by} wrote a letter at time ${before}, and ${event.by} read it at time ${time}. Reading has to be later than writing.`,
           cause,
         ];
       }
