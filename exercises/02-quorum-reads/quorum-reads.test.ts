@@ -11,13 +11,13 @@ import { quorumReads } from './checks/whiteboard.ts';
 
 drawnAs(quorumReads);
 
-// A figure shows one run, from top to bottom. Each replica has a column:
+// An example shows one run, from top to bottom. Each replica has a column:
 //
 //   old, new      has this value, and replies with it
 //   stored        gets the client's value, and acknowledges it
 //   ·             gets no message in this row
 //
-// There are N = 3 replicas, with R = 2 and W = 2. Each figure runs several times: also with replies that
+// There are N = 3 replicas, with R = 2 and W = 2. Each example runs several times: also with replies that
 // arrive twice or in reverse order, and with values like 0 and null. Then a walk takes one client
 // through hundreds of operations, with other keys, R and W.
 
@@ -56,7 +56,7 @@ safety(
 
 example(
   'read-hears-r',
-  'A read waits for exactly R replicas, and returns the newest value they have.',
+  'A read waits for exactly R replicas, and returns the newest of their values.',
   { points: 10 },
   () => {
     figure(`
@@ -137,7 +137,7 @@ example(
 
 safety(
   'one-version-each',
-  'Every write has its own version, above those of all writes that were done before it began.',
+  'Every write has its own version, higher than that of any write that was done before it began.',
   { points: 10, laws: ['versions'], runs: 60, covers: covers.versions },
   anyRun('versions', 'pending', 'once'), // and a client never calls a write failed that it has sent
 );
