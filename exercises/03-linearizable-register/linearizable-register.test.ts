@@ -8,14 +8,14 @@ import { register } from './checks/whiteboard.ts';
 
 drawnAs(register);
 
-// A figure shows one run, from top to bottom. Each replica has a column:
+// An example shows one run, from top to bottom. Each replica has a column:
 //
 //   old, new      has this value, and replies with it
 //   stored        gets the client's value, and acknowledges it
 //   ·             gets no message in this row
 //
 // The replicas in a read's row get everything that the client sends them, until the read returns. Each
-// figure runs several times: also with replies that arrive twice or in reverse order, and with values
+// example runs several times: also with replies that arrive twice or in reverse order, and with values
 // like 0 and null. Then a walk takes one client through hundreds of operations.
 
 // ── One operation after the other ────────────────────────────────────────────────────────────────
