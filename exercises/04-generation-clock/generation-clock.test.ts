@@ -8,7 +8,7 @@ import { generationClock } from './checks/whiteboard.ts';
 
 drawnAs(generationClock);
 
-// A figure shows one run. Time runs down, and each replica has a column for its answers:
+// An example shows one run. Time runs down, and each replica has a column for its answers:
 //
 //   promises      promises the generation
 //   accepts       accepts the value
@@ -18,7 +18,7 @@ drawnAs(generationClock);
 // East, west and north are coordinators. `east asks with 2` means that east asks for generation 2. x and y
 // stand for any values, even 0 or null.
 //
-// After its figure, each guarantee takes one process on so many random walks, and judges it after every move.
+// After its example, each guarantee takes one process on random walks, and judges it after every move.
 
 // ── Replicas ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -123,7 +123,7 @@ example(
 
 example(
   'jumps-ahead',
-  'Each run asks for a generation above all that the coordinator has used or heard of.',
+  'Each campaign asks for a generation above all that the coordinator has used or heard of.',
   { points: 10, laws: ['numbers'] },
   () => {
     figure(`
@@ -141,7 +141,7 @@ example(
   },
 );
 
-// ── Random runs: messages lost, late and repeated, and crashes in the middle of a step ───────────
+// ── Random runs: messages lost, late and repeated, and crashes in the middle of a handler ────────
 //
 // `covers` says what must have happened in some of these runs. Otherwise a green result wouldn't mean much.
 
@@ -161,7 +161,7 @@ liveness(
 
 exhaustive(
   'every-order',
-  'Whatever the order of events, no promise is broken, and no generation has two leaders.',
+  'In every order of events, replicas do what they promised, and no generation has two leaders.',
   { points: 10, laws: ['replicas', 'leaders'], covers: ['a generation had a leader'] },
   smallSystems,
 );
