@@ -57,7 +57,7 @@ export const paxosDuel: Scene<typeof solution> = {
         },
         otherwise: ({ p1 }) =>
           (p1?.most.length ?? 0) < 2
-            ? 'Nobody gets a majority of promises.'
+            ? 'No proposer gets a majority of promises.'
             : 'p1 had a majority of promises, but it never proposed a value!',
       },
       {
@@ -91,7 +91,7 @@ export const paxosDuel: Scene<typeof solution> = {
           isAccepted(now, 'x') && isAccepted(now, 'y')
             ? 'x was chosen, and then y. That must never happen!'
             : `It goes on until ${turns.at(-1)?.who === 'p1' ? 'p2' : 'p1'} happens to wait long enough.`,
-        otherwise: () => 'Time is up, and nobody has won.',
+        otherwise: () => 'Time is up, and no proposer has won.',
       },
     ],
   },
@@ -99,7 +99,8 @@ export const paxosDuel: Scene<typeof solution> = {
 
 function late(now: Now, proposer: string): string {
   const value = wordOf(now, proposer);
-  if (!isAccepted(now, value)) return `So when ${proposer} proposes ${value}, nobody accepts it.`;
+  if (!isAccepted(now, value))
+    return `So when ${proposer} proposes ${value}, no acceptor accepts it.`;
   return value === 'y' && isAccepted(now, 'x')
     ? 'Then a3 accepts y, too.'
     : `a3 accepts ${value}, although it has promised a higher ballot!`;

@@ -3,11 +3,14 @@ import { simulate } from '../../harness/faults/simulate.ts';
 import type { Process } from '../../harness/world/process.ts';
 import * as solution from '../../solutions/05-single-value-paxos/single-value-paxos.ts';
 import type { Scene } from '../scene.ts';
-import type { Now } from '../storyboard.ts';
+import type { Now, Stop } from '../storyboard.ts';
 import { learns, paxos, sends, withBallot, wordOf } from './paxos.ts';
 
 type Code = typeof solution;
 export type Proposer = InstanceType<Code['Proposer']>;
+
+/** A promise that reports no value. */
+const NO_VALUE = '–';
 
 /** x is accepted by one acceptor, y by another, nothing is chosen, and then p3 asks just these two. */
 export const paxosValueTrap: Scene<Code> = {
@@ -48,7 +51,8 @@ export const paxosValueTrap: Scene<Code> = {
       const sent = message as solution.Message;
       if (sent.type === 'prepare') return '?';
       if (sent.type === 'accept') return withBallot(sent);
-      return sent.type === 'promise' && sent.accepted ? withBallot(sent.accepted) : undefined;
+      if (sent.type !== 'promise') return undefined;
+      return sent.accepted ? withBallot(sent.accepted) : NO_VALUE;
     },
     has(event) {
       if (event.kind !== 'send') return undefined;
@@ -56,11 +60,13 @@ export const paxosValueTrap: Scene<Code> = {
       return 'value' in sent ? withBallot(sent) : undefined;
     },
     stops: [
+      promisesOf('p1', 'a2'),
       {
         when: (event) => sends(event, 'accepted'),
         on: ['p1'],
         say: 'p1 proposes x, but only a1 accepts it.',
       },
+      promisesOf('p2', 'a3'),
       {
         when: (event) => sends(event, 'accepted') && event.process === 'a2',
         on: ['p2'],
@@ -70,16 +76,13 @@ export const paxosValueTrap: Scene<Code> = {
         when: (event) => event.kind === 'deliver' && event.process === 'p3' && event.from === 'a2',
         counts: true,
         hides: true,
-        say: (now) => {
-          const values = now['p3']?.heard.map(({ value }) => value.split(' ')[0]) ?? [];
-          return `p3 hears of ${values.join(' and ') || 'nothing'}, but nothing from a3.`;
-        },
+        say: (now) => `${reports(now, 'p3')} a3 is silent.`,
       },
       {
         on: ['p3'],
         counts: true,
         hides: true,
-        say: 'If a3 has y, too, y is chosen. Would z be safe?',
+        say: 'If a3 also has y, y is chosen. Would z be safe?',
       },
       {
         when: (event) => sends(event, 'accept') && event.process === 'p3',
@@ -105,6 +108,23 @@ const VERDICTS: Readonly<Record<string, string>> = {
   y: 'y is newer than x, so p3 proposes y instead of z.',
   z: 'p3 proposes z, although x or y may already be chosen!',
 };
+
+/** The stop at which a proposer gets the promise that completes its majority. */
+function promisesOf(proposer: string, last: string): Stop {
+  return {
+    when: (event) => event.kind === 'deliver' && event.process === proposer && event.from === last,
+    counts: true,
+    say: (now) => reports(now, proposer),
+  };
+}
+
+function reports(now: Now, proposer: string): string {
+  const heard = now[proposer]?.heard ?? [];
+  if (heard.length === 0) return `${proposer} gets no promise.`;
+  const who = heard.map(({ from }) => from).join(' and ');
+  const values = heard.map(({ value }) => value.split(' ')[0]).filter((word) => word !== NO_VALUE);
+  return `${proposer} gets promises from ${who}, with ${values.join(' and ') || 'no value'}.`;
+}
 
 function accepting(now: Now): number {
   return ['a1', 'a2', 'a3'].filter((id) => wordOf(now, id) === wordOf(now, 'p3')).length;

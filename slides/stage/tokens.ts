@@ -25,9 +25,9 @@ export function gap(x: number, y: number, r: number, sign = '', look = ''): stri
   return `<g class="gap ${look}" transform="translate(${x} ${y})"><circle r="${r - 2}"/><text y="15">${sign}</text></g>`;
 }
 
-/** A ballot like 1.p2 has the shape of its proposer. */
+/** A ballot like 1.p2 has the shape of its proposer. A question and an empty answer (–) have no colour. */
 export function shapeOf({ shapes }: Cast, value: string): Shape {
-  if (/^(\w\d)?\?$/.test(value)) return 'question';
+  if (/^((\w\d)?\?|–)$/.test(value)) return 'question';
   const word = wordOf(value);
   return shapes[word] ?? shapes[word.split('.')[1] ?? ''] ?? 'disc';
 }
