@@ -132,7 +132,7 @@ describe('the code of an attendee', () => {
       { RaftServer: Stub },
       "s1 stopped in start(): You haven't written step 1 yet: start the timer.",
     ],
-    ['raft-split-vote', { RaftServer: Chatty }, 'Nobody ever asks for votes, so nobody leads.'],
+    ['raft-split-vote', { RaftServer: Chatty }, 'No server ever asks for votes, so none leads.'],
     [
       'paxos-value-trap',
       { ...paxos, Proposer: OwnValue },

@@ -1,6 +1,7 @@
 import { simulate } from '../../harness/faults/simulate.ts';
 import * as solution from '../../solutions/06-raft-leader-election/raft-leader-election.ts';
 import type { Scene } from '../scene.ts';
+import type { Turn } from '../storyboard.ts';
 import { asksForVotes, election, leads, noLeader, outcome, votes } from './raft.ts';
 
 type Code = typeof solution;
@@ -32,38 +33,43 @@ export const raftSplitVote: Scene<Code> = {
     servers: ['s1', 's2', 's3', 's4'],
     shapes: { s2: 'burst' },
     count: { ...election.count, needed: 3 },
+    turn(event) {
+      if (event.kind !== 'send') return undefined;
+      const { type, term } = event.message as solution.Message;
+      return type === 'RequestVote' ? `${event.process} ${term}` : undefined;
+    },
     stops: [
       {
         when: asksForVotes,
         counts: true,
-        say: (now) => {
+        say: (now, turns) => {
           const first = Object.keys(now).find((id) => now[id]?.isCounting);
-          return `There's no leader, so ${first} asks for votes.`;
+          return `There's no leader, so ${first} asks for votes in ${termOf(turns)}.`;
         },
-        otherwise: () => 'Nobody ever asks for votes, so nobody leads.',
+        otherwise: () => 'No server ever asks for votes, so none leads.',
       },
       {
         when: (event) => asksForVotes(event) && event.process === 's3',
         ...both,
-        say: 'At the same time, s3 asks for votes, too.',
+        say: (_, turns) => `At the same time, s3 asks for votes in ${termOf(turns)}.`,
       },
       {
         when: (event) => event.process === 's4' && election.has(event) !== undefined,
         ...both,
-        say: 'Each server votes once, for the first that asks.',
+        say: 'Each server votes once in a term, for the first that asks.',
       },
       {
         when: (event) => event.kind === 'deliver' && event.from === 's4' && event.to === 's3',
         ...both,
         misses: true,
-        say: (now) =>
+        say: (now, turns) =>
           outcome(now, 3) ??
-          `${votes(now, 's2')} votes against ${votes(now, 's3')}. It takes 3, so nobody leads.`,
+          `${votes(now, 's2')} votes against ${votes(now, 's3')}. It takes 3, so ${termOf(turns)} has no leader.`,
       },
       {
         when: (event) => asksForVotes(event) && event.process === 's2',
         counts: true,
-        say: 'After a random wait, s2 asks all for a new vote.',
+        say: (_, turns) => `After a random wait, s2 asks again, in ${termOf(turns)}.`,
       },
       {
         when: leads,
@@ -74,6 +80,12 @@ export const raftSplitVote: Scene<Code> = {
     ],
   },
 };
+
+/** The term of the latest campaign. An attendee's code may not have sent a request. */
+function termOf(turns: readonly Turn[]): string {
+  const last = turns.at(-1);
+  return last === undefined ? 'a new term' : `term ${last.name}`;
+}
 
 /** One in which the first term is split and the second is not. */
 const SEED = 203;

@@ -47,13 +47,13 @@ export function votes(now: Now, id: string): number {
   return now[id]?.heard.filter(({ value }) => value === id).length ?? 0;
 }
 
-/** Says why nobody leads at the end of a run. */
+/** Says why no server leads at the end of a run. */
 export function noLeader(end: Now, needed: number): string {
   const winner = Object.keys(end).find(
     (id) => (end[id]?.most.filter(({ value }) => value !== 'no').length ?? 0) >= needed,
   );
   return winner === undefined
-    ? 'Time is up, and nobody leads.'
+    ? 'Time is up, and no server leads.'
     : `${winner} had a majority of votes, but it never led!`;
 }
 
