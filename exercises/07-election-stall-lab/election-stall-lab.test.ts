@@ -8,7 +8,7 @@ import { election } from './checks/whiteboard.ts';
 
 drawnAs(election);
 
-// The figures work as in exercise 06. In each of them, only one remedy is on.
+// The examples work as in exercise 06. In each of them, only one remedy is on.
 //
 //   yes, no        the answer to a request; silence is a no, too
 //   is in 7        no, because term 7 has begun
@@ -19,7 +19,7 @@ drawnAs(election);
 //
 // `s1 asks about 5` is a PreVote: would s1 win term 5? A line like `s1 runs for 5` delivers the answers to s1.
 //
-// In the walks, the tests play all servers but one. They choose at random what happens next, and judge each step.
+// In the walks, the tests play all servers but one. They choose at random what happens next, and judge each event.
 
 // ── Stickiness ───────────────────────────────────────────────────────────────────────────────────
 
@@ -60,7 +60,7 @@ example(
 
 example(
   'ask-first',
-  'A server that hears from no leader asks everybody whether it would win, before it starts a term.',
+  'A server without a leader asks all others whether it would win, before it starts a term.',
   { points: 10 },
   () => {
     withPreVote(`
@@ -181,7 +181,7 @@ example(
 
 example(
   'expected-stall',
-  'If only a server with an old log reaches a majority, nobody leads.',
+  'If only a server with an old log reaches a majority, no server leads.',
   { points: 5 },
   () => {
     inTheLab(`

@@ -68,7 +68,7 @@ export const raftChainStall: Scene<Code> = {
       {
         when: (event) => asks(event, 's1', 'PreVote'),
         counts: true,
-        say: 's1 hears no leader. First it asks: would I win?',
+        say: "s1 doesn't hear a leader. First it asks: would I win?",
       },
       {
         when: (event) =>
@@ -85,7 +85,7 @@ export const raftChainStall: Scene<Code> = {
       {
         when: (event) => asks(event, 's1', 'RequestVote'),
         counts: true,
-        say: (now) => `s1 hears no leader, so it runs for term ${termOf(now, 's1')}.`,
+        say: (now) => `s1 doesn't hear a leader, so it runs for term ${termOf(now, 's1')}.`,
       },
       {
         when: (event) => leads(event) && event.process === 's1',
