@@ -98,7 +98,7 @@ export const runs: Readonly<Record<string, string>> = {
     words: [
       ['p1', 20, '1. Will you promise?'],
       ['p1', 70, '2. Please accept x.'],
-      ['a3', 44, 'a3 is down', 'quiet'],
+      ['a3', 44, 'a3 is down'],
     ],
   }),
   'lazy-flush': timeLine({
