@@ -6,8 +6,8 @@ import { sameLog } from './checks/whiteboard.ts';
 
 drawnAs(sameLog);
 
-// A figure shows one run. Time runs down, and each server has a column for its replies. `alice adds 10 as 1` means
-// that alice sends her request 1, which adds 10. She asks the first server that's up, and never hears the reply.
+// An example shows one run. Time runs down, and each server has a column for its replies. `alice adds 10 as 1` means
+// that Alice sends her request 1, which adds 10. She asks the first server that's up, and never hears the reply.
 
 // ── Each request counts once ─────────────────────────────────────────────────────────────────────
 
@@ -85,14 +85,14 @@ example(
 
 safety(
   'new-leader',
-  'Whatever gets lost, and whoever leads, all servers have the same balance.',
+  'All servers have the same balance, even if messages get lost and the leader changes.',
   { points: 10, runs: 20, covers },
   anyRun,
 );
 
 exhaustive(
   'every-order',
-  'Whatever the order of events, each request has one effect and one reply.',
+  'In every order of events, each request has one effect and one reply.',
   { points: 10, covers: ['a retry got into the log'] },
   smallSystems,
 );
@@ -101,7 +101,7 @@ exhaustive(
 
 example(
   'forgets',
-  'A server forgets the requests that nobody repeats any more, and no others.',
+  'A server forgets the requests that no client repeats any more, and no others.',
   { points: 10 },
   () => {
     figure(`

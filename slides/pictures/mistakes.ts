@@ -156,23 +156,25 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
   'half-remembered': {
     rows: ['s1', 'alice', 's2'],
     marks: [
-      ['s1', 16, '10'],
-      ['s2', 60, '10'],
+      ['s1', 12, '10'],
+      ['s2', 52, '10'],
       ['s1', 92, '20', 'taken'],
     ],
     letters: [
-      ['alice', 6, 's1', 16],
-      ['alice', 48, 's2', 60],
+      ['alice', 4, 's1', 12],
+      ['alice', 40, 's2', 52],
+      ['s2', 52, 's1', 92],
     ],
     spans: [
-      ['s1', 28, 52, 'crashes', 'bad'],
-      ['s1', 58, 82, 'restarts'],
+      ['s1', 22, 44, 'crashes', 'bad'],
+      ['s1', 50, 72, 'restarts'],
     ],
     words: [
-      ['alice', 6, 'adds 10', '', 'below'],
-      ['alice', 48, 'again'],
-      ['s2', 60, 'knows it', 'good', 'below'],
-      ['s1', 90, '✗ adds it again', 'bad', 'below'],
+      ['alice', 4, 'adds 10', '', 'below'],
+      ['alice', 40, 'again'],
+      ['s2', 52, 'knows it', 'good', 'below'],
+      ['alice', 82, 'via the log', '', 'below'],
+      ['s1', 88, '✗ adds it again', 'bad'],
     ],
   },
   'each-side': {

@@ -89,7 +89,7 @@ export const sameReply: Scene<typeof solution> = {
       {
         when: (event) => event.kind === 'note' && event.process === 's3',
         on: ['alice'],
-        say: "The other two add 10, too, but s1's reply gets lost.",
+        say: "All three add 10, but s1's reply gets lost.",
         otherwise: () => 'The request never reaches the others.',
       },
       {
