@@ -6,19 +6,19 @@ import { commitWait } from './checks/whiteboard.ts';
 
 drawnAs(commitWait);
 
-// A figure shows what TrueTime says in each store. Time runs down, and messages take no time. Alice and carol get the
-// timestamps of their writes, and bob gets what he reads. Your timestamps may be higher.
+// An example shows what TrueTime says in each store. Time runs down, and messages take no time. Alice and Carol get the
+// timestamps of their writes, and Bob gets the values he reads. Your timestamps may be higher.
 //
-// Nobody knows the true time. So each figure is played for several times that it can be, and once more in stores that
+// No store knows the true time. So each example is played for several times that it can be, and once more in stores that
 // are already in use.
 
 example(
   'waits-it-out',
-  'A write is committed only once its timestamp is definitely over.',
+  'A write is committed only once its timestamp has definitely passed.',
   { points: 25, laws: ['waits'] },
   figure(`
                                 paris
-    alice commits x             100 to 108      it's 108 at the latest, so x gets 108
+    alice commits x             100 to 108      it's 108 at most, so x gets 108
     alice waits                 104 to 112
     alice waits                 108 to 116      it may still be 108
     alice gets 108              109 to 117      now it can't be`),
@@ -70,7 +70,7 @@ example(
     bob reads 110               100 to 108      a write can still get 110
     alice commits x             101 to 109      x gets 109
     carol commits y                             y can't have the same, so it gets 110
-    bob gets y                  111 to 119      now 110 is over`),
+    bob gets y                  111 to 119      now 110 has passed`),
   figure(`
                                 paris
     bob reads 107               100 to 108      the next write would get 108, so why wait?
@@ -95,7 +95,7 @@ safety(
 
 liveness(
   'in-time',
-  'Nobody waits for more than 100 ms, neither after a write, nor after the time that a read asks for.',
+  'No client waits more than 100 ms after its write, or after the time that its read asks for.',
   { points: 10, runs: 20, covers },
   anyWaits,
 );

@@ -248,17 +248,16 @@ export const runs: Readonly<Record<string, string>> = {
   }),
   // From left to right, it's 98 to 118 ms.
   'commit-wait': `${timeLine({
-    rows: ['paris', 'paris, later', 'tokyo'],
+    rows: ['paris', 'tokyo'],
     spans: [
-      ['paris', 10, 50, '100 to 108'],
-      ['paris, later', 55, 95, '109 to 117'],
+      ['paris', 55, 95, '109 to 117'],
       ['tokyo', 15, 55, '101 to 109'],
     ],
     words: [
-      ['paris, later', 30, '108 is over ✓', 'good'],
-      ['tokyo', 68, 'y gets 109'],
+      ['paris', 75, '✓ replies now', 'good', 'below'],
+      ['tokyo', 75, '✓ y gets 109', 'good', 'below'],
     ],
-  })}<path class="line cut" d="M664 52V450"/><text class="words" x="664" y="34">x gets 108</text>`,
+  })}<path class="line cut" d="M664 52V432"/><text class="words" x="664" y="34">x has 108</text>`,
   'foo-bar-foo': timeLine({
     rows: ['s1', 'client', 's2'],
     shapes: { bar: 'burst' },

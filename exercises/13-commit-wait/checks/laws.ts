@@ -98,7 +98,7 @@ const replies: Law<Deed, Past> = ({ store, client = '', message }, { writes, rea
   ];
 };
 
-/** A write is committed only once its timestamp is over. The time of a deed is the true time. */
+/** A write is committed only once its timestamp has passed. The time of a deed is the true time. */
 const waits: Law<Deed, Past> = (deed, _, { writes }) => {
   const write = writes.find(({ replied }) => replied === deed);
   const early = write && tooEarly(write);
@@ -107,7 +107,7 @@ const waits: Law<Deed, Past> = (deed, _, { writes }) => {
 
 function tooEarly({ store, value, timestamp, saidThen, replied }: Write): string | undefined {
   if (replied === undefined || timestamp < timeOf(replied)) return undefined;
-  return `${store} committed ${show(value)}${when(replied)}, although its timestamp, ${timestamp}, wasn't over yet.${told(saidThen, replied)}`;
+  return `${store} committed ${show(value)}${when(replied)}, but its timestamp, ${timestamp}, may not have passed yet.${told(saidThen, replied)}`;
 }
 
 /** Until then, nobody sees it. */
@@ -120,7 +120,7 @@ const hides: Law<Deed, Past> = (deed, _, past) => {
     const over = writes.filter(({ timestamp }) => timestamp < timeOf(replied));
     if (same(lastUpTo(at, over)?.value ?? null, value)) continue;
     return [
-      `${store} showed ${show(value)} to ${client}${when(replied)}, although its timestamp, ${seen.timestamp}, wasn't over yet.`,
+      `${store} showed ${show(value)} to ${client}${when(replied)}, but its timestamp, ${seen.timestamp}, may not have passed yet.`,
       replied,
     ];
   }
@@ -202,7 +202,7 @@ function wrongAnswer(read: Read, writes: readonly Write[]): Breach<Deed> {
   const alike = writes.filter((write) => value !== null && same(write.value, value));
   const seen = lastUpTo(at, alike) ?? alike[0];
   const what =
-    value === null ? `nothing was written by ${at}` : `${show(value)} was the value at ${at}`;
+    value === null ? `there was no value at time ${at}` : `${show(value)} was the value at ${at}`;
   const answer = `${store} told ${client}${when(replied)} that ${what}`;
   if (seen !== undefined && seen.timestamp > at) {
     return [`${answer}, but that has the timestamp ${seen.timestamp}.`, replied];
