@@ -10,7 +10,7 @@ import { stillTheLeader } from './checks/whiteboard.ts';
 
 drawnAs(stillTheLeader);
 
-// A figure shows one schedule. Time runs down, and each server has a column for what it does when a message reaches it.
+// An example shows one run. Time runs down, and each server has a column for what it does when a message reaches it.
 // `·` means that none does. `late` means that its answer stays on the way, until a line like `s1 hears`. A write is done
 // once a majority stores it. In the end, the checker judges every value that a client got.
 
@@ -187,7 +187,7 @@ example(
   long.withManyReads,
 );
 
-// ── Runs that nobody has drawn ───────────────────────────────────────────────────────────────────
+// ── Runs that aren't drawn ───────────────────────────────────────────────────────────────────────
 
 example(
   'any-leaders',
