@@ -154,16 +154,18 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
     ],
   },
   'half-remembered': {
-    rows: ['s1', 'alice', 's2'],
+    rows: ['s1', 'alice', 's2', 'log'],
     marks: [
       ['s1', 12, '10'],
-      ['s2', 52, '10'],
+      ['s2', 70, '10'],
       ['s1', 92, '20', 'taken'],
     ],
     letters: [
       ['alice', 4, 's1', 12],
-      ['alice', 40, 's2', 52],
-      ['s2', 52, 's1', 92],
+      ['alice', 40, 's2', 48],
+      ['s2', 50, 'log', 56],
+      ['log', 62, 's2', 70],
+      ['log', 80, 's1', 92],
     ],
     spans: [
       ['s1', 22, 44, 'crashes', 'bad'],
@@ -171,9 +173,8 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
     ],
     words: [
       ['alice', 4, 'adds 10', '', 'below'],
-      ['alice', 40, 'again'],
-      ['s2', 52, 'knows it', 'good', 'below'],
-      ['alice', 82, 'via the log', '', 'below'],
+      ['alice', 34, 'again', '', 'below'],
+      ['s2', 70, 'knows it', 'good'],
       ['s1', 88, '✗ adds it again', 'bad'],
     ],
   },
