@@ -63,6 +63,40 @@ export function saveFields(
 /** A field has too many parts. The message is its name. */
 export class TooLarge extends Error {}
 
+/**
+ * Whether an instance still has the fields that were restored into it. That's much quicker than its text, and most
+ * messages change nothing. If in doubt, it says no.
+ */
+export function hasFields(instance: object, fields: Readonly<Record<string, unknown>>): boolean {
+  const [own, saved]: [unknown[], unknown[]] = [[], []];
+  const isSame = (a: unknown, b: unknown): boolean => {
+    if (Object.is(a, b)) return true;
+    if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+    // It matters which places share an object.
+    if (own.includes(a) || saved.includes(b)) return own.indexOf(a) === saved.indexOf(b);
+    if (own.push(a) > MOST_COMPARED || !Object.isExtensible(a) || !Object.isExtensible(b))
+      return false;
+    saved.push(b);
+    if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b) || isFixed(a) || isFixed(b))
+      return false;
+    if (a instanceof Set) return areSame([...a], [...(b as typeof a)]);
+    if (a instanceof Map) return areSame([...a].flat(), [...(b as typeof a)].flat());
+    if (Array.isArray(a) && a.length !== (b as typeof a).length) return false;
+    return areSame(Object.keys(a), Object.keys(b)) && areSame(Object.values(a), Object.values(b));
+  };
+  const areSame = (a: readonly unknown[], b: readonly unknown[]) =>
+    a.length === b.length && a.every((each, i) => isSame(each, b[i]));
+  const keys = Object.keys(instance).filter(
+    (key) => !isMethod(instance, key, Reflect.get(instance, key)),
+  );
+  return (
+    areSame(keys, Object.keys(fields)) &&
+    keys.every((key) => isSame(Reflect.get(instance, key), fields[key]))
+  );
+}
+
+const MOST_COMPARED = 50;
+
 /** Restores a copy into an instance. They share nothing afterwards. */
 export function restoreFields(
   instance: object,
@@ -91,8 +125,9 @@ class Copier {
   /** Gives an object these fields and no others. Whatever referred to `original` then refers to it. */
   putBack(host: object, fields: Readonly<Record<string, unknown>>, original: object): object {
     this.know(original, host);
-    for (const [key, value] of Object.entries(host)) {
-      if (!(key in fields) && !isFunction(value)) Reflect.deleteProperty(host, key);
+    for (const key of Object.keys(host)) {
+      if (!(key in fields) && !isFunction(Reflect.get(host, key)))
+        Reflect.deleteProperty(host, key);
     }
     for (const key in fields) Reflect.set(host, key, this.copy(fields[key]));
     return host;
@@ -193,10 +228,10 @@ class Copier {
  * copied.
  */
 function isFrozenThrough(value: object): boolean {
+  if (!isFixed(value)) return false;
   const known = frozenThrough.get(value);
   if (known !== undefined) return known;
   const answer =
-    isFixed(value) &&
     (Array.isArray(value) || isLiteral(value)) &&
     Object.values(value).every((item) =>
       typeof item === 'object' && item !== null
@@ -255,8 +290,10 @@ function hides(constructor: object): boolean {
  * members counts, because a loop sees it.
  */
 export class Texts {
-  /** Numbers for the texts of parts, which keep the texts short. */
-  readonly #numbers = new Map<string, number>();
+  /** Short names for the texts of parts. */
+  readonly #names = new Map<string, string>();
+  /** The number of parts so far that could still change. */
+  #loose = 0;
   /** The same for frozen parts. They never change, so it's worked out once. */
   readonly #frozen = new WeakMap<object, string>();
   readonly #strings = new Map<string, string>();
@@ -264,7 +301,7 @@ export class Texts {
   readonly #met = new Map<object, number>();
 
   of(value: unknown): string {
-    this.#met.clear();
+    if (this.#met.size > 0) this.#met.clear();
     return typeof value === 'object' && value !== null ? this.#partsOf(value) : this.#part(value);
   }
 
@@ -284,20 +321,26 @@ export class Texts {
   }
 
   #object(value: object): string {
+    const loose = this.#loose;
     const text = this.#partsOf(value);
-    let number = this.#numbers.get(text);
-    if (number === undefined) this.#numbers.set(text, (number = this.#numbers.size));
-    if (isFrozenThrough(value)) this.#frozen.set(value, `@${number}`);
-    return `@${number}`;
+    let name = this.#names.get(text);
+    if (name === undefined) this.#names.set(text, (name = `@${this.#names.size}`));
+    if (this.#loose === loose) this.#frozen.set(value, name);
+    return name;
   }
 
   #partsOf(value: object): string {
-    const met = this.#met.get(value);
-    if (met !== undefined) return `^${met}`;
-    if (!isFixed(value)) this.#met.set(value, this.#met.size);
+    if (!isFixed(value)) {
+      this.#loose++;
+      const met = this.#met.get(value);
+      if (met !== undefined) return `^${met}`;
+      this.#met.set(value, this.#met.size);
+    } else if (!Array.isArray(value) && !isLiteral(value)) this.#loose++;
     // Without the length, a single hole would look like nothing.
     if (Array.isArray(value)) {
-      return `${value.length}[${value.map((item) => this.#part(item)).join()}]`;
+      let text = `${value.length}[`;
+      for (let i = 0; i < value.length; i++) text += i in value ? `${this.#part(value[i])},` : ',';
+      return `${text}]`;
     }
     if (value instanceof Map) return `Map{${this.#pairs([...value])}}`;
     if (value instanceof Set) return `Set{${[...value].map((item) => this.#part(item)).join()}}`;
