@@ -33,7 +33,11 @@ export async function withBrowser(): Promise<
       await page.evaluate(`tests = ${JSON.stringify(await testsOnPage(exercise))}`);
       latest = exercise;
     }
-    const again = outcomes.map(({ id, failing }) => [id, { quick, replay: failing }]);
+    // A search is done again, so that its states are counted.
+    const again = outcomes.map(({ id, failing }) => [
+      id,
+      { quick, replay: failing?.route ? undefined : failing },
+    ]);
     const job = { attempt: { code, path: exercise.file }, again: Object.fromEntries(again) };
     const there = await page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`);
     expect(numbersOf(there), 'in a browser').toEqual(numbersOf(outcomes));

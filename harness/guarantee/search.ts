@@ -8,7 +8,7 @@ import { count } from '../world/show.ts';
 import type { Trace } from '../world/trace.ts';
 import type { Check } from './given.ts';
 import type { Guarantee } from './guarantee.ts';
-import { beginCovering } from './situations.ts';
+import { beginCovering, covered as cover } from './situations.ts';
 import { type Trouble, troubleFrom, troubleIn, withoutRun } from './trouble.ts';
 import { followed, type Route, routeOf } from './walk-through.ts';
 
@@ -22,6 +22,36 @@ export interface SearchOptions {
   readonly quick?: boolean | undefined;
   /** Repeats only this run, instead of generating and shrinking others. */
   readonly replay?: Failing | undefined;
+  /** The small systems of an exhaustive guarantee in which others have seen it hold, by their index. */
+  readonly searched?: Readonly<Record<number, Searched>> | undefined;
+}
+
+/** A small system in which a guarantee holds. */
+export interface Searched {
+  readonly states: number;
+  readonly all: boolean;
+  /** The situations that came up. */
+  readonly covered: readonly string[];
+}
+
+/** Searches one system of an exhaustive guarantee. Undefined unless it holds there. */
+export function searchSystem({ id, check }: Guarantee, system: number): Searched | undefined {
+  const covered = beginCovering();
+  let answer: Explored | undefined;
+  const trouble = troubleIn(id, () => {
+    const exploration = check.kind === 'explored' ? check.explorations()[system] : undefined;
+    beginRun(true);
+    answer = exploration && explore(exploration);
+  });
+  if (trouble !== undefined || answer?.verdict !== 'holds') return undefined;
+  return { states: answer.states, all: answer.all, covered: [...covered] };
+}
+
+/** The number of its small systems. 0 if it has none, or can't even list them. */
+export function systemsOf({ id, check }: Guarantee): number {
+  let systems = 0;
+  if (check.kind === 'explored') troubleIn(id, () => void (systems = check.explorations().length));
+  return systems;
 }
 
 /** The shortest failing run that was found, as plain data: everything needed to run it again. */
@@ -57,7 +87,7 @@ export function search(guarantee: Guarantee, seed: number, options: SearchOption
   const { replay } = options;
   if (check.kind === 'explored') {
     if (replay?.route !== undefined) return tryRoute(guarantee, replay.route);
-    return withRoute(guarantee, tryEveryOrder(guarantee, check, options.quick === true));
+    return withRoute(guarantee, tryEveryOrder(guarantee, check, options));
   }
   if (replay === undefined) return tryGenerated(guarantee, check, seed, options);
   const result = tryOnce(() => troubleIn(id, () => check.run(replay.values), replay.runSeed));
@@ -116,7 +146,7 @@ function troubleAt({ by, trace, mark }: Thrown & { readonly trace: Trace }): Tro
 function tryEveryOrder(
   { id, covers }: Guarantee,
   { explorations }: Extract<Check, { kind: 'explored' }>,
-  isQuick: boolean,
+  { quick: isQuick = false, searched = {} }: SearchOptions,
 ): Result {
   const coveredNow = beginCovering();
   let states = 0;
@@ -130,7 +160,13 @@ function tryEveryOrder(
     };
   };
   let trouble = troubleIn(id, () => {
-    for (const exploration of explorations()) {
+    for (const [nth, exploration] of explorations().entries()) {
+      const known = searched[nth];
+      if (known !== undefined) {
+        [states, all] = [states + known.states, all && known.all];
+        for (const name of known.covered) cover(name);
+        continue;
+      }
       beginRun(true);
       const firstStates = Math.min(QUICK_STATES, exploration.firstStates ?? QUICK_STATES);
       const system = isQuick ? { ...exploration, firstStates, deepEnough: 0 } : exploration;

@@ -73,7 +73,7 @@ export async function gradeCheckouts(
       const key = JSON.stringify([exercise.id, read]);
       const isNew = !known.has(key);
       const judged = async () => ({
-        ...gradeOf(exercise, ...(await run([exercise], { from }))),
+        ...gradeOf(exercise, ...(await run([exercise], { from, isOneOfMany: true }))),
         digest,
       });
       const grade = known.get(key) ?? judged();
@@ -83,7 +83,8 @@ export async function gradeCheckouts(
     }
   };
   // It leaves machine code behind, which a process in a sandbox can use but not write.
-  if (folders.length > 1) await run(all.slice(0, 1), { from: join(ROOT, 'solutions') });
+  if (folders.length > 1)
+    await run(all.slice(0, 1), { from: join(ROOT, 'solutions'), isOneOfMany: true });
   await Promise.all(Array.from({ length: availableParallelism() }, work));
   return Promise.all(
     folders.map(async (from, nth) => ({

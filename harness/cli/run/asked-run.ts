@@ -9,7 +9,8 @@ import { type Exercise, exercises, placeNamed } from '../exercises/catalog.ts';
 import { hasGame } from '../exercises/game.ts';
 import { typedPath } from '../exercises/typed-path.ts';
 import { exercise, from, guarantee, only, runs, seed } from '../options.ts';
-import { type ExerciseResult, run } from './run.ts';
+import { shownLast } from '../memory/last-failure.ts';
+import { type ExerciseResult, run, type RunOptions } from './run.ts';
 
 /** The options that say what to judge, and how. */
 export interface AskedOptions {
@@ -49,14 +50,15 @@ export interface AskedRun {
 export async function runAsked(
   query: string | undefined,
   options: AskedOptions,
-  { trace }: { readonly trace?: boolean } = {},
+  more: Pick<RunOptions, 'trace' | 'onJudged'> = {},
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
   const from = typed === undefined ? undefined : attemptsFolder(typed, standing());
   const source = typed === undefined ? undefined : typedPath(typed, standing());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
-  const results = await run(chosen, { ...options, from, trace });
+  const first = chosen[0] && shownLast(chosen[0], from);
+  const results = await run(chosen, { ...options, ...more, from, first });
   if (options.only !== undefined) await checkOnly(options.only, results);
   return { results, from, source, missing };
 }

@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Socket } from 'node:net';
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { compiled } from '../compiled.js';
 import type { Sandbox } from './sandbox.ts';
@@ -13,12 +14,22 @@ type Program = 'run/judging' | 'live/participant';
 export async function prepareFor([name, ...args]: readonly string[]): Promise<void> {
   // A comparison measures how long its servers take to start.
   const isEtcd = name === 'etcd' && args.every((arg) => arg === '--from' || !arg.startsWith('-'));
-  const servers = Array.from({ length: isEtcd ? 3 : 0 }, (): Program => 'live/participant');
-  for (const program of name === 'test' ? (['run/judging'] as const) : servers) {
-    const child = await started(program, true);
-    for (const handle of handlesOf(child)) handle?.unref();
-    spares.push({ program, child });
-  }
+  // A sandbox needs processes of its own.
+  const isOwn = !args.includes('--from') || args.includes('solutions');
+  const count = isEtcd ? 3 : name === 'test' && isOwn ? crewSize() : 0;
+  const program = isEtcd ? 'live/participant' : 'run/judging';
+  for (let i = 0; i < count; i++) keepAsSpare(await started(program, true), program);
+}
+
+/** The number of processes for one exercise. More would need over 400 MB. */
+export function crewSize(): number {
+  return Number(process.env['KATA_PROCESSES']) || Math.min(availableParallelism(), 4);
+}
+
+/** It waits for the next task, and doesn't keep this process from ending. */
+export function keepAsSpare(child: ChildProcess, program: Program = 'run/judging'): void {
+  for (const handle of handlesOf(child)) handle?.unref();
+  spares.push({ program, child });
 }
 
 /** A process that has started already, and waits for its task. Somebody has to read what it prints. */

@@ -22,6 +22,8 @@ const own = (require.cache[program] = new Module(program));
 
 if (cachedData === undefined || script.cachedDataRejected === true) {
   process.once('exit', keepMachineCode);
+  // One of a crew is killed in the end, too.
+  (process as NodeJS.EventEmitter).once('kata:warm', keepMachineCode);
   // A server only ends when it's killed. By now, it has run most of its code.
   if (name.startsWith('live/')) setTimeout(keepMachineCode, 1_000).unref();
 }

@@ -1,0 +1,40 @@
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Outcome } from '../../guarantee/judge.ts';
+import { findExercise } from '../exercises/catalog.ts';
+import { solutionOf } from '../exercises/solution.ts';
+import { save } from '../save.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { run, type RunOptions } from './run.ts';
+
+const quorum = findExercise('00');
+const WRONG = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
+
+afterEach(() => vi.unstubAllEnvs());
+
+async function judged(code: string, options: RunOptions) {
+  const from = temporaryFolder();
+  save(join(from, quorum.id, quorum.file), code);
+  const [result] = await run([quorum], { from, ...options });
+  const outcomes = result?.guarantees.map((outcome) => ({ ...outcome, ms: 0 }));
+  return { outcomes, printed: result?.printed };
+}
+
+test.each([
+  ['right code', solutionOf(quorum)],
+  ['wrong code', WRONG],
+  ['code that prints', `console.log('hello');\n${WRONG}`],
+])('three processes say the same about %s as one', async (_, code) => {
+  vi.stubEnv('KATA_PROCESSES', '3');
+  expect(await judged(code, {})).toEqual(await judged(code, { isOneOfMany: true }));
+});
+
+test('what failed last time is judged first, and can be played again without a search', async () => {
+  vi.stubEnv('KATA_PROCESSES', '1');
+  const heard: Outcome[] = [];
+  await judged(WRONG, { first: 'never-two-winners', onJudged: (each) => heard.push(each) });
+  const [{ id, story, failing }] = heard as [Outcome];
+  expect(id).toBe('never-two-winners');
+  const { outcomes } = await judged(WRONG, { only: id, replay: failing });
+  expect(outcomes).toMatchObject([{ story, explored: { states: 0 } }]);
+});

@@ -1,0 +1,111 @@
+import type { ChildProcess } from 'node:child_process';
+import type { Outcome } from '../../guarantee/judge.ts';
+import type { Searched } from '../../guarantee/search.ts';
+import type { Job, Progress, Promised, ToJudge } from './judging.ts';
+import { sandbox } from './sandbox.ts';
+import { crewSize, judgingProcess, keepAsSpare } from './spare-process.ts';
+
+export interface CrewOptions {
+  /** The guarantee to begin with. */
+  readonly first?: string | undefined;
+  /** Gets each outcome as soon as it's known, in any order. */
+  readonly onJudged?: ((outcome: Outcome) => void) | undefined;
+  /** Ends the run. What it returns then means nothing. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Judges the guarantees of one exercise side by side, and the small systems of an exhaustive one, too. Each process
+ * takes the next job when it's free. Afterwards they stay for the next attempt, which they judge several times faster.
+ *
+ * @returns the outcomes in their order. Undefined if the attempt did anything but run: if it printed, hung or took a
+ *   process down. A single process then has to find out in which order that happens.
+ */
+export async function judgeTogether(
+  task: ToJudge,
+  patienceMs: number,
+  { first, onJudged, signal }: CrewOptions,
+): Promise<readonly Outcome[] | undefined> {
+  const walls = task.foreign && (await sandbox());
+  const children = await Promise.all(
+    Array.from({ length: crewSize() }, () => judgingProcess(true, walls)),
+  );
+  let plan: Plan | undefined;
+  const idle = new Set<ChildProcess>();
+  const outcomes = await new Promise<readonly Outcome[] | undefined>((resolve) => {
+    const giveUp = () => resolve(undefined);
+    const patience = setTimeout(giveUp, patienceMs).unref();
+    const heard = (child: ChildProcess, said: Progress | undefined) => {
+      patience.refresh();
+      if (said?.kind === 'loaded') plan ??= new Plan(said.guarantees, first);
+      else if (said?.kind === 'searched') plan?.searched(said.id, said.system, said.searched);
+      else if (said?.kind === 'judged') plan?.outcomes.set(said.outcome.id, said.outcome);
+      else return giveUp();
+      if (said.kind === 'judged') onJudged?.(said.outcome);
+      idle.add(child);
+      for (const each of idle) {
+        const job = plan?.next();
+        if (job !== undefined && idle.delete(each)) each.send(job, () => {});
+      }
+      const all = plan?.all();
+      // What the last job printed is on its way, and comes before this.
+      if (all !== undefined) setImmediate(resolve, all);
+    };
+    if (signal?.aborted) giveUp();
+    signal?.addEventListener('abort', giveUp);
+    for (const child of children) {
+      child.on('message', (said: Progress) => heard(child, said)).once('exit', giveUp);
+      for (const stream of [child.stdout, child.stderr]) stream?.on('data', giveUp);
+      child.send({ ...task, takesJobs: true } satisfies ToJudge, () => {});
+    }
+  });
+  for (const child of children) {
+    child.removeAllListeners('message');
+    for (const stream of [child.stdout, child.stderr]) stream?.removeAllListeners('data');
+    child.removeAllListeners('exit');
+    const isClean = outcomes !== undefined && walls === undefined && idle.has(child);
+    if (isClean) keepAsSpare(child);
+    else child.kill('SIGKILL');
+  }
+  return outcomes;
+}
+
+/** Who does what next. */
+class Plan {
+  readonly outcomes = new Map<string, Outcome>();
+  readonly #ids: readonly string[];
+  readonly #jobs: Job[];
+  /** For each divided guarantee: its systems that somebody still searches, and those in which it holds. */
+  readonly #divided = new Map<string, { open: number; holds: Record<number, Searched> }>();
+
+  constructor(guarantees: readonly Promised[], first: string | undefined) {
+    this.#ids = guarantees.map(({ id }) => id);
+    const jobsOf = ({ id, systems = 0 }: Promised): readonly Job[] => {
+      if (systems < 2 || id === first) return [{ id }];
+      this.#divided.set(id, { open: systems, holds: {} });
+      // The last ones are the largest. If they began last, all other processes would wait for them.
+      return Array.from({ length: systems }, (_, i) => ({ id, system: systems - 1 - i }));
+    };
+    const rank = ({ id }: Promised) => Number(id !== first);
+    this.#jobs = guarantees.toSorted((a, b) => rank(a) - rank(b)).flatMap(jobsOf);
+  }
+
+  next(): Job | undefined {
+    const job = this.#jobs.shift();
+    return job && { ...job, isLast: this.#jobs.length === 0 };
+  }
+
+  /** Once all systems are searched, one process adds them up. It searches again where something broke. */
+  searched(id: string, system: number, searched: Searched | undefined): void {
+    const parts = this.#divided.get(id);
+    if (parts === undefined) return;
+    if (searched !== undefined) parts.holds[system] = searched;
+    if (--parts.open === 0) this.#jobs.unshift({ id, searched: parts.holds });
+  }
+
+  /** Undefined as long as one is missing. */
+  all(): readonly Outcome[] | undefined {
+    const all = this.#ids.flatMap((id) => this.outcomes.get(id) ?? []);
+    return all.length === this.#ids.length ? all : undefined;
+  }
+}

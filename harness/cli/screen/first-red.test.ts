@@ -1,0 +1,27 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Outcome } from '../../guarantee/judge.ts';
+import { FirstRed } from './first-red.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+function shown(isTTY: boolean, ...outcomes: readonly Partial<Outcome>[]): string {
+  vi.stubEnv('TERM', 'xterm');
+  let text = '';
+  const early = new FirstRed({ isTTY, rows: 8, write: (more) => (text += more) });
+  for (const outcome of outcomes) early.heard(outcome as Outcome);
+  early.clear();
+  return text;
+}
+
+const red = (story: string) => ({ verdict: 'violated', story }) as const;
+
+test('shows as much of the first failure as can be taken back, and takes it back', () => {
+  const text = shown(true, { verdict: 'holds', story: '' }, red('a\nb\nc\nd'), red('another'));
+  expect(text).toContain('\na\nb\nc\n\n');
+  expect(text).not.toContain('another');
+  expect(text.endsWith(`\r\u001B[${text.split('\n').length - 1}A\u001B[J`)).toBe(true);
+});
+
+test('a pipe gets only the whole result', () => {
+  expect(shown(false, red('a'))).toBe('');
+});
