@@ -11,19 +11,19 @@ drawnAs(register);
 
 // ── The register ─────────────────────────────────────────────────────────────────────────────────
 //
-// In a figure, time runs from top to bottom. Each row is a request to one node, and the cells say what the other
+// In an example, time runs from top to bottom. Each row is a request to one node, and the cells say what the other
 // nodes do:
 //
 //   answers       answers everything
-//   replies       says what it has, but never gets a new value
+//   replies       reports its value, but never gets a new value
 //   ·             can't be reached
 //
 // The last column is what the client hears within 200 ms. The words old, new and newer stand for any values.
-// After each figure, a walk takes one node through many more operations.
+// After each example, a walk takes one node through many more operations.
 
 example(
   'local-read',
-  'A local read returns what its node has, at once, even if that node is cut off.',
+  "A local read returns its node's value at once, even if that node is cut off.",
   { points: 5 },
   () => {
     figure(`
@@ -191,7 +191,7 @@ safety(
 
 example(
   'pacelc',
-  'Even without a cut, asking a majority takes at least a round trip. Asking nobody takes no time.',
+  'Even without a cut, asking a majority takes at least a round trip. A local answer takes no time.',
   { points: 10 },
   () => {
     costs(`
