@@ -8,11 +8,11 @@ import { office } from './checks/whiteboard.ts';
 
 drawnAs(office);
 
-// A figure shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,
-// or what a worker thinks: it `holds 1` if it has the lease with token 1, and it `waits` if somebody else has it.
-// Only the order of tokens counts. Each figure also runs in a faster network, and with clocks that are an hour apart.
+// An example shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,
+// or what a worker thinks: it `holds 1` if it has the lease with token 1, and it `waits` if another worker has it.
+// Only the order of tokens counts. Each example also runs in a faster network, and with clocks that are an hour apart.
 //
-// `loneLedger` and `loneWorker` take one process on so many random walks, and judge it after every move.
+// `loneLedger` and `loneWorker` take one process on that many random walks, and judge it after every move.
 // In `longLife`, a worker has the same setback 40 times.
 
 example(
@@ -56,7 +56,7 @@ example(
 
 example(
   'stays-yours',
-  'As long as its holder renews a lease, nobody takes it away, whatever the clocks say.',
+  'As long as its holder renews a lease, no other worker takes it, whatever the clocks say.',
   { points: 10 },
   figureOnce(`
                           anna          ben
@@ -69,7 +69,7 @@ example(
 
 example(
   'taken-over',
-  'If its holder stops renewing a lease, somebody else has it within three times its length.',
+  'If its holder stops renewing a lease, another worker has it within three times its length.',
   { points: 10 },
   figureOnce(`
                           anna          ben
@@ -123,7 +123,7 @@ example(
 
 example(
   'not-yours',
-  "Nobody renews a lease that's no longer theirs, and nobody gives it up.",
+  "A worker never renews or gives up a lease that's no longer its own.",
   { points: 10 },
   figure(`
                           anna          ben
@@ -141,7 +141,7 @@ example(
 
 liveness(
   'any-trouble',
-  "Whatever goes wrong, tokens only grow. And when it's over, everybody's work gets done.",
+  "Whatever goes wrong, tokens only grow. Once the trouble ends, each worker's task gets done.",
   { points: 5, laws: ['tokens'], runs: 40, covers },
   anyTrouble,
 );

@@ -130,7 +130,7 @@ export const runs: Readonly<Record<string, string>> = {
       ['ben', 78, 100, "ben's lock"],
     ],
     words: [
-      ['anna', 63, 'runs out'],
+      ['anna', 63, 'expires'],
       ['ben', 48, '✗ “taken”', 'bad', 'below'],
     ],
   }),

@@ -29,7 +29,7 @@ class Store extends Process<solution.Message> {
   }
 }
 
-/** A worker stands still for longer than its lease lasts, and then it writes. */
+/** A worker pauses for longer than its lease lasts, and then it writes. */
 export const leaseTwoHolders: Scene<Code> = {
   title: 'Two holders',
   exercise: '09-lease-fencing',
@@ -82,7 +82,7 @@ export const leaseTwoHolders: Scene<Code> = {
         when: (event) =>
           event.kind === 'note' && event.process === 'ben' && 'leads' in Object(event.about),
         on: ['anna', 'ben'],
-        say: 'Her lease runs out, and Ben gets it, with token 2.',
+        say: 'Her lease expires, and Ben gets it, with token 2.',
         otherwise: () => 'Ben waits forever.',
       },
       {
