@@ -7,13 +7,13 @@ import { writeAheadLog } from './checks/whiteboard.ts';
 
 drawnAs(writeAheadLog);
 
-// A figure shows one run. Time runs down, and the column on the right says what `db`, the store, answers or
-// notes. Each figure is played several times. A crash takes everything that wasn't flushed, or nothing, or it
+// An example shows one run. Time runs down, and the column on the right says what `db`, the store, answers or
+// notes. Each example is played several times. A crash takes everything that wasn't flushed, or nothing, or it
 // tears the last write: half of it is on disk, and sometimes garbage is where the rest would be.
 
 example(
   'flush-first',
-  'Nobody hears of an entry before it is safe on disk. After the flush, everybody can.',
+  "No client sees an entry before it's flushed. After that, all of them can.",
   { points: 15, laws: ['early'] },
   figure(`
                             db
@@ -126,7 +126,7 @@ safety(
 
 exhaustive(
   'every-effect',
-  'We pull the plug after every write, flush and message, twice, and no promise is broken.',
+  'We pull the plug after every write, flush and message, twice, and all of this still holds.',
   { points: 15, covers: ['entries were recovered'] },
   smallSystems,
 );
