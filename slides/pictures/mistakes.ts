@@ -130,10 +130,12 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
       ['s1', 8, 's2', 24],
       ['s2', 24, 's1', 40],
     ],
-    spans: [['s2', 54, 74, 'crashes', 'bad']],
+    spans: [['s2', 44, 62, 'restarts', 'bad']],
     words: [
-      ['s1', 46, '“y is done.”', 'good'],
-      ['s2', 66, '✗ throws y away', 'bad', 'below'],
+      ['s1', 42, '“y is done.”', 'good'],
+      ['s2', 50, '✗ throws y away', 'bad', 'below'],
+      ['s1', 82, 'If s1 fails now, …', 'bad'],
+      ['s2', 82, '… s2 leads without y.', 'bad'],
     ],
   },
   'old-entry': {

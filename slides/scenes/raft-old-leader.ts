@@ -17,7 +17,7 @@ class Client extends Process<solution.Message> {
   }
 }
 
-/** A leader is cut off with a write that nobody else has. When it's back, it has to give that up. */
+/** A leader is cut off with a write that no other server has. When it's back, it has to give that up. */
 export const raftOldLeader: Scene<Code> = {
   title: 'An old leader comes back',
   exercise: '11-replicated-log',

@@ -199,9 +199,9 @@ export const lawsFor = (servers: readonly ProcessId[]) =>
         if (rival === undefined) return undefined;
         const have = servers.filter((id) => isSame(logs[id]?.[nth - 1], entry));
         const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
-        const why = `Its last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, servers))} can vote for it`;
+        const why = `${rival}'s last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, servers))} can vote for ${rival}`;
         return [
-          `${what}, because ${list(have)} had it. But ${rival} can still win an election without it, and replace it. ${why}.`,
+          `${what}, because ${list(have)} had it. But ${rival} can still be elected and replace that entry: ${why}.`,
         ];
       },
 
