@@ -1,6 +1,6 @@
 import { marked, type Tokens } from 'marked';
 import { describe, expect, test } from 'vitest';
-import { exercises, findExercise, numberOf } from '../cli/exercises/catalog.ts';
+import { exercises, findExercise } from '../cli/exercises/catalog.ts';
 import { agendasIn } from '../cli/verify/agendas.ts';
 import { filesOf, read } from '../cli/verify/files.ts';
 import { taughtExercises } from './asked.ts';
@@ -9,6 +9,11 @@ import { slidesOf } from './slides-of.ts';
 
 /** How long a room can be without a break. */
 const mostMinutesOnEnd = 110;
+/** An agenda that's longer than this is a whole day. */
+const mostMinutesWithoutLunch = 300;
+
+/** `<!-- story: exercise, mistake -->` on a slide, or in the notes. */
+const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->/;
 
 const workshop = read('WORKSHOP.md');
 const agendas = agendasIn(workshop);
@@ -38,7 +43,7 @@ test('the slides that it names by number are those it means', () => {
   const [last = 0] = numbersOf('00', '# 00 Majority quorum');
   expect(text).toContain(`(deck 00, slides 4 to ${last - 1},`);
   const live = (number: string) => numbersOf(number, '<space-time').join(' and ');
-  expect(text).toContain(`The two live pictures of deck 07 are its slides ${live('07')}.`);
+  expect(text).toContain(`The two live scenes of deck 07 are its slides ${live('07')}.`);
   expect(text).toContain(`slides ${live('03')} of its deck`);
   const [stall, calm] = numbersOf('07', '<space-time');
   const [remedies] = numbersOf('07', '## Three ways to wait');
@@ -73,7 +78,12 @@ describe.each(agendas)('WORKSHOP.md, $title', ({ rows }) => {
     }
   });
 
-  test(`has a break after ${mostMinutesOnEnd} minutes at the latest`, () => {
+  test(`has a lunch if it takes more than ${mostMinutesWithoutLunch} minutes`, () => {
+    const sum = rows.reduce((all, { minutes }) => all + minutes, 0);
+    expect(sum <= mostMinutesWithoutLunch || rows.some(({ what }) => what === 'Lunch')).toBe(true);
+  });
+
+  test(`has at most ${mostMinutesOnEnd} minutes without a break`, () => {
     let without = 0;
     for (const { minutes, what } of rows) {
       without = /^(Break|Lunch)$/.test(what) ? 0 : without + minutes;
@@ -85,9 +95,11 @@ describe.each(agendas)('WORKSHOP.md, $title', ({ rows }) => {
 describe.each(taughtExercises)('$id', (exercise) => {
   const { id, minutes } = exercise;
   const { notes, deck } = filesOf(exercise);
-  const [, section = ''] = workshop.split(`\n### ${numberOf(exercise)} `);
-  const [own = ''] = section.replaceAll(/\s+/g, ' ').split(' ##');
-  const named = [...own.matchAll(/_([^_]+)_ \(`([\w-]+)`\)/g)];
+  const [, section = ''] = read(notes).split(/^## .*mistakes to look for.*/im);
+  const [lookFor = ''] = section.split('\n## ');
+  const named = [...lookFor.matchAll(new RegExp(STORY, 'g'))]
+    .slice(0, 2)
+    .map(([, , title = '']) => title);
 
   test(`each row of "How it goes" in ${notes} begins with a slide, and the last ends after ${minutes} minutes`, () => {
     const starts = slidesOf(exercise).map(({ from }) => from);
@@ -100,24 +112,27 @@ describe.each(taughtExercises)('$id', (exercise) => {
     expect(now).toBe(minutes);
   });
 
-  test(`its section of WORKSHOP.md and ${deck} ask the question of the brief`, () => {
+  test(`${deck} asks the question of the brief`, () => {
     const slides = slidesOf(exercise).map(({ text }) => text);
-    expect(own, 'a line "- Ask: …" in WORKSHOP.md').toContain(exercise.question);
+
     expect(slides.join(' ').replaceAll(/\s+/g, ' '), 'a slide').toContain(exercise.question);
   });
 
-  test('its section of WORKSHOP.md names two classic mistakes, each as _title_ (`guarantee`)', async () => {
+  test(`"Two mistakes to look for" in ${notes} shows two classics, and names their guarantees`, async () => {
     const known = await mistakesOf(exercise);
-    expect(named).toHaveLength(2);
-    for (const [, name = '', breaks] of named)
-      expect(known[name], name).toMatchObject({ breaks, classic: true });
+    expect(new Set(named).size, 'each has a comment <!-- story: exercise, title -->').toBe(2);
+    for (const title of named) {
+      expect(known[title], title).toMatchObject({ classic: true });
+      const breaks = known[title]?.breaks;
+      expect(lookFor, `what "${title}" breaks`).toMatch(new RegExp(`\`${breaks}\`|✗ ${breaks} `));
+    }
   });
 
   test(`a slide "A mistake: …" in ${deck} shows one of the two, at the time that the notes give it`, () => {
     const slide = slidesOf(exercise).find(({ text }) => text.includes('\n## A mistake: '));
     const [, of, shown = ''] = STORY.exec(slide?.text ?? '') ?? [];
     expect(of).toBe(id);
-    expect(named.map(([, name]) => name)).toContain(shown);
+    expect(named).toContain(shown);
     const row = planOf(notes).find(({ from }) => from === slide?.from);
     expect(row?.what).toContain(`_${shown}_`);
   });
@@ -156,5 +171,3 @@ function minutesOfQuestions(number: string): ReadonlyMap<string, number> {
 
 /** `Discuss 07: questions 1 and 4`. Words may follow. */
 const DISCUSSION = /^Discuss (\d\d)(?:: questions? (\d(?:, \d)*(?: and \d)?))?/;
-/** `<!-- story: exercise, mistake -->` on a slide. */
-const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->/;

@@ -17,7 +17,9 @@ test(`at most ${MOST_PACKAGES} packages are installed`, () => {
 
 // What is for one platform only makes the number differ.
 test.runIf(process.platform === 'linux')('the documents and the doctor say how many', () => {
-  expect(readFileSync(join(ROOT, 'README.md'), 'utf8')).toContain(`(now ${installed()} and`);
+  expect(readFileSync(join(ROOT, 'README.md'), 'utf8')).toContain(
+    `installs ${installed()} packages`,
+  );
   expect(command(['doctor']).stdout).toContain(`all ${installed()} are installed`);
 });
 

@@ -45,11 +45,17 @@ test('the example passes, the sums are right, and an attempt in the stub is kept
   expect(workshop).toContain(`The ${exercises().length + 1} exercises take ${sum} minutes`);
   expect(workshop).toContain('### A first session: 97 minutes');
   expect(workshop).toContain('| 0:52 | 30      | [01 ');
-  expect(checkout.read('README.md')).toContain('[99 Newest price](exercises/99-prices/README.md)');
+  const readme = checkout.read('README.md');
+  expect(readme).toContain('[99 Newest price](exercises/99-prices/README.md)');
+  expect(readme).toContain(`${exercises().length + 1} exercises of 10 to `);
+  // It has no deck.
+  expect(workshop).not.toContain('99-prices');
+  expect(checkout.read('exercises/99-prices/README.md')).toMatch(/\| 100 \| all \|\n\n<\/details>/);
 });
 
 test('a change to a written part is noticed, and the message says where the fact lives', () => {
   edit('exercises/99-prices/README.md', '| 100 |', '| 90 |');
+  edit('WORKSHOP.md', '| 2 votes to 2. Who wins? |', '| Who wins? |');
   // That spares the time of the gates.
   rmSync(join(checkout.root, 'exercises/99-prices/prices.ts'));
   rmSync(join(checkout.root, 'solutions/99-prices/told.json'));
@@ -57,5 +63,6 @@ test('a change to a written part is noticed, and the message says where the fact
   expect(said).toContain(
     'the table of guarantees. That is written from exercises/99-prices/prices.test.ts.',
   );
+  expect(said).toContain('the table of modules. That is written from the top of each brief.');
   expect(exitCode).toBe(1);
 });

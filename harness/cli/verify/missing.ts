@@ -9,7 +9,6 @@ import { filesOf, read } from './files.ts';
 /** Everything that somebody has to write before the tests of an exercise mean anything, a sentence each. */
 export function missing(exercise: Exercise): readonly string[] {
   const { brief, notes, deck } = filesOf(exercise);
-  const number = numberOf(exercise);
   const said = neededBy(exercise).flatMap(({ file, what }) => {
     if (!lacks(file)) return [];
     return isDeleted(file) ? `${file} was deleted: git restore ${file}` : `${file}: ${what}.`;
@@ -25,13 +24,12 @@ export function missing(exercise: Exercise): readonly string[] {
   if (isOutage(exercise)) return said;
   if (!isTaught(exercise, read('WORKSHOP.md')) && lacks(deck)) return said;
   const forInstructors = [
-    [deck, '', 'the deck, as slides/README.md describes it'],
-    [notes, '', "the instructor's notes, in the shape of the others"],
-    ['WORKSHOP.md', `\n### ${number} `, `a section "### ${number} …" in "How to run each module"`],
+    [deck, 'the deck, as slides/README.md describes it'],
+    [notes, "the instructor's notes, in the shape of the others"],
   ] as const;
   return said.concat(
-    forInstructors.flatMap(([file, text, what]) =>
-      lacks(file, text) ? `${file}: ${what}. An exercise that's taught needs that.` : [],
+    forInstructors.flatMap(([file, what]) =>
+      lacks(file) ? `${file}: ${what}. An exercise that's taught needs that.` : [],
     ),
   );
 }
@@ -72,10 +70,9 @@ function neededBy(exercise: Exercise): readonly { file: string; what: string; ex
   ];
 }
 
-/** Whether a file is missing or empty, or doesn't have this part. */
-function lacks(file: string, part = ''): boolean {
-  const text = read(file);
-  return text === '' || !text.includes(part);
+/** Whether a file is missing or empty. */
+function lacks(file: string): boolean {
+  return read(file) === '';
 }
 
 function isDeleted(file: string): boolean {

@@ -49,13 +49,6 @@ export function partsOf(exercise: Exercise): readonly Part[] {
     copy(deck, 'the title', `^# ${number} .*`, `# ${number} ${title}`),
     copy(deck, 'the question', `(?<=name="question-${number}".*\n\n).*`, question),
     { file: deck, what: 'quoted code', from: 'the file in its comment', write: withQuotedCode },
-    copy('WORKSHOP.md', `the title of ${number}`, `^### ${number} .*`, `### ${number} ${title}`),
-    copy(
-      'WORKSHOP.md',
-      `the question of ${number}`,
-      `(?<=^### ${number} .*\n\n- Ask: ).*`,
-      question,
-    ),
   ];
 }
 
@@ -74,10 +67,29 @@ export const WORKSHOP_PARTS: readonly Part[] = [
       ]),
   },
   {
+    file: 'README.md',
+    what: 'how long the exercises take',
+    from: TOPS,
+    write: (text) => {
+      const minutes = exercises().map((each) => each.minutes);
+      const hours = Math.round(minutes.reduce((total, each) => total + each, 0) / 60);
+      return text.replace(
+        /\d+ exercises of \d+ to \d+ minutes, about \d+ hours/,
+        `${minutes.length} exercises of ${Math.min(...minutes)} to ${Math.max(...minutes)} minutes, about ${hours} hours`,
+      );
+    },
+  },
+  {
     file: 'exercises/README.md',
     what: 'the table of patterns',
     from: TOPS,
     write: (text) => withTable(text, 'By pattern', byPattern(text)),
+  },
+  {
+    file: 'WORKSHOP.md',
+    what: 'the table of modules',
+    from: TOPS,
+    write: (text) => withTable(text, 'How to run each module', tableOfModules()),
   },
   {
     file: 'WORKSHOP.md',
@@ -117,6 +129,19 @@ async function tableOfGuarantees(exercise: Exercise, brief: string): Promise<Tab
       points,
       stepsOf(id),
     ]),
+  ];
+}
+
+/** An exercise without a deck or notes is for people who work alone, and has no row. */
+function tableOfModules(): Table {
+  return [
+    ['exercise', 'question', 'deck', 'notes'],
+    ...exercises().flatMap((each) => {
+      const { deck, notes } = filesOf(each);
+      if (read(deck) === '' || read(notes) === '') return [];
+      const question = each.question.replaceAll('|', '\\|');
+      return [[briefLink(each), question, `[deck](${deck})`, `[notes](${notes})`]];
+    }),
   ];
 }
 
