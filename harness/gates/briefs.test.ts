@@ -5,10 +5,10 @@ import { checkedIn } from '../cli/exercises/checked.ts';
 import { hintsOf } from '../cli/exercises/hints.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
 
-/** Words before the first line of code: one screen in the first two exercises, two in the others. */
-const MOST_BEFORE = (id: string) => (/^0[01]-/.test(id) ? 350 : 500);
+/** Words before the first line of code: one screen. */
+const MOST_BEFORE = 300;
 /** Words in all, without the folds. */
-const MOST = 2_100;
+const MOST = 950;
 
 describe.each(askedExercises.map((each) => [each.id, each] as const))(
   'exercises/%s/README.md',
@@ -20,7 +20,7 @@ describe.each(askedExercises.map((each) => [each.id, each] as const))(
     test('the first line of code comes early: a paragraph begins with the word Write', () => {
       const start = brief.search(/^Write /m);
       assert(start > 0, 'Begin a line with "Write", such as: Write step 1 now.');
-      expect(wordsIn(brief.slice(0, start))).toBeLessThanOrEqual(MOST_BEFORE(id));
+      expect(wordsIn(brief.slice(0, start))).toBeLessThanOrEqual(MOST_BEFORE);
     });
 
     test('the brief is short enough to read', () => {
@@ -46,7 +46,11 @@ describe.each(askedExercises.map((each) => [each.id, each] as const))(
   },
 );
 
-/** Without the addresses of links. */
+/** Those that a reader sees: no addresses of links, descriptions of pictures, or comments. */
 function wordsIn(markdown: string): number {
-  return markdown.replaceAll(/\]\([^)]*\)/g, '').match(/[a-z0-9][\w'’-]*/gi)?.length ?? 0;
+  const visible = markdown.replaceAll(
+    /!\[[^\]]*\]\([^)]*\)|\]\([^)]*\)|\]\[\w+\]|^\[.+\]: .*|<!--.*?-->/gm,
+    '',
+  );
+  return visible.match(/[a-z0-9][\w'’-]*/gi)?.length ?? 0;
 }
