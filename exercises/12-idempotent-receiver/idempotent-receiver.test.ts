@@ -1,6 +1,7 @@
 import { drawnAs, example, exhaustive, safety, yourRuns } from '#harness';
 import { drawing, figure } from './checks/figures.ts';
 import { anyRun, covers, smallSystems, withCrashesAnywhere } from './checks/runs.ts';
+import { withExpire } from './checks/server.ts';
 import * as also from './checks/walks.ts';
 import { sameLog } from './checks/whiteboard.ts';
 
@@ -103,13 +104,15 @@ example(
   'forgets',
   'A server forgets the requests that no client repeats any more, and no others.',
   { points: 10 },
-  () => {
+  withExpire(() =>
     figure(`
                               s1
     900 ms later
     alice adds 10 as 1        10
     50 ms later                         a new second has begun
-    alice adds 10 as 1        10`);
+    alice adds 10 as 1        10`),
+  ),
+  () => {
     figure(`
                               s1
     550 ms later

@@ -1,4 +1,4 @@
-import { keepBroken } from '../world/running.ts';
+import { forgetBroken, keepBroken } from '../world/running.ts';
 
 /** The code under test reached a step that isn't written yet. */
 export class ToDo extends Error {
@@ -19,4 +19,16 @@ export class ToDo extends Error {
  */
 export function todo(step: string, what: string): never {
   throw new ToDo(step, what);
+}
+
+/** For a check that can do without a later step: whether it got through, or reached a step that isn't written yet. */
+export function isWritten(check: () => void): boolean {
+  try {
+    check();
+    return true;
+  } catch (error) {
+    if (!(error instanceof ToDo || (error as Error | null)?.cause instanceof ToDo)) throw error;
+    forgetBroken();
+    return false;
+  }
 }

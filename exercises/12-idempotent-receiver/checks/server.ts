@@ -1,4 +1,4 @@
-import { Process, type ProcessId, show } from '#harness';
+import { isWritten, Process, type ProcessId, show } from '#harness';
 import { Account, type Request } from '../idempotent-receiver.ts';
 
 export type Message =
@@ -29,6 +29,20 @@ export interface Saved {
   readonly n: number;
   readonly at: number;
   readonly state: Account['state'];
+}
+
+let needsExpire = false;
+
+/** Most guarantees can do without step 2. In this check, it's *to do* as long as that isn't written. */
+export function withExpire(check: () => void): () => void {
+  return () => {
+    needsExpire = true;
+    try {
+      check();
+    } finally {
+      needsExpire = false;
+    }
+  };
 }
 
 /** Puts requests into the log, and hands everything in the log to the attendee's code, in order. */
@@ -92,7 +106,8 @@ export class Server extends Account {
   /** Calls `expire`, and shows it in the diagram. */
   takeTick(at: number): void {
     this.note(`expire(${at})`);
-    this.expire(at);
+    if (needsExpire) this.expire(at);
+    else isWritten(() => this.expire(at));
   }
 
   saveAll(saved: Saved): void {

@@ -1,4 +1,5 @@
 import {
+  isWritten,
   type Line,
   play,
   type ProcessId,
@@ -30,19 +31,26 @@ export function figure(text: string, { isVariation = false } = {}): () => void {
     : columns.length > 1
       ? ['order']
       : ['waits'];
-  const stages = AHEAD_MS.map((ahead, i) => {
-    return () => new Clocks(start, ahead, VALUES[i % VALUES.length] as Values, laws);
-  });
+  const stagesFor = (reads: Reads) =>
+    AHEAD_MS.map((ahead, i) => {
+      return () => new Clocks(start, ahead, VALUES[i % VALUES.length] as Values, laws, reads);
+    });
+  const stages = stagesFor('in the end');
   const [worst = 0] = AHEAD_MS;
-  const inUse = () => new Clocks(start, worst, VALUES[0] as Values, laws, true);
+  const inUse = () => new Clocks(start, worst, VALUES[0] as Values, laws, 'all the time');
   // Whatever goes wrong does so when a clock is as far off as it can be.
   if (isVariation) return () => play(rows, stages.slice(0, 2));
   // The first one twice: a variable outside the class changes the second.
-  return () => {
+  const withReads = () => {
     play(rows, [...stages.slice(0, 1), ...stages]);
     play(rows, [inUse]);
   };
+  // Somebody who has only written the writes gets their points.
+  return () => void (isWritten(withReads) || play(rows, stagesFor('never')));
 }
+
+/** When somebody reads, although the example doesn't show it. */
+type Reads = 'never' | 'in the end' | 'all the time';
 
 const UNCERTAINTY_MS = 4;
 /** How far the first clock may be ahead. If it is, a wait that's too short does harm, so that comes first. */
@@ -61,6 +69,7 @@ class Clocks implements Stage {
   readonly #ahead: Map<ProcessId, number>;
   /** How much later it is than in the figure. */
   readonly #laterMs: number;
+  readonly #reads: Reads;
 
   /** If the stores are in use, there's an old version, and somebody is always waiting for a later time. */
   constructor(
@@ -68,8 +77,10 @@ class Clocks implements Stage {
     ahead: number,
     values: Values,
     laws: readonly LawName[],
-    isInUse = false,
+    reads: Reads,
   ) {
+    const isInUse = reads === 'all the time';
+    this.#reads = reads;
     this.#laterMs = isInUse ? LATER_MS : 0;
     const shown = [...answers].map(([id, text]) => [id, middleOf(text)] as const);
     const trueTime = (shown[0]?.[1] ?? 0) - ahead;
@@ -117,7 +128,7 @@ class Clocks implements Stage {
   /** Only a reply shows the timestamp of a write. And in the end, the oldest value is still there. */
   end(): void {
     const [oldest] = this.#judge().writes;
-    if (oldest?.replied !== undefined) {
+    if (oldest?.replied !== undefined && this.#reads !== 'never') {
       says(this.#world, 'carol', oldest.store, { type: 'read', at: oldest.timestamp });
     }
     awaitReplies(this.#world, this.#judge);

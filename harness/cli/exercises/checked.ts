@@ -7,6 +7,8 @@ export interface Checked {
   readonly id: string;
   readonly promise: string;
   readonly points: number;
+  /** Those that it needs: `1, 2`, `1–5` or `all`. */
+  readonly steps: string;
 }
 
 /** The guarantees of an exercise, read from its README: that takes no run. */
@@ -19,8 +21,8 @@ export function checkedIn({ readme }: Pick<Exercise, 'readme'>): readonly Checke
     .slice(title + 1)
     .find((token): token is Tokens.Table => token.type === 'table');
   return (table?.rows ?? []).map((row) => {
-    const [id = '', promise = '', points = ''] = row.map(textOf);
-    return { id, promise, points: Number(points) };
+    const [id = '', promise = '', points = '', steps = 'all'] = row.map(textOf);
+    return { id, promise, points: Number(points), steps };
   });
 }
 

@@ -56,6 +56,7 @@ function gatesOf(exercise: Exercise): string[] {
     'mistakes',
     'replay',
     'solutions',
+    'steps',
   ];
   const slides =
     read(filesOf(exercise).deck) === ''
