@@ -14,7 +14,7 @@ export interface Versioned {
   readonly value: Value;
 }
 
-/** A replica has this under each key that nobody wrote yet. It's older than every write. */
+/** A replica has this under each key that hasn't been written yet. It's older than every write. */
 export const neverWritten: Versioned = { version: { counter: 0, writer: 'nobody' }, value: null };
 
 /** TODO 1: is version `a` newer than `b`? */
@@ -43,7 +43,7 @@ export class Replica extends Process<Message> {
     }
   }
 
-  /** TODO 2: a client asks what you have under a key. */
+  /** TODO 2: a client asks for the value of a key. */
   fetch({ request, key }: Fetch, from: ProcessId): void {
     todo('2', 'reply with what you have under the key');
   }
@@ -61,17 +61,17 @@ export class Client extends Process<Message> {
   /** The current operation. `respond` and `giveUp` end it, and set this back to undefined. */
   operation: Operation | undefined;
 
-  /** TODO 4: a read or a write begins. Ask the replicas what they have. */
+  /** TODO 4: a read or a write begins. Ask the replicas for their values. */
   query({ request, key, quorum }: Operation): void {
     todo('4', 'ask the replicas what they have');
   }
 
-  /** TODO 4: a replica tells you what it has. After R replies, a read responds and a write goes on. */
+  /** TODO 4: a replica reports its value. After R replies, a read responds and a write goes on. */
   onFetched({ request, version, value }: Fetched, from: ProcessId): void {
     todo('4', 'wait for R replies, then respond or go on with the write');
   }
 
-  /** TODO 5: `latest` is the newest version that a write found. Choose one for its value, and send it out. */
+  /** TODO 5: `latest` is the newest version that a write found. Choose a version for the new value, and send both. */
   store({ request, key, value, quorum }: Operation, latest: Version): void {
     todo('5', 'choose a version, and send out the value');
   }
@@ -121,7 +121,7 @@ export class Client extends Process<Message> {
     this.end(what, { responded: this.operation?.request, value });
   }
 
-  /** Ends it without a result. *Failed* means that nobody will ever read the value. */
+  /** Ends it without a result. *Failed* means that no read will ever return the value. */
   giveUp(outcome: 'pending' | 'failed'): void {
     this.end(`gives up: ${outcome}`, { gaveUp: this.operation?.request, outcome });
   }
@@ -151,7 +151,7 @@ export class Client extends Process<Message> {
 
 /**
  * TODO 8, a prediction: r1, r2 and r3 have `old`. Alice can't reach them, so she writes `new` to the
- * substitutes s1, s2 and s3. W = 2 of them acknowledge it, so her write is done. Then bob reads from r1,
+ * substitutes s1, s2 and s3. W = 2 of them acknowledge it, so her write is done. Then Bob reads from r1,
  * r2 and r3 with R = 2. What does he get?
  */
 export function sloppyRead(): 'old' | 'new' {
@@ -162,7 +162,7 @@ export function sloppyRead(): 'old' | 'new' {
 
 export type Message = Fetch | Fetched | Store | Stored;
 
-/** A client asks a replica what it has under a key. */
+/** A client asks a replica for the value of a key. */
 export interface Fetch {
   readonly type: 'fetch';
   /** The number of the operation that asks. The reply has the same number. */

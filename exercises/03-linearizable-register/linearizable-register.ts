@@ -8,17 +8,17 @@ export class AbdRegister extends Process<Message> {
   /** The current operation. It ends with `respond`, or when time is up, and then this is undefined again. */
   operation: Operation | undefined;
 
-  /** TODO 1: a read or a write begins. Ask all replicas what they have. */
+  /** TODO 1: a read or a write begins. Ask all replicas for their values. */
   query({ request }: Operation): void {
     todo('1', 'ask all replicas what they have');
   }
 
-  /** TODO 1: a replica tells you what it has. Once a majority did, go on with the newest reply. */
+  /** TODO 1: a replica reports its value. Once a majority has replied, go on with the newest reply. */
   onFetched({ request, version, value }: Fetched, from: ProcessId): void {
     todo('1', 'wait for replies from a majority, then go on');
   }
 
-  /** TODO 2: `latest` is the newest version that a write found. Choose one for its own value. */
+  /** TODO 2: `latest` is the newest version that a write found. Choose a version for the new value. */
   above(latest: Version): Version {
     return todo('2', 'choose a version for the new value');
   }
@@ -87,7 +87,7 @@ export class AbdRegister extends Process<Message> {
     }
   }
 
-  /** Time is up. The operation is pending: a write may still take effect, or never. */
+  /** Time is up. The operation is pending: a write may or may not take effect later. */
   override timeout(timer: string): void {
     if (timer === 'operation') this.end('gives up', { gaveUp: this.operation?.request });
   }
@@ -143,10 +143,10 @@ export interface Versioned {
   readonly value: Value;
 }
 
-/** A replica has this before anybody writes. It's older than every write. */
+/** A replica has this before the first write. It's older than every write. */
 export const neverWritten: Versioned = { version: { counter: 0, writer: 'nobody' }, value: null };
 
-/** Whether `a` is newer than `b`: the higher counter wins, and then the name. */
+/** Whether `a` is newer than `b`: the higher counter wins, and the name breaks ties. */
 export function isNewer(a: Version, b: Version): boolean {
   return a.counter === b.counter ? a.writer > b.writer : a.counter > b.counter;
 }
@@ -158,7 +158,7 @@ export function newest(replies: readonly Versioned[]): Versioned {
 
 export type Message = Fetch | Fetched | Store | Stored;
 
-/** A client asks a replica what it has. */
+/** A client asks a replica for its value. */
 export interface Fetch {
   readonly type: 'fetch';
   /** The number of the operation that asks. The reply has the same number. */

@@ -49,7 +49,7 @@ export class Proposer extends Process<Message> {
   /** The value that the client asked for. */
   wanted: Value = null;
 
-  /** A client asks for a value. The tests call this, at most once between two restarts. */
+  /** A client asks for a value. The tests call this, at most once between restarts. */
   propose(value: Value): void {
     this.wanted = value;
     this.prepare();
@@ -103,10 +103,10 @@ export interface Ballot {
   readonly proposer: ProcessId;
 }
 
-/** A ballot that nobody uses, below all others. */
+/** A ballot that no proposer uses, below all others. */
 export const lowest: Ballot = { round: 0, proposer: '' };
 
-/** A ballot above another one. Only this proposer can make it. */
+/** A ballot above the given one. No other proposer can create it. */
 export function nextBallot(above: Ballot, proposer: ProcessId): Ballot {
   return { round: above.round + 1, proposer };
 }

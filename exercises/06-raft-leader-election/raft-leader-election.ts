@@ -115,7 +115,7 @@ export class RaftServer extends Server {
     todo('2', 'save your term and your vote');
   }
 
-  /** TODO 3 (§5.2): I've heard from no leader, so I run for the next term. */
+  /** TODO 3 (§5.2): I haven't heard from a leader, so I campaign in the next term. */
   onElectionTimeout(): void {
     todo('3', 'run for the next term');
   }
@@ -135,7 +135,7 @@ export class RaftServer extends Server {
     todo('6', 'vote, or say no');
   }
 
-  /** TODO 7 (§5.2): somebody answers my request for a vote. */
+  /** TODO 7 (§5.2): a server answers my request for a vote. */
   handleRequestVoteReply({ term, voteGranted }: RequestVoteReply, from: ProcessId): void {
     todo('7', 'count the votes');
   }
@@ -152,7 +152,7 @@ export class RaftServer extends Server {
     todo('8', 'send the next heartbeats');
   }
 
-  /** TODO 9 (§5.2): somebody says that it leads. Its term may be over. */
+  /** TODO 9 (§5.2): a server says that it leads. Its term may have ended. */
   handleAppendEntries({ term }: AppendEntries, from: ProcessId): void {
     todo('9', 'follow the leader');
   }

@@ -129,27 +129,27 @@ export class RaftServer extends Server {
     return todo('1', 'say whether to ignore the request');
   }
 
-  /** TODO 2 (§9.6): I've heard from no leader. Before I campaign, I ask whether I would win. */
+  /** TODO 2 (§9.6): I haven't heard from a leader. Before I campaign, I ask whether I would win. */
   askForPreVotes(): void {
     todo('2', 'ask the others whether they would vote for you');
   }
 
-  /** TODO 3 (§9.6): somebody asks whether I would vote for it. */
+  /** TODO 3 (§9.6): a server asks whether I would vote for it. */
   handlePreVote(request: PreVote, from: ProcessId): void {
     todo('3', 'say whether you would vote for the sender');
   }
 
-  /** TODO 4 (§9.6): somebody answers my PreVote. */
+  /** TODO 4 (§9.6): a server answers my PreVote. */
   handlePreVoteReply({ nextTerm, voteGranted }: PreVoteReply, from: ProcessId): void {
     todo('4', 'count who would vote for you');
   }
 
-  /** TODO 5 (§6.2): I've just become the leader, so nobody has answered me yet. */
+  /** TODO 5 (§6.2): I've just become the leader, so no server has answered me yet. */
   watchQuorum(): void {
     todo('5', 'start to watch who answers you');
   }
 
-  /** TODO 5, too (§6.2): somebody answers one of my heartbeats. */
+  /** TODO 5, too (§6.2): a server answers one of my heartbeats. */
   handleAppendEntriesReply({ term }: AppendEntriesReply, from: ProcessId): void {
     todo('5', 'remember who has answered');
   }

@@ -53,9 +53,9 @@ export class Replica extends Process<Message> {
   }
 }
 
-/** Runs for leader when it's told to. */
+/** Campaigns when it's told to. */
 export class Coordinator extends Process<Message> {
-  /** The last generation that it ran for, or 0. After a restart, it's read from disk. */
+  /** The generation of its last campaign, or 0. After a restart, it's read from disk. */
   generation = this.disk.read<number>('generation') ?? 0;
   state: 'idle' | 'running' | 'leading' = 'idle';
   private highest = 0;
@@ -72,7 +72,7 @@ export class Coordinator extends Process<Message> {
     }
   }
 
-  /** TODO 3: run for leader of a new generation. The tests call this. */
+  /** TODO 3: campaign to lead a new generation. The tests call this. */
   run(): void {
     // Step 3: ask all replicas to follow you in a new generation
     this.generation = Math.max(this.generation, this.highest) + 1;

@@ -121,7 +121,7 @@ export class RaftServer extends Server {
     this.disk.flush();
   }
 
-  /** TODO 3 (§5.2): I've heard from no leader, so I run for the next term. */
+  /** TODO 3 (§5.2): I haven't heard from a leader, so I campaign in the next term. */
   onElectionTimeout(): void {
     // Step 3: run for the next term
     this.state = 'candidate';
@@ -172,7 +172,7 @@ export class RaftServer extends Server {
     this.send(from, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted });
   }
 
-  /** TODO 7 (§5.2): somebody answers my request for a vote. */
+  /** TODO 7 (§5.2): a server answers my request for a vote. */
   handleRequestVoteReply({ term, voteGranted }: RequestVoteReply, from: ProcessId): void {
     // Step 7: count the votes
     if (this.state !== 'candidate' || term !== this.currentTerm || !voteGranted) return;
@@ -203,7 +203,7 @@ export class RaftServer extends Server {
     }
   }
 
-  /** TODO 9 (§5.2): somebody says that it leads. Its term may be over. */
+  /** TODO 9 (§5.2): a server says that it leads. Its term may have ended. */
   handleAppendEntries({ term }: AppendEntries, from: ProcessId): void {
     // Step 9: follow the leader
     if (term === this.currentTerm) {

@@ -135,7 +135,7 @@ export class RaftServer extends Server {
     return !isTransfer && this.isLeaderAlive();
   }
 
-  /** TODO 2 (§9.6): I've heard from no leader. Before I campaign, I ask whether I would win. */
+  /** TODO 2 (§9.6): I haven't heard from a leader. Before I campaign, I ask whether I would win. */
   askForPreVotes(): void {
     // Step 2: ask the others whether they would vote for you
     this.state = 'pre-candidate';
@@ -152,7 +152,7 @@ export class RaftServer extends Server {
     }
   }
 
-  /** TODO 3 (§9.6): somebody asks whether I would vote for it. */
+  /** TODO 3 (§9.6): a server asks whether I would vote for it. */
   handlePreVote(request: PreVote, from: ProcessId): void {
     // Step 3: say whether you would vote for the sender
     const { nextTerm } = request;
@@ -161,7 +161,7 @@ export class RaftServer extends Server {
     this.send(from, { type: 'PreVoteReply', term: this.currentTerm, nextTerm, voteGranted });
   }
 
-  /** TODO 4 (§9.6): somebody answers my PreVote. */
+  /** TODO 4 (§9.6): a server answers my PreVote. */
   handlePreVoteReply({ nextTerm, voteGranted }: PreVoteReply, from: ProcessId): void {
     // Step 4: count who would vote for you
     if (this.state !== 'pre-candidate' || nextTerm !== this.currentTerm + 1 || !voteGranted) return;
@@ -169,14 +169,14 @@ export class RaftServer extends Server {
     if (2 * this.preVotes.size > this.everyone.length) this.campaign();
   }
 
-  /** TODO 5 (§6.2): I've just become the leader, so nobody has answered me yet. */
+  /** TODO 5 (§6.2): I've just become the leader, so no server has answered me yet. */
   watchQuorum(): void {
     // Step 5: start to watch who answers you
     this.answered = new Set([this.id]);
     this.setTimer('check-quorum', this.settings.electionTimeoutMs.max);
   }
 
-  /** TODO 5, too (§6.2): somebody answers one of my heartbeats. */
+  /** TODO 5, too (§6.2): a server answers one of my heartbeats. */
   handleAppendEntriesReply({ term }: AppendEntriesReply, from: ProcessId): void {
     // Step 5: remember who has answered
     if (term === this.currentTerm) this.answered.add(from);
