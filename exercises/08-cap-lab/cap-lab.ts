@@ -2,7 +2,7 @@ import { linearizable, type Operation, Process, type ProcessId, register, todo }
 
 /** A node with a copy of the register. Clients can ask any node, and it does one operation at a time. */
 export class Node extends Process<Message> {
-  /** TODO 1: answers at once with what this node has. */
+  /** TODO 1: answers at once with this node's value. */
   readLocal(): void {
     todo('1', 'answer at once with what this node has');
   }
@@ -45,7 +45,7 @@ export class Node extends Process<Message> {
     this.request = restarts * 1_000_000;
   }
 
-  /** Asks all nodes what they have. Calls `then` with the newest once a majority replied, me included. */
+  /** Asks all nodes for their values. Calls `then` with the newest once a majority (counting me) has replied. */
   ask(then: (latest: Versioned) => void): void {
     this.request++;
     this.replies = new Map([[this.id, this.held()]]);
@@ -54,7 +54,7 @@ export class Node extends Process<Message> {
     this.checkReplies();
   }
 
-  /** Stores this here, and asks the others to. Calls `then` once a majority has it, or something newer. */
+  /** Stores `told` here and sends it to the others. Calls `then` once a majority has it, or something newer. */
   tell(told: Versioned, then: () => void): void {
     this.request++;
     this.keep(told);
@@ -67,13 +67,13 @@ export class Node extends Process<Message> {
     this.checkAcks();
   }
 
-  /** Returns a new version, above this one and above what this node has. */
+  /** Returns a new version, higher than both `version` and this node's own. */
   above(version: Version): Version {
     const counter = Math.max(version.counter, this.held().version.counter) + 1;
     return { counter, writer: this.id };
   }
 
-  /** What this node has. */
+  /** This node's value and its version. */
   held(): Versioned {
     return this.disk.read<Versioned>('register') ?? neverWritten;
   }
@@ -163,7 +163,7 @@ export class Node extends Process<Message> {
 
 // ── The report ───────────────────────────────────────────────────────────────────────────────────
 
-/** TODO 6: returns the smallest of these times that's at least as long as `percent` % of them, or null. */
+/** TODO 6: returns the smallest time t in the list such that at least `percent` % are ≤ t, or null. */
 export function percentile(times: readonly number[], percent: number): number | null {
   return todo('6', 'return one of the times');
 }
@@ -209,7 +209,7 @@ export interface Run {
   readonly sides: readonly (readonly ProcessId[])[];
   /** The time at which the cut begins. */
   readonly cutAtMs: number;
-  /** The time at which the cut is over. */
+  /** The time at which the cut ends. */
   readonly healedAtMs: number;
   /** The nodes that crashed during the run. */
   readonly failed: readonly ProcessId[];
@@ -279,7 +279,7 @@ export function newest(replies: readonly Versioned[]): Versioned {
   return replies.reduce((best, reply) => (isNewer(reply.version, best.version) ? reply : best));
 }
 
-/** Nodes ask each other what they have (`fetch`), or to store something (`store`). */
+/** A node asks another for its value (`fetch`), or asks it to store one (`store`). */
 export type Message =
   | { readonly type: 'fetch'; readonly request: number }
   | ({ readonly type: 'fetched'; readonly request: number } & Versioned)

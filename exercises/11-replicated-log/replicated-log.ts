@@ -2,7 +2,7 @@ import { Process, type ProcessId, todo } from '#harness';
 
 // ── Given: the messages, and what's on a server's disk ───────────────────────────────────────────
 
-/** One entry of the log: a client's command, and the term of the leader that took it. A new leader's own is empty. */
+/** One entry of the log: a client's command, and the term of the leader that took it. In a new leader's own entry, the command is empty. */
 export interface Entry {
   readonly term: number;
   readonly command: string;
@@ -15,7 +15,7 @@ export interface Write {
   readonly command: string;
 }
 
-/** The answer: it's done, or nobody knows, or another server leads (if I know which). */
+/** The answer: it's done, the outcome is unknown, or I don't lead (with the leader, if I know it). */
 export interface WriteReply {
   readonly type: 'WriteReply';
   readonly id: number;
@@ -66,7 +66,7 @@ export type Message =
 
 export const electionTimeoutMs = { min: 150, max: 300 } as const;
 export const heartbeatMs = 50;
-/** After this time, a client that still waits hears that nobody knows. */
+/** After this time, a client that's still waiting hears 'unknown'. */
 export const patienceMs = 1_000;
 
 /** What earlier terms left on a server's disk. */
@@ -91,7 +91,7 @@ function linesOf(log: readonly Entry[]): string {
   return log.map(({ term, command }) => `${term} ${command}\n`).join('');
 }
 
-/** A crash may tear the last line. Then nobody has heard of that entry. */
+/** A crash may tear the last line. In that case, no other process has heard of that entry. */
 function entriesIn(lines: string): Entry[] {
   return [...lines.matchAll(/(\d+) (.*)\n/g)].map(([, term, command = '']) => {
     return { term: Number(term), command };
@@ -177,7 +177,7 @@ export abstract class Election extends Server {
 
 // ── Yours: the log ───────────────────────────────────────────────────────────────────────────────
 
-/** A server whose log is the same as everybody's (Ongaro and Ousterhout 2014, §5.3 and §5.4). */
+/** A server whose log matches those of the others (Ongaro and Ousterhout 2014, §5.3 and §5.4). */
 export class RaftServer extends Election {
   /** The first entry has index 1. After each change, call `saveLog`. */
   log = entriesIn(this.disk.read<string>('log') ?? '');
@@ -202,7 +202,7 @@ export class RaftServer extends Election {
     todo('2', 'add the command to the log, or name the leader');
   }
 
-  /** TODO 3 (§5.3): a leader sends me entries. Its term may be over. */
+  /** TODO 3 (§5.3): a leader sends me entries. Its term may have ended. */
   handleAppendEntries(request: AppendEntries, from: ProcessId): void {
     todo('3', 'take the entries if they fit');
   }
@@ -284,7 +284,7 @@ export class RaftServer extends Election {
   /** The clients that wait for an entry, by its index. */
   waiting = new Map<number, Waiting>();
 
-  /** The client hears about my last entry once it's applied, or after a second that nobody knows. */
+  /** Answers the client once my last entry is applied, or with 'unknown' after a second. */
   answerLater(client: ProcessId, id: number): void {
     this.waiting.set(this.lastLogIndex, { client, id, term: this.currentTerm });
     this.setTimer(`patience ${this.lastLogIndex}`, patienceMs);

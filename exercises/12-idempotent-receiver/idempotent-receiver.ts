@@ -11,13 +11,13 @@ export interface Request {
   readonly at: number;
 }
 
-/** Nobody repeats a request that got into the log longer ago than this, in ms. */
+/** No client repeats a request that has been in the log for longer than this, in ms. */
 export const sessionMs = 1_000;
 
 /** An account. Every server has a copy of it. */
 export abstract class Account extends Process {
   /**
-   * The server saves this after every request, and gets it back when it restarts. All other fields start anew. It
+   * The server saves this after every request, and restores it after a restart. All other fields are reset. `state`
    * has to be plain data: no Map and no Set.
    */
   state = {
@@ -29,7 +29,7 @@ export abstract class Account extends Process {
     return todo('1', 'carry out the request, and return the reply');
   }
 
-  /** TODO 2: called about once a second, with the log's time, and on every server before the same request. */
+  /** TODO 2: called about once a second, with the log's time. All servers call it before the same request. */
   expire(at: number): void {
     todo('2', 'forget the requests that nobody repeats any more');
   }

@@ -25,7 +25,7 @@ export class Store extends Process<Message> {
     todo('1', 'choose a timestamp for this write, and begin to wait');
   }
 
-  /** TODO 2: a timer has run out. Reply to everybody who has waited for long enough. */
+  /** TODO 2: a timer has run out. Reply to each client that has waited long enough. */
   override timeout(): void {
     todo('2', 'reply to everybody who has waited for long enough');
   }

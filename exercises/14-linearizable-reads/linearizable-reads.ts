@@ -31,7 +31,7 @@ export interface Entry {
 
 /** The part of a Raft server that answers reads (Ongaro 2014, §6.4). */
 export abstract class Reads extends Process<Message> {
-  /** TODO 1: I've just been elected. My log may have entries that are committed without my knowing. */
+  /** TODO 1: I've just been elected. My log may have entries that I don't know to be committed. */
   onElected(): void {
     todo('1', 'begin the term');
   }
@@ -51,7 +51,7 @@ export abstract class Reads extends Process<Message> {
     todo('4', 'count the answer');
   }
 
-  /** TODO 5: which reads can have their value now? The log calls this after it has applied entries, also on a follower. */
+  /** TODO 5: which reads can have their value now? The log calls this after applying entries, even on a follower. */
   answerReads(): void {
     todo('5', 'answer the reads that are ready');
   }
@@ -78,10 +78,10 @@ export abstract class Reads extends Process<Message> {
   /** The last write that I've applied, or null. */
   abstract readonly value: string | null;
 
-  /** Adds an entry without a write to my log, at index `log.length` afterwards, and sends it. Only for a leader. */
+  /** Appends an empty entry to my log, and sends it. Its index is then `log.length`. Only for a leader. */
   abstract addEmptyEntry(): void;
   /** Gives a client the value for its read. */
   abstract answer(client: ProcessId, id: number, value: string | null): void;
-  /** Tells a client to try again, and who leads as far as I know. */
+  /** Tells a client to try again, and names the leader if I know it. */
   abstract refuse(client: ProcessId, id: number): void;
 }

@@ -75,7 +75,7 @@ export class Worker extends Process<Message> {
     this.claim(this.token, { ifMatch: this.etag });
   }
 
-  /** TODO 5: your work is done, so somebody else can have the lease. You won't get the answer. */
+  /** TODO 5: your work is done, so another worker can have the lease. You won't get the answer. */
   giveUp(): void {
     // Step 5: give up the lease
     this.put({ holder: '', token: this.token, until: 0 }, { ifMatch: this.etag });
@@ -94,7 +94,7 @@ export class Worker extends Process<Message> {
   task: Task | undefined;
   /** My last request to the store, while it's unanswered. */
   asked: Get | Put | Delete | undefined;
-  /** Restarts count as 1,000, because answers from before must not fit. */
+  /** Each restart adds 1,000, so that old answers don't match new requests. */
   requests = this.countStarts() * 1_000;
 
   /** Asks the store for the lock. The answer goes to `onGet`. */
@@ -102,7 +102,7 @@ export class Worker extends Process<Message> {
     this.ask({ type: 'GET', request: ++this.requests });
   }
 
-  /** Writes the lock if the condition is true. The answer goes to `onPut`, and so does silence. */
+  /** Writes the lock if the condition is true. The answer, or a timeout, goes to `onPut`. */
   put(lock: Lock, condition: Condition = {}): void {
     this.ask({ type: 'PUT', lock, condition, request: ++this.requests });
   }
@@ -117,7 +117,7 @@ export class Worker extends Process<Message> {
     this.setTimer('get', ms);
   }
 
-  /** Call this whenever a PUT made or kept the lease yours. You can do your work, and renew in time. */
+  /** Call this whenever a PUT made or kept the lease yours. It starts the work, and schedules `renew`. */
   hold(token: number): void {
     const isNew = token !== this.token;
     if (isNew) this.stop();
@@ -128,7 +128,7 @@ export class Worker extends Process<Message> {
     this.tell({ type: 'read', token });
   }
 
-  /** Call this when the lease isn't yours, or not anymore. If there's work left, it begins again with GET. */
+  /** Call this when the lease isn't yours, or no longer is. If there's work left, it begins again with GET. */
   lose(): void {
     if (this.token > 0) this.note(`lost ${this.token}`, { lost: this.token });
     this.stop();
@@ -190,7 +190,7 @@ export class Worker extends Process<Message> {
     this.setTimer('answer', answerMs);
   }
 
-  /** Asks the ledger, and again if it doesn't answer. */
+  /** Sends a request to the ledger, and repeats it if there's no answer. */
   tell(request: Read | Write): void {
     this.send('ledger', request);
     this.setTimer('ledger', answerMs);
@@ -228,7 +228,7 @@ export const answerMs = 100;
 
 /** The contents of the lock, which is an object in the store. */
 export interface Lock {
-  /** The worker that has the lease, or '' if nobody does. */
+  /** The worker that has the lease, or '' if it's free. */
   readonly holder: ProcessId;
   /** Its fencing token. */
   readonly token: number;

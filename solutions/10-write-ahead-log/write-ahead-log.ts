@@ -1,9 +1,9 @@
 import { type Disk, Process, type ProcessId } from '#harness';
 
-/** Keeps entries in a file, so that a crash can't take them. An entry is one line of text. */
+/** Keeps entries in a file, so that they survive a crash. An entry is one line of text. */
 export class Log {
   readonly file: LogFile;
-  /** The entries that count. Everybody can read them, and the clients who wrote them hear "saved". */
+  /** The entries that count. All clients can read them, and the clients who wrote them hear "saved". */
   entries: string[] = [];
   /** Appended, but not safe yet. */
   private waiting: string[] = [];
@@ -89,7 +89,7 @@ export class LogFile {
     return this.disk.read<string>('log') ?? '';
   }
 
-  /** Adds text to the end. Until the next flush, a crash can take all of it, or tear it. */
+  /** Adds text to the end. Until the next flush, a crash can lose all of it, or tear it. */
   append(text: string): void {
     this.disk.append('log', text);
   }
@@ -112,7 +112,7 @@ export type Message =
   | { readonly type: 'saved'; readonly key: string; readonly value: string }
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'value'; readonly key: string; readonly value: string | null }
-  /** Goes back to the time when there were only so many entries. */
+  /** Goes back to the time when there were only `to` entries. */
   | { readonly type: 'rewind'; readonly to: number }
   | { readonly type: 'rewound'; readonly to: number };
 
@@ -120,7 +120,7 @@ export type Message =
 export class Store extends Process<Message> {
   readonly log = new Log(new LogFile(this.disk));
   values = new Map<string, string>();
-  /** The number of entries that `values` knows. */
+  /** The number of entries that have been applied to `values`. */
   known = 0;
   /** Clients who haven't heard of their writes yet, in order. */
   writers: ProcessId[] = [];
@@ -179,7 +179,7 @@ export class Store extends Process<Message> {
     this.catchUp();
   }
 
-  /** Shows everybody the new entries of the log, and tells the clients who wrote them. */
+  /** Makes the log's new entries visible, and tells the clients who wrote them. */
   catchUp(): void {
     for (const entry of this.log.entries.slice(this.known)) {
       const [key = '', value = ''] = entry.split(/=(.*)/s);

@@ -11,7 +11,7 @@ export interface Request {
   readonly at: number;
 }
 
-/** Nobody repeats a request that got into the log longer ago than this, in ms. */
+/** No client repeats a request that has been in the log for longer than this, in ms. */
 export const sessionMs = 1_000;
 
 interface Done {
@@ -23,7 +23,7 @@ interface Done {
 /** An account. Every server has a copy of it. */
 export abstract class Account extends Process {
   /**
-   * The server saves this after every request, and gets it back when it restarts. All other fields start anew. It
+   * The server saves this after every request, and restores it after a restart. All other fields are reset. `state`
    * has to be plain data: no Map and no Set.
    */
   state = {
@@ -42,7 +42,7 @@ export abstract class Account extends Process {
     return reply;
   }
 
-  /** TODO 2: called about once a second, with the log's time, and on every server before the same request. */
+  /** TODO 2: called about once a second, with the log's time. All servers call it before the same request. */
   expire(at: number): void {
     // Step 2: forget the requests that nobody repeats any more
     for (const [request, done] of Object.entries(this.state.done)) {

@@ -45,7 +45,7 @@ export class Store extends Process<Message> {
     this.timeout();
   }
 
-  /** TODO 2: a timer has run out. Reply to everybody who has waited for long enough. */
+  /** TODO 2: a timer has run out. Reply to each client that has waited long enough. */
   override timeout(): void {
     // Step 2: reply to everybody who has waited for long enough
     const { earliest } = this.trueTime();

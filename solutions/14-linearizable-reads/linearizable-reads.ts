@@ -46,7 +46,7 @@ export abstract class Reads extends Process<Message> {
   private round = 0;
   private reads: Waiting[] = [];
 
-  /** TODO 1: I've just been elected. My log may have entries that are committed without my knowing. */
+  /** TODO 1: I've just been elected. My log may have entries that I don't know to be committed. */
   onElected(): void {
     // Step 1: begin the term
     this.addEmptyEntry();
@@ -83,7 +83,7 @@ export abstract class Reads extends Process<Message> {
     this.answerReads();
   }
 
-  /** TODO 5: which reads can have their value now? The log calls this after it has applied entries, also on a follower. */
+  /** TODO 5: which reads can have their value now? The log calls this after applying entries, even on a follower. */
   answerReads(): void {
     // Step 5: answer the reads that are ready
     const isReady = (read: Waiting) =>
@@ -114,10 +114,10 @@ export abstract class Reads extends Process<Message> {
   /** The last write that I've applied, or null. */
   abstract readonly value: string | null;
 
-  /** Adds an entry without a write to my log, at index `log.length` afterwards, and sends it. Only for a leader. */
+  /** Appends an empty entry to my log, and sends it. Its index is then `log.length`. Only for a leader. */
   abstract addEmptyEntry(): void;
   /** Gives a client the value for its read. */
   abstract answer(client: ProcessId, id: number, value: string | null): void;
-  /** Tells a client to try again, and who leads as far as I know. */
+  /** Tells a client to try again, and names the leader if I know it. */
   abstract refuse(client: ProcessId, id: number): void;
 }
