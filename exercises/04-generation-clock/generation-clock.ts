@@ -64,7 +64,7 @@ export class Coordinator extends Process<Message> {
 
   /** TODO 5: a replica rejected a request, because it has promised this generation. */
   onReject(promised: number): void {
-    todo('5', 'find out whether your time is over');
+    todo('5', 'find out whether you have to step down');
   }
 
   // ── Nothing to write below this line ───────────────────────────────────────────────────────────

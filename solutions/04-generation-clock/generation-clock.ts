@@ -93,7 +93,7 @@ export class Coordinator extends Process<Message> {
 
   /** TODO 5: a replica rejected a request, because it has promised this generation. */
   onReject(promised: number): void {
-    // Step 5: find out whether your time is over
+    // Step 5: find out whether you have to step down
     this.highest = Math.max(this.highest, promised);
     if (promised > this.generation) this.state = 'idle';
   }
