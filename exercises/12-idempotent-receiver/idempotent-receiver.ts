@@ -31,7 +31,7 @@ export abstract class Account extends Process {
 
   /** TODO 2: called about once a second, with the log's time. All servers call it before the same request. */
   expire(at: number): void {
-    todo('2', 'forget the requests that nobody repeats any more');
+    todo('2', 'forget the requests that no client repeats any more');
   }
 
   // ── Nothing to write below this line ───────────────────────────────────────────────────────────

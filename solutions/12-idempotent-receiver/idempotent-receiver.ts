@@ -44,7 +44,7 @@ export abstract class Account extends Process {
 
   /** TODO 2: called about once a second, with the log's time. All servers call it before the same request. */
   expire(at: number): void {
-    // Step 2: forget the requests that nobody repeats any more
+    // Step 2: forget the requests that no client repeats any more
     for (const [request, done] of Object.entries(this.state.done)) {
       if (at - done.at > sessionMs) delete this.state.done[request];
     }
