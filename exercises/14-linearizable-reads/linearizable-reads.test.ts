@@ -168,6 +168,7 @@ example(
   also.withAWriteThatGetsLost,
   also.withAValueThatComesBack,
   long.withALongWait,
+  long.withTurnsToLead,
   long.withABacklog,
 );
 

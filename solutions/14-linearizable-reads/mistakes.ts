@@ -491,6 +491,15 @@ export default mistakes({
     breaks: 'reads-go-on',
     lesson: 'The client asks again because the value got lost.',
   },
+  'drops a confirmed read when its client sends the next one': {
+    needs: 'a client with several open reads, and a leader that lags',
+    edit: [
+      newRound,
+      `    this.reads = this.reads.filter((read) => read.client !== client || read.id >= id || read.confirmedBy.size === 1);\n${newRound}`,
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'A client may have several reads open, and waits for each of them.',
+  },
   'keeps the yeses for the next read': {
     edit: [
       [fields, `${fields}\n  private confirmedBy = new Set([this.id]);`],

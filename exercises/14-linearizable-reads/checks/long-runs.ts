@@ -76,11 +76,18 @@ export function withOpenReads(): void {
     [...of('kiosk1', 11), ...of('kiosk11', 1), ...of('1kiosk1', 1)],
     of('kiosk11', LARGE.clockMs, 2 ** 32 + 2, 2),
     of('1kiosk1', ...Array.from({ length: LARGE.setbacks }, (_, i) => 100 - i)),
+    // The first has its majority before the second arrives.
+    of('kiosk1', 12, 13),
   ];
   for (const [n, reads] of waves.entries()) {
     if (n > 0) network.lagging.add('s1');
+    if (reads === waves.at(-1)) write(network, 's1', 'not applied', ['s2']);
     network.open(reads.slice(0, -1), 's1');
     write(network, 's1', `v${n}`, ['s2']);
+    if (reads === waves.at(-1)) {
+      network.ask('s1', ['s2']);
+      network.hear('s1', ['s2']);
+    }
     network.open(reads.slice(-1), 's1');
     if (n % 2 === 1) network.overtake('s1', 's2');
     else network.ask('s1', ['s2']);
@@ -276,18 +283,21 @@ export function withOneLeftBehind(): void {
 /** A partner says no to a question from before a restart, so the no has the leader's term and a round that's in use. */
 export function withALateNo(): void {
   if (!keepsToTheTable()) return;
-  const network = withOneWrite(THREE, clients, { s2: SaysNo });
-  network.read('bob', 's1');
-  network.world.runFor(COLLECT_MS).crash('s1').restart('s1');
-  network.elect('s1', ['s2']);
-  network.replicate('s1', ['s2', 's3']);
-  network.ask('s1', ['s2']);
-  network.elect('s3', ['s2']);
-  write(network, 's3', 'y', ['s2']);
-  network.read('carol', 's1');
-  network.world.runFor(COLLECT_MS);
-  network.hear('s1', ['s2']);
-  checkReads(network.world.trace);
+  // With the crowd, the old rounds reach those that somebody has set aside for the next term.
+  for (const readers of [['bob'], CROWD]) {
+    const network = withOneWrite(THREE, [...new Set([...clients, ...readers])], { s2: SaysNo });
+    network.readAtOnce(readers, 's1');
+    network.world.runFor(COLLECT_MS).crash('s1').restart('s1');
+    network.elect('s1', ['s2']);
+    network.replicate('s1', ['s2', 's3']);
+    network.ask('s1', ['s2']);
+    network.elect('s3', ['s2']);
+    write(network, 's3', 'y', ['s2']);
+    network.read('carol', 's1');
+    network.world.runFor(COLLECT_MS);
+    network.hear('s1', ['s2']);
+    checkReads(network.world.trace);
+  }
 }
 
 /** An attempt with messages or fields of its own can only talk to copies of itself. */
@@ -395,6 +405,24 @@ export function withALongWait(): void {
     serve(network, 'carol', ['s3'], leader);
     judgeValues(network);
   }
+}
+
+/** Two servers take turns. Each time, s1 begins with a write that it doesn't know to be done. */
+export function withTurnsToLead(): void {
+  const network = withOneWrite(THREE);
+  for (let term = 2; term < TERMS; term += 2) {
+    network.elect('s2', ['s1', 's3']);
+    network.replicate('s2', ['s1', 's3']);
+    write(network, 's2', `v${term}`, ['s1', 's3']);
+    network.apply('s1');
+    network.elect('s1', ['s3']);
+    network.read('bob', 's1');
+    network.ask('s1', ['s3']);
+    network.hear('s1', ['s3']);
+    network.replicate('s1', ['s2', 's3']);
+    network.serve('bob', 's1', ['s2', 's3']);
+  }
+  judgeValues(network);
 }
 
 /** The leader has very many entries to apply, and does that in steps. It has committed them itself, or has restarted. */
