@@ -119,7 +119,12 @@ export const smallSystems = (): readonly Small[] => {
     return { label, act };
   };
   const bothLeaders = [call('alice', 1, 's1'), call('alice', 1, 's2')];
-  return [small(['s1', 's2'], { alice: bothLeaders }, 1)];
+  // Only a request in between lets the reply to a retry differ.
+  const twice = [call('alice', 1, 's1'), call('alice', 1, 's1')];
+  return [
+    small(['s1', 's2'], { alice: bothLeaders }, 1),
+    small(['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
+  ];
 };
 
 function small(
