@@ -6,7 +6,7 @@ export default mistakes({
     classic: true,
     edit: ['if (generation > this.promised)', 'if (generation >= this.promised)'],
     breaks: 'one-coordinator',
-    bet: 'In step 1, promise an equal generation again, in case the first promise got lost. Which promise does that break?',
+    bet: 'In step 1, promise an equal generation again, in case the first promise got lost. Which guarantee does that break?',
     lesson:
       'Two coordinators can ask for the same generation, because it has no name on it. If a replica promises it to both, both can lead.',
   },

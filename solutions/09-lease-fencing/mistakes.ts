@@ -5,7 +5,7 @@ export default mistakes({
   'lets everybody in': {
     edit: ['if (token < newest.token) return false;', ''],
     breaks: 'newest-token',
-    bet: 'In step 1, let in lower tokens, too, because the lease keeps two workers apart. Which promise does that break?',
+    bet: 'In step 1, let in lower tokens, too, because the lease keeps two workers apart. Which guarantee does that break?',
     lesson:
       "The old holder doesn't know that its lease is over. Only the ledger can stop it, because only the ledger knows that a newer one was there.",
   },
@@ -109,7 +109,7 @@ export default mistakes({
     ],
     breaks: 'next-token',
     classic: true,
-    bet: 'In step 5, delete the lock. Nobody needs it anymore. Which promise does that break?',
+    bet: 'In step 5, delete the lock. Nobody needs it anymore. Which guarantee does that break?',
     lesson:
       'The lock is also the memory of the last token. Without it, tokens begin again at 1, and the ledger refuses everybody.',
   },

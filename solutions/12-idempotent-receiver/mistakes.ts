@@ -27,7 +27,7 @@ export default mistakes({
       'if (before !== undefined) return this.state.balance;',
     ],
     breaks: 'once',
-    bet: "When a request comes again, reply with the current balance instead of the old reply. It's newer, after all. Which promise does that break?",
+    bet: "When a request comes again, reply with the current balance instead of the old reply. It's newer, after all. Which guarantee does that break?",
     lesson:
       'The client asks again because it never got the first reply. Any other one tells it about a moment that has nothing to do with its request.',
   },

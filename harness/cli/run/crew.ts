@@ -63,7 +63,8 @@ export async function judgeTogether(
     child.removeAllListeners('message');
     for (const stream of [child.stdout, child.stderr]) stream?.removeAllListeners('data');
     child.removeAllListeners('exit');
-    const isClean = (outcomes !== undefined || signal?.aborted) && walls === undefined && idle.has(child);
+    const isClean =
+      (outcomes !== undefined || signal?.aborted) && walls === undefined && idle.has(child);
     if (isClean) keepAsSpare(child);
     else child.kill('SIGKILL');
   }
