@@ -53,6 +53,7 @@ example(
   long.withACrowd,
   long.withOddNames,
   long.withOpenReads,
+  long.withManyPairs,
   long.withTwoLeftBehind,
   long.withSteadyLoad,
   long.withSteadyLag,

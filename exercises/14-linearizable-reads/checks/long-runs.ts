@@ -98,6 +98,16 @@ export function withOpenReads(): void {
   judgeValues(network);
 }
 
+/** Reads come in pairs for a long time, so a wait that grows with each batch gets too long. */
+export function withManyPairs(): void {
+  const network = withOneWrite(THREE);
+  for (let n = 0; n < 60; n++) {
+    network.readAtOnce(['bob', 'carol'], 's1');
+    for (const client of ['bob', 'carol']) network.serve(client, 's1', ['s2', 's3']);
+  }
+  judgeValues(network);
+}
+
 /** Two of five fall silent before round 10. As text, their rounds stay the highest. */
 export function withTwoLeftBehind(): void {
   judgeValues(afterTwelveReads(['s4', 's5']));
@@ -410,7 +420,7 @@ export function withALongWait(): void {
 /** Two servers take turns. Each time, s1 begins with a write that it doesn't know to be done. */
 export function withTurnsToLead(): void {
   const network = withOneWrite(THREE);
-  for (let term = 2; term < TERMS; term += 2) {
+  for (let term = 2; term <= 2 * TERMS; term += 2) {
     network.elect('s2', ['s1', 's3']);
     network.replicate('s2', ['s1', 's3']);
     write(network, 's2', `v${term}`, ['s1', 's3']);
