@@ -64,7 +64,7 @@ function compile(/** @type {readonly string[]} */ sources, /** @type {string} */
     env: { ...process.env, ...FRUGAL },
   });
   if (status !== 0) {
-    const code = /ERR_MODULE_NOT_FOUND|ENOSPC/.exec(stderr)?.[0];
+    const code = /^E[A-Z_]+(?= )/m.exec(stderr)?.[0];
     throw Object.assign(new Error(stderr.trim()), { code });
   }
   if (!own.startsWith(CACHE)) return own;
