@@ -17,9 +17,9 @@ async function generated(exercise: Exercise): Promise<Guarantee | undefined> {
 
 /** They show that a run is the same in every version of Node. These three have a clock, disks, crashes and random timers. */
 const HASHES: Readonly<Record<string, string>> = {
-  '01-lamport-clock': 'e451ed6b76eb6767',
-  '04-generation-clock': '137936b10fcd8c44',
-  '06-raft-leader-election': 'a6f6e6f9396248dc',
+  '01-lamport-clock': '3d6f8bcbc3be5bbe',
+  '04-generation-clock': 'b826d87d7d822f2e',
+  '06-raft-leader-election': '146426d3f7574f82',
 };
 
 test.for(askedExercises.filter(({ id }) => id in HASHES))(

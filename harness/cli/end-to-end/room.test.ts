@@ -177,7 +177,8 @@ describe.skipIf(executablePath === undefined || !hasTmux)('a workshop', () => {
   test('`npm run grade` takes what was collected', async () => {
     const next = await instructor.getByText(/npm run grade/).innerText();
     const [, collected = ''] = /npm run grade (\S+)/.exec(next) ?? [];
-    const { stdout } = checkout.told('grade', collected);
+    expect(checkout.told('grade', collected).said).toContain("The room's clock ran for 01.");
+    const { stdout } = checkout.told('grade', collected, '--only', '00');
     expect(stdout).toMatch(/ Ada +10 .*\n Bob +0 +0/);
     expect(problems.flat()).toEqual([]);
   });
@@ -215,7 +216,9 @@ test('before the day, there is a mail with the address, a page for each seat, an
   spawnSync('git', ['remote', 'remove', 'origin'], { cwd: checkout.root });
   expect(read('mail.txt')).toContain('git clone https://example.com/our/kata kata\n');
   expect(read('seats.html').match(/<h1>Seat \d<\/h1>/g)).toHaveLength(3);
-  expect(read('notes.html')).toMatch(/<p><strong>4\. An acceptor .*\(2\smin\)<br> No, [^<]*<\/p>/);
+  expect(read('notes.html')).toMatch(
+    /<p><strong>4\. May an acceptor .*\(2\smin\)<br> Yes, [^<]*<\/p>/,
+  );
 });
 
 test('a certain port that somebody else has is refused', () => {

@@ -78,7 +78,7 @@ export function smallKata(files: Readonly<Record<string, string>>): Folder {
     .write({
       'package.json': JSON.stringify(manifest, undefined, 2),
       'package-lock.json': '{ "lockfileVersion": 3, "packages": { "": {} } }',
-      'harness/cli/compiled.js': `export const compiled = () => new URL('../', import.meta.url);`,
+      'harness/cli/compiled.js': `export const QUICK = [], compiled = () => new URL('../', import.meta.url);`,
       'harness/cli/main.js': `export const main = (args) => console.log('ran', ...args);`,
       'harness/cli/run/spare-process.js': 'export const prepareFor = () => {};',
       ...files,
