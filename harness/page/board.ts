@@ -73,7 +73,11 @@ export class Board {
     const old = before ?? { is: '' };
     const hasNew = JSON.stringify(old.has ?? []) !== JSON.stringify(after.has ?? []);
     const tokens = hasNew ? placesOf([old, after]).map((it) => this.#cell(it, after, old)) : [];
-    return `${old.is === after.is ? '' : role(after, old)} ${tokens.join('')}`;
+    const firstNew = tokens.findIndex((it) => /^<(ins|del)>/.test(it));
+    // A long row would take a second line, and the board has all of it.
+    const from = tokens.length > MOST_IN_LINE ? Math.max(0, firstNew - 2) : 0;
+    const row = `${from > 0 ? '… ' : ''}${tokens.slice(from).join('')}`;
+    return `${old.is === after.is ? '' : role(after, old)} ${row}`;
   }
 
   #cell(place: Token['place'], now: Standing, before: Standing): string {
@@ -122,5 +126,6 @@ function placesOf(all: readonly (Standing | undefined)[]): readonly Token['place
 
 const SHAPES: readonly Shape[] = ['disc', 'burst', 'box'];
 const MOST_ROWS = 9;
+const MOST_IN_LINE = 5;
 /** In characters, of a value. */
 const LONGEST = 14;

@@ -102,6 +102,19 @@ export class SpaceTime extends browser.HTMLElement {
     this.#drawGist();
   }
 
+  /** The newest column is the last one, so a wide board gets a smaller font before it's cut off. */
+  #drawBoard(cursor: number): void {
+    const box = this.part('board');
+    const board = this.#board?.at(cursor) ?? '';
+    box.innerHTML = board;
+    box.hidden = board === '';
+    const [table] = box.querySelectorAll('table');
+    if (table === undefined || box.scrollWidth <= box.clientWidth) return;
+    const size = Math.max(0.7, (0.95 * box.clientWidth) / box.scrollWidth);
+    table.style.setProperty('font-size', `${size}em`);
+    box.scrollLeft = box.scrollWidth;
+  }
+
   /** As many beats as there's room for. */
   #drawGist(): void {
     if (this.isWhole || this.#gist === undefined || this.#board === undefined) return;
@@ -275,9 +288,7 @@ export class SpaceTime extends browser.HTMLElement {
     const { cursor, data } = picture;
     const entry = data.entries[cursor];
     if (entry === undefined) return;
-    const board = this.#board?.at(cursor) ?? '';
-    this.part('board').innerHTML = board;
-    this.part('board').hidden = board === '';
+    this.#drawBoard(cursor);
     this.#markBeat();
     const seek = this.part('seek');
     seek.value = String(cursor);
