@@ -19,7 +19,7 @@ async function generated(exercise: Exercise): Promise<Guarantee | undefined> {
 const HASHES: Readonly<Record<string, string>> = {
   '01-lamport-clock': '3d6f8bcbc3be5bbe',
   '04-generation-clock': 'b826d87d7d822f2e',
-  '06-raft-leader-election': '146426d3f7574f82',
+  '06-raft-leader-election': 'faf18cc973f6a916',
 };
 
 test.for(askedExercises.filter(({ id }) => id in HASHES))(

@@ -40,14 +40,14 @@ export interface Telling {
 
 /** The story of a broken promise as plain text: at most 80 columns wide and 40 lines long. */
 export function report(finding: Finding, telling: Telling = {}): string {
-  const { id, promise, sentence, how, where, trace, marks, schedule } = finding;
+  const { id, promise, how, where, trace, marks, schedule } = finding;
   const { plain = false, width = WIDTH } = telling;
   const paragraphs: (readonly string[])[] = [
     wrap(`${MARKS[how] ?? '✗'} ${id}   ${promise}`, width - 3).map((line, i) =>
       i === 0 ? ` ${line}` : `   ${line}`,
     ),
     [
-      ...wrapInto(`${PREFIX[how] ?? ''}${sentence}`, width - 3, MOST_SENTENCE * (WIDTH / width)),
+      ...wrapInto(wholeSentence(finding), width - 3, MOST_SENTENCE * (WIDTH / width)),
       ...(where === undefined ? [] : [`at ${where}`]),
     ].map(indent),
   ];
@@ -70,6 +70,11 @@ export function report(finding: Finding, telling: Telling = {}): string {
     );
   }
   return paragraphs.map((lines) => lines.map((line) => line.trimEnd()).join('\n')).join('\n\n');
+}
+
+/** With the word before it that says how the run ended, if it needs one. */
+export function wholeSentence({ how, sentence }: Pick<Finding, 'how' | 'sentence'>): string {
+  return `${PREFIX[how] ?? ''}${sentence}`;
 }
 
 /** The sentence of a story that says what happened: its second paragraph, in one line, without a place in the code. */
