@@ -54,6 +54,7 @@ example(
   long.withOddNames,
   long.withOpenReads,
   long.withManyPairs,
+  long.withSlowReplies,
   long.withTwoLeftBehind,
   long.withSteadyLoad,
   long.withSteadyLag,
@@ -170,6 +171,7 @@ example(
   also.withAValueThatComesBack,
   long.withALongWait,
   long.withTurnsToLead,
+  long.withOneEntryAtATime,
   long.withABacklog,
 );
 

@@ -500,6 +500,16 @@ export default mistakes({
     breaks: 'gets-a-value',
     lesson: 'A client may have several reads open, and waits for each of them.',
   },
+  "waits for an earlier leader's empty entry": {
+    needs: 'a new leader that applies one entry at a time',
+    edit: [
+      'this.firstIndex = this.log.length;',
+      'this.firstIndex = this.log.findIndex((it, i) => i >= this.commitIndex && it.value === null) + 1;',
+    ],
+    breaks: 'new-enough',
+    lesson:
+      'Writes that are done may come after that entry. Only your own comes after all of them.',
+  },
   'keeps the yeses for the next read': {
     edit: [
       [fields, `${fields}\n  private confirmedBy = new Set([this.id]);`],

@@ -109,7 +109,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
       if (network.lagging.has('s1')) network.apply('s1');
       else network.lagging.add('s1');
     },
-    'the leader applies some': () => void network.applyHalf('s1'),
+    'the leader applies some': () => void network.applySome('s1'),
     'all arrives': finish,
     'messages get lost': (draw) => {
       // One follower gets through, so the leader is left with a part of its majority.

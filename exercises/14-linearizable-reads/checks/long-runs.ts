@@ -76,6 +76,7 @@ export function withOpenReads(): void {
     [...of('kiosk1', 11), ...of('kiosk11', 1), ...of('1kiosk1', 1)],
     of('kiosk11', LARGE.clockMs, 2 ** 32 + 2, 2),
     of('1kiosk1', ...Array.from({ length: LARGE.setbacks }, (_, i) => 100 - i)),
+    of('kiosk11', 3, LARGE.many, LARGE.clockMs + 1),
     // The first has its majority before the second arrives.
     of('kiosk1', 12, 13),
   ];
@@ -265,6 +266,33 @@ export function withASecondTry(withinMs: number, sparesDisks = false): void {
   }
 }
 
+/** Replies are slow, and the client asks again meanwhile. That mustn't put its read back to the start each time. */
+export function withSlowReplies(): void {
+  const network = withOneWrite(THREE);
+  const { world } = network;
+  const since = new Map<unknown, number>();
+  network.read('bob', 's1');
+  for (let ms = 0; lastOf(world.trace, 'bob')?.end === undefined; ms += TICK_MS) {
+    if (ms > ANSWER_MS)
+      network.neverAnswered(
+        'bob',
+        's1',
+        ['s2'],
+        `Replies took ${SLOW_MS} ms, and bob asked again.`,
+      );
+    if (ms > 0 && ms % RETRY_MS === 0)
+      world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(1);
+    flow(world, ['s1'], ['s2']);
+    for (const reply of world.held('s2', 's1')) if (!since.has(reply)) since.set(reply, ms);
+    flow(world, ['s2'], ['s1'], (reply) => ms - (since.get(reply) ?? ms) >= SLOW_MS);
+    world.runFor(TICK_MS);
+  }
+  judgeValues(network);
+}
+
+const SLOW_MS = 150;
+const RETRY_MS = 200;
+
 // ── Late answers ─────────────────────────────────────────────────────────────────────────────────
 
 /** No round may look like an earlier one, as 10 does like 1, or 1,024 like 0. Nor like one of the last term. */
@@ -435,6 +463,24 @@ export function withTurnsToLead(): void {
   judgeValues(network);
 }
 
+/** A new leader knows of no commit, and applies one entry at a time. Earlier leaders have left empty entries among them. */
+export function withOneEntryAtATime(): void {
+  const network = withOneWrite(THREE);
+  network.elect('s3', ['s1', 's2']);
+  write(network, 's3', 'y', ['s1', 's2']);
+  network.world.crash('s2').restart('s2');
+  network.lagging.add('s2');
+  network.elect('s2', ['s1']);
+  network.read('bob', 's2');
+  network.ask('s2', ['s1']);
+  network.hear('s2', ['s1']);
+  network.replicate('s2', ['s1']);
+  while (network.applySome('s2', () => 1));
+  network.apply('s2');
+  network.serve('bob', 's2', ['s1']);
+  judgeValues(network);
+}
+
 /** The leader has very many entries to apply, and does that in steps. It has committed them itself, or has restarted. */
 export function withABacklog(): void {
   const network = withOneWrite(THREE);
@@ -460,7 +506,7 @@ export function withABacklog(): void {
       network.read('carol', 's1');
       network.ask('s1', ['s2']);
       network.hear('s1', ['s2']);
-    } while (network.applyHalf('s1'));
+    } while (network.applySome('s1'));
     judgeValues(network);
     network.apply('s1');
     for (const client of ['bob', 'carol']) network.serve(client, 's1', ['s2']);

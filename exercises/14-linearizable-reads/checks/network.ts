@@ -105,12 +105,13 @@ export class Network {
     this.#settle();
   }
 
-  /** A server that lags applies half of what's left. Returns whether there's more. */
-  applyHalf(id: ProcessId): boolean {
+  /** A server that lags applies some of what's left: half, unless told otherwise. Returns whether there's more. */
+  applySome(id: ProcessId, howMany = (left: number) => Math.ceil(left / 2)): boolean {
     let left = 0;
     this.world.call(id, 'applies some entries', (it) => {
       if (!(it instanceof Server)) return;
-      left = Math.floor((it.commitIndex - it.lastApplied) / 2);
+      const behind = it.commitIndex - it.lastApplied;
+      left = Math.max(0, behind - howMany(behind));
       it.raftApply(it.commitIndex - left);
     });
     return left > 0;
