@@ -455,7 +455,7 @@ export default mistakes({
   },
   'shares its number with all coordinators': {
     edit: [
-      ['/** Runs for leader when', 'let last = 0;\n\n/** Runs for leader when'],
+      ['/** Campaigns when', 'let last = 0;\n\n/** Campaigns when'],
       [
         'this.generation = Math.max(this.generation, this.highest) + 1;',
         'last = Math.max(last, this.highest) + 1;\n    this.generation = last;',

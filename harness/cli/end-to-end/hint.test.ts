@@ -17,7 +17,7 @@ afterAll(() => checkout.remove());
 describe('npm run hint', () => {
   test('shows one hint at a time, from a nudge to pseudo-code, and then the diff', () => {
     expect(told('hint', '01').said).toMatch(/own-events Nudge, hint 1 of 3 What is the time/);
-    expect(told('hint', '01').said).toMatch(/own-events Idea, hint 2 of 3 IR1/);
+    expect(told('hint', '01').said).toMatch(/own-events Idea, hint 2 of 3 .*IR1/);
     const last = /own-events Pseudo-code, hint 3 of 3 tick: .*npm run diff 01/;
     expect(told('hint', '01').said).toMatch(last);
     expect(told('hint', '01').said).toMatch(last);
