@@ -53,6 +53,7 @@ example(
   long.withACrowd,
   long.withOddNames,
   long.withOpenReads,
+  long.withAConfirmedReadOpen,
   long.withManyPairs,
   long.withSlowReplies,
   long.withTwoLeftBehind,

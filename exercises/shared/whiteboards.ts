@@ -1,4 +1,4 @@
-import type { Seen, Standing } from '../../harness/story/whiteboard.ts';
+import type { Seen, Standing, Token } from '../../harness/story/whiteboard.ts';
 import { show } from '../../harness/world/show.ts';
 import { nameOf, type Version } from './versions.ts';
 
@@ -21,6 +21,19 @@ export function raftVoter(seen: Seen<unknown>): Standing | undefined {
 }
 
 export const VOTES = 'its vote in each term';
+
+/** A Raft server's log, with a column for each index. */
+export function raftLog<Entry extends { readonly term: number }>(
+  { fields }: Seen<unknown>,
+  valueOf: (entry: Entry) => string,
+): readonly Token[] {
+  const { log = [], commitIndex = 0 } = fields;
+  return log.map((entry: Entry, i) => {
+    return { place: i + 1, value: valueOf(entry), small: entry.term, isSure: i < commitIndex };
+  });
+}
+
+export const ENTRIES = 'entries, with their terms. ✓ committed';
 
 interface Stored {
   readonly type: string;

@@ -26,40 +26,32 @@ async function compile(/** @type {readonly string[]} */ sources, /** @type {stri
     writeFileSync(`${file}.map`, mapped);
   }
   const cli = join(own, 'harness', 'cli');
-  await Promise.all([...BUNDLED.map((name) => bundle(join(cli, `${name}.js`))), bundleQuick(cli)]);
+  const quick = ['main', 'run/spare-process', ...QUICK.map((name) => `commands/${name}`)];
+  await Promise.all([
+    ...PROGRAMS.map((name) => {
+      const input = join(cli, `${name}.js`);
+      return bundle(input, { dir: dirname(input), ...COMMON_JS });
+    }),
+    bundle(Object.fromEntries(quick.map((name) => [name, join(cli, `${name}.js`)])), {
+      dir: join(cli, 'quick'),
+    }),
+  ]);
 }
 
-/** The programs of the processes that run an attendee's code. */
-const BUNDLED = ['run/judging', 'live/participant'];
+/** Of the processes that run an attendee's code. */
+const PROGRAMS = ['run/judging', 'live/participant'];
+/** @type {import('rolldown').OutputOptions} */
+const COMMON_JS = { format: 'cjs', entryFileNames: '[name].cjs', chunkFileNames: '[name].cjs' };
 
-/** Puts a program into one file, which loads in half the time. */
-async function bundle(/** @type {string} */ input) {
+/** Puts programs into a few large files, which load in half the time. */
+async function bundle(
+  /** @type {string | Record<string, string>} */ input,
+  /** @type {import('rolldown').OutputOptions} */ output,
+) {
   const { rolldown } = await import('rolldown');
-  const build = await rolldown({
-    input,
-    platform: 'node',
-    external: ['rolldown/utils'],
-    logLevel: 'silent',
-  });
-  await build.write({
-    dir: dirname(input),
-    format: 'cjs',
-    entryFileNames: '[name].cjs',
-    chunkFileNames: '[name].cjs',
-  });
-  await build.close();
-}
-
-async function bundleQuick(/** @type {string} */ cli) {
-  const names = ['main', 'run/spare-process', ...QUICK.map((name) => `commands/${name}`)];
-  const { rolldown } = await import('rolldown');
-  const build = await rolldown({
-    input: Object.fromEntries(names.map((name) => [name, join(cli, `${name}.js`)])),
-    platform: 'node',
-    external: [/^(rolldown|playwright-core|vitest|tsx)\b/],
-    logLevel: 'silent',
-  });
-  await build.write({ dir: join(cli, 'quick') });
+  const external = [/^(rolldown|playwright-core|vitest|tsx)\b/];
+  const build = await rolldown({ input, platform: 'node', external, logLevel: 'silent' });
+  await build.write(output);
   await build.close();
 }
 

@@ -63,40 +63,6 @@ export function saveFields(
 /** A field has too many parts. The message is its name. */
 export class TooLarge extends Error {}
 
-/**
- * Whether an instance still has the fields that were restored into it. That's much quicker than its text, and most
- * messages change nothing. If in doubt, it says no.
- */
-export function hasFields(instance: object, fields: Readonly<Record<string, unknown>>): boolean {
-  const [own, saved]: [unknown[], unknown[]] = [[], []];
-  const isSame = (a: unknown, b: unknown): boolean => {
-    if (Object.is(a, b)) return true;
-    if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-    // It matters which places share an object.
-    if (own.includes(a) || saved.includes(b)) return own.indexOf(a) === saved.indexOf(b);
-    if (own.push(a) > MOST_COMPARED || !Object.isExtensible(a) || !Object.isExtensible(b))
-      return false;
-    saved.push(b);
-    if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b) || isFixed(a) || isFixed(b))
-      return false;
-    if (a instanceof Set) return areSame([...a], [...(b as typeof a)]);
-    if (a instanceof Map) return areSame([...a].flat(), [...(b as typeof a)].flat());
-    if (Array.isArray(a) && a.length !== (b as typeof a).length) return false;
-    return areSame(Object.keys(a), Object.keys(b)) && areSame(Object.values(a), Object.values(b));
-  };
-  const areSame = (a: readonly unknown[], b: readonly unknown[]) =>
-    a.length === b.length && a.every((each, i) => isSame(each, b[i]));
-  const keys = Object.keys(instance).filter(
-    (key) => !isMethod(instance, key, Reflect.get(instance, key)),
-  );
-  return (
-    areSame(keys, Object.keys(fields)) &&
-    keys.every((key) => isSame(Reflect.get(instance, key), fields[key]))
-  );
-}
-
-const MOST_COMPARED = 50;
-
 /** Restores a copy into an instance. They share nothing afterwards. */
 export function restoreFields(
   instance: object,

@@ -72,20 +72,19 @@ export class Board {
     if (after === undefined || !isNews(before, after)) return '';
     const old = before ?? { is: '' };
     const hasNew = JSON.stringify(old.has ?? []) !== JSON.stringify(after.has ?? []);
-    const tokens = hasNew ? placesOf([old, after]).map((it) => this.#cell(it, after, old)) : [];
-    const firstNew = tokens.findIndex((it) => /^<(ins|del)>/.test(it));
+    const places = hasNew ? placesOf([old, after]) : [];
+    const firstNew = places.findIndex((place) => tokensAt(place, after, old).isNew);
     // A long row would take a second line, and the board has all of it.
-    const from = tokens.length > MOST_IN_LINE ? Math.max(0, firstNew - 2) : 0;
-    const row = `${from > 0 ? '… ' : ''}${tokens.slice(from).join('')}`;
+    const from = places.length > MOST_IN_LINE ? Math.max(0, firstNew - 2) : 0;
+    const cells = places.slice(from).map((place) => this.#cell(place, after, old));
+    const row = `${from > 0 ? '… ' : ''}${cells.join('')}`;
     return `${old.is === after.is ? '' : role(after, old)} ${row}`;
   }
 
   #cell(place: Token['place'], now: Standing, before: Standing): string {
-    const [token, old] = [now, before].map(({ has }) => has?.find((it) => it.place === place));
-    const isSame = old?.value === token?.value && old?.small === token?.small;
-    const gone = old === undefined || isSame ? '' : `<del>${this.#token(old)}</del>`;
+    const { token, replaced, isNew } = tokensAt(place, now, before);
+    const gone = replaced === undefined ? '' : `<del>${this.#token(replaced)}</del>`;
     if (token === undefined) return gone;
-    const isNew = !isSame || old?.isSure !== token.isSure;
     return gone + (isNew ? `<ins>${this.#token(token)}</ins>` : this.#token(token));
   }
 
@@ -102,6 +101,14 @@ export class Board {
 export function isNews(before: EntryData['stands'], after: EntryData['stands']): boolean {
   const text = (it: EntryData['stands']) => JSON.stringify([it?.is ?? '', it?.has ?? []]);
   return text(before) !== text(after);
+}
+
+/** What's at a place now, and what it has replaced. One that has only become sure is new, too. */
+function tokensAt(place: Token['place'], now: Standing, before: Standing) {
+  const [token, old] = [now, before].map(({ has }) => has?.find((it) => it.place === place));
+  const isSame = old?.value === token?.value && old?.small === token?.small;
+  const isNew = !isSame || old?.isSure !== token?.isSure;
+  return { token, replaced: isSame ? undefined : old, isNew };
 }
 
 /** Entries compete with those at the same place. A vote or a single value keeps its shape wherever it is. */

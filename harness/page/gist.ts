@@ -57,7 +57,7 @@ function weigher(gist: Gist, causes: Causes): (beat: Beat) => number {
       if (entries[index]?.kind === 'timeout') break;
     }
   }
-  const seen = new Map<string, Beat>();
+  const seen = new Set<string>();
   return (beat) => {
     const { steps, from, to, fate, words } = beat;
     const isOwn = to.some((id) => culprits.has(id));
@@ -71,7 +71,7 @@ function weigher(gist: Gist, causes: Causes): (beat: Beat) => number {
     );
     const key = [from, to, words].join();
     const isRepeated = seen.has(key);
-    seen.set(key, beat);
+    seen.add(key);
     if (gist.isMarked(beat)) return 1_000;
     if (steps.some(({ first }) => gist.watched.has(first.index))) return 500;
     return Math.max(

@@ -81,4 +81,5 @@ export class Kiosk extends Client {
 }
 
 const REFUSED_MS = 20;
-const SILENCE_MS = 200;
+/** A client that hears nothing asks again after this time. */
+export const SILENCE_MS = 200;

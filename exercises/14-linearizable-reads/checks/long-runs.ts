@@ -1,7 +1,7 @@
 import { flow, isHeld, LARGE, type ProcessId, PUNCTUATION, violated } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
 import { checkCauses } from './causes.ts';
-import { Kiosk } from './client.ts';
+import { Kiosk, SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
 import { checkReads } from './laws.ts';
 import { type AnyMessage, isAboutReads, messages } from './messages.ts';
@@ -65,9 +65,7 @@ export function withOddNames(): void {
 
 /** Clients have several reads open, in any order. Names and numbers run together, and messages overtake each other. */
 export function withOpenReads(): void {
-  const kiosks = ['kiosk1', 'kiosk11', '1kiosk1'];
-  const cast = Object.fromEntries(kiosks.map((id) => [id, Kiosk]));
-  const network = withOneWrite(THREE, [...clients, ...kiosks], cast);
+  const network = withKiosks('kiosk1', 'kiosk11', '1kiosk1');
   const of = (kiosk: ProcessId, ...ids: number[]) => ids.map((id) => [kiosk, id] as const);
   const waves = [
     of('kiosk1', 8, 9, 7),
@@ -77,18 +75,11 @@ export function withOpenReads(): void {
     of('kiosk11', LARGE.clockMs, 2 ** 32 + 2, 2),
     of('1kiosk1', ...Array.from({ length: LARGE.setbacks }, (_, i) => 100 - i)),
     of('kiosk11', 3, LARGE.many, LARGE.clockMs + 1),
-    // The first has its majority before the second arrives.
-    of('kiosk1', 12, 13),
   ];
   for (const [n, reads] of waves.entries()) {
     if (n > 0) network.lagging.add('s1');
-    if (reads === waves.at(-1)) write(network, 's1', 'not applied', ['s2']);
     network.open(reads.slice(0, -1), 's1');
     write(network, 's1', `v${n}`, ['s2']);
-    if (reads === waves.at(-1)) {
-      network.ask('s1', ['s2']);
-      network.hear('s1', ['s2']);
-    }
     network.open(reads.slice(-1), 's1');
     if (n % 2 === 1) network.overtake('s1', 's2');
     else network.ask('s1', ['s2']);
@@ -97,6 +88,27 @@ export function withOpenReads(): void {
     for (const [kiosk, id] of reads) network.serve(kiosk, 's1', ['s2'], { id });
   }
   judgeValues(network);
+}
+
+/** A read has its majority, and waits for the state. Then its client sends the next one. */
+export function withAConfirmedReadOpen(): void {
+  const network = withKiosks('kiosk1');
+  network.lagging.add('s1');
+  write(network, 's1', 'y', ['s2']);
+  for (const id of [1, 2]) {
+    network.open([['kiosk1', id]], 's1');
+    network.ask('s1', ['s2']);
+    network.hear('s1', ['s2']);
+    write(network, 's1', `v${id}`, ['s2']);
+  }
+  network.apply('s1');
+  for (const id of [1, 2]) network.serve('kiosk1', 's1', ['s2'], { id });
+  judgeValues(network);
+}
+
+function withKiosks(...kiosks: readonly ProcessId[]): Network {
+  const cast = Object.fromEntries(kiosks.map((id) => [id, Kiosk]));
+  return withOneWrite(THREE, [...clients, ...kiosks], cast);
 }
 
 /** Reads come in pairs for a long time, so a wait that grows with each batch gets too long. */
@@ -245,25 +257,28 @@ export function withInterruptedReads(): Network {
 }
 
 /** The questions for a read get lost, or its value does. The client asks again, with the same number. */
-export function withASecondTry(withinMs: number, sparesDisks = false): void {
-  for (const lost of [['s2', 's3'], ['bob']]) {
-    const network = withOneWrite(THREE);
-    const { world } = network;
-    const since = world.trace.length;
-    const links = lost.map((id) => ['s1', id] as const);
-    world.cut(links, "s1's messages get lost");
-    network.read('bob', 's1');
-    for (let n = 0; n < (sparesDisks ? LARGE.setbacks : 2); n++) {
-      network.ask('s1', ['s2', 's3']);
-      network.hear('s1', ['s2', 's3']);
-      if (sparesDisks)
-        world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
-    }
-    world.heal(links, "s1's messages get lost");
-    network.serve('bob', 's1', ['s2', 's3'], { withinMs, asksAgain: true });
-    if (sparesDisks) network.mustNotHaveWritten(since);
-    judgeValues(network);
+export function withASecondTry(withinMs: number): void {
+  for (const lost of LOSSES) judgeValues(afterLosses(lost, 0, withinMs).network);
+}
+
+const LOSSES = [['s2', 's3'], ['bob']];
+
+/** Nothing from s1 reaches the `lost`, while bob reads and asks again so many times. Then he has to get his value. */
+function afterLosses(lost: readonly ProcessId[], repeats: number, withinMs: number) {
+  const network = withOneWrite(THREE);
+  const { world } = network;
+  const since = world.trace.length;
+  const links = lost.map((id) => ['s1', id] as const);
+  world.cut(links, "s1's messages get lost");
+  network.read('bob', 's1');
+  for (let n = 0; n < 2 + repeats; n++) {
+    network.ask('s1', ['s2', 's3']);
+    network.hear('s1', ['s2', 's3']);
+    if (n < repeats) world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
   }
+  world.heal(links, "s1's messages get lost");
+  network.serve('bob', 's1', ['s2', 's3'], { withinMs, asksAgain: true });
+  return { network, since };
 }
 
 /** Replies are slow, and the client asks again meanwhile. That mustn't put its read back to the start each time. */
@@ -280,7 +295,7 @@ export function withSlowReplies(): void {
         ['s2'],
         `Replies took ${SLOW_MS} ms, and bob asked again.`,
       );
-    if (ms > 0 && ms % RETRY_MS === 0)
+    if (ms > 0 && ms % SILENCE_MS === 0)
       world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(1);
     flow(world, ['s1'], ['s2']);
     for (const reply of world.held('s2', 's1')) if (!since.has(reply)) since.set(reply, ms);
@@ -291,7 +306,6 @@ export function withSlowReplies(): void {
 }
 
 const SLOW_MS = 150;
-const RETRY_MS = 200;
 
 // ── Late answers ─────────────────────────────────────────────────────────────────────────────────
 
@@ -518,9 +532,13 @@ export function withABacklog(): void {
 
 /** Not every hundredth read may write, either, nor one that's asked again. */
 export function withManyReads(): void {
-  const { network, since } = afterManyReads(LARGE.many);
-  network.mustNotHaveWritten(since);
-  withASecondTry(2 * ANSWER_MS, true);
+  const many = afterManyReads(LARGE.many);
+  many.network.mustNotHaveWritten(many.since);
+  for (const lost of LOSSES) {
+    const { network, since } = afterLosses(lost, LARGE.setbacks, 2 * ANSWER_MS);
+    network.mustNotHaveWritten(since);
+    judgeValues(network);
+  }
 }
 
 function afterManyReads(count: number) {

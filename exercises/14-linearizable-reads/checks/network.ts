@@ -1,6 +1,6 @@
 import { fails, flow, isHeld, type ProcessId, simulate, type Simulation, violated } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { Client, Kiosk, Patient } from './client.ts';
+import { Client, Kiosk, Patient, SILENCE_MS } from './client.ts';
 import { checkCauses } from './causes.ts';
 import { checkReads, neverServed, notes, whyNoValue } from './laws.ts';
 import { type AnyMessage, isAboutReads, isAppend, isVote, messages } from './messages.ts';
@@ -167,7 +167,7 @@ export class Network {
         const lost = asksAgain ? `Messages got lost at first, and ${client} kept asking. ` : '';
         this.neverAnswered(client, leader, followers, lost + more, { withinMs, id }, after);
       }
-      if (asksAgain && ticks % TICKS_TO_ASK_AGAIN === 0)
+      if (asksAgain && (ticks * TICK_MS) % SILENCE_MS === 0)
         this.#fire(client, 'asks again', String(id ?? 'refused'));
       world.runFor(TICK_MS);
       // A follower that answers reads itself has to hear what's committed.
@@ -317,5 +317,3 @@ export class Network {
 const PATIENCE_MS = 6_000;
 const MOST_TURNS = 8;
 const MOST_PROCESSES = 12;
-/** 200 ms, like a client that hears nothing. */
-const TICKS_TO_ASK_AGAIN = 8;

@@ -1,5 +1,5 @@
 import { show, type Whiteboard } from '#harness';
-import { raftRole } from '../../shared/whiteboards.ts';
+import { ENTRIES, raftLog, raftRole } from '../../shared/whiteboards.ts';
 import type { AnyMessage, Logged } from './messages.ts';
 import { TIMERS } from './server.ts';
 
@@ -35,16 +35,9 @@ export const stillTheLeader: Whiteboard<AnyMessage> = {
   timeouts: (timer) => TIMEOUTS[timer],
   stands(seen) {
     const role = raftRole(seen);
-    const { log = [], commitIndex = 0, lastApplied, value } = seen.fields;
-    const has = log.map((entry: Logged, i) => {
-      return {
-        place: i + 1,
-        value: entry.value ?? '–',
-        small: entry.term,
-        isSure: i < commitIndex,
-      };
-    });
+    const { lastApplied, value } = seen.fields;
+    const has = raftLog(seen, (entry: Logged) => entry.value ?? '–');
     return role && { ...role, also: `applied ${lastApplied}: ${show(value)}`, has };
   },
-  legend: 'entries, with their terms. ✓ committed',
+  legend: ENTRIES,
 };

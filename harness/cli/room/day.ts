@@ -56,6 +56,11 @@ export class Day {
     );
   }
 
+  /** The same object for as long as the same game goes on. */
+  get game(): object | undefined {
+    return this.#decided.game;
+  }
+
   /** What's left of the break. Undefined if there's none. */
   get restSeconds(): number | undefined {
     return this.shown.kind === 'break' ? seconds(this.#decided.rest.until - this.now()) : undefined;
