@@ -10,16 +10,16 @@ import { doubled } from '../world/event-queue.ts';
  * next moves of a cell are looked up only once.
  */
 export class Cells {
-  /** The next moves, as pairs: the place of a move in the pool, and the cell after it. */
+  /** The next moves of each cell, as pairs: the place of a move in the pool, and the cell after it. Then comes END. */
   next = new Int32Array(FIRST_CAPACITY);
-  /** The places in `next` where a cell's moves start and end. The start is -1 until they're known. */
-  readonly starts: number[] = [];
-  readonly ends: number[] = [];
   readonly #moves: Moves;
   readonly #inboxes: Inboxes;
   readonly #ignored: Ignored | undefined;
-  readonly #locals: number[] = [];
-  readonly #inboxOf: number[] = [];
+  #locals = new Int32Array(FIRST_CAPACITY);
+  #inboxOf = new Int32Array(FIRST_CAPACITY);
+  /** The place in `next` where a cell's moves start. -1 until they're known. */
+  #starts = new Int32Array(FIRST_CAPACITY);
+  #size = 0;
   readonly #numbers = new PairMap();
   readonly #added = new PairMap();
   #top = 0;
@@ -35,39 +35,55 @@ export class Cells {
     const known = this.#numbers.get(local, inbox);
     if (known >= 0) return known;
     const left = this.#ignored?.dropFrom(inbox, local) ?? inbox;
-    const cell = left === inbox ? this.#locals.length : this.of(local, left);
+    const cell = left === inbox ? this.#size++ : this.of(local, left);
     this.#numbers.set(local, inbox, cell);
     if (left !== inbox) return cell;
-    this.#locals.push(local);
-    this.#inboxOf.push(inbox);
-    this.starts.push(-1);
-    this.ends.push(-1);
+    if (cell === this.#starts.length) {
+      this.#locals = doubled(this.#locals);
+      this.#inboxOf = doubled(this.#inboxOf);
+      this.#starts = doubled(this.#starts);
+    }
+    this.#locals[cell] = local;
+    this.#inboxOf[cell] = inbox;
+    this.#starts[cell] = -1;
     return cell;
   }
 
   /** The cell with one more message in its inbox. */
   add(cell: number, envelope: number): number {
     const known = this.#added.get(cell, envelope);
-    if (known >= 0) return known;
-    const inbox = this.#inboxes.add(this.#inboxOf[cell] as number, envelope);
-    const added = this.of(this.#locals[cell] as number, inbox);
+    return known >= 0 ? known : this.#addNew(cell, envelope);
+  }
+
+  #addNew(cell: number, envelope: number): number {
+    const local = this.#locals[cell] as number;
+    const added = this.#ignored?.drops(envelope, local)
+      ? cell
+      : this.of(local, this.#inboxes.add(this.#inboxOf[cell] as number, envelope));
     this.#added.set(cell, envelope, added);
     return added;
   }
 
-  /** Looks up the next moves of a cell, unless they're known. */
-  expand(cell: number): void {
-    if (this.starts[cell] !== -1) return;
+  /** The place in `next` where the moves of a cell start. It may replace `next` by a larger one. */
+  expand(cell: number): number {
+    const start = this.#starts[cell] as number;
+    return start >= 0 ? start : this.#expandNew(cell);
+  }
+
+  #expandNew(cell: number): number {
     const local = this.#locals[cell] as number;
     const inbox = this.#inboxOf[cell] as number;
-    const deliveries = this.#inboxes.deliveries(inbox);
-    this.starts[cell] = this.#top;
-    for (let at = 0; at < deliveries.length; at += 2) {
-      const list = this.#moves.on(local, deliveries[at] as number);
-      this.#take(local, list, inbox, deliveries[at + 1] as number);
+    const inboxes = this.#inboxes;
+    const start = this.#top;
+    for (let nth = 0, size = inboxes.size(inbox); nth < size; nth++) {
+      const letter = inboxes.letter(inbox, nth);
+      if (nth > 0 && letter === inboxes.letter(inbox, nth - 1)) continue;
+      this.#take(local, this.#moves.on(local, letter), inbox, inboxes.afterDelivery(inbox, nth));
     }
     this.#take(local, this.#moves.own(local), inbox, inbox);
-    this.ends[cell] = this.#top;
+    if (this.#top === this.next.length) this.next = doubled(this.next);
+    this.next[this.#top++] = END;
+    return (this.#starts[cell] = start);
   }
 
   /**
@@ -94,4 +110,5 @@ export class Cells {
   }
 }
 
+export const END = -1;
 const FIRST_CAPACITY = 1 << 12;

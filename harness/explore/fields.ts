@@ -18,7 +18,7 @@ export function copyFields<T>(value: T, name: string): T {
  * with methods in fields (`answer = () => …`). We copy its other fields, and restore them into the same
  * object.
  */
-class Kept {
+export class Kept {
   readonly host: object;
   readonly fields: Readonly<Record<string, unknown>>;
 
@@ -29,7 +29,7 @@ class Kept {
 }
 
 /** Tells whether a field is a method that the object had from the start. */
-function isMethod(host: object, key: string, value: unknown): boolean {
+export function isMethod(host: object, key: string, value: unknown): boolean {
   if (typeof value !== 'function') return false;
   let methods = methodsOf.get(host);
   if (methods === undefined) {
@@ -48,13 +48,13 @@ export function saveFields(
   name: string,
   mostParts = Infinity,
 ): Readonly<Record<string, unknown>> {
-  refuseHidden(instance, name);
+  if (hasHidden(instance)) throw new RuleBroken(`${name} ${HIDDEN}`, 'nowhere');
   const copier = new Copier(name);
   copier.know(instance, instance);
   const copy: Record<string, unknown> = {};
   for (const key in fields) {
     const before = copier.parts;
-    copy[key] = copier.step(`.${key}`, fields[key]);
+    copy[key] = copier.step(key, fields[key]);
     if (copier.parts - before > mostParts) throw new TooLarge(key);
   }
   return copy;
@@ -72,15 +72,19 @@ export function restoreFields(
   new Copier('', true).putBack(instance, fields, original);
 }
 
+/** From an object to a part of it: a field, an index, or other words. Only an error message spells it out. */
+type Step = string | number | (() => string);
+
 class Copier {
   /** The number of parts that it has copied. */
   parts = 0;
   readonly #copies = new Map<object, object>();
-  readonly #path: string[];
+  readonly #name: string;
+  readonly #path: Step[] = [];
   readonly #putsBack: boolean;
 
   constructor(name: string, putsBack = false) {
-    this.#path = [name];
+    this.#name = name;
     this.#putsBack = putsBack;
   }
 
@@ -95,14 +99,17 @@ class Copier {
       if (!(key in fields) && !isFunction(Reflect.get(host, key)))
         Reflect.deleteProperty(host, key);
     }
-    for (const key in fields) Reflect.set(host, key, this.copy(fields[key]));
+    for (const key in fields) {
+      const copy = this.copy(fields[key]);
+      if (!Object.is((host as Fields)[key], copy) || !(key in host)) Reflect.set(host, key, copy);
+    }
     return host;
   }
 
   /** Copies a part, and remembers the path to it for error messages. */
-  step(step: string, value: unknown): unknown {
+  step(step: Step, value: unknown): unknown {
     this.parts++;
-    if (typeof value === 'number' || typeof value === 'string') return this.copy(value);
+    if (typeof value === 'number' || typeof value === 'string') return value;
     this.#path.push(step);
     const copy = this.copy(value);
     this.#path.pop();
@@ -117,51 +124,52 @@ class Copier {
     const known = this.#copies.get(value);
     if (known !== undefined) return known;
     const copy = this.#copyObject(value);
-    return Object.isFrozen(value) ? Object.freeze(copy) : copy;
+    return isFrozen(value) ? Object.freeze(copy) : copy;
   }
 
   #copyObject(value: object): object {
-    if (this.#path.length > MAX_DEPTH) throw this.#refuse('is nested too deeply');
+    if (this.#path.length >= MAX_DEPTH) throw this.#refuse('is nested too deeply');
     const prototype = Object.getPrototypeOf(value) as object | null;
     if (Array.isArray(value)) {
-      const copy: unknown[] = Object.setPrototypeOf([], prototype);
+      const copy = like<unknown[]>([], prototype, Array.prototype);
       this.know(value, copy);
       for (let i = 0; i < value.length; i++) {
         // A loop skips a hole, but not an undefined.
-        if (i in value) copy[i] = this.step(`[${i}]`, value[i]);
+        if (i in value) copy[i] = this.step(i, value[i]);
         else copy.length = i + 1;
       }
       return copy;
     }
     if (value instanceof Map) {
-      const copy: Map<unknown, unknown> = Object.setPrototypeOf(new Map(), prototype);
+      const copy = like(new Map(), prototype, Map.prototype);
       this.know(value, copy);
       for (const [key, item] of value) {
-        copy.set(this.step(' (a key)', key), this.step(`.get(${String(key)})`, item));
+        const get = () => `.get(${String(key)})`;
+        copy.set(this.step(A_KEY, key), this.step(get, item));
       }
       return copy;
     }
     if (value instanceof Set) {
-      const copy: Set<unknown> = Object.setPrototypeOf(new Set(), prototype);
+      const copy = like(new Set(), prototype, Set.prototype);
       this.know(value, copy);
-      for (const item of value) copy.add(this.step(' (a member)', item));
+      for (const item of value) copy.add(this.step(A_MEMBER, item));
       return copy;
     }
     if (ArrayBuffer.isView(value) && !(value instanceof DataView)) {
       return (value as Uint8Array).slice();
     }
-    if (Object.prototype.toString.call(value) !== '[object Object]') {
-      throw this.#refuse(`is a ${value.constructor?.name || 'thing of its own kind'}`);
+    if (prototype !== Object.prototype) {
+      if (Object.prototype.toString.call(value) !== '[object Object]') {
+        throw this.#refuse(`is a ${value.constructor?.name || 'thing of its own kind'}`);
+      }
+      if (value instanceof Kept) return this.#copyKept(value);
+      if (hasHidden(value)) throw new RuleBroken(`${this.#where()} ${HIDDEN}`, 'nowhere');
+      if (value instanceof Process || Object.values(value).some(isFunction))
+        return this.#keep(value);
     }
-    if (value instanceof Kept) return this.#copyKept(value);
-    refuseHidden(value, this.#path.join(''));
-    const hasMethods = prototype !== Object.prototype && Object.values(value).some(isFunction);
-    if (hasMethods || value instanceof Process) return this.#keep(value);
-    const copy = Object.create(prototype) as Record<string, unknown>;
+    const copy = (prototype === Object.prototype ? {} : Object.create(prototype)) as Fields;
     this.know(value, copy);
-    for (const key of Object.keys(value)) {
-      copy[key] = this.step(`.${key}`, (value as Record<string, unknown>)[key]);
-    }
+    for (const key of Object.keys(value)) copy[key] = this.step(key, (value as Fields)[key]);
     return copy;
   }
 
@@ -170,7 +178,7 @@ class Copier {
     const kept = new Kept(host, fields);
     this.know(host, kept);
     for (const [key, value] of Object.entries(host)) {
-      if (!isMethod(host, key, value)) fields[key] = this.step(`.${key}`, value);
+      if (!isMethod(host, key, value)) fields[key] = this.step(key, value);
     }
     return kept;
   }
@@ -185,8 +193,22 @@ class Copier {
   }
 
   #refuse(what: string): RuleBroken {
-    return new RuleBroken(`${this.#path.join('')} ${what}. ${PLAIN_FIELDS}`, 'nowhere');
+    return new RuleBroken(`${this.#where()} ${what}. ${PLAIN_FIELDS}`, 'nowhere');
   }
+
+  #where(): string {
+    const words = (step: Step) =>
+      typeof step === 'string' ? `.${step}` : typeof step === 'number' ? `[${step}]` : step();
+    return this.#name + this.#path.map(words).join('');
+  }
+}
+
+const A_KEY = () => ' (a key)';
+const A_MEMBER = () => ' (a member)';
+
+/** An empty collection of the same class. Setting a prototype is slow, even if it's the usual one. */
+function like<T extends object>(empty: T, prototype: object | null, usual: object): T {
+  return prototype === usual ? empty : (Object.setPrototypeOf(empty, prototype) as T);
 }
 
 /**
@@ -194,9 +216,8 @@ class Copier {
  * copied.
  */
 function isFrozenThrough(value: object): boolean {
+  if (frozenThrough.has(value)) return true;
   if (!isFixed(value)) return false;
-  const known = frozenThrough.get(value);
-  if (known !== undefined) return known;
   const answer =
     (Array.isArray(value) || isLiteral(value)) &&
     Object.values(value).every((item) =>
@@ -205,38 +226,36 @@ function isFrozenThrough(value: object): boolean {
         : typeof item !== 'function' && typeof item !== 'symbol',
     );
   // What is not frozen yet may be so later.
-  if (answer) frozenThrough.set(value, true);
+  if (answer) frozenThrough.add(value);
   return answer;
 }
 
 /** A copy of a constant would be another object, and code may compare a field with it: `this.best === nothing`. */
-function isFixed(value: object): boolean {
-  return Object.isFrozen(value) || constants.has(value);
+export function isFixed(value: object): boolean {
+  return isFrozen(value) || constants.has(value);
 }
 
-const frozenThrough = new WeakMap<object, true>();
-
-/** Freezes arrays, object literals and their parts, so that they needn't be copied. */
-export function freezeThrough(value: unknown): void {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
-  if (!Array.isArray(value) && !isLiteral(value)) return;
-  Object.freeze(value);
-  for (const item of Object.values(value)) freezeThrough(item);
+/** The first question is much quicker. */
+function isFrozen(value: object): boolean {
+  return !Object.isExtensible(value) && Object.isFrozen(value);
 }
+
+const frozenThrough = new WeakSet<object>();
 
 function isFunction(value: unknown): boolean {
   return typeof value === 'function';
 }
 
-/** Refuses private names (`#count`): we can't read them, so different states would look the same. */
-function refuseHidden(value: object, path: string): void {
+/** We can't read private names (`#count`), so different states would look the same. */
+function hasHidden(value: object): boolean {
   for (let at: unknown = value; at !== null && at !== Process.prototype;) {
     const { constructor } = at as { constructor?: unknown };
     if (Object.hasOwn(at as object, 'constructor') && typeof constructor === 'function') {
-      if (hides(constructor)) throw new RuleBroken(`${path} ${HIDDEN}`, 'nowhere');
+      if (hides(constructor)) return true;
     }
     at = Object.getPrototypeOf(at);
   }
+  return false;
 }
 
 const hiding = new WeakMap<object, boolean>();
@@ -250,89 +269,7 @@ function hides(constructor: object): boolean {
   return answer;
 }
 
-/**
- * Writes everything that `copyFields` can copy as text. Two values have the same text if and only if no
- * handler can tell them apart (unless it tries to change something frozen). The order of keys and
- * members counts, because a loop sees it.
- */
-export class Texts {
-  /** Short names for the texts of parts. */
-  readonly #names = new Map<string, string>();
-  /** The number of parts so far that could still change. */
-  #loose = 0;
-  /** The same for frozen parts. They never change, so it's worked out once. */
-  readonly #frozen = new WeakMap<object, string>();
-  readonly #strings = new Map<string, string>();
-  /** The other objects so far. It matters whether two places share one of them. */
-  readonly #met = new Map<object, number>();
-
-  of(value: unknown): string {
-    if (this.#met.size > 0) this.#met.clear();
-    return typeof value === 'object' && value !== null ? this.#partsOf(value) : this.#part(value);
-  }
-
-  #part(value: unknown): string {
-    switch (typeof value) {
-      case 'string':
-        return this.#quoted(value);
-      case 'number':
-        return Object.is(value, -0) ? '-0' : `${value}`;
-      case 'bigint':
-        return `${value}n`;
-      case 'object':
-        return value === null ? 'null' : (this.#frozen.get(value) ?? this.#object(value));
-      default:
-        return typeof value === 'boolean' ? `${value}` : typeof value;
-    }
-  }
-
-  #object(value: object): string {
-    const loose = this.#loose;
-    const text = this.#partsOf(value);
-    let name = this.#names.get(text);
-    if (name === undefined) this.#names.set(text, (name = `@${this.#names.size}`));
-    if (this.#loose === loose) this.#frozen.set(value, name);
-    return name;
-  }
-
-  #partsOf(value: object): string {
-    if (!isFixed(value)) {
-      this.#loose++;
-      const met = this.#met.get(value);
-      if (met !== undefined) return `^${met}`;
-      this.#met.set(value, this.#met.size);
-    } else if (!Array.isArray(value) && !isLiteral(value)) this.#loose++;
-    // Without the length, a single hole would look like nothing.
-    if (Array.isArray(value)) {
-      let text = `${value.length}[`;
-      for (let i = 0; i < value.length; i++) text += i in value ? `${this.#part(value[i])},` : ',';
-      return `${text}]`;
-    }
-    if (value instanceof Map) return `Map{${this.#pairs([...value])}}`;
-    if (value instanceof Set) return `Set{${[...value].map((item) => this.#part(item)).join()}}`;
-    if (ArrayBuffer.isView(value)) return `${value.constructor.name}[${String(value)}]`;
-    if (value instanceof Kept) return `${value.host.constructor.name}${this.#part(value.fields)}`;
-    const { constructor } = value as { constructor?: unknown };
-    let text = typeof constructor === 'function' && constructor !== Object ? constructor.name : '';
-    // Explorations write millions of these, so there are no arrays in between.
-    text += '{';
-    for (const key of Object.keys(value)) {
-      const item = (value as Record<string, unknown>)[key];
-      if (!isMethod(value, key, item)) text += `${this.#quoted(key)}:${this.#part(item)},`;
-    }
-    return `${text}}`;
-  }
-
-  #quoted(text: string): string {
-    let quoted = this.#strings.get(text);
-    if (quoted === undefined) this.#strings.set(text, (quoted = JSON.stringify(text)));
-    return quoted;
-  }
-
-  #pairs(pairs: readonly (readonly [unknown, unknown])[]): string {
-    return pairs.map(([key, item]) => `${this.#part(key)}:${this.#part(item)}`).join();
-  }
-}
+type Fields = Record<string, unknown>;
 
 const MAX_DEPTH = 100;
 const PLAIN_FIELDS =

@@ -35,12 +35,19 @@ export class Ignored {
   /** Removes the ignored messages from an inbox. @throws DroppedTooEarly */
   dropFrom(inbox: number, local: number): number {
     let left = inbox;
-    for (const envelope of this.#inboxes.letters(inbox)) {
-      if (this.#kept.has(envelope) || !this.#moves.isIgnored(local, envelope)) continue;
-      this.#drop(envelope, local);
-      left = this.#inboxes.remove(left, envelope);
+    for (let nth = 0; nth < this.#inboxes.size(left);) {
+      if (this.drops(this.#inboxes.letter(left, nth), local))
+        left = this.#inboxes.remove(left, nth);
+      else nth++;
     }
     return left;
+  }
+
+  /** Drops a message if it's ignored, and says whether it is. @throws DroppedTooEarly */
+  drops(envelope: number, local: number): boolean {
+    if (this.#kept.has(envelope) || !this.#moves.isIgnored(local, envelope)) return false;
+    if (this.#dropped[local]?.has(envelope) !== true) this.#drop(envelope, local);
+    return true;
   }
 
   /** Takes note that one step leads from a local state to another. @throws DroppedTooEarly */

@@ -1,55 +1,61 @@
-import { PairMap } from './pair-map.ts';
-import { Interned } from './interned.ts';
+import { doubled } from '../world/event-queue.ts';
+import { Lists } from './lists.ts';
 
-/** The messages on their way to a process. Equal inboxes have the same number. */
+/**
+ * The messages on their way to a process, in the order of their numbers. Equal inboxes have the same number, and the
+ * empty one has 0.
+ */
 export class Inboxes {
   /** Keeps every message after its delivery: it can arrive again and again. */
   readonly #keeps: boolean;
-  readonly #letters = new Interned<readonly number[]>();
-  readonly #deliveries: (readonly number[] | undefined)[] = [];
-  readonly #added = new PairMap();
+  readonly #lists = new Lists();
+  /** The inbox that's being made. */
+  #next = new Int32Array(FIRST_CAPACITY);
 
   constructor({ keeps }: { readonly keeps: boolean }) {
     this.#keeps = keeps;
-    this.#of([]);
+    this.#lists.numberOf(this.#next, 0, 0);
   }
 
-  /** The messages in an inbox, in the order of their numbers. */
-  letters(inbox: number): readonly number[] {
-    return this.#letters.all[inbox] as readonly number[];
+  size(inbox: number): number {
+    return this.#lists.start(inbox + 1) - this.#lists.start(inbox);
+  }
+
+  /** One of its messages, counted from 0. */
+  letter(inbox: number, nth: number): number {
+    return this.#lists.items[this.#lists.start(inbox) + nth] as number;
   }
 
   /** The inbox with one more message. */
   add(inbox: number, envelope: number): number {
-    const known = this.#added.get(inbox, envelope);
-    if (known >= 0) return known;
-    const letters = this.letters(inbox);
-    const place = letters.findLastIndex((letter) => letter <= envelope) + 1;
-    const isThere = this.#keeps && letters[place - 1] === envelope;
-    const added = isThere ? inbox : this.#of(letters.toSpliced(place, 0, envelope));
-    this.#added.set(inbox, envelope, added);
-    return added;
+    const { items } = this.#lists;
+    const start = this.#lists.start(inbox);
+    const size = this.size(inbox);
+    if (size === this.#next.length) this.#next = doubled(this.#next);
+    const next = this.#next;
+    let place = 0;
+    for (; place < size && (items[start + place] as number) <= envelope; place++)
+      next[place] = items[start + place] as number;
+    if (this.#keeps && place > 0 && next[place - 1] === envelope) return inbox;
+    next[place] = envelope;
+    for (; place < size; place++) next[place + 1] = items[start + place] as number;
+    return this.#lists.numberOf(next, 0, size + 1);
   }
 
-  /** The inbox without one of its messages. */
-  remove(inbox: number, envelope: number): number {
-    const letters = this.letters(inbox);
-    return this.#of(letters.toSpliced(letters.indexOf(envelope), 1));
+  /** The inbox without its nth message. */
+  remove(inbox: number, nth: number): number {
+    const { items } = this.#lists;
+    const start = this.#lists.start(inbox);
+    const size = this.size(inbox);
+    const next = this.#next;
+    for (let i = 0; i < size - 1; i++) next[i] = items[start + (i < nth ? i : i + 1)] as number;
+    return this.#lists.numberOf(next, 0, size - 1);
   }
 
-  /** The next deliveries, as pairs: a message, and the inbox without it. */
-  deliveries(inbox: number): readonly number[] {
-    return (this.#deliveries[inbox] ??= this.letters(inbox).flatMap((letter, i, letters) => {
-      if (letter === letters[i - 1]) return [];
-      return [letter, this.#keeps ? inbox : this.remove(inbox, letter)];
-    }));
-  }
-
-  /** The inbox with these messages, which must be in the order of their numbers. */
-  #of(letters: readonly number[]): number {
-    const inbox = this.#letters.numberOf(letters.join(), () => letters);
-    // An array with gaps is slower.
-    if (inbox === this.#deliveries.length) this.#deliveries.push(undefined);
-    return inbox;
+  /** The inbox after its nth message has arrived. */
+  afterDelivery(inbox: number, nth: number): number {
+    return this.#keeps ? inbox : this.remove(inbox, nth);
   }
 }
+
+const FIRST_CAPACITY = 16;

@@ -1,12 +1,12 @@
-/** Gives values numbers, from 0. Those with the same text get the same one, so a search only compares numbers. */
+/** Gives values numbers, from 0. Those with the same identity get the same one, so a search only compares numbers. */
 export class Interned<T> {
   readonly all: T[] = [];
-  readonly #numbers = new Map<string, number>();
+  readonly #numbers = new Map<number, number>();
 
-  /** `make` is only called for a new text. */
-  numberOf(text: string, make: () => T): number {
-    let number = this.#numbers.get(text);
-    if (number === undefined) this.#numbers.set(text, (number = this.all.push(make()) - 1));
+  /** `make` is only called for a new identity. */
+  numberOf(identity: number, make: () => T): number {
+    let number = this.#numbers.get(identity);
+    if (number === undefined) this.#numbers.set(identity, (number = this.all.push(make()) - 1));
     return number;
   }
 }

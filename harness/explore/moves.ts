@@ -157,15 +157,22 @@ export class Moves {
     const changes = local !== from || sends.length > 0 || isUsedUp;
     if (!changes && watched === 0) return;
     this.#reserve(HEAD + 2 * sends.length);
-    const number = this.all.push({ ...move, process: this.#steps.processOf(from) }) - 1;
+    const number = this.all.push({ process: this.#steps.processOf(from), ...move }) - 1;
     if (local === FAILED) this.errors.set(number, error);
-    const head = [number, local, watched, changes || cost > 0 ? cost : NO_OP, sends.length];
-    const letters = sends.flatMap((envelope) => [
-      (this.#steps.envelopes[envelope] as Envelope).to,
-      envelope,
-    ]);
-    this.pool.set([...head, ...letters], this.#top);
-    this.#top += HEAD + letters.length;
+    const { pool } = this;
+    const at = this.#top;
+    pool[at] = number;
+    pool[at + TARGET] = local;
+    pool[at + WATCHED] = watched;
+    pool[at + COST] = changes || cost > 0 ? cost : NO_OP;
+    pool[at + SENDS] = sends.length;
+    pool[at + PROCESS] = this.#steps.processOf(from);
+    pool[at + ENVELOPE] = 'envelope' in move ? move.envelope : -1;
+    this.#top += HEAD;
+    for (const envelope of sends) {
+      pool[this.#top++] = (this.#steps.envelopes[envelope] as Envelope).to;
+      pool[this.#top++] = envelope;
+    }
     (this.pool[this.#list] as number)++;
   }
 
@@ -182,7 +189,20 @@ export const TARGET = 1;
 export const WATCHED = 2;
 export const COST = 3;
 export const SENDS = 4;
-export const HEAD = 5;
+export const PROCESS = 5;
+/** The message that arrives or gets lost; -1 if there's none. */
+export const ENVELOPE = 6;
+export const HEAD = 7;
+
+/** Whether a move sends something to a process (RECEIVER), or sends a certain message (LETTER). */
+export function isSent(pool: Int32Array, move: number, column: number, wanted: number): boolean {
+  const end = move + HEAD + 2 * (pool[move + SENDS] as number);
+  for (let at = move + HEAD + column; at < end; at += 2) if (pool[at] === wanted) return true;
+  return false;
+}
+
+export const RECEIVER = 0;
+export const LETTER = 1;
 /** The target of a move that throws. */
 export const FAILED = -1;
 

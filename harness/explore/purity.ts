@@ -25,8 +25,8 @@ export function checkPurity(steps: Steps): void {
   }
 }
 
-function isSame({ texts }: Steps, a: Ran, b: Ran): boolean {
-  return a.local === b.local && texts.of(a.happened) === texts.of(b.happened);
+function isSame({ identities }: Steps, a: Ran, b: Ran): boolean {
+  return a.local === b.local && identities.of(a.happened) === identities.of(b.happened);
 }
 
 /** Explains the difference, and names the line behind it. */
@@ -42,9 +42,11 @@ function impure(steps: Steps, { local, stimulus, ran }: Remembered): RuleBroken 
       'nowhere',
     );
   }
-  const { texts } = steps;
+  const { identities } = steps;
   const before = ran.happened;
-  const at = now.happened.findIndex((event, i) => texts.of(event) !== texts.of(before[i] ?? null));
+  const at = now.happened.findIndex(
+    (event, i) => identities.of(event) !== identities.of(before[i] ?? null),
+  );
   if (at >= 0 || before.length > now.happened.length) {
     const first = before[at < 0 ? now.happened.length : at];
     const then = at < 0 ? undefined : now.happened[at];
@@ -53,7 +55,7 @@ function impure(steps: Steps, { local, stimulus, ran }: Remembered): RuleBroken 
   const fields = steps.fieldsOf(ran.local);
   const names = new Set([...Object.keys(fields), ...Object.keys(now.fields)]);
   for (const name of names) {
-    if (texts.of(fields[name]) === texts.of(now.fields[name])) continue;
+    if (identities.of(fields[name]) === identities.of(now.fields[name])) continue;
     return told(
       `${id}.${name} came out first as ${show(fields[name])}, and then as ${show(now.fields[name])}`,
       now.look.fieldPlaces.get(name),

@@ -6,11 +6,13 @@ export class StateStore {
   /** The number of states. They're numbered from 0, in the order in which they were found. */
   size = 0;
   readonly #width: number;
+  /** After each row come the state before it, and the move between them. */
   readonly #pages: Int32Array[] = [];
-  /** For each state: the state before it, and the move between them. */
-  readonly #origins: Int32Array[] = [];
-  /** Two numbers for each slot: a hash and a state. */
-  #slots = new Int32Array(2 * FIRST_CAPACITY).fill(EMPTY);
+  /**
+   * The bits of the mask hold a state plus one, and the others the same bits of its hash. A search spends much of its
+   * time waiting for this table, so it's as small as can be.
+   */
+  #slots = new Int32Array(FIRST_CAPACITY);
   #mask = FIRST_CAPACITY - 1;
 
   constructor(width: number) {
@@ -19,87 +21,92 @@ export class StateStore {
 
   /** Adds a state, unless it's known: its row, the state before it, and the move between them. Returns its number. */
   add(row: Int32Array, from: number, how: number): number {
-    const width = this.#width;
-    let hash = 0;
-    for (let i = 0; i < width; i++) {
-      hash = Math.imul(hash ^ (row[i] as number), 0x9e3779b1);
-      hash ^= hash >>> 15;
-    }
-    hash &= 0x7fffffff;
+    const hash = hashOf(row, 0, this.#width);
     const slots = this.#slots;
-    let at = hash & this.#mask;
-    for (; ; at = (at + 1) & this.#mask) {
-      const found = slots[2 * at + 1] as number;
-      if (found === EMPTY) break;
-      if (slots[2 * at] === hash && this.#isRow(found, row)) return found;
+    const mask = this.#mask;
+    let at = hash & mask;
+    for (; slots[at] !== 0; at = (at + 1) & mask) {
+      const slot = slots[at] as number;
+      const state = (slot & mask) - 1;
+      if (((slot ^ hash) & ~mask) === 0 && this.#isRow(state, row)) return state;
     }
-    slots[2 * at] = hash;
-    slots[2 * at + 1] = this.size;
-    this.#append(row, from, how);
-    return this.size - 1;
+    slots[at] = (hash & ~mask) | (this.size + 1);
+    return this.#append(row, from, how);
   }
 
   /** Copies a state's row into `row`. */
   read(state: number, row: Int32Array): void {
-    const page = this.#pages[state >> PAGE_BITS] as Int32Array;
-    const start = (state & IN_PAGE) * this.#width;
-    for (let i = 0; i < this.#width; i++) row[i] = page[start + i] as number;
+    const page = this.#pageOf(state);
+    const start = this.#startOf(state);
+    for (let i = this.#width - 1; i >= 0; i--) row[i] = page[start + i] as number;
   }
 
   /** The state before this one; -1 for the first. */
   from(state: number): number {
-    return (this.#origins[state >> PAGE_BITS] as Int32Array)[2 * (state & IN_PAGE)] as number;
+    return this.#pageOf(state)[this.#startOf(state) + this.#width] as number;
   }
 
-  /** The move that led to this state. */
+  /** The move that led to this state, by its place in the pool. */
   how(state: number): number {
-    return (this.#origins[state >> PAGE_BITS] as Int32Array)[2 * (state & IN_PAGE) + 1] as number;
+    return this.#pageOf(state)[this.#startOf(state) + this.#width + 1] as number;
   }
 
   /** Its size in bytes. */
   get bytes(): number {
-    const pages = this.#pages.length * (IN_PAGE + 1) * (this.#width + 2);
-    return 4 * (pages + this.#slots.length);
+    return 4 * (this.#pages.length * (IN_PAGE + 1) * (this.#width + 2) + this.#slots.length);
+  }
+
+  #pageOf(state: number): Int32Array {
+    return this.#pages[state >> PAGE_BITS] as Int32Array;
+  }
+
+  #startOf(state: number): number {
+    return (state & IN_PAGE) * (this.#width + 2);
   }
 
   #isRow(state: number, row: Int32Array): boolean {
-    const page = this.#pages[state >> PAGE_BITS] as Int32Array;
-    const start = (state & IN_PAGE) * this.#width;
-    for (let i = 0; i < this.#width; i++) if (page[start + i] !== row[i]) return false;
+    const page = this.#pageOf(state);
+    const start = this.#startOf(state);
+    for (let i = this.#width - 1; i >= 0; i--) if (page[start + i] !== row[i]) return false;
     return true;
   }
 
-  #append(row: Int32Array, from: number, how: number): void {
+  #append(row: Int32Array, from: number, how: number): number {
     const state = this.size++;
-    const place = state & IN_PAGE;
-    if (place === 0) {
-      this.#pages.push(new Int32Array((IN_PAGE + 1) * this.#width));
-      this.#origins.push(new Int32Array((IN_PAGE + 1) * 2));
-    }
-    const page = this.#pages[state >> PAGE_BITS] as Int32Array;
-    const start = place * this.#width;
-    for (let i = 0; i < this.#width; i++) page[start + i] = row[i] as number;
-    const origins = this.#origins[state >> PAGE_BITS] as Int32Array;
-    origins[2 * place] = from;
-    origins[2 * place + 1] = how;
+    const width = this.#width;
+    if ((state & IN_PAGE) === 0) this.#pages.push(new Int32Array((IN_PAGE + 1) * (width + 2)));
+    const page = this.#pageOf(state);
+    const start = this.#startOf(state);
+    for (let i = 0; i < width; i++) page[start + i] = row[i] as number;
+    page[start + width] = from;
+    page[start + width + 1] = how;
     if (4 * this.size > 3 * this.#mask) this.#grow();
+    return state;
   }
 
   #grow(): void {
-    const old = this.#slots;
-    this.#mask = 2 * this.#mask + 1;
-    this.#slots = new Int32Array(2 * (this.#mask + 1)).fill(EMPTY);
-    for (let slot = 0; slot < old.length; slot += 2) {
-      if (old[slot + 1] === EMPTY) continue;
-      let at = (old[slot] as number) & this.#mask;
-      while (this.#slots[2 * at + 1] !== EMPTY) at = (at + 1) & this.#mask;
-      this.#slots[2 * at] = old[slot] as number;
-      this.#slots[2 * at + 1] = old[slot + 1] as number;
+    const slots = (this.#slots = new Int32Array(2 * this.#slots.length));
+    const mask = (this.#mask = slots.length - 1);
+    for (let state = 0; state < this.size; state++) {
+      const start = this.#startOf(state);
+      const hash = hashOf(this.#pageOf(state), start, start + this.#width);
+      let at = hash & mask;
+      while (slots[at] !== 0) at = (at + 1) & mask;
+      slots[at] = (hash & ~mask) | (state + 1);
     }
   }
 }
 
-const EMPTY = -1;
+/** Of a part of some numbers. It isn't negative. */
+export function hashOf(numbers: Int32Array, from: number, to: number): number {
+  let hash = to - from;
+  for (let i = from; i < to; i++) {
+    hash = Math.imul(hash ^ (numbers[i] as number), 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  return hash & 0x3fffffff;
+}
+
 const FIRST_CAPACITY = 1 << 12;
 /** Small, so that a small search doesn't pay for a large page. */
 const PAGE_BITS = 12;

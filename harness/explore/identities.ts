@@ -1,0 +1,166 @@
+import { doubled } from '../world/event-queue.ts';
+import { isLiteral } from '../world/show.ts';
+import { isFixed, isMethod, Kept } from './fields.ts';
+import { Lists } from './lists.ts';
+
+/**
+ * Gives a number to everything that `copyFields` can copy. Two values have the same one if and only if no handler can
+ * tell them apart (unless it tries to change something frozen). The order of keys and members counts, because a loop
+ * sees it.
+ */
+export class Identities {
+  /** An object is a list: what it is, and the identities of its parts. */
+  readonly #lists = new Lists();
+  readonly #primitives = new Map<unknown, number>();
+  /** Frozen parts never change, so each is worked out once. */
+  readonly #frozen = new WeakMap<object, number>();
+  /** The lists of the objects that are being worked out, the innermost last. */
+  #stack = new Int32Array(FIRST_CAPACITY);
+  #top = 0;
+  /** The number of parts so far that could still change. */
+  #loose = 0;
+  /** Those of this value. It matters whether two places share one of them. */
+  #met: object[] = [];
+  /** Their places in that list, once it's too long to search. */
+  #places: Map<object, number> | undefined;
+  #freezes = false;
+
+  of(value: unknown): number {
+    this.#begin(false);
+    return isObject(value) ? this.#object(value) : this.#part(value);
+  }
+
+  /** The same, but it freezes the arrays and object literals inside. So they needn't be copied, or looked at again. */
+  ofFrozen(value: unknown): number {
+    this.#begin(true);
+    return isObject(value) ? this.#object(value) : this.#part(value);
+  }
+
+  /** A number for some identities, or other small whole numbers, in this order. */
+  ofAll(parts: readonly number[]): number {
+    this.#top = 0;
+    for (const part of parts) this.#push(part);
+    return this.#close(0);
+  }
+
+  #begin(freezes: boolean): void {
+    this.#freezes = freezes;
+    this.#top = 0;
+    if (this.#met.length > 0) this.#met = [];
+    this.#places = undefined;
+  }
+
+  #part(value: unknown): number {
+    if (typeof value === 'number') {
+      if (value > 0 && value < SMALL && (value | 0) === value) return tagged(value, NUMBER);
+      if (Object.is(value, -0)) return MINUS_ZERO;
+    }
+    if (typeof value === 'function' || typeof value === 'symbol') return NOT_DATA;
+    if (!isObject(value)) return this.#primitive(value);
+    const known = this.#frozen.get(value);
+    if (known !== undefined) return known;
+    if (this.#freezes && isPlain(value)) Object.freeze(value);
+    const loose = this.#loose;
+    const identity = this.#object(value);
+    if (this.#loose === loose) this.#frozen.set(value, identity);
+    return identity;
+  }
+
+  #primitive(value: unknown): number {
+    let identity = this.#primitives.get(value);
+    if (identity === undefined)
+      this.#primitives.set(value, (identity = tagged(this.#primitives.size, PRIMITIVE)));
+    return identity;
+  }
+
+  #object(value: object): number {
+    if (!isFixed(value)) {
+      this.#loose++;
+      const place = this.#meet(value);
+      if (place >= 0) return tagged(place, SHARED);
+    } else if (!isPlain(value)) this.#loose++;
+    const start = this.#top;
+    if (Array.isArray(value)) this.#items(value);
+    else if (isLiteral(value)) this.#fields(value);
+    else this.#other(value);
+    return this.#close(start);
+  }
+
+  #items(items: readonly unknown[]): void {
+    this.#push(ARRAY);
+    for (let i = 0; i < items.length; i++) {
+      const item = items[i];
+      // A loop skips a hole, but not an undefined.
+      this.#push(item === undefined && !(i in items) ? HOLE : this.#part(item));
+    }
+  }
+
+  #fields(value: object): void {
+    for (const key of Object.keys(value)) {
+      const item = (value as Record<string, unknown>)[key];
+      if (isMethod(value, key, item)) continue;
+      this.#push(this.#primitive(key));
+      this.#push(this.#part(item));
+    }
+  }
+
+  #other(value: object): void {
+    if (value instanceof Map) {
+      this.#push(MAP);
+      for (const [key, item] of value) {
+        this.#push(this.#part(key));
+        this.#push(this.#part(item));
+      }
+    } else if (value instanceof Set) {
+      this.#push(SET);
+      for (const item of value) this.#push(this.#part(item));
+    } else {
+      this.#push(OF_A_CLASS);
+      this.#push(this.#primitive((value instanceof Kept ? value.host : value).constructor?.name));
+      if (ArrayBuffer.isView(value)) this.#push(this.#primitive(String(value)));
+      else this.#fields(value instanceof Kept ? value.fields : value);
+    }
+  }
+
+  /** The place at which it was met before, or -1. */
+  #meet(value: object): number {
+    const met = this.#met;
+    if (met.length === MOST_SEARCHED) this.#places ??= new Map(met.map((each, i) => [each, i]));
+    const place = this.#places === undefined ? met.indexOf(value) : (this.#places.get(value) ?? -1);
+    if (place >= 0) return place;
+    this.#places?.set(value, met.length);
+    met.push(value);
+    return -1;
+  }
+
+  #push(identity: number): void {
+    if (this.#top === this.#stack.length) this.#stack = doubled(this.#stack);
+    this.#stack[this.#top++] = identity;
+  }
+
+  #close(start: number): number {
+    const list = this.#lists.numberOf(this.#stack, start, this.#top);
+    this.#top = start;
+    return tagged(list, OBJECT);
+  }
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+function isPlain(value: object): boolean {
+  return Array.isArray(value) || isLiteral(value);
+}
+
+/** The two lowest bits of an identity say what it numbers. */
+function tagged(number: number, tag: number): number {
+  return (number << 2) | tag;
+}
+
+const [NUMBER, PRIMITIVE, OBJECT, SHARED] = [0, 1, 2, 3];
+/** All others are above 0. */
+const [MINUS_ZERO, NOT_DATA, HOLE, ARRAY, MAP, SET, OF_A_CLASS] = [-1, -2, -3, -4, -5, -6, -7];
+const SMALL = 2 ** 28;
+const MOST_SEARCHED = 32;
+const FIRST_CAPACITY = 1 << 8;
