@@ -10,7 +10,7 @@ export function isHeld<P extends Process<never>>(
   to: ProcessId,
   pattern?: MessagePattern,
 ): boolean {
-  return world.held(from, to).some((message) => fits(message, pattern));
+  return world.holds(from, to, pattern);
 }
 
 /** Delivers all held messages from some processes to others, and those that they send in the meantime. */

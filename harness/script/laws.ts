@@ -77,10 +77,14 @@ export class Laws<D extends Deed, Past, Name extends string> {
   readonly #book: Lawbook<D, Past, Name>;
   /** The past at the start of a run. */
   readonly nothing: Past;
+  readonly #all: readonly Name[];
+  /** An exploration shows the same few events again and again, each time after another past. */
+  readonly #deeds = new WeakMap<Happened, readonly D[]>();
 
   constructor(book: Lawbook<D, Past, Name>) {
     this.#book = book;
     this.nothing = book.nothing;
+    this.#all = Object.keys(book.laws) as Name[];
   }
 
   /** Judges a run by some of the laws, or by all. Returns its past. @throws Broken */
@@ -107,10 +111,12 @@ export class Laws<D extends Deed, Past, Name extends string> {
 
   /** The past after one more event. @throws Broken if that breaks a law */
   after(past: Past, event: Happened, trace?: Trace, names: readonly Name[] = []): Past {
-    const { deedsIn, isRepeat, remember, laws } = this.#book;
-    const judges = names.length > 0 ? names : (Object.keys(laws) as Name[]);
+    const deeds = this.#deedsIn(event);
+    if (deeds.length === 0) return past;
+    const { isRepeat, remember, laws } = this.#book;
+    const judges = names.length > 0 ? names : this.#all;
     let before = past;
-    for (const deed of deedsIn(event)) {
+    for (const deed of deeds) {
       if (isRepeat?.(deed, before)) continue;
       const now = remember(before, deed);
       for (const name of judges) {
@@ -120,6 +126,13 @@ export class Laws<D extends Deed, Past, Name extends string> {
       before = now;
     }
     return before;
+  }
+
+  #deedsIn(event: Happened): readonly D[] {
+    if (event.index !== undefined) return this.#book.deedsIn(event);
+    let deeds = this.#deeds.get(event);
+    if (deeds === undefined) this.#deeds.set(event, (deeds = this.#book.deedsIn(event)));
+    return deeds;
   }
 }
 

@@ -87,7 +87,7 @@ export class DiskContents {
   }
 
   flush(): void {
-    this.#durable = new Map(this.#current);
+    for (const { key } of this.#unflushed) this.#durable.set(key, this.#current.get(key));
     this.#unflushed = [];
   }
 

@@ -62,8 +62,10 @@ function isOrdered(fields: Fields, example: Fields): boolean {
 /** A quick look. If it finds nothing wrong, there is nothing. */
 function isLike(fields: Fields, example: Fields): boolean {
   for (const name in example) {
-    const [own, its] = [fields[name], example[name]];
-    if ((own === undefined) !== (its === undefined) || !(name in fields)) return false;
+    const own = fields[name];
+    const its = example[name];
+    if (own === undefined ? its !== undefined || !(name in fields) : its === undefined)
+      return false;
     if (typeof its === 'number' && !isLikeNumber(own, its)) return false;
     if (isObject(its) && !(isObject(own) && isLike(own, its))) return false;
   }

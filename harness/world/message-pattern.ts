@@ -10,9 +10,9 @@ export type MessagePattern =
 export function fits(message: unknown, pattern: MessagePattern | undefined): boolean {
   if (pattern === undefined) return true;
   if (typeof pattern === 'function') return pattern(message as never);
-  const wanted = typeof pattern === 'string' ? { type: pattern } : pattern;
   if (typeof message !== 'object' || message === null) return message === pattern;
-  return Object.entries(wanted).every(
+  if (typeof pattern === 'string') return (message as { readonly type?: unknown }).type === pattern;
+  return Object.entries(pattern).every(
     ([key, value]) => show((message as Record<string, unknown>)[key]) === show(value),
   );
 }

@@ -16,8 +16,8 @@ export interface Fate {
  * number made of its two processes.
  */
 export class Network {
-  /** The messages that wait for a script, oldest first. */
-  held: number[] = [];
+  /** For each link: the messages that wait for a script, oldest first. */
+  readonly #held = new Map<number, number[]>();
   readonly #trace: Trace;
   readonly #queue: EventQueue;
   readonly #minLatencyMs: number;
@@ -55,7 +55,7 @@ export class Network {
     if (fate?.lose) return this.lose(nowMs, sent, LOST);
     if (this.#cuts.has(link)) return this.lose(nowMs, sent, CUT);
     if (this.#heldLinks.has(link)) {
-      this.held.push(sent);
+      this.heldOn(link).push(sent);
       return;
     }
     const arrival = nowMs + latency + (this.#slow.get(link) ?? 0) + (fate?.delayMs ?? 0);
@@ -104,9 +104,21 @@ export class Network {
 
   release(nowMs: number, links: ReadonlySet<number>): void {
     for (const link of links) this.#heldLinks.delete(link);
-    const released = this.held.filter((sent) => links.has(this.linkOf(sent)));
-    this.held = this.held.filter((sent) => !links.has(this.linkOf(sent)));
+    const released = this.heldOnAll(links);
+    for (const link of links) this.#held.delete(link);
     for (const sent of released) this.#queue.push(this.arrival(nowMs, sent), sent);
+  }
+
+  /** A script takes messages out of this list. */
+  heldOn(link: number): number[] {
+    let held = this.#held.get(link);
+    if (held === undefined) this.#held.set(link, (held = []));
+    return held;
+  }
+
+  /** Oldest first. */
+  heldOnAll(links: Iterable<number>): readonly number[] {
+    return [...links].flatMap((link) => this.#held.get(link) ?? []).toSorted((a, b) => a - b);
   }
 
   /** A held message arrives no earlier than it would have on the calm network. */

@@ -166,7 +166,8 @@ export class Simulation<P extends Process<never> = Process<never>> extends Event
 
   /** Like `deliver`, but the message is still held afterwards, and can arrive again. */
   deliverCopy(from: ProcessId, to: ProcessId, pattern?: MessagePattern): this {
-    return this.deliverAgain(this.network.held[this.#findHeld(from, to, pattern)] as number);
+    const place = this.#findHeld(from, to, pattern);
+    return this.deliverAgain(this.network.heldOn(this.#link(from, to))[place] as number);
   }
 
   /** Delivers a copy of any message of the past, held or not. `sent` is the index of its `send` in the trace. */
@@ -201,27 +202,33 @@ export class Simulation<P extends Process<never> = Process<never>> extends Event
 
   /** The held messages on a link (or on every link), oldest first. */
   held(from?: ProcessId, to?: ProcessId): readonly unknown[] {
-    // Scripts ask this again and again, mostly about one link.
-    const link = from === undefined || to === undefined ? undefined : this.#link(from, to);
-    const links = link === undefined ? new Set(this.#links(from, to)) : undefined;
-    const found: unknown[] = [];
-    for (const sent of this.network.held) {
-      const its = this.network.linkOf(sent);
-      if (links === undefined ? its === link : links.has(its)) found.push(this.trace.dataAt(sent));
-    }
-    return found;
+    const held =
+      from === undefined || to === undefined
+        ? this.network.heldOnAll(this.#links(from, to))
+        : this.network.heldOn(this.#link(from, to));
+    return held.map((sent) => this.trace.dataAt(sent));
+  }
+
+  /** Whether a message that fits the pattern is held on a link. */
+  holds(from: ProcessId, to: ProcessId, pattern?: MessagePattern): boolean {
+    return this.#placeOf(from, to, pattern) >= 0;
+  }
+
+  #placeOf(from: ProcessId, to: ProcessId, pattern?: MessagePattern): number {
+    const held = this.network.heldOn(this.#link(from, to));
+    for (let place = 0; place < held.length; place++)
+      if (fits(this.trace.dataAt(held[place] as number), pattern)) return place;
+    return -1;
   }
 
   #takeHeld(from: ProcessId, to: ProcessId, pattern?: MessagePattern): number {
-    return this.network.held.splice(this.#findHeld(from, to, pattern), 1)[0] as number;
+    const place = this.#findHeld(from, to, pattern);
+    return this.network.heldOn(this.#link(from, to)).splice(place, 1)[0] as number;
   }
 
   #findHeld(from: ProcessId, to: ProcessId, pattern?: MessagePattern): number {
     this.boot();
-    const link = this.#link(from, to);
-    const index = this.network.held.findIndex(
-      (sent) => this.network.linkOf(sent) === link && fits(this.trace.dataAt(sent), pattern),
-    );
+    const index = this.#placeOf(from, to, pattern);
     if (index >= 0) return index;
     const wanted = pattern === undefined ? 'a message' : patternText(pattern);
     const held = this.held(from, to).map(show).join(', ');

@@ -27,6 +27,8 @@ export interface Deed extends AnyDeed, Proposal {
   readonly does: 'wants' | 'promises' | 'hears' | 'proposes' | 'accepts' | 'learns';
   /** The proposal that a promise reports. An acceptance has it if only a promise shows it. */
   readonly reported?: Proposal | undefined;
+  /** The same deed without that, which is all that the past keeps. */
+  readonly plain?: Deed;
 }
 
 /** The deeds that still matter, in an order that doesn't depend on time. */
@@ -242,7 +244,9 @@ function judgeP2c(proposal: Deed, now: Deed, past: Past, n: number): Breach<Deed
 }
 
 function deedsIn(event: Happened): Past {
-  const { kind, process: by, label, from, message, at, index } = event;
+  const { kind } = event;
+  if (kind !== 'send' && kind !== 'deliver' && kind !== 'step' && kind !== 'note') return [];
+  const { process: by, label, from, message, at, index } = event;
   const deed = (does: Deed['does'], ballot: Ballot, value: unknown): Deed => {
     return { does, by, ballot, value: value as Value, at, index };
   };
@@ -255,11 +259,14 @@ function deedsIn(event: Happened): Past {
   if (ballot === undefined) violated(`${by} sent ${show(message)} without a ballot.`);
   if (does !== 'promises') return [deed(does, ballot, value)];
   const reported = reportedIn({ accepted });
-  const promise = { ...deed(does, ballot, null), reported };
+  const reporting = (does: Deed['does'], ballot: Ballot, value: Value): Deed => {
+    return { does, by, ballot, value, at, index, reported, plain: deed(does, ballot, value) };
+  };
+  const promise = reporting(does, ballot, null);
   // A report from above its own ballot is no vote: no majority can make one, so no proposer can count it.
   if (reported === undefined || isAbove(reported, promise)) return [promise];
   // A crash may have kept it from saying earlier that it accepted this.
-  return [promise, { ...deed('accepts', reported.ballot, reported.value), reported }];
+  return [promise, reporting('accepts', reported.ballot, reported.value)];
 }
 
 const DEEDS: Readonly<Record<string, Deed['does']>> = {
@@ -278,15 +285,19 @@ export function reportedIn({ accepted }: Told): Proposal | undefined {
 }
 
 /** Adds a deed. Only the highest promise of an acceptor matters, and what was learned doesn't. */
-function remember(past: Past, { reported: _, ...deed }: Deed): Past {
+function remember(past: Past, told: Deed): Past {
+  const deed = told.plain ?? told;
   if (deed.does === 'learns') return past;
   const old = past.find(
     ({ does, by }) => does === 'promises' && deed.does === does && by === deed.by,
   );
   if (old !== undefined && !isAbove(deed, old)) return past;
-  const now = [...past.filter((each) => each !== old), deed];
+  const others = old === undefined ? past : past.toSpliced(past.indexOf(old), 1);
   // While every order is explored, deeds have no time, and their order must not tell it either.
-  return deed.at === undefined ? now.toSorted(inOrder) : now;
+  let place = others.length;
+  if (deed.at === undefined)
+    while (place > 0 && inOrder(others[place - 1] as Deed, deed) > 0) place--;
+  return others.toSpliced(place, 0, deed);
 }
 
 function inOrder(a: Deed, b: Deed): number {

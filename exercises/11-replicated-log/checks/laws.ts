@@ -8,13 +8,7 @@ import {
   type Trace,
   when,
 } from '#harness';
-import type {
-  AppendEntries,
-  AppendEntriesReply,
-  Entry,
-  Message,
-  Write,
-} from '../replicated-log.ts';
+import type { AppendEntries, AppendEntriesReply, Entry, Message } from '../replicated-log.ts';
 
 /** Something that a server did with its log, or told a client. */
 type LogDeed = Deed &
@@ -367,13 +361,20 @@ function commandOf(
   { client, id }: LogDeed & { readonly does: 'confirms' | 'refuses' },
   trace?: Trace,
 ): string | undefined {
-  const got = trace?.events.findLast((event) => {
-    if (event.kind !== 'deliver' || event.from !== client) return false;
-    const message = event.message as Message;
-    return message.type === 'Write' && message.id === id;
-  });
-  return got?.kind === 'deliver' ? (got.message as Write).command : undefined;
+  if (trace === undefined) return undefined;
+  const known = commands.get(trace) ?? { seen: 0, byWrite: new Map<string, string>() };
+  commands.set(trace, known);
+  for (const { events } = trace; known.seen < events.length; known.seen++) {
+    const event = events[known.seen];
+    const message = event?.kind === 'deliver' ? (event.message as Message) : undefined;
+    if (event?.kind === 'deliver' && message?.type === 'Write')
+      known.byWrite.set(`${message.id} ${event.from}`, message.command);
+  }
+  return known.byWrite.get(`${id} ${client}`);
 }
+
+/** What has arrived in each run so far. A flood has a thousand writes. */
+const commands = new WeakMap<Trace, { seen: number; readonly byWrite: Map<string, string> }>();
 
 /** Whether a server put an entry into its log as the leader. If a write comes late, others may have done that. */
 function tookItself({ by, index = 0 }: LogDeed, entry: Entry, trace?: Trace): boolean {

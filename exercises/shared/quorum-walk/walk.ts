@@ -349,7 +349,7 @@ class Walker<P extends Process<never>, T extends Task> {
     // Otherwise it would overtake a timer.
     if (letter.at + LATENCY_MS > this.#world.nowMs) this.#wait(LATENCY_MS);
     this.#arrived.add(letter);
-    this.#world.deliverCopy(letter.from, letter.to, (each) => each === letter.message);
+    this.#world.deliverAgain(letter.index);
     this.#wait(0);
   }
 
