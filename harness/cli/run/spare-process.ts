@@ -53,7 +53,16 @@ async function started(
 ): Promise<ChildProcess> {
   const entry = fileURLToPath(new URL('cli/run/start-bundle.js', await compiled()));
   const execArgv = [...(sandbox?.execArgv ?? []), ...NODE_OPTIONS_FOR_ATTEMPTS];
-  const child = fork(entry, [program], { ...sandbox, execArgv, serialization: 'advanced', silent });
+  // Company laptops have this variable. Node then reads certificates first, which triples the time that it takes to start.
+  const { NODE_EXTRA_CA_CERTS: _, ...offline } = process.env;
+  const env = program === 'run/judging' ? offline : process.env;
+  const child = fork(entry, [program], {
+    env,
+    ...sandbox,
+    execArgv,
+    serialization: 'advanced',
+    silent,
+  });
   alive.add(child);
   // Whoever waits for it hears that it's closed.
   child.on('error', () => {}).once('close', () => alive.delete(child));
@@ -73,6 +82,12 @@ process.once('exit', () => {
   for (const child of alive) child.kill('SIGKILL');
 });
 
+/** A run is over in a second or two. With V8's usual care, its optimizer would take a third of that time. */
+export const HASTY = [
+  '--max-inlined-bytecode-size=60',
+  '--max-inlined-bytecode-size-cumulative=100',
+];
+
 /** Node's options for a process that runs an attendee's code. */
 export const NODE_OPTIONS_FOR_ATTEMPTS = [
   '--enable-source-maps',
@@ -86,4 +101,5 @@ export const NODE_OPTIONS_FOR_ATTEMPTS = [
   '--expose-gc',
   // Runs make garbage from the start, so there's no point in beginning with less room for it.
   '--min-semi-space-size=16',
+  ...HASTY,
 ];
