@@ -1,9 +1,13 @@
 import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
 import * as calm from './checks/calm-walks.ts';
+import { withAnyCareer, withAnyCareerAndNoDisk } from './checks/careers.ts';
+import { withLongDelays } from './checks/deadline.ts';
 import { drawing, figure } from './checks/figures.ts';
 import * as long from './checks/long-runs.ts';
 import { smallSystems } from './checks/orders.ts';
+import * as partners from './checks/partners.ts';
 import { anyRun, covers, inTheEnd } from './checks/runs.ts';
+import * as setbacks from './checks/setbacks.ts';
 import * as also from './checks/variations.ts';
 import { withAnyLeaders } from './checks/walks.ts';
 import { stillTheLeader } from './checks/whiteboard.ts';
@@ -55,14 +59,18 @@ example(
   long.withOpenReads,
   long.withAConfirmedReadOpen,
   long.withManyPairs,
-  long.withSlowReplies,
+  withLongDelays,
   long.withTwoLeftBehind,
   long.withSteadyLoad,
   long.withSteadyLag,
   long.withInterruptedReads,
   long.withAShorterLog,
   long.withAFollowerLost,
-  long.withAPartnerThatAsks,
+  long.withAFollowerBack,
+  setbacks.withNoesFromEverybody,
+  setbacks.withManyInARow,
+  setbacks.withManyAtOnce,
+  partners.withAPartnerThatAsks,
   calm.withAnyOrder,
   calm.withAnyLosses,
   calm.withAFastClock,
@@ -133,7 +141,7 @@ example(
   also.withOneOldAndOneNewAnswer,
   also.withoutARestart,
   also.withALateQuestion,
-  long.withALateNo,
+  partners.withALateNo,
   long.withOneLeftBehind,
   long.withManyLives,
   long.withManyRounds,
@@ -172,6 +180,7 @@ example(
   also.withAValueThatComesBack,
   long.withALongWait,
   long.withTurnsToLead,
+  long.withTimersFromAnOldTerm,
   long.withOneEntryAtATime,
   long.withABacklog,
 );
@@ -190,15 +199,17 @@ example(
     carol reads at s1
     carol gets nothing                  talks     talks`),
   long.withManyReads,
+  withAnyCareerAndNoDisk,
 );
 
 // ── Runs that aren't drawn ───────────────────────────────────────────────────────────────────────
 
 example(
   'any-leaders',
-  'No read is stale, however often the leader changes.',
+  'However often the leader changes, reads get their values, and none is stale.',
   { points: 5 },
   withAnyLeaders,
+  withAnyCareer,
 );
 
 safety(

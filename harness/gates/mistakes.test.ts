@@ -8,7 +8,7 @@ import type { Guarantee } from '../guarantee/guarantee.ts';
 import type { FailingRun } from '../guarantee/judge.ts';
 import { fixing } from '../cli/verify/fixing.ts';
 import { askedExercises, records } from './asked.ts';
-import { judge, routeOf } from './guarantees-of.ts';
+import { guaranteesOf, judge, routeOf } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 import { catcherOf, mistakesOf, wrongCode } from './mistakes-of.ts';
 
@@ -46,6 +46,17 @@ describe.each(askedExercises.map((exercise) => [exercise.id, exercise] as const)
       assert(catcher.kind !== 'exhaustive' || routeOf(catcher, failing?.trace), NO_ROUTE);
       await sameInBrowser(exercise, wrongCode(exercise, mistake), [outcome]);
     });
+
+    test.for(Object.entries(all).filter(([, { breaksNoOther }]) => breaksNoOther))(
+      '%s, and breaks no other guarantee',
+      async ([, mistake]) => {
+        const code = wrongCode(exercise, mistake);
+        for (const guarantee of await guaranteesOf(exercise, exercise.solution, code)) {
+          const { id, verdict, story } = judge(guarantee, { quick: true });
+          assert(verdict === 'holds' || id === mistake.breaks, story);
+        }
+      },
+    );
 
     test('each guarantee has one that breaks it', () => {
       const broken = new Set(Object.values(all).map(({ breaks }) => breaks));

@@ -510,4 +510,13 @@ export default mistakes({
     breaks: 'forgets',
     lesson: '`| 0` turns a large number into another one. Delete the very key that you found.',
   },
+  'replies to a retry with its last reply to anybody': {
+    edit: [
+      [STATE, `${STATE}\n    last: 0,`],
+      ['return before.reply;', 'return this.state.last;'],
+      ['const reply = this.add(command);', 'const reply = (this.state.last = this.add(command));'],
+    ],
+    breaks: 'every-order',
+    lesson: 'Other requests can come between a request and its retry. Keep a reply for each.',
+  },
 });

@@ -14,6 +14,26 @@ const forgets = '    this.reads = [];\n';
 const given = '  // ── Given: nothing';
 const isSettled = 'this.lastApplied >= Math.max(this.commitIndex, this.firstIndex)';
 
+/** It asks `this.waitMs` after the first of some reads. Each read runs the statement. */
+const collects = (statement: string): readonly (readonly [string, string])[] => [
+  [
+    asks,
+    `    ${statement}
+    if (!this.isCollecting) this.setTimer('ask', this.waitMs);
+    this.isCollecting = true;
+  }
+
+  private isCollecting = false;
+  private waitMs = 0;
+
+  override timeout(): void {
+    this.isCollecting = false;
+    if (this.state !== 'leader') return;
+    const { round } = this;
+${asks}`,
+  ],
+];
+
 export default mistakes({
   // ── The empty entry ──────────────────────────────────────────────────────────────────────────
   'adds no entry at the start of a term': {
@@ -196,6 +216,100 @@ export default mistakes({
     lesson:
       'A higher term makes the old leader a follower. A partner may rely on that, and not on `yes`.',
   },
+  'stops asking a follower that has missed 100 questions': {
+    needs: 'a follower that is silent for long, and then needed',
+    edit: [
+      [fields, `${fields}\n  private heard = new Map<ProcessId, number>();`],
+      [
+        asks,
+        `${asks}\n      if (round - (this.heard.get(peer) ?? 0) > 100 && this.reads.length === 1) continue;`,
+      ],
+      [ignores, `${ignores}\n    this.heard.set(from, round);`],
+    ],
+    breaks: 'gets-a-value',
+    lesson: "A follower that isn't asked can't show that it's back. Keep asking all of them.",
+  },
+  'collects reads for longer each time that two come together': {
+    needs: 'many reads that come in pairs',
+    edit: collects('if (this.reads.length === 2) this.waitMs += 10;'),
+    breaks: 'gets-a-value',
+    lesson: 'Whatever adapts needs a limit. Here, reads may be collected for 100 ms.',
+  },
+  'collects reads, and begins again when one is repeated': {
+    needs: 'slow answers, and a client that asks again',
+    edit: [
+      ...collects('this.waitMs = 100;'),
+      [
+        newRound,
+        `    this.reads = this.reads.filter((read) => read.client !== client || read.id !== id);\n${newRound}`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'The client asks again before the answer is there, each time. Keep the first copy of a read.',
+  },
+  'counts only the answers to its last two rounds': {
+    needs: 'slow answers under a steady load',
+    edit: [ignores, `${ignores}\n    if (round < this.round - 1) return;`],
+    breaks: 'gets-a-value',
+    lesson:
+      'Under load, newer questions are always on their way. An answer counts for all reads before its round.',
+  },
+  'counts a repeated read twice as load, and only once as done': {
+    needs: 'hundreds of repeated reads',
+    edit: [
+      [fields, `${fields}\n  private repeats = 0;`],
+      [
+        newRound,
+        `    if (this.repeats > 800) return this.refuse(client, id);\n    if (this.reads.some((read) => read.client === client && read.id === id)) this.repeats += 1;\n${newRound}`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'A counter that only grows gets to any limit. Look at the reads that really wait.',
+  },
+  'collects reads for longer after each loss': {
+    needs: 'dozens of reads whose questions get lost',
+    edit: collects(
+      'if (this.reads.some((read) => read.client === client && read.id === id && read.round < round && read.confirmedBy.size === 1)) this.waitMs += 5;',
+    ),
+    breaks: 'gets-a-value',
+    lesson:
+      'A delay that only grows outlasts the trouble. Let it shrink again, and give it a limit.',
+  },
+  'believes that it was replaced when all followers say no': {
+    needs: 'questions of an earlier term that reach all followers',
+    edit: [
+      [fields, `${fields}\n  private noes = new Set<ProcessId>();`],
+      [forgets, `${forgets}    this.noes.clear();\n`],
+      [
+        newRound,
+        `    if (this.noes.size === this.peers.length) return this.refuse(client, id);\n${newRound}`,
+      ],
+      [ignores, `if (yes) this.noes.clear();\n    else this.noes.add(from);\n    ${ignores}`],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'A no in your own term is about a question of an earlier one. Only a higher term says that you were replaced.',
+  },
+  'always says yes, and has new rounds for each term': {
+    needs: 'a partner whose question is a term late',
+    edit: [
+      [forgets, `${forgets}    this.round = this.currentTerm * 2 ** 32;\n`],
+      [yes, 'const yes = true;'],
+      [ignores, "if (this.state !== 'leader' || term !== this.currentTerm) return;"],
+    ],
+    breaks: 'gets-a-value',
+    lesson: "That only works if rounds never come back. A partner's may begin again in each term.",
+  },
+  'forgets the reads of a client whose numbers are far behind': {
+    needs: 'a client whose numbers leap',
+    edit: [
+      newRound,
+      `    this.reads = this.reads.filter((read) => read.client !== client || read.id > id - 1000);\n${newRound}`,
+    ],
+    breaks: 'gets-a-value',
+    lesson: "The numbers are the client's own. They say nothing about a read's age.",
+  },
 
   // ── An old leader ────────────────────────────────────────────────────────────────────────────
   'answers at once': {
@@ -363,6 +477,34 @@ export default mistakes({
     breaks: 'late-answers',
     lesson: 'An answer can be any number of rounds late.',
   },
+  'files the yeses under term and round in one text': {
+    needs: 'more than ten reads, and more than ten terms without a restart',
+    edit: [
+      [fields, `${fields}\n  private yeses = new Map<string, Set<ProcessId>>();`],
+      [forgets, `${forgets}    this.round = 0;\n`],
+      [
+        '    this.reads.push({ client, id, round, index, confirmedBy: new Set([this.id]) });',
+        `    const key = String(this.currentTerm) + round;
+    const confirmedBy = this.yeses.get(key) ?? new Set([this.id]);
+    this.yeses.set(key, confirmedBy);
+    this.reads.push({ client, id, round, index, confirmedBy });
+    this.answerReads();`,
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson:
+      'Round 11 of term 1 has the same key as round 1 of term 11. Forget the yeses when a term begins.',
+  },
+  'sets aside 100 rounds for each term, and takes every answer for a yes': {
+    needs: 'a partner that says no, after more than 100 reads',
+    edit: [
+      [forgets, `${forgets}    this.round = 100 * this.currentTerm;\n`],
+      [yes, `${yes}\n    if (!yes) return;`],
+      [ignores, 'if (term !== this.currentTerm) return;'],
+    ],
+    breaks: 'late-answers',
+    lesson: 'A term can have any number of rounds. Look at `yes`, and they never need to differ.',
+  },
   'shares a round once 200 reads wait': {
     needs: '200 reads that wait at the same time',
     edit: [newRound, '    if (this.reads.length < 200) this.round += 1;\n'],
@@ -415,6 +557,24 @@ export default mistakes({
     lesson:
       "A value can also be too new. An entry that isn't committed can disappear, and then the next read goes back in time.",
   },
+  'asks later, even if it no longer leads by then': {
+    needs: 'a timer that runs out in the next term',
+    edit: [...collects('this.waitMs = 20;'), ["    if (this.state !== 'leader') return;\n", '']],
+    breaks: 'new-enough',
+    lesson: "It asks in its successor's term, and gets a yes. A timer can run out in any state.",
+  },
+  'notes its empty entry only in its first two terms': {
+    needs: 'a server that leads three times',
+    edit: [
+      [fields, `${fields}\n  private terms = 0;`],
+      [
+        'this.firstIndex = this.log.length;',
+        'if (++this.terms <= 2) this.firstIndex = this.log.length;',
+      ],
+    ],
+    breaks: 'new-enough',
+    lesson: 'Each term begins with writes of others that may be done.',
+  },
   'waits for at most 64 more entries': {
     needs: 'a long backlog that is applied in steps',
     edit: [index, 'Math.max(Math.min(this.commitIndex, this.lastApplied + 64), this.firstIndex)'],
@@ -442,6 +602,7 @@ export default mistakes({
       [majority, 'this.log[read.index - 1]?.term === read.round'],
     ],
     breaks: 'no-disk',
+    breaksNoOther: true,
     lesson:
       "That's safe, and it breaks nothing else. But each read waits for the disks of a majority, and makes the log longer.",
   },
@@ -450,12 +611,45 @@ export default mistakes({
     breaks: 'no-disk',
     lesson: 'The term is on the disk already, and it tells two lives apart.',
   },
+  'adds another empty entry for a read that comes too early': {
+    edit: [
+      newRound,
+      `    if (this.commitIndex < this.firstIndex) this.addEmptyEntry();\n${newRound}`,
+    ],
+    breaks: 'no-disk',
+    lesson: 'The first one is on its way, and the log sends it again if it gets lost.',
+  },
 
   // ── Runs that nobody has drawn ───────────────────────────────────────────────────────────────
   'remembers only its first empty entry': {
     edit: ['this.firstIndex = this.log.length;', 'this.firstIndex ||= this.log.length;'],
     breaks: 'any-leaders',
     lesson: 'A server can be elected again, and others have led in between.',
+  },
+  'refuses its old reads, and takes them out of the list that it walks': {
+    needs: 'several reads that wait for the next term',
+    edit: [
+      forgets,
+      `    this.reads.forEach((read, i) => {\n      this.refuse(read.client, read.id);\n      this.reads.splice(i, 1);\n    });\n`,
+    ],
+    breaks: 'any-leaders',
+    lesson: 'Every second read stays, with the index of its old term.',
+  },
+  'collects reads for a tenth of the time that the last answer took': {
+    needs: 'an answer that is seconds late',
+    edit: [
+      ...collects('this.sentAt.set(round, this.now());'),
+      [
+        '  private round = 0;',
+        '  private round = 0;\n  private sentAt = new Map<number, number>();',
+      ],
+      [
+        ignores,
+        `${ignores}\n    this.waitMs = Math.max(0, this.now() - (this.sentAt.get(round) ?? Infinity)) / 10;`,
+      ],
+    ],
+    breaks: 'any-leaders',
+    lesson: 'One late answer then delays the reads of a calm network. Collect for 100 ms at most.',
   },
   'answers anyway when no majority replies': {
     edit: [

@@ -123,7 +123,7 @@ export const smallSystems = (): readonly Small[] => {
   const twice = [call('alice', 1, 's1'), call('alice', 1, 's1')];
   return [
     small(['s1', 's2'], { alice: bothLeaders }, 1),
-    small(['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
+    { ...small(['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0), deepEnough: 12 },
   ];
 };
 

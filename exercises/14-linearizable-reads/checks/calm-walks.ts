@@ -1,7 +1,6 @@
 import { type Draw, LARGE, type ProcessId, walksOfMoves } from '#harness';
 import { checkCauses } from './causes.ts';
 import { Kiosk } from './client.ts';
-import { type AnyMessage, isAboutReads } from './messages.ts';
 import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
 
 // Random walks in which s1 stays the leader. So whatever the order of the messages, each read has to get its value.
@@ -117,10 +116,8 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
       ask([spared]);
       network.hear('s1', [spared]);
       for (const id of followers) {
-        for (const [from, to] of [['s1', id] as const, [id, 's1'] as const]) {
-          for (const held of world.held(from, to) as readonly AnyMessage[])
-            if (isAboutReads(held)) world.lose(from, to, (each: AnyMessage) => each === held);
-        }
+        network.lose('s1', id);
+        network.lose(id, 's1');
       }
       hasLost = true;
     },

@@ -24,6 +24,16 @@ export function checkCauses(
   ids: readonly ProcessId[],
   { onlyValues = false } = {},
 ): void {
+  const known = onlyValues ? valueJudges : causeJudges;
+  if (!known.has(trace)) known.set(trace, judgeOf(trace, ids, onlyValues));
+  known.get(trace)?.();
+}
+
+/** A walk asks after each move, so each run has a judge that goes on where it was. */
+const valueJudges = new WeakMap<Trace, () => void>();
+const causeJudges = new WeakMap<Trace, () => void>();
+
+function judgeOf(trace: Trace, ids: readonly ProcessId[], onlyValues: boolean): () => void {
   const heard = new Map<ProcessId, Heard>(ids.map((id) => [id, {}]));
   const carried = new Map<number, Heard>();
   const reads = new Map<string, { readonly arrival: TraceEvent; readonly oldest: number }>();
@@ -32,21 +42,22 @@ export function checkCauses(
     { value: null },
   ];
   let lastAnswer: TraceEvent | undefined;
-  for (const event of trace.events) {
-    if (event.kind !== 'send' && event.kind !== 'deliver') continue;
+  const see = (event: TraceEvent): void => {
+    if (event.kind !== 'send' && event.kind !== 'deliver') return;
     const { process: id, from, to, index, cause = 0 } = event;
     const own = heard.get(id);
-    if (own === undefined) continue;
+    if (own === undefined) return;
     if (heard.has(from) && heard.has(to)) {
+      if (onlyValues) return;
       if (event.kind === 'send') carried.set(index, own);
       else {
         heard.set(id, merged(own, { ...carried.get(cause), [id]: cause }));
         lastAnswer = event;
       }
-      continue;
+      return;
     }
     const message = event.message as AnyMessage;
-    if (!('id' in message)) continue;
+    if (!('id' in message)) return;
     const key = `${message.id} ${event.kind === 'send' ? to : from}`;
     if (message.type === 'Write' && !writes.has(key)) writes.set(key, message.value);
     if (message.type === 'Done') {
@@ -59,7 +70,7 @@ export function checkCauses(
       if (!reads.has(key)) reads.set(key, { arrival: event, oldest: committed.length - 1 });
     }
     const read = reads.get(key);
-    if (message.type !== 'Value' || read === undefined) continue;
+    if (message.type !== 'Value' || read === undefined) return;
     const { arrival, oldest } = read;
     const gave = () => `${id} gave ${to} ${show(message.value)}`;
     const fresh = ids.filter((it) => it !== id && (own[it] ?? -1) >= arrival.index);
@@ -81,7 +92,11 @@ export function checkCauses(
       const sentence = `${gave()}, although the committed value was ${show(value)} when this read arrived.`;
       breaksLaw('linearizable', sentence, trace, at, arrival, event);
     }
-  }
+  };
+  let seen = 0;
+  return () => {
+    for (const { events } = trace; seen < events.length; seen++) see(events[seen] as TraceEvent);
+  };
 }
 
 function merged(a: Heard, b: Heard): Heard {

@@ -80,6 +80,24 @@ export class Kiosk extends Client {
   }
 }
 
+/** It also asks again if it hears nothing. */
+export class Insistent extends Kiosk {
+  override asks(id: number, target: ProcessId): void {
+    super.asks(id, target);
+    this.setTimer(String(id), SILENCE_MS);
+  }
+
+  override receive(message: AnyMessage): void {
+    if (message.type === 'Value') this.cancelTimer(String(message.id));
+    super.receive(message);
+  }
+}
+
+/** It never asks again, so its reads stay where a script has left them. */
+export class Silent extends Kiosk {
+  override receive(): void {}
+}
+
 const REFUSED_MS = 20;
 /** A client that hears nothing asks again after this time. */
 export const SILENCE_MS = 200;

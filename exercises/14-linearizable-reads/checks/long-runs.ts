@@ -1,18 +1,23 @@
-import { flow, isHeld, LARGE, type ProcessId, PUNCTUATION, violated } from '#harness';
+import { flow, LARGE, type ProcessId, PUNCTUATION } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { checkCauses } from './causes.ts';
-import { Kiosk, SILENCE_MS } from './client.ts';
+import { Kiosk, Silent } from './client.ts';
 import { clients } from './figures.ts';
-import { checkReads } from './laws.ts';
-import { type AnyMessage, isAboutReads, messages } from './messages.ts';
-import { ANSWER_MS, type Cast, COLLECT_MS, Network, TICK_MS } from './network.ts';
-import { Asks, SaysNo, Server } from './server.ts';
+import { ANSWER_MS, COLLECT_MS, Network, TICK_MS } from './network.ts';
+import {
+  CROWD,
+  FIVE,
+  FOUR,
+  judge,
+  judgeValues,
+  serve,
+  THREE,
+  withOneWrite,
+  write,
+} from './scripts.ts';
+import { Server } from './server.ts';
 
 // Runs that are too long to draw. They go past the limits that people give their batches, caches, queues and timers.
 
-const THREE = ['s1', 's2', 's3'];
-const FOUR = [...THREE, 's4'];
-const FIVE = [...FOUR, 's5'];
 /** Past 10, so that round 11 of term 1 meets round 1 of term 11. */
 const TERMS = 12;
 
@@ -46,9 +51,6 @@ export function withACrowd(): void {
   for (const id of CROWD) network.serve(id, 's1', ['s2']);
   judgeValues(network);
 }
-
-/** Past 256. All of them get answers, and each answer may make an attempt look at all reads. */
-const CROWD = Array.from({ length: 260 }, (_, i) => `kiosk${i + 1}`);
 
 /** Read 11 of c1 isn't read 1 of c11, whichever comes first in a key. And no value is special. */
 export function withOddNames(): void {
@@ -149,43 +151,12 @@ export function withAFollowerLost(): void {
   }
 }
 
-/** A partner leads, and its rounds are any numbers: they go down and repeat. Once it has been replaced, it may also get no answer. */
-export function withAPartnerThatAsks(): void {
-  // An attempt that reads through the log needs no step 3.
-  if (!keepsToTheTable('ConfirmReply')) return;
-  const network = withOneWrite(THREE, clients, { s1: Asks });
-  const { trace } = network.world;
-  for (const round of [7, 3, 7, 0, -1, 0.5, LARGE.clockMs]) {
-    const { question, replies } = askS2(network, round);
-    if (replies.some(({ reply }) => reply.yes && reply.round === round)) continue;
-    const [first] = replies;
-    const said = first && `said ${first.reply.yes ? 'yes' : 'no'} to round ${first.reply.round}`;
-    const sentence = `s1 leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
-    const why = 'A partner may choose any rounds, and needs a yes with the round of each question.';
-    violated(`${sentence} ${why}`, trace, question, first?.event);
-  }
-  network.elect('s3', ['s2']);
-  const { question, replies } = askS2(network, 8);
-  const wrong = replies.find(({ reply }) => reply.term !== 2);
-  if (wrong === undefined) return;
-  const sentence = `s2 is in term 2, but answered s1 with term ${wrong.reply.term}.`;
-  const why =
-    'An answer has the term of its sender, so a partner learns that it has been replaced.';
-  violated(`${sentence} ${why}`, trace, question, wrong.event);
-}
-
-function askS2({ world }: Network, round: number) {
-  const { length } = world.trace;
-  world.call('s1', 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', round));
-  const question = world.trace.all('send').at(-1);
-  flow(world, ['s1'], ['s2'], isAboutReads);
-  const replies = () =>
-    world.trace.all('send').flatMap((event) => {
-      const reply = event.message as AnyMessage;
-      return event.index > length && reply.type === 'ConfirmReply' ? [{ event, reply }] : [];
-    });
-  for (let ms = 0; ms < ANSWER_MS && replies().length === 0; ms += TICK_MS) world.runFor(TICK_MS);
-  return { question, replies: replies() };
+/** A follower has missed many questions. Then it's the only one that's left. */
+export function withAFollowerBack(): void {
+  const { network } = afterManyReads(LARGE.many / 4);
+  network.world.crash('s2');
+  serve(network, 'bob', ['s3']);
+  judgeValues(network);
 }
 
 /** Each millisecond brings a read and a write. So it's never quiet, and there's always a newer round and entry. */
@@ -281,44 +252,26 @@ function afterLosses(lost: readonly ProcessId[], repeats: number, withinMs: numb
   return { network, since };
 }
 
-/** Replies are slow, and the client asks again meanwhile. That mustn't put its read back to the start each time. */
-export function withSlowReplies(): void {
-  const network = withOneWrite(THREE);
-  const { world } = network;
-  const since = new Map<unknown, number>();
-  network.read('bob', 's1');
-  for (let ms = 0; lastOf(world.trace, 'bob')?.end === undefined; ms += TICK_MS) {
-    if (ms > ANSWER_MS)
-      network.neverAnswered(
-        'bob',
-        's1',
-        ['s2'],
-        `Replies took ${SLOW_MS} ms, and bob asked again.`,
-      );
-    if (ms > 0 && ms % SILENCE_MS === 0)
-      world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(1);
-    flow(world, ['s1'], ['s2']);
-    for (const reply of world.held('s2', 's1')) if (!since.has(reply)) since.set(reply, ms);
-    flow(world, ['s2'], ['s1'], (reply) => ms - (since.get(reply) ?? ms) >= SLOW_MS);
-    world.runFor(TICK_MS);
-  }
-  judgeValues(network);
-}
-
-const SLOW_MS = 150;
-
 // ── Late answers ─────────────────────────────────────────────────────────────────────────────────
 
-/** No round may look like an earlier one, as 10 does like 1, or 1,024 like 0. Nor like one of the last term. */
+/** No round may look like an earlier one, as 10 does like 1, or 4,096 like 0. Nor like one of an earlier term. */
 export function withManyRounds(): void {
-  const { network } = afterManyReads(LARGE.many);
-  network.read('carol', 's1');
-  network.world.runFor(COLLECT_MS);
-  network.replay(['s2'], ['s1']);
-  judge(network);
-  network.world.crash('s1').restart('s1');
-  network.elect('s1', ['s2', 's3']);
-  network.replicate('s1', ['s2', 's3']);
+  for (const count of [10 * TERMS, 4 * LARGE.many]) throughManyTerms(afterManyReads(count).network);
+}
+
+function throughManyTerms(network: Network): void {
+  for (let term = 1; term <= TERMS; term++) {
+    network.read('carol', 's1');
+    network.world.runFor(COLLECT_MS);
+    // Each answer may make an attempt look at all reads, so the whole past only comes three times.
+    if (term <= 3) network.replay(['s2'], ['s1']);
+    network.lose('s1', 's2');
+    network.lose('s1', 's3');
+    if (term === 1 || term === TERMS) judge(network);
+    if (term === TERMS) network.world.crash('s1').restart('s1');
+    network.elect('s1', ['s2', 's3']);
+    network.replicate('s1', ['s2', 's3']);
+  }
   serve(network, 'bob', ['s2']);
   replaceAndReplay(network);
 }
@@ -330,39 +283,6 @@ export function withOneLeftBehind(): void {
   network.ask('s1', ['s3']);
   network.hear('s1', ['s3']);
   judge(network);
-}
-
-/** A partner says no to a question from before a restart, so the no has the leader's term and a round that's in use. */
-export function withALateNo(): void {
-  if (!keepsToTheTable()) return;
-  // With the crowd, the old rounds reach those that somebody has set aside for the next term.
-  for (const readers of [['bob'], CROWD]) {
-    const network = withOneWrite(THREE, [...new Set([...clients, ...readers])], { s2: SaysNo });
-    network.readAtOnce(readers, 's1');
-    network.world.runFor(COLLECT_MS).crash('s1').restart('s1');
-    network.elect('s1', ['s2']);
-    network.replicate('s1', ['s2', 's3']);
-    network.ask('s1', ['s2']);
-    network.elect('s3', ['s2']);
-    write(network, 's3', 'y', ['s2']);
-    network.read('carol', 's1');
-    network.world.runFor(COLLECT_MS);
-    network.hear('s1', ['s2']);
-    checkReads(network.world.trace);
-  }
-}
-
-/** An attempt with messages or fields of its own can only talk to copies of itself. */
-function keepsToTheTable(uses: AnyMessage['type'] = 'Read'): boolean {
-  const network = withOneWrite(THREE);
-  serve(network, 'bob', ['s2']);
-  const known = new Set(messages.map(shapeOf));
-  const sent = network.world.trace.all('send').map(({ message }) => message as AnyMessage);
-  return sent.some(({ type }) => type === uses) && sent.every((it) => known.has(shapeOf(it)));
-}
-
-function shapeOf(message: AnyMessage): string {
-  return `${message.type} ${Object.keys(message).toSorted().join()}`;
 }
 
 /** Neither load nor a lost term lets a read do without its own answers. */
@@ -459,6 +379,26 @@ export function withALongWait(): void {
   }
 }
 
+/** The clock of s1 hardly moves. So what it has planned for a read is done when it follows, or leads again. */
+export function withTimersFromAnOldTerm(): void {
+  for (const leadsAgain of [false, true]) {
+    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    network.world.driftClock('s1', -999_000);
+    network.elect('s2', ['s3']);
+    write(network, 's2', 'y', ['s3']);
+    for (const id of [1, 2, 3]) network.open([['kiosk', id]], 's1');
+    network.lagging.add('s1');
+    network.replicate('s2', ['s1', 's3']);
+    if (leadsAgain) network.elect('s1', ['s2', 's3']);
+    for (let n = 0; n < 12; n++) {
+      network.world.runFor(LARGE.quietMs / 10);
+      network.ask('s1', ['s2', 's3']);
+      network.hear('s1', ['s2', 's3']);
+    }
+    judgeValues(network);
+  }
+}
+
 /** Two servers take turns. Each time, s1 begins with a write that it doesn't know to be done. */
 export function withTurnsToLead(): void {
   const network = withOneWrite(THREE);
@@ -546,39 +486,7 @@ function afterManyReads(count: number) {
   const since = network.world.trace.length;
   for (let n = 0; n < count; n++) {
     serve(network, 'bob', ['s2']);
-    // What's held makes each later step slower.
-    while (isHeld(network.world, 's1', 's3', isAboutReads))
-      network.world.lose('s1', 's3', isAboutReads);
+    network.lose('s1', 's3');
   }
   return { network, since };
-}
-
-function withOneWrite(
-  ids: readonly ProcessId[],
-  names: readonly ProcessId[] = clients,
-  cast?: Cast,
-): Network {
-  const network = new Network(ids, names, 1, cast);
-  network.elect('s1', ids.slice(1));
-  write(network, 's1', 'x', ids.slice(1));
-  return network;
-}
-
-function write(network: Network, at: ProcessId, value: string, to: readonly ProcessId[]): void {
-  network.write('alice', value, at);
-  network.replicate(at, to);
-}
-
-function serve(network: Network, client: ProcessId, followers: readonly ProcessId[], at = 's1') {
-  network.read(client, at);
-  network.serve(client, at, followers);
-}
-
-function judge({ world, ids }: Network): void {
-  checkCauses(world.trace, ids);
-}
-
-/** Whom a leader has asked is for `late-answers` to say. */
-function judgeValues({ world, ids }: Network): void {
-  checkCauses(world.trace, ids, { onlyValues: true });
 }

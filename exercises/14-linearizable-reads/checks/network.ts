@@ -1,4 +1,13 @@
-import { fails, flow, isHeld, type ProcessId, simulate, type Simulation, violated } from '#harness';
+import {
+  fails,
+  flow,
+  isHeld,
+  type ProcessId,
+  simulate,
+  type Simulation,
+  type TraceEvent,
+  violated,
+} from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
 import { Client, Kiosk, Patient, SILENCE_MS } from './client.ts';
 import { checkCauses } from './causes.ts';
@@ -18,6 +27,8 @@ interface Serving {
   readonly id?: number | undefined;
   /** What else the sentence should say, if there's no value. */
   readonly more?: string;
+  /** It's for another guarantee to say that there's no value. */
+  readonly mayFail?: boolean;
 }
 
 /** An attempt may collect reads for this long before it asks. */
@@ -49,6 +60,7 @@ export class Network {
       clients: Object.fromEntries(clients.map((id) => [id, cast[id] ?? Patient])),
       messages,
       latencyMs,
+      maxEvents: MOST_EVENTS,
     });
     this.#latencyMs = latencyMs;
     for (const from of ids) for (const to of ids) if (from !== to) this.world.hold(from, to);
@@ -78,6 +90,16 @@ export class Network {
   replicate(id: ProcessId, followers: readonly ProcessId[]): void {
     if (!followers.every((to) => isHeld(this.world, id, to, isAppend))) this.beat(id);
     this.#exchange(id, followers, isAppend);
+  }
+
+  /** The same if they're far behind. Each heartbeat brings one batch of entries. */
+  catchUp(leader: ProcessId, followers: readonly ProcessId[]): void {
+    const { trace } = this.world;
+    for (let beats = 0; beats < MOST_BEATS; beats++) {
+      const { length } = trace;
+      this.replicate(leader, followers);
+      if (!trace.events.slice(length).some(({ kind }) => kind === 'append')) return;
+    }
   }
 
   campaign(id: ProcessId): void {
@@ -148,13 +170,10 @@ export class Network {
     client: ProcessId,
     leader: ProcessId,
     followers: readonly ProcessId[],
-    { withinMs = ANSWER_MS, asksAgain = false, id, more = '' }: Serving = {},
+    { withinMs = ANSWER_MS, asksAgain = false, id, more = '', mayFail = false }: Serving = {},
   ): void {
     const { world } = this;
-    const hasValue = () =>
-      id === undefined
-        ? lastOf(world.trace, client)?.end !== undefined
-        : this.#placeOf('Value', client, id) !== undefined;
+    const hasValue = () => this.hasValue(client, id);
     const untilMs = world.nowMs + withinMs;
     const after = asksAgain ? world.trace.length : 0;
     let ticks = 0;
@@ -164,18 +183,25 @@ export class Network {
       this.#exchange(leader, followers);
       if (hasValue()) return;
       if (world.nowMs > untilMs) {
+        if (mayFail) return;
         const lost = asksAgain ? `Messages got lost at first, and ${client} kept asking. ` : '';
         this.neverAnswered(client, leader, followers, lost + more, { withinMs, id }, after);
       }
       if (asksAgain && (ticks * TICK_MS) % SILENCE_MS === 0)
         this.#fire(client, 'asks again', String(id ?? 'refused'));
       world.runFor(TICK_MS);
-      // A follower that answers reads itself has to hear what's committed.
+      // A read through the log needs followers that have caught up. One that answers itself has to hear what's committed.
       if (++ticks === ANSWER_MS / TICK_MS / 2) {
-        this.replicate(leader, followers);
+        this.catchUp(leader, followers);
         for (const follower of followers) this.apply(follower);
       }
     }
+  }
+
+  /** For a kiosk's read, or for the last one of another client. */
+  hasValue(client: ProcessId, id?: number): boolean {
+    if (id === undefined) return lastOf(this.world.trace, client)?.end !== undefined;
+    return this.#placeOf('Value', client, id) !== undefined;
   }
 
   /** @throws Broken always */
@@ -234,6 +260,11 @@ export class Network {
     this.#settle();
   }
 
+  /** All that one server has said to another about reads gets lost. */
+  lose(from: ProcessId, to: ProcessId): void {
+    while (isHeld(this.world, from, to, isAboutReads)) this.world.lose(from, to, isAboutReads);
+  }
+
   /** All that one server has said to another about reads arrives, the newest first. */
   overtake(from: ProcessId, to: ProcessId): void {
     for (const held of (this.world.held(from, to) as readonly AnyMessage[]).toReversed()) {
@@ -269,19 +300,32 @@ export class Network {
 
   /** @throws Broken if a server has touched its disk since this place in the trace */
   mustNotHaveWritten(since: number): void {
-    const { trace } = this.world;
-    const write = trace.events.slice(since).find(({ kind, process }) => {
+    const write = this.world.trace.events.slice(since).find(({ kind, process }) => {
       return ['write', 'append', 'flush'].includes(kind) && this.ids.includes(process);
     });
+    this.#blame(write, 'although clients were only reading');
+  }
+
+  /** @throws Broken if a read, a question or an answer has made a server save anything but a new term */
+  mustNotHaveWrittenForReads(): void {
+    const { trace } = this.world;
+    const write = [...trace.all('write'), ...trace.all('append')].find(
+      ({ process, key, cause }) => {
+        const step = trace.at(cause ?? 0);
+        if (step.kind !== 'deliver' || !this.ids.includes(process)) return false;
+        const message = step.message as AnyMessage;
+        return isAboutReads(message) && message.type !== 'Write' && !VOTE_KEYS.includes(key);
+      },
+    );
+    this.#blame(write, 'because of a read');
+  }
+
+  #blame(write: TraceEvent | undefined, why: string): void {
     if (write === undefined) return;
     const key = 'key' in write ? write.key : undefined;
     const what =
       key === 'log' ? 'added an entry to the log on' : key ? `wrote '${key}' to` : 'flushed';
-    violated(
-      `${write.process} ${what} its disk, although clients were only reading.`,
-      trace,
-      write,
-    );
+    violated(`${write.process} ${what} its disk, ${why}.`, this.world.trace, write);
   }
 
   #exchange(id: ProcessId, others: readonly ProcessId[], which?: (message: AnyMessage) => boolean) {
@@ -315,5 +359,9 @@ export class Network {
 
 /** Longer than anybody waits before giving up on a read. */
 const PATIENCE_MS = 6_000;
+/** Enough for thousands of reads, also through the log. */
+const MOST_EVENTS = 150_000;
+const VOTE_KEYS = ['currentTerm', 'votedFor'];
+const MOST_BEATS = 150;
 const MOST_TURNS = 8;
 const MOST_PROCESSES = 12;

@@ -19,10 +19,8 @@ import { checkReads, neverServed, notes, questionsOf } from './laws.ts';
 import { withASecondTry } from './long-runs.ts';
 import { messages } from './messages.ts';
 import type { World } from './network.ts';
+import { FIVE, THREE } from './scripts.ts';
 import { Server } from './server.ts';
-
-const FIVE = ['s1', 's2', 's3', 's4', 's5'];
-const THREE = FIVE.slice(0, 3);
 
 /** Alice writes. Bob stays with the server that answered him last, and carol tries one after the other. */
 function busy(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number): World {

@@ -225,7 +225,13 @@ export class Server extends Reads {
     const isIdle = this.lastApplied === this.commitIndex;
     this.commitIndex = index;
     if (this.state === 'leader') this.note(`commits entry ${index}`, { commits: index });
-    if (isIdle) this.setTimer(TIMERS.apply, APPLY_MS);
+    const applyMs = this.raftApplyMs();
+    if (isIdle && applyMs !== undefined) this.setTimer(TIMERS.apply, applyMs);
+  }
+
+  /** Undefined if a script says when. */
+  protected raftApplyMs(): number | undefined {
+    return APPLY_MS;
   }
 
   raftApply(upTo = this.commitIndex): void {
@@ -262,7 +268,11 @@ function entriesIn(lines: string): readonly Logged[] {
 /** A server whose log does nothing by itself: a script says when it campaigns, sends heartbeats and applies. */
 export class Scripted extends Server {
   protected override setTimer(timer: string, ms: number): void {
-    if (!Object.values<string>(TIMERS).includes(timer)) super.setTimer(timer, ms);
+    if (timer !== TIMERS.election && timer !== TIMERS.heartbeat) super.setTimer(timer, ms);
+  }
+
+  protected override raftApplyMs(): number | undefined {
+    return undefined;
   }
 }
 
@@ -281,7 +291,8 @@ export class Asks extends Scripted {
     this.addEmptyEntry();
   }
 
+  /** As its first term's leader. */
   raftAsk(to: ProcessId, round: number): void {
-    this.send(to, { type: 'Confirm', term: this.currentTerm, round });
+    this.send(to, { type: 'Confirm', term: 1, round });
   }
 }

@@ -1,0 +1,52 @@
+import type { ProcessId } from '#harness';
+import { checkCauses } from './causes.ts';
+import { clients } from './figures.ts';
+import { type Cast, Network } from './network.ts';
+
+// What the runs that aren't drawn are made of.
+
+export const THREE = ['s1', 's2', 's3'];
+export const FOUR = [...THREE, 's4'];
+export const FIVE = [...FOUR, 's5'];
+/** Past 256. All of them get answers, and each answer may make an attempt look at all reads. */
+export const CROWD = Array.from({ length: 260 }, (_, i) => `kiosk${i + 1}`);
+
+export function withOneWrite(
+  ids: readonly ProcessId[],
+  names: readonly ProcessId[] = clients,
+  cast?: Cast,
+): Network {
+  const network = new Network(ids, names, 1, cast);
+  network.elect('s1', ids.slice(1));
+  write(network, 's1', 'x', ids.slice(1));
+  return network;
+}
+
+export function write(
+  network: Network,
+  at: ProcessId,
+  value: string,
+  to: readonly ProcessId[],
+): void {
+  network.write('alice', value, at);
+  network.replicate(at, to);
+}
+
+export function serve(
+  network: Network,
+  client: ProcessId,
+  followers: readonly ProcessId[],
+  at = 's1',
+) {
+  network.read(client, at);
+  network.serve(client, at, followers);
+}
+
+export function judge({ world, ids }: Network): void {
+  checkCauses(world.trace, ids);
+}
+
+/** Whom a leader has asked is for `late-answers` to say. */
+export function judgeValues({ world, ids }: Network): void {
+  checkCauses(world.trace, ids, { onlyValues: true });
+}

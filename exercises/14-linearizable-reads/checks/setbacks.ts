@@ -1,0 +1,108 @@
+import { LARGE } from '#harness';
+import { Silent } from './client.ts';
+import { clients } from './figures.ts';
+import { ANSWER_MS, COLLECT_MS, type Network } from './network.ts';
+import { FIVE, judgeValues, serve, THREE, withOneWrite, write } from './scripts.ts';
+
+// Something goes wrong, again and again. Whatever a leader counts or adapts meanwhile, it serves the next read in time.
+
+const FOLLOWERS = THREE.slice(1);
+const OUT = FOLLOWERS.map((id) => ['s1', id] as const);
+const BACK = FOLLOWERS.map((id) => [id, 's1'] as const);
+const TWO_TRIES = { withinMs: 2 * ANSWER_MS, asksAgain: true } as const;
+
+/** Each happens to one read of bob's. */
+const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
+  'questions got lost': (network) => readWhileCut(network, OUT),
+  'answers got lost': (network) => readWhileCut(network, BACK),
+  'value got lost': (network) => readWhileCut(network, [['s1', 'bob']]),
+  'answers were late': (network) => {
+    network.read('bob', 's1');
+    network.ask('s1', FOLLOWERS);
+    network.world.runFor(ANSWER_MS);
+  },
+  'leader was slow to apply': (network) => {
+    network.lagging.add('s1');
+    write(network, 's1', `v${network.world.nowMs}`, FOLLOWERS);
+    readWhileCut(network, []);
+    network.apply('s1');
+  },
+};
+
+/** One after the other, with a success in between. */
+export function withManyInARow(): void {
+  const times = 3 * LARGE.setbacks;
+  for (const [name, setback] of Object.entries(SETBACKS)) {
+    const network = withOneWrite(THREE);
+    for (let n = 1; n <= times; n++) {
+      setback(network);
+      const more = `Before, the ${name} ${n === 1 ? 'once' : `${n} times`}.`;
+      network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more });
+    }
+    network.read('carol', 's1');
+    network.serve('carol', 's1', FOLLOWERS, { more: `Before, the ${name} ${times} times.` });
+    judgeValues(network);
+  }
+}
+
+function readWhileCut(network: Network, links: readonly (readonly [string, string])[]): void {
+  const { world } = network;
+  if (links.length > 0) world.cut(links, 'messages get lost');
+  network.read('bob', 's1');
+  network.ask('s1', FOLLOWERS);
+  network.hear('s1', FOLLOWERS);
+  world.runFor(ANSWER_MS);
+  if (links.length > 0) world.heal(links, 'messages get lost');
+}
+
+/** Thousands of reads get nowhere. */
+export function withManyAtOnce(): void {
+  const size = LARGE.many / 2;
+  for (const fate of ['repeated', 'abandoned', 'lost with their term']) {
+    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    const { world } = network;
+    // These all wait at the same time, and each may have a timer.
+    const waves = fate === 'abandoned' ? 4 : 8;
+    for (let wave = 0; wave < waves; wave++) {
+      const first = fate === 'repeated' ? 0 : wave * size;
+      const reads = Array.from({ length: size }, (_, i) => ['kiosk', first + i] as const);
+      world.cut(OUT, "s1's messages get lost");
+      network.open(reads, 's1');
+      if (wave === waves - 1) world.runFor(fate === 'abandoned' ? ANSWER_MS : COLLECT_MS);
+      world.heal(OUT, "s1's messages get lost");
+      if (fate !== 'lost with their term') continue;
+      network.catchUp('s1', FOLLOWERS);
+      network.elect('s2', ['s1', 's3'], 0);
+      network.elect('s1', FOLLOWERS, 0);
+    }
+    network.catchUp('s1', FOLLOWERS);
+    network.read('bob', 's1');
+    network.serve('bob', 's1', FOLLOWERS, {
+      ...TWO_TRIES,
+      more: `Before, thousands of reads were ${fate}.`,
+    });
+    judgeValues(network);
+  }
+}
+
+/** Its questions are so late that it leads a new term by then. All followers say no, before any new read arrives. */
+export function withNoesFromEverybody(): void {
+  for (const ids of [THREE, FIVE]) {
+    for (const restarts of [false, true]) {
+      const network = withOneWrite(ids, [...clients, 'kiosk'], { kiosk: Silent });
+      const followers = ids.slice(1);
+      for (let id = 1; id <= 12; id++) {
+        network.open([['kiosk', id]], 's1');
+        network.world.runFor(COLLECT_MS);
+      }
+      if (restarts) network.world.crash('s1').restart('s1');
+      else network.elect('s2', ['s1', ...ids.slice(2)]);
+      network.elect('s1', followers);
+      network.replicate('s1', followers);
+      network.ask('s1', followers);
+      network.hear('s1', followers);
+      serve(network, 'bob', followers);
+      judgeValues(network);
+    }
+  }
+}
