@@ -1,3 +1,6 @@
+// Its guards have to be in place before the built-ins are frozen.
+import '../world/forbid-clock-and-random.ts';
+
 /** The file under test, or one of its exports, can't be used. The message says why. */
 export class CannotLoad extends Error {
   override readonly name = 'CannotLoad';

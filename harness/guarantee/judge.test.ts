@@ -646,3 +646,44 @@ describe('replays', () => {
     expect(outcome).toMatchObject({ verdict: 'violated', failing: undefined });
   });
 });
+
+describe('copies of fields', () => {
+  class Counter extends Process {
+    count = 0;
+    receive(): void {}
+  }
+
+  function counting(steps: number) {
+    const world = simulate({ processes: { anna: Counter } });
+    for (let n = 0; n < steps; n++) world.call('anna', 'counts', (it) => void it.count++);
+    return world.trace;
+  }
+
+  test('are only made in the world that fails', async () => {
+    const copied: boolean[] = [];
+    const { story } = await judged(() => {
+      copied.push(counting(2).changes !== undefined);
+      const trace = counting(2);
+      violated('anna counted twice.', trace, trace.at(2));
+    });
+    expect(story).toContain('count: 1 → 2');
+    expect(copied).toEqual([false, false]);
+  });
+
+  test('end early in a very long good run, so a shorter one is drawn', async () => {
+    let long: ReturnType<typeof counting> | undefined;
+    const check = () => void ([long] = [counting(5_000), counting(2)]);
+    const { picture } = await judged(check, {}, { trace: true });
+    expect(picture?.trace.entries).toHaveLength(3);
+    expect(long?.changes?.has(5_000)).toBe(false);
+  });
+
+  test('reach the end of a very long run that fails', async () => {
+    const check = () => {
+      const trace = counting(5_000);
+      violated('anna counted too far.', trace, trace.at(5_000));
+    };
+    const { picture } = await judged(check, {}, { trace: true });
+    expect(picture?.trace.entries.at(-1)?.fields).toEqual([['count', '5000']]);
+  });
+});

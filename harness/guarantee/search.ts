@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { type Explored, explore } from '../explore/explore.ts';
 import type { Thrown } from '../explore/walk.ts';
 import type { ScheduleList } from '../story/report.ts';
-import { settings, USUAL_SEED, withSettings } from '../world/run-settings.ts';
+import { settings, USUAL_SEED, withSettings, worlds } from '../world/run-settings.ts';
 import { beginRun } from '../world/runaway.ts';
 import { count } from '../world/show.ts';
 import type { Trace } from '../world/trace.ts';
@@ -104,14 +104,24 @@ function lookCloser(
   trouble: Trouble | undefined,
   again: () => Trouble | undefined,
 ): Trouble | undefined {
-  if (trouble?.trace === undefined || trouble.how === 'error' || settings.remembers) return trouble;
-  const remembersFrom = Math.max(0, ...trouble.marks) - CLOSE_ENTRIES;
-  const closer = withSettings({ remembers: true, remembersFrom }, again);
+  if (trouble?.trace === undefined) return trouble;
+  const { length } = trouble.trace;
+  const isDrawn = settings.remembers === true;
+  const isEnough = isDrawn ? length <= DRAWN_ENTRIES || trouble.ranAway : trouble.how === 'error';
+  if (isEnough) return trouble;
+  const nth = worlds.places.get(trouble.trace);
+  const from = Math.max(0, ...trouble.marks) - (isDrawn ? DRAWN_ENTRIES : CLOSE_ENTRIES);
+  const closer = withSettings(
+    { remembers: true, remembersOnly: { from, to: Infinity, nth } },
+    again,
+  );
   return closer?.sentence === trouble.sentence ? closer : trouble;
 }
 
 /** Before the last mark. That's more than most runs have. */
 const CLOSE_ENTRIES = 1_000;
+/** A picture has the fields for so many entries: the first ones of a good run, or those before the last mark. */
+export const DRAWN_ENTRIES = 3_000;
 
 /** Plays the one run that an earlier search has found. */
 function tryRoute(guarantee: Guarantee, route: Route): Result {

@@ -2,7 +2,7 @@ import type { Finding } from '../story/report.ts';
 import { Shared } from '../world/forbid-shared-variables.ts';
 import { FieldMissing } from '../world/message-fields.ts';
 import { RuleBroken } from '../world/rule-broken.ts';
-import { settings, USUAL_SEED, withSettings } from '../world/run-settings.ts';
+import { settings, USUAL_SEED, withSettings, worlds } from '../world/run-settings.ts';
 import { beginRun, Runaway } from '../world/runaway.ts';
 import { forgetBroken, inCheck, running } from '../world/running.ts';
 import { show } from '../world/show.ts';
@@ -26,6 +26,7 @@ export interface Trouble extends Pick<Finding, 'sentence' | 'how' | 'where' | 't
 export function troubleIn(id: string, run: () => unknown, seed = USUAL_SEED): Trouble | undefined {
   beginRun(false);
   settings.traces?.splice(0);
+  worlds.made = 0;
   forgetBroken();
   try {
     const returned = withSettings({ seed }, () => inCheck(id, run));

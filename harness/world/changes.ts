@@ -45,15 +45,23 @@ function isTool(value: unknown): boolean {
   return fields.length > 0 && fields.every(isTool);
 }
 
-function copyOf(value: unknown, above: readonly unknown[]): unknown {
+function copyOf(value: unknown, above: unknown[]): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Error) return value;
   if (above.includes(value)) return '[cycle]';
-  const inner = (item: unknown) => copyOf(item, [...above, value]);
+  above.push(value);
+  const copy = copyParts(value, (item) => copyOf(item, above));
+  above.pop();
+  return copy;
+}
+
+function copyParts(value: object, inner: (item: unknown) => unknown): unknown {
   if (Array.isArray(value)) return value.map(inner);
   if (value instanceof Set) return new Set([...value].map(inner));
   if (value instanceof Map)
     return new Map([...value].map(([key, item]) => [inner(key), inner(item)]));
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, inner(item)]));
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) if (typeof copy[key] === 'object') copy[key] = inner(copy[key]);
+  return copy;
 }
 
 function isOfAClass(value: unknown): value is object {

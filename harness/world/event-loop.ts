@@ -7,7 +7,7 @@ import { type ExampleMessage, inOrder } from './message-fields.ts';
 import { CALM_LATENCY_MS, CUT, Network } from './network.ts';
 import type { Process, ProcessId } from './process.ts';
 import { RuleBroken } from './rule-broken.ts';
-import { settings } from './run-settings.ts';
+import { settings, worlds } from './run-settings.ts';
 import { checkMemory } from './runaway.ts';
 import { culprit, running } from './running.ts';
 import { count, messageOf, show } from './show.ts';
@@ -81,7 +81,10 @@ export class EventLoop<P extends Process<never>> {
     checkNames(members, Object.keys(options.clients ?? {}));
     this.trace = new Trace(makers.map(([id]) => id));
     settings.traces?.push(this.trace);
-    if (settings.remembers) this.trace.changes = new Map();
+    const nth = worlds.made++;
+    worlds.places.set(this.trace, nth);
+    const isAsked = (settings.remembersOnly?.nth ?? nth) === nth;
+    if (settings.remembers && isAsked) this.trace.changes = new Map();
     const everyone = Object.freeze(members);
     this.#machines = makers.map(([id, maker], index) => {
       this.#places.set(id, index);
@@ -284,7 +287,8 @@ export class EventLoop<P extends Process<never>> {
   #remember(machine: Machine): void {
     const { changes } = this.trace;
     if (changes === undefined || machine.instance === undefined) return;
-    if (machine.step < (settings.remembersFrom ?? 0)) return;
+    const { from = 0, to = Infinity } = settings.remembersOnly ?? {};
+    if (machine.step < from || machine.step >= to) return;
     const before = machine.fields ?? new Map<string, unknown>();
     machine.fields = snapshot(machine.instance);
     changes.set(machine.step, { before, after: machine.fields });

@@ -10,12 +10,19 @@ interface RunSettings {
   readonly traces?: Trace[] | undefined;
   /** Tells worlds to record how each step changes the fields of its process. */
   readonly remembers?: boolean;
-  /** The entry at which that begins. Copying a long log after each step of a long run takes seconds. */
-  readonly remembersFrom?: number;
+  /** Limits that to some entries, or to the nth world. Copying a long log after each step of a long run takes seconds. */
+  readonly remembersOnly?: {
+    readonly from: number;
+    readonly to: number;
+    readonly nth?: number | undefined;
+  };
 }
 
 export const USUAL_SEED = 1;
 export let settings: RunSettings = { seed: USUAL_SEED, walkSeed: USUAL_SEED };
+
+/** The number of worlds that the running check has made, and the place of each among them, from 0. */
+export const worlds = { made: 0, places: new WeakMap<Trace, number>() };
 
 export function withSettings<T>(changes: Partial<RunSettings>, run: () => T): T {
   const before = settings;
