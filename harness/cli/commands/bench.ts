@@ -1,6 +1,23 @@
-import { Command } from 'commander';
+import { Argument, Command } from 'commander';
 import { bench } from '../../bench/index.ts';
+import { firstReds, wholeTests } from '../../bench/waiting.ts';
+import { exercises, findExercise } from '../exercises/catalog.ts';
 
 export const command = new Command()
   .description('Measures how fast the harness is, in ratios that any machine can compare.')
-  .action(() => bench((line) => process.stdout.write(`${line}\n`)));
+  .addArgument(
+    new Argument(
+      '[wait]',
+      'measures instead how long people wait: for a whole run, or from a save to a red story',
+    ).choices(['tests', 'saves']),
+  )
+  .argument('[exercise]', 'only for this one')
+  .action(async (wait?: 'tests' | 'saves', query?: string) => {
+    if (wait === undefined) return bench(print);
+    const chosen = query === undefined ? exercises() : [findExercise(query)];
+    await (wait === 'tests' ? wholeTests : firstReds)(print, chosen);
+  });
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

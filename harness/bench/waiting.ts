@@ -1,0 +1,96 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Exercise, ROOT } from '../cli/exercises/catalog.ts';
+import { knownMistakes } from '../cli/exercises/known-mistakes.ts';
+import { failureIn } from '../cli/memory/last-failure.ts';
+import { MISTAKE_FOLDER, withMistake } from '../cli/run/run-mistake.ts';
+import { type ExerciseResult, run } from '../cli/run/run.ts';
+import { crewSize } from '../cli/run/spare-process.ts';
+import { save } from '../cli/save.ts';
+import { watchFile } from '../cli/start/watch-file.ts';
+import { NODE, row } from './bench.ts';
+
+// How long people wait. Unlike the other benchmarks, these read the clock on the wall.
+
+type Print = (line: string) => void;
+
+/** From the start of `npm test` to its end, for a right answer. */
+export function wholeTests(print: Print, exercises: readonly Exercise[]): void {
+  print(
+    `A solution, judged in full by ${crewSize()} processes (${NODE}, without npm's own start)\n`,
+  );
+  print(line('', ['median', 'slowest']));
+  for (const { id } of exercises) {
+    const args = [join(ROOT, 'harness/cli/launch.js'), 'test', id, '--from', 'solutions'];
+    const once = () => {
+      const began = performance.now();
+      const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'ignore' });
+      if (status !== 0) throw new Error(`The solution of ${id} isn't green.`);
+      return performance.now() - began;
+    };
+    // The first one may have to compile the tests.
+    once();
+    const times = Array.from({ length: RUNS }, once);
+    print(line(id, [seconds(times, 0.5), seconds(times, 1)]));
+  }
+}
+
+/** From a save to the first red story, when somebody with `npm start` saves each known mistake in turn. */
+export async function firstReds(print: Print, exercises: readonly Exercise[]): Promise<void> {
+  print(`From a save to the first red story, with ${crewSize()} processes (${NODE})\n`);
+  print(line('', ['mistakes', 'median', '99 of 100', 'slowest']));
+  const all: number[] = [];
+  const tell = (name: string, times: readonly number[]) =>
+    print(line(name, [times.length, ...[0.5, 0.99, 1].map((share) => seconds(times, share))]));
+  for (const exercise of exercises) {
+    const times = await savesOf(exercise);
+    all.push(...times);
+    tell(exercise.id, times);
+  }
+  if (exercises.length > 1) tell('all', all);
+}
+
+async function savesOf(exercise: Exercise): Promise<readonly number[]> {
+  const file = join(MISTAKE_FOLDER, exercise.id, exercise.file);
+  const times: number[] = [];
+  let first: string | undefined;
+  save(file, readFileSync(exercise.solution, 'utf8'));
+  await run([exercise], { from: MISTAKE_FOLDER });
+  for (const mistake of await knownMistakes(exercise)) {
+    const code = withMistake(exercise, mistake);
+    const began = performance.now();
+    await saved(file, code);
+    let redAt: number | undefined;
+    const [result] = await run([exercise], {
+      from: MISTAKE_FOLDER,
+      first,
+      onJudged({ verdict }) {
+        if (verdict === 'violated' || verdict === 'error') redAt ??= performance.now();
+      },
+    });
+    times.push((redAt ?? performance.now()) - began);
+    first = failureIn(result as ExerciseResult, {})?.guarantee;
+  }
+  return times;
+}
+
+/** Resolves when the watcher of `npm start` has noticed. */
+function saved(file: string, code: string): Promise<void> {
+  return new Promise((resolve) => {
+    const unwatch = watchFile(file, () => resolve(unwatch()));
+    save(file, code);
+  });
+}
+
+/** The time that this share of them stays within. */
+function seconds(times: readonly number[], share: number): string {
+  const ms = times.toSorted((a, b) => a - b)[Math.ceil(share * times.length) - 1] ?? 0;
+  return `${(ms / 1_000).toFixed(2)} s`;
+}
+
+function line(name: string, cells: readonly (string | number)[]): string {
+  return `${name.padEnd(28)}${row(11, cells)}`;
+}
+
+const RUNS = 5;
