@@ -35,8 +35,10 @@ function forgets(root: string): Readonly<Record<string, string>> {
   return root === ROOT ? { KATA_FORGETS: '1' } : {};
 }
 
-/** The environment without the variables that vitest sets for its tests. */
+/** The environment without the variables that vitest sets for its tests, and without certificates, which take long to read. */
 export function outsideOfVitest(): NodeJS.ProcessEnv {
-  const { VITEST: _, VITEST_MODE: __, NODE_ENV: ___, TEST: ____, ...outer } = process.env;
-  return outer;
+  const leftOut = ['VITEST', 'VITEST_MODE', 'NODE_ENV', 'TEST', 'NODE_EXTRA_CA_CERTS'];
+  return Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !leftOut.includes(name)),
+  );
 }
