@@ -68,12 +68,12 @@ example(
   long.withAFollowerLost,
   long.withAFollowerBack,
   setbacks.withNoesFromEverybody,
-  setbacks.withManyInARow,
-  setbacks.withManyAtOnce,
   partners.withAPartnerThatAsks,
   calm.withAnyOrder,
   calm.withAnyLosses,
   calm.withAFastClock,
+  setbacks.withManyInARow,
+  setbacks.withManyAtOnce,
 );
 
 example(
@@ -143,6 +143,7 @@ example(
   also.withALateQuestion,
   partners.withALateNo,
   long.withOneLeftBehind,
+  long.withSingleYeses,
   long.withManyLives,
   long.withManyRounds,
   long.withALongQueue,

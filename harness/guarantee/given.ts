@@ -7,7 +7,7 @@ import type { Lists } from '../faults/lists.ts';
  * which small systems can run.
  */
 export type Check =
-  | { readonly kind: 'once'; readonly run: () => void }
+  | { readonly kind: 'once'; readonly scripts: readonly (() => void)[] }
   | { readonly kind: 'explored'; readonly explorations: () => readonly Exploration<never>[] }
   | {
       readonly kind: 'given';

@@ -83,20 +83,30 @@ interface Result {
 /** Looks for the shortest run that breaks a guarantee: in its script, among generated runs, or in every order. */
 export function search(guarantee: Guarantee, seed: number, options: SearchOptions): Result {
   const { id, check } = guarantee;
-  if (check.kind === 'once') return tryOnce(() => troubleIn(id, check.run));
+  if (check.kind === 'once') return tryScripts(id, check.scripts);
   const { replay } = options;
   if (check.kind === 'explored') {
     if (replay?.route !== undefined) return tryRoute(guarantee, replay.route);
     return withRoute(guarantee, tryEveryOrder(guarantee, check, options));
   }
   if (replay === undefined) return tryGenerated(guarantee, check, seed, options);
-  const result = tryOnce(() => troubleIn(id, () => check.run(replay.values), replay.runSeed));
+  const again = () => troubleIn(id, () => check.run(replay.values), replay.runSeed);
+  const result = { trouble: lookCloser(again(), again), again };
   if (result.trouble === undefined || result.trouble.how === 'to do') return result;
   return { ...result, schedule: scheduleOf(check, result.trouble, replay), failing: replay };
 }
 
-function tryOnce(again: () => Trouble | undefined): Result {
-  return { trouble: lookCloser(again(), again), again };
+/** Only the script that fails is played again. */
+function tryScripts(id: string, scripts: readonly (() => unknown)[]): Result {
+  let last: () => unknown = () => {};
+  const play = (script: () => unknown) => {
+    worlds.made = 0;
+    return (last = script)();
+  };
+  // The first promise that one returns is refused, because nobody waits for it.
+  const trouble = troubleIn(id, () => scripts.map(play).find(Boolean));
+  const again = () => troubleIn(id, last);
+  return { trouble: lookCloser(trouble, again), again };
 }
 
 /** Repeats a run that broke the guarantee, and records how each step changes its process. */

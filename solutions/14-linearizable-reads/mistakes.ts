@@ -477,6 +477,22 @@ export default mistakes({
     breaks: 'late-answers',
     lesson: 'An answer can be any number of rounds late.',
   },
+  'uses four sets of yeses in turn, and only empties one that has a majority': {
+    needs: 'five servers, and a single yes four reads earlier',
+    edit: [
+      [fields, `${fields}\n  private sets: Set<ProcessId>[] = [];`],
+      [forgets, `${forgets}    this.sets = [];\n`],
+      [
+        '    this.reads.push({ client, id, round, index, confirmedBy: new Set([this.id]) });',
+        `    const old = this.sets[round % 4];
+    const confirmedBy = new Set(old && 2 * old.size <= this.everyone.length ? old : [this.id]);
+    this.sets[round % 4] = confirmedBy;
+    this.reads.push({ client, id, round, index, confirmedBy });`,
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson: 'A round that never got its majority leaves yeses behind. Each read begins with none.',
+  },
   'files the yeses under term and round in one text': {
     needs: 'more than ten reads, and more than ten terms without a restart',
     edit: [

@@ -285,6 +285,32 @@ export function withOneLeftBehind(): void {
   judge(network);
 }
 
+/** Of five, one says yes to a read. Some reads or a term later, only another one does. The two don't add up. */
+export function withSingleYeses(): void {
+  for (const between of ['silence', 'majorities', 'an election']) {
+    for (let gap = 0; gap < (between === 'an election' ? 3 : 9); gap++) {
+      const network = withOneWrite(FIVE, [...clients, 'kiosk'], { kiosk: Silent });
+      const followers = FIVE.slice(1);
+      let id = 0;
+      const read = (answering: readonly ProcessId[]) => {
+        network.open([['kiosk', ++id]], 's1');
+        network.ask('s1', answering);
+        network.hear('s1', answering);
+        for (const follower of followers) network.lose('s1', follower);
+      };
+      read(['s2']);
+      if (between === 'an election') {
+        network.elect('s2', ['s1', 's3']);
+        network.elect('s1', followers);
+        network.replicate('s1', followers);
+      }
+      for (let n = 0; n < gap; n++) read(between === 'majorities' ? ['s4', 's5'] : []);
+      read(['s3']);
+      judge(network);
+    }
+  }
+}
+
 /** Neither load nor a lost term lets a read do without its own answers. */
 export function withNoShortcuts(): void {
   judge(withSteadyLoad());
