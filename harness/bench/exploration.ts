@@ -11,8 +11,6 @@ export const exploration: Bench = (print, effort) => {
   print(line('', ['states', 'steps', 'handlers', 'ms', 'ns/step', 'bytes']));
   const [clients, managers] = effort === 'full' ? [3, 7] : [1, 2];
   const full = { keepsIgnored: true };
-  // Warm up first, as for every other line.
-  measure('', () => explore(paxos(3, Math.min(clients, 2))));
   print(measure(`Paxos, ${clients} clients`, () => explore(paxos(3, clients))));
   print(measure('with all messages', () => explore(paxos(3, clients), full)));
   print(measure(`2PC, ${managers} managers`, () => explore(twoPhaseCommit(managers))));
@@ -23,9 +21,8 @@ export const exploration: Bench = (print, effort) => {
 
 function measure(name: string, run: () => Covered): string {
   let covered: Covered | undefined;
-  const ns = cpuNs(() => {
-    covered = run();
-  });
+  const times = Array.from({ length: ROUNDS }, () => cpuNs(() => void (covered = run())));
+  const ns = times.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] as number;
   const { states, generated, handlersRun, bytes } = covered as Covered;
   const costs = [ns / 1e6, ns / generated, bytes / states].map(Math.round);
   return line(name, [states, generated, handlersRun, ...costs]);
@@ -35,7 +32,8 @@ function line(name: string, cells: readonly (string | number)[]): string {
   return `${name.padEnd(20)} ${row(9, cells)}`;
 }
 
-const TITLE = 'Exploring every interleaving: 3 servers (CPU time)';
+const ROUNDS = 7;
+const TITLE = `Exploring every interleaving: 3 servers (CPU time, median of ${ROUNDS})`;
 const NOTES = [
   'all messages: ignored ones too, as in the numbers that others publish.',
   'handlers:     handlers that were run; everything else was remembered.',

@@ -16,6 +16,7 @@ export const linearizability: Bench = (print, effort) => {
     caseOf({ operations, keys: 1 }),
     caseOf({ operations, keys: 1, stale: true }),
     caseOf({ operations: operations / 10, keys: 10 }),
+    caseOf({ operations: operations / 10, keys: 1 }),
   ];
   // In turns, so that a busy machine slows down all of them.
   for (let round = 0; round < rounds; round++) cases.forEach(measure);

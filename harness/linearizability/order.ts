@@ -25,8 +25,10 @@ export class Order {
     this.returns = history.map(({ respondedAt }) => respondedAt ?? Infinity);
     this.readOnly = history.map((operation) => isReadOnly(operation, model));
     this.end = history.length;
-    this.next = [...history.map((_, i) => i + 1), 0];
-    this.#previous = [this.end, ...history.map((_, i) => i)];
+    this.next = history.map((_, i) => i + 1);
+    this.#previous = history.map((_, i) => (i === 0 ? this.end : i - 1));
+    this.next.push(0);
+    this.#previous.push(Math.max(0, this.end - 1));
     this.#history = history;
     this.#model = model;
     this.#states = [model.initial];
@@ -38,7 +40,11 @@ export class Order {
 
   /** If two orders of the same length have the same key, they can continue in the same ways. */
   keyWith(open: readonly number[]): string {
-    return `${open.join()} ${show(this.#states.at(-1))}`;
+    const state = this.#states[this.#order.length];
+    // Digits would take several times as long as two characters for each number.
+    const codes = [open.length];
+    for (const one of open) codes.push(one >>> 16, one & 0xffff);
+    return String.fromCharCode(...codes) + show(state);
   }
 
   /** Adds an operation at the end; false if it can't be there. */

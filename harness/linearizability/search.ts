@@ -24,7 +24,7 @@ export function search(history: readonly Operation[], model: Model, patience: nu
 
   for (let idle = 0; idle < patience; idle++) {
     // An operation can come next if it was invoked before any other that's left had responded.
-    const completed: number[] = [];
+    const open: number[] = [];
     const pending: number[] = [];
     let first = NONE;
     let deadline = Infinity;
@@ -33,21 +33,24 @@ export function search(history: readonly Operation[], model: Model, patience: nu
       // An operation that changes nothing can always come as soon as it fits. So we don't try anything else.
       if (readOnly[one] && order.add(one)) continue;
       const returnsAt = returns[one] as number;
-      (returnsAt === Infinity ? pending : completed).push(one);
+      (returnsAt === Infinity ? pending : open).push(one);
       if (returnsAt < deadline) [first, deadline] = [one, returnsAt];
     }
     if (first === NONE) return { verdict: 'yes' };
     if (deadline > furthest) [blocked, furthest, idle] = [first, deadline, 0];
 
-    const open = completed.concat(pending);
+    for (const one of pending) open.push(one);
     const known = deadEnds.get(order.length);
-    if (tried !== NONE || !known?.has(order.keyWith(open))) {
-      const from = open.indexOf(tried) + 1;
-      if (open.some((one, i) => i >= from && order.add(one))) {
+    const key = tried === NONE && known !== undefined ? order.keyWith(open) : undefined;
+    if (key === undefined || !known?.has(key)) {
+      let nth = open.indexOf(tried) + 1;
+      while (nth < open.length && !order.add(open[nth] as number)) nth++;
+      if (nth < open.length) {
         tried = NONE;
         continue;
       }
-      deadEnds.set(order.length, (known ?? new Set()).add(order.keyWith(open)));
+      if (known === undefined) deadEnds.set(order.length, new Set([order.keyWith(open)]));
+      else known.add(key ?? order.keyWith(open));
     }
     do {
       if (order.length === 0) return { verdict: 'no', blocked: history[blocked] as Operation };
