@@ -68,6 +68,8 @@ example(
   long.withAFollowerLost,
   long.withAFollowerBack,
   setbacks.withNoesFromEverybody,
+  setbacks.withOddValues,
+  setbacks.withLongOutages,
   partners.withAPartnerThatAsks,
   calm.withAnyOrder,
   calm.withAnyLosses,

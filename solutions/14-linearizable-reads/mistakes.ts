@@ -301,6 +301,39 @@ export default mistakes({
     breaks: 'gets-a-value',
     lesson: "That only works if rounds never come back. A partner's may begin again in each term.",
   },
+  'remembers its replies, and takes null for none yet': {
+    needs: 'a read before the first write, whose value gets lost',
+    edit: [
+      [fields, `${fields}\n  private replies = new Map<string, string | null>();`],
+      [newRound, `    if (this.replies.get(\`\${client} \${id}\`) === null) return;\n${newRound}`],
+      [
+        answers,
+        `{\n      this.replies.set(\`\${read.client} \${read.id}\`, this.value);\n      ${answers}\n    }`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'Before the first write, null is the value. Use `has` to see whether a map knows a key.',
+  },
+  'asks again after longer and longer pauses': {
+    needs: 'a leader that reaches nobody for seconds',
+    edit: [
+      [fields, `${fields}\n  private quietUntil = 0;\n  private silentSince = Infinity;`],
+      [forgets, `${forgets}    [this.quietUntil, this.silentSince] = [0, Infinity];\n`],
+      [
+        asks,
+        `    if (this.now() < this.quietUntil) return;
+    this.silentSince = Math.min(this.silentSince, this.now());
+    const silentMs = this.now() - this.silentSince;
+    if (silentMs > 1000) this.quietUntil = this.now() + silentMs;
+${asks}`,
+      ],
+      [ignores, `${ignores}\n    [this.quietUntil, this.silentSince] = [0, Infinity];`],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      "Backing off needs a limit. Otherwise the leader doesn't notice when the network is back.",
+  },
   'forgets the reads of a client whose numbers are far behind': {
     needs: 'a client whose numbers leap',
     edit: [

@@ -1,7 +1,9 @@
+import type { ProcessId } from '#harness';
 import { Insistent } from './client.ts';
+import type { AnyMessage } from './messages.ts';
 import { ANSWER_MS, Network } from './network.ts';
 import { judgeValues, THREE } from './scripts.ts';
-import { Scripted } from './server.ts';
+import { Scripted, TIMERS } from './server.ts';
 
 // Runs at the edge of the brief's deadline. Nothing is lost and s1 leads, so each read has to get its value in time.
 
@@ -12,42 +14,69 @@ const DELAYS = [
   { replyMs: 100, applyMs: 96 },
   { replyMs: 2, applyMs: 194 },
 ];
-/** From one read and write to the next. At first there's only one. */
-const GAPS_MS = [Infinity, 130, 45, 10];
+/** How often a write comes, and how many reads with it. At first there's only one of each. */
+const LOADS = [
+  { gapMs: Infinity, reads: 1 },
+  { gapMs: 130, reads: 1 },
+  { gapMs: 45, reads: 2 },
+  { gapMs: 10, reads: 1 },
+];
+/** Hundreds of questions are on their way at any time. */
+const RUSH = { gapMs: 5, reads: 15 };
 const STEP_MS = 5;
 /** For the way to the leader and back. */
 const TRAVEL_MS = 2;
 
+type Delays = (typeof DELAYS)[number];
+
 export function withLongDelays(): void {
-  for (const gapMs of GAPS_MS) for (const delays of DELAYS) play(gapMs, delays);
+  for (const load of LOADS) for (const delays of DELAYS) play(load, delays, 2 * ANSWER_MS);
+  play(RUSH, DELAYS[0] as Delays, ANSWER_MS + 4 * STEP_MS);
 }
 
-function play(gapMs: number, { replyMs, applyMs }: (typeof DELAYS)[number]): void {
-  class Slow extends Scripted {
-    protected override raftApplyMs(): number {
-      return applyMs;
-    }
-  }
-  const network = new Network(THREE, ['alice', 'kiosk'], 1, { s1: Slow, kiosk: Insistent });
+function play({ gapMs, reads }: typeof RUSH, { replyMs, applyMs }: Delays, forMs: number): void {
+  const cast = { s1: applyingAfter(applyMs), kiosk: Insistent };
+  const network = new Network(THREE, ['alice', 'kiosk'], 1, cast);
   const { world } = network;
   network.elect('s1', FOLLOWERS);
   network.replicate('s1', FOLLOWERS);
   world.runFor(applyMs).release();
   for (const id of FOLLOWERS) world.slow(id, 's1', replyMs - TRAVEL_MS);
   const began: number[] = [];
-  for (let ms = 0, oldest = 0; ms < 2 * ANSWER_MS; ms += STEP_MS) {
+  for (let ms = 0, judged = 0; ms < forMs; ms += STEP_MS) {
     if (ms % gapMs === 0) {
-      const id = began.push(ms);
-      world.call('alice', 'goes on', (it) => 'writes' in it && it.writes(`v${id}`, 's1'));
-      world.call('kiosk', 'turns to s1', (it) => it instanceof Insistent && it.asks(id, 's1'));
+      if (gapMs > STEP_MS)
+        world.call('alice', 'goes on', (it) => 'writes' in it && it.writes(`v${ms}`, 's1'));
+      world.call('kiosk', 'turns to s1', (it) => {
+        for (let n = 0; n < reads && it instanceof Insistent; n++) it.asks(began.push(ms), 's1');
+      });
     }
     world.runFor(STEP_MS);
-    if (ms - (began[oldest] ?? Infinity) < ANSWER_MS + TRAVEL_MS) continue;
-    const id = ++oldest;
-    if (network.hasValue('kiosk', id)) continue;
-    const load = gapMs === Infinity ? '' : ` A read and a write came every ${gapMs} ms.`;
-    const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}`;
-    network.neverAnswered('kiosk', 's1', FOLLOWERS, more, { id });
+    while (ms - (began[judged] ?? Infinity) >= ANSWER_MS + TRAVEL_MS) {
+      const id = ++judged;
+      if (network.hasValue('kiosk', id)) continue;
+      const load = gapMs === Infinity ? '' : ` New reads came every ${gapMs} ms.`;
+      const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}`;
+      network.neverAnswered('kiosk', 's1', FOLLOWERS, more, { id });
+    }
   }
   judgeValues(network);
 }
+
+/** A leader that applies each entry this long after it's committed. Under load, it never catches up. */
+function applyingAfter(applyMs: number): typeof Scripted {
+  return class extends Scripted {
+    override receive(message: AnyMessage, from: ProcessId): void {
+      const before = this.commitIndex;
+      super.receive(message, from);
+      if (this.commitIndex > before) this.setTimer(`${APPLY}${this.commitIndex}`, applyMs);
+    }
+
+    override timeout(timer: string): void {
+      if (!timer.startsWith(APPLY)) super.timeout(timer);
+      else this.raftApply(Math.max(this.lastApplied, Number(timer.slice(APPLY.length))));
+    }
+  };
+}
+
+const APPLY = `${TIMERS.apply} up to `;

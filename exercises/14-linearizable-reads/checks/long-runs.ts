@@ -2,7 +2,7 @@ import { flow, LARGE, type ProcessId, PUNCTUATION } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
 import { Kiosk, Silent } from './client.ts';
 import { clients } from './figures.ts';
-import { ANSWER_MS, COLLECT_MS, Network, TICK_MS } from './network.ts';
+import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
   CROWD,
   FIVE,
@@ -229,13 +229,13 @@ export function withInterruptedReads(): Network {
 
 /** The questions for a read get lost, or its value does. The client asks again, with the same number. */
 export function withASecondTry(withinMs: number): void {
-  for (const lost of LOSSES) judgeValues(afterLosses(lost, 0, withinMs).network);
+  for (const lost of LOSSES) judgeValues(afterLosses(lost, 0, { withinMs }).network);
 }
 
 const LOSSES = [['s2', 's3'], ['bob']];
 
-/** Nothing from s1 reaches the `lost`, while bob reads and asks again so many times. Then he has to get his value. */
-function afterLosses(lost: readonly ProcessId[], repeats: number, withinMs: number) {
+/** Nothing from s1 reaches the `lost`, while bob reads and asks again so many times. Then he's served. */
+function afterLosses(lost: readonly ProcessId[], repeats: number, serving: Serving) {
   const network = withOneWrite(THREE);
   const { world } = network;
   const since = world.trace.length;
@@ -248,7 +248,7 @@ function afterLosses(lost: readonly ProcessId[], repeats: number, withinMs: numb
     if (n < repeats) world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
   }
   world.heal(links, "s1's messages get lost");
-  network.serve('bob', 's1', ['s2', 's3'], { withinMs, asksAgain: true });
+  network.serve('bob', 's1', ['s2', 's3'], { ...serving, asksAgain: true });
   return { network, since };
 }
 
@@ -501,9 +501,8 @@ export function withManyReads(): void {
   const many = afterManyReads(LARGE.many);
   many.network.mustNotHaveWritten(many.since);
   for (const lost of LOSSES) {
-    const { network, since } = afterLosses(lost, LARGE.setbacks, 2 * ANSWER_MS);
+    const { network, since } = afterLosses(lost, LARGE.setbacks, { mayFail: true });
     network.mustNotHaveWritten(since);
-    judgeValues(network);
   }
 }
 

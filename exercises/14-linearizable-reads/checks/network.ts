@@ -20,7 +20,7 @@ export type World = Simulation<Server | Client>;
 /** The processes that aren't a `Scripted` server or a `Patient` client. */
 export type Cast = Readonly<Record<ProcessId, new () => Server | Client>>;
 
-interface Serving {
+export interface Serving {
   readonly withinMs?: number;
   readonly asksAgain?: boolean;
   /** Which read of a kiosk. Other clients have only one. */
@@ -217,10 +217,9 @@ export class Network {
     // The checker can't try all orders of a crowd's reads.
     if (trace.processes.length > MOST_PROCESSES) checkCauses(trace, this.ids, { onlyValues: true });
     else checkReads(trace);
+    const isFirst = id === undefined && after === 0;
     const since =
-      (id === undefined
-        ? lastOf(trace, client)?.index
-        : this.#placeOf('Read', client, id, after)) ?? 0;
+      (isFirst ? lastOf(trace, client)?.index : this.#placeOf('Read', client, id, after)) ?? 0;
     const why = whyNoValue(trace, since, client, leader, followers);
     const read = id === undefined ? 'read' : `read ${id}`;
     const majority = `${followers.length + 1} of ${this.ids.length} servers can talk`;
@@ -228,13 +227,13 @@ export class Network {
     neverServed(this.world, client, leader, `${sentence} ${why} ${more}`.trim(), since);
   }
 
-  /** Where in the trace a kiosk's read, or its value, was first sent. */
-  #placeOf(type: 'Read' | 'Value', kiosk: ProcessId, id: number, after = 0): number | undefined {
+  /** Where in the trace a client's read, or its value, was first sent. Without a number, it's any read. */
+  #placeOf(type: 'Read' | 'Value', kiosk: ProcessId, id?: number, after = 0): number | undefined {
     return this.world.trace.events.find((event) => {
       if (event.index < after) return false;
       if (event.kind !== 'send' || (event.to !== kiosk && event.from !== kiosk)) return false;
       const message = event.message as AnyMessage;
-      return message.type === type && message.id === id;
+      return message.type === type && message.id === (id ?? message.id);
     })?.index;
   }
 

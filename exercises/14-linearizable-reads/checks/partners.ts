@@ -14,13 +14,14 @@ export function withAPartnerThatAsks(): void {
   if (!keepsToTheTable('ConfirmReply')) return;
   const network = withOneWrite(THREE, clients, { s1: Asks });
   const { trace } = network.world;
-  for (const round of [7, 3, 7, 0, -1, 0.5, LARGE.clockMs]) {
+  for (const round of [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs]) {
     const { question, replies } = askS2(network, round);
     if (replies.some(({ reply }) => reply.yes && reply.round === round)) continue;
     const [first] = replies;
     const said = first && `said ${first.reply.yes ? 'yes' : 'no'} to round ${first.reply.round}`;
     const sentence = `s1 leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
-    const why = 'A partner may choose any rounds, and needs a yes with the round of each question.';
+    const why =
+      'A partner may choose any rounds and repeat them, and needs a yes with the round of each question.';
     violated(`${sentence} ${why}`, trace, question, first?.event);
   }
   network.elect('s3', ['s2']);

@@ -225,13 +225,7 @@ export class Server extends Reads {
     const isIdle = this.lastApplied === this.commitIndex;
     this.commitIndex = index;
     if (this.state === 'leader') this.note(`commits entry ${index}`, { commits: index });
-    const applyMs = this.raftApplyMs();
-    if (isIdle && applyMs !== undefined) this.setTimer(TIMERS.apply, applyMs);
-  }
-
-  /** Undefined if a script says when. */
-  protected raftApplyMs(): number | undefined {
-    return APPLY_MS;
+    if (isIdle) this.setTimer(TIMERS.apply, APPLY_MS);
   }
 
   raftApply(upTo = this.commitIndex): void {
@@ -268,11 +262,7 @@ function entriesIn(lines: string): readonly Logged[] {
 /** A server whose log does nothing by itself: a script says when it campaigns, sends heartbeats and applies. */
 export class Scripted extends Server {
   protected override setTimer(timer: string, ms: number): void {
-    if (timer !== TIMERS.election && timer !== TIMERS.heartbeat) super.setTimer(timer, ms);
-  }
-
-  protected override raftApplyMs(): number | undefined {
-    return undefined;
+    if (!Object.values<string>(TIMERS).includes(timer)) super.setTimer(timer, ms);
   }
 }
 

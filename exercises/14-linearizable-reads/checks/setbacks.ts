@@ -1,7 +1,7 @@
 import { LARGE } from '#harness';
-import { Silent } from './client.ts';
+import { SILENCE_MS, Silent } from './client.ts';
 import { clients } from './figures.ts';
-import { ANSWER_MS, COLLECT_MS, type Network } from './network.ts';
+import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
 import { FIVE, judgeValues, serve, THREE, withOneWrite, write } from './scripts.ts';
 
 // Something goes wrong, again and again. Whatever a leader counts or adapts meanwhile, it serves the next read in time.
@@ -28,6 +28,40 @@ const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
     network.apply('s1');
   },
 };
+
+/** Each happens once, to a value that may look like none. */
+export function withOddValues(): void {
+  for (const value of [null, '', '0']) {
+    for (const [name, setback] of Object.entries(SETBACKS)) {
+      const network = new Network(THREE, clients);
+      network.elect('s1', FOLLOWERS);
+      if (value === null) network.replicate('s1', FOLLOWERS);
+      else write(network, 's1', value, FOLLOWERS);
+      setback(network);
+      network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more: `Before, the ${name}.` });
+      judgeValues(network);
+    }
+  }
+}
+
+/** A client keeps asking a leader that reaches nobody. Once that's over, it gets its value within a second. */
+export function withLongOutages(): void {
+  for (const seconds of [3, 7, 30]) {
+    const network = withOneWrite(THREE);
+    const { world } = network;
+    world.cut(OUT, "s1's messages get lost");
+    network.read('bob', 's1');
+    for (let ms = 0; ms < seconds * 1_000; ms += SILENCE_MS)
+      world.runFor(SILENCE_MS).call('bob', 'asks again', (it) => it.timeout('refused'));
+    world.heal(OUT, "s1's messages get lost");
+    network.catchUp('s1', FOLLOWERS);
+    const more = `Before, s1 reached no follower for ${seconds} seconds.`;
+    network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more });
+    network.read('carol', 's1');
+    network.serve('carol', 's1', FOLLOWERS, { more });
+    judgeValues(network);
+  }
+}
 
 /** One after the other, with a success in between. */
 export function withManyInARow(): void {

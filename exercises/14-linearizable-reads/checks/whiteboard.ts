@@ -32,7 +32,7 @@ export const stillTheLeader: Whiteboard<AnyMessage> = {
     AppendEntriesReply: ({ term, success, matchIndex }) =>
       `term ${term}: ${success ? 'same up to' : 'go back to'} ${matchIndex}`,
   },
-  timeouts: (timer) => TIMEOUTS[timer],
+  timeouts: (timer) => TIMEOUTS[timer.startsWith(TIMERS.apply) ? TIMERS.apply : timer],
   stands(seen) {
     const role = raftRole(seen);
     const { lastApplied, value } = seen.fields;
