@@ -9,7 +9,7 @@ import * as partners from './checks/partners.ts';
 import { anyRun, covers, inTheEnd } from './checks/runs.ts';
 import * as setbacks from './checks/setbacks.ts';
 import * as also from './checks/variations.ts';
-import { withAnyLeaders } from './checks/walks.ts';
+import { withAnyLeaders, withAnyLog } from './checks/walks.ts';
 import { stillTheLeader } from './checks/whiteboard.ts';
 
 drawnAs(stillTheLeader);
@@ -31,6 +31,7 @@ example(
     s2 commits                ·                   stores`),
   also.withTheOldLeaderAgain,
   long.withManyTerms,
+  withAnyLog,
 );
 
 example(
@@ -59,10 +60,10 @@ example(
   long.withOpenReads,
   long.withAConfirmedReadOpen,
   long.withManyPairs,
-  withLongDelays,
   long.withTwoLeftBehind,
   long.withSteadyLoad,
   long.withSteadyLag,
+  withLongDelays,
   long.withInterruptedReads,
   long.withAShorterLog,
   long.withAFollowerLost,

@@ -56,6 +56,16 @@ export default mistakes({
     breaks: 'empty-entry',
     lesson: 'Those entries are from earlier terms. Each leader needs one of its own.',
   },
+  'makes do with an empty entry that it has inherited': {
+    needs: 'a log in which only an old empty entry is not committed',
+    edit: [
+      '    this.addEmptyEntry();',
+      '    const open = this.log.slice(this.commitIndex);\n    if (this.commitIndex < 2 || open.length !== 1 || open[0]?.value !== null) this.addEmptyEntry();',
+    ],
+    breaks: 'empty-entry',
+    lesson:
+      "That entry is from an earlier term, so this leader can't commit it by counting copies.",
+  },
 
   // ── Getting a value ──────────────────────────────────────────────────────────────────────────
   'waits for all servers': {
@@ -270,7 +280,7 @@ export default mistakes({
   'collects reads for longer after each loss': {
     needs: 'dozens of reads whose questions get lost',
     edit: collects(
-      'if (this.reads.some((read) => read.client === client && read.id === id && read.round < round && read.confirmedBy.size === 1)) this.waitMs += 5;',
+      'if (this.reads.filter((read) => read.client === client && read.id === id).length === 2) this.waitMs += 5;',
     ),
     breaks: 'gets-a-value',
     lesson:
@@ -333,6 +343,19 @@ ${asks}`,
     breaks: 'gets-a-value',
     lesson:
       "Backing off needs a limit. Otherwise the leader doesn't notice when the network is back.",
+  },
+  'gives up on slow answers once it is used to quick ones': {
+    needs: 'a hundred quick reads, and then slow answers',
+    edit: [
+      [fields, `${fields}\n  private askedAt = new Map<number, number>();\n  private quick = 0;`],
+      [newRound, `${newRound}    this.askedAt.set(this.round, this.now());\n`],
+      [
+        ignores,
+        `${ignores}\n    if (this.now() - (this.askedAt.get(round) ?? 0) < 150) this.quick += 1;\n    else if (this.quick > 250) return;`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'A network can get slower at any time. A late yes is as good as a quick one.',
   },
   'forgets the reads of a client whose numbers are far behind': {
     needs: 'a client whose numbers leap',

@@ -2,7 +2,7 @@ import type { ProcessId } from '#harness';
 import { Insistent } from './client.ts';
 import type { AnyMessage } from './messages.ts';
 import { ANSWER_MS, Network } from './network.ts';
-import { judgeValues, THREE } from './scripts.ts';
+import { judgeValues, serve, THREE } from './scripts.ts';
 import { Scripted, TIMERS } from './server.ts';
 
 // Runs at the edge of the brief's deadline. Nothing is lost and s1 leads, so each read has to get its value in time.
@@ -23,6 +23,8 @@ const LOADS = [
 ];
 /** Hundreds of questions are on their way at any time. */
 const RUSH = { gapMs: 5, reads: 15 };
+/** Whatever the leader has learned from quick answers no longer holds. */
+const AFTER_GOOD_TIMES = { gapMs: 130, reads: 1, quickReads: 150 };
 const STEP_MS = 5;
 /** For the way to the leader and back. */
 const TRAVEL_MS = 2;
@@ -31,15 +33,28 @@ type Delays = (typeof DELAYS)[number];
 
 export function withLongDelays(): void {
   for (const load of LOADS) for (const delays of DELAYS) play(load, delays, 2 * ANSWER_MS);
+  for (const delays of DELAYS) play(AFTER_GOOD_TIMES, delays, 2 * ANSWER_MS);
   play(RUSH, DELAYS[0] as Delays, ANSWER_MS + 4 * STEP_MS);
 }
 
-function play({ gapMs, reads }: typeof RUSH, { replyMs, applyMs }: Delays, forMs: number): void {
+interface Load {
+  readonly gapMs: number;
+  readonly reads: number;
+  /** Before anything is slow. */
+  readonly quickReads?: number;
+}
+
+function play(
+  { gapMs, reads, quickReads = 0 }: Load,
+  { replyMs, applyMs }: Delays,
+  forMs: number,
+): void {
   const cast = { s1: applyingAfter(applyMs), kiosk: Insistent };
-  const network = new Network(THREE, ['alice', 'kiosk'], 1, cast);
+  const network = new Network(THREE, ['alice', 'bob', 'kiosk'], 1, cast);
   const { world } = network;
   network.elect('s1', FOLLOWERS);
   network.replicate('s1', FOLLOWERS);
+  for (let n = 0; n < quickReads; n++) serve(network, 'bob', FOLLOWERS);
   world.runFor(applyMs).release();
   for (const id of FOLLOWERS) world.slow(id, 's1', replyMs - TRAVEL_MS);
   const began: number[] = [];
@@ -56,7 +71,8 @@ function play({ gapMs, reads }: typeof RUSH, { replyMs, applyMs }: Delays, forMs
       const id = ++judged;
       if (network.hasValue('kiosk', id)) continue;
       const load = gapMs === Infinity ? '' : ` New reads came every ${gapMs} ms.`;
-      const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}`;
+      const past = quickReads === 0 ? '' : ` Before, ${quickReads} reads were quick.`;
+      const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}${past}`;
       network.neverAnswered('kiosk', 's1', FOLLOWERS, more, { id });
     }
   }

@@ -151,9 +151,9 @@ export function withAFollowerLost(): void {
   }
 }
 
-/** A follower has missed many questions. Then it's the only one that's left. */
+/** A follower has missed many questions, for minutes. Then it's the only one that's left. */
 export function withAFollowerBack(): void {
-  const { network } = afterManyReads(LARGE.many / 4);
+  const { network } = afterManyReads(LARGE.many / 4, ANSWER_MS);
   network.world.crash('s2');
   serve(network, 'bob', ['s3']);
   judgeValues(network);
@@ -506,11 +506,12 @@ export function withManyReads(): void {
   }
 }
 
-function afterManyReads(count: number) {
+function afterManyReads(count: number, gapMs = 0) {
   const network = withOneWrite(THREE);
   const since = network.world.trace.length;
   for (let n = 0; n < count; n++) {
     serve(network, 'bob', ['s2']);
+    network.world.runFor(gapMs);
     network.lose('s1', 's3');
   }
   return { network, since };

@@ -1,10 +1,12 @@
-import { type Draw, type ProcessId, shuffled, walksOfMoves } from '#harness';
+import { type Draw, flow, type ProcessId, shuffled, walksOfMoves } from '#harness';
 import { checkCauses } from './causes.ts';
 import { clients } from './figures.ts';
 import { checkReads, notes } from './laws.ts';
+import { isAppend } from './messages.ts';
 import { Network } from './network.ts';
+import { FIVE, THREE } from './scripts.ts';
 
-// Random walks in which leaders are replaced without hearing of it, and answers are late.
+// Random walks in which leaders are replaced.
 
 const MIX = [
   'a leader is replaced',
@@ -18,12 +20,13 @@ const MIX = [
   'a server restarts',
 ] as const;
 
+/** They don't hear of it, and answers are late. */
 export function withAnyLeaders(): void {
   walksOfMoves({ count: 18, length: 24, mix: [...MIX], begin: movesIn });
 }
 
 function movesIn(first: Draw) {
-  const ids = ['s1', 's2', 's3', 's4', 's5'].slice(0, first.pick([3, 3, 4, 5]));
+  const ids = FIVE.slice(0, first.pick([3, 3, 4, 5]));
   const network = new Network(ids, clients);
   const { world } = network;
   const leaders = () => notes(world.trace, 'leads').map(({ process }) => process);
@@ -100,4 +103,48 @@ function movesIn(first: Draw) {
     };
   }
   return moves;
+}
+
+const LOG_MIX = [
+  'a write is taken',
+  'entries arrive, but no answers',
+  'all is committed and known',
+  'a server restarts',
+  'a server is elected',
+  'a server is elected, and has to commit',
+] as const;
+
+/** A new leader finds its log in any state: with entries of any kind that it knows to be committed, or doesn't. */
+export function withAnyLog(): void {
+  walksOfMoves({ count: 40, length: 10, mix: LOG_MIX, begin: logMoves });
+}
+
+function logMoves(): Record<(typeof LOG_MIX)[number], (draw: Draw) => void> {
+  const network = new Network(THREE, clients);
+  const { world } = network;
+  // Applying would call step 5, and this guarantee only needs step 1.
+  for (const id of THREE) network.lagging.add(id);
+  let leader: ProcessId | undefined;
+  const followers = () => THREE.filter((id) => id !== leader);
+  const elect = (draw: Draw) => {
+    leader = draw.pick(THREE);
+    if (!network.elect(leader, followers())) leader = undefined;
+  };
+  return {
+    'a write is taken': () => leader && network.write('alice', `v${world.nowMs}`, leader),
+    'entries arrive, but no answers': () => leader && flow(world, [leader], followers(), isAppend),
+    'all is committed and known': () => {
+      for (let n = 0; n < 2 && leader !== undefined; n++) network.replicate(leader, followers());
+    },
+    'a server restarts': (draw) => {
+      const id = draw.pick(THREE);
+      world.crash(id).restart(id);
+      if (id === leader) leader = undefined;
+    },
+    'a server is elected': elect,
+    'a server is elected, and has to commit': (draw) => {
+      elect(draw);
+      if (leader !== undefined) network.mustCommit(leader, followers());
+    },
+  };
 }
