@@ -42,11 +42,11 @@ export default alsoRight(
     ],
   },
   {
-    'collects reads for 80 ms, and asks once for all of them': [
+    'collects reads for 80 ms or up to 32, and asks once for all of them': [
       [`${newRound}    const { round } = this;`, '    const round = this.round + 1;'],
       [
         asks,
-        `    if (!this.isCollecting) this.setTimer('heartbeat', 80);\n    this.isCollecting = true;\n`,
+        `    if (!this.isCollecting) this.setTimer('heartbeat', 80);\n    this.isCollecting = true;\n    if (this.reads.length % 32 === 0) this.timeout();\n`,
       ],
       [
         given,

@@ -647,6 +647,14 @@ ${asks}`,
     breaks: 'new-enough',
     lesson: 'Each term begins with writes of others that may be done.',
   },
+  'does not wait if the last write has the value that it holds': {
+    edit: [
+      isApplied,
+      ' && (this.lastApplied >= read.index || this.log.slice(0, read.index).findLast(({ value }) => value !== null)?.value === this.value)',
+    ],
+    breaks: 'new-enough',
+    lesson: "That write may never be committed. The one before it is, and isn't applied yet.",
+  },
   'waits for at most 64 more entries': {
     needs: 'a long backlog that is applied in steps',
     edit: [index, 'Math.max(Math.min(this.commitIndex, this.lastApplied + 64), this.firstIndex)'],
@@ -720,7 +728,7 @@ ${asks}`,
         `${ignores}\n    this.waitMs = Math.max(0, this.now() - (this.sentAt.get(round) ?? Infinity)) / 10;`,
       ],
     ],
-    breaks: 'any-leaders',
+    breaks: 'gets-a-value',
     lesson: 'One late answer then delays the reads of a calm network. Collect for 100 ms at most.',
   },
   'answers anyway when no majority replies': {

@@ -15,6 +15,7 @@ const EPISODES = [
   'answers are very late',
   'old answers come again',
   'old questions come again',
+  'an old read is repeated',
   'the leader is replaced',
   'the leader is replaced, and comes back',
   'a follower restarts',
@@ -39,7 +40,7 @@ class Career {
   /** Then it doesn't matter what the clients get. */
   readonly #isAboutDisks: boolean;
   #leader: ProcessId = 's1';
-  #reads = 0;
+  readonly #reads: (readonly [kiosk: ProcessId, id: number])[] = [];
   #writes = 0;
 
   constructor(first: Draw, isAboutDisks: boolean) {
@@ -74,6 +75,15 @@ class Career {
       this.#hearThePast(draw, this.#leader);
     },
     'old questions come again': (draw) => this.#askThePast(draw),
+    'an old read is repeated': (draw) => {
+      if (this.#reads.length === 0) return;
+      const [kiosk, id] = draw.pick(this.#reads);
+      const serving = { id, asksAgain: true, mayFail: this.#isAboutDisks };
+      this.#network.apply(this.#leader);
+      this.#network.open([[kiosk, id]], this.#leader);
+      this.#network.serve(kiosk, this.#leader, this.#followers, serving);
+      this.#judge();
+    },
     'the leader is replaced': (draw) => this.#replace(draw),
     'the leader is replaced, and comes back': (draw) => {
       const old = this.#leader;
@@ -124,8 +134,8 @@ class Career {
   }
 
   #open(draw: Draw, count: number, at: ProcessId): void {
-    const reads = Array.from({ length: count }, () => [draw.pick(KIOSKS), ++this.#reads] as const);
-    this.#network.open(reads, at);
+    for (let n = 0; n < count; n++) this.#reads.push([draw.pick(KIOSKS), this.#reads.length + 1]);
+    this.#network.open(this.#reads.slice(-count), at);
   }
 
   #hearThePast(draw: Draw, id: ProcessId): void {

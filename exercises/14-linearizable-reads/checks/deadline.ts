@@ -89,7 +89,8 @@ function applyingAfter(applyMs: number): typeof Scripted {
     }
 
     override timeout(timer: string): void {
-      if (!timer.startsWith(APPLY)) super.timeout(timer);
+      // An attempt may call its own `timeout` without a name.
+      if (!String(timer).startsWith(APPLY)) super.timeout(timer);
       else this.raftApply(Math.max(this.lastApplied, Number(timer.slice(APPLY.length))));
     }
   };

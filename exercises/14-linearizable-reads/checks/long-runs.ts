@@ -191,16 +191,22 @@ export function withSteadyLag(): void {
 
 /** A server leads again without a restart, and its log is shorter than at its last election. */
 export function withAShorterLog(): void {
-  const network = withOneWrite(THREE);
-  for (let n = 0; n < 12; n++) network.write('alice', `lost${n}`, 's1');
-  network.elect('s2', ['s1', 's3']);
-  network.elect('s1', ['s3']);
-  network.read('bob', 's1');
-  network.elect('s2', ['s3']);
-  network.replicate('s2', ['s1', 's3']);
-  network.elect('s1', ['s2', 's3']);
-  serve(network, 'carol', ['s2', 's3']);
-  judgeValues(network);
+  // A read of that time is confirmed or not, and is repeated in the end.
+  for (const confirming of [[], ['s3']]) {
+    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    for (let n = 0; n < 12; n++) network.write('alice', `lost${n}`, 's1');
+    network.elect('s2', ['s1', 's3']);
+    network.elect('s1', ['s3']);
+    network.open([['kiosk', 1]], 's1');
+    network.ask('s1', confirming);
+    network.hear('s1', confirming);
+    network.elect('s2', ['s3']);
+    network.replicate('s2', ['s1', 's3']);
+    network.elect('s1', ['s2', 's3']);
+    serve(network, 'carol', ['s2', 's3']);
+    network.serve('kiosk', 's1', ['s2', 's3'], { id: 1, asksAgain: true });
+    judgeValues(network);
+  }
 }
 
 /** The leader loses its term, or restarts, at each stage of a read. Once it leads again, reads work as before. */
@@ -422,6 +428,28 @@ export function withTimersFromAnOldTerm(): void {
       network.hear('s1', ['s2', 's3']);
     }
     judgeValues(network);
+  }
+}
+
+/** A leader is elected again, with any three writes in its log: one applied, one only committed, and one not even that. */
+export function withAnyThreeWrites(): void {
+  const values = ['x', 'y', ''];
+  for (const [committed = '', taken = ''] of values.flatMap((a) => values.map((b) => [a, b]))) {
+    for (const restarts of [false, true]) {
+      const network = withOneWrite(THREE);
+      network.lagging.add('s1');
+      write(network, 's1', committed, ['s2', 's3']);
+      network.write('alice', taken, 's1');
+      if (restarts) network.world.crash('s1').restart('s1');
+      else network.elect('s2', ['s1', 's3']);
+      network.elect('s1', ['s2', 's3']);
+      network.read('bob', 's1');
+      network.ask('s1', ['s2', 's3']);
+      network.hear('s1', ['s2', 's3']);
+      network.replicate('s1', ['s2', 's3']);
+      while (network.applySome('s1', () => 1));
+      judgeValues(network);
+    }
   }
 }
 

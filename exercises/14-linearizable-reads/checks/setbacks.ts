@@ -63,6 +63,28 @@ export function withLongOutages(): void {
   }
 }
 
+/** The answers to one read take minutes, or the leader stands still for that long. The next read is calm, or isn't. */
+export function withVeryLateAnswers(): void {
+  for (const [pauses, isCalm] of [
+    [false, true],
+    [true, true],
+    [true, false],
+  ]) {
+    const network = withOneWrite(THREE);
+    network.read('bob', 's1');
+    network.ask('s1', FOLLOWERS);
+    if (pauses) network.world.pause('s1');
+    network.world.runFor(LARGE.quietMs).resume('s1');
+    network.hear('s1', FOLLOWERS);
+    network.serve('bob', 's1', FOLLOWERS, TWO_TRIES);
+    const more = `Before, the answers to a read took ${LARGE.quietMs / 1_000} seconds.`;
+    if (isCalm) network.read('bob', 's1');
+    else readWhileCut(network, OUT);
+    network.serve('bob', 's1', FOLLOWERS, { ...(!isCalm && TWO_TRIES), more });
+    judgeValues(network);
+  }
+}
+
 /** One after the other, with a success in between. */
 export function withManyInARow(): void {
   const times = 3 * LARGE.setbacks;
