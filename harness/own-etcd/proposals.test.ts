@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { Proposals } from './proposals.ts';
+import { Refused } from './refused.ts';
+
+function carryOut(change: string): unknown {
+  if (change === 'wrong') throw new Refused('unknown lease');
+  return { did: change };
+}
+
+test('a server that only learns of its entry from a snapshot still has the answers', async () => {
+  const commands: string[] = [];
+  const behind = new Proposals('s1', 1, (_, command) => commands.push(command), carryOut);
+  const ahead = new Proposals('s2', 1, () => {}, carryOut);
+  const catchUp = () => {
+    ahead.apply({ command: commands.at(-1) ?? '', index: commands.length, term: 1 });
+    behind.restore(JSON.parse(JSON.stringify(ahead.save())) as ReturnType<typeof ahead.save>);
+  };
+
+  // The first is on its way while the others gather.
+  const answers = Promise.allSettled(
+    ['first', undefined, 'wrong', 'last'].map((it) => behind.ask(it)),
+  );
+  catchUp();
+  catchUp();
+
+  expect(await answers).toMatchObject([
+    { value: { did: 'first' } },
+    { status: 'fulfilled', value: undefined },
+    { reason: { code: 5, message: 'etcdserver: requested lease not found' } },
+    { value: { did: 'last' } },
+  ]);
+});
