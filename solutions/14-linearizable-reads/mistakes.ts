@@ -549,6 +549,21 @@ ${asks}`,
     breaks: 'late-answers',
     lesson: 'A round that never got its majority leaves yeses behind. Each read begins with none.',
   },
+  'refuses a read after three seconds, and gives its yeses to the next': {
+    needs: 'five servers, and a single yes seconds earlier',
+    edit: [
+      ['  readonly index: number;', '  readonly index: number;\n  readonly at: number;'],
+      [
+        '    this.reads.push({ client, id, round, index, confirmedBy: new Set([this.id]) });',
+        `    const old = this.now() - (this.reads[0]?.at ?? Infinity) > 3000 ? this.reads.shift() : undefined;
+    if (old) this.refuse(old.client, old.id);
+    const confirmedBy = old?.confirmedBy ?? new Set([this.id]);
+    this.reads.push({ client, id, round, index, at: this.now(), confirmedBy });`,
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson: 'Those yeses are older than the new read. Each read begins with none.',
+  },
   'files the yeses under term and round in one text': {
     needs: 'more than ten reads, and more than ten terms without a restart',
     edit: [
@@ -690,6 +705,16 @@ ${asks}`,
     edit: [newRound, `${newRound}    this.disk.write('round', this.round);\n`],
     breaks: 'no-disk',
     lesson: 'The term is on the disk already, and it tells two lives apart.',
+  },
+  'adds another empty entry when a confirmed read is repeated': {
+    needs: 'a read that is asked again before the first commit of a term',
+    edit: [
+      newRound,
+      `    const isStuck = this.reads.some((read) => read.client === client && read.id === id && read.confirmedBy.size > 1);
+    if (isStuck && this.commitIndex < this.firstIndex) this.addEmptyEntry();\n${newRound}`,
+    ],
+    breaks: 'no-disk',
+    lesson: 'A second entry is no faster than the first. The read only has to wait.',
   },
   'adds another empty entry for a read that comes too early': {
     edit: [

@@ -21,8 +21,8 @@ const LOADS = [
   { gapMs: 45, reads: 2 },
   { gapMs: 10, reads: 1 },
 ];
-/** Hundreds of questions are on their way at any time. */
-const RUSH = { gapMs: 5, reads: 15 };
+/** It's never quiet for a millisecond, and hundreds of questions are on their way. Nobody writes. */
+const RUSH = { gapMs: 0.5, reads: 1 };
 /** Whatever the leader has learned from quick answers no longer holds. */
 const AFTER_GOOD_TIMES = { gapMs: 130, reads: 1, quickReads: 150 };
 const STEP_MS = 5;
@@ -58,14 +58,20 @@ function play(
   world.runFor(applyMs).release();
   for (const id of FOLLOWERS) world.slow(id, 's1', replyMs - TRAVEL_MS);
   const began: number[] = [];
+  const startMs = world.nowMs;
+  for (let ms = 0; ms < forMs; ms += gapMs) {
+    if (gapMs > RUSH.gapMs)
+      world.callAt(
+        startMs + ms,
+        'alice',
+        'goes on',
+        (it) => 'writes' in it && it.writes(`v${ms}`, 's1'),
+      );
+    world.callAt(startMs + ms, 'kiosk', 'turns to s1', (it) => {
+      for (let n = 0; n < reads && it instanceof Insistent; n++) it.asks(began.push(ms), 's1');
+    });
+  }
   for (let ms = 0, judged = 0; ms < forMs; ms += STEP_MS) {
-    if (ms % gapMs === 0) {
-      if (gapMs > STEP_MS)
-        world.call('alice', 'goes on', (it) => 'writes' in it && it.writes(`v${ms}`, 's1'));
-      world.call('kiosk', 'turns to s1', (it) => {
-        for (let n = 0; n < reads && it instanceof Insistent; n++) it.asks(began.push(ms), 's1');
-      });
-    }
     world.runFor(STEP_MS);
     while (ms - (began[judged] ?? Infinity) >= ANSWER_MS + TRAVEL_MS) {
       const id = ++judged;

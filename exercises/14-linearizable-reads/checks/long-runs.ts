@@ -159,7 +159,7 @@ export function withAFollowerBack(): void {
   judgeValues(network);
 }
 
-/** Each millisecond brings a read and a write. So it's never quiet, and there's always a newer round and entry. */
+/** Each turn brings a read and a write. So there's always a newer round and entry. */
 export function withSteadyLoad(behind = 0): Network {
   const network = withOneWrite(THREE);
   const { world } = network;
@@ -291,10 +291,10 @@ export function withOneLeftBehind(): void {
   judge(network);
 }
 
-/** Of five, one says yes to a read. Some reads or a term later, only another one does. The two don't add up. */
+/** Of five, one says yes to a read. Some reads, seconds or a term later, only another one does. The two don't add up. */
 export function withSingleYeses(): void {
-  for (const between of ['silence', 'majorities', 'an election']) {
-    for (let gap = 0; gap < (between === 'an election' ? 3 : 9); gap++) {
+  for (const between of ['silence', 'majorities', 'an election', 'time']) {
+    for (let gap = 0; gap < (['silence', 'majorities'].includes(between) ? 9 : 3); gap++) {
       const network = withOneWrite(FIVE, [...clients, 'kiosk'], { kiosk: Silent });
       const followers = FIVE.slice(1);
       let id = 0;
@@ -305,6 +305,7 @@ export function withSingleYeses(): void {
         for (const follower of followers) network.lose('s1', follower);
       };
       read(['s2']);
+      if (between === 'time') network.world.runFor(LARGE.quietMs / 4);
       if (between === 'an election') {
         network.elect('s2', ['s1', 's3']);
         network.elect('s1', followers);
@@ -528,10 +529,25 @@ export function withABacklog(): void {
 export function withManyReads(): void {
   const many = afterManyReads(LARGE.many);
   many.network.mustNotHaveWritten(many.since);
+  withAnEarlyReadRepeated();
   for (const lost of LOSSES) {
     const { network, since } = afterLosses(lost, LARGE.setbacks, { mayFail: true });
     network.mustNotHaveWritten(since);
   }
+}
+
+/** It's confirmed, but the first entry of the term takes its time. */
+function withAnEarlyReadRepeated(): void {
+  const network = withOneWrite(THREE);
+  network.elect('s2', ['s1', 's3']);
+  const since = network.world.trace.length;
+  network.read('bob', 's2');
+  for (let n = 0; n < LARGE.setbacks; n++) {
+    network.ask('s2', ['s1', 's3']);
+    network.hear('s2', ['s1', 's3']);
+    network.world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(COLLECT_MS);
+  }
+  network.mustNotHaveWritten(since);
 }
 
 function afterManyReads(count: number, gapMs = 0) {
