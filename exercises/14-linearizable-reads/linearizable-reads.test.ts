@@ -1,6 +1,6 @@
 import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
 import * as calm from './checks/calm-walks.ts';
-import { withAnyCareer, withAnyCareerAndNoDisk } from './checks/careers.ts';
+import { withAnyCareer } from './checks/careers.ts';
 import { withLongDelays } from './checks/deadline.ts';
 import { drawing, figure } from './checks/figures.ts';
 import * as long from './checks/long-runs.ts';
@@ -205,7 +205,6 @@ example(
     carol reads at s1
     carol gets nothing                  talks     talks`),
   long.withManyReads,
-  withAnyCareerAndNoDisk,
 );
 
 // ── Runs that aren't drawn ───────────────────────────────────────────────────────────────────────

@@ -165,6 +165,15 @@ export default mistakes({
     lesson:
       'Setting a timer again moves it. Under steady load it never runs out, so only the first read may set it.',
   },
+  'asks only when the reads pause for a millisecond': {
+    needs: 'two reads in every millisecond',
+    edit: [
+      ...collects('this.waitMs = 1;'),
+      ['if (!this.isCollecting) this.setTimer', 'this.setTimer'],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'However short the timer is, reads can come faster. Only the first one may set it.',
+  },
   'still collects reads for a term that it has lost': {
     needs: 'an election while a leader collects reads',
     edit: [

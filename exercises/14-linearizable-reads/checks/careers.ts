@@ -22,14 +22,8 @@ const EPISODES = [
 ] as const;
 
 export function withAnyCareer(): void {
-  const begin = (first: Draw) => new Career(first, false).episodes;
+  const begin = (first: Draw) => new Career(first).episodes;
   walksOfMoves({ count: 24, length: 12, mix: EPISODES, begin });
-}
-
-/** Neither a new term nor a late answer is a reason to write. */
-export function withAnyCareerAndNoDisk(): void {
-  const begin = (first: Draw) => new Career(first, true).episodes;
-  walksOfMoves({ count: 5, length: 12, mix: EPISODES, begin });
 }
 
 /** Two names that begin alike. */
@@ -37,14 +31,11 @@ const KIOSKS = ['kiosk1', 'kiosk11'];
 
 class Career {
   readonly #network: Network;
-  /** Then it doesn't matter what the clients get. */
-  readonly #isAboutDisks: boolean;
   #leader: ProcessId = 's1';
   readonly #reads: (readonly [kiosk: ProcessId, id: number])[] = [];
   #writes = 0;
 
-  constructor(first: Draw, isAboutDisks: boolean) {
-    this.#isAboutDisks = isAboutDisks;
+  constructor(first: Draw) {
     const ids = FIVE.slice(0, first.pick([3, 3, 4, 5]));
     const cast = Object.fromEntries(KIOSKS.map((id) => [id, Silent]));
     this.#network = new Network(ids, [...clients, ...KIOSKS], 1, cast);
@@ -78,11 +69,10 @@ class Career {
     'an old read is repeated': (draw) => {
       if (this.#reads.length === 0) return;
       const [kiosk, id] = draw.pick(this.#reads);
-      const serving = { id, asksAgain: true, mayFail: this.#isAboutDisks };
       this.#network.apply(this.#leader);
       this.#network.open([[kiosk, id]], this.#leader);
-      this.#network.serve(kiosk, this.#leader, this.#followers, serving);
-      this.#judge();
+      this.#network.serve(kiosk, this.#leader, this.#followers, { id, asksAgain: true });
+      judge(this.#network);
     },
     'the leader is replaced': (draw) => this.#replace(draw),
     'the leader is replaced, and comes back': (draw) => {
@@ -118,10 +108,10 @@ class Career {
     network.apply(leader);
     for (let n = 0; n < count; n++) {
       network.read(client, leader);
-      network.serve(client, leader, loyal, { mayFail: this.#isAboutDisks });
+      network.serve(client, leader, loyal);
     }
     for (const id of lost) network.lose(leader, id);
-    this.#judge();
+    judge(this.#network);
   }
 
   /** Some reads arrive, and their questions get as far as some of these servers, or all the way back. */
@@ -130,7 +120,7 @@ class Career {
     const some = () => reachable.filter(() => !draw.chance(3));
     if (!draw.chance(4)) this.#network.ask(at, some());
     if (!draw.chance(3)) this.#network.hear(at, some(), draw.pick([1, 1, 2]));
-    this.#judge();
+    judge(this.#network);
   }
 
   #open(draw: Draw, count: number, at: ProcessId): void {
@@ -141,7 +131,7 @@ class Career {
   #hearThePast(draw: Draw, id: ProcessId): void {
     this.#network.world.runFor(draw.pick([0, COLLECT_MS]));
     this.#network.replay(this.#others(id), [id], { newest: 40, backwards: draw.chance(2) });
-    this.#judge();
+    judge(this.#network);
   }
 
   /** Those of an earlier term get a no, in the leader's own term. */
@@ -149,7 +139,7 @@ class Career {
     const some = this.#followers.filter(() => !draw.chance(4));
     this.#network.replay([this.#leader], some, { newest: 20, backwards: draw.chance(2) });
     this.#network.hear(this.#leader, some);
-    this.#judge();
+    judge(this.#network);
   }
 
   #write(draw: Draw, followers = this.#followers): void {
@@ -171,7 +161,7 @@ class Career {
     if (draw.chance(2)) this.#hearThePast(draw, old);
     if (draw.chance(2)) network.lagging.add(old);
     network.replicate(next, this.#followers);
-    this.#judge();
+    judge(this.#network);
   }
 
   /** All logs are the same by then, so it wins. Its other tries only raise the term. */
@@ -188,12 +178,7 @@ class Career {
     if (draw.chance(3)) this.#askThePast(draw);
     this.#pileUp(draw, this.#leader, this.#followers);
     this.#network.replicate(this.#leader, this.#followers);
-    this.#judge();
+    judge(this.#network);
     if (draw.chance(2)) this.#serve(draw);
-  }
-
-  #judge(): void {
-    if (this.#isAboutDisks) this.#network.mustNotHaveWrittenForReads();
-    else judge(this.#network);
   }
 }

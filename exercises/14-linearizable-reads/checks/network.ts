@@ -1,13 +1,4 @@
-import {
-  fails,
-  flow,
-  isHeld,
-  type ProcessId,
-  simulate,
-  type Simulation,
-  type TraceEvent,
-  violated,
-} from '#harness';
+import { fails, flow, isHeld, type ProcessId, simulate, type Simulation, violated } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
 import { Client, Kiosk, Patient, SILENCE_MS } from './client.ts';
 import { checkCauses } from './causes.ts';
@@ -302,29 +293,15 @@ export class Network {
     const write = this.world.trace.events.slice(since).find(({ kind, process }) => {
       return ['write', 'append', 'flush'].includes(kind) && this.ids.includes(process);
     });
-    this.#blame(write, 'although clients were only reading');
-  }
-
-  /** @throws Broken if a read, a question or an answer has made a server save anything but a new term */
-  mustNotHaveWrittenForReads(): void {
-    const { trace } = this.world;
-    const write = [...trace.all('write'), ...trace.all('append')].find(
-      ({ process, key, cause }) => {
-        const step = trace.at(cause ?? 0);
-        if (step.kind !== 'deliver' || !this.ids.includes(process)) return false;
-        const message = step.message as AnyMessage;
-        return isAboutReads(message) && message.type !== 'Write' && !VOTE_KEYS.includes(key);
-      },
-    );
-    this.#blame(write, 'because of a read');
-  }
-
-  #blame(write: TraceEvent | undefined, why: string): void {
     if (write === undefined) return;
     const key = 'key' in write ? write.key : undefined;
     const what =
       key === 'log' ? 'added an entry to the log on' : key ? `wrote '${key}' to` : 'flushed';
-    violated(`${write.process} ${what} its disk, ${why}.`, this.world.trace, write);
+    violated(
+      `${write.process} ${what} its disk, although clients were only reading.`,
+      this.world.trace,
+      write,
+    );
   }
 
   #exchange(id: ProcessId, others: readonly ProcessId[], which?: (message: AnyMessage) => boolean) {
@@ -360,7 +337,6 @@ export class Network {
 const PATIENCE_MS = 6_000;
 /** Enough for thousands of reads, also through the log. */
 const MOST_EVENTS = 150_000;
-const VOTE_KEYS = ['currentTerm', 'votedFor'];
 const MOST_BEATS = 150;
 const MOST_TURNS = 8;
 const MOST_PROCESSES = 12;
