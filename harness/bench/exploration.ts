@@ -35,7 +35,7 @@ function line(name: string, cells: readonly (string | number)[]): string {
 const ROUNDS = 7;
 const TITLE = `Exploring every interleaving: 3 servers (CPU time, median of ${ROUNDS})`;
 const NOTES = [
-  'all messages: ignored ones too, as in the numbers that others publish.',
+  'all messages: ignored ones too, and every step, as others count them.',
   'handlers:     handlers that were run; everything else was remembered.',
   'bytes:        memory for each state.',
 ];

@@ -4,8 +4,8 @@ import { isFixed, isMethod, Kept } from './fields.ts';
 import { Lists } from './lists.ts';
 
 /**
- * Gives a number to everything that `copyFields` can copy. Two values have the same one if and only if no handler can
- * tell them apart (unless it tries to change something frozen). The order of keys and members counts, because a loop
+ * Gives a number to everything that `copyFields` can copy. Two values have the same one if they have the same parts,
+ * and their classes have the same names. Whether they're frozen doesn't count. The order of keys and members counts, because a loop
  * sees it.
  */
 export class Identities {
@@ -30,9 +30,10 @@ export class Identities {
     return isObject(value) ? this.#object(value) : this.#part(value);
   }
 
-  /** The same, but it freezes the arrays and object literals inside. So they needn't be copied, or looked at again. */
+  /** The same, but it freezes object literals, and the arrays inside. So they needn't be copied, or looked at again. */
   ofFrozen(value: unknown): number {
     this.#begin(true);
+    if (isObject(value) && isLiteral(value)) Object.freeze(value);
     return isObject(value) ? this.#object(value) : this.#part(value);
   }
 

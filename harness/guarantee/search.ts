@@ -120,15 +120,14 @@ function lookCloser(
   const isEnough = isDrawn ? length <= DRAWN_ENTRIES || trouble.ranAway : trouble.how === 'error';
   if (isEnough) return trouble;
   const nth = worlds.places.get(trouble.trace);
-  const from = Math.max(0, ...trouble.marks) - (isDrawn ? DRAWN_ENTRIES : CLOSE_ENTRIES);
-  const closer = withSettings(
-    { remembers: true, remembersOnly: { from, to: Infinity, nth } },
-    again,
-  );
+  const last = Math.max(0, ...trouble.marks);
+  const from = last - (isDrawn ? DRAWN_ENTRIES : CLOSE_ENTRIES);
+  const to = isDrawn || last === 0 ? Infinity : last + CLOSE_ENTRIES;
+  const closer = withSettings({ remembers: true, remembersOnly: { from, to, nth } }, again);
   return closer?.sentence === trouble.sentence ? closer : trouble;
 }
 
-/** Before the last mark. That's more than most runs have. */
+/** Before and after the last mark. That's more than most runs have. */
 const CLOSE_ENTRIES = 1_000;
 /** A picture has the fields for so many entries: the first ones of a good run, or those before the last mark. */
 export const DRAWN_ENTRIES = 3_000;
