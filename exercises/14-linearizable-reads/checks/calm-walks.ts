@@ -68,7 +68,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
     judge();
     network.apply('s1');
     const clock = isFast ? "s1's clock is racing." : '';
-    const more = hasLost ? clock : `No message was lost. ${clock}`;
+    const more = `${hasLost ? 'Messages got lost at first.' : 'No message was lost.'} ${clock}`;
     for (const { kiosk, id } of open.splice(0))
       network.serve(kiosk, 's1', followers, { id, asksAgain: hasLost, more });
     hasLost = false;

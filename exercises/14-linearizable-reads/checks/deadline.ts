@@ -76,7 +76,8 @@ function play(
     while (ms - (began[judged] ?? Infinity) >= ANSWER_MS + TRAVEL_MS) {
       const id = ++judged;
       if (network.hasValue('kiosk', id)) continue;
-      const load = gapMs === Infinity ? '' : ` New reads came every ${gapMs} ms.`;
+      const often = gapMs < 1 ? 'without a pause' : `every ${gapMs} ms`;
+      const load = gapMs === Infinity ? '' : ` New reads came ${often}.`;
       const past = quickReads === 0 ? '' : ` Before, ${quickReads} reads were quick.`;
       const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}${past}`;
       network.neverAnswered('kiosk', 's1', FOLLOWERS, more, { id });

@@ -254,7 +254,11 @@ function afterLosses(lost: readonly ProcessId[], repeats: number, serving: Servi
     if (n < repeats) world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
   }
   world.heal(links, "s1's messages get lost");
-  network.serve('bob', 's1', ['s2', 's3'], { ...serving, asksAgain: true });
+  network.serve('bob', 's1', ['s2', 's3'], {
+    ...serving,
+    asksAgain: true,
+    more: 'Messages got lost at first.',
+  });
   return { network, since };
 }
 

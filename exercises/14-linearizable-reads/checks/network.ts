@@ -175,8 +175,8 @@ export class Network {
       if (hasValue()) return;
       if (world.nowMs > untilMs) {
         if (mayFail) return;
-        const lost = asksAgain ? `Messages got lost at first, and ${client} kept asking. ` : '';
-        this.neverAnswered(client, leader, followers, lost + more, { withinMs, id }, after);
+        const again = asksAgain ? `${client} kept asking. ` : '';
+        this.neverAnswered(client, leader, followers, again + more, { withinMs, id }, after);
       }
       if (asksAgain && (ticks * TICK_MS) % SILENCE_MS === 0)
         this.#fire(client, 'asks again', String(id ?? 'refused'));

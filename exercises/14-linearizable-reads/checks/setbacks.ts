@@ -21,6 +21,12 @@ const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
     network.ask('s1', FOLLOWERS);
     network.world.runFor(ANSWER_MS);
   },
+  'leader was replaced during a read': (network) => {
+    network.read('bob', 's1');
+    network.elect('s2', ['s1', 's3'], 0);
+    network.elect('s1', FOLLOWERS, 0);
+    network.replicate('s1', FOLLOWERS);
+  },
   'leader was slow to apply': (network) => {
     network.lagging.add('s1');
     write(network, 's1', `v${network.world.nowMs}`, FOLLOWERS);
@@ -118,7 +124,7 @@ export function withManyAtOnce(): void {
     const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
     const { world } = network;
     // These all wait at the same time, and each may have a timer.
-    const waves = fate === 'abandoned' ? 4 : 8;
+    const waves = fate === 'abandoned' ? 4 : 10;
     for (let wave = 0; wave < waves; wave++) {
       const first = fate === 'repeated' ? 0 : wave * size;
       const reads = Array.from({ length: size }, (_, i) => ['kiosk', first + i] as const);
