@@ -72,6 +72,7 @@ example(
   setbacks.withOddValues,
   setbacks.withLongOutages,
   setbacks.withVeryLateAnswers,
+  setbacks.withFollowersInTurns,
   partners.withAPartnerThatAsks,
   calm.withAnyOrder,
   calm.withAnyLosses,

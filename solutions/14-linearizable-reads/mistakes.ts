@@ -248,6 +248,20 @@ export default mistakes({
     breaks: 'gets-a-value',
     lesson: "A follower that isn't asked can't show that it's back. Keep asking all of them.",
   },
+  'stops asking a follower that has come back three times': {
+    needs: 'followers that take turns to be out of reach',
+    edit: [
+      [fields, `${fields}\n  private heard = new Map<ProcessId, { at: number; gaps: number }>();`],
+      [forgets, `${forgets}    this.heard.clear();\n`],
+      [asks, `${asks}\n      if ((this.heard.get(peer)?.gaps ?? 0) >= 3) continue;`],
+      [
+        ignores,
+        `${ignores}\n    const { at = this.now(), gaps = 0 } = this.heard.get(from) ?? {};\n    this.heard.set(from, { at: this.now(), gaps: gaps + Number(this.now() - at > 3000) });`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: "An unreliable follower may be the only one that's left. Asking it costs one message.",
+  },
   'collects reads for longer each time that two come together': {
     needs: 'many reads that come in pairs',
     edit: collects('if (this.reads.length === 2) this.waitMs += 10;'),

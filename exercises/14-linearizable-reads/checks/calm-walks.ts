@@ -84,7 +84,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
     'a client reads': (draw) => {
       const [kiosk, id] = [draw.pick(KIOSKS), ++reads];
       open.push({ kiosk, id, sinceMs: world.nowMs });
-      if (isFast) world.stepClock('s1', LARGE.quietMs);
+      if (isFast) world.stepClock('s1', LARGE.clockMs);
       network.open([[kiosk, id]], 's1');
       ask(some(draw));
       world.runFor(draw.pick([0, COLLECT_MS]));

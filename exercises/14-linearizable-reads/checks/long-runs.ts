@@ -424,11 +424,13 @@ export function withTimersFromAnOldTerm(): void {
     network.elect('s2', ['s3']);
     write(network, 's2', 'y', ['s3']);
     for (const id of [1, 2, 3]) network.open([['kiosk', id]], 's1');
+    for (const id of ['s2', 's3']) network.lose('s1', id);
     network.lagging.add('s1');
     network.replicate('s2', ['s1', 's3']);
     if (leadsAgain) network.elect('s1', ['s2', 's3']);
     for (let n = 0; n < 12; n++) {
-      network.world.runFor(LARGE.quietMs / 10);
+      // By its own clock, that's from 5 ms to ten seconds.
+      network.world.runFor(5_000 * 2 ** n);
       network.ask('s1', ['s2', 's3']);
       network.hear('s1', ['s2', 's3']);
     }

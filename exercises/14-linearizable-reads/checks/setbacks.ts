@@ -91,6 +91,22 @@ export function withVeryLateAnswers(): void {
   }
 }
 
+/** The followers take turns to be out of reach, for seconds each. One of them is always there. */
+export function withFollowersInTurns(): void {
+  const network = withOneWrite(THREE);
+  for (let turn = 0; turn < 24; turn++) {
+    const [there = '', away = ''] = turn % 2 === 0 ? FOLLOWERS : FOLLOWERS.toReversed();
+    for (let n = 0; n < 5; n++) {
+      network.read('bob', 's1');
+      network.serve('bob', 's1', [there], { more: 'The followers took turns to be out of reach.' });
+      network.world.runFor(2 * ANSWER_MS);
+      network.lose('s1', away);
+    }
+    serve(network, 'bob', FOLLOWERS);
+  }
+  judgeValues(network);
+}
+
 /** One after the other, with a success in between. */
 export function withManyInARow(): void {
   const times = 3 * LARGE.setbacks;
