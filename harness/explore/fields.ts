@@ -219,7 +219,7 @@ function isFrozenThrough(value: object): boolean {
   if (frozenThrough.has(value)) return true;
   if (!isFixed(value)) return false;
   const answer =
-    (Array.isArray(value) || isLiteral(value)) &&
+    isPlain(value) &&
     Object.values(value).every((item) =>
       typeof item === 'object' && item !== null
         ? isFrozenThrough(item)
@@ -233,6 +233,10 @@ function isFrozenThrough(value: object): boolean {
 /** A copy of a constant would be another object, and code may compare a field with it: `this.best === nothing`. */
 export function isFixed(value: object): boolean {
   return isFrozen(value) || constants.has(value);
+}
+
+export function isPlain(value: object): boolean {
+  return Array.isArray(value) || isLiteral(value);
 }
 
 /** The first question is much quicker. */

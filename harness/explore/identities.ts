@@ -1,6 +1,6 @@
 import { doubled } from '../world/event-queue.ts';
 import { isLiteral } from '../world/show.ts';
-import { isFixed, isMethod, Kept } from './fields.ts';
+import { isFixed, isMethod, isPlain, Kept } from './fields.ts';
 import { Lists } from './lists.ts';
 
 /**
@@ -26,15 +26,13 @@ export class Identities {
   #freezes = false;
 
   of(value: unknown): number {
-    this.#begin(false);
-    return isObject(value) ? this.#object(value) : this.#part(value);
+    return this.#whole(value, false);
   }
 
   /** The same, but it freezes object literals, and the arrays inside. So they needn't be copied, or looked at again. */
   ofFrozen(value: unknown): number {
-    this.#begin(true);
     if (isObject(value) && isLiteral(value)) Object.freeze(value);
-    return isObject(value) ? this.#object(value) : this.#part(value);
+    return this.#whole(value, true);
   }
 
   /** A number for some identities, or other small whole numbers, in this order. */
@@ -44,11 +42,12 @@ export class Identities {
     return this.#close(0);
   }
 
-  #begin(freezes: boolean): void {
+  #whole(value: unknown, freezes: boolean): number {
     this.#freezes = freezes;
     this.#top = 0;
     if (this.#met.length > 0) this.#met = [];
     this.#places = undefined;
+    return isObject(value) ? this.#object(value) : this.#part(value);
   }
 
   #part(value: unknown): number {
@@ -148,10 +147,6 @@ export class Identities {
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
-}
-
-function isPlain(value: object): boolean {
-  return Array.isArray(value) || isLiteral(value);
 }
 
 /** The two lowest bits of an identity say what it numbers. */

@@ -157,7 +157,8 @@ export class Moves {
     const changes = local !== from || sends.length > 0 || isUsedUp;
     if (!changes && watched === 0) return;
     this.#reserve(HEAD + 2 * sends.length);
-    const number = this.all.push({ process: this.#steps.processOf(from), ...move }) - 1;
+    const process = this.#steps.processOf(from);
+    const number = this.all.push({ process, ...move }) - 1;
     if (local === FAILED) this.errors.set(number, error);
     const { pool } = this;
     const at = this.#top;
@@ -166,7 +167,7 @@ export class Moves {
     pool[at + WATCHED] = watched;
     pool[at + COST] = changes || cost > 0 ? cost : NO_OP;
     pool[at + SENDS] = sends.length;
-    pool[at + PROCESS] = this.#steps.processOf(from);
+    pool[at + PROCESS] = process;
     pool[at + ENVELOPE] = 'envelope' in move ? move.envelope : -1;
     this.#top += HEAD;
     for (const envelope of sends) {
