@@ -366,9 +366,9 @@ function commandOf(
   commands.set(trace, known);
   for (const { events } = trace; known.seen < events.length; known.seen++) {
     const event = events[known.seen];
-    const message = event?.kind === 'deliver' ? (event.message as Message) : undefined;
-    if (event?.kind === 'deliver' && message?.type === 'Write')
-      known.byWrite.set(`${message.id} ${event.from}`, message.command);
+    if (event?.kind !== 'deliver') continue;
+    const message = event.message as Message;
+    if (message.type === 'Write') known.byWrite.set(`${message.id} ${event.from}`, message.command);
   }
   return known.byWrite.get(`${id} ${client}`);
 }

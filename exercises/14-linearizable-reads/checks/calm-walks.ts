@@ -1,7 +1,7 @@
 import { type Draw, LARGE, type ProcessId, walksOfMoves } from '#harness';
-import { checkCauses } from './causes.ts';
 import { Kiosk } from './client.ts';
 import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
+import { FIVE, judgeValues } from './scripts.ts';
 
 // Random walks in which s1 stays the leader. So whatever the order of the messages, each read has to get its value.
 
@@ -43,7 +43,7 @@ export function withAFastClock(): void {
 }
 
 function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void> {
-  const ids = ['s1', 's2', 's3', 's4', 's5'].slice(0, first.pick([3, 4, 5, 5]));
+  const ids = FIVE.slice(0, first.pick([3, 4, 5, 5]));
   const followers = ids.slice(1);
   const cast = Object.fromEntries(KIOSKS.map((id) => [id, Kiosk]));
   const network = new Network(ids, ['alice', ...KIOSKS], 1, cast);
@@ -53,7 +53,7 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
   network.replicate('s1', followers);
   const lags = first.chance(2);
   const some = (draw: Draw) => followers.filter(() => draw.chance(2));
-  const judge = () => checkCauses(world.trace, ids, { onlyValues: true });
+  const judge = () => judgeValues(network);
   const open: { kiosk: ProcessId; id: number; sinceMs: number }[] = [];
   let [reads, writes, hasLost] = [0, 0, false];
   const write = () => network.write('alice', VALUES[writes++ % VALUES.length] ?? '', 's1');

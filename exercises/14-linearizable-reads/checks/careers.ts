@@ -2,7 +2,7 @@ import { type Draw, type ProcessId, shuffled, walksOfMoves } from '#harness';
 import { Silent } from './client.ts';
 import { clients } from './figures.ts';
 import { COLLECT_MS, Network } from './network.ts';
-import { FIVE, judge } from './scripts.ts';
+import { FIVE, judge, serve, write } from './scripts.ts';
 
 // Random walks in which each move is a whole episode, with one read or with dozens. A script tries one thing at a time.
 // Here each of them happens to a leader that has been through others, and in any term.
@@ -106,10 +106,7 @@ class Career {
     const lost = draw.chance(2) || count > 12 ? followers.slice(loyal.length) : [];
     const client = draw.pick(['bob', 'carol']);
     network.apply(leader);
-    for (let n = 0; n < count; n++) {
-      network.read(client, leader);
-      network.serve(client, leader, loyal);
-    }
+    for (let n = 0; n < count; n++) serve(network, client, loyal, leader);
     for (const id of lost) network.lose(leader, id);
     judge(this.#network);
   }
@@ -144,8 +141,7 @@ class Career {
 
   #write(draw: Draw, followers = this.#followers): void {
     const value = draw.chance(4) ? draw.pick(['', '0', 'null']) : `v${++this.#writes}`;
-    this.#network.write('alice', value, this.#leader);
-    this.#network.replicate(this.#leader, followers);
+    write(this.#network, this.#leader, value, followers);
   }
 
   /** The old leader doesn't hear of it, and gets more reads. In the end, it has the new one's log. */

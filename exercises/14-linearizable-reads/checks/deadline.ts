@@ -57,10 +57,11 @@ function play(
   for (let n = 0; n < quickReads; n++) serve(network, 'bob', FOLLOWERS);
   world.runFor(applyMs).release();
   for (const id of FOLLOWERS) world.slow(id, 's1', replyMs - TRAVEL_MS);
+  const isRush = gapMs === RUSH.gapMs;
   const began: number[] = [];
   const startMs = world.nowMs;
   for (let ms = 0; ms < forMs; ms += gapMs) {
-    if (gapMs > RUSH.gapMs)
+    if (!isRush)
       world.callAt(
         startMs + ms,
         'alice',
@@ -76,7 +77,7 @@ function play(
     while (ms - (began[judged] ?? Infinity) >= ANSWER_MS + TRAVEL_MS) {
       const id = ++judged;
       if (network.hasValue('kiosk', id)) continue;
-      const often = gapMs < 1 ? 'without a pause' : `every ${gapMs} ms`;
+      const often = isRush ? 'without a pause' : `every ${gapMs} ms`;
       const load = gapMs === Infinity ? '' : ` New reads came ${often}.`;
       const past = quickReads === 0 ? '' : ` Before, ${quickReads} reads were quick.`;
       const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}${past}`;

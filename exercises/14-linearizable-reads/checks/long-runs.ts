@@ -1,6 +1,6 @@
 import { flow, LARGE, type ProcessId, PUNCTUATION } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { Kiosk, Silent } from './client.ts';
+import { Kiosk } from './client.ts';
 import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
@@ -11,6 +11,7 @@ import {
   judgeValues,
   serve,
   THREE,
+  withASilentKiosk,
   withOneWrite,
   write,
 } from './scripts.ts';
@@ -193,7 +194,7 @@ export function withSteadyLag(): void {
 export function withAShorterLog(): void {
   // A read of that time is confirmed or not, and is repeated in the end.
   for (const confirming of [[], ['s3']]) {
-    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    const network = withASilentKiosk(THREE);
     for (let n = 0; n < 12; n++) network.write('alice', `lost${n}`, 's1');
     network.elect('s2', ['s1', 's3']);
     network.elect('s1', ['s3']);
@@ -299,7 +300,7 @@ export function withOneLeftBehind(): void {
 export function withSingleYeses(): void {
   for (const between of ['silence', 'majorities', 'an election', 'time']) {
     for (let gap = 0; gap < (['silence', 'majorities'].includes(between) ? 9 : 3); gap++) {
-      const network = withOneWrite(FIVE, [...clients, 'kiosk'], { kiosk: Silent });
+      const network = withASilentKiosk(FIVE);
       const followers = FIVE.slice(1);
       let id = 0;
       const read = (answering: readonly ProcessId[]) => {
@@ -419,7 +420,7 @@ export function withALongWait(): void {
 /** The clock of s1 hardly moves. So what it has planned for a read is done when it follows, or leads again. */
 export function withTimersFromAnOldTerm(): void {
   for (const leadsAgain of [false, true]) {
-    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    const network = withASilentKiosk(THREE);
     network.world.driftClock('s1', -999_000);
     network.elect('s2', ['s3']);
     write(network, 's2', 'y', ['s3']);

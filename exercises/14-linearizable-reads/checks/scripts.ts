@@ -1,5 +1,6 @@
 import type { ProcessId } from '#harness';
 import { checkCauses } from './causes.ts';
+import { Silent } from './client.ts';
 import { clients } from './figures.ts';
 import { type Cast, Network } from './network.ts';
 
@@ -20,6 +21,11 @@ export function withOneWrite(
   network.elect('s1', ids.slice(1));
   write(network, 's1', 'x', ids.slice(1));
   return network;
+}
+
+/** The same with a client `kiosk`, whose reads stay where a script has left them. */
+export function withASilentKiosk(ids: readonly ProcessId[]): Network {
+  return withOneWrite(ids, [...clients, 'kiosk'], { kiosk: Silent });
 }
 
 export function write(

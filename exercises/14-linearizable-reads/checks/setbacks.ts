@@ -1,8 +1,16 @@
 import { LARGE } from '#harness';
-import { SILENCE_MS, Silent } from './client.ts';
+import { SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
-import { FIVE, judgeValues, serve, THREE, withOneWrite, write } from './scripts.ts';
+import {
+  FIVE,
+  judgeValues,
+  serve,
+  THREE,
+  withASilentKiosk,
+  withOneWrite,
+  write,
+} from './scripts.ts';
 
 // Something goes wrong, again and again. Whatever a leader counts or adapts meanwhile, it serves the next read in time.
 
@@ -137,7 +145,7 @@ function readWhileCut(network: Network, links: readonly (readonly [string, strin
 export function withManyAtOnce(): void {
   const size = LARGE.many / 2;
   for (const fate of ['repeated', 'abandoned', 'lost with their term']) {
-    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Silent });
+    const network = withASilentKiosk(THREE);
     const { world } = network;
     // These all wait at the same time, and each may have a timer.
     const waves = fate === 'abandoned' ? 4 : 10;
@@ -167,7 +175,7 @@ export function withManyAtOnce(): void {
 export function withNoesFromEverybody(): void {
   for (const ids of [THREE, FIVE]) {
     for (const restarts of [false, true]) {
-      const network = withOneWrite(ids, [...clients, 'kiosk'], { kiosk: Silent });
+      const network = withASilentKiosk(ids);
       const followers = ids.slice(1);
       for (let id = 1; id <= 12; id++) {
         network.open([['kiosk', id]], 's1');
