@@ -1,9 +1,12 @@
 import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import * as backlogs from './checks/backlogs.ts';
 import * as calm from './checks/calm-walks.ts';
 import { withAnyCareer } from './checks/careers.ts';
 import { withLongDelays } from './checks/deadline.ts';
+import { withManyReads } from './checks/disks.ts';
 import { drawing, figure } from './checks/figures.ts';
-import * as long from './checks/long-runs.ts';
+import * as loads from './checks/loads.ts';
+import * as old from './checks/old-answers.ts';
 import { smallSystems } from './checks/orders.ts';
 import * as partners from './checks/partners.ts';
 import { anyRun, covers, inTheEnd } from './checks/runs.ts';
@@ -30,7 +33,7 @@ example(
     s2 leads                  ·                   votes
     s2 commits                ·                   stores`),
   also.withTheOldLeaderAgain,
-  long.withManyTerms,
+  backlogs.withManyTerms,
   withAnyLog,
 );
 
@@ -55,19 +58,19 @@ example(
   also.withNothingWritten,
   also.withTwoOfFiveDown,
   also.withOneOfFourDown,
-  long.withACrowd,
-  long.withOddNames,
-  long.withOpenReads,
-  long.withAConfirmedReadOpen,
-  long.withManyPairs,
-  long.withTwoLeftBehind,
-  long.withSteadyLoad,
-  long.withSteadyLag,
+  loads.withACrowd,
+  loads.withOddNames,
+  loads.withOpenReads,
+  loads.withAConfirmedReadOpen,
+  loads.withManyPairs,
+  loads.withTwoLeftBehind,
+  loads.withSteadyLoad,
+  loads.withSteadyLag,
   withLongDelays,
-  long.withInterruptedReads,
-  long.withAShorterLog,
-  long.withAFollowerLost,
-  long.withAFollowerBack,
+  loads.withInterruptedReads,
+  loads.withAShorterLog,
+  loads.withAFollowerLost,
+  loads.withAFollowerBack,
   setbacks.withNoesFromEverybody,
   setbacks.withOddValues,
   setbacks.withLongOutages,
@@ -147,12 +150,12 @@ example(
   also.withoutARestart,
   also.withALateQuestion,
   partners.withALateNo,
-  long.withOneLeftBehind,
-  long.withSingleYeses,
-  long.withManyLives,
-  long.withManyRounds,
-  long.withALongQueue,
-  long.withNoShortcuts,
+  old.withOneLeftBehind,
+  old.withSingleYeses,
+  old.withManyLives,
+  old.withManyRounds,
+  old.withALongQueue,
+  old.withNoShortcuts,
 );
 
 example(
@@ -184,12 +187,12 @@ example(
   also.withAReadThatWaitsForTheNextTerm,
   also.withAWriteThatGetsLost,
   also.withAValueThatComesBack,
-  long.withALongWait,
-  long.withTurnsToLead,
-  long.withAnyThreeWrites,
-  long.withTimersFromAnOldTerm,
-  long.withOneEntryAtATime,
-  long.withABacklog,
+  backlogs.withALongWait,
+  backlogs.withTurnsToLead,
+  backlogs.withAnyThreeWrites,
+  backlogs.withTimersFromAnOldTerm,
+  backlogs.withOneEntryAtATime,
+  backlogs.withABacklog,
 );
 
 example(
@@ -205,7 +208,7 @@ example(
     bob gets nothing                    talks     talks
     carol reads at s1
     carol gets nothing                  talks     talks`),
-  long.withManyReads,
+  withManyReads,
 );
 
 // ── Runs that aren't drawn ───────────────────────────────────────────────────────────────────────

@@ -16,11 +16,11 @@ import { checkCauses } from './causes.ts';
 import { Client } from './client.ts';
 import { clients } from './figures.ts';
 import { checkReads, neverServed, notes, questionsOf } from './laws.ts';
-import { withASecondTry } from './long-runs.ts';
 import { messages } from './messages.ts';
 import type { World } from './network.ts';
 import { FIVE, THREE } from './scripts.ts';
 import { Server } from './server.ts';
+import { withASecondTry } from './setbacks.ts';
 
 /** Alice writes. Bob stays with the server that answered him last, and carol tries one after the other. */
 function busy(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number): World {

@@ -9,6 +9,8 @@ import { type Cast, Network } from './network.ts';
 export const THREE = ['s1', 's2', 's3'];
 export const FOUR = [...THREE, 's4'];
 export const FIVE = [...FOUR, 's5'];
+/** Past 10, so that round 11 of term 1 meets round 1 of term 11. */
+export const TERMS = 12;
 /** Past 256. All of them get answers, and each answer may make an attempt look at all reads. */
 export const CROWD = Array.from({ length: 260 }, (_, i) => `kiosk${i + 1}`);
 
@@ -26,6 +28,25 @@ export function withOneWrite(
 /** The same with a client `kiosk`, whose reads stay where a script has left them. */
 export function withASilentKiosk(ids: readonly ProcessId[]): Network {
   return withOneWrite(ids, [...clients, 'kiosk'], { kiosk: Silent });
+}
+
+/** Of five, all followers have answered nine reads, and only some the last three. */
+export function afterTwelveReads(lastThree: readonly ProcessId[]): Network {
+  const network = withOneWrite(FIVE);
+  for (let n = 1; n <= 12; n++) serve(network, 'bob', n <= 9 ? FIVE.slice(1) : lastThree);
+  return network;
+}
+
+/** Only s2 has answered. `since` is the place in the trace where the reads began. */
+export function afterManyReads(count: number, gapMs = 0) {
+  const network = withOneWrite(THREE);
+  const since = network.world.trace.length;
+  for (let n = 0; n < count; n++) {
+    serve(network, 'bob', ['s2']);
+    network.world.runFor(gapMs);
+    network.lose('s1', 's3');
+  }
+  return { network, since };
 }
 
 export function write(

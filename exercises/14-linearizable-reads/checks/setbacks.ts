@@ -1,7 +1,7 @@
-import { LARGE } from '#harness';
+import { LARGE, type ProcessId } from '#harness';
 import { SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
-import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
+import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
   FIVE,
   judgeValues,
@@ -42,6 +42,35 @@ const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
     network.apply('s1');
   },
 };
+
+/** The questions for a read get lost, or its value does. The client asks again, with the same number. */
+export function withASecondTry(withinMs: number): void {
+  for (const lost of LOSSES) judgeValues(afterLosses(lost, 0, { withinMs }).network);
+}
+
+export const LOSSES = [['s2', 's3'], ['bob']];
+
+/** Nothing from s1 reaches the `lost`, while bob reads and asks again so many times. Then he's served. */
+export function afterLosses(lost: readonly ProcessId[], repeats: number, serving: Serving) {
+  const network = withOneWrite(THREE);
+  const { world } = network;
+  const since = world.trace.length;
+  const links = lost.map((id) => ['s1', id] as const);
+  world.cut(links, "s1's messages get lost");
+  network.read('bob', 's1');
+  for (let n = 0; n < 2 + repeats; n++) {
+    network.ask('s1', ['s2', 's3']);
+    network.hear('s1', ['s2', 's3']);
+    if (n < repeats) world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
+  }
+  world.heal(links, "s1's messages get lost");
+  network.serve('bob', 's1', ['s2', 's3'], {
+    ...serving,
+    asksAgain: true,
+    more: 'Messages got lost at first.',
+  });
+  return { network, since };
+}
 
 /** Each happens once, to a value that may look like none. */
 export function withOddValues(): void {
