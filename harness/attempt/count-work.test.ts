@@ -5,7 +5,7 @@ import { explore } from '../explore/explore.ts';
 import { DEFAULT_SEED, type Guarantee } from '../guarantee/guarantee.ts';
 import { judge } from '../guarantee/judge.ts';
 import type { Process } from '../world/process.ts';
-import { beginRun, measureWith, Runaway } from '../world/runaway.ts';
+import { beginRun, effortFromNow, measureWith, Runaway } from '../world/runaway.ts';
 import { Simulation } from '../world/simulation.ts';
 import { exportsOf } from './load.ts';
 
@@ -38,6 +38,13 @@ function stopped(run: () => unknown): string {
   }
   return 'not stopped';
 }
+
+test('the effort of a run is the sum of all its steps, without those of earlier runs', () => {
+  simulated('for (let i = 0; i < 7; i++);');
+  const effort = effortFromNow();
+  simulated('for (let i = 0; i < 10; i++); [1, 2].forEach(() => {})', 30);
+  expect(effort()).toBe(30 * 12);
+});
 
 const at4 = (words: string) => new RegExp(`${words}.* /kata/p.ts:4$`);
 

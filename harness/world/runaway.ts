@@ -35,6 +35,7 @@ export function beginRun(isSearch: boolean): void {
 
 /** Called before each handler. */
 export function beginStep(): void {
+  effort += turns + calls;
   turns = calls = callsMs = 0;
   if (linesLeft < MAX_LINES) linesLeft += LINES_PER_STEP;
 }
@@ -47,6 +48,15 @@ export function beginInput(): void {
 /** Whether the code under test has gone through a loop in this check. If so, very large inputs may take it too long. */
 export function hasLooped(): boolean {
   return turns > 0;
+}
+
+/**
+ * Tells how many turns of loops and calls the handlers of the code under test have made from now on. That's the same on
+ * every machine. So a very long run can end early for code that gets slower and slower.
+ */
+export function effortFromNow(): () => number {
+  const before = effort + turns + calls;
+  return () => effort + turns + calls - before;
 }
 
 /** Counts a line of console.log, in a handler or while the file loads. @throws Runaway */
@@ -189,6 +199,8 @@ let meter: Meter | undefined;
 let turns = 0;
 let calls = 0;
 let callsMs = 0;
+/** The turns and calls of all earlier steps. */
+let effort = 0;
 let linesLeft = MAX_LINES;
 let mostBytes = SEARCH_BYTES;
 /** The places of loops that had to be stopped. */
