@@ -2,15 +2,19 @@ import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harne
 import * as backlogs from './checks/backlogs.ts';
 import * as calm from './checks/calm-walks.ts';
 import { withAnyCareer } from './checks/careers.ts';
-import { withLongDelays } from './checks/deadline.ts';
+import * as deadline from './checks/deadline.ts';
 import { withManyReads } from './checks/disks.ts';
 import { drawing, figure } from './checks/figures.ts';
 import * as loads from './checks/loads.ts';
+import * as lives from './checks/long-lives.ts';
 import * as old from './checks/old-answers.ts';
 import { smallSystems } from './checks/orders.ts';
+import * as outages from './checks/outages.ts';
 import * as partners from './checks/partners.ts';
+import { withAYesFromBeyondTheRange } from './checks/ranges.ts';
 import { anyRun, covers, inTheEnd } from './checks/runs.ts';
 import * as setbacks from './checks/setbacks.ts';
+import { withAnyTallies } from './checks/tallies.ts';
 import * as also from './checks/variations.ts';
 import { withAnyLeaders, withAnyLog } from './checks/walks.ts';
 import { stillTheLeader } from './checks/whiteboard.ts';
@@ -66,22 +70,26 @@ example(
   loads.withTwoLeftBehind,
   loads.withSteadyLoad,
   loads.withSteadyLag,
-  withLongDelays,
+  deadline.withLongDelays,
   loads.withInterruptedReads,
   loads.withAShorterLog,
   loads.withAFollowerLost,
   loads.withAFollowerBack,
   setbacks.withNoesFromEverybody,
   setbacks.withOddValues,
-  setbacks.withLongOutages,
+  outages.withLongOutages,
+  outages.withAnOutageLongAgo,
   setbacks.withVeryLateAnswers,
   setbacks.withFollowersInTurns,
-  partners.withAPartnerThatAsks,
+  partners.withPartnersThatAsk,
   calm.withAnyOrder,
   calm.withAnyLosses,
   calm.withAFastClock,
+  deadline.withAnyLoads,
+  deadline.withHeavyLoads,
   setbacks.withManyInARow,
-  setbacks.withManyAtOnce,
+  lives.withManyRepeats,
+  lives.withManyAbandoned,
 );
 
 example(
@@ -153,9 +161,12 @@ example(
   old.withOneLeftBehind,
   old.withSingleYeses,
   old.withManyLives,
+  withAYesFromBeyondTheRange,
   old.withManyRounds,
   old.withALongQueue,
   old.withNoShortcuts,
+  withAnyTallies,
+  old.withALongTerm,
 );
 
 example(
@@ -193,6 +204,7 @@ example(
   backlogs.withTimersFromAnOldTerm,
   backlogs.withOneEntryAtATime,
   backlogs.withABacklog,
+  backlogs.withAnyBacklog,
 );
 
 example(
@@ -219,6 +231,7 @@ example(
   { points: 5 },
   withAnyLeaders,
   withAnyCareer,
+  lives.withManyLostTerms,
 );
 
 safety(

@@ -77,4 +77,20 @@ ${given}`,
       '    this.reads = this.reads.filter((read) => read.client !== client || read.id !== id);\n    this.reads.push(',
     ],
   },
+  {
+    'has more rounds for each term than it could use, and needs no other term': [
+      [
+        '    this.reads = [];\n',
+        '    this.round = this.currentTerm * 2 ** 32;\n    this.reads = [];\n',
+      ],
+      [
+        'if (!yes || term !== this.currentTerm) return;',
+        "if (!yes || this.state !== 'leader') return;",
+      ],
+    ],
+    'begins its old reads again in a new term': [
+      '    this.reads = [];\n',
+      "    for (const { client, id } of this.reads.splice(0)) this.handleRead({ type: 'Read', id }, client);\n",
+    ],
+  },
 );

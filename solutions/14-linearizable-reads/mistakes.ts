@@ -389,6 +389,75 @@ ${asks}`,
     breaks: 'gets-a-value',
     lesson: "The numbers are the client's own. They say nothing about a read's age.",
   },
+  'collects reads for longer in an outage, until the next yes': {
+    needs: 'an outage that is over before the next read comes',
+    edit: [
+      ...collects(
+        'if (this.reads.length > 9 && this.now() - this.heardAt > 2500 && this.reads.every((read) => read.id === id)) this.waitMs = 600;',
+      ),
+      [fields, `${fields}\n  private heardAt = 0;`],
+      [ignores, `${ignores}\n    [this.waitMs, this.heardAt] = [0, this.now()];`],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'The next read may come long after the outage. Collect for 100 ms at most.',
+  },
+  'collects reads for as many ms as the last batch had reads': {
+    needs: 'a single read after a burst',
+    edit: [
+      ...collects('this.batch += 1;'),
+      [fields, `${fields}\n  private batch = 0;`],
+      [
+        '    this.isCollecting = false;\n    if',
+        '    [this.isCollecting, this.waitMs, this.batch] = [false, Math.min(this.batch, 200), 0];\n    if',
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'The last load says nothing about the next. Collect for 100 ms at most.',
+  },
+  'refuses a read while 520 others wait': {
+    needs: 'a thousand reads at once, and slow answers',
+    edit: [
+      '    this.reads.push(',
+      '    if (this.reads.length >= 520) this.refuse(client, id);\n    else this.reads.push(',
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'Refusing is safe, but the deadline still runs. One question can serve any number of reads.',
+  },
+  'counts the questions that got no answer, and stops at 10,000': {
+    needs: 'thousands of reads that their client gives up',
+    edit: [
+      [fields, `${fields}\n  private unanswered = new Map<ProcessId, Set<number>>();`],
+      [
+        newRound,
+        `    const own = this.unanswered.get(client) ?? new Set<number>();
+    this.unanswered.set(client, own.add(id));
+    if ([...this.unanswered.values()].some((ids) => ids.size > 10_000)) return this.refuse(client, id);\n${newRound}`,
+      ],
+      [
+        ignores,
+        `${ignores}\n    for (const read of this.reads) if (read.round === round) this.unanswered.get(read.client)?.delete(read.id);`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      "A lost question never gets an answer, and its client may not ask again. Don't count on either.",
+  },
+  'says yes to an old question of the leader that it follows': {
+    needs: 'a partner that leads again, and whose old question comes after a new one',
+    edit: [
+      [fields, `${fields}\n  private follows = '';`],
+      [forgets, `${forgets}    this.round = this.currentTerm * 2 ** 32;\n`],
+      [
+        yes,
+        `if (term === this.currentTerm) this.follows = \`\${from} \${term}\`;
+    const yes = this.follows === \`\${from} \${this.currentTerm}\`;`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'The yes has the new term and an old round. A partner may take it for a question that it asks later.',
+  },
 
   // ── An old leader ────────────────────────────────────────────────────────────────────────────
   'answers at once': {
@@ -622,6 +691,35 @@ ${asks}`,
     lesson:
       "A leader that's too busy may refuse a read, or let it wait for the next question. The last one is too old.",
   },
+  'sets aside a million rounds for each term, and ignores the term of a yes': {
+    needs: 'a million reads in one term',
+    edit: [
+      [forgets, `${forgets}    this.round = this.currentTerm * 1_000_000;\n`],
+      [ignores, 'if (!yes) return;'],
+    ],
+    breaks: 'late-answers',
+    lesson: 'A busy leader gets there in minutes. The answer has a term, so compare that.',
+  },
+  'counts a yes for so many reads at the head of its list': {
+    needs: 'an old read that is refused while its answer is on the way',
+    edit: [
+      ['  readonly index: number;', '  readonly index: number;\n  readonly at: number;'],
+      ['round, index, confirmedBy', 'round, index, at: this.now(), confirmedBy'],
+      [fields, `${fields}\n  private gone = 0;`],
+      [forgets, `${forgets}    this.gone = 0;\n`],
+      [
+        newRound,
+        `    if (this.reads.length === 0) this.gone = 0;
+    const old = this.now() - (this.reads[0]?.at ?? Infinity) > 5000 ? this.reads.shift() : undefined;
+    if (old) this.refuse(old.client, old.id);
+    if (old) this.gone += 1;\n${newRound}`,
+      ],
+      ['read.round <= round', 'read.round <= round + this.gone'],
+    ],
+    breaks: 'late-answers',
+    lesson:
+      'When an old read goes, newer ones move up. Each read needs the round of its own question.',
+  },
 
   // ── A state that's new enough ────────────────────────────────────────────────────────────────
   'asks, but answers with the state of before': {
@@ -709,6 +807,15 @@ ${asks}`,
     ],
     breaks: 'new-enough',
     lesson: "Waiting doesn't make the state newer. A read that takes too long may be refused.",
+  },
+  'does not wait if the backlog ends in the value that it holds': {
+    needs: 'a value that comes back, and a backlog that is applied in steps',
+    edit: [
+      index,
+      `this.commitIndex >= this.firstIndex && this.log.slice(0, this.commitIndex).findLast(({ value }) => value !== null)?.value === this.value ? 0 : ${index}`,
+    ],
+    breaks: 'new-enough',
+    lesson: 'By the time it answers, it may be halfway through the backlog, at another value.',
   },
 
   // ── The disk ─────────────────────────────────────────────────────────────────────────────────
@@ -831,6 +938,30 @@ ${asks}`,
     breaks: 'new-enough',
     lesson:
       'Writes that are done may come after that entry. Only your own comes after all of them.',
+  },
+  'counts its reads, and forgets those that are lost with a term': {
+    needs: 'thousands of reads that wait when a term ends',
+    edit: [
+      [fields, `${fields}\n  private lost = 0;`],
+      [forgets, `    this.lost += this.reads.length;\n${forgets}`],
+      [
+        newRound,
+        `    if (this.lost + this.reads.length >= 10_000) return this.refuse(client, id);\n${newRound}`,
+      ],
+    ],
+    breaks: 'any-leaders',
+    lesson:
+      'Those reads are gone, but their places stay taken. Look at the reads that really wait.',
+  },
+  'lets the reads that it collects share the index of the first': {
+    needs: 'a write that is done between two reads of one batch',
+    edit: [
+      ...collects('this.waitMs = 3;'),
+      [index, `(this.isCollecting ? this.reads.at(-1)?.index : undefined) ?? ${index}`],
+    ],
+    breaks: 'every-order',
+    lesson:
+      'However short the batch is, a write can be done in the middle. Take the index of its last read.',
   },
   'keeps the yeses for the next read': {
     edit: [

@@ -1,8 +1,9 @@
 import { type Draw, type ProcessId, shuffled, walksOfMoves } from '#harness';
 import { Silent } from './client.ts';
 import { clients } from './figures.ts';
-import { COLLECT_MS, Network } from './network.ts';
-import { FIVE, judge, serve, write } from './scripts.ts';
+import { type Cast, COLLECT_MS, Network } from './network.ts';
+import { FIVE, judge, keepsToTheTable, serve, write } from './scripts.ts';
+import { SaysNo } from './server.ts';
 
 // Random walks in which each move is a whole episode, with one read or with dozens. A script tries one thing at a time.
 // Here each of them happens to a leader that has been through others, and in any term.
@@ -22,7 +23,8 @@ const EPISODES = [
 ] as const;
 
 export function withAnyCareer(): void {
-  const begin = (first: Draw) => new Career(first).episodes;
+  const mayMix = keepsToTheTable('ConfirmReply');
+  const begin = (first: Draw) => new Career(first, mayMix).episodes;
   walksOfMoves({ count: 24, length: 12, mix: EPISODES, begin });
 }
 
@@ -35,9 +37,14 @@ class Career {
   readonly #reads: (readonly [kiosk: ProcessId, id: number])[] = [];
   #writes = 0;
 
-  constructor(first: Draw) {
+  /** `mayMix`: some servers may answer old questions as a partner would. */
+  constructor(first: Draw, mayMix: boolean) {
     const ids = FIVE.slice(0, first.pick([3, 3, 4, 5]));
-    const cast = Object.fromEntries(KIOSKS.map((id) => [id, Silent]));
+    const partners = mayMix && first.chance(2) ? ids : [];
+    const cast: Cast = {
+      ...Object.fromEntries(KIOSKS.map((id) => [id, Silent])),
+      ...Object.fromEntries(partners.map((id) => [id, SaysNo])),
+    };
     this.#network = new Network(ids, [...clients, ...KIOSKS], 1, cast);
     this.#network.elect('s1', this.#followers);
     this.#network.replicate('s1', this.#followers);

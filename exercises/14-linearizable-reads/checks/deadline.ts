@@ -1,107 +1,61 @@
-import type { ProcessId } from '#harness';
-import { Insistent } from './client.ts';
-import type { AnyMessage } from './messages.ts';
-import { ANSWER_MS, Network } from './network.ts';
-import { judgeValues, serve, THREE } from './scripts.ts';
-import { Scripted, TIMERS } from './server.ts';
+import { type Draw, LARGE, walksOfMoves } from '#harness';
+import { ANSWER_MS } from './network.ts';
+import { FIVE, readsThroughTheLog } from './scripts.ts';
+import { type Delays, QUICK, Traffic } from './traffic.ts';
 
-// Runs at the edge of the brief's deadline. Nothing is lost and s1 leads, so each read has to get its value in time.
+// Runs at the edge of the brief's deadline, under any load. Whatever a leader has learned from the last one may be wrong.
 
-const FOLLOWERS = THREE.slice(1);
+const SLOW_REPLIES = { replyMs: 196, applyMs: 0 };
 /** Together, they're just under the 200 ms after which a client asks again. */
-const DELAYS = [
-  { replyMs: 196, applyMs: 0 },
+const DELAYS: readonly Delays[] = [
+  SLOW_REPLIES,
   { replyMs: 100, applyMs: 96 },
   { replyMs: 2, applyMs: 194 },
 ];
-/** How often a write comes, and how many reads with it. At first there's only one of each. */
+const STEADY = { forMs: ANSWER_MS + 100, writes: true };
 const LOADS = [
-  { gapMs: Infinity, reads: 1 },
-  { gapMs: 130, reads: 1 },
-  { gapMs: 45, reads: 2 },
-  { gapMs: 10, reads: 1 },
+  { writes: true },
+  { ...STEADY, gapMs: 130 },
+  { ...STEADY, gapMs: 45, reads: 2 },
+  { ...STEADY, gapMs: 10 },
 ];
-/** It's never quiet for a millisecond, and hundreds of questions are on their way. Nobody writes. */
-const RUSH = { gapMs: 0.5, reads: 1 };
-/** Whatever the leader has learned from quick answers no longer holds. */
-const AFTER_GOOD_TIMES = { gapMs: 130, reads: 1, quickReads: 150 };
-const STEP_MS = 5;
-/** For the way to the leader and back. */
-const TRAVEL_MS = 2;
-
-type Delays = (typeof DELAYS)[number];
 
 export function withLongDelays(): void {
-  for (const load of LOADS) for (const delays of DELAYS) play(load, delays, 2 * ANSWER_MS);
-  for (const delays of DELAYS) play(AFTER_GOOD_TIMES, delays, 2 * ANSWER_MS);
-  play(RUSH, DELAYS[0] as Delays, ANSWER_MS + 4 * STEP_MS);
-}
-
-interface Load {
-  readonly gapMs: number;
-  readonly reads: number;
-  /** Before anything is slow. */
-  readonly quickReads?: number;
-}
-
-function play(
-  { gapMs, reads, quickReads = 0 }: Load,
-  { replyMs, applyMs }: Delays,
-  forMs: number,
-): void {
-  const cast = { s1: applyingAfter(applyMs), kiosk: Insistent };
-  const network = new Network(THREE, ['alice', 'bob', 'kiosk'], 1, cast);
-  const { world } = network;
-  network.elect('s1', FOLLOWERS);
-  network.replicate('s1', FOLLOWERS);
-  for (let n = 0; n < quickReads; n++) serve(network, 'bob', FOLLOWERS);
-  world.runFor(applyMs).release();
-  for (const id of FOLLOWERS) world.slow(id, 's1', replyMs - TRAVEL_MS);
-  const isRush = gapMs === RUSH.gapMs;
-  const began: number[] = [];
-  const startMs = world.nowMs;
-  for (let ms = 0; ms < forMs; ms += gapMs) {
-    if (!isRush)
-      world.callAt(
-        startMs + ms,
-        'alice',
-        'goes on',
-        (it) => 'writes' in it && it.writes(`v${ms}`, 's1'),
-      );
-    world.callAt(startMs + ms, 'kiosk', 'turns to s1', (it) => {
-      for (let n = 0; n < reads && it instanceof Insistent; n++) it.asks(began.push(ms), 's1');
-    });
+  for (const load of LOADS) for (const delays of DELAYS) new Traffic().change(delays).bear(load);
+  for (const delays of DELAYS) {
+    const traffic = new Traffic();
+    for (let n = 0; n < 150; n++) traffic.bear({});
+    traffic.change(delays).bear({ ...STEADY, gapMs: 130 });
   }
-  for (let ms = 0, judged = 0; ms < forMs; ms += STEP_MS) {
-    world.runFor(STEP_MS);
-    while (ms - (began[judged] ?? Infinity) >= ANSWER_MS + TRAVEL_MS) {
-      const id = ++judged;
-      if (network.hasValue('kiosk', id)) continue;
-      const often = isRush ? 'without a pause' : `every ${gapMs} ms`;
-      const load = gapMs === Infinity ? '' : ` New reads came ${often}.`;
-      const past = quickReads === 0 ? '' : ` Before, ${quickReads} reads were quick.`;
-      const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again.${load}${past}`;
-      network.neverAnswered('kiosk', 's1', FOLLOWERS, more, { id });
-    }
-  }
-  judgeValues(network);
 }
 
-/** A leader that applies each entry this long after it's committed. Under load, it never catches up. */
-function applyingAfter(applyMs: number): typeof Scripted {
-  return class extends Scripted {
-    override receive(message: AnyMessage, from: ProcessId): void {
-      const before = this.commitIndex;
-      super.receive(message, from);
-      if (this.commitIndex > before) this.setTimer(`${APPLY}${this.commitIndex}`, applyMs);
-    }
+/** Each of these is followed by a single read. The log only sends a few entries at a time, so it couldn't bear them. */
+export function withHeavyLoads(): void {
+  if (readsThroughTheLog()) return;
+  // It's never quiet for a millisecond, and hundreds of questions are on their way.
+  new Traffic().change(SLOW_REPLIES).bear({ gapMs: 0.5, forMs: ANSWER_MS }).bear({});
+  new Traffic().change(SLOW_REPLIES).bear({ reads: LARGE.many }).bear({});
+  new Traffic().bear({ gapMs: 4, forMs: 5_000 }).bear({});
+  new Traffic().bear({ gapMs: 40, forMs: 20_000 }).bear({});
+}
 
-    override timeout(timer: string): void {
-      // An attempt may call its own `timeout` without a name.
-      if (!String(timer).startsWith(APPLY)) super.timeout(timer);
-      else this.raftApply(Math.max(this.lastApplied, Number(timer.slice(APPLY.length))));
-    }
+const MIX = ['a read', 'a burst', 'a steady load', 'other delays', 'a silence'] as const;
+
+export function withAnyLoads(): void {
+  const most = readsThroughTheLog() ? 12 : 150;
+  walksOfMoves({ count: 6, length: 8, mix: MIX, begin: (first) => movesIn(first, most) });
+}
+
+function movesIn(first: Draw, most: number): Record<(typeof MIX)[number], (draw: Draw) => void> {
+  const traffic = new Traffic(FIVE.slice(0, first.pick([3, 4, 5])));
+  return {
+    'a read': (draw) => traffic.bear({ writes: draw.chance(2) }),
+    'a burst': (draw) => traffic.bear({ reads: draw.pick([2, 12, most]), writes: draw.chance(2) }),
+    'a steady load': (draw) => {
+      const gapMs = draw.pick([15, 30, 70, 110, 190, 250]);
+      traffic.bear({ gapMs, forMs: gapMs * draw.pick([3, 12, 40]), writes: draw.chance(2) });
+    },
+    'other delays': (draw) => traffic.change(draw.pick([QUICK, QUICK, ...DELAYS])),
+    'a silence': (draw) => traffic.network.world.runFor(draw.pick([300, 2_000, 12_000])),
   };
 }
-
-const APPLY = `${TIMERS.apply} up to `;

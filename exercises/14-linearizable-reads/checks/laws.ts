@@ -145,6 +145,19 @@ export function whyNoValue(
   if ((committed?.index ?? 0) < (elected?.index ?? 0))
     return `${leader} has committed no entry of its term.`;
   const since = arrivalOf(trace, began, client, leader)?.index ?? began;
+  const times = refusalsOf(trace, since, leader);
+  const refused =
+    times === 0 ? '' : `${leader} refused it${times === 1 ? '' : ` ${times} times`}. `;
+  return refused + howFar(trace, since, client, leader, followers);
+}
+
+function howFar(
+  trace: Trace,
+  since: number,
+  client: ProcessId,
+  leader: ProcessId,
+  followers: readonly ProcessId[],
+): string {
   const questions = questionsOf(trace, leader, since);
   if (questions.length === 0) return `${leader} has asked no server since the read arrived.`;
   const asked = followers.filter((id) => questions.some(({ to }) => to === id));
@@ -166,6 +179,18 @@ export function whyNoValue(
   return served.to === client
     ? `${leader} answered another read of ${client}, but not this one.`
     : `${leader} answered ${served.to}, but not ${client}.`;
+}
+
+/** How often a server has refused the read that arrived at a place in the trace. */
+function refusalsOf(trace: Trace, arrived: number, id: ProcessId): number {
+  const arrival = trace.at(arrived);
+  if (arrival.kind !== 'deliver') return 0;
+  const read = arrival.message as AnyMessage;
+  return trace.all('send').filter(({ index, process, to, message }) => {
+    const sent = message as AnyMessage;
+    const isAboutIt = read.type === 'Read' && sent.type === 'Refused' && sent.id === read.id;
+    return isAboutIt && index > arrived && process === id && to === arrival.from;
+  }).length;
 }
 
 function arrivalOf(trace: Trace, began: number, client: ProcessId, leader: ProcessId) {

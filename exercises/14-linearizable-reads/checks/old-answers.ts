@@ -1,5 +1,6 @@
 import { LARGE, type ProcessId } from '#harness';
 import { clients } from './figures.ts';
+import { afterALongTerm } from './long-lives.ts';
 import { COLLECT_MS, Network } from './network.ts';
 import {
   afterManyReads,
@@ -8,6 +9,7 @@ import {
   FIVE,
   FOUR,
   judge,
+  readsThroughTheLog,
   serve,
   TERMS,
   THREE,
@@ -19,9 +21,25 @@ import { withInterruptedReads, withSteadyLoad } from './loads.ts';
 
 // Runs in which answers to earlier questions arrive, however long ago those were asked.
 
-/** No round may look like an earlier one, as 10 does like 1, or 4,096 like 0. Nor like one of an earlier term. */
+/** No round may look like an earlier one, as 10 does like 1. Nor like one of an earlier term. */
 export function withManyRounds(): void {
-  for (const count of [10 * TERMS, 4 * LARGE.many]) throughManyTerms(afterManyReads(count).network);
+  throughManyTerms(afterManyReads(10 * TERMS).network);
+}
+
+/** Nor as 8,192 does like 0. And rounds that seemed far off at first have been used. */
+export function withALongTerm(): void {
+  if (readsThroughTheLog()) return;
+  const network = afterALongTerm();
+  network.read('carol', 's1');
+  network.world.runFor(COLLECT_MS);
+  network.replay(['s2'], ['s1']);
+  network.catchUp('s1', ['s2']);
+  network.elect('s1', ['s2']);
+  network.replicate('s1', ['s2']);
+  network.read('bob', 's1');
+  network.world.runFor(COLLECT_MS);
+  network.replay(['s2'], ['s1'], { newest: 3 });
+  judge(network);
 }
 
 function throughManyTerms(network: Network): void {
@@ -52,12 +70,12 @@ export function withOneLeftBehind(): void {
 
 const FOUR_FOLLOWERS = FIVE.slice(1);
 
-/** Of five, one says yes to a read. Some reads, seconds or a term later, only another one does. The two don't add up. */
+/** Of five, one says yes to a read. Some reads, seconds, a repeat or a term later, only another one does. The two don't add up. */
 export function withSingleYeses(): void {
   for (const answering of [[], ['s4', 's5']]) {
     for (let gap = 0; gap < 9; gap++) betweenTwoYeses(() => {}, gap, answering);
   }
-  for (const happens of [losesATerm, (it: Network) => it.world.runFor(LARGE.quietMs / 4)]) {
+  for (const happens of [losesATerm, isAskedAgain, timePasses]) {
     for (let gap = 0; gap < 3; gap++) betweenTwoYeses(happens, gap, []);
   }
 }
@@ -81,6 +99,15 @@ function betweenTwoYeses(
   for (let n = 0; n < gap; n++) read(answering);
   read(['s3']);
   judge(network);
+}
+
+function isAskedAgain(network: Network): void {
+  network.open([['kiosk', 1]], 's1');
+  for (const follower of FOUR_FOLLOWERS) network.lose('s1', follower);
+}
+
+function timePasses({ world }: Network): void {
+  world.runFor(LARGE.quietMs / 4);
 }
 
 function losesATerm(network: Network): void {

@@ -22,6 +22,12 @@ export const smallSystems = (): readonly Small[] => [
   small({ s2: [campaigns], alice: [writes('s2')], bob: [reads('s1'), reads('s1')] }),
   // The other way round.
   small({ s2: [campaigns], alice: [writes('s1')], bob: [reads('s2')] }),
+  // One leader, which applies when it likes.
+  {
+    ...small({ s1: [applies], alice: [writes('s1')], bob: [reads('s1'), reads('s1')] }),
+    about: 'Here, s1 stays the leader, and takes its time to apply.',
+    processes: { s1: Slow, s2: Quick, s3: Quick },
+  },
 ];
 
 function small(calls: NonNullable<Small['calls']>): Small {
@@ -54,6 +60,12 @@ const campaigns: Call<Server | Client> = {
   act: (server) => server.timeout(TIMERS.election),
 };
 
+const applies: Call<Server | Client> = {
+  label: 'gets round to applying',
+  act: (server) => server.timeout(TIMERS.apply),
+  again: true,
+};
+
 function reads(at: ProcessId): Call<Server | Client> {
   return { label: `turns to ${at}`, act: (it) => it instanceof Client && it.reads(at) };
 }
@@ -77,6 +89,10 @@ class Quick extends Scripted {
 
   override receive(message: AnyMessage, from: ProcessId): void {
     super.receive(message, from);
+    this.raftAfterMessage();
+  }
+
+  protected raftAfterMessage(): void {
     this.timeout(TIMERS.apply);
   }
 
@@ -87,6 +103,15 @@ class Quick extends Scripted {
     const isLeftOut = isBetweenLeaders && (this.currentTerm > 1 || sent.type !== 'AppendEntries');
     if (isFirstVote || sent.type === 'Refused' || isLeftOut) return;
     super.send(to, message);
+  }
+}
+
+/** It talks only to s3, and applies only when it's told to. */
+class Slow extends Quick {
+  protected override raftAfterMessage(): void {}
+
+  protected override send(to: ProcessId, message: Message): void {
+    if (to !== 's2') super.send(to, message);
   }
 }
 

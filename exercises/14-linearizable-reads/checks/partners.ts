@@ -1,75 +1,113 @@
-import { flow, LARGE, violated } from '#harness';
+import { type Draw, flow, LARGE, type ProcessId, violated, walksOfMoves } from '#harness';
 import { clients } from './figures.ts';
-import { checkReads } from './laws.ts';
-import { type AnyMessage, isAboutReads, messages } from './messages.ts';
+import { checkReads, notes } from './laws.ts';
+import { type AnyMessage, isAboutReads } from './messages.ts';
 import { ANSWER_MS, COLLECT_MS, type Network, TICK_MS } from './network.ts';
-import { CROWD, serve, THREE, withOneWrite, write } from './scripts.ts';
+import { CROWD, keepsToTheTable, THREE, withOneWrite, write } from './scripts.ts';
 import { Asks, SaysNo } from './server.ts';
 
 // Runs in which one server isn't the attempt's. It keeps to the messages of the file, and to nothing else.
 
-/** A partner leads, and its rounds are any numbers: they go down and repeat. Once it has been replaced, it may also get no answer. */
-export function withAPartnerThatAsks(): void {
+const ROUNDS = [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs];
+const MIX = [
+  'the leader asks',
+  'the leader asks',
+  'an old question arrives',
+  'a partner is elected',
+  'the follower restarts',
+  'time passes',
+] as const;
+
+/** Two partners lead, and their rounds are any numbers: they go down and repeat. S2 only follows. */
+export function withPartnersThatAsk(): void {
   // An attempt that reads through the log needs no step 3.
   if (!keepsToTheTable('ConfirmReply')) return;
-  const network = withOneWrite(THREE, clients, { s1: Asks });
-  const { trace } = network.world;
-  for (const round of [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs]) {
-    const { question, replies } = askS2(network, round);
-    if (replies.some(({ reply }) => reply.yes && reply.round === round)) continue;
-    const [first] = replies;
-    const said = first && `said ${first.reply.yes ? 'yes' : 'no'} to round ${first.reply.round}`;
-    const sentence = `s1 leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
-    const why =
-      'A partner may choose any rounds and repeat them, and needs a yes with the round of each question.';
-    violated(`${sentence} ${why}`, trace, question, first?.event);
-  }
+  const network = amongPartners();
+  for (const round of ROUNDS) checkYes(network, round);
   network.elect('s3', ['s2']);
-  checkNo(network, 2, 's1 has been replaced');
-  // Now the question's sender leads the follower's term, but the question is from an earlier one.
-  network.replicate('s3', ['s1', 's2']);
-  network.elect('s1', ['s2']);
-  network.replicate('s1', ['s2']);
-  checkNo(network, 3, 'this question is from an earlier term of s1');
+  checkNo(network, { leader: 's1', term: 1 }, 8);
+  walksOfMoves({ count: 12, length: 16, mix: MIX, begin: movesIn });
 }
 
-/** A question of term 1 may get no answer, or a no with the follower's own term. */
-function checkNo(network: Network, term: number, because: string): void {
+function amongPartners(): Network {
+  return withOneWrite(THREE, clients, { s1: Asks, s3: Asks });
+}
+
+function movesIn(): Record<(typeof MIX)[number], (draw: Draw) => void> {
+  const network = amongPartners();
+  const { world } = network;
+  return {
+    'the leader asks': (draw) => checkYes(network, draw.pick(ROUNDS)),
+    'an old question arrives': (draw) => {
+      const past = terms(network).slice(0, -1);
+      if (past.length > 0) checkNo(network, draw.pick(past), draw.pick(ROUNDS));
+    },
+    'a partner is elected': (draw) => {
+      const id = draw.pick(['s1', 's3']);
+      const others = THREE.filter((it) => it !== id);
+      for (let n = draw.pick([0, 0, 0, 9]); n > 0; n--) network.campaign(id);
+      network.elect(id, others);
+      network.replicate(id, others);
+    },
+    'the follower restarts': () => world.crash('s2').restart('s2'),
+    'time passes': (draw) => world.runFor(draw.pick([ANSWER_MS, 12_000])),
+  };
+}
+
+interface Term {
+  readonly leader: ProcessId;
+  readonly term: number;
+}
+
+function terms({ world }: Network): readonly Term[] {
+  return notes(world.trace, 'leads').map((it) => ({ leader: it.process, term: Number(it.value) }));
+}
+
+function checkYes(network: Network, round: number): void {
+  const now = terms(network).at(-1) as Term;
+  const { question, replies } = askS2(network, now, round);
+  if (replies.some(({ reply }) => reply.yes && reply.round === round)) return;
+  const [first] = replies;
+  const said = first && `said ${first.reply.yes ? 'yes' : 'no'} to round ${first.reply.round}`;
+  const sentence = `${now.leader} leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
+  const why =
+    'A partner may choose any rounds and repeat them, and needs a yes with the round of each question.';
+  violated(`${sentence} ${why}`, network.world.trace, question, first?.event);
+}
+
+/** A question of an old term may get no answer, or a no with the follower's own term. */
+function checkNo(network: Network, old: Term, round: number): void {
   const { trace } = network.world;
-  const { question, replies } = askS2(network, 8);
+  const { term } = terms(network).at(-1) as Term;
+  const { question, replies } = askS2(network, old, round);
   for (const { reply, event } of replies) {
     if (reply.term !== term) {
       const why =
         'An answer has the term of its sender, so a partner learns that it has been replaced.';
-      violated(
-        `s2 is in term ${term}, but answered s1 with term ${reply.term}. ${why}`,
-        trace,
-        question,
-        event,
-      );
+      const sentence = `s2 is in term ${term}, but answered ${old.leader} with term ${reply.term}.`;
+      violated(`${sentence} ${why}`, trace, question, event);
     }
     if (!reply.yes) continue;
     const why = 'A partner may use the same round in its next term, and count this yes there.';
-    violated(
-      `s2 is in term ${term}, and said yes, although ${because}. ${why}`,
-      trace,
-      question,
-      event,
-    );
+    const sentence = `s2 is in term ${term}, but said yes to ${old.leader}'s question of term ${old.term}.`;
+    violated(`${sentence} ${why}`, trace, question, event);
   }
 }
 
-function askS2({ world }: Network, round: number) {
+/** The answers get lost, because the partners would hand them to the attempt's step 4. */
+function askS2(network: Network, { leader, term }: Term, round: number) {
+  const { world } = network;
   const { length } = world.trace;
-  world.call('s1', 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', round));
+  world.call(leader, 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', term, round));
   const question = world.trace.all('send').at(-1);
-  flow(world, ['s1'], ['s2'], isAboutReads);
+  flow(world, [leader], ['s2'], isAboutReads);
   const replies = () =>
     world.trace.all('send').flatMap((event) => {
       const reply = event.message as AnyMessage;
       return event.index > length && reply.type === 'ConfirmReply' ? [{ event, reply }] : [];
     });
   for (let ms = 0; ms < ANSWER_MS && replies().length === 0; ms += TICK_MS) world.runFor(TICK_MS);
+  network.lose('s2', leader);
   return { question, replies: replies() };
 }
 
@@ -91,17 +129,4 @@ export function withALateNo(): void {
     network.hear('s1', ['s2']);
     checkReads(network.world.trace);
   }
-}
-
-/** An attempt with messages or fields of its own can only talk to copies of itself. */
-function keepsToTheTable(uses: AnyMessage['type'] = 'Read'): boolean {
-  const network = withOneWrite(THREE);
-  serve(network, 'bob', ['s2']);
-  const known = new Set(messages.map(shapeOf));
-  const sent = network.world.trace.all('send').map(({ message }) => message as AnyMessage);
-  return sent.some(({ type }) => type === uses) && sent.every((it) => known.has(shapeOf(it)));
-}
-
-function shapeOf(message: AnyMessage): string {
-  return `${message.type} ${Object.keys(message).toSorted().join()}`;
 }

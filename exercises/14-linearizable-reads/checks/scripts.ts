@@ -2,6 +2,7 @@ import type { ProcessId } from '#harness';
 import { checkCauses } from './causes.ts';
 import { Silent } from './client.ts';
 import { clients } from './figures.ts';
+import { type AnyMessage, messages } from './messages.ts';
 import { type Cast, Network } from './network.ts';
 
 // What the runs that aren't drawn are made of.
@@ -76,4 +77,22 @@ export function judge({ world, ids }: Network): void {
 /** Whom a leader has asked is for `late-answers` to say. */
 export function judgeValues({ world, ids }: Network): void {
   checkCauses(world.trace, ids, { onlyValues: true });
+}
+
+export function readsThroughTheLog(): boolean {
+  const { network, since } = afterManyReads(1);
+  return network.world.trace.all('append').some(({ index }) => index >= since);
+}
+
+/** An attempt with messages or fields of its own can only talk to copies of itself. */
+export function keepsToTheTable(uses: AnyMessage['type'] = 'Read'): boolean {
+  const network = withOneWrite(THREE);
+  serve(network, 'bob', ['s2']);
+  const known = new Set(messages.map(shapeOf));
+  const sent = network.world.trace.all('send').map(({ message }) => message as AnyMessage);
+  return sent.some(({ type }) => type === uses) && sent.every((it) => known.has(shapeOf(it)));
+}
+
+function shapeOf(message: AnyMessage): string {
+  return `${message.type} ${Object.keys(message).toSorted().join()}`;
 }

@@ -275,14 +275,20 @@ export class SaysNo extends Scripted {
   }
 }
 
+/** A follower that a script lets say yes, to a question that it only imagines. */
+export class Answers extends Scripted {
+  raftYes(to: ProcessId, round: number): void {
+    this.send(to, { type: 'ConfirmReply', term: this.currentTerm, round, yes: true });
+  }
+}
+
 /** A leader whose questions a script chooses, whatever the attempt would ask. */
 export class Asks extends Scripted {
   override onElected(): void {
     this.addEmptyEntry();
   }
 
-  /** As its first term's leader. */
-  raftAsk(to: ProcessId, round: number): void {
-    this.send(to, { type: 'Confirm', term: 1, round });
+  raftAsk(to: ProcessId, term: number, round: number): void {
+    this.send(to, { type: 'Confirm', term, round });
   }
 }

@@ -1,5 +1,4 @@
 import { LARGE, type ProcessId } from '#harness';
-import { SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
@@ -15,9 +14,9 @@ import {
 // Something goes wrong, again and again. Whatever a leader counts or adapts meanwhile, it serves the next read in time.
 
 const FOLLOWERS = THREE.slice(1);
-const OUT = FOLLOWERS.map((id) => ['s1', id] as const);
+export const OUT = FOLLOWERS.map((id) => ['s1', id] as const);
 const BACK = FOLLOWERS.map((id) => [id, 's1'] as const);
-const TWO_TRIES = { withinMs: 2 * ANSWER_MS, asksAgain: true } as const;
+export const TWO_TRIES = { withinMs: 2 * ANSWER_MS, asksAgain: true } as const;
 
 /** Each happens to one read of bob's. */
 const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
@@ -87,25 +86,6 @@ export function withOddValues(): void {
   }
 }
 
-/** A client keeps asking a leader that reaches nobody. Once that's over, it gets its value within a second. */
-export function withLongOutages(): void {
-  for (const seconds of [3, 7, 30]) {
-    const network = withOneWrite(THREE);
-    const { world } = network;
-    world.cut(OUT, "s1's messages get lost");
-    network.read('bob', 's1');
-    for (let ms = 0; ms < seconds * 1_000; ms += SILENCE_MS)
-      world.runFor(SILENCE_MS).call('bob', 'asks again', (it) => it.timeout('refused'));
-    world.heal(OUT, "s1's messages get lost");
-    network.catchUp('s1', FOLLOWERS);
-    const more = `Before, s1 reached no follower for ${seconds} seconds.`;
-    network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more });
-    network.read('carol', 's1');
-    network.serve('carol', 's1', FOLLOWERS, { more });
-    judgeValues(network);
-  }
-}
-
 /** The answers to one read take minutes, or the leader stands still for that long. The next read is calm, or isn't. */
 export function withVeryLateAnswers(): void {
   for (const [pauses, isCalm] of [
@@ -168,36 +148,6 @@ function readWhileCut(network: Network, links: readonly (readonly [string, strin
   network.hear('s1', FOLLOWERS);
   world.runFor(ANSWER_MS);
   if (links.length > 0) world.heal(links, 'messages get lost');
-}
-
-/** Thousands of reads get nowhere. */
-export function withManyAtOnce(): void {
-  const size = LARGE.many / 2;
-  for (const fate of ['repeated', 'abandoned', 'lost with their term']) {
-    const network = withASilentKiosk(THREE);
-    const { world } = network;
-    // These all wait at the same time, and each may have a timer.
-    const waves = fate === 'abandoned' ? 4 : 10;
-    for (let wave = 0; wave < waves; wave++) {
-      const first = fate === 'repeated' ? 0 : wave * size;
-      const reads = Array.from({ length: size }, (_, i) => ['kiosk', first + i] as const);
-      world.cut(OUT, "s1's messages get lost");
-      network.open(reads, 's1');
-      if (wave === waves - 1) world.runFor(fate === 'abandoned' ? ANSWER_MS : COLLECT_MS);
-      world.heal(OUT, "s1's messages get lost");
-      if (fate !== 'lost with their term') continue;
-      network.catchUp('s1', FOLLOWERS);
-      network.elect('s2', ['s1', 's3'], 0);
-      network.elect('s1', FOLLOWERS, 0);
-    }
-    network.catchUp('s1', FOLLOWERS);
-    network.read('bob', 's1');
-    network.serve('bob', 's1', FOLLOWERS, {
-      ...TWO_TRIES,
-      more: `Before, thousands of reads were ${fate}.`,
-    });
-    judgeValues(network);
-  }
 }
 
 /** Its questions are so late that it leads a new term by then. All followers say no, before any new read arrives. */

@@ -1,0 +1,155 @@
+import { effortFromNow, type ProcessId } from '#harness';
+import { Insistent, Kiosk, Silent } from './client.ts';
+import { clients } from './figures.ts';
+import type { AnyMessage } from './messages.ts';
+import { ANSWER_MS, type Network, TICK_MS } from './network.ts';
+import { readsThroughTheLog, THREE, withASilentKiosk, withOneWrite } from './scripts.ts';
+import { OUT, TWO_TRIES } from './setbacks.ts';
+
+// A leader gets ten thousand reads, a few at a time. Whatever it counts on the way would reach its limit.
+// Reads through the log are spared, because a log of that length would take minutes.
+
+/** Past 10,000. */
+const READS = 10_200;
+/** An attempt may keep every read and look at all of them each time, or send much more. Then its life is shorter. */
+const MOST = { effort: 6_000_000, entries: 280_000 } as const;
+const FOLLOWERS = THREE.slice(1);
+const TO_S3 = [['s1', 's3']] as const;
+const SLOW_MS = 150;
+const AWAY = 's3 is out of reach';
+
+/** Each read is asked twice, because its questions get lost. In the end, only the other follower is left. */
+export function withManyRepeats(): void {
+  if (readsThroughTheLog()) return;
+  const term = new LongTerm();
+  const { world } = term.network;
+  const past = (reads: number) => `${inDigits(reads)} reads were asked twice, and only s2 answered`;
+  const reads = inWaves(term.network, 20, (ids, before) => {
+    whileCut(term.network, () => term.ask('kiosk', ids));
+    term.serve(ids, { past: () => past(before), withinMs: TWO_TRIES.withinMs });
+  });
+  world.heal(TO_S3, AWAY).crash('s2').runFor(ANSWER_MS);
+  term.end(reads, { past: () => past(reads), follower: 's3' });
+}
+
+/** Their questions get lost, and their client never asks again. Another one's reads come in between. */
+export function withManyAbandoned(): void {
+  if (readsThroughTheLog()) return;
+  const term = new LongTerm();
+  const past = (reads: number) => `the questions for ${inDigits(reads)} reads got lost`;
+  const reads = inWaves(term.network, 60, (ids, before) => {
+    whileCut(term.network, () => term.ask('silent', ids));
+    term.serve([before], { past: () => past(before + ids.length), withinMs: TWO_TRIES.withinMs });
+  });
+  term.end(reads, { past: () => past(reads) });
+}
+
+/** The reads wait in vain until their term is over. */
+export function withManyLostTerms(): void {
+  if (readsThroughTheLog()) return;
+  const network = withASilentKiosk(THREE);
+  inWaves(network, 340, (ids, before) => {
+    whileCut(network, () =>
+      network.open(
+        ids.map((id) => ['kiosk', id]),
+        's1',
+      ),
+    );
+    network.catchUp('s1', FOLLOWERS);
+    network.elect('s2', ['s1', 's3'], 0);
+    network.elect('s1', FOLLOWERS, 0);
+    network.catchUp('s1', FOLLOWERS);
+    network.read('bob', 's1');
+    const more = `Before, ${inDigits(before + ids.length)} reads were lost with their terms.`;
+    network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more });
+  });
+}
+
+/** Each read has had a question of its own, and only s2 has answered. The script is in charge again. */
+export function afterALongTerm(): Network {
+  const term = new LongTerm();
+  inWaves(term.network, 1, (ids, before) => {
+    term.serve(ids, { past: () => `${inDigits(before)} reads got their values` });
+  });
+  term.network.world.hold('s1', 's2').hold('s2', 's1');
+  return term.network;
+}
+
+/** Returns the number of reads. */
+function inWaves(
+  { world }: Network,
+  size: number,
+  play: (ids: readonly number[], before: number) => void,
+): number {
+  const effort = effortFromNow();
+  const goesOn = () => effort() < MOST.effort && world.trace.length < MOST.entries;
+  let reads = 0;
+  for (; reads < READS && goesOn(); reads += size) play(numbers(reads, size), reads);
+  return reads;
+}
+
+function numbers(first: number, count: number): readonly number[] {
+  const all = [];
+  for (let n = 0; n < count; n++) all.push(first + n);
+  return all;
+}
+
+function whileCut({ world }: Network, act: () => void): void {
+  world.cut(OUT, "s1's messages get lost");
+  act();
+  world.runFor(1).heal(OUT, "s1's messages get lost");
+}
+
+function inDigits(count: number): string {
+  return count.toLocaleString('en');
+}
+
+interface Serving {
+  /** What has happened so far, in words. */
+  readonly past: () => string;
+  readonly withinMs?: number;
+  readonly follower?: ProcessId;
+}
+
+/** Messages arrive by themselves, except at s3. It keeps track of its reads, because looking into such a trace takes long. */
+class LongTerm {
+  readonly network: Network;
+  readonly #open = new Set<number>();
+
+  constructor() {
+    const open = this.#open;
+    class Counting extends Insistent {
+      override receive(message: AnyMessage): void {
+        if (message.type === 'Value') open.delete(message.id);
+        super.receive(message);
+      }
+    }
+    const cast = { kiosk: Counting, silent: Silent };
+    this.network = withOneWrite(THREE, [...clients, 'kiosk', 'silent'], cast);
+    this.network.world.cut(TO_S3, AWAY).release();
+  }
+
+  ask(kiosk: ProcessId, ids: readonly number[]): void {
+    this.network.world.call(kiosk, 'turns to s1', (it) => {
+      for (const id of ids) if (it instanceof Kiosk) it.asks(id, 's1');
+    });
+  }
+
+  /** A leader that believes itself nearly full still serves a few reads, but not many that wait for slow replies. */
+  end(first: number, serving: Serving): void {
+    for (const id of FOLLOWERS) this.network.world.slow(id, 's1', SLOW_MS);
+    const past = () =>
+      `${serving.past()}. Now, many came at once, and replies took ${SLOW_MS} ms longer`;
+    this.serve(numbers(first, 200), { ...serving, past });
+  }
+
+  /** @throws Broken */
+  serve(ids: readonly number[], { past, withinMs = ANSWER_MS, follower = 's2' }: Serving): void {
+    for (const id of ids) this.#open.add(id);
+    this.ask('kiosk', ids);
+    for (let ms = 0; ms <= withinMs && this.#open.size > 0; ms += TICK_MS)
+      this.network.world.runFor(TICK_MS);
+    for (const id of this.#open)
+      this.network.neverAnswered('kiosk', 's1', [follower], `Before, ${past()}.`, { id, withinMs });
+  }
+}
