@@ -93,4 +93,13 @@ ${given}`,
       "    for (const { client, id } of this.reads.splice(0)) this.handleRead({ type: 'Read', id }, client);\n",
     ],
   },
+  {
+    'refuses each read once': [
+      ['  private round = 0;', '  private round = 0;\n  private known = new Set<string>();'],
+      [
+        newRound,
+        `    if (this.known.size < this.known.add(\`\${client} \${id}\`).size) return this.refuse(client, id);\n${newRound}`,
+      ],
+    ],
+  },
 );

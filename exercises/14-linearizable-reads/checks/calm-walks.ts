@@ -67,7 +67,9 @@ function movesIn(first: Draw, isFast = false): Record<Name, (draw: Draw) => void
     for (const id of followers) network.overtake(id, 's1');
     judge();
     network.apply('s1');
-    const clock = isFast ? "s1's clock is racing." : '';
+    const clock = isFast
+      ? "s1's clock is racing. If it gives up on a read, it has to refuse it."
+      : '';
     const more = `${hasLost ? 'Messages got lost at first.' : 'No message was lost.'} ${clock}`;
     for (const { kiosk, id } of open.splice(0))
       network.serve(kiosk, 's1', followers, { id, asksAgain: hasLost, more });

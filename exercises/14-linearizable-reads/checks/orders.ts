@@ -33,7 +33,7 @@ export const smallSystems = (): readonly Small[] => [
 function small(calls: NonNullable<Small['calls']>): Small {
   return {
     processes: { s1: Quick, s2: Quick, s3: Quick },
-    clients: { alice: Once, bob: Once },
+    clients: { alice: Hasty, bob: Hasty },
     calls,
     timeouts: 1,
     deepEnough: 18,
@@ -101,7 +101,8 @@ class Quick extends Scripted {
     const isFirstVote = sent.type.startsWith('RequestVote') && this.currentTerm === 1;
     const isBetweenLeaders = [this.id, to].toSorted().join() === 's1,s2';
     const isLeftOut = isBetweenLeaders && (this.currentTerm > 1 || sent.type !== 'AppendEntries');
-    if (isFirstVote || sent.type === 'Refused' || isLeftOut) return;
+    const isNoLeader = sent.type === 'Refused' && this.state !== 'leader';
+    if (isFirstVote || isNoLeader || isLeftOut) return;
     super.send(to, message);
   }
 }
@@ -115,7 +116,13 @@ class Slow extends Quick {
   }
 }
 
-/** It never asks again. */
-class Once extends Client {
-  protected override setTimer(): void {}
+/** It only asks again when a leader has refused it, and only once for each read. */
+class Hasty extends Client {
+  repeated = 0;
+
+  protected override setTimer(timer: string): void {
+    if (timer !== 'refused' || this.repeated === this.number) return;
+    this.repeated = this.number;
+    this.timeout(timer);
+  }
 }

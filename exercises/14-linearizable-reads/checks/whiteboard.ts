@@ -17,7 +17,7 @@ export const stillTheLeader: Whiteboard<AnyMessage> = {
     Value: ({ id, value }) => `read ${id}: ${show(value)}`,
     Write: ({ value }) => `write ${show(value)}`,
     Done: () => 'done',
-    Refused: ({ leaderId }) => `ask ${leaderId ?? 'another server'}`,
+    Refused: ({ leaderId }) => `refused, ask ${leaderId ?? 'another server'}`,
     Confirm: ({ term, round }) => `do I still lead term ${term}? Round ${round}`,
     ConfirmReply: ({ term, round, yes }) =>
       `${yes ? 'yes' : 'no'} to round ${round}, in term ${term}`,
