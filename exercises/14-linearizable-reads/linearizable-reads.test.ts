@@ -85,11 +85,14 @@ example(
   calm.withAnyOrder,
   calm.withAnyLosses,
   calm.withAFastClock,
+  setbacks.withALeapInTime,
   deadline.withAnyLoads,
   deadline.withHeavyLoads,
   setbacks.withManyInARow,
+  deadline.withLossesUnderLoad,
   lives.withManyRepeats,
   lives.withManyAbandoned,
+  lives.withAFullQueue,
 );
 
 example(

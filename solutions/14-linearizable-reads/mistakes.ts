@@ -458,6 +458,70 @@ ${asks}`,
     lesson:
       'The yes has the new term and an old round. A partner may take it for a question that it asks later.',
   },
+  'decides on its answer at once, and adds the term when it sends it': {
+    edit: [
+      [
+        fields,
+        `${fields}\n  private outbox: { to: ProcessId; round: number; yes: boolean }[] = [];`,
+      ],
+      [
+        "    this.send(from, { type: 'ConfirmReply', term: this.currentTerm, round, yes });",
+        `    if (this.outbox.push({ to: from, round, yes }) === 1) this.setTimer('reply', 1);
+  }
+
+  override timeout(): void {
+    for (const { to, round, yes } of this.outbox.splice(0))
+      this.send(to, { type: 'ConfirmReply', term: this.currentTerm, round, yes });`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'A yes and its term belong together. Make the whole answer at one moment.',
+  },
+  'refuses before it asks, once 4,096 reads wait': {
+    needs: 'thousands of reads during one outage',
+    edit: [
+      newRound,
+      `    if (this.reads.length >= 4096) return this.refuse(client, id);\n${newRound}`,
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'Only an answer empties the list, and all questions are lost. Keep asking.',
+  },
+  'asks again on a timer that each new read moves': {
+    needs: 'a lost question under a steady load',
+    edit: [
+      [
+        newRound,
+        `    if (this.reads.some((read) => read.client === client && read.id === id)) return;\n    this.setTimer('again', 100);\n${newRound}`,
+      ],
+      ['read.round <= round', 'read.round === round'],
+      [
+        given,
+        `  override timeout(): void {
+    const open = this.reads.filter((read) => !(${majority}));
+    if (this.state !== 'leader' || open.length === 0) return;
+    this.setTimer('again', 100);
+    for (const { round } of open) for (const peer of this.peers) this.send(peer, { type: 'Confirm', term: this.currentTerm, round });
+  }\n\n${given}`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'Under load, that timer never runs out. Ask again when the client does.',
+  },
+  'drops a confirmed read after a minute': {
+    needs: 'a clock that races while a read waits for the log',
+    edit: [
+      [
+        ignores,
+        `${ignores}\n    if (this.lastApplied < this.firstIndex) this.setTimer('drop', 60_000);`,
+      ],
+      [
+        given,
+        `  override timeout(): void {\n    this.reads = this.reads.filter((read) => !(${majority}));\n  }\n\n${given}`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'A minute on its clock may be a moment for the client. Refuse the read instead.',
+  },
 
   // ── An old leader ────────────────────────────────────────────────────────────────────────────
   'answers at once': {
@@ -719,6 +783,18 @@ ${asks}`,
     breaks: 'late-answers',
     lesson:
       'When an old read goes, newer ones move up. Each read needs the round of its own question.',
+  },
+  'begins its rounds again after a quiet hour': {
+    needs: 'an answer that is an hour late',
+    edit: [
+      [newRound, `${newRound}    this.setTimer('quiet', 3_600_000);\n`],
+      [
+        given,
+        `  override timeout(): void {\n    if (this.reads.length === 0) this.round = 0;\n  }\n\n${given}`,
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson: 'No message is too old to arrive. Within a term, a round may never come back.',
   },
 
   // ── A state that's new enough ────────────────────────────────────────────────────────────────

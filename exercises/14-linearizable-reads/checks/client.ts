@@ -87,8 +87,12 @@ export class Insistent extends Kiosk {
     this.setTimer(String(id), SILENCE_MS);
   }
 
+  givesUp(id: number): void {
+    this.cancelTimer(String(id));
+  }
+
   override receive(message: AnyMessage): void {
-    if (message.type === 'Value') this.cancelTimer(String(message.id));
+    if (message.type === 'Value') this.givesUp(message.id);
     super.receive(message);
   }
 }

@@ -1,5 +1,5 @@
 import { type Draw, LARGE, walksOfMoves } from '#harness';
-import { ANSWER_MS } from './network.ts';
+import { ANSWER_MS, SILENCES_MS } from './network.ts';
 import { FIVE, readsThroughTheLog } from './scripts.ts';
 import { type Delays, QUICK, Traffic } from './traffic.ts';
 
@@ -39,6 +39,19 @@ export function withHeavyLoads(): void {
   new Traffic().bear({ gapMs: 40, forMs: 20_000 }).bear({});
 }
 
+/** Some questions, answers or values get lost. The load goes on, so no quiet moment helps. */
+export function withLossesUnderLoad(): void {
+  // The log only sends its entries again when a script says so.
+  if (readsThroughTheLog()) return;
+  for (const delays of [QUICK, SLOW_REPLIES]) {
+    for (const loses of ['questions', 'answers', 'values'] as const) {
+      const traffic = new Traffic().change(delays);
+      for (const gapMs of [15, 70]) traffic.bear({ gapMs, forMs: 4 * ANSWER_MS, loses });
+      traffic.bear({});
+    }
+  }
+}
+
 const MIX = ['a read', 'a burst', 'a steady load', 'other delays', 'a silence'] as const;
 
 export function withAnyLoads(): void {
@@ -56,6 +69,6 @@ function movesIn(first: Draw, most: number): Record<(typeof MIX)[number], (draw:
       traffic.bear({ gapMs, forMs: gapMs * draw.pick([3, 12, 40]), writes: draw.chance(2) });
     },
     'other delays': (draw) => traffic.change(draw.pick([QUICK, QUICK, ...DELAYS])),
-    'a silence': (draw) => traffic.network.world.runFor(draw.pick([300, 2_000, 12_000])),
+    'a silence': (draw) => traffic.network.rest(draw.pick(SILENCES_MS)),
   };
 }

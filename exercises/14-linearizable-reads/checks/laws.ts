@@ -158,8 +158,13 @@ function howFar(
   leader: ProcessId,
   followers: readonly ProcessId[],
 ): string {
-  const questions = questionsOf(trace, leader, since);
-  if (questions.length === 0) return `${leader} has asked no server since the read arrived.`;
+  const sent = questionsOf(trace, leader, since);
+  if (sent.length === 0) return `${leader} has asked no server since the read arrived.`;
+  const lost = new Set(trace.all('lose').map(({ cause }) => cause));
+  const questions = sent.filter(({ index }) => !lost.has(index));
+  if (!sent.some(({ to }) => followers.includes(to)))
+    return `${leader} asked others, but not ${list(followers)}.`;
+  if (questions.length === 0) return `${leader}'s questions got lost, and it hasn't asked again.`;
   const asked = followers.filter((id) => questions.some(({ to }) => to === id));
   const answered = asked.filter((id) =>
     questionsOf(trace, id, since).some((reply) => {
@@ -234,11 +239,11 @@ export function questionsOf(trace: Trace, id: ProcessId, since: number) {
   });
 }
 
-/** The notes of the log that have a field, up to a place in the trace. */
-export function notes(trace: Trace, field: string, before = Infinity): readonly Note[] {
+/** The notes of the log that have a field, between two places in the trace. */
+export function notes(trace: Trace, field: string, before = Infinity, since = 0): readonly Note[] {
   const found: Note[] = [];
-  for (const event of trace.events) {
-    if (event.kind !== 'note' || event.index > before) continue;
+  for (const event of trace.events.slice(since, before + 1)) {
+    if (event.kind !== 'note') continue;
     const value = (event.about as Readonly<Record<string, unknown>> | null | undefined)?.[field];
     if (value !== undefined) found.push({ process: event.process, index: event.index, value });
   }

@@ -1,8 +1,8 @@
 import { effortFromNow, type ProcessId } from '#harness';
-import { Insistent, Kiosk, Silent } from './client.ts';
+import { Insistent } from './client.ts';
 import { clients } from './figures.ts';
 import type { AnyMessage } from './messages.ts';
-import { ANSWER_MS, type Network, TICK_MS } from './network.ts';
+import { ANSWER_MS, type Network, TICK_MS, type World } from './network.ts';
 import { readsThroughTheLog, THREE, withASilentKiosk, withOneWrite } from './scripts.ts';
 import { OUT, TWO_TRIES } from './setbacks.ts';
 
@@ -25,30 +25,46 @@ export function withManyRepeats(): void {
   const { world } = term.network;
   const past = (reads: number) => `${inDigits(reads)} reads were asked twice, and only s2 answered`;
   const reads = inWaves(term.network, 20, (ids, before) => {
-    whileCut(term.network, () => term.ask('kiosk', ids));
+    whileCut(term.network, () => term.ask(ids));
     term.serve(ids, { past: () => past(before), withinMs: TWO_TRIES.withinMs });
   });
   world.heal(TO_S3, AWAY).crash('s2').runFor(ANSWER_MS);
   term.end(reads, { past: () => past(reads), follower: 's3' });
 }
 
-/** Their questions get lost, and their client never asks again. Another one's reads come in between. */
+/** Their questions get lost, and their client gives them up. Only a few get a second try. */
 export function withManyAbandoned(): void {
   if (readsThroughTheLog()) return;
   const term = new LongTerm();
   const past = (reads: number) => `the questions for ${inDigits(reads)} reads got lost`;
   const reads = inWaves(term.network, 60, (ids, before) => {
-    whileCut(term.network, () => term.ask('silent', ids));
-    term.serve([before], { past: () => past(before + ids.length), withinMs: TWO_TRIES.withinMs });
+    whileCut(term.network, () => term.ask(ids, { givesUp: true }));
+    term.serve([2 * READS + before], {
+      past: () => past(before + ids.length),
+      withinMs: TWO_TRIES.withinMs,
+    });
   });
   term.end(reads, { past: () => past(reads) });
+}
+
+/** The same if they all wait at once. More would be too many messages for an attempt that repeats them all in one step. */
+export function withAFullQueue(): void {
+  if (readsThroughTheLog()) return;
+  const term = new LongTerm();
+  let reads = 0;
+  whileCut(term.network, () => {
+    const give = (ids: readonly number[]) => term.ask(ids, { givesUp: true }).runFor(1);
+    reads = inWaves(term.network, 110, give, 5_500);
+  });
+  const past = () => `the questions for ${inDigits(reads)} reads got lost`;
+  term.serve([reads], { past, withinMs: TWO_TRIES.withinMs });
 }
 
 /** The reads wait in vain until their term is over. */
 export function withManyLostTerms(): void {
   if (readsThroughTheLog()) return;
   const network = withASilentKiosk(THREE);
-  inWaves(network, 340, (ids, before) => {
+  inWaves(network, 850, (ids, before) => {
     whileCut(network, () =>
       network.open(
         ids.map((id) => ['kiosk', id]),
@@ -59,9 +75,8 @@ export function withManyLostTerms(): void {
     network.elect('s2', ['s1', 's3'], 0);
     network.elect('s1', FOLLOWERS, 0);
     network.catchUp('s1', FOLLOWERS);
-    network.read('bob', 's1');
     const more = `Before, ${inDigits(before + ids.length)} reads were lost with their terms.`;
-    network.serve('bob', 's1', FOLLOWERS, { ...TWO_TRIES, more });
+    network.serve('kiosk', 's1', FOLLOWERS, { ...TWO_TRIES, more, id: before + ids.length });
   });
 }
 
@@ -80,11 +95,12 @@ function inWaves(
   { world }: Network,
   size: number,
   play: (ids: readonly number[], before: number) => void,
+  most = READS,
 ): number {
   const effort = effortFromNow();
   const goesOn = () => effort() < MOST.effort && world.trace.length < MOST.entries;
   let reads = 0;
-  for (; reads < READS && goesOn(); reads += size) play(numbers(reads, size), reads);
+  for (; reads < most && goesOn(); reads += size) play(numbers(reads, size), reads);
   return reads;
 }
 
@@ -121,17 +137,20 @@ class LongTerm {
     class Counting extends Insistent {
       override receive(message: AnyMessage): void {
         if (message.type === 'Value') open.delete(message.id);
+        else if ('id' in message && !open.has(message.id)) return;
         super.receive(message);
       }
     }
-    const cast = { kiosk: Counting, silent: Silent };
-    this.network = withOneWrite(THREE, [...clients, 'kiosk', 'silent'], cast);
+    const cast = { kiosk: Counting };
+    this.network = withOneWrite(THREE, [...clients, 'kiosk'], cast);
     this.network.world.cut(TO_S3, AWAY).release();
   }
 
-  ask(kiosk: ProcessId, ids: readonly number[]): void {
-    this.network.world.call(kiosk, 'turns to s1', (it) => {
-      for (const id of ids) if (it instanceof Kiosk) it.asks(id, 's1');
+  ask(ids: readonly number[], { givesUp = false } = {}): World {
+    return this.network.world.call('kiosk', 'turns to s1', (it) => {
+      if (!(it instanceof Insistent)) return;
+      for (const id of ids) it.asks(id, 's1');
+      if (givesUp) for (const id of ids) it.givesUp(id);
     });
   }
 
@@ -146,7 +165,7 @@ class LongTerm {
   /** @throws Broken */
   serve(ids: readonly number[], { past, withinMs = ANSWER_MS, follower = 's2' }: Serving): void {
     for (const id of ids) this.#open.add(id);
-    this.ask('kiosk', ids);
+    this.ask(ids);
     for (let ms = 0; ms <= withinMs && this.#open.size > 0; ms += TICK_MS)
       this.network.world.runFor(TICK_MS);
     for (const id of this.#open)

@@ -26,6 +26,8 @@ export interface Serving {
 export const COLLECT_MS = 100;
 /** A read that nothing stands in the way of has its value after this time. */
 export const ANSWER_MS = 500;
+/** Silences of all lengths, past a second, a minute and an hour. */
+export const SILENCES_MS = [700, 3_500, 12_000, 100_000, 4_000_000];
 /** A script looks this often whether an attempt's timer has done something. */
 export const TICK_MS = 25;
 
@@ -72,7 +74,7 @@ export class Network {
     for (let tries = 0; tries < 2; tries++) {
       this.campaign(id);
       this.#exchange(id, voters, isVote);
-      if ((notes(this.world.trace, 'leads').at(-1)?.index ?? 0) > length) return true;
+      if (notes(this.world.trace, 'leads', Infinity, length).length > 0) return true;
     }
     return false;
   }
@@ -102,7 +104,7 @@ export class Network {
     const { world } = this;
     const { length } = world.trace;
     this.replicate(id, followers);
-    if ((notes(world.trace, 'commits').at(-1)?.index ?? 0) > length) return;
+    if (notes(world.trace, 'commits', Infinity, length).length > 0) return;
     const why = 'It only commits older entries together with one of its own term.';
     fails(world, id, `${id} leads and reaches a majority, but commits nothing. ${why}`);
   }
@@ -128,6 +130,14 @@ export class Network {
       it.raftApply(it.commitIndex - left);
     });
     return left > 0;
+  }
+
+  /** Time passes, however long. It ends early if the attempt's timers would fill the trace. */
+  rest(ms: number): void {
+    const { world } = this;
+    const [untilMs, most] = [world.nowMs + ms, world.trace.length + MOST_WHILE_RESTING];
+    for (let stepMs = ANSWER_MS; world.nowMs < untilMs && world.trace.length < most; stepMs *= 2)
+      world.runFor(Math.min(stepMs, untilMs - world.nowMs));
   }
 
   // ── Clients ────────────────────────────────────────────────────────────────────────────────────
@@ -337,6 +347,7 @@ export class Network {
 const PATIENCE_MS = 6_000;
 /** Enough for thousands of reads, also through the log. */
 const MOST_EVENTS = 150_000;
+const MOST_WHILE_RESTING = 6_000;
 const MOST_BEATS = 150;
 const MOST_TURNS = 8;
 const MOST_PROCESSES = 12;

@@ -19,8 +19,6 @@ const OUTAGES = [
   [0, 100],
   [0, 1_500],
 ] as const;
-/** An attempt that asks every few ms would fill the trace. */
-const MOST_ENTRIES = 30_000;
 
 /** It ends right after a question got lost. The client has its value within a second, and the next one in time. */
 export function withLongOutages(): void {
@@ -65,7 +63,7 @@ function during(asking: number, silent: number): { network: Network; more: strin
   network.read('bob', 's1');
   for (let ms = 0; ms < asking * 1_000; ms += SILENCE_MS)
     world.runFor(SILENCE_MS).call('bob', 'asks again', (it) => it.timeout('refused'));
-  for (let n = 0; n < silent && world.trace.length < MOST_ENTRIES; n++) world.runFor(1_000);
+  network.rest(silent * 1_000);
   const seconds = Math.round((world.nowMs - startMs) / 1_000);
   return { network, more: `Before, s1 reached no follower for ${seconds} seconds.` };
 }

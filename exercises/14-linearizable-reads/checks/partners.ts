@@ -1,19 +1,29 @@
-import { type Draw, flow, LARGE, type ProcessId, violated, walksOfMoves } from '#harness';
+import {
+  type Draw,
+  flow,
+  LARGE,
+  type ProcessId,
+  type TraceEvent,
+  violated,
+  walksOfMoves,
+} from '#harness';
 import { clients } from './figures.ts';
 import { checkReads, notes } from './laws.ts';
 import { type AnyMessage, isAboutReads } from './messages.ts';
-import { ANSWER_MS, COLLECT_MS, type Network, TICK_MS } from './network.ts';
+import { ANSWER_MS, COLLECT_MS, Network, SILENCES_MS, TICK_MS } from './network.ts';
 import { CROWD, keepsToTheTable, THREE, withOneWrite, write } from './scripts.ts';
 import { Asks, SaysNo } from './server.ts';
 
 // Runs in which one server isn't the attempt's. It keeps to the messages of the file, and to nothing else.
 
 const ROUNDS = [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs];
+const FIRST: Term = { leader: 's1', term: 1 };
 const MIX = [
   'the leader asks',
   'the leader asks',
   'an old question arrives',
   'a partner is elected',
+  'a partner is elected while s2 is asked',
   'the follower restarts',
   'time passes',
 ] as const;
@@ -25,32 +35,50 @@ export function withPartnersThatAsk(): void {
   const network = amongPartners();
   for (const round of ROUNDS) checkYes(network, round);
   network.elect('s3', ['s2']);
-  checkNo(network, { leader: 's1', term: 1 }, 8);
+  checkNo(network, FIRST, 8);
+  // Now s1 leads again, and s2 has confirmed it. But the question is from its first term.
+  network.replicate('s3', ['s1', 's2']);
+  network.elect('s1', ['s2', 's3']);
+  network.replicate('s1', ['s2', 's3']);
+  checkYes(network, 1);
+  checkNo(network, FIRST, 8);
   walksOfMoves({ count: 12, length: 16, mix: MIX, begin: movesIn });
 }
 
+/** Messages take no time, so an election fits into the shortest timer. */
 function amongPartners(): Network {
-  return withOneWrite(THREE, clients, { s1: Asks, s3: Asks });
+  const network = new Network(THREE, clients, 0, { s1: Asks, s3: Asks });
+  network.elect('s1', ['s2', 's3']);
+  network.replicate('s1', ['s2', 's3']);
+  return network;
 }
 
 function movesIn(): Record<(typeof MIX)[number], (draw: Draw) => void> {
   const network = amongPartners();
   const { world } = network;
+  const elect = (draw: Draw) => {
+    const id = draw.pick(['s1', 's3']);
+    const others = THREE.filter((it) => it !== id);
+    for (let n = draw.pick([0, 0, 0, 9]); n > 0; n--) network.campaign(id);
+    network.elect(id, others, 0);
+    network.replicate(id, others);
+  };
   return {
     'the leader asks': (draw) => checkYes(network, draw.pick(ROUNDS)),
     'an old question arrives': (draw) => {
       const past = terms(network).slice(0, -1);
       if (past.length > 0) checkNo(network, draw.pick(past), draw.pick(ROUNDS));
     },
-    'a partner is elected': (draw) => {
-      const id = draw.pick(['s1', 's3']);
-      const others = THREE.filter((it) => it !== id);
-      for (let n = draw.pick([0, 0, 0, 9]); n > 0; n--) network.campaign(id);
-      network.elect(id, others);
-      network.replicate(id, others);
+    'a partner is elected': elect,
+    'a partner is elected while s2 is asked': (draw) => {
+      const old = terms(network).at(-1) as Term;
+      const { replies } = askS2(network, old, draw.pick(ROUNDS), () => elect(draw));
+      for (const { reply, event } of replies) {
+        if (reply.yes && reply.term !== old.term) saidYes(network, old, reply.term, event);
+      }
     },
     'the follower restarts': () => world.crash('s2').restart('s2'),
-    'time passes': (draw) => world.runFor(draw.pick([ANSWER_MS, 12_000])),
+    'time passes': (draw) => network.rest(draw.pick(SILENCES_MS)),
   };
 }
 
@@ -87,20 +115,27 @@ function checkNo(network: Network, old: Term, round: number): void {
       const sentence = `s2 is in term ${term}, but answered ${old.leader} with term ${reply.term}.`;
       violated(`${sentence} ${why}`, trace, question, event);
     }
-    if (!reply.yes) continue;
-    const why = 'A partner may use the same round in its next term, and count this yes there.';
-    const sentence = `s2 is in term ${term}, but said yes to ${old.leader}'s question of term ${old.term}.`;
-    violated(`${sentence} ${why}`, trace, question, event);
+    if (reply.yes) saidYes(network, old, term, event);
   }
 }
 
+function saidYes({ world }: Network, old: Term, term: number, reply: TraceEvent): never {
+  const question = world.trace.all('send').findLast(({ process, message }) => {
+    return process === old.leader && (message as AnyMessage).type === 'Confirm';
+  });
+  const why = 'A partner may use the same round in its next term, and count this yes there.';
+  const sentence = `s2 is in term ${term}, but said yes to ${old.leader}'s question of term ${old.term}.`;
+  violated(`${sentence} ${why}`, world.trace, question, reply);
+}
+
 /** The answers get lost, because the partners would hand them to the attempt's step 4. */
-function askS2(network: Network, { leader, term }: Term, round: number) {
+function askS2(network: Network, { leader, term }: Term, round: number, meanwhile = () => {}) {
   const { world } = network;
   const { length } = world.trace;
   world.call(leader, 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', term, round));
   const question = world.trace.all('send').at(-1);
   flow(world, [leader], ['s2'], isAboutReads);
+  meanwhile();
   const replies = () =>
     world.trace.all('send').flatMap((event) => {
       const reply = event.message as AnyMessage;

@@ -1,4 +1,5 @@
 import { LARGE, type ProcessId } from '#harness';
+import { SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
@@ -171,3 +172,31 @@ export function withNoesFromEverybody(): void {
     }
   }
 }
+
+/** Minutes pass for s1 while a read waits for 190 ms, at any stage. Its client only asks again if it's refused. */
+export function withALeapInTime(): void {
+  for (const awaited of ['answers', 'a commit', 'its state']) {
+    const network = withOneWrite(THREE);
+    const { world } = network;
+    if (awaited === 'a commit') network.elect('s1', FOLLOWERS);
+    if (awaited === 'its state') {
+      network.lagging.add('s1');
+      write(network, 's1', 'y', FOLLOWERS);
+    }
+    world.driftClock('s1', RACING_PPM);
+    network.read('bob', 's1');
+    const untilMs = world.nowMs + SILENCE_MS - 10;
+    network.ask('s1', FOLLOWERS);
+    if (awaited !== 'answers') network.hear('s1', FOLLOWERS);
+    world.runFor(untilMs - world.nowMs);
+    // It slows down again, and doesn't go back.
+    world.driftClock('s1', 0).stepClock('s1', Math.ceil((world.nowMs * RACING_PPM) / 1e6));
+    network.apply('s1');
+    const more = `s1's clock raced while it waited for ${awaited}. If it gives up on a read, it has to refuse it.`;
+    network.serve('bob', 's1', FOLLOWERS, { more });
+    judgeValues(network);
+  }
+}
+
+/** A thousand times the true speed. */
+const RACING_PPM = 999_000_000;

@@ -1,5 +1,5 @@
 import { type Draw, shuffled, walksOfMoves } from '#harness';
-import { COLLECT_MS } from './network.ts';
+import { COLLECT_MS, SILENCES_MS } from './network.ts';
 import { FIVE, judge, withASilentKiosk } from './scripts.ts';
 
 // Random walks in which nothing happens but reads, and few questions and answers get through. Each value needs
@@ -14,6 +14,7 @@ const MIX = [
   'followers answer late',
   'late answers arrive',
   'late answers arrive',
+  'old answers come again',
   'a majority answers',
   'all questions get lost',
   'time passes',
@@ -50,7 +51,13 @@ function movesIn(first: Draw): Record<(typeof MIX)[number], (draw: Draw) => void
       else for (const id of some(draw, 2)) network.overtake(id, 's1');
       judge(network);
     },
+    'old answers come again': (draw) => {
+      read(++reads);
+      network.world.runFor(COLLECT_MS);
+      network.replay(followers, ['s1'], { newest: 40, backwards: draw.chance(2) });
+      judge(network);
+    },
     'all questions get lost': lose,
-    'time passes': (draw) => network.world.runFor(draw.pick([COLLECT_MS, 700, 3_500, 12_000])),
+    'time passes': (draw) => network.rest(draw.pick([COLLECT_MS, ...SILENCES_MS])),
   };
 }

@@ -21,15 +21,19 @@ export interface Load {
   readonly forMs?: number;
   /** Each time, a write comes with them. */
   readonly writes?: boolean;
+  /** These get lost for a moment, soon after the beginning. */
+  readonly loses?: 'questions' | 'answers' | 'values';
 }
 
 /** For the way to the leader and back. */
 const TRAVEL_MS = 2;
 const STEP_MS = 25;
+/** Long enough to hit somebody who collects reads. */
+const LOSS_MS = { from: 300, to: 420 } as const;
 
 /**
- * A cluster that runs by itself, under one load after the other. Nothing is lost and s1 leads, so each read has to
- * get its value in time.
+ * A cluster that runs by itself, under one load after the other. S1 always leads, so each read has to get its value
+ * in time.
  */
 export class Traffic {
   readonly network: Network;
@@ -43,6 +47,8 @@ export class Traffic {
   /** The oldest read that s1 has neither asked about nor answered. */
   #collected: TraceEvent | undefined;
   #seen = 0;
+  /** When the last loss was over, or will be. */
+  #healedMs = -Infinity;
 
   constructor(ids: readonly ProcessId[] = THREE) {
     const cast = { s1: applyingAfter(() => this.#delays.applyMs), kiosk: Insistent };
@@ -84,6 +90,7 @@ export class Traffic {
         }
       });
     }
+    if (load.loses !== undefined) this.#plan(load.loses);
     const now = inWords(load);
     this.#collected = undefined;
     do {
@@ -91,37 +98,61 @@ export class Traffic {
       for (const { events } = world.trace; this.#seen < events.length; this.#seen++)
         this.#see(events[this.#seen] as TraceEvent, now);
       const [id, beganMs = Infinity] = this.#open.entries().next().value ?? [];
-      if (id !== undefined && world.nowMs - beganMs > ANSWER_MS + TRAVEL_MS) this.#tooLate(id, now);
+      if (id !== undefined && world.nowMs > this.#dueMs(beganMs)) this.#tooLate(id, beganMs, now);
     } while (this.#open.size > 0 || world.nowMs < startMs + forMs);
     judgeValues(this.network);
     this.#past = now;
     return this;
   }
 
+  #plan(loses: NonNullable<Load['loses']>): void {
+    const { world } = this.network;
+    const links = {
+      questions: this.#followers.map((id) => ['s1', id] as const),
+      answers: this.#followers.map((id) => [id, 's1'] as const),
+      values: [['s1', 'kiosk'] as const],
+    }[loses];
+    this.#healedMs = world.nowMs + LOSS_MS.to;
+    world.faultAt(world.nowMs + LOSS_MS.from, () => world.cut(links, `${loses} get lost`));
+    world.faultAt(this.#healedMs, () => world.heal(links, `${loses} get lost`));
+  }
+
+  /** After a loss, there's a second. */
+  #dueMs(beganMs: number): number {
+    const isAfterALoss = beganMs < this.#healedMs + 2 * ANSWER_MS;
+    return (
+      TRAVEL_MS +
+      (isAfterALoss ? Math.max(beganMs, this.#healedMs) + 2 * ANSWER_MS : beganMs + ANSWER_MS)
+    );
+  }
+
   #see(event: TraceEvent, now: string): void {
-    if (event.process !== 's1' || (event.kind !== 'send' && event.kind !== 'deliver')) return;
+    if (event.kind !== 'send' && event.kind !== 'deliver') return;
     const message = event.message as AnyMessage;
+    if (event.process === 'kiosk' && message.type === 'Value') {
+      if (event.at <= this.#dueMs(this.#open.get(message.id) ?? 0)) this.#open.delete(message.id);
+    }
+    if (event.process !== 's1') return;
     if (event.kind === 'deliver') {
       if (message.type === 'Read' && this.#open.has(message.id)) this.#collected ??= event;
       return;
     }
     const since = this.#collected ?? event;
     this.#collected = undefined;
-    // If anything is slow, a leader may be waiting for that.
-    if (this.#delays === QUICK && event.at - since.at > COLLECT_MS + STEP_MS) {
+    // If anything is slow or lost, a leader may be waiting for that.
+    const isCalm = this.#delays === QUICK && since.at > this.#healedMs + 2 * ANSWER_MS;
+    if (isCalm && event.at - since.at > COLLECT_MS + STEP_MS) {
       const waited = `s1 sent nothing for ${Math.round(event.at - since.at)} ms after a read arrived`;
       const sentence = `${waited}, but may only collect reads for ${COLLECT_MS} ms.`;
       violated(`${sentence} ${this.#story(now)}`, this.network.world.trace, since, event);
     }
-    if (message.type !== 'Value' || event.to !== 'kiosk') return;
-    const beganMs = this.#open.get(message.id) ?? Infinity;
-    if (event.at - beganMs <= ANSWER_MS + TRAVEL_MS) this.#open.delete(message.id);
   }
 
-  #tooLate(id: number, now: string): never {
+  #tooLate(id: number, beganMs: number, now: string): never {
     const { replyMs, applyMs } = this.#delays;
     const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again. ${this.#story(now)}`;
-    return this.network.neverAnswered('kiosk', 's1', this.#followers, more, { id });
+    const withinMs = this.#dueMs(beganMs) - beganMs - TRAVEL_MS;
+    return this.network.neverAnswered('kiosk', 's1', this.#followers, more, { id, withinMs });
   }
 
   #story(now: string): string {
@@ -129,11 +160,11 @@ export class Traffic {
   }
 }
 
-function inWords({ reads = 1, gapMs }: Load): string {
+function inWords({ reads = 1, gapMs, loses }: Load): string {
   if ((gapMs ?? 1) < 1) return 'reads came without a pause';
   const many = reads === 1 ? 'a read came' : `${reads.toLocaleString('en')} reads came at once`;
   if (gapMs === undefined) return reads === 1 ? '' : many;
-  return `${many} every ${gapMs} ms`;
+  return `${many} every ${gapMs} ms${loses ? `, and some ${loses} got lost` : ''}`;
 }
 
 /** A leader that applies each entry this long after it's committed. Under load, it never catches up. */
