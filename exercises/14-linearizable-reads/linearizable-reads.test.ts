@@ -5,6 +5,7 @@ import { withAnyCareer } from './checks/careers.ts';
 import * as deadline from './checks/deadline.ts';
 import { withManyReads } from './checks/disks.ts';
 import { drawing, figure } from './checks/figures.ts';
+import * as laggard from './checks/laggard.ts';
 import * as loads from './checks/loads.ts';
 import * as lives from './checks/long-lives.ts';
 import * as old from './checks/old-answers.ts';
@@ -14,7 +15,6 @@ import * as partners from './checks/partners.ts';
 import { withAYesFromBeyondTheRange } from './checks/ranges.ts';
 import { anyRun, covers, inTheEnd } from './checks/runs.ts';
 import * as setbacks from './checks/setbacks.ts';
-import { withAnyTallies } from './checks/tallies.ts';
 import * as also from './checks/variations.ts';
 import { withAnyLeaders, withAnyLog } from './checks/walks.ts';
 import { stillTheLeader } from './checks/whiteboard.ts';
@@ -168,7 +168,7 @@ example(
   old.withManyRounds,
   old.withALongQueue,
   old.withNoShortcuts,
-  withAnyTallies,
+  laggard.withAnyTallies,
   old.withALongTerm,
 );
 
@@ -207,7 +207,7 @@ example(
   backlogs.withTimersFromAnOldTerm,
   backlogs.withOneEntryAtATime,
   backlogs.withABacklog,
-  backlogs.withAnyBacklog,
+  laggard.withAnyBacklog,
 );
 
 example(
@@ -234,6 +234,7 @@ example(
   { points: 5 },
   withAnyLeaders,
   withAnyCareer,
+  laggard.withAnyRivals,
   lives.withManyLostTerms,
 );
 

@@ -47,13 +47,17 @@ describe.each(askedExercises.map((exercise) => [exercise.id, exercise] as const)
       await sameInBrowser(exercise, wrongCode(exercise, mistake), [outcome]);
     });
 
-    test.for(Object.entries(all).filter(([, { breaksNoOther }]) => breaksNoOther))(
-      '%s, and breaks no other guarantee',
+    test.for(Object.entries(all).filter(([, it]) => it.breaksNoOther ?? it.keeps))(
+      '%s, and keeps the guarantees that the brief promises',
       async ([, mistake]) => {
         const code = wrongCode(exercise, mistake);
-        for (const guarantee of await guaranteesOf(exercise, exercise.solution, code)) {
-          const { id, verdict, story } = judge(guarantee, { quick: true });
-          assert(verdict === 'holds' || id === mistake.breaks, story);
+        const guarantees = await guaranteesOf(exercise, exercise.solution, code);
+        const others = guarantees.map(({ id }) => id).filter((id) => id !== mistake.breaks);
+        for (const id of mistake.keeps ?? others) {
+          const guarantee = guarantees.find((each) => each.id === id);
+          assert(guarantee !== undefined, `There's no guarantee ${id}.`);
+          const { verdict, story } = judge(guarantee, { quick: true });
+          assert(verdict === 'holds', story);
         }
       },
     );

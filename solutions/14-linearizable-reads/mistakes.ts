@@ -11,6 +11,8 @@ const yes = 'const yes = term === this.currentTerm;';
 const fields = '  private round = 0;';
 const asks = '    for (const peer of this.peers) {';
 const forgets = '    this.reads = [];\n';
+/** What the brief wants to see green before it comes to the index. */
+const earlier = ['empty-entry', 'gets-a-value', 'old-leader', 'late-answers'];
 const given = '  // ── Given: nothing';
 const isSettled = 'this.lastApplied >= Math.max(this.commitIndex, this.firstIndex)';
 
@@ -522,6 +524,26 @@ ${asks}`,
     breaks: 'gets-a-value',
     lesson: 'A minute on its clock may be a moment for the client. Refuse the read instead.',
   },
+  'answers only the first and the last question of a burst': {
+    needs: 'a partner that asks several questions at once',
+    edit: [
+      [fields, `${fields}\n  private owed: { to: ProcessId; reply: ConfirmReply }[] = [];`],
+      [
+        "    this.send(from, { type: 'ConfirmReply', term: this.currentTerm, round, yes });",
+        `    const reply = { type: 'ConfirmReply', term: this.currentTerm, round, yes } as const;
+    if (this.owed.push({ to: from, reply }) > 1) return;
+    this.send(from, reply);
+    this.setTimer('owed', 0);
+  }
+
+  override timeout(): void {
+    for (const { to, reply } of this.owed.splice(0).slice(1).slice(-1)) this.send(to, reply);`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'Only the leader knows whether a later yes does for an earlier round. Answer each question.',
+  },
 
   // ── An old leader ────────────────────────────────────────────────────────────────────────────
   'answers at once': {
@@ -796,6 +818,18 @@ ${asks}`,
     breaks: 'late-answers',
     lesson: 'No message is too old to arrive. Within a term, a round may never come back.',
   },
+  'puts a repeated read last, and lets the others move up in its rounds': {
+    needs: 'a read that is repeated while a newer one waits',
+    edit: [
+      newRound,
+      `    const at = this.reads.findIndex((read) => read.client === client && read.id === id);
+    const [old] = at < 0 ? [] : this.reads.splice(at, 1);
+    const next = this.reads[at];
+    if (old && next) this.reads[at] = { ...next, round: old.round };\n${newRound}`,
+    ],
+    breaks: 'late-answers',
+    lesson: "A read's round belongs to the read, and not to its place in a list.",
+  },
 
   // ── A state that's new enough ────────────────────────────────────────────────────────────────
   'asks, but answers with the state of before': {
@@ -812,12 +846,14 @@ ${asks}`,
   'does not wait until it has applied': {
     edit: [isApplied, ' && this.commitIndex >= read.index'],
     breaks: 'new-enough',
+    keeps: earlier,
     lesson: "A write is done when it's committed, but it's only in `value` when it's applied.",
   },
   "trusts a new leader's commit index": {
     classic: true,
     edit: [index, 'this.commitIndex'],
     breaks: 'new-enough',
+    keeps: earlier,
     lesson:
       "A new leader has all committed entries, but doesn't know which they are until its empty entry is committed.",
   },
@@ -1014,6 +1050,22 @@ ${asks}`,
     breaks: 'new-enough',
     lesson:
       'Writes that are done may come after that entry. Only your own comes after all of them.',
+  },
+  'asks again as a candidate': {
+    needs: 'a read that waits while its server campaigns',
+    edit: [
+      [newRound, `${newRound}    this.setTimer('again', 400);\n`],
+      [
+        given,
+        `  override timeout(): void {
+    if (this.state === 'follower' || this.reads.length === 0) return;
+    const round = ++this.round;
+${asks} this.send(peer, { type: 'Confirm', term: this.currentTerm, round }); }
+  }\n\n${given}`,
+      ],
+    ],
+    breaks: 'any-leaders',
+    lesson: "The others say yes to its new term, although it hasn't won it. Only a leader may ask.",
   },
   'counts its reads, and forgets those that are lost with a term': {
     needs: 'thousands of reads that wait when a term ends',

@@ -1,6 +1,5 @@
-import { type Draw, LARGE, walksOfMoves } from '#harness';
+import { LARGE } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { Silent } from './client.ts';
 import { clients } from './figures.ts';
 import { Network } from './network.ts';
 import {
@@ -163,49 +162,4 @@ export function withABacklog(): void {
     for (const client of ['bob', 'carol']) network.serve(client, 's1', ['s2']);
   }
   judgeValues(network);
-}
-
-const MIX = [
-  'a write is done',
-  'a write waits',
-  'a client reads',
-  'an entry is applied',
-  'the reads are confirmed',
-] as const;
-
-/** The leader is always some entries behind, and few values take turns. Time only passes while a question is awaited. */
-export function withAnyBacklog(): void {
-  const mix = [...MIX, ...MIX, 'the leader is elected again'] as const;
-  walksOfMoves({ count: 24, length: 40, mix, begin: movesIn });
-}
-
-function movesIn(first: Draw) {
-  const network = new Network(THREE, [...clients, 'kiosk'], 0, { kiosk: Silent });
-  const values = first.pick([
-    ['x', 'y'],
-    ['x', 'y'],
-    ['x', ''],
-    ['x', 'y', 'z'],
-  ]);
-  let reads = 0;
-  network.lagging.add('s1');
-  network.elect('s1', ['s2']);
-  const judged = (move: (draw: Draw) => unknown) => (draw: Draw) => {
-    move(draw);
-    judgeValues(network);
-  };
-  return {
-    'a write is done': judged((draw) => write(network, 's1', draw.pick(values), ['s2'])),
-    'a write waits': judged((draw) => network.write('alice', draw.pick(values), 's1')),
-    'a client reads': judged(() => network.open([['kiosk', ++reads]], 's1')),
-    'an entry is applied': judged((draw) => network.applySome('s1', () => draw.pick([1, 1, 2]))),
-    'the reads are confirmed': judged(() => {
-      network.ask('s1', ['s2']);
-      network.hear('s1', ['s2']);
-    }),
-    'the leader is elected again': judged((draw) => {
-      if (draw.chance(2)) network.world.crash('s1').restart('s1');
-      network.elect('s1', ['s2'], 0);
-    }),
-  };
 }

@@ -12,6 +12,12 @@ import type { AnyMessage } from './messages.ts';
 /** For each server, where in the trace the newest question was sent that it's known to have got. */
 type Heard = Readonly<Record<ProcessId, number>>;
 
+interface Judged {
+  readonly onlyValues?: boolean;
+  /** Asked at the first value that's too old. */
+  readonly mayBeOld?: () => boolean;
+}
+
 /**
  * Judges why each value went out, so a run doesn't have to be unlucky as well. Since the read first arrived, enough
  * servers were asked and have answered that the others can't elect a leader. And the value was the committed one at
@@ -19,13 +25,9 @@ type Heard = Readonly<Record<ProcessId, number>>;
  *
  * @throws Broken
  */
-export function checkCauses(
-  trace: Trace,
-  ids: readonly ProcessId[],
-  { onlyValues = false } = {},
-): void {
-  const known = onlyValues ? valueJudges : causeJudges;
-  if (!known.has(trace)) known.set(trace, judgeOf(trace, ids, onlyValues));
+export function checkCauses(trace: Trace, ids: readonly ProcessId[], what: Judged = {}): void {
+  const known = what.onlyValues ? valueJudges : causeJudges;
+  if (!known.has(trace)) known.set(trace, judgeOf(trace, ids, what));
   known.get(trace)?.();
 }
 
@@ -33,7 +35,12 @@ export function checkCauses(
 const valueJudges = new WeakMap<Trace, () => void>();
 const causeJudges = new WeakMap<Trace, () => void>();
 
-function judgeOf(trace: Trace, ids: readonly ProcessId[], onlyValues: boolean): () => void {
+function judgeOf(
+  trace: Trace,
+  ids: readonly ProcessId[],
+  { onlyValues, mayBeOld }: Judged,
+): () => void {
+  let isExcused: boolean | undefined;
   const heard = new Map<ProcessId, Heard>(ids.map((id) => [id, {}]));
   const carried = new Map<number, Heard>();
   const reads = new Map<string, { readonly arrival: TraceEvent; readonly oldest: number }>();
@@ -88,6 +95,7 @@ function judgeOf(trace: Trace, ids: readonly ProcessId[], onlyValues: boolean): 
       );
     }
     if (committed.findLastIndex(({ value }) => value === message.value) < oldest) {
+      if ((isExcused ??= mayBeOld?.())) return;
       const { value, at } = committed[oldest] ?? {};
       const sentence = `${gave()}, although the committed value was ${show(value)} when this read arrived.`;
       breaksLaw('linearizable', sentence, trace, at, arrival, event);

@@ -46,7 +46,9 @@ export function withLossesUnderLoad(): void {
   for (const delays of [QUICK, SLOW_REPLIES]) {
     for (const loses of ['questions', 'answers', 'values'] as const) {
       const traffic = new Traffic().change(delays);
-      for (const gapMs of [15, 70]) traffic.bear({ gapMs, forMs: 4 * ANSWER_MS, loses });
+      for (const gapMs of [15, 70])
+        traffic.bear({ gapMs, forMs: 4 * ANSWER_MS, loses, lossMs: 100 });
+      traffic.bear({ gapMs: 250, forMs: 10 * ANSWER_MS, loses, lossMs: 5 * ANSWER_MS });
       traffic.bear({});
     }
   }

@@ -80,13 +80,17 @@ export function withManyLostTerms(): void {
   });
 }
 
-/** Each read has had a question of its own, and only s2 has answered. The script is in charge again. */
+/** Each read has had a question of its own, and s2 has answered all but the last. The script is in charge again. */
 export function afterALongTerm(): Network {
   const term = new LongTerm();
-  inWaves(term.network, 1, (ids, before) => {
-    term.serve(ids, { past: () => `${inDigits(before)} reads got their values` });
-  });
-  term.network.world.hold('s1', 's2').hold('s2', 's1');
+  const { world } = term.network;
+  const past = (reads: number) => `s3 was out of reach for ${inDigits(reads)} reads`;
+  const reads = inWaves(term.network, 1, (ids, before) =>
+    term.serve(ids, { past: () => past(before) }),
+  );
+  world.heal(TO_S3, AWAY).hold('s1', 's2').hold('s2', 's1');
+  term.serve([reads], { past: () => past(reads), follower: 's3' });
+  world.hold('s1', 's3').hold('s3', 's1');
   return term.network;
 }
 

@@ -3,6 +3,7 @@ import {
   flow,
   LARGE,
   type ProcessId,
+  shuffled,
   type TraceEvent,
   violated,
   walksOfMoves,
@@ -17,6 +18,7 @@ import { Asks, SaysNo } from './server.ts';
 // Runs in which one server isn't the attempt's. It keeps to the messages of the file, and to nothing else.
 
 const ROUNDS = [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs];
+const BURST = Array.from({ length: 12 }, (_, n) => 21 + n);
 const FIRST: Term = { leader: 's1', term: 1 };
 const MIX = [
   'the leader asks',
@@ -34,6 +36,7 @@ export function withPartnersThatAsk(): void {
   if (!keepsToTheTable('ConfirmReply')) return;
   const network = amongPartners();
   for (const round of ROUNDS) checkYes(network, round);
+  checkYes(network, ...BURST);
   network.elect('s3', ['s2']);
   checkNo(network, FIRST, 8);
   // Now s1 leads again, and s2 has confirmed it. But the question is from its first term.
@@ -64,7 +67,8 @@ function movesIn(): Record<(typeof MIX)[number], (draw: Draw) => void> {
     network.replicate(id, others);
   };
   return {
-    'the leader asks': (draw) => checkYes(network, draw.pick(ROUNDS)),
+    'the leader asks': (draw) =>
+      checkYes(network, ...shuffled(ROUNDS, draw).slice(-draw.pick([1, 1, 4]))),
     'an old question arrives': (draw) => {
       const past = terms(network).slice(0, -1);
       if (past.length > 0) checkNo(network, draw.pick(past), draw.pick(ROUNDS));
@@ -72,7 +76,7 @@ function movesIn(): Record<(typeof MIX)[number], (draw: Draw) => void> {
     'a partner is elected': elect,
     'a partner is elected while s2 is asked': (draw) => {
       const old = terms(network).at(-1) as Term;
-      const { replies } = askS2(network, old, draw.pick(ROUNDS), () => elect(draw));
+      const { replies } = askS2(network, old, [draw.pick(ROUNDS)], () => elect(draw));
       for (const { reply, event } of replies) {
         if (reply.yes && reply.term !== old.term) saidYes(network, old, reply.term, event);
       }
@@ -91,29 +95,32 @@ function terms({ world }: Network): readonly Term[] {
   return notes(world.trace, 'leads').map((it) => ({ leader: it.process, term: Number(it.value) }));
 }
 
-function checkYes(network: Network, round: number): void {
+/** The questions arrive at the same moment. */
+function checkYes(network: Network, ...rounds: readonly number[]): void {
   const now = terms(network).at(-1) as Term;
-  const { question, replies } = askS2(network, now, round);
-  if (replies.some(({ reply }) => reply.yes && reply.round === round)) return;
-  const [first] = replies;
-  const said = first && `said ${first.reply.yes ? 'yes' : 'no'} to round ${first.reply.round}`;
-  const sentence = `${now.leader} leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
-  const why =
-    'A partner may choose any rounds and repeat them, and needs a yes with the round of each question.';
-  violated(`${sentence} ${why}`, network.world.trace, question, first?.event);
+  const { questions, replies } = askS2(network, now, rounds);
+  for (const [nth, round] of rounds.entries()) {
+    if (replies.some(({ reply }) => reply.yes && reply.round === round)) continue;
+    const own = replies.find(({ reply }) => rounds.length === 1 || reply.round === round);
+    const said = own && `said ${own.reply.yes ? 'yes' : 'no'} to round ${own.reply.round}`;
+    const sentence = `${now.leader} leads and asked about round ${round}, but s2 ${said ?? 'ignored the question'}.`;
+    const why =
+      'A partner may choose any rounds and repeat them, and needs a yes with the round of each question.';
+    violated(`${sentence} ${why}`, network.world.trace, questions[nth], own?.event);
+  }
 }
 
 /** A question of an old term may get no answer, or a no with the follower's own term. */
 function checkNo(network: Network, old: Term, round: number): void {
   const { trace } = network.world;
   const { term } = terms(network).at(-1) as Term;
-  const { question, replies } = askS2(network, old, round);
+  const { questions, replies } = askS2(network, old, [round]);
   for (const { reply, event } of replies) {
     if (reply.term !== term) {
       const why =
         'An answer has the term of its sender, so a partner learns that it has been replaced.';
       const sentence = `s2 is in term ${term}, but answered ${old.leader} with term ${reply.term}.`;
-      violated(`${sentence} ${why}`, trace, question, event);
+      violated(`${sentence} ${why}`, trace, questions[0], event);
     }
     if (reply.yes) saidYes(network, old, term, event);
   }
@@ -129,11 +136,17 @@ function saidYes({ world }: Network, old: Term, term: number, reply: TraceEvent)
 }
 
 /** The answers get lost, because the partners would hand them to the attempt's step 4. */
-function askS2(network: Network, { leader, term }: Term, round: number, meanwhile = () => {}) {
+function askS2(
+  network: Network,
+  { leader, term }: Term,
+  rounds: readonly number[],
+  meanwhile = () => {},
+) {
   const { world } = network;
   const { length } = world.trace;
-  world.call(leader, 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', term, round));
-  const question = world.trace.all('send').at(-1);
+  for (const round of rounds)
+    world.call(leader, 'asks s2', (it) => it instanceof Asks && it.raftAsk('s2', term, round));
+  const questions = world.trace.all('send').slice(-rounds.length);
   flow(world, [leader], ['s2'], isAboutReads);
   meanwhile();
   const replies = () =>
@@ -141,9 +154,10 @@ function askS2(network: Network, { leader, term }: Term, round: number, meanwhil
       const reply = event.message as AnyMessage;
       return event.index > length && reply.type === 'ConfirmReply' ? [{ event, reply }] : [];
     });
-  for (let ms = 0; ms < ANSWER_MS && replies().length === 0; ms += TICK_MS) world.runFor(TICK_MS);
+  for (let ms = 0; ms < ANSWER_MS && replies().length < rounds.length; ms += TICK_MS)
+    world.runFor(TICK_MS);
   network.lose('s2', leader);
-  return { question, replies: replies() };
+  return { questions, replies: replies() };
 }
 
 /** A partner says no to a question from before a restart, so the no has the leader's term and a round that's in use. */

@@ -71,12 +71,30 @@ export function serve(
 }
 
 export function judge({ world, ids }: Network): void {
-  checkCauses(world.trace, ids);
+  checkCauses(world.trace, ids, { mayBeOld });
 }
 
 /** Whom a leader has asked is for `late-answers` to say. */
 export function judgeValues({ world, ids }: Network): void {
-  checkCauses(world.trace, ids, { onlyValues: true });
+  checkCauses(world.trace, ids, { onlyValues: true, mayBeOld });
+}
+
+/** The brief comes to the index last. Until an attempt waits for one, `new-enough` says so, and earlier guarantees don't. */
+function mayBeOld(): boolean {
+  return ['s1', 's2'].some((leader) => {
+    const network = withOneWrite(THREE);
+    network.lagging.add('s1');
+    write(network, 's1', 'y', ['s2', 's3']);
+    network.apply('s2');
+    if (leader === 's2') network.elect('s2', ['s3']);
+    network.read('bob', leader);
+    network.ask(leader, ['s3']);
+    network.hear(leader, ['s3']);
+    return network.world.trace.all('send').some(({ message }) => {
+      const sent = message as AnyMessage;
+      return sent.type === 'Value' && sent.value !== 'y';
+    });
+  });
 }
 
 export function readsThroughTheLog(): boolean {

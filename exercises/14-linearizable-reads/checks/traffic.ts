@@ -21,15 +21,16 @@ export interface Load {
   readonly forMs?: number;
   /** Each time, a write comes with them. */
   readonly writes?: boolean;
-  /** These get lost for a moment, soon after the beginning. */
+  /** These get lost, from soon after the beginning */
   readonly loses?: 'questions' | 'answers' | 'values';
+  /** for this long, and until s1 has sent the next one. */
+  readonly lossMs?: number;
 }
 
 /** For the way to the leader and back. */
 const TRAVEL_MS = 2;
 const STEP_MS = 25;
-/** Long enough to hit somebody who collects reads. */
-const LOSS_MS = { from: 300, to: 420 } as const;
+const LOSS_BEGINS_MS = 300;
 
 /**
  * A cluster that runs by itself, under one load after the other. S1 always leads, so each read has to get its value
@@ -47,7 +48,7 @@ export class Traffic {
   /** The oldest read that s1 has neither asked about nor answered. */
   #collected: TraceEvent | undefined;
   #seen = 0;
-  /** When the last loss was over, or will be. */
+  /** When the last loss was over. */
   #healedMs = -Infinity;
 
   constructor(ids: readonly ProcessId[] = THREE) {
@@ -90,7 +91,7 @@ export class Traffic {
         }
       });
     }
-    if (load.loses !== undefined) this.#plan(load.loses);
+    if (load.loses !== undefined) this.#lose(load.loses, load.lossMs ?? 0);
     const now = inWords(load);
     this.#collected = undefined;
     do {
@@ -105,25 +106,40 @@ export class Traffic {
     return this;
   }
 
-  #plan(loses: NonNullable<Load['loses']>): void {
+  #lose(loses: NonNullable<Load['loses']>, forMs: number): void {
     const { world } = this.network;
     const links = {
       questions: this.#followers.map((id) => ['s1', id] as const),
       answers: this.#followers.map((id) => [id, 's1'] as const),
       values: [['s1', 'kiosk'] as const],
     }[loses];
-    this.#healedMs = world.nowMs + LOSS_MS.to;
-    world.faultAt(world.nowMs + LOSS_MS.from, () => world.cut(links, `${loses} get lost`));
-    world.faultAt(this.#healedMs, () => world.heal(links, `${loses} get lost`));
+    const [fromMs, text] = [world.nowMs + LOSS_BEGINS_MS, `${loses} get lost`];
+    const healAfterTheNext = (since: number, untilMs: number) => {
+      const isLost = world.trace.events.slice(since).some(({ kind }) => kind === 'lose');
+      if (!isLost && world.nowMs < untilMs) {
+        const { length } = world.trace;
+        return void world.faultAt(world.nowMs + STEP_MS, () => healAfterTheNext(length, untilMs));
+      }
+      world.heal(links, text);
+      this.#healedMs = world.nowMs;
+    };
+    world.faultAt(fromMs, () => {
+      world.cut(links, text);
+      this.#healedMs = Infinity;
+    });
+    world.faultAt(fromMs + forMs, () =>
+      healAfterTheNext(world.trace.length, world.nowMs + 2 * ANSWER_MS),
+    );
   }
 
   /** After a loss, there's a second. */
   #dueMs(beganMs: number): number {
-    const isAfterALoss = beganMs < this.#healedMs + 2 * ANSWER_MS;
-    return (
-      TRAVEL_MS +
-      (isAfterALoss ? Math.max(beganMs, this.#healedMs) + 2 * ANSWER_MS : beganMs + ANSWER_MS)
-    );
+    if (!this.#isAfterALoss(beganMs)) return beganMs + ANSWER_MS + TRAVEL_MS;
+    return Math.max(beganMs, this.#healedMs) + 2 * ANSWER_MS + TRAVEL_MS;
+  }
+
+  #isAfterALoss(atMs: number): boolean {
+    return atMs < this.#healedMs + 2 * ANSWER_MS;
   }
 
   #see(event: TraceEvent, now: string): void {
@@ -140,7 +156,7 @@ export class Traffic {
     const since = this.#collected ?? event;
     this.#collected = undefined;
     // If anything is slow or lost, a leader may be waiting for that.
-    const isCalm = this.#delays === QUICK && since.at > this.#healedMs + 2 * ANSWER_MS;
+    const isCalm = this.#delays === QUICK && !this.#isAfterALoss(since.at);
     if (isCalm && event.at - since.at > COLLECT_MS + STEP_MS) {
       const waited = `s1 sent nothing for ${Math.round(event.at - since.at)} ms after a read arrived`;
       const sentence = `${waited}, but may only collect reads for ${COLLECT_MS} ms.`;
@@ -151,7 +167,7 @@ export class Traffic {
   #tooLate(id: number, beganMs: number, now: string): never {
     const { replyMs, applyMs } = this.#delays;
     const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again. ${this.#story(now)}`;
-    const withinMs = this.#dueMs(beganMs) - beganMs - TRAVEL_MS;
+    const withinMs = this.#isAfterALoss(beganMs) ? 2 * ANSWER_MS : ANSWER_MS;
     return this.network.neverAnswered('kiosk', 's1', this.#followers, more, { id, withinMs });
   }
 
@@ -164,7 +180,7 @@ function inWords({ reads = 1, gapMs, loses }: Load): string {
   if ((gapMs ?? 1) < 1) return 'reads came without a pause';
   const many = reads === 1 ? 'a read came' : `${reads.toLocaleString('en')} reads came at once`;
   if (gapMs === undefined) return reads === 1 ? '' : many;
-  return `${many} every ${gapMs} ms${loses ? `, and some ${loses} got lost` : ''}`;
+  return `${many} every ${gapMs} ms${loses ? `, and some ${loses} got lost at first` : ''}`;
 }
 
 /** A leader that applies each entry this long after it's committed. Under load, it never catches up. */

@@ -17,6 +17,8 @@ export interface Walks<Name extends string> {
   readonly length: number;
   /** A move that's listed twice is twice as likely. */
   readonly mix: readonly Name[];
+  /** Comes after them, to bring out what they have done. */
+  readonly last?: Name;
   readonly begin: (draw: Draw) => Moves<Name>;
 }
 
@@ -25,12 +27,14 @@ export function walksOfMoves<Name extends string>({
   count,
   length,
   mix,
+  last,
   begin,
 }: Walks<Name>): void {
   const movesOf = (draw: Draw) => {
     // Each walk has its own favourites. With even odds, nothing would happen five times in a row.
     const own = mix.flatMap((does) => Array<Name>(draw.pick([1, 1, 2, 6])).fill(does));
-    return Array.from({ length }, () => moveFrom(own, draw));
+    const moves = Array.from({ length }, () => moveFrom(own, draw));
+    return last === undefined ? moves : [...moves, moveFrom([last], draw)];
   };
   walks(count, movesOf, (moves, nth) => walk(begin(drawFor(`world ${nth}`)), moves));
 }
