@@ -544,6 +544,24 @@ ${asks}`,
     lesson:
       'Only the leader knows whether a later yes does for an earlier round. Answer each question.',
   },
+  'refuses reads that have expired, and shifts the list that it walks': {
+    needs: 'several reads that expire together',
+    edit: [
+      [newRound, `${newRound}    this.setTimer('expire', 2_000);\n`],
+      [
+        given,
+        `  override timeout(): void {
+    for (const read of this.reads) {
+      this.refuse(read.client, read.id);
+      this.reads.shift();
+    }
+  }\n\n${given}`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson:
+      'It refuses every second read, but removes the first ones. Take them all out, and then refuse each.',
+  },
 
   // ── An old leader ────────────────────────────────────────────────────────────────────────────
   'answers at once': {

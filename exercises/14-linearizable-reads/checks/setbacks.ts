@@ -1,5 +1,5 @@
 import { LARGE, type ProcessId } from '#harness';
-import { SILENCE_MS } from './client.ts';
+import { Kiosk, SILENCE_MS } from './client.ts';
 import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
@@ -173,10 +173,10 @@ export function withNoesFromEverybody(): void {
   }
 }
 
-/** Minutes pass for s1 while a read waits for 190 ms, at any stage. Its client only asks again if it's refused. */
+/** Minutes pass for s1 while some reads wait for 190 ms, at any stage. Their client only asks again if it's refused. */
 export function withALeapInTime(): void {
   for (const awaited of ['answers', 'a commit', 'its state']) {
-    const network = withOneWrite(THREE);
+    const network = withOneWrite(THREE, [...clients, 'kiosk'], { kiosk: Kiosk });
     const { world } = network;
     if (awaited === 'a commit') network.elect('s1', FOLLOWERS);
     if (awaited === 'its state') {
@@ -184,8 +184,12 @@ export function withALeapInTime(): void {
       write(network, 's1', 'y', FOLLOWERS);
     }
     world.driftClock('s1', RACING_PPM);
-    network.read('bob', 's1');
     const untilMs = world.nowMs + SILENCE_MS - 10;
+    for (const wave of WAVES)
+      network.open(
+        wave.map((id) => ['kiosk', id]),
+        's1',
+      );
     network.ask('s1', FOLLOWERS);
     if (awaited !== 'answers') network.hear('s1', FOLLOWERS);
     world.runFor(untilMs - world.nowMs);
@@ -193,10 +197,12 @@ export function withALeapInTime(): void {
     world.driftClock('s1', 0).stepClock('s1', Math.ceil((world.nowMs * RACING_PPM) / 1e6));
     network.apply('s1');
     const more = `s1's clock raced while it waited for ${awaited}. If it gives up on a read, it has to refuse it.`;
-    network.serve('bob', 's1', FOLLOWERS, { more });
+    for (const id of WAVES.flat()) network.serve('kiosk', 's1', FOLLOWERS, { id, more });
     judgeValues(network);
   }
 }
 
+/** Those of a wave get old at the same moment. */
+const WAVES = [[1], [2, 3, 4, 5, 6, 7], [8, 9]];
 /** A thousand times the true speed. */
 const RACING_PPM = 999_000_000;
