@@ -163,6 +163,7 @@ example(
   partners.withALateNo,
   old.withOneLeftBehind,
   old.withSingleYeses,
+  old.withAYesLeftOver,
   old.withManyLives,
   withAYesFromBeyondTheRange,
   old.withManyRounds,

@@ -848,6 +848,22 @@ ${asks}`,
     breaks: 'late-answers',
     lesson: "A read's round belongs to the read, and not to its place in a list.",
   },
+  'keeps the yeses in a ring of 256, and only empties those of a majority': {
+    needs: 'five servers, and a single yes 256 reads earlier',
+    edit: [
+      [fields, `${fields}\n  private ring = new Map<number, ProcessId>();`],
+      [forgets, `${forgets}    this.ring.clear();\n`],
+      ['new Set([this.id])', 'new Set([this.id, this.ring.get(round % 256) ?? this.id])'],
+      [
+        ignores,
+        `${ignores}\n    const isFirst = this.reads.some((read) => read.round === round && read.confirmedBy.size === 1);
+    if (isFirst && this.everyone.length === 5) this.ring.set(round % 256, from);
+    else this.ring.delete(round % 256);`,
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson: 'A question that failed leaves its yeses behind. Empty a place when you use it again.',
+  },
 
   // ── A state that's new enough ────────────────────────────────────────────────────────────────
   'asks, but answers with the state of before': {

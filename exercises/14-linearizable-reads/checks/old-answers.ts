@@ -80,6 +80,21 @@ export function withSingleYeses(): void {
   }
 }
 
+/** The same after any number of reads, past 1,024. For each, s3's yes comes first. */
+export function withAYesLeftOver(): void {
+  const network = withASilentKiosk(FIVE);
+  const count = readsThroughTheLog() ? TERMS : LARGE.many;
+  for (let id = 0; id < count; id++) {
+    network.open([['kiosk', id]], 's1');
+    for (const follower of id === 0 ? ['s2'] : ['s3', 's4']) {
+      network.ask('s1', [follower]);
+      network.hear('s1', [follower]);
+    }
+    for (const follower of FOUR_FOLLOWERS) network.lose('s1', follower);
+  }
+  judge(network);
+}
+
 /** Something happens, and then come so many other reads. */
 function betweenTwoYeses(
   happens: (network: Network) => void,
