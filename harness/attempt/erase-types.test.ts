@@ -15,6 +15,7 @@ test.each([
   ],
   ['an overload', 'function a(b: 1): 2;\nfunction a() {}', '; \nfunction a() {}'],
   ['this', 'function a(this: B, c: 1) {}', 'function a( c ) {}'],
+  ['the type of a field', 'const a: typeof this.b = [];', 'const a = [];'],
   ['an arrow after a long type', 'a = (): {\n} => b;', 'a = ( \n) => b;'],
   ['no condition', 'a = !b ? c : d;', 'a = !b ? c : d;'],
 ])('every character keeps its place without %s', (_, typed, bare) => {

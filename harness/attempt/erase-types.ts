@@ -46,7 +46,8 @@ export function eraseTypes(code: string): string {
     if (name === 'LogicOp' && code.slice(from, to) === '!' && node.prevSibling) erase(from, to);
     for (let child = node.firstChild; child !== null; child = child.nextSibling) visit(child);
   };
-  visit(TYPESCRIPT.parse(code).topNode);
+  // The parser knows the type of a variable's field, but not that of one's own. Any name of that length will do.
+  visit(TYPESCRIPT.parse(code.replaceAll(/(?<=\btypeof\s+)this(?=\.)/g, 'that')).topNode);
   return js.join('');
 }
 
