@@ -3,8 +3,16 @@ import { Insistent } from './client.ts';
 import { clients } from './figures.ts';
 import type { AnyMessage } from './messages.ts';
 import { ANSWER_MS, type Network, TICK_MS, type World } from './network.ts';
-import { readsThroughTheLog, THREE, withASilentKiosk, withOneWrite } from './scripts.ts';
-import { OUT, TWO_TRIES } from './setbacks.ts';
+import {
+  FOLLOWERS,
+  LOST,
+  OUT,
+  readsThroughTheLog,
+  THREE,
+  TWO_TRIES,
+  withASilentKiosk,
+  withOneWrite,
+} from './scripts.ts';
 
 // A leader gets ten thousand reads, a few at a time. Whatever it counts on the way would reach its limit.
 // Reads through the log are spared, because a log of that length would take minutes.
@@ -13,7 +21,6 @@ import { OUT, TWO_TRIES } from './setbacks.ts';
 const READS = 10_200;
 /** An attempt may keep every read and look at all of them each time, or send much more. Then its life is shorter. */
 const MOST = { effort: 6_000_000, entries: 280_000 } as const;
-const FOLLOWERS = THREE.slice(1);
 const TO_S3 = [['s1', 's3']] as const;
 const SLOW_MS = 150;
 const AWAY = 's3 is out of reach';
@@ -115,9 +122,9 @@ function numbers(first: number, count: number): readonly number[] {
 }
 
 function whileCut({ world }: Network, act: () => void): void {
-  world.cut(OUT, "s1's messages get lost");
+  world.cut(OUT, LOST);
   act();
-  world.runFor(1).heal(OUT, "s1's messages get lost");
+  world.runFor(1).heal(OUT, LOST);
 }
 
 function inDigits(count: number): string {

@@ -1,13 +1,10 @@
 import { SILENCE_MS } from './client.ts';
 import { questionsOf } from './laws.ts';
 import { ANSWER_MS, type Network, TICK_MS } from './network.ts';
-import { judgeValues, THREE, withOneWrite } from './scripts.ts';
-import { OUT, TWO_TRIES } from './setbacks.ts';
+import { FOLLOWERS, judgeValues, LOST, OUT, THREE, TWO_TRIES, withOneWrite } from './scripts.ts';
 
 // The leader reaches nobody, for seconds or for minutes. However far it backs off, it's there when the network is.
 
-const FOLLOWERS = THREE.slice(1);
-const LOST = "s1's messages get lost";
 /** For how many seconds a client keeps asking, and for how many more it doesn't. */
 const OUTAGES = [
   [3, 0],

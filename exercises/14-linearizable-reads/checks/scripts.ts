@@ -3,13 +3,19 @@ import { checkCauses } from './causes.ts';
 import { Silent } from './client.ts';
 import { clients } from './figures.ts';
 import { type AnyMessage, messages } from './messages.ts';
-import { type Cast, Network } from './network.ts';
+import { ANSWER_MS, type Cast, Network } from './network.ts';
 
 // What the runs that aren't drawn are made of.
 
 export const THREE = ['s1', 's2', 's3'];
 export const FOUR = [...THREE, 's4'];
 export const FIVE = [...FOUR, 's5'];
+export const FOLLOWERS = THREE.slice(1);
+/** The links from s1 to them, and what a picture says while those are cut. */
+export const OUT = FOLLOWERS.map((id) => ['s1', id] as const);
+export const LOST = "s1's messages get lost";
+/** The brief's deadline after a loss. */
+export const TWO_TRIES = { withinMs: 2 * ANSWER_MS, asksAgain: true } as const;
 /** Past 10, so that round 11 of term 1 meets round 1 of term 11. */
 export const TERMS = 12;
 /** Past 256. All of them get answers, and each answer may make an attempt look at all reads. */

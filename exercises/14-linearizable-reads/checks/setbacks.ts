@@ -4,9 +4,13 @@ import { clients } from './figures.ts';
 import { ANSWER_MS, COLLECT_MS, Network, type Serving, TICK_MS } from './network.ts';
 import {
   FIVE,
+  FOLLOWERS,
   judgeValues,
+  LOST,
+  OUT,
   serve,
   THREE,
+  TWO_TRIES,
   withASilentKiosk,
   withOneWrite,
   write,
@@ -14,10 +18,7 @@ import {
 
 // Something goes wrong, again and again. Whatever a leader counts or adapts meanwhile, it serves the next read in time.
 
-const FOLLOWERS = THREE.slice(1);
-export const OUT = FOLLOWERS.map((id) => ['s1', id] as const);
 const BACK = FOLLOWERS.map((id) => [id, 's1'] as const);
-export const TWO_TRIES = { withinMs: 2 * ANSWER_MS, asksAgain: true } as const;
 
 /** Each happens to one read of bob's. */
 const SETBACKS: Readonly<Record<string, (network: Network) => void>> = {
@@ -56,14 +57,14 @@ export function afterLosses(lost: readonly ProcessId[], repeats: number, serving
   const { world } = network;
   const since = world.trace.length;
   const links = lost.map((id) => ['s1', id] as const);
-  world.cut(links, "s1's messages get lost");
+  world.cut(links, LOST);
   network.read('bob', 's1');
   for (let n = 0; n < 2 + repeats; n++) {
     network.ask('s1', ['s2', 's3']);
     network.hear('s1', ['s2', 's3']);
     if (n < repeats) world.call('bob', 'asks again', (it) => it.timeout('refused')).runFor(TICK_MS);
   }
-  world.heal(links, "s1's messages get lost");
+  world.heal(links, LOST);
   network.serve('bob', 's1', ['s2', 's3'], {
     ...serving,
     asksAgain: true,
