@@ -10,18 +10,24 @@ const python = pythonWithBerkeleyDb() ?? '';
 const MOST_SOLD = 300;
 const skipped = python === '' ? ' (the real one is skipped: python3-bsddb3 is missing)' : '';
 
-/** Cuts the cable once both sites are up, and heals it once a seat was sold twice. Ends when a site says this. */
+/** Cuts the cable once both sites have the table, and heals it once a seat was sold twice. Ends when a site says this. */
 async function cutUntil(says: RegExp, line?: string): Promise<Sales> {
   const sweeper = new Sweeper();
   const sales = new Sales();
   const up = new Set<ProcessId>();
+  let cutAt = Infinity;
   let isHealed = false;
   try {
     await new Promise<void>((resolve, reject) => {
       const happened = (event: Reported) => {
         sales.add(event);
         const { text = '' } = (event.data ?? {}) as { text?: string };
-        if (event.kind === 'start' && up.add(event.process).size === 2) cluster.cut('athens');
+        // The first sale makes the table. A site that's cut off before it has that has nothing to refuse.
+        if (event.kind === 'start' && up.add(event.process).size === 2) cutAt = sales.sold + 3;
+        if (sales.sold >= cutAt) {
+          cutAt = Infinity;
+          cluster.cut('athens');
+        }
         if (up.size === 2 && sales.twice > 0 && !isHealed) {
           isHealed = true;
           cluster.heal();
