@@ -242,7 +242,9 @@ export function questionsOf(trace: Trace, id: ProcessId, since: number) {
 /** The notes of the log that have a field, between two places in the trace. */
 export function notes(trace: Trace, field: string, before = Infinity, since = 0): readonly Note[] {
   const found: Note[] = [];
-  for (const event of trace.events.slice(since, before + 1)) {
+  const { events } = trace;
+  for (let at = since; at < events.length && at <= before; at++) {
+    const event = events[at] as TraceEvent;
     if (event.kind !== 'note') continue;
     const value = (event.about as Readonly<Record<string, unknown>> | null | undefined)?.[field];
     if (value !== undefined) found.push({ process: event.process, index: event.index, value });

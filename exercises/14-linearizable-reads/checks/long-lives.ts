@@ -1,4 +1,4 @@
-import { effortFromNow, type ProcessId } from '#harness';
+import { count, effortFromNow, type ProcessId } from '#harness';
 import { Insistent } from './client.ts';
 import { clients } from './figures.ts';
 import type { AnyMessage } from './messages.ts';
@@ -30,7 +30,7 @@ export function withManyRepeats(): void {
   if (readsThroughTheLog()) return;
   const term = new LongTerm();
   const { world } = term.network;
-  const past = (reads: number) => `${inDigits(reads)} reads were asked twice, and only s2 answered`;
+  const past = (reads: number) => `${count(reads)} reads were asked twice, and only s2 answered`;
   const reads = inWaves(term.network, 20, (ids, before) => {
     whileCut(term.network, () => term.ask(ids));
     term.serve(ids, { past: () => past(before), withinMs: TWO_TRIES.withinMs });
@@ -39,11 +39,11 @@ export function withManyRepeats(): void {
   term.end(reads, { past: () => past(reads), follower: 's3' });
 }
 
-/** Their questions get lost, and their client gives them up. Only a few get a second try. */
+/** Their questions get lost, and their client gives them up. In between, one of its reads is served. */
 export function withManyAbandoned(): void {
   if (readsThroughTheLog()) return;
   const term = new LongTerm();
-  const past = (reads: number) => `the questions for ${inDigits(reads)} reads got lost`;
+  const past = (reads: number) => `the questions for ${count(reads)} reads got lost`;
   const reads = inWaves(term.network, 60, (ids, before) => {
     whileCut(term.network, () => term.ask(ids, { givesUp: true }));
     term.serve([2 * READS + before], {
@@ -63,7 +63,7 @@ export function withAFullQueue(): void {
     const give = (ids: readonly number[]) => term.ask(ids, { givesUp: true }).runFor(1);
     reads = inWaves(term.network, 110, give, 5_500);
   });
-  const past = () => `the questions for ${inDigits(reads)} reads got lost`;
+  const past = () => `the questions for ${count(reads)} reads got lost`;
   term.serve([reads], { past, withinMs: TWO_TRIES.withinMs });
 }
 
@@ -82,7 +82,7 @@ export function withManyLostTerms(): void {
     network.elect('s2', ['s1', 's3'], 0);
     network.elect('s1', FOLLOWERS, 0);
     network.catchUp('s1', FOLLOWERS);
-    const more = `Before, ${inDigits(before + ids.length)} reads were lost with their terms.`;
+    const more = `Before, ${count(before + ids.length)} reads were lost with their terms.`;
     network.serve('kiosk', 's1', FOLLOWERS, { ...TWO_TRIES, more, id: before + ids.length });
   });
 }
@@ -91,7 +91,7 @@ export function withManyLostTerms(): void {
 export function afterALongTerm(): Network {
   const term = new LongTerm();
   const { world } = term.network;
-  const past = (reads: number) => `s3 was out of reach for ${inDigits(reads)} reads`;
+  const past = (reads: number) => `s3 was out of reach for ${count(reads)} reads`;
   const reads = inWaves(term.network, 1, (ids, before) =>
     term.serve(ids, { past: () => past(before) }),
   );
@@ -115,9 +115,9 @@ function inWaves(
   return reads;
 }
 
-function numbers(first: number, count: number): readonly number[] {
+function numbers(first: number, size: number): readonly number[] {
   const all = [];
-  for (let n = 0; n < count; n++) all.push(first + n);
+  for (let n = 0; n < size; n++) all.push(first + n);
   return all;
 }
 
@@ -125,10 +125,6 @@ function whileCut({ world }: Network, act: () => void): void {
   world.cut(OUT, LOST);
   act();
   world.runFor(1).heal(OUT, LOST);
-}
-
-function inDigits(count: number): string {
-  return count.toLocaleString('en');
 }
 
 interface Serving {

@@ -1,4 +1,4 @@
-import { violated } from '#harness';
+import { count, violated } from '#harness';
 import { clients } from './figures.ts';
 import type { AnyMessage } from './messages.ts';
 import { COLLECT_MS } from './network.ts';
@@ -46,7 +46,7 @@ export function withAYesFromBeyondTheRange(): void {
   if (range === undefined) return;
   const { first, step, size } = range;
   const round = first + size * step;
-  const nth = (size + 1).toLocaleString('en');
+  const nth = count(size + 1);
   const network = withOneWrite(THREE, clients, { s2: Answers });
   const { world } = network;
   const { length } = world.trace;

@@ -1,8 +1,8 @@
-import { type ProcessId, type TraceEvent, violated } from '#harness';
+import { count, type ProcessId, type TraceEvent, violated } from '#harness';
 import { Insistent } from './client.ts';
 import type { AnyMessage } from './messages.ts';
-import { ANSWER_MS, COLLECT_MS, Network } from './network.ts';
-import { judgeValues, THREE } from './scripts.ts';
+import { ANSWER_MS, COLLECT_MS, Network, TICK_MS } from './network.ts';
+import { judgeValues, THREE, TWO_TRIES } from './scripts.ts';
 import { Scripted, TIMERS } from './server.ts';
 
 export interface Delays {
@@ -29,7 +29,6 @@ export interface Load {
 
 /** For the way to the leader and back. */
 const TRAVEL_MS = 2;
-const STEP_MS = 25;
 const LOSS_BEGINS_MS = 300;
 
 /**
@@ -95,7 +94,7 @@ export class Traffic {
     const now = inWords(load);
     this.#collected = undefined;
     do {
-      world.runFor(STEP_MS);
+      world.runFor(TICK_MS);
       for (const { events } = world.trace; this.#seen < events.length; this.#seen++)
         this.#see(events[this.#seen] as TraceEvent, now);
       const [id, beganMs = Infinity] = this.#open.entries().next().value ?? [];
@@ -118,7 +117,7 @@ export class Traffic {
       const isLost = world.trace.events.slice(since).some(({ kind }) => kind === 'lose');
       if (!isLost && world.nowMs < untilMs) {
         const { length } = world.trace;
-        return void world.faultAt(world.nowMs + STEP_MS, () => healAfterTheNext(length, untilMs));
+        return void world.faultAt(world.nowMs + TICK_MS, () => healAfterTheNext(length, untilMs));
       }
       world.heal(links, text);
       this.#healedMs = world.nowMs;
@@ -128,18 +127,18 @@ export class Traffic {
       this.#healedMs = Infinity;
     });
     world.faultAt(fromMs + forMs, () =>
-      healAfterTheNext(world.trace.length, world.nowMs + 2 * ANSWER_MS),
+      healAfterTheNext(world.trace.length, world.nowMs + TWO_TRIES.withinMs),
     );
   }
 
   /** After a loss, there's a second. */
   #dueMs(beganMs: number): number {
     if (!this.#isAfterALoss(beganMs)) return beganMs + ANSWER_MS + TRAVEL_MS;
-    return Math.max(beganMs, this.#healedMs) + 2 * ANSWER_MS + TRAVEL_MS;
+    return Math.max(beganMs, this.#healedMs) + TWO_TRIES.withinMs + TRAVEL_MS;
   }
 
   #isAfterALoss(atMs: number): boolean {
-    return atMs < this.#healedMs + 2 * ANSWER_MS;
+    return atMs < this.#healedMs + TWO_TRIES.withinMs;
   }
 
   #see(event: TraceEvent, now: string): void {
@@ -157,7 +156,7 @@ export class Traffic {
     this.#collected = undefined;
     // If anything is slow or lost, a leader may be waiting for that.
     const isCalm = this.#delays === QUICK && !this.#isAfterALoss(since.at);
-    if (isCalm && event.at - since.at > COLLECT_MS + STEP_MS) {
+    if (isCalm && event.at - since.at > COLLECT_MS + TICK_MS) {
       const waited = `s1 sent nothing for ${Math.round(event.at - since.at)} ms after a read arrived`;
       const sentence = `${waited}, but may only collect reads for ${COLLECT_MS} ms.`;
       violated(`${sentence} ${this.#story(now)}`, this.network.world.trace, since, event);
@@ -167,7 +166,7 @@ export class Traffic {
   #tooLate(id: number, beganMs: number, now: string): never {
     const { replyMs, applyMs } = this.#delays;
     const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again. ${this.#story(now)}`;
-    const withinMs = this.#isAfterALoss(beganMs) ? 2 * ANSWER_MS : ANSWER_MS;
+    const withinMs = this.#isAfterALoss(beganMs) ? TWO_TRIES.withinMs : ANSWER_MS;
     return this.network.neverAnswered('kiosk', 's1', this.#followers, more, { id, withinMs });
   }
 
@@ -178,7 +177,7 @@ export class Traffic {
 
 function inWords({ reads = 1, gapMs, loses }: Load): string {
   if ((gapMs ?? 1) < 1) return 'reads came without a pause';
-  const many = reads === 1 ? 'a read came' : `${reads.toLocaleString('en')} reads came at once`;
+  const many = reads === 1 ? 'a read came' : `${count(reads)} reads came at once`;
   if (gapMs === undefined) return reads === 1 ? '' : many;
   return `${many} every ${gapMs} ms${loses ? `, and some ${loses} got lost at first` : ''}`;
 }
