@@ -1,7 +1,13 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Command } from 'commander';
 import { wrap } from '../../engine/text/wrap.ts';
-import { type Exercise, fitting, folders, unfinished } from '../../workspace/exercises/catalog.ts';
+import {
+  type Exercise,
+  fitting,
+  folders,
+  isOutage,
+  unfinished,
+} from '../../workspace/exercises/catalog.ts';
 import { UserError } from '../../updater/user-error.js';
 import { fixCommand } from '../../dev/verify/fix-command.ts';
 import { checkGenerated } from '../../dev/verify/fresh.ts';
@@ -17,9 +23,12 @@ export const command = new Command()
   .option('--full', 'also runs the slow tests: mutation, end-to-end and browser')
   .option('--all', 'lists every test, not only those that fail')
   .option('--fix', 'first writes what follows from other files: stubs, tables, sums, format')
+  .option('--runs', "instead, prints which of an exercise's runs catch which known mistakes")
   .hook('preAction', () => needSolutions())
-  .action(async (query: string | undefined, { all = false, fix = false, full = false }) => {
+  .action(async (query: string | undefined, options) => {
+    const { all = false, fix = false, full = false, runs = false } = options;
     const only = query === undefined ? undefined : folderOf(query);
+    if (runs) return printRuns(only);
     const begun = only !== undefined && fix ? begin(only) : [];
     if (begun.length === 0) return count(await verify(only, { all, fix, full }));
     list('These files now have an example:', begun);
@@ -69,6 +78,13 @@ async function verify(only: Exercise | undefined, options: TestOptions): Promise
     console.log('To run everything: npm run verify -- --full');
   }
   return checks.concat(...ran);
+}
+
+async function printRuns(only: Exercise | undefined): Promise<void> {
+  if (only === undefined || isOutage(only))
+    throw new UserError('--runs needs the number of an exercise.', 'npm run verify 05 -- --runs');
+  const { killMatrices, shown } = await import('../../dev/verify/kill-matrix.ts');
+  for await (const matrix of killMatrices(only)) console.log(`${shown(matrix)}\n`);
 }
 
 /** Prints those that failed. */

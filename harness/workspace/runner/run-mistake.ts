@@ -43,7 +43,7 @@ export async function runMistake(exercise: Exercise, mistake: TitledMistake): Pr
 }
 
 /** @throws UserError if the solution isn't the one that the mistake was made for */
-export function withMistake({ solution }: Exercise, mistake: TitledMistake): string {
+export function withMistake({ solution }: Exercise, mistake: Pick<TitledMistake, 'edit'>): string {
   try {
     return applyMistake(readFileSync(solution, 'utf8').replaceAll('\r\n', '\n'), mistake);
   } catch (error) {
