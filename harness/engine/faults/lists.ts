@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { ProcessId } from '../simulator/process.ts';
 import { show } from '../simulator/show.ts';
 
-/** Draws random values for a generated item. Exercises use it instead of fast-check. */
+/** Draws random values one by one, where a choice depends on an earlier one or on the state of a run. */
 export interface Draw {
   /** An integer from min to max, both included. */
   integer(min: number, max: number): number;
@@ -21,12 +21,12 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
   /** The word for the items in a story, such as `faults` or `actions`. */
   readonly noun: string;
   readonly #describe: (item: never, ids?: readonly ProcessId[]) => string;
-  readonly #generate: (draw: Draw) => readonly Item[];
+  readonly #generate: (draw: Draw, random: fc.Random) => readonly Item[];
 
   constructor(
     noun: string,
     describe: (item: Item, ids?: readonly ProcessId[]) => string,
-    generate: (draw: Draw) => readonly Item[],
+    generate: (draw: Draw, random: fc.Random) => readonly Item[],
   ) {
     super();
     this.noun = noun;
@@ -40,10 +40,8 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
   }
 
   override generate(random: fc.Random): fc.Value<readonly Item[]> {
-    return new fc.Value(
-      this.#generate(drawWith((min, max) => random.nextInt(min, max))),
-      undefined,
-    );
+    const draw = drawWith((min, max) => random.nextInt(min, max));
+    return new fc.Value(this.#generate(draw, random), undefined);
   }
 
   override canShrinkWithoutContext(value: unknown): value is readonly Item[] {
@@ -57,7 +55,8 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
 }
 
 /**
- * Generates lists of up to `maxLength` items, such as the steps of clients in a run.
+ * Generates lists of up to `maxLength` items, such as the requests of clients in a run. Give an arbitrary for each field,
+ * or a function that draws an item. Items are plain data, because a replay stores them as JSON.
  *
  * ```ts
  * const writes = listOf(5, (draw) => ({ atMs: draw.integer(0, 99), value: draw.pick(['x', 'y']) }));
@@ -65,13 +64,17 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
  */
 export function listOf<Item extends object>(
   maxLength: number,
-  item: (draw: Draw) => Item,
+  item: { readonly [Field in keyof Item]: fc.Arbitrary<Item[Field]> } | ((draw: Draw) => Item),
   describe: (item: Item) => string = show,
 ): Lists<Item> {
+  const next = (draw: Draw, random: fc.Random) =>
+    typeof item === 'function'
+      ? item(draw)
+      : fc.record<Item>(item, { noNullPrototype: true }).generate(random, undefined).value;
   return new Lists(
     'action',
     (each: Item) => describe(each),
-    (draw) => Array.from({ length: draw.integer(1, maxLength) }, () => item(draw)),
+    (draw, random) => Array.from({ length: draw.integer(1, maxLength) }, () => next(draw, random)),
   );
 }
 

@@ -50,7 +50,8 @@ export interface Lawbook<D extends Deed, Past, Name extends string> {
   readonly isRepeat?: (deed: D, past: Past) => boolean;
   /** Adds a deed to the past. Keep only what the laws need, in an order that doesn't depend on time. */
   readonly remember: (past: Past, deed: D) => Past;
-  readonly laws: Readonly<Record<Name, Law<D, Past>>>;
+  /** In the order in which they judge. The central one is written in the test file, with `invariant`. */
+  readonly laws: Readonly<Record<Name, Law<D, Past> | 'in the test file'>>;
   /** Describes the disk that a process found when it restarted, for example `{ term: 4 }`. */
   readonly showDisk?: (disk: DiskShown) => string;
 }
@@ -79,6 +80,7 @@ export class Laws<D extends Deed, Past, Name extends string> {
   /** The past at the start of a run. */
   readonly nothing: Past;
   readonly #all: readonly Name[];
+  readonly #laws: Record<Name, Law<D, Past> | 'in the test file'>;
   /** The model checker shows the same few events again and again, each time after another past. */
   readonly #deeds = new WeakMap<Happened, readonly D[]>();
 
@@ -86,6 +88,21 @@ export class Laws<D extends Deed, Past, Name extends string> {
     this.#book = book;
     this.nothing = book.nothing;
     this.#all = Object.keys(book.laws) as Name[];
+    this.#laws = { ...book.laws };
+  }
+
+  /**
+   * States the law that the book leaves to the test file. From now on it judges like the others: in examples, model
+   * checking, games and live runs, too. Returns the `invariant` for a `property`, which also checks the laws in `also`.
+   */
+  invariant(name: Name, law: Law<D, Past>, ...also: readonly Name[]) {
+    this.#laws[name] = law;
+    return this.holding(name, ...also);
+  }
+
+  /** The `invariant` for a `property`: some of the laws, or all. */
+  holding(...names: readonly Name[]): (run: { readonly trace: Trace }) => void {
+    return ({ trace }) => void this.check(trace, ...names);
   }
 
   /** Judges a run by some of the laws, or by all. Returns its past. @throws Broken */
@@ -114,7 +131,7 @@ export class Laws<D extends Deed, Past, Name extends string> {
   after(past: Past, event: Happened, trace?: Trace, names: readonly Name[] = []): Past {
     const deeds = this.#deedsIn(event);
     if (deeds.length === 0) return past;
-    const { isRepeat, remember, laws } = this.#book;
+    const { isRepeat, remember } = this.#book;
     const asked = names.length > 0 ? names : this.#all;
     const { onlyLaw } = settings;
     const judges = onlyLaw === undefined ? asked : asked.filter((name) => name === onlyLaw);
@@ -123,7 +140,10 @@ export class Laws<D extends Deed, Past, Name extends string> {
       if (isRepeat?.(deed, before)) continue;
       const now = remember(before, deed);
       for (const name of judges) {
-        const breach = laws[name](deed, before, now, trace);
+        const law = this.#laws[name];
+        if (typeof law === 'string')
+          throw new Error(`The test file has to state this law: laws.invariant('${name}', …)`);
+        const breach = law(deed, before, now, trace);
         if (breach !== undefined) tell(name, breach, deed, trace, this.#book.showDisk);
       }
       before = now;

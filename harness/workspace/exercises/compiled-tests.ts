@@ -52,25 +52,26 @@ function fingerprint({ id, test }: Exercise, input: string): string {
 
 /** The same without the cache, which only notices changes in the file itself and in `checks/`. */
 export async function compileAnew(
-  { id, file }: Exercise,
+  { id, file, test }: Exercise,
   input: string,
   sourcemap: 'inline' | false = false,
 ): Promise<CompiledTests> {
   const { rolldown } = await import('rolldown');
   const build = await rolldown({
-    input,
+    input: JUDGES.includes(basename(input)) ? WITH_TESTS : input,
     platform: 'neutral',
     // CommonJS has none, and a list of right answers may read other solutions.
     transform: { define: { 'import.meta.url': JSON.stringify(pathToFileURL(input).href) } },
     tsconfig: false,
     logLevel: 'silent',
-    external: ['#harness'],
+    external: ['#harness', 'fast-check'],
     plugins: [
       {
         name: 'kata:outside',
         resolveId: (source, importer = '') => outside(source, importer, file),
         // Without a run, the tests don't need the game's stage, and the browser page would grow by it.
         transform: (code) => ({ code: code.replace(NO_RUNS, ''), map: null }),
+        load: (path) => (path === WITH_TESTS ? withTests(input, test) : undefined),
       },
     ],
   });
@@ -94,8 +95,17 @@ export async function compileAnew(
   };
 }
 
+/** Games and live runs judge by the exercise's laws, and the test file states the central one. */
+function withTests(input: string, test: string): string {
+  return `import ${JSON.stringify(test)};\nexport * from ${JSON.stringify(input)};`;
+}
+
+const JUDGES = ['figures.ts', 'live.ts'];
+const WITH_TESTS = '\0with-tests';
+
 /** Leaves out the attempt, and what exercises share. That's compiled with the harness, and `moduleOf` provides both. */
 function outside(source: string, importer: string, attempt: string) {
+  if (source === WITH_TESTS) return source;
   const isShared = resolve(dirname(importer), source).startsWith(SHARED);
   if (isShared) return { id: '#shared', external: true };
   return basename(source) === attempt ? { id: `./${attempt}`, external: true } : undefined;

@@ -1,0 +1,66 @@
+import type { Lists } from '../faults/lists.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { type Check, given } from './given.ts';
+import { stuck, violated } from './verdict.ts';
+
+/** What's wrong with a run: a sentence, and the entries that show it, the breaking one last. Nothing if all is well. */
+export type Violation =
+  | string
+  | readonly [sentence: string, ...at: readonly (TraceEvent | undefined)[]]
+  | undefined
+  | void;
+
+type Generators = Readonly<Record<string, Lists<object>>>;
+type Generated<G extends Generators> = {
+  readonly [Name in keyof G]: G[Name] extends Lists<infer Item> ? readonly Item[] : never;
+};
+
+interface Property<G extends Generators, Run, Size> {
+  /** What fast-check generates and shrinks. A stored replay has these lists in this order, so keep it. */
+  readonly generate: G;
+  /** The same lists are played once for each of these, such as clusters of 3, 4 and 5. */
+  readonly sizes?: readonly Size[];
+  /** Plays them in the simulator. */
+  readonly run: (generated: Generated<G>, size: Size) => Run;
+  /** Safety: what must never happen in a run. It may also throw, as `violated` does. */
+  readonly invariant?: (run: Run) => Violation;
+  /** Liveness: what must have happened when the run ends. */
+  readonly eventually?: (run: Run) => Violation;
+}
+
+/**
+ * A property-based test, for `safety` and `liveness`: what's generated, how it's played, and what must hold.
+ *
+ * ```ts
+ * const quiet = property({
+ *   generate: { faults: faultPlans({ processes: ['anna', 'ben'] }) },
+ *   run: ({ faults }) => simulate({ processes: { anna: Puppet, ben: Puppet }, faults }).run(),
+ *   invariant: ({ trace }) => (trace.all('send').length > 0 ? 'A puppet spoke.' : undefined),
+ * });
+ * safety('quiet', 'Puppets never speak first.', {}, quiet);
+ * ```
+ */
+export function property<
+  G extends Generators,
+  Run extends { readonly trace: Trace },
+  const Size = undefined,
+>({ generate, sizes, run, invariant, eventually }: Property<G, Run, Size>): Check {
+  if (invariant === undefined && eventually === undefined)
+    throw new TypeError("A property needs an invariant or an eventually. Otherwise it can't fail.");
+  const names = Object.keys(generate);
+  const lists = Object.values(generate) as [Lists<object>, ...Lists<object>[]];
+  return given(...lists, (...values) => {
+    const generated = Object.fromEntries(names.map((name, i) => [name, values[i]])) as Generated<G>;
+    for (const size of sizes ?? [undefined as Size]) {
+      const played = run(generated, size);
+      report(violated, invariant?.(played), played.trace);
+      report(stuck, eventually?.(played), played.trace);
+    }
+  });
+}
+
+function report(fail: typeof stuck, violation: Violation, trace: Trace): void {
+  if (!violation) return;
+  const [sentence, ...at] = typeof violation === 'string' ? [violation] : violation;
+  fail(sentence, trace, ...at);
+}
