@@ -1,8 +1,11 @@
-import { drawnAs, example, safety, yourRuns } from '#harness';
-import { drawing, figure, withADistantClock } from './checks/figures.ts';
+import fc from 'fast-check';
+import { drawnAs, example, faultPlans, listOf, property, safety, yourRuns } from '#harness';
+import { cities } from './checks/cities.ts';
+import { drawing, figure } from './checks/figures.ts';
+import { causesOf, type Event, laws, notLater, type Past } from './checks/laws.ts';
 import { longLife } from './checks/long-life.ts';
-import { lettersFromLookalikes } from './checks/lookalikes.ts';
-import { anyLetters, covers } from './checks/runs.ts';
+import { compared, sortsLookalikes } from './checks/order.ts';
+import { covers, inCities, told } from './checks/runs.ts';
 import { clocks } from './checks/whiteboard.ts';
 
 drawnAs(clocks);
@@ -14,84 +17,104 @@ example(
   'own-events',
   'Every event of a process gets a later time than the event before it.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                          athens
     athens works         1
     athens works         2
-    athens works         3`);
-  },
+    athens works         3`),
 );
 
 example(
   'sending-is-an-event',
   'Writing a letter is an event: it gets a later time than the event before it, and an earlier one than the next.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                          athens
     athens works         1
     athens writes        2
     athens writes        3
-    athens works         4`);
-  },
+    athens works         4`),
 );
 
 example(
   'no-shared-clock',
   "As long as no letter arrives, a clock isn't affected by the others.",
   { points: 5 },
-  () => {
-    figure(`
+  figure(`
                          athens       byzantium
     athens works         1
     athens works         2
     byzantium works                   1
     athens works         3
-    byzantium works                   2`);
-  },
+    byzantium works                   2`),
 );
 
 example(
   'letters-move-clocks',
   'A letter is read at a later time than it was written, and later than everything the reader did before.',
   { points: 20 },
-  () => {
-    figure(`
+  figure(`
                          athens       byzantium
     athens works         1
     athens works         2
     athens writes        3            4              byzantium was behind, so its clock jumps
     byzantium works                   5
     byzantium works                   6
-    athens writes        4            7              now athens is behind, but no clock goes back`);
-  },
-  withADistantClock,
-  lettersFromLookalikes,
+    athens writes        4            7              now athens is behind, but no clock goes back`),
+  // Thousands of random events of one clock, with letters from far behind and far ahead.
   longLife,
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a city writes a letter to another one. If it picks itself, it works. */
+const deed = {
+  atMs: fc.nat(20).map((n) => n * 10),
+  city: fc.constantFrom(...cities),
+  to: fc.constantFrom(...cities),
+};
+
+const generate = {
+  faults: faultPlans({ processes: cities, kinds: ['lose', 'delay', 'duplicate'] }),
+  deeds: listOf(40, deed, told),
+};
+
+/** Invariant: an event is later than the one before it in its city, and than the writing of its letter. */
+function clockCondition(event: Event, past: Past) {
+  const cause = causesOf(event, past).find(({ stamp }) => !(stamp.time < event.stamp.time));
+  return cause && notLater(event, cause, past);
+}
 
 safety(
   'clock-condition',
   'If a happened before b, then C(a) < C(b).',
   { points: 30, laws: ['clock'], runs: 80, covers },
-  anyLetters('clock'),
+  property({ generate, run: inCities, invariant: laws.invariant('clock', clockCondition) }),
 );
 
-safety(
-  'total-order',
-  'compare puts all events into the same order in every process, and causes come first.',
-  { points: 25, runs: 30, covers },
-  anyLetters(
-    'order',
-    `
+// The same runs, after a table of pairs and some names and times that look alike.
+
+const pairs = `
     a                b                compare(a, b)
     2.byzantium      10.athens        below 0            the earlier time comes first
     99.athens        100.athens       below 0
     7.athens         7.argos          not 0              equal times: the names decide
     7.Athens         7.athens         not 0              two names, even if they look alike
-    7.athens         7.athens         0                  it's the same event`,
-  ),
+    7.athens         7.athens         0                  it's the same event`;
+
+safety(
+  'total-order',
+  'compare puts all events into the same order in every process, and causes come first.',
+  { points: 25, runs: 30, covers },
+  property({
+    generate,
+    run: inCities,
+    invariant: ({ trace }) => {
+      laws.check(trace, 'order');
+      compared(pairs);
+      sortsLookalikes();
+    },
+  }),
 );
 
 // Have you caught bugs with `npm run catch 01`? Paste your run between the backticks.

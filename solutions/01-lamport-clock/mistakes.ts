@@ -151,16 +151,4 @@ export default mistakes({
     breaks: 'total-order',
     lesson: "n11 at time 1 and n1 at time 11 both become 'n111'. Compare the two parts separately.",
   },
-  'takes a new letter for one that it has read': {
-    edit: [
-      ['time = 0;', 'time = 0;\n  seen = new Set<string>();'],
-      [
-        'this.time = Math.max(this.time, remote.time) + 1;',
-        'if (this.seen.has(remote.process + remote.time)) return this.tick();\n    this.seen.add(remote.process + remote.time);\n    this.time = Math.max(this.time, remote.time) + 1;',
-      ],
-    ],
-    breaks: 'letters-move-clocks',
-    lesson:
-      "n11 at time 1 and n1 at time 11 both become 'n111'. A repeated letter does no harm, so there's no need to remember any.",
-  },
 });

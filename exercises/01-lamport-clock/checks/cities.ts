@@ -74,10 +74,6 @@ export class ForeignCity extends City {
     receive: ({ time }) => this.#after(time),
   };
 
-  leap(by: number): void {
-    this.#time += by;
-  }
-
   #after(time: number): Timestamp {
     this.#time = Math.max(this.#time, time) + (STEPS[this.#events++] ?? 1);
     return { time: this.#time, process: this.id };

@@ -9,15 +9,15 @@ import {
   violated,
 } from '#harness';
 import { LamportClock } from '../lamport-clock.ts';
-import { City, ForeignCity, type Stamped, stampIn } from './cities.ts';
-import { laws, wrongOrder } from './laws.ts';
+import { City, type Stamped } from './cities.ts';
+import { laws } from './laws.ts';
 
 export { drawing } from './drawing.ts';
 
 /** Plays the lines. A letter arrives if the figure has a time for reading it. Then the same once more with old clocks. */
-export function figure(text: string): void {
+export const figure = (text: string) => (): void => {
   for (const before of AGES) playAfter(before, text);
-}
+};
 
 /** The clocks have counted so many events before the figure begins. */
 function playAfter(before: number, text: string): void {
@@ -92,24 +92,3 @@ function checkAlone(trace: Trace, id: ProcessId, before: number): void {
 
 /** Next comes 1, then a number with two digits, then one that a byte has no room for. */
 const AGES = [0, 8, 1_022];
-
-/** A letter from a clock that's far ahead, but not too far for code that counts up to it in a loop. */
-export function withADistantClock(): void {
-  const world = simulate<City>({ processes: { athens: City, argos: ForeignCity } });
-  world.call('argos', 'writes to athens', (city) => {
-    if (city instanceof ForeignCity) city.leap(500_000);
-    city.write('athens');
-  });
-  world.run().call('athens', 'works', (city) => city.work());
-  world.call('athens', 'writes to argos', (city) => city.write('argos'));
-  laws.check(world.trace, 'clock');
-}
-
-/** Checks `compare` with a table of timestamps. */
-export function compared(table: string): void {
-  for (const { deed, answers } of readFigure(table).rows) {
-    const [a, b] = [deed, answers.get('b') ?? ''].map(stampIn);
-    const wrong = wrongOrder(a!, b!, answers.get('compare(a, b)') ?? '');
-    if (wrong !== undefined) violated(wrong);
-  }
-}

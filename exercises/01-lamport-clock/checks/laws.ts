@@ -1,9 +1,9 @@
-import { type Deed, Laws, same } from '#harness';
+import { type Breach, type Deed, Laws, same } from '#harness';
 import { compare, type Timestamp } from '../lamport-clock.ts';
 import { PAST, type Stamped } from './cities.ts';
 
-type Event = Deed & Stamped;
-type Past = readonly Event[];
+export type Event = Deed & Stamped;
+export type Past = readonly Event[];
 
 export const laws = new Laws<Event, Past, 'clock' | 'order'>({
   nothing: [],
@@ -11,45 +11,7 @@ export const laws = new Laws<Event, Past, 'clock' | 'order'>({
     kind === 'note' ? [{ by, at, index, ...(about as Stamped) }] : [],
   remember: (past, event) => [...past, event],
   laws: {
-    /** Lamport's C1 and C2: an event is later than its direct causes. */
-    clock: (event, past) => {
-      const { time } = event.stamp;
-      const cause = causesOf(event, past).find(({ stamp }) => !(stamp.time < time));
-      if (cause === undefined) return undefined;
-      const did = `${event.by} ${PAST[event.does]}`;
-      const before = cause.stamp.time;
-      if (cause.by !== event.by) {
-        return [
-          `${cause.by} wrote a letter at time ${before}, and ${event.by} read it at time ${time}. Reading has to be later than writing.`,
-          cause,
-        ];
-      }
-      const clock = `${event.by}'s clock`;
-      const first =
-        event.letter &&
-        past.find(({ stamp, letter }) => same(letter, event.letter) && same(stamp, event.stamp));
-      if (first !== undefined) {
-        return [
-          `${event.by} read the same letter twice, and both arrivals got time ${time}. Each arrival is an event of its own.`,
-          first,
-        ];
-      }
-      if (time === before && cause.does === 'reads' && event.does !== 'reads') {
-        return [
-          `${event.by} read a letter at time ${time}, and its next event got the same time. The clock has to move on from there.`,
-          cause,
-        ];
-      }
-      if (time === before) {
-        return [`${clock} stayed at ${time} when ${did}. Every event needs a later time.`, cause];
-      }
-      // Without a letter, a clock only goes back if it didn't keep its last time.
-      const sentence =
-        event.does === 'reads'
-          ? `${clock} went back from ${before} to ${time} when ${did}.`
-          : `${event.by} ${PAST[cause.does]} at time ${before}, but its clock forgot about that. Afterwards, an event got time ${time}.`;
-      return [sentence, cause];
-    },
+    clock: 'in the test file',
 
     /** One order for any two events. */
     order: (event, past) => {
@@ -69,11 +31,49 @@ export const laws = new Laws<Event, Past, 'clock' | 'order'>({
 });
 
 /** The event before it in the same city, and the writing of its letter. */
-function causesOf({ by, letter }: Event, past: Past): Past {
+export function causesOf({ by, letter }: Event, past: Past): Past {
   const before = past.findLast((each) => each.by === by);
   const writing =
     letter && past.find(({ does, stamp }) => does === 'writes' && same(stamp, letter));
   return [before, writing].filter((each) => each !== undefined);
+}
+
+/** The sentence about an event that isn't later than its cause. */
+export function notLater(event: Event, cause: Event, past: Past): Breach<Event> {
+  const { time } = event.stamp;
+  const did = `${event.by} ${PAST[event.does]}`;
+  const before = cause.stamp.time;
+  if (cause.by !== event.by) {
+    return [
+      `${cause.by} wrote a letter at time ${before}, and ${event.by} read it at time ${time}. Reading has to be later than writing.`,
+      cause,
+    ];
+  }
+  const clock = `${event.by}'s clock`;
+  const first =
+    event.letter &&
+    past.find(({ stamp, letter }) => same(letter, event.letter) && same(stamp, event.stamp));
+  if (first !== undefined) {
+    return [
+      `${event.by} read the same letter twice, and both arrivals got time ${time}. Each arrival is an event of its own.`,
+      first,
+    ];
+  }
+  if (time === before && cause.does === 'reads' && event.does !== 'reads') {
+    return [
+      `${event.by} read a letter at time ${time}, and its next event got the same time. The clock has to move on from there.`,
+      cause,
+    ];
+  }
+  if (time === before) {
+    return [`${clock} stayed at ${time} when ${did}. Every event needs a later time.`, cause];
+  }
+  // Without a letter, a clock only goes back if it didn't keep its last time.
+  const sentence =
+    event.does === 'reads'
+      ? `${clock} went back from ${before} to ${time} when ${did}.`
+      : `${event.by} ${PAST[cause.does]} at time ${before}, but its clock forgot about that. Afterwards, an event got time ${time}.`;
+  return [sentence, cause];
 }
 
 /** The sentence about a wrong answer of `compare`, or undefined if it's right. */

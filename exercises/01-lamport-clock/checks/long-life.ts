@@ -1,31 +1,29 @@
-import { hasLooped, LARGE, violated } from '#harness';
+import { drawFor, hasLooped, violated } from '#harness';
 import { LamportClock, type Timestamp } from '../lamport-clock.ts';
 import { PAST } from './cities.ts';
 
-/** The furthest that the brief lets a letter be ahead. */
-const MOST_AHEAD = 1_000_000;
+/** How far a letter is ahead of its reader. The brief allows a million. */
+const AHEAD = [-1_000, -0.5, 0, 0.5, 1, 1_000, 1_000_000, 1_000_000, 1_000_000];
 
-/** One clock, with no cluster around it: thousands of letters, until its time has more than 32 bits. */
+/** One clock, with no cluster around it, until its time has more than 32 bits. */
 export function longLife(): void {
+  const draw = drawFor('long life');
   const clock = new LamportClock('athens');
   const returned: (readonly [stamp: Timestamp, firstTime: number])[] = [];
   let last = clock.tick().time;
-  const happens = (does: keyof typeof PAST, letter = -Infinity): void => {
+  // A clock may count up to a letter in a loop, and that one would never get there.
+  while (last < 2 ** 32 && returned.length < (hasLooped() ? 0 : 50_000)) {
+    const does = draw.pick(['works', 'writes', 'reads', 'reads', 'reads', 'reads'] as const);
+    const letter = does === 'reads' ? Math.max(0, last + draw.pick(AHEAD)) : -Infinity;
     const stamp =
-      does === 'reads' ? clock.receive({ time: letter, process: 'argos' }) : clock.send();
+      does === 'reads'
+        ? clock.receive({ time: letter, process: draw.pick(['argos', 'delphi']) })
+        : clock[does === 'works' ? 'tick' : 'send']();
     const did = `At time ${last}, athens ${PAST[does]}${does === 'reads' ? ` from time ${letter}` : ''}, and that got time ${stamp.time}`;
     if (!(stamp.time > last)) violated(`${did}. Every event needs a later time.`);
     if (!(stamp.time > letter)) violated(`${did}. Reading has to be later than writing.`);
-    last = stamp.time;
-    returned.push([stamp, last]);
-  };
-  for (let i = 0; i < LARGE.many; i++) happens('writes');
-  if (last > -1_000) happens('reads', 0);
-  for (const ahead of [0, -0.5, 0.5, 1_000]) happens('reads', last + ahead);
-  // A clock may count up to a letter in a loop, and that one would never get there.
-  for (let i = 0; i < 2 ** 32 / MOST_AHEAD && last < 2 ** 32 && !hasLooped(); i++)
-    happens('reads', last + MOST_AHEAD);
-  happens('writes');
+    returned.push([stamp, (last = stamp.time)]);
+  }
   const [stamp, time] = returned.find(([each, first]) => each.time !== first) ?? [];
   if (stamp === undefined) return;
   violated(

@@ -1,10 +1,7 @@
 import {
   cover,
-  type Draw,
-  faultPlans,
-  given,
+  type FaultPlan,
   HappensBefore,
-  listOf,
   percentsOf,
   simulate,
   type Situations,
@@ -12,23 +9,15 @@ import {
   type TraceEvent,
 } from '#harness';
 import { cities, City, ForeignCity } from './cities.ts';
-import { compared } from './figures.ts';
-import { laws } from './laws.ts';
-import { compareLookalikes } from './lookalikes.ts';
 
-const deeds = listOf(
-  40,
-  (draw: Draw) => ({
-    atMs: draw.integer(0, 20) * 10,
-    city: draw.pick(cities),
-    to: draw.pick(cities),
-  }),
-  ({ atMs, city, to }) => `at ${atMs} ms ${city} ${labelOf(city, to)}`,
-);
-
-function labelOf(city: string, to: string): string {
-  return city === to ? 'works' : `writes to ${to}`;
+interface Deed {
+  readonly atMs: number;
+  readonly city: string;
+  readonly to: string;
 }
+
+export const told = (deed: Deed) => `at ${deed.atMs} ms ${deed.city} ${labelOf(deed)}`;
+const labelOf = ({ city, to }: Deed) => (city === to ? 'works' : `writes to ${to}`);
 
 const situations: Situations<Trace> = {
   'a letter was read': [50, (trace) => trace.all('deliver').length > 0],
@@ -45,25 +34,18 @@ const situations: Situations<Trace> = {
 
 export const covers = percentsOf(situations);
 
-/** Five cities work and write letters, which may be lost, late or repeated. */
-export const anyLetters = (law: 'clock' | 'order', table = '') =>
-  given(faultPlans({ processes: cities }), deeds, (faults, all) => {
-    const world = simulate({
-      processes: Object.fromEntries(cities.map((id) => [id, id === 'argos' ? ForeignCity : City])),
-      faults,
-    });
-    // A fault plan rarely repeats a letter that was really sent.
-    for (const from of cities) world.setFate(from, 'byzantium', 1, { copiesAfterMs: [1, 80] });
-    for (const { atMs, city, to } of all) {
-      world.callAt(atMs, city, labelOf(city, to), (process) =>
-        city === to ? process.work() : process.write(to),
-      );
-    }
-    const { trace } = world.run();
-    laws.check(trace, law);
-    if (table !== '') {
-      compared(table);
-      compareLookalikes(all.length);
-    }
-    cover(situations, trace);
+/** Five cities do these deeds. Argos has a clock of ours, which takes odd steps. */
+export function inCities({ faults, deeds }: { faults: FaultPlan; deeds: readonly Deed[] }) {
+  const world = simulate({
+    processes: Object.fromEntries(cities.map((id) => [id, id === 'argos' ? ForeignCity : City])),
+    faults,
   });
+  // A fault plan rarely repeats a letter that was really sent.
+  for (const from of cities) world.setFate(from, 'byzantium', 1, { copiesAfterMs: [1, 80] });
+  for (const deed of deeds) {
+    const { atMs, city, to } = deed;
+    world.callAt(atMs, city, labelOf(deed), (it) => (city === to ? it.work() : it.write(to)));
+  }
+  cover(situations, world.run().trace);
+  return world;
+}
