@@ -25,7 +25,7 @@ export interface SimulationOptions<P extends Process<never>> {
    * The latency of a message in ms: one number, or a range to draw from for each message. Default: 10.
    */
   readonly latencyMs?: number | readonly [min: number, max: number];
-  /** Stops a run with more events than this. Default: 50,000. */
+  /** Stops a run with more events than this. A timer that only ticks isn't counted. Default: 50,000. */
   readonly maxEvents?: number;
   /** One message of each type. A message of the same type must have the same fields, and may have more. */
   readonly messages?: readonly ExampleMessage[];
@@ -70,6 +70,8 @@ export class EventLoop<P extends Process<never>> {
   readonly #planned: Planned[] = [];
   protected readonly network: Network;
   readonly #maxEvents: number;
+  /** Steps in a row in which a timer only set itself again. */
+  #idleTicks = 0;
   #nowMs = 0;
   #events = 0;
   protected booted = false;
@@ -114,7 +116,7 @@ export class EventLoop<P extends Process<never>> {
     return this;
   }
 
-  /** Runs until there are no events left. @throws RunStopped */
+  /** Runs until there are no events left, or nothing but timers that tick. @throws RunStopped */
   run(): this {
     return this.#runUntil(Infinity);
   }
@@ -163,7 +165,9 @@ export class EventLoop<P extends Process<never>> {
     for (let at = queue.nextAt; at <= untilMs && queue.size > 0; at = queue.nextAt) {
       if (at > this.#nowMs) this.#nowMs = at;
       this.dispatch(queue.pop());
+      if (untilMs === Infinity && this.#idleTicks > MAX_IDLE_TICKS) break;
     }
+    this.#idleTicks = 0;
     if (untilMs !== Infinity) this.#nowMs = Math.max(this.#nowMs, untilMs);
     return this;
   }
@@ -215,13 +219,20 @@ export class EventLoop<P extends Process<never>> {
       machine.mishaps.backlog.push(timer.setBy);
       return;
     }
+    const waitedMs = this.#nowMs - this.trace.timeAt(timer.setBy);
     const step = this.record(CODES.timeout, machine.index, timer.setBy, timer.name);
+    const idleTicks = this.#idleTicks;
     timer.setBy = NOT_RUNNING;
     this.#enter(machine, step, 'timeout()');
     try {
       machine.timeout(timer.name);
     } catch (error) {
       this.#stop(machine, error);
+    }
+    // A timer that only sets itself again is no flood, however long the run is.
+    if (waitedMs >= MIN_TICK_MS && timer.setBy === step + 1 && this.trace.length === step + 2) {
+      this.#events--;
+      this.#idleTicks = idleTicks + 1;
     }
     this.#leave(machine);
   }
@@ -264,6 +275,7 @@ export class EventLoop<P extends Process<never>> {
 
   #enter(machine: Machine, step: number, handler: string): void {
     machine.step = step;
+    this.#idleTicks = 0;
     checkMemory();
     if (++this.#events <= this.#maxEvents) return;
     machine.handler = handler;
@@ -404,6 +416,10 @@ export function sentToNobody(from: ProcessId, to: unknown, ids: readonly Process
 }
 
 const MAX_EVENTS = 50_000;
+/** A quicker timer is a busy loop. */
+const MIN_TICK_MS = 1;
+/** After so many, a run without an end is over. A process that counts its ticks towards a deadline needs fewer. */
+const MAX_IDLE_TICKS = 5_000;
 
 const MOVES_THE_WORLD =
   'tried to run or change the world. Only a script may do that, and only between two steps.';

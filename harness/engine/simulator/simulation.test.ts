@@ -139,6 +139,19 @@ describe('a cluster that floods the network', () => {
     world.call('a', 'wait', (a) => a.wait('again', 0));
     expect(() => world.run()).toThrow("a's timer 'again' runs out too often: 1,000 times in 0 ms");
   });
+
+  test('but a timer may tick all day', () => {
+    class Ticking extends Town {
+      override timeout(timer: string): void {
+        this.setTimer(timer, 1_000);
+      }
+    }
+    const world = new Simulation({ processes: { a: Ticking }, maxEvents: 10 });
+    world.call('a', 'wait', (a) => a.wait('tick', 1_000));
+    expect(world.runFor(86_400_000).trace.all('timeout')).toHaveLength(86_400);
+    // A run without an end has one, too.
+    expect(world.run().nowMs).toBe(86_400_000 + 5_001_000);
+  });
 });
 
 describe('the network', () => {
