@@ -40,6 +40,13 @@ export function check(trace: Trace, ...names: readonly Name[]): Past {
   return lawsFor(trace.processes.filter(isAcceptor).length).check(trace, ...names);
 }
 
+/** The test file states the central invariant, for a cluster with so many acceptors. */
+export function setAgreement(invariant: typeof agreement): void {
+  agreement = invariant;
+}
+
+let agreement: (past: Past, size: number) => Breach<Deed>;
+
 /** The laws of a cluster with so many acceptors. */
 export const lawsFor = (n: number) =>
   new Laws<Deed, Past, Name>({
@@ -136,35 +143,8 @@ const lawsOf = (n: number): Readonly<Record<Name, Law<Deed, Past>>> => ({
     return above.map((each) => judgeP2c(each, deed, now, n)).find((breach) => breach !== undefined);
   },
 
-  /** At most one value is chosen, and a client asked for it. */
-  agreement: (deed, past, now) => {
-    const { does, by, value } = deed;
-    if (does === 'proposes' && !only(past, 'wants').some((each) => each.value === wish(value))) {
-      return [
-        `${by} proposed ${title(deed)}${when(deed)}, but no client asked for ${show(value)}.`,
-      ];
-    }
-    if (does !== 'accepts') return undefined;
-    const votes = votesFor(now, deed);
-    if (2 * votes.length <= n) return undefined;
-    const other = chosen(now, n).find((each) => !same(each.value, value));
-    if (other === undefined) return undefined;
-    const all = [...votesFor(now, other), ...votes];
-    const sentence = `Two values were chosen: ${inWords(all)}.`;
-    // The model checker doesn't watch which promises arrive.
-    const isWatched = only(past, 'hears').length > 0;
-    const hasty = only(past, 'proposes').findLast((each) => {
-      const isChosen = isSame(each, deed) || isSame(each, other);
-      return isWatched && isChosen && 2 * promisesFor(past, each).length <= n;
-    });
-    if (hasty === undefined) return [sentence, ...all];
-    const count = `${promisesFor(past, hasty).length} of ${n} acceptors`;
-    return [
-      `${sentence} ${hasty.by} had proposed ${show(hasty.value)}${when(hasty)} with promises from only ${count}. It needs ${Math.floor(n / 2) + 1}.`,
-      hasty,
-      ...all,
-    ];
-  },
+  agreement: ({ does }, _, now) =>
+    does === 'proposes' || does === 'accepts' ? agreement(now, n) : undefined,
 
   /** Only a chosen value can be learned. */
   learned: (deed, past) => {
@@ -188,6 +168,32 @@ const lawsOf = (n: number): Readonly<Record<Name, Law<Deed, Past>>> => ({
     ];
   },
 });
+
+export function isWanted(past: Past, value: Value): boolean {
+  return only(past, 'wants').some((each) => each.value === wish(value));
+}
+
+/** The violation if a proposal has no client's value. */
+export function nobodyAsked(deed: Deed): Breach<Deed> {
+  const { by, value } = deed;
+  return [`${by} proposed ${title(deed)}${when(deed)}, but no client asked for ${show(value)}.`];
+}
+
+/** The violation if both proposals are chosen. */
+export function twoValues(first: Deed, other: Deed, past: Past, n: number): Breach<Deed> {
+  const votes = [first, other].flatMap((each) => votesFor(past, each));
+  const sentence = `Two values were chosen: ${inWords(votes)}.`;
+  // The model checker doesn't watch which promises arrive.
+  const isWatched = only(past, 'hears').length > 0;
+  const hasty = [other, first].find((each) => 2 * promisesFor(past, each).length <= n);
+  if (!isWatched || hasty === undefined) return [sentence, ...votes];
+  const count = `${promisesFor(past, hasty).length} of ${n} acceptors`;
+  return [
+    `${sentence} ${hasty.by} had proposed ${show(hasty.value)}${when(hasty)} with promises from only ${count}. It needs ${Math.floor(n / 2) + 1}.`,
+    hasty,
+    ...votes,
+  ];
+}
 
 /** The promises that a proposer had heard for its ballot when it sent a proposal. */
 function promisesFor(past: Past, proposal: Deed): Past {
@@ -324,7 +330,8 @@ export function chosen(past: Past, n: number): Past {
   return only(past, 'proposes').filter((each) => 2 * votesFor(past, each).length > n);
 }
 
-function votesFor(past: Past, proposal: Proposal): Past {
+/** The acceptors' votes for a proposal, in its own ballot. */
+export function votesFor(past: Past, proposal: Proposal): Past {
   return only(past, 'accepts').filter((each) => isSame(each, proposal));
 }
 

@@ -1,10 +1,7 @@
 import {
   cover,
-  type Draw,
-  faultPlans,
-  given,
+  type FaultPlan,
   hangs,
-  listOf,
   percentsOf,
   type ProcessId,
   same,
@@ -27,8 +24,7 @@ import {
   sent,
   type World,
 } from './cluster.ts';
-import { check, chosen, type Name, only, type Past, reportedIn, wish } from './laws.ts';
-import { keepsTrying } from './lone-proposer.ts';
+import { check, chosen, isAcceptor, type Name, only, type Past, reportedIn, wish } from './laws.ts';
 
 // ── Any clients, any network, any crashes ────────────────────────────────────────────────────────
 
@@ -38,17 +34,11 @@ interface Request {
   readonly value: Value;
 }
 
-const WANTED = [...new Set(VALUES.flatMap(Object.values<Value>))];
+/** Values of all kinds, also 0, false and null. */
+export const WANTED = [...new Set(VALUES.flatMap(Object.values<Value>))];
 
-const requests = listOf(
-  4,
-  (draw: Draw): Request => ({
-    atMs: draw.pick([0, 10, 20, 30, 50, 100, 200]),
-    proposer: draw.pick(proposers),
-    value: draw.pick(WANTED),
-  }),
-  ({ atMs, proposer, value }) => `at ${atMs} ms the client of ${proposer} ${wish(value)}`,
-);
+export const told = ({ atMs, proposer, value }: Request) =>
+  `at ${atMs} ms the client of ${proposer} ${wish(value)}`;
 
 /** Clients come at their times. A proposer that is down, or already has a client, sends them away. */
 function follow(world: World, asked: readonly Request[]): void {
@@ -63,12 +53,14 @@ const LIFE: ReadonlySet<string> = new Set(['start', 'step', 'crash', 'restart'])
 
 interface Run {
   readonly trace: Trace;
-  readonly n: number;
   readonly past: Past;
 }
 
 const situations: Situations<Run> = {
-  'a value was chosen': [70, ({ past, n }) => chosen(past, n).length > 0],
+  'a value was chosen': [
+    70,
+    ({ past, trace }) => chosen(past, trace.processes.filter(isAcceptor).length).length > 0,
+  ],
   'two proposers sent out values': [
     5,
     ({ past }) => new Set(only(past, 'proposes').map(({ by }) => by)).size > 1,
@@ -83,40 +75,25 @@ const situations: Situations<Run> = {
   ],
 };
 
-const anything = faultPlans({
-  processes: [...proposers, ...acceptors],
-  kinds: ['lose', 'delay', 'duplicate', 'partition', 'crash', 'crash-mid-step', 'disk-loss'],
-  crashes: 3,
-  untilMs: 300,
-});
+export function inCluster(
+  { faults, requests }: { faults: FaultPlan; requests: readonly Request[] },
+  size: number,
+): World {
+  const world = cluster(size, faults);
+  follow(world, requests);
+  return world.runFor(END_MS - world.nowMs);
+}
 
-/** Generated runs with three, four and five acceptors must obey these laws. */
-export const anyRun = (...names: readonly Name[]) =>
-  given(anything, requests, (faults, asked) => {
-    for (const n of [3, 4, 5]) {
-      const world = cluster(n, faults);
-      follow(world, asked);
-      const { trace } = world.runFor(END_MS - world.nowMs);
-      cover(situations, { trace, n, past: check(trace, ...names) });
-    }
-  });
+/** Judges a run by these laws, and records its coverage. */
+export const holding =
+  (...names: readonly Name[]) =>
+  ({ trace }: World) =>
+    cover(situations, { trace, past: check(trace, ...names) });
 
 /** Generated schedules end by 300 ms, but some messages are late. */
 const END_MS = 1_500;
 
 // ── Progress: the trouble ends, and one proposer is left alone ───────────────────────────────────
-
-const failures = faultPlans({
-  processes: ['p2', 'p3', ...acceptors],
-  kinds: ['crash', 'crash-mid-step', 'disk-loss'],
-  crashes: 3,
-  untilMs: 300,
-});
-const badNetwork = faultPlans({
-  processes: [...proposers, ...acceptors],
-  kinds: ['lose', 'delay', 'duplicate', 'partition'],
-  untilMs: 300,
-});
 
 const alone: Situations<World> = {
   'p1 had learned nothing when it was left alone': [50, (world) => !hasLearned(world, 'p1')],
@@ -126,26 +103,53 @@ const alone: Situations<World> = {
   ],
 };
 
-let hasKeptTrying = false;
+interface Troubles {
+  readonly crashes: FaultPlan;
+  readonly network: FaultPlan;
+  readonly requests: readonly Request[];
+  readonly outages: readonly { readonly ballots: number }[];
+}
+
+/** A run that goes on without trouble, and the proposers that have to learn a value in it. */
+interface Calm {
+  readonly world: World;
+  readonly trace: Trace;
+  readonly learners: readonly ProcessId[];
+  readonly withinMs: number;
+  readonly why: string;
+}
 
 /** P1 gets a client just before the trouble ends and the other proposers crash for good. */
-export const leftAlone = given(failures, badNetwork, requests, (crashes, network, asked) => {
-  for (const n of [3, 4, 5]) {
-    const world = cluster(n, [...crashes, ...network]);
-    const others = asked.filter(({ proposer }) => proposer !== 'p1');
-    follow(world, [...others, { atMs: CALM_MS - 10, proposer: 'p1', value: 'mine' }]);
-    world.runFor(10).crash('p2').crash('p3');
-    cover(alone, world);
-    learns(world, 'p1', PATIENCE_MS, `Nobody has been in its way since ${CALM_MS} ms.`);
-  }
-  // It's the same in every run, so it only has to hold once.
-  if (!hasKeptTrying) keepsTrying();
-  hasKeptTrying = true;
-});
+export function leftAlone({ crashes, network, requests, outages }: Troubles, size: number): Calm {
+  const world = cluster(size, [...crashes, ...network]);
+  const others = requests.filter(({ proposer }) => proposer !== 'p1');
+  follow(world, [...others, { atMs: CALM_MS - 10, proposer: 'p1', value: 'mine' }]);
+  world.runFor(10).crash('p2').crash('p3');
+  cover(alone, world);
+  for (const { ballots } of outages) if (ballots > 1) cutOff(world, ballots);
+  const why = `Nobody has been in its way since ${world.nowMs} ms.`;
+  return { world, trace: world.trace, learners: ['p1'], withinMs: PATIENCE_MS, why };
+}
 
 const CALM_MS = 400;
 
-function learns(world: World, id: ProcessId, withinMs: number, why: string): void {
+/** However long the acceptors are away, p1 has to be trying when they come back. */
+function cutOff(world: World, ballots: number): void {
+  const links = world.ids.filter(isAcceptor).map((id) => ['p1', id] as const);
+  world.cut(links, 'p1 reaches no acceptor');
+  for (let begun = 1; begun < ballots; begun++) {
+    const last = ballotOf(world, 'p1');
+    begins(world, 'p1', () => hasLearned(world, 'p1') || !same(ballotOf(world, 'p1'), last));
+  }
+  world.heal(links, 'p1 reaches the acceptors again');
+}
+
+/** Liveness: each of them learns a value in time. */
+export function learns({ learners, ...calm }: Calm): void {
+  for (const id of learners) waitFor(id, calm);
+}
+
+function waitFor(id: ProcessId, { world, withinMs, why }: Omit<Calm, 'learners'>): void {
   if (!waitUntil(world, () => hasLearned(world, id), withinMs)) {
     const asked = sent(world.trace, id, 'prepare');
     const begun = asked.filter(({ ballot }, i) => !same(ballot, asked[i - 1]?.ballot));
@@ -167,17 +171,11 @@ function learns(world: World, id: ProcessId, withinMs: number, why: string): voi
 
 // ── Progress: two proposers that interrupt each other ────────────────────────────────────────────
 
-const rivals = listOf(
-  1,
-  (draw: Draw) => ({ percent: draw.integer(30, 70) }),
-  ({ percent }) => `p2 begins ${percent}% of the way between p1's first two attempts`,
-);
-
 /**
  * A proposer that begins while the acceptors are busy storing a value interrupts the other one: that takes
  * them 60% of the time between two attempts.
  */
-export const duel = given(rivals, ([rival]) => {
+export function duel({ rivals: [rival] }: { rivals: readonly { percent: number }[] }): Calm {
   const waiting = asks(cluster(3).hold(), 'p1', 'x');
   begins(waiting, 'p1', () => ballotOf(waiting, 'p1') !== undefined);
   const [first, beganMs] = [ballotOf(waiting, 'p1'), waiting.nowMs];
@@ -189,10 +187,10 @@ export const duel = given(rivals, ([rival]) => {
 
   const world = asks(cluster(3, [], 1, slow(0.6 * everyMs)), 'p1', 'x');
   if (rival !== undefined) asks(world.runFor((everyMs * rival.percent) / 100), 'p2', 'y');
-  for (const id of rival === undefined ? ['p1'] : ['p1', 'p2']) {
-    learns(world, id, 40 * everyMs, `${INTERRUPTED} ${Math.round(0.6 * everyMs)} ms.`);
-  }
-});
+  const learners = rival === undefined ? ['p1'] : ['p1', 'p2'];
+  const why = `${INTERRUPTED} ${Math.round(0.6 * everyMs)} ms.`;
+  return { world, trace: world.trace, learners, withinMs: 40 * everyMs, why };
+}
 
 const INTERRUPTED =
   'The two proposers keep interrupting each other. In this run, storing a value takes an acceptor';

@@ -16,7 +16,7 @@ type Generated<G extends Generators> = {
 };
 
 interface Property<G extends Generators, Run, Size> {
-  /** What fast-check generates and shrinks. A stored replay has these lists in this order, so keep it. */
+  /** What fast-check generates and shrinks. Stored replays have these lists in this order, so add new ones last. */
   readonly generate: G;
   /** The same lists are played once for each of these, such as clusters of 3, 4 and 5. */
   readonly sizes?: readonly Size[];
@@ -50,7 +50,9 @@ export function property<
   const names = Object.keys(generate);
   const lists = Object.values(generate) as [Lists<object>, ...Lists<object>[]];
   return given(...lists, (...values) => {
-    const generated = Object.fromEntries(names.map((name, i) => [name, values[i]])) as Generated<G>;
+    const generated = Object.fromEntries(
+      names.map((name, i) => [name, values[i] ?? []]),
+    ) as Generated<G>;
     for (const size of sizes ?? [undefined as Size]) {
       const played = run(generated, size);
       report(violated, invariant?.(played), played.trace);

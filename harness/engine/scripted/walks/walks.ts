@@ -18,11 +18,12 @@ export function drawFor(name: string, seed = settings.walkSeed): Draw {
  */
 export function walks<Move>(
   count: number,
-  movesOf: (draw: Draw) => readonly Move[],
+  movesOf: (draw: Draw, nth: number) => readonly Move[],
   play: (moves: readonly Move[], nth: number) => void,
 ): void {
   const draw = drawFor('walks');
-  for (let nth = 0; nth < count; nth++) checkShortest(movesOf(draw), (moves) => play(moves, nth));
+  for (let nth = 0; nth < count; nth++)
+    checkShortest(movesOf(draw, nth), (moves) => play(moves, nth));
 }
 
 /**
