@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { simulate } from '../faults/simulate.ts';
+import { type Deed, Laws } from './laws.ts';
+import { Puppet } from './puppet.ts';
+
+const run = simulate({ processes: { anna: Puppet } }).run();
+const book = () =>
+  new Laws<Deed, undefined, 'asleep'>({
+    nothing: undefined,
+    deedsIn: ({ process }) => [{ by: process }],
+    remember: (past) => past,
+    laws: { asleep: 'in the test file' },
+  });
+
+test('a law that the test file states judges every run', () => {
+  const laws = book();
+  const invariant = laws.invariant('asleep', ({ by }) => [`${by} woke up.`]);
+  expect(() => invariant(run)).toThrow('anna woke up.');
+  expect(() => laws.check(run.trace)).toThrow('anna woke up.');
+});
+
+test("one that it doesn't state never passes", () => {
+  expect(() => book().check(run.trace)).toThrow("state this law: laws.invariant('asleep'");
+});
