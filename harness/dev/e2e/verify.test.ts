@@ -70,8 +70,8 @@ test('a change to a written part is noticed, and the message says where the fact
 test('--runs says which run catches which mistake', () => {
   const { said, exitCode } = checkout.told('verify', '01', '--runs');
   expect(exitCode).toBe(0);
-  expect(said).toMatch(/^ +2 +\d+ +3 +1 {2}longLife$/m);
-  expect(said).toContain('✗·  does not count letters to itself');
-  expect(said).toContain('·✗  keeps its time in 32 bits');
+  expect(said).toMatch(/ 2 \d+ 3 1 longLife /);
+  expect(said).toContain('✗· does not count letters to itself');
+  expect(said).toContain('·✗ keeps its time in 32 bits');
   expect(checkout.told('verify', '--runs').said).toContain('Next: npm run verify 05 -- --runs');
 });
