@@ -6,7 +6,11 @@ import { listen, urlOf } from '../../../workspace/system/localhost.ts';
 import { removeFile } from '../../../updater/platform/files.js';
 
 /** Starts a server that answers as S3 does, and sometimes says 409. It keeps one object in a file. */
-export async function startFakeS3(file: string, conflictPercent = CONFLICT_PERCENT): Promise<URL> {
+export async function startFakeS3(
+  file: string,
+  conflictPercent = CONFLICT_PERCENT,
+  until?: AbortSignal,
+): Promise<URL> {
   const server = createServer(async (request, response) => {
     const body = await buffer(request);
     // From here on, nothing waits. So looking and writing are one step.
@@ -32,7 +36,8 @@ export async function startFakeS3(file: string, conflictPercent = CONFLICT_PERCE
       }
     }
   });
-  // It ends with the process.
+  // Without a signal, it ends with the process.
+  until?.addEventListener('abort', () => server.close().closeAllConnections());
   return new URL(`${urlOf(await listen(server.unref()))}/bucket/lock.json`);
 }
 

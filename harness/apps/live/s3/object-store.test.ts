@@ -15,7 +15,12 @@ import { ObjectStore, signed } from './object-store.ts';
 import { startFakeS3 } from './fake-s3.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'object-store-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+/** This thread goes on with other files, so the fake servers have to end before their folder does. */
+const servers = new AbortController();
+afterAll(() => {
+  servers.abort();
+  rmSync(folder, { recursive: true, force: true });
+});
 
 const SLOW_DOWN: Failure = { status: 503, code: 'SlowDown' };
 const TOO_LATE: Failure = { status: 500, code: 'InternalError', isDone: true };
@@ -36,7 +41,7 @@ test('signs a request as the documentation of S3 does', () => {
 });
 
 test('the fake S3 writes only if the condition is true', async () => {
-  const store = new ObjectStore(await startFakeS3(join(folder, 'lock.json'), 0));
+  const store = new ObjectStore(await startFakeS3(join(folder, 'lock.json'), 0, servers.signal));
   const put = (headers: Readonly<Record<string, string>>, body: string) =>
     store.ask({ method: 'PUT', headers, body });
   expect(await store.ask({ method: 'GET' })).toMatchObject({ status: 404 });
@@ -190,7 +195,7 @@ interface Failure {
 /** The fake S3, behind a server that spoils some requests. They count from 1. */
 async function failing(failureOf: (method: string, nth: number) => Failure | undefined) {
   const file = join(mkdtempSync(join(folder, 'bucket-')), 'lock.json');
-  const inner = new ObjectStore(await startFakeS3(file, 0));
+  const inner = new ObjectStore(await startFakeS3(file, 0, servers.signal));
   let requests = 0;
   const outer = await served(async (request, response) => {
     const method = request.method as 'GET';
