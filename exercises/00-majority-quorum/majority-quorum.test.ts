@@ -1,7 +1,29 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  safety,
+  yourRuns,
+} from '#harness';
+import { closeVotes, largeVote } from './checks/close-votes.ts';
+import { replicas } from './checks/cluster.ts';
 import { drawing, figure, majorities } from './checks/figures.ts';
-import { inOtherClusters } from './checks/other-clusters.ts';
-import { covers, inOneRoundTrip, oneOutcome, rivalries, trueOutcome } from './checks/runs.ts';
+import { atEachStep, type Step, wrongOutcome } from './checks/laws.ts';
+import {
+  annaAsks,
+  bothAreRight,
+  bothAsk,
+  CLUSTERS,
+  covers,
+  hasOneOutcome,
+  inWords,
+  rivalries,
+} from './checks/runs.ts';
 import { votes } from './checks/whiteboard.ts';
 
 drawnAs(votes);
@@ -10,77 +32,99 @@ example(
   'majority',
   'Any two majorities share a replica, and no smaller number guarantees that.',
   { points: 10 },
-  () => {
-    majorities(`
+  majorities(`
     replicas     1     2     3     4     5     6     7
-    majority     1     2     2     3     3     4     4`);
-  },
+    majority     1     2     2     3     3     4     4`),
 );
 
 // In these examples, time runs down. Each replica has a column for its answers, and the column `anna` has
-// the outcome. A dot means that there isn't any yet.
+// the outcome. A dot means that there isn't any yet. After each example come votes in larger clusters, which
+// the last replica decides.
 
 example(
   'reached-at-once',
   'A request succeeds as soon as a majority has said yes, without waiting for the rest.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                    r1      r2      r3      r4      anna
     anna asks      yes     ·       ·       ·       ·
     anna hears     ·       yes     ·       ·       ·           half isn't a majority
-    anna hears     ·       ·       yes     ·       reached     and r4 doesn't matter`);
-  },
-  inOtherClusters('yes'),
+    anna hears     ·       ·       yes     ·       reached     and r4 doesn't matter`),
+  closeVotes('yes'),
 );
 
 example(
   'failed-at-once',
   "A request fails as soon as a majority can't say yes anymore, and never earlier.",
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                    r1      r2      r3      r4      anna
     anna asks      yes     ·       ·       ·       ·
     anna hears     ·       no      ·       ·       ·           r3 and r4 could still say yes
-    anna hears     ·       ·       no      ·       failed      r4 alone isn't enough`);
-  },
-  inOtherClusters('no'),
+    anna hears     ·       ·       no      ·       failed      r4 alone isn't enough`),
+  closeVotes('no'),
 );
 
 example(
   'one-voice-each',
   'Only the replicas that were asked have a vote, and only their first answer counts.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                    r1      r2      r3      anna
     anna asks      yes     ·       ·       ·
     anna hears     yes     ·       ·       ·           r1 repeats itself
     anna hears     no      ·       ·       ·           r1 changes its mind
     anna hears     ·       no      ·       ·
-    anna hears     ·       ·       yes     reached`);
-    figure(`
+    anna hears     ·       ·       yes     reached`),
+  figure(`
                              r1      r2      r3      r4      r5      anna
     anna asks r1, r2, r3     ·       ·       ·       yes     yes     ·
-    anna hears               yes     yes     ·       ·       ·       reached`);
-  },
-  inOtherClusters('yes', { isNoisy: true }),
-  inOtherClusters('no', { isNoisy: true }),
+    anna hears               yes     yes     ·       ·       ·       reached`),
+  closeVotes('yes', { isNoisy: true }),
+  closeVotes('no', { isNoisy: true }),
+  largeVote('yes'),
+  largeVote('no'),
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a replica says yes or no. Maybe it wasn't asked, or has answered before. */
+const answer = {
+  waitMs: fc.nat(22).map((n) => n * 10),
+  replica: fc.constantFrom(...replicas),
+  answer: fc.constantFrom('yes', 'no'),
+};
+
+const generate = {
+  faults: faultPlans({ processes: ['anna', ...replicas], messagesPerLink: 3 }), // of every kind
+  answers: listOf(24, answer, inWords),
+};
+
+/** Invariant: at each answer, and when the time is up, anna notes the outcome of the votes so far, if they have one. */
+function trueOutcome(step: Step) {
+  const right = outcomeOf(step);
+  return step.noted === right ? undefined : wrongOutcome(step, right);
+}
+
+function outcomeOf({ n, yes, no, isTimeUp }: Step) {
+  if (yes > n / 2) return 'reached';
+  if (no >= n / 2) return 'failed';
+  return isTimeUp ? 'timed out' : undefined;
+}
 
 safety(
   'true-outcome',
   "The outcome is always correct, and returned as soon as it's certain.",
   { points: 15, runs: 80, covers },
-  trueOutcome,
+  // Each run is played in clusters of 1 to 6 replicas.
+  property({ generate, sizes: CLUSTERS, run: annaAsks, invariant: atEachStep(trueOutcome) }),
 );
 
 liveness(
   'exactly-one-outcome',
   'Every request ends with exactly one outcome, no later than its timeout.',
   { points: 10, runs: 50, covers },
-  oneOutcome,
+  property({ generate, sizes: CLUSTERS, run: annaAsks, invariant: hasOneOutcome }),
 );
 
 exhaustive(
@@ -94,7 +138,14 @@ liveness(
   'one-round-trip',
   'On a calm network with a majority up, the outcome takes one round trip.',
   { points: 10, runs: 30 },
-  inOneRoundTrip,
+  property({
+    generate: {
+      down: listOf(2, { id: fc.constantFrom(...replicas) }, ({ id }) => `${id} is down`),
+    },
+    sizes: CLUSTERS,
+    run: bothAsk,
+    invariant: bothAreRight,
+  }),
 );
 
 // Have you caught bugs with `npm run catch 00`? Paste your run between the backticks.

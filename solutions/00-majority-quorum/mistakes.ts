@@ -140,22 +140,4 @@ export default mistakes({
     breaks: 'reached-at-once',
     lesson: 'The caller may still need that list. Cross replicas off a copy.',
   },
-  'expects the replicas in the order of their numbers': {
-    edit: [
-      '!this.replicas.includes(from)',
-      '!this.replicas.includes(from) || Number(from.slice(1)) > Number(this.replicas.at(-1)?.slice(1))',
-    ],
-    breaks: 'reached-at-once',
-    lesson:
-      "The list can come in any order, so its last replica doesn't have to have the highest number.",
-  },
-  'rounds the share of no votes to whole percents': {
-    needs: 'a close vote among 101 replicas',
-    edit: [
-      'yes + missing < quorum',
-      'Math.round((100 * (this.answers.size - yes)) / this.replicas.length) >= 50',
-    ],
-    breaks: 'reached-at-once',
-    lesson: '50 of 101 rounds to 50 percent, but the other 51 are a majority. Count votes.',
-  },
 });

@@ -26,10 +26,10 @@ export function cluster(kind: typeof Replica | typeof Puppet<Message>, faults: F
   });
 }
 
-/** A client's step: a coordinator asks these replicas. */
-export function asks(asked: readonly ProcessId[]) {
+/** A client's step: a coordinator asks these replicas. It gets a copy of their list, unless one is lent. */
+export function asks(asked: readonly ProcessId[], lent?: ProcessId[]) {
   const act = (process: Anyone): void => {
-    if (process instanceof Coordinator) process.ask([...asked]);
+    if (process instanceof Coordinator) process.ask(lent ?? [...asked]);
   };
   return [`asks ${list(asked)}`, act] as const;
 }

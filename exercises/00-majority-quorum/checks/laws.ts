@@ -1,17 +1,58 @@
 import { list, type ProcessId, same, type Trace, type TraceEvent, violated, when } from '#harness';
 import { type Answer, majority, type Outcome, QuorumCollector } from '../majority-quorum.ts';
 
-/** A coordinator notes the right outcome as soon as it's true, and nothing before that. */
-export function check(trace: Trace, id: ProcessId): void {
+/** A coordinator asks, gets an answer, or its time is up. Only the first answer of each replica that it asked is a vote. */
+export interface Step {
+  readonly event: TraceEvent;
+  readonly asked: readonly ProcessId[];
+  readonly votes: ReadonlyMap<ProcessId, Answer>;
+  /** The number of replicas that it asked, and their votes so far. */
+  readonly n: number;
+  readonly yes: number;
+  readonly no: number;
+  readonly isTimeUp: boolean;
+  /** The sender of the last answer that wasn't a vote. */
+  readonly ignored: ProcessId | undefined;
+  /** The outcome that it noted in this step. */
+  readonly noted: string | undefined;
+}
+
+export function stepsOf(trace: Trace, id: ProcessId): readonly Step[] {
+  const own = trace.events.filter(({ process }) => process === id);
+  const asked = own.flatMap((event) => (event.kind === 'send' ? [event.to] : []));
   const outcomes = outcomesOf(trace, id);
-  for (const event of trace.events.filter(({ process }) => process === id)) {
-    if (!['step', 'deliver', 'timeout'].includes(event.kind)) continue;
-    const votes = votesAt(trace, event);
-    const noted = outcomes.find(({ cause }) => cause === event.index);
-    if (noted?.text !== votes.outcome) {
-      violated(`${id} ${mistakeIn(noted?.text, votes, when(event))}`, trace, noted ?? event);
+  let votes = new Map<ProcessId, Answer>();
+  let ignored: ProcessId | undefined;
+  return own.flatMap((event) => {
+    if (!['step', 'deliver', 'timeout'].includes(event.kind)) return [];
+    if (event.kind === 'deliver') {
+      const { answer } = event.message as { readonly answer: Answer };
+      if (votes.has(event.from) || !asked.includes(event.from)) ignored = event.from;
+      else votes = new Map(votes).set(event.from, answer);
     }
-    if (votes.outcome !== undefined) return;
+    const yes = [...votes.values()].filter((vote) => vote === 'yes').length;
+    const counts = { n: asked.length, yes, no: votes.size - yes };
+    const noted = outcomes.find(({ cause }) => cause === event.index)?.text;
+    return { event, asked, votes, ...counts, isTimeUp: event.kind === 'timeout', ignored, noted };
+  });
+}
+
+type Invariant = (step: Step) => string | undefined;
+let invariant: Invariant;
+
+/** The test file states the invariant with this. From then on it judges the examples and the game, too. */
+export function atEachStep(stated: Invariant): (run: { readonly trace: Trace }) => void {
+  invariant = stated;
+  return ({ trace }) => check(trace, 'anna');
+}
+
+/** Judges the steps of a coordinator, up to its first outcome. */
+export function check(trace: Trace, id: ProcessId): void {
+  for (const step of stepsOf(trace, id)) {
+    const sentence = invariant(step);
+    const note = step.noted === undefined ? undefined : outcomesOf(trace, id)[0];
+    if (sentence !== undefined) violated(`${id} ${sentence}`, trace, note ?? step.event);
+    if (note !== undefined) return;
   }
 }
 
@@ -23,11 +64,10 @@ export function checkLent(lent: readonly ProcessId[], asked: readonly ProcessId[
   );
 }
 
-/** What a coordinator did wrong when it noted this, or nothing. */
-function mistakeIn(noted: string | undefined, votes: Votes, at: string): string {
-  const { n, yes, no, outcome, uncounted } = votes;
-  // The last one is nearest to the wrong outcome. At a timeout, no answer tipped it.
-  const extra = outcome === 'timed out' ? undefined : uncounted.at(-1);
+/** What a coordinator did wrong in a step that should have had this outcome, or none. */
+export function wrongOutcome(step: Step, outcome: Outcome | undefined): string {
+  const { n, yes, no, noted, ignored } = step;
+  const at = when(step.event);
   if (noted !== undefined && !OUTCOMES.has(noted)) {
     return `noted “${noted}”${at}, which isn't an outcome. Return 'reached', 'failed', 'timed out' or undefined.`;
   }
@@ -36,12 +76,13 @@ function mistakeIn(noted: string | undefined, votes: Votes, at: string): string 
     if (outcome === 'timed out') return `didn't note an outcome when the time was up${at}.`;
     const end =
       outcome === 'reached' ? 'already had a majority' : "couldn't get a majority anymore";
-    return `kept waiting${at}, but ${end}: ${soFar}.${whatNamesChange(votes)}`;
+    return `kept waiting${at}, but ${end}: ${soFar}.${whatNamesChange(step, outcome)}`;
   }
-  if (extra !== undefined) {
-    const why = extra.isRepeated
-      ? `counted a second answer from ${extra.from}`
-      : `counted the vote of ${extra.from}, but hadn't asked it`;
+  // At a timeout, no answer tipped it.
+  if (ignored !== undefined && outcome !== 'timed out') {
+    const why = step.asked.includes(ignored)
+      ? `counted a second answer from ${ignored}`
+      : `counted the vote of ${ignored}, but hadn't asked it`;
     return `${why}. So “${noted}”${at} was wrong: ${soFar}.`;
   }
   if (noted === 'reached')
@@ -52,33 +93,19 @@ function mistakeIn(noted: string | undefined, votes: Votes, at: string): string 
   return `noted “${noted}”${at}, but the time wasn't up yet.`;
 }
 
-/** One more sentence, if the collector gets these answers right when the list is sorted, or has plain names. */
-function whatNamesChange({ asked, answers, outcome, uncounted }: Votes): string {
-  if (uncounted.length > 0) return '';
-  const isRightWith = (replicas: readonly ProcessId[], nameOf = (id: ProcessId) => id): boolean => {
+/** One more sentence, if the collector gets these answers right when the replicas have plain names. */
+function whatNamesChange({ asked, votes, ignored }: Step, outcome: Outcome | undefined): string {
+  const isRightWith = (nameOf: (id: ProcessId) => ProcessId): boolean => {
     try {
-      const collector = new QuorumCollector(replicas.map(nameOf));
-      return (
-        [...answers].map(([id, answer]) => collector.onReply(nameOf(id), answer)).at(-1) === outcome
-      );
+      const collector = new QuorumCollector(asked.map(nameOf));
+      return [...votes].map(([id, vote]) => collector.onReply(nameOf(id), vote)).at(-1) === outcome;
     } catch {
       return false; // The run's own failure is the one to tell.
     }
   };
-  if (isRightWith(asked)) return '';
-  const same = ` The same answers give “${outcome}” if`;
-  if (isRightWith(asked.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })))) {
-    return `${same} the list of replicas is sorted, but it was ${asked.join(', ')}. It can be in any order.`;
-  }
   const plain = (id: ProcessId) => `r${asked.indexOf(id) + 1}`;
-  if (!isRightWith(asked, plain)) return '';
-  const unused = ['r1', 'r2', 'r3', 'r4', 'r5'].filter((id) => !asked.includes(id));
-  const suspects = asked.filter((suspect) =>
-    unused.some((name) => isRightWith(asked, (id) => (id === suspect ? name : id))),
-  );
-  return suspects.length === 2
-    ? `${same} ${suspects.join(' or ')} gets a different name. So the collector seems to mix up these two.`
-    : `${same} the replicas are called ${list(asked.map(plain))}. So the collector mixes up or skips some of these names: ${asked.join(', ')}.`;
+  if (ignored !== undefined || isRightWith((id) => id) || !isRightWith(plain)) return '';
+  return ` The same answers give “${outcome}” if the replicas are called ${list(asked.map(plain))}. So the collector mixes up or skips some of these names: ${asked.join(', ')}.`;
 }
 
 /** One more sentence for a coordinator that won with too few votes, although `majority` is right. */
@@ -94,30 +121,6 @@ export function whatMajoritySays(n: number): string {
 }
 
 const OUTCOMES: ReadonlySet<string> = new Set<Outcome>(['reached', 'failed', 'timed out']);
-
-type Votes = ReturnType<typeof votesAt>;
-
-/** The votes that a coordinator had by an event, and the outcome that follows from them. */
-export function votesAt(trace: Trace, { process: id, index }: TraceEvent) {
-  const past = trace.events.slice(0, index + 1).filter(({ process }) => process === id);
-  const asked = past.flatMap((event) => (event.kind === 'send' ? [event.to] : []));
-  const answers = new Map<ProcessId, Answer>();
-  const uncounted: { readonly from: ProcessId; readonly isRepeated: boolean }[] = [];
-  for (const event of past) {
-    if (event.kind !== 'deliver') continue;
-    const { from, message } = event;
-    const isRepeated = answers.has(from);
-    if (isRepeated || !asked.includes(from)) uncounted.push({ from, isRepeated });
-    if (!isRepeated) answers.set(from, (message as { readonly answer: Answer }).answer);
-  }
-  const count = (answer: Answer) => asked.filter((each) => answers.get(each) === answer).length;
-  const [n, yes, no] = [asked.length, count('yes'), count('no')];
-  let outcome: Outcome | undefined;
-  if (past.at(-1)?.kind === 'timeout') outcome = 'timed out';
-  if (n > 0 && 2 * no >= n) outcome = 'failed';
-  if (2 * yes > n) outcome = 'reached';
-  return { asked, answers, n, yes, no, outcome, uncounted };
-}
 
 export function outcomesOf(trace: Trace, id: ProcessId) {
   return trace.all('note').filter((note) => note.process === id && outcomeIn(note) !== undefined);

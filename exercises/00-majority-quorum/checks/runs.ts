@@ -1,11 +1,8 @@
 import {
   cover,
   covered,
-  type Draw,
   type Exploration,
-  faultPlans,
-  given,
-  listOf,
+  type FaultPlan,
   percentsOf,
   type ProcessId,
   Puppet,
@@ -13,32 +10,33 @@ import {
   type Situations,
   type Trace,
   type TraceEvent,
+  type Violation,
   violated,
   when,
 } from '#harness';
 import { type Answer, Coordinator } from '../majority-quorum.ts';
 import { asks, cluster, Replica, replicas } from './cluster.ts';
-import { check, outcomeIn, outcomesOf, votesAt, whatMajoritySays } from './laws.ts';
+import { check, outcomeIn, outcomesOf, stepsOf, whatMajoritySays } from './laws.ts';
 
 /** In the last one, names begin and end alike, and like that of r1, which nobody asked. */
-const CLUSTERS = [...[3, 4, 5, 2, 1, 6].map((n) => replicas.slice(0, n)), ['r2', 'r11', 'r21']];
+export const CLUSTERS = [
+  ...[3, 4, 5, 2, 1, 6].map((n) => replicas.slice(0, n)),
+  ['r2', 'r11', 'r21'],
+];
 
 // ── Any answers, over any network ────────────────────────────────────────────────────────────────
 
-const answers = listOf(
-  24,
-  (draw: Draw) => ({
-    waitMs: draw.integer(0, 22) * 10,
-    replica: draw.pick(replicas),
-    answer: draw.pick<Answer>(['yes', 'no']),
-  }),
-  ({ waitMs, replica, answer }) => `${replica} answers ${answer} at ${ASKED_MS + waitMs} ms`,
-);
+interface Said {
+  readonly waitMs: number;
+  readonly replica: ProcessId;
+  readonly answer: Answer;
+}
 
 /** The question has arrived by then. */
 const ASKED_MS = 20;
 
-const badNetwork = faultPlans({ processes: ['anna', ...replicas], messagesPerLink: 3 });
+export const inWords = ({ waitMs, replica, answer }: Said) =>
+  `${replica} answers ${answer} at ${ASKED_MS + waitMs} ms`;
 
 const endsAs = (outcome: string) => (trace: Trace) =>
   outcomesOf(trace, 'anna')[0]?.text === outcome;
@@ -58,60 +56,47 @@ const situations: Situations<Trace> = {
 
 export const covers = percentsOf(situations);
 
-/** Anna asks some of the replicas. All seven answer at random, at random times. */
-const anyAnswers = (judge: (trace: Trace) => void) =>
-  given(badNetwork, answers, (faults, said) => {
-    for (const asked of CLUSTERS) {
-      const world = cluster(Puppet, faults).call('anna', ...asks(asked));
-      for (const { waitMs, replica, answer } of said.toSorted((a, b) => a.waitMs - b.waitMs)) {
-        says(world.runFor(ASKED_MS + waitMs - world.nowMs), replica, 'anna', {
-          type: 'answer',
-          answer,
-        });
-      }
-      const { trace } = world.run();
-      judge(trace);
-      cover(situations, trace);
-    }
-  });
+/** Anna asks some of the replicas. Any of the seven may answer. */
+export function annaAsks(
+  { faults, answers }: { readonly faults: FaultPlan; readonly answers: readonly Said[] },
+  asked: readonly ProcessId[],
+) {
+  const world = cluster(Puppet, faults).call('anna', ...asks(asked));
+  for (const { waitMs, replica, answer } of answers.toSorted((a, b) => a.waitMs - b.waitMs)) {
+    world.runFor(ASKED_MS + waitMs - world.nowMs);
+    says(world, replica, 'anna', { type: 'answer', answer });
+  }
+  cover(situations, world.run().trace);
+  return world;
+}
 
-export const trueOutcome = anyAnswers((trace) => check(trace, 'anna'));
-
-export const oneOutcome = anyAnswers((trace) => {
+export function hasOneOutcome({ trace }: { readonly trace: Trace }): Violation {
   const outcomes = outcomesOf(trace, 'anna');
-  if (outcomes.length === 1) return;
+  if (outcomes.length === 1) return undefined;
+  if (outcomes.length === 0)
+    return ['anna never noted an outcome, not even when the time was up.', ...trace.all('timeout')];
   const all = outcomes.map((each) => `“${each.text}”${when(each)}`).join(' and ');
-  violated(
-    outcomes.length === 0
-      ? 'anna never noted an outcome, not even when the time was up.'
-      : `anna noted ${outcomes.length} outcomes for one request: ${all}.`,
-    trace,
-    ...(outcomes.length > 0 ? outcomes : trace.all('timeout')),
-  );
-});
+  return [`anna noted ${outcomes.length} outcomes for one request: ${all}.`, ...outcomes];
+}
 
 // ── A calm network, and one or two replicas down ─────────────────────────────────────────────────
 
-const down = listOf(
-  2,
-  (draw: Draw) => ({ id: draw.pick(replicas) }),
-  ({ id }) => `${id} is down`,
-);
-
-/** The replicas say yes to anna, who comes first, and no to ben. */
-export const inOneRoundTrip = given(down, (crashed) => {
-  for (const asked of CLUSTERS) {
-    const up = asked.filter((replica) => crashed.every(({ id }) => id !== replica));
-    if (2 * up.length <= asked.length) continue;
-    const world = cluster(Replica);
-    for (const { id } of crashed) world.crash(id);
-    for (const id of ['anna', 'ben']) {
-      check(world.call(id, ...asks(asked)).runFor(ROUND_TRIP_MS).trace, id);
-    }
-  }
-});
-
 const ROUND_TRIP_MS = 20;
+
+/** The replicas say yes to anna, who comes first, and no to ben. Each of the two gets one round trip. */
+export function bothAsk(
+  { down }: { readonly down: readonly { readonly id: ProcessId }[] },
+  asked: readonly ProcessId[],
+) {
+  const world = cluster(Replica);
+  for (const { id } of down) world.crash(id);
+  for (const id of ['anna', 'ben']) world.call(id, ...asks(asked)).runFor(ROUND_TRIP_MS);
+  return world;
+}
+
+export function bothAreRight({ trace }: { readonly trace: Trace }): void {
+  for (const id of ['anna', 'ben']) check(trace, id);
+}
 
 // ── Two coordinators, and every order of events ──────────────────────────────────────────────────
 
@@ -149,8 +134,8 @@ function rivalry(asked: readonly ProcessId[]): Rivalry {
 
 function whyBothWon(winners: readonly TraceEvent[], trace: Trace): string {
   const wrong = winners.flatMap((event) => {
-    const { yes, n, outcome } = votesAt(trace, event);
-    return outcome === 'reached' ? [] : [{ id: event.process, n, votes: `${yes} of ${n} votes` }];
+    const { yes = 0, n = 0 } = stepsOf(trace, event.process).find(({ noted }) => noted) ?? {};
+    return 2 * yes > n ? [] : [{ id: event.process, n, votes: `${yes} of ${n} votes` }];
   });
   const [one, other] = wrong;
   const why =
