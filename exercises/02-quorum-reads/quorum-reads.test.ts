@@ -1,13 +1,35 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { inWords } from '../shared/client-requests.ts';
+import {
+  checkEnds,
+  type QuorumDeed,
+  type QuorumPast,
+  readEndedBy,
+  staleRead,
+} from '../shared/quorum-laws.ts';
+import { isAbove } from '../shared/versions.ts';
+import { CLIENTS, REPLICAS } from './checks/cluster.ts';
 import { drawing, figure, predicts } from './checks/figures.ts';
+import { clients, quorumOf, replicas } from './checks/laws.ts';
 import { smallSystems } from './checks/orders.ts';
-import { anyRequests, replicaCovers, withManyKeys, withTornSteps } from './checks/replica.ts';
-import { anyRun, covers, someStayUp } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import * as replica from './checks/replica.ts';
+import { anyQuorums, covers, inCluster } from './checks/runs.ts';
 import { oldestFirst } from './checks/versions.ts';
-import * as walk from './checks/walks.ts';
-import { sloppyRead } from './quorum-reads.ts';
+import { longLife, walks } from './checks/walks.ts';
 import { quorumReads } from './checks/whiteboard.ts';
+import { operationTimeoutMs, sloppyRead } from './quorum-reads.ts';
 
 drawnAs(quorumReads);
 
@@ -18,8 +40,11 @@ drawnAs(quorumReads);
 //   ·             gets no message in this row
 //
 // There are N = 3 replicas, with R = 2 and W = 2. Each example runs several times: also with replies that
-// arrive twice or in reverse order, and with values like 0 and null. Then a walk takes one client
-// through hundreds of operations, with other keys, R and W.
+// arrive twice or in reverse order, and with values like 0 and null.
+//
+// `walks(10, …)` generates ten runs, in which bob does 14 operations with changing keys, replicas, R and W. Other
+// clients write, and messages get lost, come late or come again. On a mild network, each operation still gets enough
+// replies. Each of bob's steps is compared with what the replicas have and what they replied.
 
 // ── Versions and replicas ────────────────────────────────────────────────────────────────────────
 
@@ -27,29 +52,22 @@ example(
   'newest',
   'The newest reply is the one with the highest version, no matter which arrived first.',
   { points: 5 },
-  () => {
-    oldestFirst(
-      '0.nobody',
-      '1.alice',
-      '1.bob',
-      '2.alice',
-      '9.ben',
-      '9.bob',
-      '10.alice',
-      '10.bob',
-      '99.anna',
-      '99.annabel',
-      '100.alice',
-      '1000.alice',
-    );
-  },
+  oldestFirst(
+    '0.nobody 1.alice 1.bob 2.alice 9.ben 9.bob 10.alice 10.bob 99.anna 99.annabel 100.alice 1000.alice',
+  ),
 );
 
 safety(
   'replica-keeps-newest',
   'A replica replies to every request, and never goes back to an older version.',
-  { points: 15, runs: 100, covers: replicaCovers },
-  anyRequests,
+  { points: 15, runs: 100, covers: replica.covers },
+  property({
+    // Fetches and stores from two clients, in any order of versions, some at once or twice. And restarts.
+    generate: { steps: replica.anySteps },
+    run: replica.oneReplica,
+    invariant: replicas.holding('keeps'),
+    eventually: replica.repliesToAll,
+  }),
 );
 
 // ── Clients ──────────────────────────────────────────────────────────────────────────────────────
@@ -58,88 +76,120 @@ example(
   'read-hears-r',
   'A read waits for exactly R replicas, and returns the newest of their values.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           new           old
-    bob reads new        old           new           ·             two replies are enough`);
-    walk.reads();
-  },
+    bob reads new        old           new           ·             two replies are enough`),
+  walks(10, 'mild', ['read']),
 );
 
 example(
   'write-reaches-w',
   "A write replaces what was there before, and it's done exactly when W replicas have it.",
   { points: 10 },
-  () => {
-    also.withTwoClocks();
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           new           old
     alice writes newer   stored        new           ·             one replica has it
     alice is done        ·             ·             stored        two have it
-    bob reads newer      ·             new           newer         its version is higher`);
-    walk.writes();
-  },
+    bob reads newer      ·             new           newer         its version is higher`),
+  walks(20, 'mild', ['read', 'write', 'write']),
 );
 
 example(
   'time-out-is-pending',
   'A write that was sent and timed out is pending. The client never undoes it or reuses its version.',
   { points: 15, laws: ['pending'] },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           old           old
     alice writes new     stored        old           ·             one replica has it
     alice gives up                                                 somebody may read it, so it's pending
     alice writes newer   ·             stored        stored        with a new version
-    bob reads newer      new           newer         ·`);
-    walk.timeOuts();
-    walk.stranded();
-  },
+    bob reads newer      new           newer         ·`),
+  figure(`
+                         r1            r2            r3
+    at first             old           new           new
+    alice writes newer   old           ·             ·             one reply is too few to choose a version
+    alice gives up`),
+  // Half of the operations time out. Then all writes do, because their values reach too few replicas.
+  walks(30, 'lossy', ['read', 'write', 'write']),
+  walks(12, 'partitioned', ['read', 'write', 'write']),
+  // The same with hundreds of keys.
+  longLife,
 );
 
 example(
   'read-repair',
   'A read updates the replicas that replied with something older.',
   { points: 5 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           new           old
     bob reads new        old           new           ·
     bob repairs          new           ·             ·             he sends r1 what r2 has
     bob reads new        ·             new           old
-    bob repairs          ·             ·             new`);
-    walk.repairs();
-  },
+    bob repairs          ·             ·             new`),
+  walks(22, 'lossy', ['read', 'read', 'read', 'write'], 'repairs'),
 );
 
 example(
   'survives-crashes',
   "A write that is done survives crashes, even if replicas lose everything they haven't flushed.",
   { points: 5 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           old           old
     alice writes new     stored        stored        ·
     r1 restarts                                                    and loses what it hasn't flushed
-    bob reads new        new           ·             old`);
-    also.withCrashesAnywhere();
-    withTornSteps();
-    withManyKeys();
-  },
+    bob reads new        new           ·             old`),
+  // One replica crashes between any two lines of its code. It never goes back, or mixes up values and versions.
+  replica.crashesWhileStoring('first', 'second', null),
+  replica.walksWithCrashes(16),
+  replica.longLife,
 );
 
-// ── Random runs with faults (N from 3 to 5, R + W > N), then every order in small clusters ───────
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a client begins to read or write a key. */
+const request = {
+  atMs: fc.nat(30).map((n) => n * 20),
+  client: fc.constantFrom(...CLIENTS),
+  op: fc.constantFrom('write', 'read'),
+  key: fc.constantFrom('x', 'x', 'x', 'y'),
+};
+const untilMs = 600;
+
+const generate = {
+  quorums: anyQuorums, // 3 to 5 replicas, with R + W > N
+  network: faultPlans({
+    processes: [...CLIENTS, ...REPLICAS],
+    kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'clock-offset'],
+    messagesPerLink: 6,
+    untilMs,
+  }),
+  crashes: faultPlans({ processes: REPLICAS, kinds: ['crash', 'disk-loss'], crashes: 4, untilMs }),
+  requests: listOf(24, request, inWords),
+};
+
+/** Invariant: the value of a read is no older than any write that was done before the read began. */
+function readsAreFresh(deed: QuorumDeed, past: QuorumPast, _now: QuorumPast, trace?: Trace) {
+  const read = readEndedBy(deed, past);
+  if (read === undefined) return undefined;
+  const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
+  return isFresh ? undefined : staleRead(read, past, trace);
+}
 
 safety(
   'one-version-each',
   'Every write has its own version, higher than that of any write that was done before it began.',
   { points: 10, laws: ['versions'], runs: 60, covers: covers.versions },
-  anyRun('versions', 'pending', 'once'), // and a client never calls a write failed that it has sent
+  // And a client never calls a write failed that it has sent, or ends an operation twice.
+  property({
+    generate,
+    run: inCluster('versions'),
+    invariant: clients.holding('versions', 'pending', 'once'),
+  }),
 );
 
 safety(
@@ -152,14 +202,34 @@ safety(
     runs: 60,
     covers: covers.fresh,
   },
-  anyRun('fresh', 'once'),
+  property({
+    generate,
+    run: inCluster('fresh'),
+    invariant: clients.invariant('fresh', readsAreFresh, 'once'),
+  }),
 );
+
+// ── The same requests while replicas stay down, then every order in small clusters ───────────────
 
 liveness(
   'ends-in-time',
   'Every operation ends in time, and it succeeds if enough replicas stay up.',
   { points: 5, runs: 60, covers: covers.ending },
-  someStayUp,
+  property({
+    generate: {
+      quorums: anyQuorums,
+      crashes: faultPlans({
+        processes: REPLICAS,
+        kinds: ['crash'],
+        crashes: 3,
+        heals: false,
+        untilMs,
+      }),
+      requests: generate.requests,
+    },
+    run: inCluster('ending'),
+    eventually: ({ trace }) => checkEnds(trace, quorumOf, operationTimeoutMs),
+  }),
 );
 
 exhaustive(

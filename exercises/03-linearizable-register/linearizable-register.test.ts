@@ -1,12 +1,30 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  linearizable,
+  listOf,
+  liveness,
+  property,
+  register,
+  safety,
+  yourRuns,
+} from '#harness';
+import { operations } from '../shared/client-operations.ts';
+import { inWords } from '../shared/client-requests.ts';
+import { historyOf, notLinearizable } from '../shared/linearizable-history.ts';
+import { checkEnds, quorumLaws } from '../shared/quorum-laws.ts';
+import { CLIENTS, REPLICAS } from './checks/cluster.ts';
 import { drawing, figure } from './checks/figures.ts';
 import { smallSystems } from './checks/orders.ts';
-import { anyRun, covers, someStayUp } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
-import * as walk from './checks/walks.ts';
-import { register } from './checks/whiteboard.ts';
+import { covers, onFastNetwork, onSlowNetwork, type Run } from './checks/runs.ts';
+import { longLife, walks } from './checks/walks.ts';
+import { oneRegister } from './checks/whiteboard.ts';
+import { operationTimeoutMs } from './linearizable-register.ts';
 
-drawnAs(register);
+drawnAs(oneRegister);
 
 // An example shows one run, from top to bottom. Each replica has a column:
 //
@@ -16,7 +34,12 @@ drawnAs(register);
 //
 // The replicas in a read's row get everything that the client sends them, until the read returns. Each
 // example runs several times: also with replies that arrive twice or in reverse order, and with values
-// like 0 and null. Then a walk takes one client through hundreds of operations.
+// like 0 and null.
+//
+// `walks(16, …)` generates 16 runs, in which bob does 14 operations on 1 to 11 replicas. Other clients write, and
+// messages get lost, come late or come again. On a mild network, each operation still gets enough replies. On a lossy
+// one, half of them time out. Each of bob's steps is compared with what the replicas have and what they replied. An
+// atomic read may only return a value that no later read can miss.
 
 // ── One operation after the other ────────────────────────────────────────────────────────────────
 
@@ -24,31 +47,37 @@ example(
   'majority-read',
   "A read returns the newest value from a majority, and doesn't wait for more replies.",
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           new           old
-    alice reads new      old           new           ·             two of three are a majority`);
-    also.withFourReplicas();
-    walk.reads();
-  },
+    alice reads new      old           new           ·             two of three are a majority`),
+  figure(`
+                         r1            r2            r3            r4
+    at first             old           old           new           old
+    alice reads new      old           old           new           ·             two of four aren't`),
+  walks(16, 'lossy', ['read']),
 );
 
 example(
   'write-then-read',
   'A write is done when a majority has it, and every later read finds it.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           new           old
     alice writes newer   stored        new           ·             one replica has it
     alice is done        ·             ·             stored        two have it
-    bob reads newer      ·             new           newer`);
-    also.withTwoWriters();
-    walk.writes();
-    walk.stranded({ isAtomic: false });
-  },
+    bob reads newer      ·             new           newer`),
+  figure(`
+                         r1            r2            r3
+    at first             old           old           old
+    alice writes new     old           old           ·
+    carol writes newer   old           old           ·             both choose the same counter
+    alice is done        stored        ·             stored
+    carol is done        ·             stored        stored        but their versions differ`),
+  walks(40, 'lossy', ['read', 'write', 'write']),
+  // All writes time out, because their values reach no majority.
+  walks(20, 'partitioned', ['read', 'write']),
 );
 
 // ── Two reads, one after the other, while a write is still on its way ────────────────────────────
@@ -57,36 +86,63 @@ example(
   'new-old-inversion',
   'Once a read has returned a value, no later read returns an older one.',
   { points: 20 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3
     at first             old           old           old
     carol writes new     stored        old           ·             only r1 has it
     alice reads new      new           old           ·
-    bob reads new        ·             new           old           r2 has it by now`);
-    walk.writeBacks();
-  },
+    bob reads new        ·             new           old           r2 has it by now`),
+  walks(30, 'mild', ['atomic read', 'atomic read', 'atomic read', 'write']),
 );
 
 example(
   'one-ack-is-too-few',
   'A read never returns a value that a later read can miss, not even when its time is up.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                          r1            r2            r3            r4            r5
     at first             old           old           old           old           old
     carol writes new     stored        old           old           ·             ·
     alice asks           new           old           old           ·             ·
     alice tells          ·             stored        ·             ·             ·             two of five have it
     alice gives up                                                                             without a value
-    bob reads old        ·             ·             old           old           old`);
-    walk.timeOuts();
-    walk.stranded({ isAtomic: true });
-  },
+    bob reads old        ·             ·             old           old           old`),
+  walks(50, 'lossy', ['atomic read', 'atomic read', 'write']),
+  walks(15, 'partitioned', ['atomic read', 'atomic read', 'atomic read', 'write']),
+  // Hundreds of reads find a value that only one replica has.
+  longLife,
 );
 
-// ── Random runs: messages lost, late and repeated; wrong clocks; crashes ─────────────────────────
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a client begins to read or write the register. */
+const request = {
+  atMs: fc.nat(30).map((n) => n * 20),
+  client: fc.constantFrom(...CLIENTS),
+  op: fc.constantFrom('write', 'read'),
+  key: fc.constant('x'),
+};
+const untilMs = 600;
+
+const generate = {
+  size: listOf(1, { n: fc.constantFrom(3, 4, 5) }, ({ n }) => `there are ${n} replicas`),
+  network: faultPlans({
+    processes: [...CLIENTS, ...REPLICAS],
+    kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'clock-offset'],
+    messagesPerLink: 6,
+    untilMs,
+  }),
+  crashes: faultPlans({ processes: REPLICAS, kinds: ['crash', 'disk-loss'], crashes: 4, untilMs }),
+  requests: listOf(24, request, inWords),
+};
+
+/** Invariant: some order of all operations keeps their order in time, and lets each read return the last write. */
+function isLinearizable({ trace, quorum }: Run) {
+  // A write with a wrong version gets lost later. This law says so first, and names the cause.
+  quorumLaws(() => quorum).check(trace, 'versions');
+  const answer = linearizable(historyOf(operations(trace)), register);
+  if (answer.verdict !== 'yes') notLinearizable(answer, trace, quorum.replicas);
+}
 
 safety(
   'linearizable',
@@ -98,14 +154,30 @@ safety(
     runs: 100,
     covers: covers.linearizable,
   },
-  anyRun,
+  property({ generate, run: onSlowNetwork, invariant: isLinearizable }),
 );
+
+// ── The same requests while replicas stay down, then every order in small clusters ───────────────
 
 liveness(
   'ends-in-time',
   'With a majority up, every operation succeeds. Otherwise, it ends when its time is up.',
   { points: 10, runs: 60, covers: covers.ending },
-  someStayUp,
+  property({
+    generate: {
+      size: generate.size,
+      crashes: faultPlans({
+        processes: REPLICAS,
+        kinds: ['crash'],
+        crashes: 5,
+        heals: false,
+        untilMs,
+      }),
+      requests: generate.requests,
+    },
+    run: onFastNetwork,
+    eventually: ({ trace, quorum }) => checkEnds(trace, () => quorum, operationTimeoutMs),
+  }),
 );
 
 exhaustive(

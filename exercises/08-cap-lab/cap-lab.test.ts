@@ -1,10 +1,36 @@
-import { drawnAs, example, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  cover,
+  drawnAs,
+  example,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  safety,
+  yourRuns,
+} from '#harness';
+import { operations } from '../shared/client-operations.ts';
+import { checkHistory, historyOf } from '../shared/linearizable-history.ts';
+import { MODES, NODES } from './checks/cluster.ts';
 import { drawing, figure } from './checks/figures.ts';
-import { longCut, longLife } from './checks/long-runs.ts';
+import { longCut } from './checks/long-cut.ts';
 import { measures, percentiles, reports, verdicts } from './checks/report.ts';
-import { answersAgain, anyCut, costs, covers } from './checks/runs.ts';
-import * as many from './checks/samples.ts';
-import * as walk from './checks/walks.ts';
+import {
+  anyCut,
+  checkFree,
+  checkResponses,
+  checkRow,
+  costs,
+  covers,
+  duringCut,
+  outsideQuiet,
+  type Played,
+  responding,
+  trueReport,
+} from './checks/runs.ts';
+import { anyHistories, anyOperations, anyRuns, anyTimes } from './checks/samples.ts';
+import { walks } from './checks/walks.ts';
 import { register } from './checks/whiteboard.ts';
 
 drawnAs(register);
@@ -19,28 +45,27 @@ drawnAs(register);
 //   ·             can't be reached
 //
 // The last column is what the client hears within 200 ms. The words old, new and newer stand for any values.
-// After each example, a walk takes one node through many more operations.
+//
+// `walks(4, …)` generates four runs, in which n1 does 14 operations, mixed by the given weights. Others write, n1
+// restarts, and messages get lost, come late or come again. Each of n1's steps is compared with what the nodes have.
 
 example(
   'local-read',
   "A local read returns its node's value at once, even if that node is cut off.",
   { points: 5 },
-  () => {
-    figure(`
+  figure(`
                                 n1          n2          n3          client
     at first                    new         old         old
     n1 reads locally            ·           ·           ·           new
-    n2 reads locally            ·           ·           ·           old`);
-    walk.localReads();
-  },
+    n2 reads locally            ·           ·           ·           old`),
+  walks(4, { 'local read': 1 }),
 );
 
 example(
   'async-write',
   'An asynchronous write is done at once. Its node has the value, and the others get it later.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                                 n1          n2          n3          client
     at first                    old         old         old
     n1 writes new locally       ·           ·           answers     done
@@ -52,61 +77,80 @@ example(
     n1 restarts
     n1 reads locally            ·           ·           ·           newer       it was on disk
     n1 writes new locally       ·           answers     ·           done
-    n2 reads locally            ·           ·           ·           new`);
-    walk.localWrites();
-    longCut('local');
-  },
+    n2 reads locally            ·           ·           ·           new`),
+  walks(10, { 'local read': 1, 'local write': 2 }),
+  // After hundreds of writes during a cut, the next one still reaches the others.
+  longCut('local'),
 );
 
 example(
   'quorum-waits',
   'A quorum read returns the newest value of a majority. A quorum write waits until a majority has it.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                                 n1          n2          n3          client
     at first                    old         new         new
-    n1 reads by quorum          ·           ·           ·           nothing     one of three
+    n1 reads by quorum          ·           ·           ·           no answer   one of three
     n1 reads by quorum          ·           ·           answers     new         two of three, with itself
-    n1 writes newer by quorum   ·           replies     replies     nothing     only n1 has it
+    n1 writes newer by quorum   ·           replies     replies     no answer   only n1 has it
     n1 writes newer by quorum   ·           answers     replies     done
-    n3 reads by quorum          ·           answers     ·           newer`);
-    walk.quorums();
-    longCut('quorum');
-    longLife();
-  },
+    n3 reads by quorum          ·           answers     ·           newer`),
+  walks(24, {
+    'quorum read': 2,
+    'quorum write': 1,
+    'mixed write': 1,
+    'mixed read': 1,
+    'local write': 1,
+  }),
+  longCut('quorum'),
 );
 
 example(
   'new-old-inversion',
   'Once an atomic read has returned a value, no later one returns an older value.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                                 n1          n2          n3          client
     n1 writes old by quorum     ·           answers     answers     done
-    n1 writes new by quorum     ·           replies     ·           nothing     only n1 has it
+    n1 writes new by quorum     ·           replies     ·           no answer   only n1 has it
     n2 reads atomically         answers     ·           ·           new
-    n3 reads atomically         ·           answers     ·           new         although it can't reach n1`);
-    walk.atomicReads();
-  },
+    n3 reads atomically         ·           answers     ·           new         although it can't reach n1`),
+  walks(45, { 'atomic read': 4, 'atomic write': 1, 'quorum read': 1, 'local write': 1 }),
 );
+
+/** Generated: at some time before, during or after a cut, a client asks a node to read or write. */
+const request = {
+  atMs: fc.nat(74).map((n) => outsideQuiet(n * 20)),
+  node: fc.constantFrom(...NODES),
+  op: fc.constantFrom('read', 'write'),
+};
+const requests = listOf(24, request, ({ atMs, node, op }) => `at ${atMs} ms ${node} ${op}s`);
 
 liveness(
   'answers-again',
   'A node that reaches a majority answers in every mode. After the cut, all nodes do.',
   { points: 5, runs: 6, covers: covers.responses },
-  answersAgain,
+  property({
+    generate: { cut: anyCut, requests },
+    sizes: MODES,
+    run: duringCut,
+    eventually: (played) => {
+      cover(responding, played);
+      checkFree(played);
+      checkResponses(played);
+    },
+  }),
 );
 
 // ── The report ───────────────────────────────────────────────────────────────────────────────────
+//
+// After each table, hundreds of generated inputs are compared with a reference.
 
 example(
   'percentile',
   'A percentile is a time that really occurred, and not an average.',
   { points: 10 },
-  () => {
-    percentiles(`
+  percentiles(`
                                 median      99th
     90 10 20                    20          90
     40 10 30 20                 20          40          25 would be an average
@@ -114,34 +158,30 @@ example(
     0                           0           0
     20 never 10                 20          never       never is a time, and the longest one
     never 10 never              never       never
-    nothing                     none        none        then it's null`);
-    many.times();
-  },
+    nothing                     none        none        then it's null`),
+  anyTimes,
 );
 
 example(
   'time-out-counts',
   'An operation without an answer counts as asked, not as answered, and it took forever.',
   { points: 10 },
-  () => {
-    measures(`
+  measures(`
                                 asked       answered    median      99th
     100-110 200-240             2           2           10          40
     100-110 200-240 300-never   3           2           40          never
     100-never 200-never         2           0           never       never
     0-0 300-550                 2           2           0           250         late isn't never
-    nothing                     0           0           none        none`);
-    many.operations();
-  },
+    nothing                     0           0           none        none`),
+  anyOperations,
 );
 
 example(
   'both-sides',
   'The report counts each side and each phase separately, and leaves out the nodes that failed.',
   { points: 10 },
-  () => {
-    // The network is cut from 100 to 500 ms. What counts is when a node was asked.
-    reports(`
+  // The network is cut from 100 to 500 ms. What counts is when a node was asked.
+  reports(`
                                 before          during          after
     n1 reads                    10-30 99-never  100-never       500-520
     n2 writes                   ·               170-never       600-640
@@ -153,54 +193,80 @@ example(
     reads at n1 n2              1 of 2          0 of 1          1 of 1
     writes at n1 n2             0 of 0          0 of 1          1 of 1
     reads at n3 n4 n5           1 of 1          1 of 1          1 of 1
-    writes at n3 n4 n5          0 of 0          1 of 1          0 of 0`);
-    many.runs();
-  },
+    writes at n3 n4 n5          0 of 0          1 of 1          0 of 0`),
+  anyRuns,
 );
 
 example(
   'measured',
   'Whether a run is linearizable depends on its whole history, and not on its mode.',
   { points: 10 },
-  () => {
-    verdicts(`
+  verdicts(`
                                                                 linearizable
     n1 writes a, n2 reads a                                     yes
     n1 writes a, n2 reads nothing                               no
     n1 writes a, n3 writes b, n3 reads b, n1 reads a            no            each side agrees with itself
     n1 tries to write a, n2 reads a                             yes           n1 got no answer, but its write worked
-    n1 tries to write a, n2 reads a, n3 reads nothing           no`);
-    many.histories();
-  },
+    n1 tries to write a, n2 reads a, n3 reads nothing           no`),
+  anyHistories,
 );
 
-// ── The two warnings ─────────────────────────────────────────────────────────────────────────────
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+// n1 is cut off from n2 and n3. Do the clients get an answer?
+const table = `
+                    n2 writes     n1 reads      n1 writes     n2 reads      available     linearizable
+    local           yes           yes           yes           yes           yes           no
+    mixed           yes           yes           no            yes           no            no
+    quorum          yes           no            no            yes           no            yes     (not always)
+    atomic          yes           no            no            yes           no            yes`;
+
+const generate = {
+  faults: faultPlans({
+    processes: NODES,
+    kinds: ['lose', 'delay', 'duplicate', 'crash'],
+    untilMs: 1_000,
+    crashes: 1,
+  }),
+  cut: anyCut, // 3 to 5 nodes, on two or three sides
+  requests,
+};
+
+/** Invariant: with a working node on each of two sides, a run isn't both available and linearizable. */
+function neverBoth(played: Played) {
+  const { mode, sides, failed } = played.run;
+  // First the mode's row of the table. And no node may answer without the majority that its mode needs.
+  checkRow(table, mode);
+  checkResponses(played, { isCalm: false });
+  if (mode === 'atomic')
+    checkHistory(historyOf(operations(played.trace)), played.trace, sides.flat());
+
+  const { available, linearizable } = trueReport(played);
+  const working = sides.filter((side) => side.some((id) => !failed.includes(id)));
+  return working.length > 1 && available && linearizable
+    ? `The report says that a run in mode ${mode} was available and linearizable, although the network was cut. That's impossible.`
+    : undefined;
+}
 
 safety(
   'cap',
   'While the network is cut, no mode is both linearizable and available at every working node.',
   { points: 10, runs: 8, covers: covers.cap },
-  // n1 is cut off from n2 and n3. Do the clients get an answer?
-  anyCut(`
-                    n2 writes     n1 reads      n1 writes     n2 reads      available     linearizable
-    local           yes           yes           yes           yes           yes           no
-    mixed           yes           yes           no            yes           no            no
-    quorum          yes           no            no            yes           no            yes     (not always)
-    atomic          yes           no            no            yes           no            yes`),
+  property({ generate, sizes: MODES, run: duringCut, invariant: neverBoth }),
 );
+
+// ── What a majority costs without a cut ──────────────────────────────────────────────────────────
 
 example(
   'pacelc',
   'Even without a cut, asking a majority takes at least a round trip. A local answer takes no time.',
   { points: 10 },
-  () => {
-    costs(`
+  costs(`
                     a read          a write
     local           nothing         nothing
     mixed           nothing         a round trip
     quorum          a round trip    a round trip
-    atomic          a round trip    a round trip`);
-  },
+    atomic          a round trip    a round trip`),
 );
 
 // Have you caught bugs with `npm run catch 08`? Paste your run between the backticks.

@@ -25,8 +25,12 @@ export function clientRequests(
       op: draw.chance(2) ? 'write' : 'read',
       key: draw.chance(2) ? keys[0] : draw.pick(keys),
     }),
-    ({ atMs, client, op, key }) => `at ${atMs} ms ${client} ${op}s ${key}`,
+    inWords,
   );
+}
+
+export function inWords({ atMs, client, op, key }: ClientRequest): string {
+  return `at ${atMs} ms ${client} ${op}s ${key}`;
 }
 
 /** The faults in generated runs of clients and replicas. They're over by the time of the last request. */

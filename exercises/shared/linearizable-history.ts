@@ -1,5 +1,8 @@
 import type { Operation } from '../../harness/engine/linearizability/history.ts';
-import { linearizable } from '../../harness/engine/linearizability/linearizability.ts';
+import {
+  type Linearizability,
+  linearizable,
+} from '../../harness/engine/linearizability/linearizability.ts';
 import { register } from '../../harness/engine/linearizability/models.ts';
 import {
   type ClientEvent,
@@ -76,7 +79,15 @@ export function checkHistory(
   replicas?: readonly ProcessId[],
 ): void {
   const answer = linearizable(history, register);
-  if (answer.verdict === 'yes') return;
+  if (answer.verdict !== 'yes') notLinearizable(answer, trace, replicas);
+}
+
+/** Says why the checker found no order for a history. @throws Broken */
+export function notLinearizable(
+  answer: Exclude<Linearizability, { verdict: 'yes' }>,
+  trace?: Trace,
+  replicas?: readonly ProcessId[],
+): never {
   if (answer.verdict === 'not decided') throw new Error('a history took too long to judge');
   const { blocked, witness } = answer;
   const before = witness.filter(({ respondedAt = Infinity }) => respondedAt < blocked.invokedAt);

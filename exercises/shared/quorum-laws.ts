@@ -2,7 +2,13 @@ import { stuck } from '../../harness/engine/guarantee/verdict.ts';
 import type { ProcessId } from '../../harness/engine/simulator/process.ts';
 import { show } from '../../harness/engine/simulator/show.ts';
 import type { Trace, TraceEvent } from '../../harness/engine/simulator/trace.ts';
-import { type Deed, type Happened, type Law, Laws } from '../../harness/engine/scripted/laws.ts';
+import {
+  type Breach,
+  type Deed,
+  type Happened,
+  type Law,
+  Laws,
+} from '../../harness/engine/scripted/laws.ts';
 import {
   beginningIn,
   type ClientOperation,
@@ -133,56 +139,48 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
 
   /** A read waits for R replicas. */
   waits: (deed, past, _, trace) => {
-    const read = underWay(past, deed.by, 'read');
-    if (read === undefined || !responds(deed)) return undefined;
+    const read = readEndedBy(deed, past);
+    if (read === undefined) return undefined;
     const { replicas, R } = quorumOf(read);
     const heard = read.heard.filter(({ peer }) => replicas.includes(peer));
     const names = replicasIn(heard);
-    if (names.length < R)
-      return [
-        `${got(read, deed)}, ${tooFew(names, 'replied to it', R)}${stale(read, deed, trace)}`,
-        read,
-      ];
-    return undefined;
+    if (names.length >= R) return undefined;
+    const why = stale(read, read.returned, trace);
+    return [`${got(read)}, ${tooFew(names, 'replied to it', R)}${why}`, read];
   },
 
   /** It returns the newest value that R replicas had. */
   newest: (deed, past) => {
-    const read = underWay(past, deed.by, 'read');
-    if (read === undefined || !responds(deed)) return undefined;
+    const read = readEndedBy(deed, past);
+    if (read === undefined) return undefined;
     const { replicas, R } = quorumOf(read);
     const heard = read.heard.filter(({ peer }) => replicas.includes(peer));
     const isNewest = heard.some(({ value, version }) => {
       const others = heard.filter((each) => !isAbove(each.version, version));
-      return value === deed.value && replicasIn(others).length >= R;
+      return value === read.returned.value && replicasIn(others).length >= R;
     });
     if (isNewest || heard.length === 0) return undefined;
     const newest = newestOf(heard);
-    return [
-      `${got(read, deed)}, but ${newest.peer} had replied ${withVersion(newest)}.`,
-      read,
-      newest,
-    ];
+    return [`${got(read)}, but ${newest.peer} had replied ${withVersion(newest)}.`, read, newest];
   },
 
   /** The same for reads with a write-back. They may return something newer that they heard of elsewhere. */
   compares: (deed, past) => {
-    const read = underWay(past, deed.by, 'read');
-    if (read === undefined || !responds(deed)) return undefined;
-    const versions = versionsOf(deed.value, read, past);
+    const read = readEndedBy(deed, past);
+    if (read === undefined) return undefined;
+    const { versions, returned: end, choice } = read;
     const agrees = ({ version }: MessageDeed) => versions.some((its) => !isAbove(version, its));
     const { R } = quorumOf(read);
     if (replicasIn(read.heard.filter(agrees)).length >= R || read.heard.length === 0) {
       return undefined;
     }
-    const { choice } = read;
     if (choice !== undefined && choice.replied.length < R) {
       const chose = `${named(read)} chose a value and sent it out${when(choice)}`;
       return [`${chose}, ${tooFew(choice.replied, 'replied by then', R)}`, choice];
     }
     const newest = newestOf(read.heard);
-    const own = read.heard.find(({ value }) => value === deed.value);
-    const returned = `${named(read)} returned ${own ? withVersion(own) : show(deed.value)}`;
+    const own = read.heard.find(({ value }) => value === end.value);
+    const returned = `${named(read)} returned ${own ? withVersion(own) : show(end.value)}`;
     return [
       `${returned}, but the newest reply was ${withVersion(newest)}, from ${newest.peer}.`,
       read,
@@ -301,34 +299,56 @@ const lawsOf = (quorumOf: (operation: ClientOperation) => Quorum): QuorumLaws =>
 
   /** A read returns the last write that was done before it began, or a newer one. */
   fresh: (deed, past, _, trace) => {
-    const read = underWay(past, deed.by, 'read');
-    if (read === undefined || !responds(deed)) return undefined;
-    const { key, after } = read;
-    const versions = versionsOf(deed.value, read, past);
-    if (versions.length === 0) {
-      const other = past.sent.find((each) => each.value === deed.value);
-      if (other === undefined) return [`${got(read, deed)}, which nobody wrote.`, read];
-      const told = `${read.by} read ${key}, and got ${show(deed.value)}. That's the value of ${other.key}.`;
-      return [told, other, read];
-    }
-    if (versions.some((version) => !isAbove(after, version))) return undefined;
-    const newer = read.heard.find(({ version }) => !isAbove(after, version));
-    const previous = trace && previousRead(read, trace)?.end;
-    if (newer !== undefined && previous !== undefined && previous.value === deed.value) {
-      return [
-        `${got(read, deed)}, the same as its previous read${when(previous)}, although ${newer.peer} had now replied ${withVersion(newer)}.`,
-        previous,
-        newer,
-      ];
-    }
-    const missed = past.sent.find((each) => isVersion(each, { key, version: after }));
-    const why =
-      missed === undefined
-        ? `but that was written as version ${nameOf(versions[0])}. Replicas start with ${nameOf(NEVER)}`
-        : `although ${missed.by} had already written ${show(missed.value)}`;
-    return [`${got(read, deed)}, ${why}.`, missed ?? read, read];
+    const read = readEndedBy(deed, past);
+    if (read === undefined) return undefined;
+    const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
+    return isFresh ? undefined : staleRead(read, past, trace);
   },
 });
+
+/** A read at the moment when it returns. */
+interface EndedRead extends Known {
+  readonly returned: Ending;
+  /** The versions under which its value was written. */
+  readonly versions: readonly Version[];
+  /** The newest version whose write was done before the read began. */
+  readonly newestDoneBefore: Version;
+}
+
+/** The read that returns with this deed, if any does. */
+export function readEndedBy(deed: QuorumDeed, past: QuorumPast): EndedRead | undefined {
+  if (!responds(deed)) return undefined;
+  const read = underWay(past, deed.by, 'read');
+  if (read === undefined) return undefined;
+  const versions = versionsOf(deed.value, read, past);
+  return { ...read, returned: deed, versions, newestDoneBefore: read.after };
+}
+
+/** The sentence for a read that isn't fresh. */
+export function staleRead(read: EndedRead, past: QuorumPast, trace?: Trace): Breach<Deed> {
+  const { key, after, versions, returned } = read;
+  if (versions.length === 0) {
+    const other = past.sent.find((each) => each.value === returned.value);
+    if (other === undefined) return [`${got(read)}, which nobody wrote.`, read];
+    const told = `${read.by} read ${key}, and got ${show(returned.value)}. That's the value of ${other.key}.`;
+    return [told, other, read];
+  }
+  const newer = read.heard.find(({ version }) => !isAbove(after, version));
+  const previous = trace && previousRead(read, trace)?.end;
+  if (newer !== undefined && previous !== undefined && previous.value === returned.value) {
+    return [
+      `${got(read)}, the same as its previous read${when(previous)}, although ${newer.peer} had now replied ${withVersion(newer)}.`,
+      previous,
+      newer,
+    ];
+  }
+  const missed = past.sent.find((each) => isVersion(each, { key, version: after }));
+  const why =
+    missed === undefined
+      ? `but that was written as version ${nameOf(versions[0])}. Replicas start with ${nameOf(NEVER)}`
+      : `although ${missed.by} had already written ${show(missed.value)}`;
+  return [`${got(read)}, ${why}.`, missed ?? read, read];
+}
 
 const ENDINGS: ReadonlySet<string> = new Set<Ending['how']>([
   'responded',
@@ -342,8 +362,8 @@ function responds(deed: QuorumDeed): deed is Extract<QuorumDeed, { does: 'ends' 
 }
 
 /** `bob's read returned 'old'`. */
-function got(read: ClientOperation, { value }: Ending): string {
-  return `${named(read)} returned ${show(value)}`;
+function got(read: EndedRead): string {
+  return `${named(read)} returned ${show(read.returned.value)}`;
 }
 
 /** `but only r1 had replied to it. It needs 2 different replicas.` */

@@ -201,14 +201,11 @@ export class Register<P extends Process<never>> implements Stage {
     const told = parts.flatMap((part) => this.#tells(id, part, isStore));
     const missing = replicas.filter((to) => !told.includes(to));
     if (missing.length === 0) return;
-    const { trace } = this.#world;
-    const { index: since = 0, value } = lastOf(trace, id) ?? {};
-    const isSent = trace.all('send').some((each) => {
-      return each.process === id && each.index > since && isStore(each.message as Message);
-    });
-    const what = isSent
-      ? `${id} never sent ${show(value)} to ${list(missing)}. ${ALL}`
-      : `${id} never sent out ${show(value)}, although ${this.#heard(id)} replied. That's enough.`;
+    const { value } = lastOf(this.#world.trace, id) ?? {};
+    const what =
+      this.#told(id).length > 0
+        ? `${id} never sent ${show(value)} to ${list(missing)}. ${ALL}`
+        : `${id} never sent out ${show(value)}, although ${this.#heard(id)} replied. That's enough.`;
     hangs(this.#world, id, what);
   }
 
@@ -261,20 +258,16 @@ export class Register<P extends Process<never>> implements Stage {
 
   /** Compares the replies with the figure. The laws go first, because they explain the cause better. */
   #checkCells({ who, answers }: Line): void {
-    const { trace } = this.#world;
-    const { index: since = 0 } = lastOf(trace, who) ?? {};
     for (const [from, word] of answers) {
-      const reply = trace.all('send').find(({ process, to, message, index }) => {
-        return process === from && to === who && index > since && 'value' in (message as Message);
-      });
+      const reply = this.#during(who, 'send').find(
+        ({ process, to, message }) =>
+          process === from && to === who && 'value' in (message as Message),
+      );
       const { value } = (reply?.message ?? {}) as Message;
       const should = this.#options.values[word];
       if (should === undefined || value === should) continue;
-      violated(
-        `${from} told ${who} that it has ${show(value)}. It should have ${show(should)}.`,
-        trace,
-        reply,
-      );
+      const sentence = `${from} told ${who} that it has ${show(value)}. It should have ${show(should)}.`;
+      violated(sentence, this.#world.trace, reply);
     }
   }
 
@@ -284,7 +277,8 @@ export class Register<P extends Process<never>> implements Stage {
     if (last.end?.how !== 'responded') {
       const enough = `although ${this.#heard(id)} replied. That's enough`;
       const told = this.#told(id);
-      const only = told.length > 0 ? ` It sent the value only to ${list(told)}.` : '';
+      const isTooFew = told.length > 0 && told.length < this.#options.W;
+      const only = isTooFew ? ` It sent the value only to ${list(told)}.` : '';
       hangs(this.#world, id, `${named(last)} is still waiting, ${enough}.${only}`);
     }
     const should = this.#options.values[word];
@@ -293,38 +287,31 @@ export class Register<P extends Process<never>> implements Stage {
     fails(this.#world, id, `${returned}. It should have returned ${show(should)}.`);
   }
 
-  /** The replicas to which a client has sent a value in its last operation, if those are too few. */
-  #told(id: ProcessId): readonly ProcessId[] {
-    const { trace } = this.#world;
-    const { index: since = 0 } = lastOf(trace, id) ?? {};
-    const stores = trace.all('send').filter((each) => {
-      return each.process === id && each.index > since && isStore(each.message as Message);
-    });
-    const told = [...new Set(stores.map(({ to }) => to))];
-    return told.length < this.#options.W ? told : [];
+  /** The messages that were sent or delivered since a client began its last operation. */
+  #during(id: ProcessId, kind: 'send' | 'deliver') {
+    const { index: since = 0 } = lastOf(this.#world.trace, id) ?? {};
+    return this.#world.trace.all(kind).filter(({ index }) => index > since);
   }
 
-  /** The replicas that have replied to a client since it began its last operation. */
+  /** The replicas to which a client has sent a value in its last operation. */
+  #told(id: ProcessId): readonly ProcessId[] {
+    const own = this.#during(id, 'send').filter(({ process }) => process === id);
+    return [...new Set(own.filter((each) => isStore(each.message as Message)).map(({ to }) => to))];
+  }
+
+  /** The replicas that have replied to it. */
   #heard(id: ProcessId): string {
-    const { trace } = this.#world;
-    const { index: since = 0 } = lastOf(trace, id) ?? {};
-    const replies = trace
-      .all('deliver')
-      .filter((each) => each.process === id && each.index > since);
+    const replies = this.#during(id, 'deliver').filter(({ process }) => process === id);
     return list([...new Set(replies.map(({ from }) => from))]);
   }
 
   /** Makes a client's operation time out, if it's still running. */
   #givesUp(id: ProcessId): void {
-    const last = () => lastOf(this.#world.trace, id);
+    const { world, patienceMs } = this.#options;
+    const last = () => lastOf(world.trace, id);
     const isOver = () => last() === undefined || last()?.end !== undefined;
-    if (!waitUntil(this.#world, isOver, this.#options.patienceMs)) {
-      hangs(
-        this.#world,
-        id,
-        overdue(last() as ClientOperation, this.#world.trace, this.#options.patienceMs),
-      );
-    }
+    if (!waitUntil(world, isOver, patienceMs))
+      hangs(world, id, overdue(last() as ClientOperation, world.trace, patienceMs));
     this.#options.judge();
   }
 

@@ -116,6 +116,35 @@ export default mistakes({
     lesson:
       'If a crash comes between the two, the new value has the old version. Save both in one write.',
   },
+  'flushes later, but acknowledges a copy at once': {
+    edit: [
+      [
+        '      this.disk.flush();\n',
+        `      this.waiting.push([from, { type: 'stored', request, key }]);
+      return this.setTimer('flush', 2);
+`,
+      ],
+      [
+        "    this.send(from, { type: 'fetched'",
+        "    this.disk.flush();\n    this.send(from, { type: 'fetched'",
+      ],
+      [
+        '  held(key: string)',
+        `  waiting: [ProcessId, Stored][] = [];
+
+  override timeout(): void {
+    this.disk.flush();
+    for (const [to, reply] of this.waiting.splice(0)) this.send(to, reply);
+  }
+
+  held(key: string)`,
+      ],
+    ],
+    breaks: 'replica-keeps-newest',
+    needs: 'a copy of a store that arrives before the flush',
+    lesson:
+      "The copy isn't newer than what the replica has written, but that isn't flushed yet. Its acknowledgement has to wait, too.",
+  },
   'acknowledges only values that it keeps': {
     edit: [
       `    }
@@ -327,7 +356,7 @@ export default mistakes({
       'this.counter = Math.max(this.counter, latest.counter) + 1',
       'this.counter = this.now()',
     ],
-    breaks: 'write-reaches-w',
+    breaks: 'one-version-each',
     lesson:
       "Time moves forward on each clock, but no two clocks agree. A client whose clock is behind writes values that look old, and they're lost.",
   },

@@ -408,36 +408,15 @@ export default mistakes({
       `const text = ({ version }: Versioned) => String(version.counter).padStart(4, '0') + version.writer;
     const latest = [...this.replies.values()].reduce((a, b) => (text(b) > text(a) ? b : a));`,
     ],
-    breaks: 'write-then-read',
+    breaks: 'majority-read',
     lesson: 'Counters outgrow any padding. Compare them as numbers, as `isNewer` does.',
-  },
-  'knows a writer by its first letter': {
-    edit: [
-      ['  counter = 0;\n', "  counter = 0;\n  safe = '';\n"],
-      [
-        'this.everyone.length)) this.respond(this.told.value);',
-        `this.everyone.length)) {
-      this.safe = this.told.version.counter + this.told.version.writer.charAt(0);
-      this.respond(this.told.value);
-    }`,
-      ],
-      [
-        '    this.store(operation, latest);\n',
-        `    const { counter, writer } = latest.version;
-    if (this.safe === counter + writer.charAt(0)) return this.respond(latest.value);
-    this.store(operation, latest);
-`,
-      ],
-    ],
-    breaks: 'one-ack-is-too-few',
-    lesson: 'Two versions are the same only if the counter and the whole name are.',
   },
   'orders names as a dictionary does': {
     edit: [
       'newest([...this.replies.values()]);',
       '[...this.replies.values()].sort(({ version: a }, { version: b }) => b.counter - a.counter || b.writer.localeCompare(a.writer))[0]!;',
     ],
-    breaks: 'write-then-read',
+    breaks: 'majority-read',
     lesson:
       'The replicas compare names with >, where Bob comes before alice. Use `newest`, so that clients agree with them.',
   },

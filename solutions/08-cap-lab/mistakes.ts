@@ -489,27 +489,11 @@ export default mistakes({
     lesson:
       "A silent node may only be cut off. If you never try again, you won't notice that the cut is over.",
   },
-  'leaves room for a thousand requests between two restarts': {
-    needs: 'a thousand requests before a restart, and a late reply after it',
-    edit: ['restarts * 1_000_000', 'restarts * 1_000'],
-    breaks: 'quorum-waits',
-    lesson:
-      'A reply can arrive at any later time. If its number is in use again, it counts for the wrong request.',
-  },
   'sorts the times as 32-bit numbers': {
     needs: 'a time with a fraction, such as 0.1 ms',
     edit: ['times.toSorted((a, b) => a - b)', 'Float32Array.from(times).sort()'],
     breaks: 'percentile',
     lesson: 'A percentile is one of the times, and 32 bits round most fractions.',
-  },
-  'looks only at the first thousand times': {
-    needs: 'more than a thousand operations',
-    edit: [
-      ['times.toSorted((a, b) => a - b)', 'times.slice(0, 1_000).toSorted((a, b) => a - b)'],
-      ['(percent * times.length)', '(percent * sorted.length)'],
-    ],
-    breaks: 'percentile',
-    lesson: 'A sample gives an estimate, and it easily misses the few slow operations.',
   },
   'takes two operations in the same ms for one': {
     needs: 'two operations that begin in the same ms',

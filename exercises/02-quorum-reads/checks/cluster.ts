@@ -12,6 +12,7 @@ import {
 
 export type World = Simulation<Replica | Client | Author>;
 
+export const CLIENTS: readonly ProcessId[] = ['alice', 'bob', 'carol'];
 export const REPLICAS: readonly ProcessId[] = ['r1', 'r2', 'r3', 'r4', 'r5'];
 
 /** One of each type, with the fields that the brief declares. */
@@ -34,8 +35,8 @@ export function cluster(
     faults,
     latencyMs,
     messages,
-    // Far more than any run here needs. A client that floods the network fails early.
-    maxEvents: 5_000,
+    // Enough for timers that tick every few ms. A client that floods the network fails early.
+    maxEvents: 20_000,
   });
 }
 

@@ -21,25 +21,23 @@ import { asks, cluster, REPLICAS, type World } from './cluster.ts';
 import { clients, replicas } from './laws.ts';
 
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
-export function figure(text: string): void {
+export const figure = (text: string) => (): void => {
   const { columns, rows } = readFigure(text);
-  const quorum = majorityOf(columns);
-  const build = (setting: RegisterSetting) => {
+  playAgain(rows, (setting) => {
     const world = cluster();
-    const judges = [replicas.following(world.trace), clients.following(world.trace)];
-    return stage(world, () => quorum, {
-      ...setting,
-      judge: () => judges.forEach((each) => each()),
-    });
-  };
-  playAgain(rows, build);
+    return stage(world, () => majorityOf(columns), { ...setting, judge: judgeOf(world) });
+  });
+};
+
+function judgeOf({ trace }: World): () => void {
+  const judges = [replicas.following(trace), clients.following(trace)];
+  return () => judges.forEach((each) => each());
 }
 
 /** Plays a run of the game. Only what's drawn happens. */
 export function drawing(text: string): void {
   const { columns, rows } = readFigure(text);
   const world = cluster(REPLICAS, [], 0);
-  const judges = [replicas.following(world.trace), clients.following(world.trace)];
   const game = new RegisterGame({
     world,
     quorum: majorityOf(columns),
@@ -47,7 +45,7 @@ export function drawing(text: string): void {
     writesBack: false,
     patienceMs: operationTimeoutMs,
     begins: (id, request, quorum) => world.call(id, request.op, asks(request as Operation, quorum)),
-    judge: () => judges.forEach((each) => each()),
+    judge: judgeOf(world),
   });
   play(rows, [() => game]);
 }

@@ -88,22 +88,6 @@ function torn({ by, index = 0 }: Deed, trace?: Trace): string {
   return '';
 }
 
-/** The same as `replicas.check`, but fast enough for a thousand keys. @throws Broken */
-export function checkEachKey(trace: Trace): void {
-  const pasts = new Map<string | undefined, readonly ReplicaDeed[]>();
-  try {
-    for (const event of trace.events) {
-      if (event.kind !== 'send' && event.kind !== 'deliver') continue;
-      const { key } = event.message as Partial<Message>;
-      pasts.set(key, replicas.after(pasts.get(key) ?? [], event, trace));
-    }
-  } catch (error) {
-    // Only the whole past can tell that a value belongs to another key.
-    replicas.check(trace);
-    throw error;
-  }
-}
-
 const DEEDS: Readonly<Record<string, Readonly<Record<string, ReplicaDeed['does']>>>> = {
   deliver: { store: 'got' },
   send: { stored: 'acknowledged', fetched: 'replied' },

@@ -1,11 +1,12 @@
 import {
   anyCrash,
+  checkSmallest,
   cover,
   type Crash,
+  crashAnywhere,
   crashes,
   crashesInRareSteps,
   type Draw,
-  given,
   LARGE,
   listOf,
   neverReplied,
@@ -26,7 +27,7 @@ import {
 import { isAbove, isSame, nameOf } from '../../shared/versions.ts';
 import { type Fetch, type Message, Replica, type Store, type Value } from '../quorum-reads.ts';
 import { messages } from './cluster.ts';
-import { checkEachKey } from './laws.ts';
+import { replicas } from './laws.ts';
 
 type World = Simulation<Replica | Puppet>;
 
@@ -34,7 +35,7 @@ type Step =
   /** It may crash again while it starts. */
   | { readonly does: 'restart'; readonly again?: Crash }
   | Crash
-  /** The next step comes `pauseMs` after the message has arrived. */
+  /** The message arrives so many `times`, each followed by a pause. Without one, the next step meets it half done. */
   | {
       readonly does: 'ask';
       readonly client: ProcessId;
@@ -45,7 +46,6 @@ type Step =
 
 /** Values like any other. */
 const ODD: readonly Value[] = [0, '', false, null];
-const LATENCY_MS = 10;
 /** The time that a reply may take because of a slow disk. */
 const DISK_MS = 50;
 
@@ -69,73 +69,96 @@ function anyStep(draw: Draw): Step {
     message: draw.chance(3)
       ? { type: 'fetch', ...about }
       : { type: 'store', ...about, version, value },
-    pauseMs: draw.pick([0, DISK_MS]),
+    pauseMs: draw.pick([0, 10, DISK_MS]),
     times: draw.chance(8) ? 2 : 1,
   };
 }
 
-const steps = listOf(40, anyStep, (step) => {
+export const anySteps = listOf(40, anyStep, (step) => {
   if (step.does !== 'ask') return 'r1 restarts';
   const { client, message } = step;
   return `${client} ${message.type === 'store' ? `stores ${nameOf(message.version)} under` : 'fetches'} ${message.key}${step.times > 1 ? ' twice' : ''}`;
 });
 
-/** Whatever two clients send it, one replica obeys the law of replicas, and replies. */
-export const anyRequests = given(steps, (all) => cover(situations, play(all).trace));
-
-/** The same with crashes in the middle of a step or a start, which may tear an append. */
-export function withTornSteps(): void {
-  const stepOf = (draw: Draw) => (draw.chance(4) ? anyCrash(draw) : anyStep(draw));
-  walks(
-    12,
-    (draw) => [...Array.from({ length: 20 }, () => stepOf(draw)), RESTART],
-    (all) => play(all),
-  );
+function stores(nth: number, key: string, value: Value, counter = nth + 1): Step {
+  const version = { counter, writer: 'alice' };
+  const message = { type: 'store', request: nth + 1, key, version, value } as const;
+  return { does: 'ask', client: 'alice', message, pauseMs: DISK_MS, times: 1 };
 }
+
+/** Crash-point testing: while a replica stores these values, it crashes after each thing that it writes or sends. */
+export function crashesWhileStoring(...values: readonly Value[]) {
+  const steps = values.flatMap((value, i) => [stores(i, 'x', value), fetches(i)]);
+  const losses = ['nothing', 'unflushed', 'torn-tail', 'last-character'] as const;
+  return () => crashAnywhere('r1', (prepared) => check([...steps, RESTART], prepared), losses);
+}
+
+function fetches(nth: number): Step {
+  const message = { type: 'fetch', request: nth + 1, key: 'x' } as const;
+  return { does: 'ask', client: 'bob', message, pauseMs: DISK_MS, times: 1 };
+}
+
+/** Random steps, with crashes in the middle of a step or a start, which may tear an append. */
+export const walksWithCrashes = (count: number) => (): void => {
+  const stepOf = (draw: Draw) => (draw.chance(4) ? anyCrash(draw) : anyStep(draw));
+  const stepsOf = (draw: Draw) => [...Array.from({ length: 20 }, () => stepOf(draw)), RESTART];
+  walks(count, stepsOf, (steps) => check(steps));
+};
 
 /** Pairs that get the same slot on a disk, if keys are cut off, or hashed with the usual factors 31 and 33. */
 const ALIKE = ['Aa', 'BB', 'Ab', 'BA', '1'.padStart(70, 'k'), '2'.padStart(70, 'k')];
 
-/**
- * More keys, and more versions of one key, than a cache would hold. One value is long, and counters grow large.
- * After a restart, some keys change and others are new.
- */
-export function withManyKeys(): void {
-  const stores = Array.from({ length: LARGE.many + 220 }, (_, i): Step => {
-    const version = { counter: i < 20 ? i + 1 : LARGE.clockMs + i, writer: 'alice' };
-    const nth = i % 2 && i > LARGE.many + 110 ? i - 200 : i;
-    const message = {
-      type: 'store',
-      request: i + 1,
-      key: i < 220 && i % 2 ? 'x' : (ALIKE[nth / 2] ?? `k${nth}`),
-      version,
-      value: i === 20 ? 'long'.padEnd(LARGE.characters, '.') : i,
-    } as const;
-    return { does: 'ask', client: 'alice', message, pauseMs: DISK_MS, times: 1 };
+/** More keys, and more versions of x, than a cache of 256 would hold. One value is long, and counters grow large. */
+export function longLife(): void {
+  const many = Array.from({ length: 600 }, (_, i) => {
+    const key = i % 2 ? 'x' : (ALIKE[i / 2] ?? `k${i % 560}`);
+    const value = i === 20 ? 'long'.padEnd(LARGE.characters, '.') : i;
+    return stores(i, key, value, i < 20 ? i + 1 : LARGE.clockMs + i);
   });
-  // These keys alone make a shorter story.
-  play(stores.slice(0, 2 * ALIKE.length));
-  const all = [...stores.toSpliced(-110, 0, RESTART), RESTART, RESTART];
-  const { trace, begun } = play(all);
-  // A replica may compact its disk now and then.
-  for (const { nth, crash } of crashesInRareSteps(trace, 'r1', begun)) {
+  // After a restart, some keys change and others are new.
+  const all = [...many.toSpliced(-60, 0, RESTART), RESTART, RESTART];
+  let run!: ReplicaRun;
+  checkSmallest(all.length, (length) => (run = check(all.slice(0, length))));
+  // A replica may compact its disk now and then, and crash in the middle of that.
+  for (const { nth, crash } of crashesInRareSteps(run.trace, 'r1', run.begun)) {
     const [before, its] = [all.slice(0, nth), all[nth] ?? RESTART];
-    if (crash === undefined) play([...before, its, RESTART]);
-    else play([...before, ...(its.does === 'restart' ? [{ ...its, again: crash }] : [crash, its])]);
+    if (crash === undefined) check([...before, its, RESTART]);
+    else
+      check([...before, ...(its.does === 'restart' ? [{ ...its, again: crash }] : [crash, its])]);
   }
 }
 
-/** In the end, carol fetches every key. `begun` says where in the trace each step begins. */
-function play(all: readonly Step[]): { readonly trace: Trace; readonly begun: readonly number[] } {
-  const world: World = simulate<Replica | Puppet>({
-    processes: { r1: Replica },
-    clients: { alice: Puppet, bob: Puppet, carol: Puppet },
-    messages: [...messages, { type: 'gossip' }],
-    latencyMs: LATENCY_MS,
-  });
+interface ReplicaRun extends Pick<World, 'trace' | 'messages'> {
+  /** Where in the trace each step begins. */
+  readonly begun: readonly number[];
+}
+
+function check(steps: readonly Step[], prepared?: (world: World) => World): ReplicaRun {
+  const run = play(steps, prepared);
+  replicas.check(run.trace);
+  repliesToAll(run);
+  return run;
+}
+
+export function oneReplica({ steps }: { readonly steps: readonly Step[] }): ReplicaRun {
+  const run = play(steps);
+  cover(situations, run.trace);
+  return run;
+}
+
+/** In the end, carol fetches every key. */
+function play(steps: readonly Step[], prepared = (world: World) => world): ReplicaRun {
+  const world = prepared(
+    simulate<Replica | Puppet>({
+      processes: { r1: Replica },
+      clients: { alice: Puppet, bob: Puppet, carol: Puppet },
+      messages: [...messages, { type: 'gossip' }],
+      latencyMs: 0,
+    }),
+  );
   const sent: Sent = { byRequest: new Map(), byKey: new Map() };
   const begun: number[] = [];
-  for (const step of all) {
+  for (const step of steps) {
     begun.push(world.boot().trace.length);
     if (step.does === 'crashes') crashes(world, 'r1', step);
     if (step.does === 'restart') {
@@ -147,7 +170,7 @@ function play(all: readonly Step[]): { readonly trace: Trace; readonly begun: re
     const message = legal(step.client, step.message, sent);
     for (let count = 0; count < step.times; count++) {
       says(world, step.client, 'r1', { ...message });
-      world.runFor(LATENCY_MS + step.pauseMs);
+      world.runFor(step.pauseMs);
     }
   }
   world.runFor(DISK_MS);
@@ -155,10 +178,7 @@ function play(all: readonly Step[]): { readonly trace: Trace; readonly begun: re
     says(world, 'carol', 'r1', { type: 'fetch', request: i + 1, key });
   // A replica leaves alone what it doesn't know.
   says(world, 'bob', 'r1', { type: 'gossip' });
-  const { trace } = world.runFor(LATENCY_MS + DISK_MS);
-  checkEachKey(trace);
-  checkReplies(world);
-  return { trace, begun };
+  return { trace: world.runFor(DISK_MS).trace, messages: world.messages, begun };
 }
 
 interface Sent {
@@ -182,28 +202,23 @@ function legal(client: ProcessId, message: Fetch | Store, sent: Sent): Fetch | S
 }
 
 /** Each request gets a reply with its number and its key, unless the replica crashes first. */
-function checkReplies(world: World): void {
-  const { trace } = world;
+export function repliesToAll(run: ReplicaRun): void {
+  const { trace } = run;
   const sent = trace.all('send').filter(({ process }) => process === 'r1');
   const downs = trace.all('crash');
-  let first = 0;
   for (const asked of trace.all('deliver')) {
-    while ((sent[first]?.index ?? Infinity) < asked.index) first++;
     const { type, request, key } = asked.message as Message;
     if (asked.process !== 'r1' || (type !== 'fetch' && type !== 'store')) continue;
     // A replica may also refuse to store something old, with a message of its own.
-    const isReply = ({ to, message }: (typeof sent)[number]) =>
-      to === asked.from && ((message as Message).type === 'fetched') === (type === 'fetch');
+    const isReply = ({ to, message, index }: (typeof sent)[number]) =>
+      index > asked.index &&
+      to === asked.from &&
+      ((message as Message).type === 'fetched') === (type === 'fetch');
     const isIts = (reply: Partial<Message>) =>
       (reply.request ?? request) === request && (reply.key ?? key) === key;
-    const answers = (each: (typeof sent)[number]) =>
-      isReply(each) && isIts(each.message as Message);
-    // It's usually the next one, and a long run can't afford to copy the rest.
-    if (sent.slice(first, first + 1).some(answers)) continue;
-    const later = sent.slice(first);
-    if (later.some(answers)) continue;
-    if (downs.some(({ index, at }) => index > asked.index && at < asked.at + DISK_MS)) continue;
-    const wrong = later.find((each) => isReply(each) && each.cause === asked.index);
+    if (sent.some((each) => isReply(each) && isIts(each.message as Message))) continue;
+    if (downs.some(({ index, at }) => index > asked.index && at <= asked.at + DISK_MS)) continue;
+    const wrong = sent.find((each) => isReply(each) && each.cause === asked.index);
     if (wrong !== undefined) {
       const its = wrong.message as Message;
       violated(
@@ -217,7 +232,7 @@ function checkReplies(world: World): void {
     const before = storesTo(trace, asked.index).find(
       (each) => type === 'store' && each.key === key && !isAbove(store.version, each.version),
     );
-    if (before === undefined) neverReplied(world, asked);
+    if (before === undefined) neverReplied(run, asked);
     stuck(
       `r1 never replied to the 'store' of ${nameOf(store.version)} from ${asked.from}. It had got ${nameOf(before.version)} before, but the client waits for a reply in any case.`,
       trace,
@@ -248,4 +263,4 @@ const situations: Situations<Trace> = {
   'a replica restarted': [15, (trace) => trace.all('restart').length > 0],
 };
 
-export const replicaCovers = percentsOf(situations);
+export const covers = percentsOf(situations);

@@ -3,26 +3,16 @@ import {
   cover,
   type Draw,
   type FaultPlan,
-  given,
   listOf,
   percentsOf,
   type Situations,
   type Trace,
 } from '#harness';
 import { anyTwo, isDone, operations, overlaps, precedes } from '../../shared/client-operations.ts';
-import {
-  type ClientRequest,
-  clientRequests,
-  follow,
-  troubles,
-} from '../../shared/client-requests.ts';
-import { checkEnds, type Quorum, type QuorumLaw } from '../../shared/quorum-laws.ts';
-import { operationTimeoutMs } from '../quorum-reads.ts';
+import { type ClientRequest, follow } from '../../shared/client-requests.ts';
+import { majorityOf, type Quorum } from '../../shared/quorum-laws.ts';
 import { asks, cluster, quorumsOf, REPLICAS } from './cluster.ts';
-import { clients, quorumOf } from './laws.ts';
-
-const CLIENTS = ['alice', 'bob', 'carol'] as const;
-const requests = clientRequests(CLIENTS, 'x', 'y');
+import { quorumOf } from './laws.ts';
 
 /** R and W may change in the middle of a run. Every later read meets every earlier write. */
 interface Quorums {
@@ -31,7 +21,7 @@ interface Quorums {
 }
 
 /** Mostly no larger than needed: what's wrong shows there. */
-const anyQuorum = listOf(
+export const anyQuorums = listOf(
   1,
   (draw: Draw): Quorums => {
     const all = quorumsOf(draw.pick([3, 4, 5]));
@@ -51,41 +41,30 @@ const anyQuorum = listOf(
 const CHANGE_MS = 300;
 const sizesOf = ({ R, W }: Quorum) => `R = ${R}, W = ${W}`;
 
-const { network, restarts, crashes } = troubles(CLIENTS, REPLICAS);
-
-function runOf(
-  [quorums = { first: USUAL, later: USUAL }]: readonly Quorums[],
-  faults: FaultPlan,
-  asked: readonly ClientRequest[],
-): Run {
-  const world = cluster(REPLICAS, faults, [5, 30]);
-  follow(world, asked, (process, { op, key, atMs }, value) => {
-    const quorum = atMs < CHANGE_MS ? quorums.first : quorums.later;
-    asks({ op, key, value }, quorum)(process);
-  });
-  const { trace } = world.runFor(END_MS);
-  return { trace, all: operations(trace) };
+interface Generated {
+  readonly quorums: readonly Quorums[];
+  readonly network?: FaultPlan;
+  readonly crashes: FaultPlan;
+  readonly requests: readonly ClientRequest[];
 }
 
-const USUAL: Quorum = { replicas: REPLICAS.slice(0, 3), R: 2, W: 2 };
+/** The clients make their requests, and a message takes 5 to 30 ms. It counts the situations of one guarantee. */
+export function inCluster(counted: keyof typeof SITUATIONS) {
+  return ({ quorums: [quorums], network = [], crashes, requests }: Generated): Run => {
+    const world = cluster(REPLICAS, [...network, ...crashes], [5, 30]);
+    follow(world, requests, (process, { op, key, atMs }, value) => {
+      const quorum = atMs < CHANGE_MS ? quorums?.first : quorums?.later;
+      asks({ op, key, value }, quorum ?? majorityOf(REPLICAS.slice(0, 3)))(process);
+    });
+    const { trace } = world.runFor(END_MS);
+    const run = { trace, all: operations(trace) };
+    cover<Run>(SITUATIONS[counted], run);
+    return run;
+  };
+}
+
 /** Generated faults are over by 600 ms, and so are the requests. */
 const END_MS = 2_000;
-
-/** Generated runs must obey these laws. */
-export function anyRun(first: keyof typeof SITUATIONS, ...others: readonly QuorumLaw[]) {
-  return given(anyQuorum, network, restarts, requests, (quorum, bad, failures, asked) => {
-    const run = runOf(quorum, [...bad, ...failures], asked);
-    cover(SITUATIONS[first], run);
-    clients.check(run.trace, first, ...others);
-  });
-}
-
-/** Some replicas crash, and most of them don't come back. */
-export const someStayUp = given(anyQuorum, crashes, requests, (quorum, failures, asked) => {
-  const run = runOf(quorum, failures, asked);
-  cover(ending, run);
-  checkEnds(run.trace, quorumOf, operationTimeoutMs);
-});
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
@@ -95,10 +74,11 @@ interface Run {
 }
 
 const isWrite = ({ op }: ClientOperation) => op === 'write';
+const twoWritesOverlap = ({ all }: Run) => anyTwo(all.filter(isWrite), overlaps);
 
 const SITUATIONS = {
   versions: {
-    'two writes overlapped': [15, ({ all }) => anyTwo(all.filter(isWrite), overlaps)],
+    'two writes overlapped': [15, twoWritesOverlap],
     'a write began after another was done': [
       25,
       ({ all }) => anyTwo(all.filter(isWrite), (a, b) => isDone(a) && precedes(a, b)),
@@ -121,27 +101,27 @@ const SITUATIONS = {
     'there were four replicas': [12, ({ all }) => all[0]?.quorum?.replicas.length === 4],
     'there were five replicas': [12, ({ all }) => all[0]?.quorum?.replicas.length === 5],
   },
+  ending: {
+    'an operation was done without a replica that was down': [
+      10,
+      (run) =>
+        run.all.some((one) => one.end?.how === 'responded' && crashesIn(run, one).before > 0),
+    ],
+    'a replica crashed during a write': [
+      5,
+      (run) => run.all.some((one) => isWrite(one) && crashesIn(run, one).meanwhile > 0),
+    ],
+    'fewer than R replicas were up': [
+      5,
+      (run) =>
+        run.all.some((one) => {
+          const { replicas: all, R } = quorumOf(one);
+          return all.length - crashesIn(run, one).before < R;
+        }),
+    ],
+    'two writes overlapped': [15, twoWritesOverlap],
+  },
 } satisfies Record<string, Situations<Run>>;
-
-const ending: Situations<Run> = {
-  'an operation was done without a replica that was down': [
-    10,
-    (run) => run.all.some((one) => one.end?.how === 'responded' && crashesIn(run, one).before > 0),
-  ],
-  'a replica crashed during a write': [
-    5,
-    (run) => run.all.some((one) => isWrite(one) && crashesIn(run, one).meanwhile > 0),
-  ],
-  'fewer than R replicas were up': [
-    5,
-    (run) =>
-      run.all.some((one) => {
-        const { replicas: all, R } = quorumOf(one);
-        return all.length - crashesIn(run, one).before < R;
-      }),
-  ],
-  'two writes overlapped': SITUATIONS.versions['two writes overlapped'],
-};
 
 /** How many replicas of an operation crashed before it began, and how many meanwhile. */
 function crashesIn({ trace }: Run, one: ClientOperation) {
@@ -159,5 +139,5 @@ function crashesIn({ trace }: Run, one: ClientOperation) {
 export const covers = {
   versions: percentsOf(SITUATIONS.versions),
   fresh: percentsOf(SITUATIONS.fresh),
-  ending: percentsOf(ending),
+  ending: percentsOf(SITUATIONS.ending),
 };

@@ -3,39 +3,36 @@ import { versionOf, withVersion } from '../../shared/versions.ts';
 import { isNewer, newest, type Value, type Version, type Versioned } from '../quorum-reads.ts';
 
 /** These versions must come in this order, whatever the values are, and in whatever order replies come. */
-export function oldestFirst(...names: readonly string[]): void {
+export const oldestFirst = (text: string) => (): void => {
+  const names = text.split(' ');
   for (const [i, older] of names.entries()) {
     checkNewer(older, older, false);
-    for (const [j, newer] of names.slice(i + 1).entries()) {
+    for (const newer of names.slice(i + 1)) {
       checkNewer(newer, older, true);
       checkNewer(older, newer, false);
-      const value = (['new', 0, '', false, null] as const)[(i + j) % 5] as Value;
-      const [old, recent] = [reply(older, 'old'), reply(newer, value)];
-      for (const replies of [[recent], [old, recent], [recent, old], [old, recent, recent, old]]) {
-        checkNewest(replies, recent);
-      }
     }
   }
-  const [one, other] = [versionOf('1.bob'), versionOf('1.Bob')];
-  if (isNewer(one, other) === isNewer(other, one))
+  const isSmallNewer = isNewer(versionOf('1.bob'), versionOf('1.Bob'));
+  if (isSmallNewer === isNewer(versionOf('1.Bob'), versionOf('1.bob')))
     violated('bob and Bob are two clients, so exactly one of 1.bob and 1.Bob has to be newer.');
-  // Their order is the attempt's choice, but it has to be the same everywhere.
+  checkAnyThree(names);
+  // The order of capitals is the attempt's choice, but it has to be the same everywhere.
   for (const name of ['1.bob', '1.alice']) {
-    const [a, b] = [reply(name, 'a'), reply('1.Bob', 'b')];
-    for (const replies of [
-      [a, b],
-      [b, a],
-    ])
-      checkNewest(replies, isNewer(a.version, b.version) ? a : b);
+    const isAfter = isNewer(versionOf(name), versionOf('1.Bob'));
+    checkAnyThree(isAfter ? ['1.Bob', name] : [name, '1.Bob']);
   }
-  // Any three, also with equal values, and with an older one in the majority.
-  const all = names.map((name, i) => reply(name, i % 3 === 0 ? null : 'a'));
-  for (const a of all)
-    for (const b of all)
-      for (const c of all) {
-        checkNewest([a, b, c], all.findLast((each) => [a, b, c].includes(each)) as Versioned);
-      }
+};
+
+/** One, two or three replies, also with equal or falsy values, and with an older one in the majority. */
+function checkAnyThree(names: readonly string[]): void {
+  const all = names.map((name, i) => reply(name, VALUES[i % VALUES.length] as Value));
+  const longer = (lists: Versioned[][]) => lists.flatMap((some) => all.map((it) => [...some, it]));
+  const ones = longer([[]]);
+  for (const replies of [...ones, ...longer(ones), ...longer(longer(ones))])
+    checkNewest(replies, all.findLast((each) => replies.includes(each)) as Versioned);
 }
+
+const VALUES: readonly Value[] = ['a', 'b', null, 'a', 0, '', false];
 
 function reply(name: string, value: Value): Versioned {
   return { version: versionOf(name) as Version, value };

@@ -2,15 +2,33 @@ import { type ClientEvent, type ClientOperation, play, type ProcessId, readFigur
 import { historyAfter } from '../../shared/linearizable-history.ts';
 import { quorumLaws } from '../../shared/quorum-laws.ts';
 import { RegisterGame } from '../../shared/register-game.ts';
-import { playAgain, Register } from '../../shared/register-stage.ts';
+import {
+  playAgain,
+  Register,
+  type RegisterSetting,
+  SETTINGS,
+} from '../../shared/register-stage.ts';
+import { versionOf } from '../../shared/versions.ts';
 import { operationTimeoutMs, type Value } from '../linearizable-register.ts';
 import { asks, cluster, quorumOf } from './cluster.ts';
 
+/** Versions for old and new that are easily put in the wrong order: as padded text, or as a dictionary does. */
+const LOOKALIKES = [
+  ['999999999999.dora', '1000000000000.dora'],
+  ['1.Eve', '1.dora'],
+].map(([old = '', recent = '']) => ({
+  ...(SETTINGS[0] as RegisterSetting),
+  versions: { old: versionOf(old), new: versionOf(recent) },
+}));
+
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
-export function figure(text: string): void {
+export const figure = (text: string) => (): void => {
   const { columns, rows } = readFigure(text);
-  playAgain(rows, (setting) => new Register({ ...setting, ...setUp(columns.length) }));
-}
+  const build = (setting: RegisterSetting) =>
+    new Register({ ...setting, ...setUp(columns.length) });
+  playAgain(rows, build);
+  for (const setting of LOOKALIKES) play(rows, [() => build(setting)]);
+};
 
 /** Plays a run of the game. Only what's drawn happens. */
 export function drawing(text: string): void {

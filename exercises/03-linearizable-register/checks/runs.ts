@@ -2,87 +2,51 @@ import {
   type ClientOperation,
   cover,
   type FaultPlan,
-  given,
-  listOf,
   percentsOf,
   type Situations,
   type Trace,
   within,
 } from '#harness';
 import { anyTwo, isDone, operations, overlaps, precedes } from '../../shared/client-operations.ts';
-import {
-  type ClientRequest,
-  clientRequests,
-  follow,
-  troubles,
-} from '../../shared/client-requests.ts';
-import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
-import { checkEnds, quorumLaws } from '../../shared/quorum-laws.ts';
-import { operationTimeoutMs } from '../linearizable-register.ts';
-import { asks, cluster, quorumOf, REPLICAS } from './cluster.ts';
+import { type ClientRequest, follow } from '../../shared/client-requests.ts';
+import type { Quorum } from '../../shared/quorum-laws.ts';
+import { asks, CLIENTS, cluster, quorumOf } from './cluster.ts';
 
-const CLIENTS = ['alice', 'bob', 'carol'] as const;
-const { network, restarts, crashes } = troubles(CLIENTS, REPLICAS);
-const requests = clientRequests(CLIENTS, 'x');
-const sizes = listOf(
-  1,
-  (draw) => ({ n: draw.pick([3, 4, 5]) }),
-  ({ n }) => `there are ${n} replicas`,
-);
+interface Generated {
+  readonly size: readonly { readonly n: number }[];
+  readonly network?: FaultPlan;
+  readonly crashes: FaultPlan;
+  readonly requests: readonly ClientRequest[];
+}
 
-interface Run {
-  readonly n: number;
+export interface Run {
+  readonly quorum: Quorum;
   readonly trace: Trace;
   readonly all: readonly ClientOperation[];
 }
 
-function runOf(
-  [{ n } = { n: 3 }]: readonly { readonly n: number }[],
-  faults: FaultPlan,
-  asked: readonly ClientRequest[],
-  slowestMs = 30,
+/** A message takes 5 to 30 ms. */
+export const onSlowNetwork = (generated: Generated): Run => play(generated, 30, overlapping);
+/** The stub says that a round trip takes 20 ms, so a client may take several before its time is up. */
+export const onFastNetwork = (generated: Generated): Run => play(generated, 15, ending);
+
+function play(
+  { size: [{ n } = { n: 3 }], network = [], crashes, requests }: Generated,
+  slowestMs: number,
+  situations: Situations<Run>,
 ): Run {
-  const own = within([...CLIENTS, ...REPLICAS.slice(0, n)], faults);
-  const world = cluster(n, own, [5, slowestMs]);
-  follow(world, asked, (process, { op }, value) => asks(op, value)(process));
+  const quorum = quorumOf(n);
+  const faults = within([...CLIENTS, ...quorum.replicas], [...network, ...crashes]);
+  const world = cluster(n, faults, [5, slowestMs]);
+  follow(world, requests, (process, { op }, value) => asks(op, value)(process));
   const { trace } = world.runFor(END_MS);
-  return { n, trace, all: operations(trace) };
+  const run = { quorum, trace, all: operations(trace) };
+  cover(situations, run);
+  return run;
 }
 
 /** Long after the last request. */
 const END_MS = 2_000;
-
-export const anyRun = given(sizes, network, restarts, requests, (size, bad, failures, asked) => {
-  const run = runOf(size, [...bad, ...failures], asked);
-  cover(overlapping, run);
-  // This explains best why a write got lost.
-  quorumLaws(() => quorumOf(run.n)).check(run.trace, 'versions');
-  checkHistory(historyOf(run.all), run.trace, quorumOf(run.n).replicas);
-});
-
-/** Single crashes rarely take away a majority in the middle of an operation. So that gets a short run of its own. */
-const blackouts = listOf(
-  1,
-  (draw) => ({ atMs: draw.integer(0, 40) }),
-  ({ atMs }) => `alice writes, and at ${atMs} ms all replicas crash`,
-);
-
-export const someStayUp = given(
-  sizes,
-  crashes,
-  requests,
-  blackouts,
-  (size, failures, asked, [blackout]) => {
-    // The stub says that a round trip takes 20 ms, so a client may take several.
-    const run = runOf(size, failures, asked, 15);
-    cover(ending, run);
-    checkEnds(run.trace, () => quorumOf(run.n), operationTimeoutMs);
-    if (blackout === undefined) return;
-    const world = cluster(run.n).call('alice', 'write', asks('write', 'new')).runFor(blackout.atMs);
-    for (const id of quorumOf(run.n).replicas) world.crash(id);
-    checkEnds(world.runFor(END_MS).trace, () => quorumOf(run.n), operationTimeoutMs);
-  },
-);
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
@@ -108,8 +72,8 @@ const overlapping: Situations<Run> = {
       ),
   ],
   'a replica restarted': [20, ({ trace }) => trace.all('restart').length > 0],
-  'there were four replicas': [12, ({ n }) => n === 4],
-  'there were five replicas': [12, ({ n }) => n === 5],
+  'there were four replicas': [12, ({ quorum }) => quorum.replicas.length === 4],
+  'there were five replicas': [12, ({ quorum }) => quorum.replicas.length === 5],
 };
 
 const ending: Situations<Run> = {

@@ -4,7 +4,7 @@ import { nameOf } from '../../shared/versions.ts';
 import type { Message } from '../linearizable-register.ts';
 
 /** The number is the client's request. */
-export const register: Whiteboard<Message> = {
+export const oneRegister: Whiteboard<Message> = {
   says: {
     fetch: ({ request }) => `#${request} fetch`,
     fetched: ({ request, value, version }) => `#${request} it's ${show(value)}, ${nameOf(version)}`,

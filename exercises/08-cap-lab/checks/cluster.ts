@@ -24,12 +24,6 @@ export type World = Simulation<Node | Puppet<Message>>;
 
 export const NODES: readonly ProcessId[] = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const MODES: readonly Mode[] = ['local', 'mixed', 'quorum', 'atomic'];
-/** By the words of a figure. */
-export const MODE_OF: Readonly<Record<string, Mode>> = {
-  locally: 'local',
-  'by quorum': 'quorum',
-  atomically: 'atomic',
-};
 
 /** One of each type, with the fields that the brief declares. */
 export const messages: readonly Message[] = [

@@ -1,9 +1,6 @@
 import {
   BadFigure,
-  fails,
-  hangs,
   type Line,
-  list,
   type Operation,
   play,
   type ProcessId,
@@ -13,18 +10,10 @@ import {
   type Stage,
   violated,
 } from '#harness';
-import { lastOf } from '../../shared/client-operations.ts';
-import {
-  measure,
-  type Message,
-  type Mode,
-  operationTimeoutMs,
-  report,
-  type Run,
-  type Value,
-} from '../cap-lab.ts';
-import { cluster, MODE_OF, type NodeOperation, request, stillBusy, type World } from './cluster.ts';
+import { measure, report, type Run } from '../cap-lab.ts';
+import { cluster, type NodeOperation, type World } from './cluster.ts';
 import { isOf } from './report.ts';
+import { checkHeard, operates } from './stage.ts';
 
 /** Plays a run of the game. Only what's drawn happens: a message that doesn't arrive in its row is lost. */
 export function drawing(text: string): void {
@@ -48,11 +37,8 @@ class Lab implements Stage {
   }
 
   readonly verbs: Stage['verbs'] = {
-    reads: (line) => this.#operates(line, MODE_OF[line.what] as Mode, undefined),
-    writes: (line) => {
-      const [word = '', ...how] = line.what.split(' ');
-      this.#operates(line, MODE_OF[how.join(' ')] as Mode, valueOf(word));
-    },
+    reads: (line) => this.#operates(line),
+    writes: (line) => this.#operates(line),
     restarts: ({ who }) => {
       restarts(this.#world, who);
       this.#run = { ...this.#run, failed: [...new Set([...this.#run.failed, who])] };
@@ -108,57 +94,15 @@ class Lab implements Stage {
     return this.#run.cutAtMs < LATER_MS && this.#run.healedAtMs === LATER_MS;
   }
 
-  #operates(line: Line, mode: Mode, value: Value | undefined): void {
+  #operates(line: Line): void {
     const { who, answers } = line;
-    const world = this.#world;
     const others = this.#nodes.filter((id) => id !== who && answers.has(id));
     const beyond = others.find((id) => this.#isCut && [id, who].includes('n1'));
     if (beyond !== undefined)
       throw new BadFigure(who, `${who} can't reach ${beyond} while the network is cut`);
-    for (const from of this.#nodes) {
-      for (const to of this.#nodes) for (const _ of world.held(from, to)) world.lose(from, to);
-    }
-    const before = lastOf(world.trace, who);
-    const { label, act } = request(mode, value);
-    world.call(who, label, act).runFor(0);
-    const last = () => lastOf(world.trace, who) as NodeOperation;
-    if (last().index === before?.index) hangs(world, who, stillBusy(last(), world.nowMs));
-    if (mode === 'local' && last().end === undefined)
-      hangs(world, who, `${who} didn't answer a local ${last().op} at once.`);
-    const talk = (id: ProcessId) =>
-      this.#flow(who, id, answers.get(id) === 'answers') + this.#flow(id, who, false) > 0;
-    for (let i = 0; i < MOST_ROUNDS && others.filter(talk).length > 0; i++);
-    world.runFor(last().end === undefined ? operationTimeoutMs : 1);
-    this.#checkHeard(last(), line, others);
-    this.#record(last());
-  }
-
-  /** Delivers what's held on a link, and says how much that was. */
-  #flow(from: ProcessId, to: ProcessId, stores: boolean): number {
-    const held = this.#world.held(from, to) as readonly Message[];
-    const arriving = held.filter(({ type }) => stores || type !== 'store');
-    for (const one of arriving) this.#world.deliver(from, to, (each) => each === one).runFor(0);
-    return arriving.length;
-  }
-
-  #checkHeard(last: NodeOperation, { who, answers }: Line, others: readonly ProcessId[]): void {
-    const { op, mode, end, at = 0 } = last;
-    const drawn = answers.get('client') ?? 'no answer';
-    const name = `its ${mode} ${op}`;
-    const storing = others.filter((id) => answers.get(id) === 'answers');
-    const help =
-      others.length === 0
-        ? 'It could reach no other node.'
-        : `It could reach ${list(others)}${storing.length < others.length ? `, but ${storing.length === 0 ? 'could store nothing there' : `only store at ${list(storing)}`}` : ''}.`;
-    if (end?.how !== 'responded') {
-      if (drawn !== 'no answer') fails(this.#world, who, `${who} didn't answer ${name}. ${help}`);
-      return;
-    }
-    if (drawn === 'done' || (op === 'read' && end.value === valueOf(drawn))) return;
-    const isLate = (end.at ?? at) - at >= operationTimeoutMs;
-    const did = `${who} answered ${name}${op === 'read' ? ` with ${show(end.value)}` : ''}${isLate ? ' when its time was up' : ''}`;
-    const rest = drawn === 'no answer' ? `. ${help}` : `, and not with ${show(valueOf(drawn))}.`;
-    fails(this.#world, who, did + rest);
+    const operation = operates(this.#world, line, { values: VALUES, isBackwards: false });
+    checkHeard(this.#world, operation, line, VALUES);
+    this.#record(operation);
   }
 
   #record({ by: client, op, mode, value, end }: NodeOperation): void {
@@ -180,10 +124,7 @@ class Lab implements Stage {
   }
 }
 
-function valueOf(word: string): Value {
-  return word === 'null' ? null : word;
-}
-
+const VALUES = { x: 'x', y: 'y', null: null };
 /** As text, two of these come before one. */
 const ROUND_TRIP_MS = 8;
 /** In the report, each operation has ended before the next one begins. */
@@ -192,5 +133,3 @@ const APART_MS = 1_000;
 const LATER_MS = 1e9;
 /** The menu says `more` above this. */
 const MOST_COUNTED = 3;
-/** An operation needs two. Nodes that never stop talking mustn't stop the game. */
-const MOST_ROUNDS = 10;

@@ -1,7 +1,5 @@
 import {
-  hangs,
   type Line,
-  list,
   type Manner,
   MANNERS,
   play,
@@ -13,194 +11,75 @@ import {
   type Stage,
   tells,
   type Trace,
-  type Values,
   valuesFor,
   violated,
 } from '#harness';
-import { did, lastOf, operations } from '../../shared/client-operations.ts';
+import { operations } from '../../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
 import { isAbove, nameOf } from '../../shared/versions.ts';
-import {
-  type Message,
-  type Mode,
-  operationTimeoutMs,
-  type Value,
-  type Versioned,
-} from '../cap-lab.ts';
-import {
-  answered,
-  cluster,
-  MODE_OF,
-  type NodeOperation,
-  request,
-  stillBusy,
-  type World,
-} from './cluster.ts';
+import type { Message, Mode, Versioned } from '../cap-lab.ts';
+import { cluster, type NodeOperation } from './cluster.ts';
+import { checkHeard, operates } from './stage.ts';
 
 export { drawing } from './drawing.ts';
 
 /**
  * Plays a schedule as it's drawn, and fails where an attempt does something else. It's played in all manners, each
- * time twice in the same world, and in some of them answers come late or again.
+ * time twice in the same world.
  */
-export function figure(text: string): void {
+export const figure = (text: string) => (): void => {
   const { columns, rows } = readFigure(text);
-  const nodes = columns.slice(0, -1);
   const values = valuesFor('old', 'new', 'newer');
-  const stages = MANNERS.map((manner) => () => {
-    return new Nodes(nodes, { ...manner, values: values[MANNERS.indexOf(manner)] ?? {} });
-  });
-  play([...rows, ...rows], stages);
-}
-
-/**
- * Nothing arrives unless the figure says so. The last column says what the client hears: a value, `done`
- * or `nothing`.
- */
-class Nodes implements Stage {
-  readonly #nodes: readonly ProcessId[];
-  readonly #world: World;
-  readonly #values: Values;
-  readonly #manner: Manner;
-  readonly #arrived = new Set<unknown>();
-  #counter: number;
-
-  constructor(nodes: readonly ProcessId[], manner: Manner) {
-    this.#nodes = nodes;
-    this.#world = cluster(nodes, 1).hold();
-    this.#values = manner.values;
-    this.#manner = manner;
-    this.#counter = manner.before + 1;
-  }
-
-  /** Whether the network repeats old answers, and brings late ones. */
-  get #isNoisy(): boolean {
-    return this.#manner.isBackwards;
-  }
-
-  get trace(): Trace {
-    return this.#world.trace;
-  }
-
-  readonly verbs: Stage['verbs'] = {
-    // Carol gives each node a value.
-    at: ({ answers }) => {
-      for (const [id, word] of answers) {
-        const version = { counter: this.#counter + (word === 'old' ? 0 : 5), writer: 'carol' };
-        const value = this.#values[word];
-        tells(this.#world, 'carol', id, { type: 'store', request: 0, version, value });
-      }
-      this.#counter *= 1_000;
-    },
-    reads: ({ who, what, answers }) => this.#begins(who, what, undefined, answers),
-    writes: ({ who, what, answers }) => {
-      const [word = '', ...how] = what.split(' ');
-      this.#begins(who, how.join(' '), this.#values[word] as Value, answers);
-    },
-    restarts: ({ who }) => restarts(this.#world, who, this.#manner),
-  };
-
-  #begins(id: ProcessId, how: string, value: Value | undefined, cells: Line['answers']): void {
-    const { label, act } = request(MODE_OF[how] as Mode, value);
-    // It does one operation at a time.
-    const before = lastOf(this.trace, id);
-    if (before !== undefined && before.end === undefined) this.#world.runFor(operationTimeoutMs);
-    this.#world.call(id, label, act);
-    const last = this.#last(id);
-    if (before !== undefined && last.index === before.index) {
-      hangs(this.#world, id, stillBusy(last, this.#world.nowMs));
-    }
-    if (how === 'locally' && last.end === undefined) {
-      hangs(
-        this.#world,
-        id,
-        `${id} didn't answer a local ${last.op} at once. It shouldn't wait for other nodes.`,
-      );
-    }
-    this.#goesOn(id, cells);
-  }
-
-  /** Some nodes answer, until nobody says anything new. Then the client has heard what the figure says. */
-  #goesOn(id: ProcessId, cells: Line['answers']): void {
-    if (this.#isNoisy) {
-      for (const from of this.#world.ids) {
-        for (const one of this.#world.held(from, id) as readonly Message[]) {
-          if (ANSWERS.includes(one.type)) this.#deliver(from, id, one);
-        }
-      }
-    }
-    const order = this.#manner.isBackwards ? [...cells].toReversed() : [...cells];
-    const talk = () =>
-      order.filter(([other, word]) => {
-        if (other === 'client') return false;
-        const isAsked = this.#flow(id, other, word === 'answers' ? ['fetch', 'store'] : ['fetch']);
-        return this.#flow(other, id, ANSWERS) || isAsked;
-      });
-    while (talk().length > 0);
-    this.#checkHeard(id, cells);
-    // These answers will come late.
-    if (this.#isNoisy) for (const other of this.#world.ids) this.#flow(id, other, ['fetch']);
-  }
-
-  #flow(from: ProcessId, to: ProcessId, types: readonly string[]): boolean {
-    const news = (this.#world.held(from, to) as readonly Message[]).filter(
-      (each) => types.includes(each.type) && !this.#arrived.has(each),
-    );
-    for (const one of news) this.#deliver(from, to, one);
-    return news.length > 0;
-  }
-
-  #deliver(from: ProcessId, to: ProcessId, one: Message): void {
-    this.#arrived.add(one);
-    this.#world.deliverCopy(from, to, (each) => each === one).runFor(0);
-  }
-
-  #checkHeard(id: ProcessId, cells: Line['answers']): void {
-    const word = cells.get('client') ?? 'nothing';
-    const last = this.#last(id);
-    const at = this.trace.events[last.end?.index ?? -1];
-    if (last.op === 'read' && last.mode === 'atomic') checkVersions(this.trace, last);
-    if (word === 'nothing') {
-      if (last.end !== undefined) violated(tooFew(last, cells), this.trace, at);
-      this.#world.runFor(operationTimeoutMs);
-      const { end } = this.#last(id);
-      if (end?.how === 'pending') return;
-      if (end !== undefined) {
-        violated(tooFew({ ...last, end }, cells), this.trace, this.trace.events[end.index ?? -1]);
-      }
-      hangs(this.#world, id, `${id} still waits after ${operationTimeoutMs} ms: ${did(last)}.`);
-    }
-    if (last.end?.how !== 'responded') {
-      const name = `${last.mode} ${last.op}`;
-      hangs(this.#world, id, `${id} didn't finish its ${name}, although a majority answered.`);
-    }
-    const all = operations<{ readonly mode: Mode }>(this.trace);
-    if (all.every(({ op, mode }) => op === 'write' || mode === 'atomic')) {
-      checkHistory(historyOf(all), this.trace, this.#nodes);
-    }
-    const should = this.#values[word];
-    if (word === 'done' || last.end.value === should) return;
-    const read = `${id} read ${show(last.end.value)} instead of ${show(should)}.`;
-    const cause = whyMissed(this.trace, last, should);
-    if (cause === undefined) violated(read, this.trace, at);
-    violated(`${cause.why}. So ${read}`, this.trace, this.trace.at(cause.index), at);
-  }
-
-  #last(id: ProcessId) {
-    return lastOf(this.trace, id) as NodeOperation;
-  }
-}
-
-function tooFew(operation: NodeOperation, cells: Line['answers']): string {
-  const { by, op, mode, value, end } = operation;
-  const isRead = op === 'read' && mode !== 'atomic';
-  const others = [...cells.keys()].filter(
-    (id) => cells.get(id) === 'answers' || (isRead && cells.get(id) === 'replies'),
+  const stages = MANNERS.map(
+    (manner, i) => () => stage(columns.slice(0, -1), { ...manner, values: values[i] ?? {} }),
   );
-  const few = `only ${list([by, ...others])}`;
-  if (isRead) return `${answered(operation)} without a majority: ${few} had replied.`;
-  const which = show(op === 'read' ? end?.value : value);
-  return `${answered(operation)} before a majority had ${which}: ${few} had it.`;
+  play([...rows, ...rows], stages);
+};
+
+function stage(nodes: readonly ProcessId[], manner: Manner): Stage {
+  const world = cluster(nodes, 1).hold();
+  const { values } = manner;
+  let counter = manner.before + 1;
+  const asks = (line: Line): void => {
+    const operation = operates(world, line, manner);
+    if (operation.op === 'read')
+      checkRead(world.trace, nodes, operation, values[line.answers.get('client') ?? '']);
+    checkHeard(world, operation, line, values);
+  };
+  return {
+    verbs: {
+      // Carol gives each node a value.
+      at: ({ answers }) => {
+        for (const [id, word] of answers) {
+          const version = { counter: counter + (word === 'old' ? 0 : 5), writer: 'carol' };
+          tells(world, 'carol', id, { type: 'store', request: 0, version, value: values[word] });
+        }
+        counter *= 1_000;
+      },
+      reads: asks,
+      writes: asks,
+      restarts: ({ who }) => restarts(world, who, manner),
+    },
+  };
+}
+
+/** The causes of a wrong read that the messages show. They explain more than its value does. */
+function checkRead(
+  trace: Trace,
+  nodes: readonly ProcessId[],
+  read: NodeOperation,
+  should: unknown,
+) {
+  const { by, mode, end } = read;
+  if (mode === 'atomic') checkVersions(trace, read);
+  if (should === undefined || end?.how !== 'responded') return;
+  const all = operations<{ readonly mode: Mode }>(trace);
+  if (all.every((each) => each.op === 'write' || each.mode === 'atomic'))
+    checkHistory(historyOf(all), trace, nodes);
+  const cause = end.value === should ? undefined : whyMissed(trace, read, should);
+  if (cause === undefined) return;
+  const sentence = `${cause.why}. So ${by} read ${show(end.value)} instead of ${show(should)}.`;
+  violated(sentence, trace, trace.at(cause.index), trace.at(end.index ?? 0));
 }
 
 interface Sent extends Versioned {
@@ -266,5 +145,3 @@ function whyMissed(
   const why = `${by} ignored the newest reply, which was ${name} from ${reply.from}`;
   return { why, index: end?.index ?? reply.index };
 }
-
-const ANSWERS: readonly string[] = ['fetched', 'stored'];

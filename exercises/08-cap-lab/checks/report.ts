@@ -1,16 +1,13 @@
 import {
   BadFigure,
   type Fault,
-  type Line,
   linearizable,
   list,
   type Operation,
-  play,
   type ProcessId,
   Puppet,
   readFigure,
   register,
-  same,
   show,
   simulate,
   type Trace,
@@ -32,13 +29,15 @@ import { MODES } from './cluster.ts';
 // ── Tables: what an attempt is given, and what it should say ─────────────────────────────────────
 
 /** Times, their median, and their 99th percentile. */
-export function percentiles(text: string): void {
+export const percentiles = (text: string) => (): void => {
   for (const { deed, answers } of readFigure(text).rows) {
-    const times = deed === 'nothing' ? [] : deed.split(' ').map(toMs);
-    checkPercentile(times as readonly number[], 50, toMs(answers.get('median')));
-    checkPercentile(times as readonly number[], 99, toMs(answers.get('99th')));
+    const times = wordsIn(deed).map((word) => toMs(word) as number);
+    checkPercentile(times, 50, toMs(answers.get('median')));
+    checkPercentile(times, 99, toMs(answers.get('99th')));
   }
-}
+};
+
+const wordsIn = (cell: string) => (cell === 'nothing' ? [] : cell.split(' '));
 
 export function checkPercentile(
   times: readonly number[],
@@ -63,49 +62,41 @@ export function checkPercentile(
 }
 
 /** Operations as `0-10`, or `0-never` without an answer, and what `measure` says of them. */
-export function measures(text: string): void {
+export const measures = (text: string) => (): void => {
   for (const { deed, answers } of readFigure(text).rows) {
-    const all =
-      deed === 'nothing' ? [] : deed.split(' ').map((span) => lasting('n1', 'read', span));
+    const all = wordsIn(deed).map((span) => lasting('n1', 'read', span));
     const [asked, answered, medianMs, p99Ms] = [...answers.values()].map(toMs);
-    checkMeasure(all);
-    if (!same(measuresOf(all), { asked, answered, medianMs, p99Ms }))
-      throw new BadFigure(deed, 'another answer is right');
+    checkMeasure(all, { asked, answered, medianMs, p99Ms } as Measures);
   }
-}
+};
 
 /**
  * What nodes are asked for, and how much of that each side answers. The network is cut from 100 to 500 ms.
  * A node that fails needn't answer.
  */
-export function reports(text: string): void {
-  const { rows } = readFigure(text);
+export const reports = (text: string) => (): void => {
   const failed: ProcessId[] = [];
   const history: Operation[] = [];
-  const totals: (Line & { readonly op: 'read' | 'write' })[] = [];
-  const asks = (op: 'read' | 'write') => (line: Line) => {
-    if (line.who === '')
-      return void totals.push({ ...line, what: line.what.replace('at ', ''), op });
-    for (const cell of line.answers.values()) {
-      history.push(...cell.split(' ').map((span) => lasting(line.who, op, span)));
-    }
-  };
-  const fails = ({ who }: Line) => void failed.push(who);
-  play(rows, [() => ({ verbs: { reads: asks('read'), writes: asks('write'), fails } })]);
-  const sides = [...new Set(totals.map(({ what }) => what))].map((what) => what.split(' '));
-  const run: Run = { mode: 'quorum', sides, cutAtMs: 100, healedAtMs: 500, failed };
-  for (const each of history) checkPhase(each, run);
-  const told = checkReport(history, run);
-  for (const { what, op, answers } of totals) {
+  const totals: { side: ProcessId[]; op: string; phase: string; cell: string }[] = [];
+  for (const { deed, answers } of readFigure(text).rows) {
+    // `n1 reads`, `n5 fails`, or `reads at n1 n2`
+    const [first = '', second = '', ...side] = deed.split(' ');
+    if (second === 'fails') failed.push(first);
     for (const [phase, cell] of answers) {
-      const row = told.rows.find(
-        (each) => each.op === op && each.phase === phase && isOf(each, what.split(' '), run),
-      );
-      if (`${row?.answered} of ${row?.asked}` !== cell)
-        throw new BadFigure(`${op}s ${what}`, `${phase} the cut it isn't ${cell}`);
+      if (second === 'at') totals.push({ side, op: first.slice(0, -1), phase, cell });
+      else history.push(...wordsIn(cell).map((span) => lasting(first, second.slice(0, -1), span)));
     }
   }
-}
+  const sides = [...new Map(totals.map(({ side }) => [side.join(), side])).values()];
+  const run: Run = { mode: 'quorum', sides, cutAtMs: 100, healedAtMs: 500, failed };
+  for (const each of history) checkPhase(each, run);
+  const { rows } = checkReport(history, run);
+  for (const { side, op, phase, cell } of totals) {
+    const row = rows.find((it) => it.op === op && it.phase === phase && isOf(it, side, run));
+    if (`${row?.answered} of ${row?.asked}` !== cell)
+      throw new BadFigure(`${op}s at ${list(side)}`, `${phase} the cut it isn't ${cell}`);
+  }
+};
 
 export function checkPhase(each: Operation, run: Run): void {
   const [is, should] = [phaseOf(each, run), phaseAt(each.invokedAt, run)];
@@ -120,53 +111,46 @@ export function checkPhase(each: Operation, run: Run): void {
   );
 }
 
+export const UNCUT: Run = {
+  mode: 'atomic',
+  sides: [['n1', 'n2', 'n3']],
+  cutAtMs: Infinity,
+  healedAtMs: Infinity,
+  failed: [],
+};
+
+/** None of these changes whether a history is linearizable. */
+const CIRCUMSTANCES: readonly (readonly [what: string, Partial<Run>])[] = [
+  ...MODES.map((mode) => ['the mode', { mode }] as const),
+  ['the sides of the network', { sides: [['n1', 'n2'], ['n3']], cutAtMs: 0, healedAtMs: 1_000 }],
+  ['the time of the cut', { cutAtMs: 90, healedAtMs: 190 }],
+  ['which nodes failed', { failed: ['n1'] }],
+];
+
 /** Operations one after the other, and whether one register explains them, whatever the run was like. */
-export function verdicts(text: string): void {
+export const verdicts = (text: string) => (): void => {
   for (const { deed, answers } of readFigure(text).rows) {
     const history = deed.split(', ').map((each, i): Operation => {
       const [client = '', verb = '', ...rest] = each.split(' ');
-      const word = rest.at(-1);
       const span = `${100 * i}-${verb === 'tries' ? 'never' : 100 * i + 50}`;
-      const value = word === 'nothing' ? null : word;
+      const value = rest.at(-1) === 'nothing' ? null : rest.at(-1);
       return lasting(client, verb === 'reads' ? 'read' : 'write', span, value);
     });
-    const run: Run = {
-      mode: 'atomic',
-      sides: [['n1', 'n2', 'n3']],
-      cutAtMs: Infinity,
-      healedAtMs: Infinity,
-      failed: [],
-    };
-    const { linearizable: verdict } = checkReport(history, run);
+    const { linearizable: verdict } = checkReport(history, UNCUT);
     const cell = answers.get('linearizable') ?? '';
     if (cell !== (verdict ? 'yes' : 'no')) throw new BadFigure(deed, `it isn't '${cell}'`);
-    // The same history, in another run.
-    const others: readonly (readonly [what: string, Partial<Run>])[] = [
-      ...MODES.map((mode) => ['the mode', { mode }] as const),
-      [
-        'the sides of the network',
-        { sides: [['n1', 'n2'], ['n3']], cutAtMs: 0, healedAtMs: 1_000 },
-      ],
-      ['the time of the cut', { cutAtMs: 90, healedAtMs: 190 }],
-      ['which nodes failed', { failed: ['n1'] }],
-    ];
-    for (const [what, change] of others) {
-      if (report([...history], { ...run, ...change }).linearizable === verdict) continue;
+    for (const [what, change] of CIRCUMSTANCES) {
+      if (report([...history], { ...UNCUT, ...change }).linearizable === verdict) continue;
       violated(
         `In the report, linearizable depends on ${what}. It should only depend on what the clients asked and heard.`,
-        pictureOf(history, { ...run, ...change }),
+        pictureOf(history, { ...UNCUT, ...change }),
       );
     }
   }
-}
+};
 
 /** `0-10` or `0-never`. */
-function lasting(
-  client: ProcessId,
-  op: 'read' | 'write',
-  span: string,
-  value: unknown = null,
-): Operation {
+function lasting(client: ProcessId, op: string, span: string, value: unknown = null): Operation {
   const [invokedAt = 0, respondedAt] = span.split('-').map((ms) => toMs(ms) as number);
   const asked = { client, op, invokedAt, ...(op === 'write' && { argument: value }) };
   if (respondedAt === Infinity) return asked;
@@ -236,7 +220,8 @@ function compare(history: readonly Operation[], run: Run, trace: Trace | undefin
           (each) =>
             side.includes(each.client) && phaseAt(each.invokedAt, run) === phase && each.op === op,
         );
-        checkMeasures(rows[0], all, `For ${what}, the report`, 'says', trace);
+        const wrong = difference(rows[0], all, measuresOf(all));
+        if (wrong !== undefined) violated(`For ${what}, the report says ${wrong}`, trace);
       }
     }
   }
@@ -268,11 +253,7 @@ function compare(history: readonly Operation[], run: Run, trace: Trace | undefin
         ? `no order explains these: ${list(answer.witness.map(inWords))}`
         : (inTurn(history) ?? 'one order explains everything that was read');
     const says = `says that the run was${told.linearizable ? '' : "n't"} linearizable`;
-    const isByMode = MODES.some(
-      (mode) => report([...history], { ...run, mode }).linearizable !== told.linearizable,
-    );
-    const cause = isByMode ? ` because its mode is ${run.mode}` : '';
-    violated(`The report ${says}${cause}. But ${why}.`, trace);
+    violated(`The report ${says}. But ${why}.`, trace);
   }
   return told;
 }
@@ -303,36 +284,26 @@ function checkPlace(each: Operation, run: Run, trace: Trace | undefined): void {
 }
 
 /** If `measure` miscounts the answers, this names an operation that it gets wrong even without the others. */
-export function checkMeasure(all: readonly Operation[]): void {
+export function checkMeasure(all: readonly Operation[], should = measuresOf(all)): void {
   const found = measure([...all]) as Measures | undefined;
-  const { asked, answered } = measuresOf(all);
-  if (found?.asked === asked && found.answered < answered) {
-    const missed = all.find(
-      (each) => each.respondedAt !== undefined && measure([each]).answered === 0,
+  const isMissed = (it: Operation) => it.respondedAt !== undefined && measure([it]).answered === 0;
+  const isTooFew = found?.asked === should.asked && found.answered < should.answered;
+  const missed = isTooFew ? all.find(isMissed) : undefined;
+  if (missed !== undefined) {
+    violated(
+      `measure returned answered: ${show(found?.answered)} instead of ${should.answered}. It missed the answer to the operation with invokedAt: ${missed.invokedAt} and respondedAt: ${missed.respondedAt}.`,
     );
-    if (missed !== undefined) {
-      violated(
-        `measure returned answered: ${show(found.answered)} instead of ${answered}. It missed the answer to the operation with invokedAt: ${missed.invokedAt} and respondedAt: ${missed.respondedAt}.`,
-      );
-    }
   }
-  checkMeasures(found, all, 'measure', 'returned');
+  const wrong = difference(found, all, should);
+  if (wrong !== undefined) violated(`measure returned ${wrong}`);
 }
 
-function checkMeasures(
-  found: Measures | undefined,
-  all: readonly Operation[],
-  what: string,
-  says: string,
-  trace?: Trace,
-): void {
-  for (const [name, should] of Object.entries(measuresOf(all))) {
-    const is = found?.[name as keyof Measures];
-    if (is === should) continue;
-    const times = timesOf(all);
-    const given = times.length > 8 ? '' : ` The operations took ${show(times)} ms.`;
-    violated(`${what} ${says} ${name}: ${show(is)} instead of ${show(should)}.${given}`, trace);
-  }
+/** The first measure of these operations that's wrong, in words. */
+function difference(found: Measures | undefined, all: readonly Operation[], should: Measures) {
+  const name = (Object.keys(should) as (keyof Measures)[]).find((it) => found?.[it] !== should[it]);
+  if (name === undefined) return undefined;
+  const given = all.length > 8 ? '' : ` The operations took ${show(timesOf(all))} ms.`;
+  return `${name}: ${show(found?.[name])} instead of ${show(should[name])}.${given}`;
 }
 
 function inWords({ client, op, argument, result, respondedAt }: Operation): string {

@@ -5,8 +5,6 @@ import {
   type Draw,
   type Fault,
   type FaultPlan,
-  faultPlans,
-  given,
   list,
   listOf,
   percentsOf,
@@ -19,18 +17,8 @@ import {
   within,
 } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
-import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
 import { type Mode, operationTimeoutMs, type Report, type Run } from '../cap-lab.ts';
-import {
-  answered,
-  asksNobody,
-  cluster,
-  historyIn,
-  MODES,
-  NODES,
-  request,
-  stillBusy,
-} from './cluster.ts';
+import { answered, asksNobody, cluster, historyIn, NODES, request, stillBusy } from './cluster.ts';
 import { checkReport } from './report.ts';
 
 // ── Runs in which the network is cut apart ───────────────────────────────────────────────────────
@@ -43,7 +31,7 @@ interface Asked {
   readonly value?: string;
 }
 
-interface Played {
+export interface Played {
   readonly trace: Trace;
   readonly run: Run;
 }
@@ -91,7 +79,7 @@ function hasMajority(id: ProcessId, run: Run): boolean {
 }
 
 /** Nodes that need a majority respond if they reach one, and not if they don't. */
-function checkResponses({ trace, run }: Played, isCalm: boolean): void {
+export function checkResponses({ trace, run }: Played, { isCalm } = { isCalm: true }): void {
   for (const each of operations<{ readonly mode: Mode }>(trace)) {
     const { by, op, end } = each;
     const must = mustRespond(each, run);
@@ -116,7 +104,7 @@ function checkResponses({ trace, run }: Played, isCalm: boolean): void {
 }
 
 /** A node does one operation at a time, for 200 ms at most. Then it has to accept the next one. */
-function checkFree({ trace }: Played): void {
+export function checkFree({ trace }: Played): void {
   const all = operations(trace);
   for (const { process, at } of trace.all('step')) {
     const last = all.findLast((each) => each.by === process && (each.at ?? 0) <= at);
@@ -133,87 +121,68 @@ function checkFree({ trace }: Played): void {
 
 // ── Tables ───────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether clients get responses while n1 is cut off from n2 and n3, and what the report says about that. */
-function responses(text: string): void {
-  const { columns, rows } = readFigure(text);
-  for (const { deed, answers } of rows) {
-    const run = {
-      mode: deed as Mode,
-      sides: [['n1'], ['n2', 'n3']],
-      cutAtMs: 0,
-      healedAtMs: UNTIL_MS,
-    };
-    const asked = columns.slice(0, 4).map((column, i): Asked => {
-      const [node = '', verb] = column.split(' ');
-      return { atMs: 250 * (i + 1), node, op: verb === 'reads' ? 'read' : 'write' };
-    });
-    const played = play(run, asked);
-    checkResponses(played, true);
-    const { available, linearizable } = checkReport(
-      historyIn(played.trace),
-      played.run,
-      played.trace,
-    );
-    const heard = operations(played.trace).map(({ end }) => end?.how === 'responded');
-    const right = [...heard, available, linearizable].map((is) => (is ? 'yes' : 'no'));
-    if ([...answers.values()].join() !== right.join())
-      throw new BadFigure(deed, `it's ${right.join(', ')}`);
-  }
+/** Plays a mode's row: whether clients get responses while n1 is cut off, and what the report says about that. */
+export function checkRow(table: string, mode: Mode): void {
+  const { columns, rows } = readFigure(table);
+  const asked = columns.slice(0, 4).map((column, i): Asked => {
+    const [node = '', verb] = column.split(' ');
+    return { atMs: 250 * (i + 1), node, op: verb === 'reads' ? 'read' : 'write' };
+  });
+  const { trace, run } = play({ mode, ...USUAL_CUT, cutAtMs: 0, healedAtMs: UNTIL_MS }, asked);
+  checkResponses({ trace, run });
+  const { available, linearizable } = checkReport(historyIn(trace), run, trace);
+  const heard = operations(trace).map(({ end }) => end?.how === 'responded');
+  const right = [...heard, available, linearizable].map((is) => (is ? 'yes' : 'no')).join(', ');
+  const drawn = rows.find(({ deed }) => deed === mode)?.answers.values() ?? [];
+  if ([...drawn].join(', ') !== right) throw new BadFigure(mode, `it's ${right}`);
 }
 
 /** Checks that an operation takes no time, or at least a round trip, while nothing is cut. */
-export function costs(text: string): void {
-  for (const { deed, answers } of readFigure(text).rows) {
-    for (const nodes of [3, 4, 5].map((n) => NODES.slice(0, n))) {
-      for (const latencyMs of [2, 15]) {
-        const run = { mode: deed as Mode, sides: [nodes], cutAtMs: Infinity, healedAtMs: Infinity };
-        // Each node writes and reads, and then again.
-        const asked = Array.from({ length: 4 * nodes.length }, (_, i): Asked => {
-          const node = nodes[Math.floor(i / 4)] as ProcessId;
-          return { atMs: 100 * i, node, op: i % 2 === 0 ? 'write' : 'read' };
-        });
-        const { trace } = play(run, asked, latencyMs);
-        for (const each of operations<{ readonly mode: Mode }>(trace)) {
-          const ms = (each.end?.at ?? Infinity) - (each.at ?? 0);
-          const cost = answers.get(`a ${each.op}`);
-          if (cost === 'nothing' ? ms === 0 : ms >= 2 * latencyMs && ms < Infinity) continue;
-          const why =
-            cost === 'nothing'
-              ? "It doesn't have to ask anybody, so that should take no time."
-              : `It can't have asked a majority, because that takes at least ${2 * latencyMs} ms.`;
-          violated(
-            ms < Infinity
-              ? `${answered(each)} after ${ms} ms. ${why}`
-              : `${each.by} never answered a ${each.op} in mode ${deed}.`,
-            trace,
-            trace.at(each.index ?? 0),
-            trace.events[each.end?.index ?? -1],
-          );
-        }
-      }
-    }
+export const costs = (table: string) => (): void => {
+  for (const { deed, answers } of readFigure(table).rows)
+    for (const size of [3, 4, 5])
+      for (const latencyMs of [2, 15]) checkCosts(deed as Mode, answers, size, latencyMs);
+};
+
+function checkCosts(
+  mode: Mode,
+  drawn: ReadonlyMap<string, string>,
+  size: number,
+  latencyMs: number,
+) {
+  // Each node writes and reads, and then again.
+  const asked = Array.from({ length: 4 * size }, (_, i): Asked => {
+    const node = NODES[Math.floor(i / 4)] as ProcessId;
+    return { atMs: 100 * i, node, op: i % 2 === 0 ? 'write' : 'read' };
+  });
+  const run = { mode, sides: [NODES.slice(0, size)], cutAtMs: Infinity, healedAtMs: Infinity };
+  const { trace } = play(run, asked, latencyMs);
+  for (const each of operations<{ readonly mode: Mode }>(trace)) {
+    const ms = (each.end?.at ?? Infinity) - (each.at ?? 0);
+    const isFree = drawn.get(`a ${each.op}`) === 'nothing';
+    if (isFree ? ms === 0 : ms >= 2 * latencyMs && ms < Infinity) continue;
+    const why = isFree
+      ? "It doesn't have to ask anybody, so that should take no time."
+      : `It can't have asked a majority, because that takes at least ${2 * latencyMs} ms.`;
+    const sentence =
+      ms < Infinity
+        ? `${answered(each)} after ${ms} ms. ${why}`
+        : `${each.by} never answered a ${each.op} in mode ${mode}.`;
+    violated(sentence, trace, trace.at(each.index ?? 0), trace.events[each.end?.index ?? -1]);
   }
 }
 
 // ── Random runs ──────────────────────────────────────────────────────────────────────────────────
 
 const [CUT_MS, QUIET_MS, HEALED_MS] = [500, 1_000, 1_700] as const;
+const USUAL_CUT = { sides: [['n1'], ['n2', 'n3']] };
 
-/** Nobody asks for anything in the second half of the cut. */
-const requests = listOf(
-  24,
-  (draw: Draw): Asked => {
-    const atMs = draw.integer(0, 74) * 20;
-    return {
-      atMs: atMs < QUIET_MS ? atMs : atMs + HEALED_MS - QUIET_MS,
-      node: draw.pick(NODES),
-      op: draw.pick(['read', 'write']),
-    };
-  },
-  ({ atMs, node, op }) => `at ${atMs} ms ${node} ${op}s`,
-);
+/** A time before, during or after the cut. Nobody asks for anything in the second half of the cut. */
+export const outsideQuiet = (ms: number): number =>
+  ms < QUIET_MS ? ms : ms + HEALED_MS - QUIET_MS;
 
-const cuts = listOf(
+/** Three to five nodes, on two or three sides. */
+export const anyCut = listOf(
   1,
   (draw: Draw) => {
     const [n, parts] = [draw.integer(3, 5), draw.pick([2, 2, 2, 3])];
@@ -224,86 +193,49 @@ const cuts = listOf(
   ({ sides }) => `the cut: ${sides.map((side) => side.join(' ')).join(' | ')}`,
 );
 
-type Cut = Pick<Run, 'sides'>;
+interface Generated {
+  readonly faults?: FaultPlan;
+  readonly cut: readonly Pick<Run, 'sides'>[];
+  readonly requests: readonly Asked[];
+}
 
 /**
- * In each mode. When it's quiet, a node on one side writes, and then one on another side reads. That can only contradict
- * each other if the value is new.
+ * The network is cut from 500 to 1,700 ms. When it's quiet, a node on one side writes a new value, and then one on
+ * another side reads.
  */
-function anyRun(
-  [{ sides } = { sides: [['n1'], ['n2', 'n3']] }]: readonly Cut[],
-  asked: readonly Asked[],
-  faults: FaultPlan,
-  judge: (played: Played) => void,
-): void {
+export function duringCut(generated: Generated, mode: Mode): Played {
+  const {
+    faults = [],
+    cut: [{ sides } = USUAL_CUT],
+    requests,
+  } = generated;
   const plan = within(sides.flat(), faults);
   const down = plan.flatMap((fault) => (fault.kind === 'crash' ? [fault.process] : []));
   const up = sides.flatMap((side) => side.find((id) => !down.includes(id)) ?? []);
   const last = up.slice(0, 2).map((node, i): Asked => {
     return { atMs: QUIET_MS + 220 * (i + 1), node, op: i === 0 ? 'write' : 'read', value: 'new' };
   });
-  for (const mode of MODES) {
-    const run = { mode, sides, cutAtMs: CUT_MS, healedAtMs: HEALED_MS };
-    judge(play(run, [...asked, ...last], [1, 15], plan));
-  }
+  const run = { mode, sides, cutAtMs: CUT_MS, healedAtMs: HEALED_MS };
+  return play(run, [...requests, ...last], [1, 15], plan);
 }
 
-/** Nothing is wrong but the cut. */
-export const answersAgain = given(cuts, requests, (cut, asked) =>
-  anyRun(cut, asked, [], (played) => {
-    cover(responding, played);
-    checkFree(played);
-    checkResponses(played, true);
-  }),
-);
-
-/** First a table, and then runs in which other things go wrong, too. */
-export function anyCut(text: string) {
-  const faults = faultPlans({
-    processes: NODES,
-    kinds: ['lose', 'delay', 'duplicate', 'crash'],
-    untilMs: 1_000,
-    crashes: 1,
-  });
-  let hasHeld = false;
-  return given(faults, cuts, requests, (plan, cut, asked) => {
-    // The table is the same in every run, so it only has to hold once.
-    if (!hasHeld) responses(text);
-    hasHeld = true;
-    anyRun(cut, asked, plan, (played) => {
-      const { trace, run } = played;
-      checkResponses(played, false);
-      if (run.mode === 'atomic')
-        checkHistory(historyOf(operations(trace)), trace, run.sides.flat());
-      const told = checkReport(historyIn(trace), run, trace);
-      cover(choosing, { ...played, told });
-      const isUp = (id: ProcessId) => !run.failed.includes(id);
-      const isCut = run.sides.filter((side) => side.some(isUp)).length > 1;
-      if (!isCut || !told.available || !told.linearizable) return;
-      violated(
-        `The report says that a run in mode ${run.mode} was available and linearizable, although the network was cut. That's impossible.`,
-        trace,
-      );
-    });
-  });
+/** The attempt's report on a run, once it's known to be true. */
+export function trueReport({ trace, run }: Played): Report {
+  const told = checkReport(historyIn(trace), run, trace);
+  cover(choosing, told);
+  return told;
 }
 
-const responding: Situations<Played> = {
+export const responding: Situations<Played> = {
   'a majority responded while another node was cut off': [
     10,
     ({ run }) => run.sides.some(([id = '']) => hasMajority(id, run)),
   ],
 };
 
-const choosing: Situations<Played & { readonly told: Report }> = {
-  'a run was available, and not linearizable': [
-    40,
-    ({ told }) => told.available && !told.linearizable,
-  ],
-  'a run was linearizable, and not available': [
-    40,
-    ({ told }) => told.linearizable && !told.available,
-  ],
+const choosing: Situations<Report> = {
+  'a run was available, and not linearizable': [40, (it) => it.available && !it.linearizable],
+  'a run was linearizable, and not available': [40, (it) => it.linearizable && !it.available],
 };
 
 /** For the `covers` of each guarantee. */

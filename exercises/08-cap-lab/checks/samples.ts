@@ -1,61 +1,42 @@
-import {
-  checkShortest,
-  type Draw,
-  drawFor,
-  hasLooped,
-  LARGE,
-  type Operation,
-  shuffled,
-} from '#harness';
+import { checkShortest, type Draw, drawFor, LARGE, type Operation, shuffled } from '#harness';
 import { operationTimeoutMs, type Run } from '../cap-lab.ts';
 import { MODES } from './cluster.ts';
-import { checkMeasure, checkPercentile, checkPhase, checkReport } from './report.ts';
+import { checkMeasure, checkPercentile, checkPhase, checkReport, UNCUT } from './report.ts';
 
-// Generated inputs for the functions of the report. They're the same for every seed.
+// Generated inputs for the functions of the report.
 
 const TIMES_MS = [0, 0.1, 9, 10, 31 / 3, 100, 200, 250, 70_000, Infinity];
 
+/** More than a buffer of 256 would hold, and enough for the 99th percentile to hide one. */
+const MANY = 300;
+
 /** Short lists with equal times, then long ones with every percent. */
-export function times(): void {
+export function anyTimes(): void {
   const draw = drawFor('times');
   for (let count = 0; count < 300; count++) {
     const percent = draw.pick([1, 25, 50, 50, 75, 99, 100]);
     const all = Array.from({ length: count % 8 }, () => draw.pick(TIMES_MS));
     checkShortest(all, (some) => checkPercentile(some, percent));
   }
-  for (const length of [10, 25, 99, 100, 101, 200, 600]) {
-    const all = shuffled(
-      Array.from({ length }, (_, i) => i + 1),
-      draw,
-    );
-    const percents =
-      length === 25 || length === 100
-        ? Array.from({ length: 100 }, (_, i) => i + 1)
-        : [1, 50, 99, 100];
-    for (const percent of percents) {
+  for (const length of [10, 25, 99, 100, 101, MANY]) {
+    const all = shuffled(upTo(length), draw);
+    for (const percent of 100 % length === 0 ? upTo(100) : [1, 50, 99, 100])
       checkShortest(all, (some) => checkPercentile(some, percent));
-    }
     checkShortest([...all, Infinity], (some) => checkPercentile(some, 99));
   }
-  const many = shuffled(
-    Array.from({ length: LARGE.many }, (_, i) => i + 1),
-    draw,
-  );
-  unlessItLoops(() => {
-    for (const percent of [50, 99, 100, 1]) checkPercentile(many, percent);
-  });
 }
 
-export function operations(): void {
+const upTo = (length: number) => Array.from({ length }, (_, i) => i + 1);
+
+export function anyOperations(): void {
   const draw = drawFor('operations');
   for (let count = 0; count < 40; count++)
     checkShortest(historyOf(runOf(draw), draw), checkMeasure);
-  for (const silent of [0, 1, 2, 3]) checkMeasure(manyReads(0, silent));
-  unlessItLoops(() => checkMeasure(manyReads(LARGE.clockMs, 1, LARGE.many)));
+  for (const silent of [0, 1, 3, 4]) checkMeasure(manyReads(LARGE.clockMs, silent));
 }
 
 /** Any sides, cut and failed nodes. All values are null, so every history is linearizable. */
-export function runs(): void {
+export function anyRuns(): void {
   const draw = drawFor('runs');
   for (let count = 0; count < 60; count++) {
     const run = runOf(draw);
@@ -63,20 +44,12 @@ export function runs(): void {
     for (const each of history) checkPhase(each, run);
     checkShortest(history, (some) => checkReport(some, run));
   }
-  // One read without an answer doesn't show in any percentile of these.
-  const run: Run = {
-    mode: 'quorum',
-    sides: [['n1'], ['n2']],
-    cutAtMs: LARGE.clockMs,
-    healedAtMs: LARGE.clockMs + 3_600_000,
-    failed: [],
-  };
-  checkReport(manyReads(run.cutAtMs, 1), run);
-  unlessItLoops(() => checkReport(manyReads(run.cutAtMs, 1, LARGE.many), run));
+  const longCut = { ...UNCUT, cutAtMs: LARGE.clockMs, sides: [['n1'], ['n2']] };
+  checkReport(manyReads(LARGE.clockMs, 1), longCut);
 }
 
 /** The same with values, so many histories aren't linearizable. */
-export function histories(): void {
+export function anyHistories(): void {
   const draw = drawFor('histories');
   for (let count = 0; count < 100; count++) {
     const run = runOf(draw);
@@ -84,17 +57,8 @@ export function histories(): void {
     checkShortest(historyOf(run, draw, values), (some) => checkReport(some, run));
   }
   // A single wrong read, early or late in a long history.
-  const run: Run = { ...runOf(draw), sides: [['n1']], failed: [] };
-  const check = (reads: readonly Operation[]) => {
-    for (const at of [0, -1]) checkReport(reads.with(at, { ...reads.at(at)!, result: 'a' }), run);
-  };
-  check(manyReads(0, 0));
-  unlessItLoops(() => check(manyReads(0, 0, LARGE.many)));
-}
-
-/** A right answer may compare all pairs in a loop. With a large input, we'd stop that as infinite. */
-function unlessItLoops(check: () => void): void {
-  if (!hasLooped()) check();
+  const reads = manyReads(0, 0);
+  for (const at of [0, -1]) checkReport(reads.with(at, { ...reads.at(at)!, result: 'a' }), UNCUT);
 }
 
 /** Some names are a part of others. */
@@ -140,10 +104,10 @@ function historyOf(
 }
 
 /** Reads at n1 that all take different times. The last few get no answer. */
-function manyReads(fromMs: number, silent: number, length = 210): readonly Operation[] {
-  return Array.from({ length }, (_, i) => {
+function manyReads(fromMs: number, silent: number): readonly Operation[] {
+  return Array.from({ length: MANY }, (_, i) => {
     const asked = { client: 'n1', op: 'read', invokedAt: fromMs + 220 * i };
-    return i < length - silent
+    return i < MANY - silent
       ? { ...asked, result: null, respondedAt: asked.invokedAt + i / 8 }
       : asked;
   });

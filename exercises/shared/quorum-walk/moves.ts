@@ -1,6 +1,7 @@
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { Quorum } from '../quorum-laws.ts';
+import { LARGE } from '../../../harness/engine/scripted/manners.ts';
 import { shuffled } from '../../../harness/engine/scripted/walks/walks.ts';
 
 /** An operation, and what it promises. */
@@ -25,7 +26,6 @@ export type Move<T extends Task> =
       readonly key: string | undefined;
       readonly writer: ProcessId;
       readonly ahead: number;
-      readonly atLeast?: number;
       readonly value: Stored;
     }
   /** A replica gets this operation's messages of one type. */
@@ -35,11 +35,10 @@ export type Move<T extends Task> =
       readonly type: 'fetch' | 'store';
       readonly isHeard: boolean;
       /** The others are still on their way. */
-      readonly onlyFirst?: boolean;
+      readonly onlyFirst: boolean;
     }
   /** An earlier request to a replica, or a reply from it, arrives late or again. 1 is the last one. */
   | { readonly does: 'ask again' | 'reply again'; readonly at: ProcessId; readonly back: number }
-  | { readonly does: 'all replies again'; readonly at: ProcessId }
   /** Just enough replicas answer each half of the operation, in these orders. */
   | {
       readonly does: 'finish';
@@ -47,16 +46,26 @@ export type Move<T extends Task> =
       readonly second: readonly ProcessId[];
     }
   | { readonly does: 'wait'; readonly ms: number }
-  | { readonly does: 'close' | 'settle' | 'restart' };
+  | { readonly does: 'settle' | 'restart' };
+
+/**
+ * Messages are lost, late and repeated on each of these networks.
+ * - mild: every operation still gets enough replies.
+ * - lossy: half of the operations time out, and some get their replies at the last moment.
+ * - partitioned: values reach fewer than W replicas, so they stay pending through many time-outs and a long silence.
+ */
+export type Network = 'mild' | 'lossy' | 'partitioned';
 
 export interface Cast<T extends Task> {
   /** The process under test. */
   readonly client: ProcessId;
-  /** Puppets that write. One name should come before the client's, and one after it. */
+  /** Puppets that write. */
   readonly writers: readonly ProcessId[];
-  readonly task: () => T;
-  /** Without time-outs, every operation gets enough replies. */
-  readonly timesOut: boolean;
+  /** The client's nth operation, from 0. */
+  readonly task: (nth: number) => T;
+  readonly network: Network;
+  /** The time after which an operation is given up. */
+  readonly patienceMs: number;
 }
 
 /** Few values in each walk, so that different writes often have the same one. */
@@ -68,27 +77,45 @@ const ALPHABETS: readonly (readonly Stored[])[] = [
   [null, 'a', 'a:b|c=1, 🦉'],
 ];
 
-/** The moves of so many operations. */
-export function movesOf<T extends Task>(cast: Cast<T>, length: number, draw: Draw): Move<T>[] {
-  const values = draw.pick(ALPHABETS);
+/** How far other writers can be ahead. Counters get as large as the last one if a client starts from its clock. */
+const LEAPS = [1, 2, 8, 9, 98, 999, LARGE.clockMs];
+/** Enough for both halves of an operation in a walk. */
+const LAST_MS = 10;
+/** Longer than the time that people give the entries of a cache. */
+const LONG_SILENCE_MS = 70_000;
+
+/** The moves of so many operations. Plain values make a story that's easier to read. */
+export function movesOf<T extends Task>(
+  cast: Cast<T>,
+  length: number,
+  draw: Draw,
+  isPlain = true,
+): Move<T>[] {
+  const { client, network, patienceMs } = cast;
+  const isPartitioned = network === 'partitioned';
+  const values = draw.pick(isPlain ? ALPHABETS.slice(0, 1) : ALPHABETS);
   // What a client remembers only misleads it while few others write.
-  const quiet = draw.pick([1, 2, 6]);
-  const leap = draw.pick([1, 2, 8, 9, 98, 999]);
+  const quiet = isPartitioned ? length : draw.pick([1, 2, 6]);
+  const leap = draw.pick(isPartitioned ? [1] : LEAPS);
+  const tooFewOneIn = isPartitioned ? 8 : draw.pick([2, 6, 6]);
+  const silentAt = isPartitioned ? draw.integer(1, length) : undefined;
   const moves: Move<T>[] = [];
-  for (let count = 0; count < length; count++) {
-    const task = cast.task();
+  for (let nth = 0; nth < length; nth++) {
+    const task = cast.task(nth);
     const { replicas, R, W } = task.quorum;
-    const others = replicas.filter((id) => id !== cast.client);
+    const others = replicas.filter((id) => id !== client);
     const own = replicas.length - others.length;
+    const reachable = isPartitioned ? replicas.slice(0, W - 1) : replicas;
+    const isLate = network === 'lossy' && draw.chance(8);
     let holders: readonly ProcessId[] = [];
-    const gives = (among = replicas) => {
+    const gives = (among = reachable) => {
       const write = { key: task.key, writer: draw.pick(cast.writers), value: draw.pick(values) };
       const ahead = draw.pick([-1, 0, 0, 1, 1, leap]);
       const reached = shuffled(among, draw).slice(
         0,
         draw.pick([1, 1, 2, Math.max(1, R - 1), replicas.length - 1, replicas.length]),
       );
-      holders = reached.filter((id) => id !== cast.client);
+      holders = reached.filter((id) => id !== client);
       for (const [i, to] of reached.entries()) {
         moves.push({ does: 'give', to, ahead: i === 0 ? ahead : Math.min(ahead, 0), ...write });
       }
@@ -97,36 +124,40 @@ export function movesOf<T extends Task>(cast: Cast<T>, length: number, draw: Dra
       if (draw.chance(8 * quiet)) gives();
       while (draw.chance(4)) {
         const [at, back] = [draw.pick(others), draw.pick([1, 1, 2, 3, draw.integer(1, 20)])];
-        if (draw.chance(3)) moves.push({ does: 'ask again', at, back });
+        if (reachable.includes(at) && draw.chance(3)) moves.push({ does: 'ask again', at, back });
         moves.push({ does: 'reply again', at, back: draw.pick([1, back]) });
       }
-      if (cast.timesOut && draw.chance(30)) moves.push({ does: 'wait', ms: 120 });
+      if (network !== 'mild' && draw.chance(30)) moves.push({ does: 'wait', ms: 120 });
     };
     const reaches = (type: 'fetch' | 'store', many: number) => {
       // A value looks safer than it is if all of its few holders reply.
       const first = draw.chance(2) ? holders : [];
-      const some = [...new Set([...first, ...shuffled(others, draw)])].slice(0, Math.max(0, many));
+      const some = [...new Set([...first, ...shuffled(others, draw)])]
+        .filter((id) => type === 'fetch' || reachable.includes(id))
+        .slice(0, Math.max(0, many));
       for (const to of shuffled(some, draw)) {
-        moves.push({ does: 'reach', to, type, isHeard: !draw.chance(10) });
+        moves.push({ does: 'reach', to, type, isHeard: !draw.chance(10), onlyFirst: isLate });
         disturbs();
       }
       // One reply short of a quorum, a repeated one matters most.
       if (draw.chance(4)) for (const at of some) moves.push({ does: 'reply again', at, back: 1 });
     };
 
-    if (draw.chance(quiet)) gives();
+    if (nth === silentAt) moves.push({ does: 'wait', ms: LONG_SILENCE_MS });
+    if (nth === 0 || draw.chance(quiet)) gives();
     moves.push({ does: 'begin', task, value: draw.pick(values) });
-    if (draw.chance(10)) {
+    if (isLate) moves.push({ does: 'wait', ms: patienceMs - LAST_MS });
+    if (draw.chance(length)) {
       // Everything that one replica has ever replied arrives again.
       const at = draw.pick(others);
-      for (let back = 2 * count; back > 0; back--) moves.push({ does: 'reply again', at, back });
+      for (let back = 2 * nth; back > 0; back--) moves.push({ does: 'reply again', at, back });
     }
     disturbs();
-    reaches('fetch', R - own + draw.pick([-1, 0, 0, 0, 0, 1]));
-    reaches('store', draw.pick([0, 0, 1, W - own - 1]));
-    if (own > 0 && draw.chance(4)) gives([cast.client]);
+    reaches('fetch', R - own + (draw.chance(tooFewOneIn) ? -1 : draw.pick([0, 0, 0, 0, 1])));
+    reaches('store', isLate ? W - own : draw.pick([0, isPartitioned ? 1 : 0, 1, W - own - 1]));
+    if (own > 0 && draw.chance(4)) gives([client]);
     if (draw.chance(4)) reaches('fetch', 2);
-    if (!cast.timesOut || draw.chance(2)) {
+    if (network === 'mild' || (network === 'lossy' && draw.chance(2))) {
       moves.push({ does: 'finish', first: shuffled(others, draw), second: shuffled(others, draw) });
     }
     if (draw.chance(2)) moves.push({ does: 'settle' });

@@ -54,7 +54,7 @@ export class Referee {
     );
     const known = message.type === 'store' && this.#ledgerOf(key).find(message.version);
     const isLeftOver = known
-      ? known !== turn.made
+      ? known !== turn.made || !turn.requests.has(message.request)
       : message.type === 'fetch' && earlier.some(({ requests }) => requests.has(message.request));
     if (earlier.length > 0 && isLeftOver) return;
     const moved = earlier.length > 0 ? ` An earlier operation on ${key} had used ${to}.` : '';
@@ -247,7 +247,9 @@ export class Referee {
       );
     }
     const replies = list([...heard].map(([id, its]) => `${id} had ${withVersion(its)}`));
-    const isAlike = [...heard.values()].every(({ value }) => value === copy.value);
+    const isAlike = [...heard.values()].every(
+      ({ value, version }) => value === copy.value && version.counter > 0,
+    );
     const versions = [...heard.values()].map(({ version }) => version);
     const isTie =
       versions.every(({ counter }) => counter === copy.version.counter) &&
@@ -256,7 +258,7 @@ export class Referee {
     const alike = isAlike ? ' Equal values can come from different writes.' : '';
     const skipped =
       sent === undefined
-        ? ` ${by} didn't send it out, although ${replies}.${this.#earlier(turn) || `${alike}${tie}`}`
+        ? ` ${by} didn't send it out, although ${replies}.${alike}${tie}${this.#earlier(turn)}`
         : '';
     const other =
       sent && isAbove(copy.version, sent.version)

@@ -1,14 +1,14 @@
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import { violated } from '../../../harness/engine/guarantee/verdict.ts';
+import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
 import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import { Simulation } from '../../../harness/engine/simulator/simulation.ts';
 import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
 import { fails, hangs, neverReplied } from '../../../harness/engine/scripted/blame.ts';
 import { restarts } from '../../../harness/engine/scripted/crashes.ts';
-import { LARGE } from '../../../harness/engine/scripted/manners.ts';
 import { endingIn } from '../../../harness/engine/scripted/client-notes.ts';
 import { named, overdue } from '../client-operations.ts';
-import { says } from '../../../harness/engine/scripted/puppet.ts';
+import { Puppet, says } from '../../../harness/engine/scripted/puppet.ts';
 import {
   checkShortest,
   checkSmallest,
@@ -16,36 +16,24 @@ import {
 } from '../../../harness/engine/scripted/walks/walks.ts';
 import { isAbove } from '../versions.ts';
 import { list } from '../../../harness/engine/scripted/wording.ts';
-import {
-  CAPITALIZED,
-  CAPITALS,
-  disjointWrites,
-  lastMoment,
-  lookalike,
-  LOOKALIKES,
-  NAMESAKES,
-  narrowWrites,
-} from './corners.ts';
 import { Ledger, type Letter, newestOf, shownBy, type Turn } from './ledger.ts';
 import { type Cast, type Move, movesOf, type Stored, type Task } from './moves.ts';
 import { type Demand, Referee } from './referee.ts';
-import { type Interlude, INTERLUDES, stranded, type TaskOf } from './stranded.ts';
 
 export interface QuorumWalk<P extends Process<never>, T extends Task> extends Cast<T> {
-  /** A new world with this latency. Its replicas are the attempt's, because they may have their own messages. */
-  readonly world: (latencyMs: number) => Simulation<P>;
+  readonly replicas: readonly ProcessId[];
+  /** The attempt's own, because it may have messages of its own. */
+  readonly Replica: new () => Process<never>;
+  /** The class of the client, which may be one of the replicas. */
+  readonly Client: new () => P;
+  readonly messages: readonly ExampleMessage[];
   readonly begins: (client: P, task: T, value: Stored) => void;
-  /** The time after which an operation is given up. */
-  readonly patienceMs: number;
   readonly demands: readonly Demand[];
 }
 
-/** A walk without its random tasks. */
-type Stage<P extends Process<never>, T extends Task> = Omit<QuorumWalk<P, T>, 'task'>;
-
 /**
  * Walks one client through many reads and writes. Meanwhile, other clients' writes reach some replicas, and
- * messages are lost, late or repeated. Each step is judged. The walks are the same for every seed.
+ * messages are lost, late or repeated. The referee judges each step.
  *
  * @throws Broken with the shortest part of a walk that fails
  */
@@ -56,71 +44,35 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   const draw = drawFor(`${walks} walks`);
   for (let nth = 0; nth < walks; nth++) {
     const options = setUp(draw, nth);
-    checkShortest(movesOf(options, OPERATIONS, draw), (moves) => play(options, moves));
+    const moves = movesOf(options, OPERATIONS, draw, nth < walks / 3);
+    checkShortest(moves, (some) => play(options, some));
   }
 }
 
-/**
- * Strands a value on one replica, and plays any two interludes, each one many times, and long silences.
- * Then it plays the stories of corners.ts.
- *
- * @param setUp a cluster of this size, with these other clients
- * @throws Broken
- */
-export function strandValues<P extends Process<never>, T extends Task>(
-  setUp: (size: number, writers: readonly ProcessId[]) => Stage<P, T>,
-  taskOf: (size: number) => TaskOf<T>,
+/** One long walk, which outlasts a cache or a limit of 256. @throws Broken with a shorter one that fails, too */
+export function walkLong<P extends Process<never>, T extends Task>(
+  setUp: (operations: number) => QuorumWalk<P, T>,
 ): void {
-  const [read, write] = [taskOf(3)('read'), taskOf(3)('write')];
-  // Atomic reads have to spread any value. Otherwise, only its own write can mislead the client.
-  const writer = read.isAtomic ? NAMESAKES[0] : undefined;
-  const plays = (interludes: readonly Interlude[], size = 3) =>
-    play(setUp(size, NAMESAKES), stranded(taskOf(size), writer, interludes));
-  const repeats = (interlude: Interlude, most: number) =>
-    checkSmallest(most, (length) => plays(Array<Interlude>(length).fill(interlude)));
-
-  const pairs = INTERLUDES.flatMap((first) => INTERLUDES.map((second) => [first, second]));
-  for (const [nth, pair] of pairs.entries())
-    checkShortest(pair, (some) => plays(some, nth % 5 === 4 ? 5 : 3));
-  for (const each of INTERLUDES.slice(0, -1)) repeats(each, LARGE.setbacks);
-  plays([{ quietMs: LARGE.quietMs }]);
-  plays(['a read finds it, and times out', { quietMs: LARGE.quietMs }]);
-
-  const stage = setUp(3, NAMESAKES);
-  const tells = (story: readonly Move<T>[]) => checkShortest(story, (moves) => play(stage, moves));
-  // Only a read depends on whether it's atomic.
-  for (const task of read.isAtomic ? [read] : [read, write]) {
-    // The newer version is in the first reply, or in the last one.
-    for (const holder of read.quorum.replicas.slice(0, 2))
-      tells(LOOKALIKES.flatMap((pair) => lookalike(pair, read, task, holder)));
-    for (const before of [read, write])
-      for (const halves of [0, 1, 2]) tells(lastMoment(before, halves, task, stage.patienceMs));
-  }
-  // A register has no keys, and no choice of R and W. But its order of names is given, even for capitals.
-  if (read.key === undefined) {
-    for (const holder of read.quorum.replicas.slice(0, 2)) {
-      const story = CAPITALIZED.flatMap((pair) => lookalike(pair, read, read, holder));
-      checkShortest(story, (moves) => play(setUp(3, CAPITALS), moves));
-    }
-    return;
-  }
-  // Not shortened, because the time-out that this is about would be left out.
-  play(stage, disjointWrites(write));
-  for (const ahead of [undefined, 0, 1]) tells(narrowWrites(read, write, ahead));
-  repeats('a write to another key times out', LARGE.many);
+  checkSmallest(MANY_OPERATIONS, (length) => {
+    const options = setUp(length);
+    play(options, movesOf(options, length, drawFor('long life')));
+  });
 }
 
 function play<P extends Process<never>, T extends Task>(
-  stage: Stage<P, T>,
+  options: QuorumWalk<P, T>,
   moves: readonly Move<T>[],
 ): void {
-  const walker = new Walker(stage);
+  const walker = new Walker(options);
   for (const move of moves) walker.play(move);
   walker.end();
 }
 
 /** Enough for request numbers with two digits. */
 const OPERATIONS = 14;
+const MANY_OPERATIONS = 600;
+/** Enough for processes whose timers tick every few ms, all through a long walk. */
+const MAX_EVENTS = 500_000;
 /** So short that only waiting makes an operation time out. */
 const LATENCY_MS = 1;
 /** A client may ask some replicas first and the others later, and their disks may be slow. */
@@ -137,8 +89,8 @@ function isAsking({ stores, heard, task, made, op }: Turn): boolean {
 }
 
 class Walker<P extends Process<never>, T extends Task> {
-  readonly #options: Stage<P, T>;
-  readonly #world: Simulation<P>;
+  readonly #options: QuorumWalk<P, T>;
+  readonly #world: Simulation;
   readonly #client: ProcessId;
   readonly #referee: Referee;
   readonly #ledgers = new Map<string | undefined, Ledger>();
@@ -151,12 +103,21 @@ class Walker<P extends Process<never>, T extends Task> {
   #seen: number;
   #said = 0;
 
-  constructor(options: Stage<P, T>) {
+  constructor(options: QuorumWalk<P, T>) {
+    const { client, replicas, writers, Replica, Client, messages } = options;
     this.#options = options;
-    this.#client = options.client;
-    this.#world = options.world(LATENCY_MS).boot();
-    for (const id of this.#world.ids) {
-      if (id === this.#client || options.writers.includes(id)) continue;
+    this.#client = client;
+    this.#world = new Simulation<Process<never>>({
+      processes: Object.fromEntries(replicas.map((id) => [id, Replica])),
+      clients: {
+        ...(!replicas.includes(client) && { [client]: Client }),
+        ...Object.fromEntries(writers.map((id) => [id, Puppet])),
+      },
+      latencyMs: LATENCY_MS,
+      messages,
+      maxEvents: MAX_EVENTS,
+    }).boot();
+    for (const id of replicas.filter((each) => each !== client)) {
       this.#world.hold(this.#client, id).hold(id, this.#client);
       this.#requests.set(id, []);
       this.#replies.set(id, []);
@@ -179,11 +140,6 @@ class Walker<P extends Process<never>, T extends Task> {
         return this.#deliver(this.#requests.get(move.at)?.at(-move.back));
       case 'reply again':
         return this.#deliver(this.#replies.get(move.at)?.at(-move.back));
-      case 'all replies again':
-        for (const reply of this.#replies.get(move.at)?.slice() ?? []) this.#deliver(reply);
-        return;
-      case 'close':
-        return this.#close();
       case 'finish':
         return this.#finish(move.first, move.second);
       case 'wait':
@@ -226,7 +182,7 @@ class Walker<P extends Process<never>, T extends Task> {
     };
     this.#isJudged = false;
     this.#referee.turns.push(this.#turn);
-    this.#world.call(by, task.op, (client) => this.#options.begins(client, task, value));
+    this.#world.call(by, task.op, (client) => this.#options.begins(client as P, task, value));
     this.#wait(0);
     if (own.length < task.quorum.R || this.#open === undefined) return;
     hangs(
@@ -256,15 +212,15 @@ class Walker<P extends Process<never>, T extends Task> {
   #close(): void {
     const turn = this.#open;
     if (turn === undefined) return;
-    const { timesOut, patienceMs } = this.#options;
-    if (!timesOut) this.#finish([], []);
+    const { network, patienceMs } = this.#options;
+    if (network === 'mild') this.#finish([], []);
     if (this.#open) this.#wait(turn.at + patienceMs - this.#world.nowMs);
   }
 
   #give(move: Extract<Move<T>, { does: 'give' }>): void {
-    const { to, key, writer, ahead, atLeast = 1, value: proposed } = move;
+    const { to, key, writer, ahead, value: proposed } = move;
     const ledger = this.#ledgerOf(key);
-    const version = { counter: Math.max(atLeast, ledger.highest + ahead), writer };
+    const version = { counter: Math.max(1, ledger.highest + ahead), writer };
     const { value } = ledger.find(version) ?? { value: proposed };
     const store = { type: 'store', request: ++this.#said, version, value };
     says(this.#world, writer, to, key === undefined ? store : { ...store, key });
