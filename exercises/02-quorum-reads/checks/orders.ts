@@ -1,22 +1,25 @@
 import { type Call, covered, type Exploration, type Happened, type Trace } from '#harness';
-import { majorityOf, type Quorum, type QuorumPast } from '../../shared/quorum-laws.ts';
+import type { Quorum, QuorumPast } from '../../shared/quorum-laws.ts';
 import { Client, Replica } from '../quorum-reads.ts';
-import { asks, REPLICAS } from './cluster.ts';
+import { asks, quorumsOf } from './cluster.ts';
 import { clients } from './laws.ts';
 
 type System = Exploration<Replica | Client, QuorumPast | undefined, 'note' | 'send' | 'crash'>;
 
-/** Systems small enough to try every order of events. `wr` is a write, and then a read. */
+/** Systems small enough to try every order of events. `wr` is a write, and then a read. Links name one by its place. */
 export const smallSystems = (): readonly System[] => [
-  small(majorityOf(REPLICAS.slice(0, 3)), { alice: 'w', bob: 'r' }),
-  small(WRITE_ONE, { alice: 'w', bob: 'wr' }),
+  ...quorumsOf(3)
+    .filter(({ R, W }) => R + W === 4)
+    .map((quorum) => small(quorum, { alice: 'w', bob: 'r' })),
+  ...quorumsOf(2).map((quorum) => small(quorum, { alice: 'w', bob: 'wr' })),
   // Alice's time may be up at any moment.
-  small(READ_ONE, { alice: 'wwr' }, { timeouts: 1, firstStates: 30_000 }),
-  small(WRITE_ONE, { alice: 'w', bob: 'r' }, { crashes: 1 }),
+  ...quorumsOf(2).map((quorum) =>
+    small(quorum, { alice: 'wwr' }, { timeouts: 1, firstStates: 30_000 }),
+  ),
+  ...quorumsOf(2)
+    .filter(({ R }) => R === 2)
+    .map((quorum) => small(quorum, { alice: 'w', bob: 'r' }, { crashes: 1 })),
 ];
-
-const READ_ONE: Quorum = { replicas: ['r1', 'r2'], R: 1, W: 2 };
-const WRITE_ONE: Quorum = { replicas: ['r1', 'r2'], R: 2, W: 1 };
 
 function small(
   quorum: Quorum,
