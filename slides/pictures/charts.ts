@@ -41,8 +41,19 @@ ${['messages', 'timers', 'clock', 'random', 'disk']
   'to-scale': `<text class="words start" x="0" y="90">cut off: 43 seconds</text><rect class="bar bad" x="0" y="110" width="3" height="90"/>
 <text class="words start" x="0" y="290">degraded: 24 hours and 11 minutes</text><rect class="bar" x="0" y="310" width="${WIDTH}" height="90"/>`,
   // 100 columns and 50 rows.
-  'one-in-5000': `<defs><pattern id="dots" width="11.5" height="9" patternUnits="userSpaceOnUse"><circle class="dot" cx="5" cy="4.5" r="3.4"/></pattern></defs>
-<rect class="dots" width="1150" height="450"/><circle class="bar bad" cx="787" cy="283.5" r="9"/>`,
+  'five-in-5000': `<defs><pattern id="dots" width="11.5" height="9" patternUnits="userSpaceOnUse"><circle class="dot" cx="5" cy="4.5" r="3.4"/></pattern></defs>
+<rect class="dots" width="1150" height="450"/>${[
+    [39, 13],
+    [8, 22],
+    [68, 31],
+    [91, 37],
+    [24, 45],
+  ]
+    .map(
+      ([x = 0, y = 0]) =>
+        `<circle class="bar bad" cx="${5 + 11.5 * x}" cy="${4.5 + 9 * y}" r="9"/>`,
+    )
+    .join('')}`,
   luck: bars(5.4, '%', [
     ['insists on its own value', 99],
     ['counts half as a majority', 16],
