@@ -1,8 +1,37 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
-import { smallSystems } from './checks/cluster.ts';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  liveness,
+  property,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { isCampaign } from '../shared/election-laws.ts';
+import {
+  ELECTION_CLUSTERS,
+  ELECTORS,
+  faultsBeforeTheCalm,
+  intoTheCalm,
+  LEADERLESS,
+} from '../shared/election/cluster.ts';
+import { type ServerDeed, serversIn } from '../shared/election/deeds.ts';
+import { raft, small } from './checks/cluster.ts';
 import { drawing, withCheckQuorum, withPreVote, withStickiness } from './checks/figures.ts';
-import { anyRun, covers, coversOfCalm, inTheLab, oneLeaderStays } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import {
+  falseTransfer,
+  joinedFromNowhere,
+  laws,
+  type Past,
+  preVotesFor,
+  termKnownTo,
+  tooFewPreVotes,
+  wasToldToTakeOver,
+} from './checks/laws.ts';
+import { covers, runOf, settles } from './checks/runs.ts';
+import { inTheLab } from './checks/topologies.ts';
 import * as walks from './checks/walks.ts';
 import { election } from './checks/whiteboard.ts';
 
@@ -19,7 +48,8 @@ drawnAs(election);
 //
 // `s1 asks about 5` is a PreVote: would s1 win term 5? A line like `s1 runs for 5` delivers the answers to s1.
 //
-// In the walks, the tests play all servers but one. They choose at random what happens next, and judge each event.
+// In the walks, the tests play all servers but one. They choose at random what happens next, and a referee judges
+// each step by the rules of the brief.
 
 // ── Stickiness ───────────────────────────────────────────────────────────────────────────────────
 
@@ -27,8 +57,7 @@ example(
   'leader-alive',
   'A server that leads, or has heard its leader within 150 ms, ignores requests for votes.',
   { points: 10 },
-  () => {
-    withStickiness(`
+  withStickiness(`
                               s1         s2         s3
     s2 asks for votes in 4    yes                   ·            there is no leader yet
     s3 leads 5                follows    ·
@@ -36,24 +65,28 @@ example(
     s2 asks for votes in 6    ignores               ignores      s1 has heard the leader, and s3 leads
     s3 leads 5                follows    ·                       both are still in term 5
     160 ms later
-    s2 asks for votes in 6    yes                   ignores      s1 hears nobody any more`);
-    walks.withCandidates();
-  },
+    s2 asks for votes in 6    yes                   ignores      s1 hears nobody any more`),
+  withStickiness(`
+                              s1         s2         s3         s4         s5
+    s2 asks for votes in 4    ·                     yes        ·          ·
+    s1 leads 4                           follows    follows    ·          ·          s3 voted for s2, but s1 has won
+    s2 asks for votes in 5    ignores               ignores    ·          ·`),
+  // Heartbeats, silences around the shortest timeout, and requests: it ignores them exactly while it has a leader.
+  walks.withCandidates,
 );
 
 example(
   'transfer',
   'A server that the leader picks as its successor gets votes, even from servers that hear the leader.',
   { points: 5 },
-  () => {
-    withStickiness(`
+  withStickiness(`
                               s1         s2         s3
     s3 leads 4                follows    follows
     s3 wants s2 to lead
     s2 asks for votes in 5    yes                   yes
-    s2 leads 5                follows               follows`);
-    walks.withSuccessors();
-  },
+    s2 leads 5                follows               follows`),
+  // The same, with leaders that hand over: a successor is never ignored.
+  walks.withSuccessors,
 );
 
 // ── PreVote ──────────────────────────────────────────────────────────────────────────────────────
@@ -62,30 +95,33 @@ example(
   'ask-first',
   'A server without a leader asks all others whether it would win, before it starts a term.',
   { points: 10 },
-  () => {
-    withPreVote(`
+  withPreVote(`
                               s1         s2         s3
     s2 asks for votes in 4    yes                   ·
     s1 asks about 5                      ·          ·            nobody hears it
     s1 asks about 5                      ·          ·            so it asks again, still in term 4
-    s3 asks for votes in 4    no         ·                       where it has voted for s2`);
-    also.withAFreeVote();
-    walks.withoutAnswers();
-  },
+    s3 asks for votes in 4    no         ·                       where it has voted for s2`),
+  withPreVote(`
+                              s1         s2         s3
+    logs                      1 1 2      1 1 2      1 1
+    s3 asks for votes in 5    no         ·                       its log is behind
+    s1 asks about 6                      ·          ·
+    s2 asks for votes in 5    yes                   ·`),
+  // Timeouts, also dozens in a row, in every role: each time it asks all others, and stays in its term.
+  walks.withoutAnswers,
 );
 
 example(
   'would-vote',
   'A server says yes to a PreVote if an election would help, and being asked changes nothing.',
   { points: 10 },
-  () => {
-    withPreVote(`
+  withPreVote(`
                               s1         s2         s3
     logs                      1 1 2      1 3        1 1          the term of each entry
     s1 asks about 4                      no         yes          s2's log is more up to date
     s2 asks about 4           yes                   yes          s3 may say yes to both
-    s3 asks about 4           no         no`);
-    withPreVote(`
+    s3 asks about 4           no         no`),
+  withPreVote(`
                               s1         s2         s3
     s3 leads 4                follows    ·
     140 ms later
@@ -95,26 +131,51 @@ example(
     s2 asks about 5           yes                   no
     s3 asks for votes in 7    yes        ·
     s2 asks about 5           is in 7               ·            s2 has to learn that
-    s2 asks about 7           is in 7               ·`);
-    also.withVotes();
-    walks.withQuestions();
-  },
+    s2 asks about 7           is in 7               ·`),
+  withPreVote(`
+                              s1         s2         s3         s4
+    logs                      1 1 2      1 1 2      1 1        1 1 2
+    s3 asks for votes in 5    no         ·                     ·            its log is behind
+    s2 asks about 6           yes                   ·          ·
+    s4 asks for votes in 5    yes        ·          ·                       s1's vote is still free`),
+  // Questions about any term, with any log, between heartbeats and votes: it says yes exactly when it may.
+  walks.withQuestions,
 );
 
 example(
   'pre-majority',
   'A server campaigns as soon as a majority would vote for it, and not before.',
   { points: 10 },
-  () => {
-    withPreVote(`
+  withPreVote(`
                               s1         s2         s3         s4
     s1 asks about 4                      yes        ·          ·
     s1 doesn't run                                                          2 of 4 isn't a majority
     s1 asks about 4                      yes        yes        ·
-    s1 runs for 4                        yes        yes        ·`);
-    also.withAnswersThatDoNotCount();
-    walks.withAnswers();
-  },
+    s1 runs for 4                        yes        yes        ·`),
+  withPreVote(`
+                              s1         s2         s3         s4
+    s3 leads 4                follows    ·                     ·
+    200 ms later
+    s1 asks about 5                      yes        no         ·
+    s1 doesn't run                                                          2 of 4 isn't a majority
+    s3 leads 4                follows    ·                     ·            the leader is back
+    200 ms later
+    s1 asks about 5                      ·          ·          yes
+    s1 doesn't run                                                          2 of 4 have said yes since then
+    s1 asks about 5                      yes        ·          yes
+    s3 leads 4                follows    ·                     ·            it's back again
+    s1 doesn't run`),
+  withPreVote(`
+                              s1         s2         s3
+    s1 asks about 4                      yes        yes
+    s1 restarts
+    s1 doesn't run                                               it hasn't asked since then
+    s1 asks about 4                      yes        yes
+    s3 asks for votes in 4    yes        ·
+    s1 asks about 5                      ·          ·
+    s1 doesn't run                                               that was about term 4`),
+  // Yeses, noes, copies, and other servers that ask or lead: it runs exactly when a majority has said yes.
+  walks.withAnswers,
 );
 
 // ── CheckQuorum ──────────────────────────────────────────────────────────────────────────────────
@@ -123,42 +184,97 @@ example(
   'check-quorum',
   'A leader steps down when no majority has answered it for 600 ms. Otherwise it goes on leading.',
   { points: 15 },
-  () => {
-    withCheckQuorum(`
+  withCheckQuorum(`
                               s1         s2         s3         s4
     s1 leads 4
     s1 leads for 2000 ms                 answers    answers    ·
     s1 leads for 60 ms                   ·          ·          ·            a short silence does no harm
     s1 leads for 2000 ms                 answers    ·          answers
     s1 steps down                        answers    ·          ·            2 of 4 isn't a majority
-    s1 doesn't lead                                                         although old votes arrive again`);
-    walks.asALeader();
-    walks.inEveryRole();
-    walks.inALongLife();
-  },
+    s1 doesn't lead                                                         although old votes arrive again`),
+  // Majorities and minorities that answer, with gaps, or only for old terms: it steps down in time, and not early.
+  walks.asALeader,
+  // All moves of the walks above, with all three remedies.
+  walks.inEveryRole,
+  // Hundreds of questions and heartbeats, and dozens of wins, in the life of one server.
+  walks.inALongLife,
 );
 
-// ── All three remedies: random runs on a faulty network ──────────────────────────────────────────
+// ── The property, with all three remedies ────────────────────────────────────────────────────────
+
+/** Generated: faults for a whole cluster, and the moves of a walk, such as 'a PreVote arrives'. */
+const generate = {
+  faults: faultPlans({
+    processes: ELECTORS,
+    kinds: [
+      'lose',
+      'delay',
+      'duplicate',
+      'partition',
+      'cut',
+      'crash',
+      'crash-mid-step',
+      'disk-loss',
+    ],
+    crashes: 3,
+    messagesPerLink: 5,
+    untilMs: 1200,
+  }),
+  moves: walks.anyMoves,
+};
+
+/** Clusters of three, four and five servers. */
+const sizes = Object.values(ELECTION_CLUSTERS);
+
+/** Invariant: a term only begins with a campaign, and that takes a majority of pre-votes or the leader's word. */
+function noTermForNothing(deed: ServerDeed, past: Past, _: Past, trace?: Trace) {
+  if (deed.does === 'says' && deed.term > termKnownTo(deed.by, past))
+    return joinedFromNowhere(deed);
+  if (!isCampaign(deed) || wasToldToTakeOver(deed, past)) return undefined;
+  if (deed.isTransfer) return falseTransfer(deed);
+  const yeses = preVotesFor(deed, past).filter(({ term }) => term === deed.term);
+  return yeses.length > serversIn(past).length / 2 ? undefined : tooFewPreVotes(deed, past, trace);
+}
 
 safety(
   'no-term-for-nothing',
   'A term starts only if a majority would vote for the candidate. Asking changes no term and no vote.',
   { points: 10, laws: ['terms'], runs: 20, covers },
-  anyRun('terms', 'votes'),
+  property({
+    generate,
+    sizes,
+    run: runOf('terms', 'votes'),
+    invariant: laws.invariant('terms', noTermForNothing, 'votes'),
+  }),
 );
 
 safety(
   'election-safety',
   'A server votes once in a term, and a term has at most one leader, chosen by a majority.',
   { points: 5, laws: ['votes', 'leaders'], runs: 20, covers },
-  anyRun('votes', 'leaders'),
+  property({ generate, sizes, run: runOf('votes'), invariant: laws.holding('votes', 'leaders') }),
 );
 
 liveness(
   'one-leader-stays',
   'Once the network is calm, one server leads within three seconds, and stays the leader.',
-  { points: 5, runs: 30, covers: coversOfCalm },
-  oneLeaderStays,
+  { points: 5, runs: 30, covers: { [LEADERLESS]: 5 } },
+  property({
+    generate: {
+      faults: faultsBeforeTheCalm([
+        'lose',
+        'delay',
+        'duplicate',
+        'partition',
+        'cut',
+        'pause',
+        'crash',
+      ]),
+    },
+    sizes,
+    run: ({ faults }, cluster) => intoTheCalm(raft, cluster, faults),
+    eventually: settles,
+  }),
 );
 
 // ── All three remedies: a minute in the topologies of the lab ────────────────────────────────────
@@ -167,27 +283,23 @@ example(
   'stable',
   'The leader changes at most twice a minute wherever a server with an up-to-date log can win.',
   { points: 10 },
-  () => {
-    inTheLab(`
+  inTheLab(`
                               new leaders    longest stall
     chain 1-2-3               at most 2      1800 ms         s1 and s3 lose each other
     {1,2,3} 4-2 5-3           at most 2      1800 ms         s4 reaches only s2, and s5 only s3
     {1,2,3} 4-2, 5 dead       at most 2      1800 ms         the leader s4 reaches only s2
     quorum loss               at most 2      1800 ms         everybody reaches only s1
     deaf leader               at most 2      1800 ms         s3 is heard, but hears nobody
-    flapping 1-3              at most 2      1800 ms         a link goes down and up`);
-  },
+    flapping 1-3              at most 2      1800 ms         a link goes down and up`),
 );
 
 example(
   'expected-stall',
   'If only a server with an old log reaches a majority, no server leads.',
   { points: 5 },
-  () => {
-    inTheLab(`
+  inTheLab(`
                               new leaders    longest stall
-    constrained               0              60000 ms        everybody reaches only s1, and its log is old`);
-  },
+    constrained               0              60000 ms        everybody reaches only s1, and its log is old`),
 );
 
 // ── All three remedies: every order of events ────────────────────────────────────────────────────
@@ -198,9 +310,12 @@ exhaustive(
   {
     points: 5,
     laws: ['votes', 'leaders'],
-    covers: ['a term had two candidates', 'a server won an election'],
+    covers: ['a term had two candidates', 'a server won term 4'],
   },
-  smallSystems,
+  () => [
+    { ...small({ s1: [1, 1], s2: [1, 1], s3: [1] }), timeouts: 2 },
+    { ...small({ s1: [1], s2: [1], s3: [1] }), timeouts: 1, crashes: 1 },
+  ],
 );
 
 // Have you caught bugs with `npm run catch 07`? Paste your run between the backticks.

@@ -72,25 +72,54 @@ export function hasOneLeader<D extends ElectionDeed>(
 ): Breach<D> {
   const { does, by, term } = deed;
   const leader = past[leaderOf(term)];
-  const isSecond = leader !== undefined && leader.by !== by;
-  if (does === 'beats' && servers.includes(by) && leader?.by !== by) {
-    const wins = Object.values(past).filter((each) => each.does === 'leads' && each.by === by);
-    const last = wins.toSorted((a, b) => a.term - b.term).slice(-1);
-    const why = last[0] ? `but the last term that it won is ${last[0].term}` : 'but it never won';
-    return [`${by} sent a heartbeat of term ${term}${when(deed)}, ${why}.`, ...last];
-  }
+  if (does === 'beats' && servers.includes(by) && leader?.by !== by) return neverWon(deed, past);
   if (does !== 'leads') return undefined;
+  if (2 * votersFor(deed, past).filter((id) => servers.includes(id)).length <= servers.length)
+    return tooFewVotes(deed, past, servers, trace);
+  return leader && leader.by !== by ? twoLeaders(leader, deed) : undefined;
+}
+
+/** The servers that have voted for a candidate in its term, itself included. */
+export function votersFor(
+  { by, term }: ElectionDeed,
+  past: Elections<ElectionDeed>,
+): readonly ProcessId[] {
+  const votes = Object.values(past).filter((each) => each.does === 'votes' && each.whom === by);
+  return [...new Set(votes.filter((each) => each.term === term).map((each) => each.by))];
+}
+
+/** The sentence for a heartbeat from a server that didn't win that term. */
+export function neverWon<D extends ElectionDeed>(beat: D, past: Elections<D>): Breach<D> {
+  const { by, term } = beat;
+  const wins = Object.values(past).filter((each) => each.does === 'leads' && each.by === by);
+  const last = wins.toSorted((a, b) => a.term - b.term).slice(-1);
+  const why = last[0] ? `but the last term that it won is ${last[0].term}` : 'but it never won';
+  return [`${by} sent a heartbeat of term ${term}${when(beat)}, ${why}.`, ...last];
+}
+
+/** The sentence for a win without a majority. */
+export function tooFewVotes<D extends ElectionDeed>(
+  win: D,
+  past: Elections<D>,
+  servers: readonly ProcessId[],
+  trace?: Trace,
+): Breach<D> {
+  const { by, term } = win;
+  const leader = past[leaderOf(term)];
   const votes = Object.values(past)
-    .filter(({ does: did, whom }) => did === 'votes' && whom === by)
+    .filter(({ does, whom }) => does === 'votes' && whom === by)
     .map((each) => ({ from: each.by, term: each.term }));
-  const short = shortOfMajority(deed, votes, servers, 'vote', trace);
-  if (short !== undefined) {
-    const what = `${by} became leader of term ${term}${when(deed)} with ${short}`;
-    return isSecond ? [`${what} ${leader.by} already leads that term.`, leader] : [what];
-  }
-  if (!isSecond) return undefined;
-  const [one, other] = [leader, deed].map((each) => `${each.by}${when(each)}`);
-  return [`Term ${term} has two leaders: ${one} and ${other}.`, leader];
+  const short = shortOfMajority(win, votes, servers, 'vote', trace);
+  const what = `${by} became leader of term ${term}${when(win)} with ${short}`;
+  return leader && leader.by !== by
+    ? [`${what} ${leader.by} already leads that term.`, leader]
+    : [what];
+}
+
+/** The sentence for a second win in a term. */
+export function twoLeaders<D extends ElectionDeed>(first: D, second: D): Breach<D> {
+  const [one, other] = [first, second].map((each) => `${each.by}${when(each)}`);
+  return [`Term ${first.term} has two leaders: ${one} and ${other}.`, first];
 }
 
 /**

@@ -376,29 +376,14 @@ export default mistakes({
     lesson:
       "A server that's silent for long may be alive, and vote for another leader. It always counts.",
   },
-  'saves up answers for later checks': {
-    needs: 'more than 20 answers from one server between two checks of the quorum',
+  'only follows the candidate that it voted for': {
     edit: [
-      [
-        'answered = new Set<ProcessId>();',
-        'answered = new Set<ProcessId>();\n  credit = new Map<ProcessId, number>();',
-      ],
-      [
-        '    if (this.settings.checkQuorum) this.watchQuorum();',
-        '    this.credit.clear();\n    if (this.settings.checkQuorum) this.watchQuorum();',
-      ],
-      ['this.answered.add(from);', 'this.credit.set(from, (this.credit.get(from) ?? 0) + 1);'],
-      [
-        'if (2 * this.answered.size > this.everyone.length)',
-        `for (const [id, answers] of this.credit) {
-      if (answers > 0) this.answered.add(id);
-      this.credit.set(id, Math.max(0, answers - 20));
-    }
-    if (2 * this.answered.size > this.everyone.length)`,
-      ],
+      `if (term === this.currentTerm) {\n      this.state = 'follower';`,
+      `const isMyLeader = [null, from, this.id].includes(this.votedFor);
+    if (term === this.currentTerm && isMyLeader) {\n      this.state = 'follower';`,
     ],
-    breaks: 'check-quorum',
+    breaks: 'leader-alive',
     lesson:
-      'The network can repeat an answer many times. All copies only show that its sender was there once.',
+      'A leader needs a majority, not every vote. A server whose candidate lost has a leader, too.',
   },
 });

@@ -1,123 +1,87 @@
 import {
   cover,
-  covered,
-  faultPlans,
-  given,
+  fails,
+  type FaultPlan,
   percentsOf,
   type Situations,
   type Trace,
+  violated,
   walk,
 } from '#harness';
-import { checkSettled, isCampaign } from '../../shared/election-laws.ts';
+import { isCampaign } from '../../shared/election-laws.ts';
+import { ELECTION_CLUSTERS, electionWorld } from '../../shared/election/cluster.ts';
+import { serverDeedsIn } from '../../shared/election/deeds.ts';
+import { type ElectionCluster, isElectionTimer } from '../../shared/election/protocol.ts';
+import type { ElectionDuty } from '../../shared/election/referee.ts';
+import { ElectionRivals } from '../../shared/election/rivals.ts';
+import { firstSeatOf } from '../../shared/election/walks.ts';
 import { electionTimeoutMs } from '../raft-leader-election.ts';
-import { cluster, FIRST_TERM, type Logs, servers } from './cluster.ts';
-import { check, type Deed, deedsIn, type Name } from './laws.ts';
-import { checkPatience } from './patience.ts';
-import { Rivals, type Setting } from './rivals.ts';
-import { movesFor } from './walks.ts';
+import { raft } from './cluster.ts';
+import type { Move } from './walks.ts';
 
-/** S5 led term 1 and wrote three entries. S1 had two of them and led term 2. S2 had one and led term 3. */
-const LOGS: Logs = { s1: [1, 1, 2, 2], s2: [1, 3], s3: [1], s4: [1, 3], s5: [1, 1, 1] };
-const { s5: _, ...FOUR_LOGS } = LOGS;
-/** A new one without any entries, and two that have lived before. As text, the term after 9 is lower. */
-const THREE = { logs: { s1: [], s2: [], s3: [] }, firstTerm: 0 };
-const FOUR = { logs: FOUR_LOGS, firstTerm: FIRST_TERM };
-const FIVE = { logs: LOGS, firstTerm: 8 };
-/** Where each law is easiest to break. With four, half of the votes look like a majority. */
-const CLUSTER_FOR = { terms: FIVE, votes: FIVE, leaders: FOUR, logs: FIVE, patience: FOUR };
+/** Servers that start together must not lose patience together. */
+export function newServersWait(): void {
+  const waits = Array.from({ length: 20 }, (_, seed) => {
+    const world = electionWorld(raft, ELECTION_CLUSTERS.three, { seed }).boot();
+    const timers = world.trace.all('timer-set').filter(isElectionTimer);
+    return world.ids.map(
+      (id) =>
+        timers.find(({ process }) => process === id)?.ms ??
+        fails(world, id, `${id} didn't start its timer 'election' when it started.`),
+    );
+  }).flat();
+  const { min, max } = electionTimeoutMs;
+  const [least, most] = [Math.min(...waits), Math.max(...waits)];
+  if (least >= min && least < min + 50 && most <= max && most > max - 50) return;
+  const [from, to] = [Math.round(least), Math.round(most)];
+  const range = from === to ? `${to} ms` : `${from} to ${to} ms`;
+  const should = `Each wait should be random, from the whole range of ${min} to ${max} ms.`;
+  const why = most - least < max - min - 100 ? ', so several will campaign at once' : '';
+  violated(`New servers waited for ${range}${why}. ${should}`);
+}
 
-const ones = (length: number) => Array<number>(length).fill(1);
-const AMONG_PUPPETS: Setting = {
-  id: 's1',
-  logs: { s1: ones(10), s2: ones(10), s3: ones(10), s4: ones(9) },
-  firstTerm: 7,
-};
+interface Generated {
+  readonly faults: FaultPlan;
+  readonly moves: readonly { readonly does: Move; readonly seed: number }[];
+}
 
-const anything = faultPlans({
-  processes: servers,
-  kinds: ['lose', 'delay', 'duplicate', 'partition', 'crash', 'crash-mid-step', 'disk-loss'],
-  crashes: 3,
-  messagesPerLink: 5,
-  untilMs: 800,
-});
-
-/** Generated runs of a cluster must obey a law, and so must one server among puppets. */
-export function anyRun(name: Name | 'patience') {
-  return given(anything, movesFor(name), (faults, moves) => {
-    walk(new Rivals(AMONG_PUPPETS, name === 'leaders' ? [name, 'old votes'] : [name]).moves, moves);
-    const { logs, firstTerm } = CLUSTER_FOR[name];
+/** Plays the moves against one server, whose referee judges these duties. Then it runs a cluster with the faults. */
+export function runOf(cluster: ElectionCluster, ...duties: readonly ElectionDuty[]) {
+  return ({ faults, moves }: Generated) => {
+    const seat = firstSeatOf(Object.keys(cluster.logs).length);
+    walk(new ElectionRivals(raft, { ...seat, duties }).moves, moves);
     // On such a slow network several campaigns are under way at once.
-    const { trace } = cluster(logs, { firstTerm, faults, latencyMs: [1, 100] }).runFor(1000);
-    const past = check(trace, name === 'patience' ? 'terms' : name);
-    if (name === 'patience') checkPatience(trace);
-    cover(situations, { trace, deeds: Object.values(past) });
-  });
+    const { trace } = electionWorld(raft, cluster, { faults, latencyMs: [1, 100] }).runFor(1000);
+    cover(situations, trace);
+    return { trace, cluster };
+  };
 }
 
-interface Run {
-  readonly trace: Trace;
-  /** Among others, the first vote of each server in each term. */
-  readonly deeds: readonly Deed[];
-}
+const deedsOf = (trace: Trace, kind: 'send' | 'note') => trace.all(kind).flatMap(serverDeedsIn);
 
 /** What has to happen in so many of 100 runs, for the promises to mean anything. */
-const situations: Situations<Run> = {
-  'a server won an election': [30, ({ deeds }) => deeds.some(({ does }) => does === 'leads')],
+const situations: Situations<Trace> = {
+  'a server won an election': [30, (trace) => deedsOf(trace, 'note').length > 0],
   'a term had two candidates': [
     30,
-    ({ deeds }) => {
-      const campaigns = deeds.filter(isCampaign);
-      return new Set(campaigns.map(({ term }) => term)).size < campaigns.length;
+    (trace) => {
+      const campaigns = deedsOf(trace, 'send').filter(isCampaign);
+      return campaigns.some((one) =>
+        campaigns.some(({ by, term }) => term === one.term && by !== one.by),
+      );
     },
   ],
   'a server restarted after it had voted': [
     10,
-    ({ trace, deeds }) =>
+    (trace) =>
       trace
         .all('restart')
-        .some(({ process, index }) =>
-          deeds.some(
-            (each) => each.does === 'votes' && each.by === process && (each.index ?? 0) < index,
+        .some(({ process, index: restart }) =>
+          deedsOf(trace, 'send').some(
+            ({ does, by, index = 0 }) => does === 'votes' && by === process && index < restart,
           ),
         ),
   ],
 };
 
 export const covers = percentsOf(situations);
-
-// ── In the end ───────────────────────────────────────────────────────────────────────────────────
-
-const CALM_MS = 500;
-const ELECTED_MS = CALM_MS + 10 * electionTimeoutMs.max;
-
-const troubles = faultPlans({
-  processes: servers,
-  kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'crash'],
-  crashes: 3,
-  messagesPerLink: 3,
-  untilMs: CALM_MS,
-});
-
-/** Once the network is calm, somebody wins the last election within ten timeouts. */
-export const oneLeaderStays = given(troubles, (faults) => {
-  for (const { logs, firstTerm } of [THREE, FOUR, FIVE]) {
-    const world = cluster(logs, { firstTerm, faults, latencyMs: [5, 15] });
-    const { trace } = world.runFor(CALM_MS + 4 * electionTimeoutMs.max);
-    // A leader that has stayed for two timeouts needn't be watched to the end: a walk watches one for longer.
-    const isUnsettled =
-      trace.all('note').length === 0 ||
-      trace
-        .all('timeout')
-        .some(({ timer, at }) => timer === 'election' && at > CALM_MS + 2 * electionTimeoutMs.max);
-    if (isUnsettled) world.runFor(ELECTED_MS - CALM_MS);
-    // A server that doesn't lead, but says so, keeps the others from electing one.
-    check(trace, 'leaders');
-    const deeds = [...trace.all('note'), ...trace.all('send')].flatMap(deedsIn);
-    const isEarly = ({ does, at = 0 }: Deed) => does === 'leads' && at < CALM_MS;
-    if (!deeds.some(isEarly)) covered(LEADERLESS);
-    checkSettled(trace, deeds, { calmMs: CALM_MS, settledMs: ELECTED_MS });
-  }
-});
-
-const LEADERLESS = 'nobody led when the calm began';
-export const coversOfCalm = { [LEADERLESS]: 10 };

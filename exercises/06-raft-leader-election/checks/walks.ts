@@ -1,212 +1,127 @@
-import { checkShortest, type Draw, LARGE, listOfMoves, walk, walksOfMoves } from '#harness';
-import { servers } from './cluster.ts';
-import type { Duty } from './duties.ts';
-import type { Log } from './laws.ts';
-import { type MoveName, Rivals, type Setting } from './rivals.ts';
+import { listOfMoves, type ProcessId, walksOfMoves } from '#harness';
+import { ELECTION_DUTIES, type ElectionDuty } from '../../shared/election/referee.ts';
+import type { ElectionMessage } from '../../shared/election/protocol.ts';
+import { ElectionRivals } from '../../shared/election/rivals.ts';
+import { anySeat, firstSeatOf, SAMPLE_LOGS, walkInPhases } from '../../shared/election/walks.ts';
+import { raft } from './cluster.ts';
 
 // Random walks of one server among puppets. Each needs only the steps that its guarantee needs.
 
-const VOTING: readonly MoveName[] = [
+export type Move = keyof ElectionRivals['moves'];
+
+const VOTING: readonly Move[] = [
   'a candidate asks',
   'a candidate asks',
   'each candidate asks',
   'a message arrives again',
   'a timer runs out',
 ];
-const CRASHING: readonly MoveName[] = [
+const CRASHING: readonly Move[] = [
   'the server restarts',
-  'a candidate asks between two restarts',
+  'the server restarts',
   'the server will crash between two lines',
 ];
-const COUNTING: readonly MoveName[] = [
+const COUNTING: readonly Move[] = [
   'a timer runs out',
   'a voter says yes',
   'a voter says yes',
   'a voter says no',
-  'each voter answers an old request and the new one',
+  'each voter says no, and then yes if it may',
   'a message arrives again',
 ];
-const LEADING: readonly MoveName[] = [
-  'the other voters say yes',
-  'a heartbeat is answered',
-  'a majority keeps answering',
-  'time passes',
+const FOLLOWING: readonly Move[] = [
   'a leader is heard',
+  'the leader of this term is heard for a while',
+  'the last heartbeat arrives again',
   'a candidate asks',
 ];
-const WAITING: readonly MoveName[] = [
-  'no message arrives for a while',
-  'the server wins and loses the lead again and again',
-  'a leader is heard',
-  'an old leader is heard in the next term',
-];
-const ANYTHING: readonly MoveName[] = [
-  ...VOTING,
-  ...CRASHING,
-  ...COUNTING,
-  ...LEADING,
-  'a leader is heard',
-];
-
-export function alone(): void {
-  walksOf(4, 1, ['no message arrives for a while'], anyLogs);
-  once(['no message arrives for a long time']);
-}
-export const asAVoter = () => walksOf(20, 25, [...VOTING, 'time passes'], anyLogs);
-export const withCrashes = () =>
-  walksOf(
-    24,
-    25,
-    [...VOTING, ...CRASHING, 'the server crashes while it saves, campaigns and restarts'],
-    anyLogs,
-  );
-export const asACandidate = () =>
-  walksOf(
-    30,
-    25,
-    [
-      ...COUNTING,
-      'each voter says no to an old request, and then yes',
-      'a candidate asks',
-      'a majority keeps answering',
-    ],
-    goodLogs,
-    {
-      neverStepsDown: true,
-    },
-  );
-export const inALongReign = () =>
-  once(['the other voters say yes', 'a majority answers for a long time']);
-export const asALeader = () =>
-  walksOf(
-    25,
-    40,
-    [
-      ...LEADING,
-      ...COUNTING,
-      'a heartbeat overtakes the requests',
-      'an old leader is heard during a campaign',
-      'the server wins narrowly, and then hears nothing',
-    ],
-    goodLogs,
-  );
-export const withOldCampaigns = () =>
-  walksOf(
-    20,
-    10,
-    [
-      'a campaign gets one vote, and is interrupted',
-      'a timer runs out',
-      'each voter answers an old request and the new one',
-    ],
-    goodLogs,
-    { judged: WITH_OLD_VOTES },
-  );
-export const inEveryRole = () => walksOf(25, 45, ANYTHING, goodLogs, { judged: WITH_OLD_VOTES });
-
-/** What only shows after a long time, or after many setbacks. */
-export function inALongLife(): void {
-  once(['a leader is heard for a long time', 'each candidate asks', ...SETBACK]);
-  once(Array.from({ length: LARGE.setbacks }, () => SETBACK).flat());
-}
-
-const SETBACK: readonly MoveName[] = [
-  'each candidate asks in a new term',
-  'a timer runs out',
-  'the other voters say yes',
+const LEADING: readonly Move[] = [
+  'the server wins an election',
+  'a heartbeat is answered',
   'a majority keeps answering',
+  'a minority keeps answering',
+  'other servers are in reach',
+  'each candidate asks',
+  'time passes',
 ];
+const ANYTHING = [...VOTING, ...CRASHING, ...COUNTING, ...FOLLOWING, ...LEADING];
 
-/** For the random runs: the moves that put each duty to the test. */
-export function movesFor(duty: Duty) {
-  const isAboutVoters = duty === 'votes' || duty === 'terms' || duty === 'logs';
-  const more: readonly MoveName[] = isAboutVoters
-    ? [...VOTING, ...CRASHING]
-    : duty === 'patience'
-      ? WAITING
-      : COUNTING;
-  return listOfMoves(50, [...ANYTHING, ...more]);
-}
+/** Patience and old votes have guarantees of their own. */
+const JUDGED = ELECTION_DUTIES.filter((duty) => duty !== 'patience' && duty !== 'old votes');
+const WITH_OLD_VOTES: readonly ElectionDuty[] = [...JUDGED, 'old votes'];
 
-/** A voter with each log is asked by a candidate with each log. */
-export function withAllLogs(): void {
-  for (const own of LOGS) {
-    for (let at = 0; at < LOGS.length; at += 4) {
-      const all = [own, ...LOGS.slice(at, at + 4)];
-      const logs = Object.fromEntries(all.map((log, i) => [`s${i + 1}`, log]));
-      const firstTerm = Math.max(...all.map((log) => log.at(-1) ?? 0));
-      walk(new Rivals({ id: 's1', logs, firstTerm }, JUDGED).moves, [
-        { does: 'each candidate asks in a new term', seed: 0 },
-      ]);
-    }
+/** A leader restarts before it hears of a higher term, because a later guarantee teaches stepping down. */
+class GentleRivals extends ElectionRivals {
+  protected override tells(from: ProcessId, message: ElectionMessage): void {
+    const { role, term } = this.referee;
+    if (role === 'leader' && (message.term ?? 0) > term) this.moves['the server restarts']();
+    super.tells(from, message);
   }
-}
-
-/** Plays these moves, in this order, among three servers. */
-function once(names: readonly MoveName[]): void {
-  const setting = {
-    id: 's1',
-    logs: { s1: [1], s2: [1], s3: [1] },
-    firstTerm: 3,
-    maxEvents: 5 * LARGE.quietMs,
-  };
-  checkShortest(
-    names.map((does, seed) => ({ does, seed })),
-    (moves) => walk(new Rivals(setting, JUDGED).moves, moves),
-  );
 }
 
 function walksOf(
   count: number,
   length: number,
-  mix: readonly MoveName[],
-  logsFor: typeof anyLogs,
-  { judged = JUDGED, neverStepsDown = false } = {},
-): void {
-  walksOfMoves({
-    count,
-    length,
-    mix,
-    begin: (draw) => new Rivals({ ...settingFrom(draw, logsFor), neverStepsDown }, judged).moves,
-  });
+  mix: readonly Move[],
+  others: Parameters<typeof anySeat>[1],
+  {
+    duties = JUDGED as readonly ElectionDuty[],
+    Rivals = ElectionRivals as typeof GentleRivals,
+  } = {},
+) {
+  return () =>
+    walksOfMoves({
+      count,
+      length,
+      mix,
+      begin: (draw) => new Rivals(raft, { ...anySeat(draw, others), duties }).moves,
+    });
 }
 
-function settingFrom(draw: Draw, logsFor: typeof anyLogs): Setting {
-  const ids = servers.slice(0, draw.integer(3, 5));
-  const id = draw.pick(ids);
-  const firstTerm = draw.pick([0, 3, 7, 8, 97]);
-  const possible = LOGS.filter((log) => (log.at(-1) ?? 0) <= firstTerm);
-  const own = draw.pick(possible);
-  const logs = ids.map(
-    (each) => [each, each === id ? own : draw.pick(logsFor(own, possible))] as const,
-  );
-  return { id, logs: Object.fromEntries(logs), firstTerm };
+export const alone = walksOf(5, 2, ['no message arrives for a while'], 'any logs');
+export const asAVoter = walksOf(20, 25, [...VOTING, 'time passes'], 'any logs');
+export const withCrashes = walksOf(30, 30, [...VOTING, ...CRASHING], 'any logs');
+export const asACandidate = walksOf(
+  30,
+  25,
+  [...COUNTING, ...FOLLOWING, 'a majority keeps answering'],
+  'it can win',
+  { Rivals: GentleRivals },
+);
+export const asALeader = walksOf(30, 35, [...LEADING, ...COUNTING, ...FOLLOWING], 'it can win');
+export const withOldCampaigns = walksOf(
+  25,
+  15,
+  [...COUNTING, 'a candidate asks', 'a leader is heard'],
+  'it can win',
+  { duties: WITH_OLD_VOTES },
+);
+export const inEveryRole = walksOf(20, 45, ANYTHING, 'it can win', { duties: WITH_OLD_VOTES });
+
+/** For the properties. */
+export const anyMoves = listOfMoves<Move>(50, [
+  ...ANYTHING,
+  ...FOLLOWING,
+  'no message arrives for a while',
+]);
+
+export function withAllLogs(): void {
+  for (const own of SAMPLE_LOGS) {
+    for (let at = 0; at < SAMPLE_LOGS.length; at += 4) {
+      const all = [own, ...SAMPLE_LOGS.slice(at, at + 4)];
+      const logs = Object.fromEntries(all.map((log, i) => [`s${i + 1}`, log]));
+      const firstTerm = Math.max(...all.map((log) => log.at(-1) ?? 0));
+      const { moves } = new ElectionRivals(raft, { id: 's1', logs, firstTerm, duties: JUDGED });
+      moves['each candidate asks in a new term']();
+    }
+  }
 }
 
-/** The logs that a puppet may have. */
-const anyLogs = (own: Log, all: readonly Log[]): readonly Log[] => [own, own, [], ...all];
-/** The same, so that the server can win. */
-const goodLogs = (own: Log): readonly Log[] => [own, own, own.slice(0, -1)];
-
-/** Lengths and last terms on both sides of 10, and a log that's longer than any term is high. */
-const LOGS: readonly Log[] = [
-  [],
-  ...(
-    [
-      [1, 1],
-      [2, 1],
-      [1200, 1],
-      [1, 2],
-      [9, 2],
-      [10, 2],
-      [2, 3],
-      [11, 9],
-      [2, 10],
-      [3, 10],
-    ] as const
-  ).map(([length, term]) => Array<number>(length).fill(1).with(-1, term)),
-];
-
-/** Waiting and old votes have guarantees of their own. */
-const JUDGED: readonly Duty[] = ['terms', 'votes', 'logs', 'leaders', 'progress'];
-const WITH_OLD_VOTES: readonly Duty[] = [...JUDGED, 'old votes'];
+export function inALongLife(): void {
+  walkInPhases(new ElectionRivals(raft, { ...firstSeatOf(3), duties: JUDGED }).moves, [
+    [270, 'a timer runs out'],
+    [270, 'the server wins an election', 'each candidate asks in a new term'],
+    [100, 'the leader of this term is heard for a while'],
+    [20, 'the server wins an election', 'a majority keeps answering'],
+  ]);
+}

@@ -1,5 +1,4 @@
 import {
-  arrives,
   BadFigure,
   fails,
   type Figure,
@@ -10,19 +9,11 @@ import {
   play,
   type ProcessId,
   readFigure,
-  show,
   type Stage,
 } from '#harness';
-import { leaderOf, voteOf } from '../../shared/election-laws.ts';
-import {
-  allRemedies,
-  type AppendEntries,
-  heartbeatMs,
-  type Message,
-  RaftServer,
-  type RequestVote,
-} from '../election-stall-lab.ts';
-import { FIRST_TERM } from './laws.ts';
+import type { ElectionPost } from '../../shared/election/protocol.ts';
+import { allRemedies, heartbeatMs } from '../election-stall-lab.ts';
+import { isWin } from './laws.ts';
 import { Cluster } from './stage.ts';
 
 /** Plays a run of the game. Only what's drawn happens. */
@@ -31,43 +22,47 @@ export function drawing(text: string): void {
   play(drawn.rows, [() => new Game(drawn)]);
 }
 
-type Answers = Line['answers'];
+type Cells = readonly (readonly [id: ProcessId, cell: string])[];
 
 /** All remedies are on, and messages take no time. A row may be wrong, so sentences give the facts and no blame. */
-class Game extends Cluster {
-  /** The kinds of rows that describe the cluster, as far as they've been played. */
+class Game extends Cluster implements Stage {
+  /** How many rows at the top describe the cluster, and the kinds of those that have been played. */
+  readonly #setUpRows: number;
   readonly #setUp = new Set<string>();
-  readonly #deeds: readonly string[];
 
   constructor(drawn: Figure) {
-    const deeds = drawn.rows.map(({ deed }) => deed);
-    const first = drawn.rows.slice(
-      0,
-      [...deeds, ''].findIndex((deed) => !SET_UP.test(deed)),
-    );
-    const [min] = first.flatMap(({ deed }) => /\d+/.exec(deed) ?? []).map(Number);
-    const timeouts = { ...allRemedies.electionTimeoutMs, ...(min && { min }) };
-    super({ ...drawn, rows: first }, { ...allRemedies, electionTimeoutMs: timeouts }, 0, 0);
-    this.#deeds = deeds.slice(0, first.length);
+    const end = drawn.rows.findIndex(({ deed }) => !/^(logs|timeouts)/.test(deed));
+    const rows = end < 0 ? drawn.rows : drawn.rows.slice(0, end);
+    const [min] = rows.flatMap(({ deed }) => /\d+/.exec(deed) ?? []).map(Number);
+    const electionTimeoutMs = { ...allRemedies.electionTimeoutMs, ...(min && { min }) };
+    super({ ...drawn, rows }, 0, { ...allRemedies, electionTimeoutMs }, 0, ['asking']);
+    this.#setUpRows = rows.length;
   }
 
-  override readonly verbs: Stage['verbs'] = {
+  readonly verbs: Stage['verbs'] = {
     logs: () => this.#setsUp('logs'),
     timeouts: () => this.#setsUp('timeouts'),
     ms: ({ who }) => void this.after(Number(who)),
-    asks: ({ who, what, answers }) =>
-      this.#withOutcome(who, answers, (cells) =>
-        what === 'for votes' ? this.#asksForVotes(who, cells) : this.#asksForPreVotes(who, cells),
+    asks: (line) =>
+      this.#withOutcome(line, (cells) =>
+        line.what === 'for votes'
+          ? this.#asksForVotes(line.who, cells)
+          : this.#asksForPreVotes(line.who, cells),
       ),
-    hears: ({ who, answers }) =>
-      this.#withOutcome(who, answers, (cells) => this.#hearsAgain(who, cells)),
-    sends: ({ who, answers }) => this.#beats(who, answers),
+    hears: (line) => this.#withOutcome(line, (cells) => this.#hearsAgain(line.who, cells)),
+    sends: ({ who, answers }) => {
+      const term = this.#lastLedTerm(who, 'sends a heartbeat');
+      for (const [follower, cell] of answers) {
+        this.hearsLeader(follower, who, term, cell);
+        this.arrives(follower, who, { type: 'AppendEntriesReply' });
+      }
+    },
     goes: ({ who, what, answers }) => this.#goesOn(who, Number(/\d+/.exec(what)), answers),
     wants: ({ who, what }) => this.#picks(who, what.slice(0, 2)),
   };
 
   #setsUp(kind: string): void {
-    if (this.#setUp.has(kind) || this.#setUp.size === this.#deeds.length)
+    if (this.#setUp.has(kind) || this.#setUp.size === this.#setUpRows)
       throw new BadFigure(kind, `the ${kind} are set once, before anything happens`);
     this.#setUp.add(kind);
   }
@@ -75,182 +70,123 @@ class Game extends Cluster {
   // ── Elections ──────────────────────────────────────────────────────────────────────────────────
 
   /** Plays the cells of the others, and then compares the sender's own. */
-  #withOutcome(id: ProcessId, answers: Answers, plays: (cells: Answers) => void): void {
-    const { trace } = this.world;
-    const from = trace.length;
-    plays(without(id, answers));
-    const [request] = this.said(id, from, 'RequestVote');
-    const hasWon = trace.all('note').some(({ process, index, about }) => {
-      return process === id && index >= from && 'leads' in Object(about);
-    });
+  #withOutcome({ who: id, answers }: Line, plays: (cells: Cells) => void): void {
+    const { world } = this;
+    const since = world.trace.length;
+    plays([...answers].filter(([each]) => each !== id));
+    const [request] = this.said(id, 'RequestVote', since);
+    const hasWon = world.trace.events
+      .slice(since)
+      .some((event) => event.process === id && isWin(event));
     const [did, drawn] = [hasWon ? 'wins' : request ? 'runs' : 'nothing', answers.get(id)];
     if (did === drawn) return;
-    if (did === 'wins') fails(this.world, id, `${id} won the election. ${this.#count(id, 'vote')}`);
-    if (drawn === 'wins' && did === 'nothing')
-      fails(
-        this.world,
-        id,
-        `${id} ${this.#isLeader(id) ? 'had won before this row' : "didn't win in this row"}. ${this.#count(id, 'vote')}`,
-      );
-    const what = request ? `started term ${termIn(request)}` : "didn't start a new term";
-    fails(this.world, id, `${id} ${what}. ${this.#count(id, 'pre-vote')}`);
+    if (did === 'wins') fails(world, id, `${id} won the election. ${this.#count(id, 'vote')}`);
+    if (drawn === 'wins' && did === 'nothing') {
+      const what = this.#isLeader(id) ? 'had won before this row' : "didn't win in this row";
+      fails(world, id, `${id} ${what}. ${this.#count(id, 'vote')}`);
+    }
+    const what = request ? `started term ${request.message.term}` : "didn't start a new term";
+    fails(world, id, `${id} ${what}. ${this.#count(id, 'pre-vote')}`);
   }
 
   /** The yeses since a server last asked, and what else it has heard. */
   #count(id: ProcessId, kind: 'vote' | 'pre-vote'): string {
-    const asked = this.said(id, 0, kind === 'vote' ? 'RequestVote' : 'PreVote').at(-1);
+    const asked = this.said(id, kind === 'vote' ? 'RequestVote' : 'PreVote').at(-1);
     if (asked === undefined) return `It had never asked for ${kind}s.`;
-    const got = this.#heard(id).filter(({ index }) => index > asked.index);
-    const isAnswer = ({ message }: Heard) => message.type === ANSWERS[kind];
-    const yeses = got.filter((each) => {
-      const { message } = each;
-      return (
-        isAnswer(each) &&
-        'voteGranted' in message &&
-        message.voteGranted &&
-        termIn(each) === termIn(asked)
-      );
-    });
-    const voters = [...new Set([id, ...yeses.map(({ from }) => from)])];
-    const twice = yeses.length >= voters.length ? ' A yes had arrived twice.' : '';
-    const count = `${voters.length} of ${this.ids.length} ${kind}s for term ${termIn(asked)}`;
-    const had = `Since it last asked, it had ${count}, from ${list(voters)}.${twice}`;
-    if (this.#term(id) > termIn(asked)) return `${had} It had joined term ${this.#term(id)}.`;
-    if (this.said(id, asked.index, 'AppendEntries').length > 0) return had;
-    const since = this.world.trace.events.slice(asked.index);
-    const news = newsFor(id, since).filter((each) => !each.includes(ANSWERS[kind]));
+    const server = this.server(id);
+    const term = asked.message.nextTerm ?? asked.message.term ?? 0;
+    const voters = [id, ...(kind === 'vote' ? server.votersIn(term) : server.preVoters)];
+    const had = `Since it last asked, it had ${voters.length} of ${this.ids.length} ${kind}s for term ${term}, from ${list(voters)}.`;
+    if (server.term > term) return `${had} It had joined term ${server.term}.`;
+    if (this.said(id, 'AppendEntries', asked.index).length > 0) return had;
+    const news = newsFor(id, this.world.trace.events.slice(asked.index)).filter(
+      (each) => !each.includes(ANSWERS[kind]),
+    );
     return news.length === 0 ? had : `${had} Meanwhile, ${list(news)}.`;
   }
 
-  #asksForPreVotes(id: ProcessId, cells: Answers): void {
-    const world = this.world;
+  #asksForPreVotes(id: ProcessId, cells: Cells): void {
     if (this.#isLeader(id))
       throw new BadFigure(`${id} asks for pre-votes`, `${id} leads, and a leader doesn't time out`);
-    const nextTerm = this.#term(id) + 1;
-    const question = this.timesOut(id, nextTerm);
-    const asked = `when ${id} asked whether it would win term ${nextTerm}`;
-    const answering = [...cells].filter(([voter, cell]) => {
-      const [before, facts] = [world.trace.length, this.#facts(voter, id, nextTerm - 1)];
-      const replies = arrives(world, id, voter, question) ?? [];
-      this.after(0);
-      const words = this.inWords(replies, nextTerm);
-      if (words.replace(/^is in .*/, 'is ahead') !== cell.replace('slow ', '')) {
-        const said = words.startsWith('is')
-          ? `said that it ${words.replace('in', 'in term')}`
-          : `said ${words}`;
-        fails(
-          world,
-          voter,
-          `${voter} ${replies.length > 0 ? said : 'stayed silent'} ${asked}. ${facts}`,
-        );
-      }
-      this.checkImpatient(voter, before, asked);
-      return replies.length > 0 && cell !== 'slow yes';
-    });
-    for (const [voter] of answering) this.#arrives(voter, id, 'PreVoteReply');
+    this.timesOut(id);
+    const answering = cells.filter(
+      ([voter, cell]) =>
+        this.answersQuestion(voter, id, cell.replace('slow ', '')) && cell !== 'slow yes',
+    );
+    for (const [voter] of answering) this.arrives(voter, id, { type: 'PreVoteReply' });
   }
 
-  #asksForVotes(id: ProcessId, cells: Answers): void {
-    const request = this.said(id, 0, 'RequestVote').at(-1)?.message as RequestVote | undefined;
-    if (request === undefined) {
+  #asksForVotes(id: ProcessId, cells: Cells): void {
+    const { term } = this.said(id, 'RequestVote').at(-1)?.message ?? {};
+    if (term === undefined) {
       const why = `${id} hasn't run yet. That takes a majority of pre-votes, or a leader that picks it`;
       throw new BadFigure(`${id} asks for votes`, why);
     }
-    const picked = request.isTransfer ? ` The leader had picked ${id}.` : '';
-    for (const [voter, cell] of cells) {
-      const facts = this.#facts(voter, id, request.term);
-      const reply = this.#arrives(id, voter, 'RequestVote');
-      const did = reply ? ('voteGranted' in reply && reply.voteGranted ? 'yes' : 'no') : 'ignores';
-      if (did === cell) continue;
-      const what = `${reply ? `said ${did} to` : 'ignored'} ${id}'s request for a vote in term ${request.term}`;
-      fails(this.world, voter, `${voter} ${what}.${picked} ${facts}`);
-    }
+    for (const [voter, cell] of cells) this.answersRequest(voter, id, term, cell);
     for (const [voter, cell] of cells)
-      if (cell !== 'ignores') this.#arrives(voter, id, 'RequestVoteReply');
+      if (cell !== 'ignores') this.arrives(voter, id, { type: 'RequestVoteReply' });
   }
 
-  #hearsAgain(id: ProcessId, cells: Answers): void {
+  #hearsAgain(id: ProcessId, cells: Cells): void {
     for (const [from, cell] of cells) {
       const type = ANSWERS[cell as keyof typeof ANSWERS];
-      if (!this.said(from, 0, type).some(({ to }) => to === id)) {
+      if (!this.said(from, type).some(({ to }) => to === id)) {
         const what = cell === 'answer' ? 'heartbeat' : `request for a ${cell}`;
         throw new BadFigure(`${id} hears again`, `${from} has never answered a ${what} from ${id}`);
       }
-      this.#arrives(from, id, type);
+      this.arrives(from, id, { type });
     }
   }
 
   // ── Leaders ────────────────────────────────────────────────────────────────────────────────────
 
-  #lastBeat(id: ProcessId, deed: string): AppendEntries {
-    const beat = this.said(id, 0, 'AppendEntries').at(-1);
-    if (beat === undefined) throw new BadFigure(`${id} ${deed}`, `${id} has never won an election`);
-    return beat.message as AppendEntries;
+  #lastLedTerm(id: ProcessId, deed: string): number {
+    const win = this.server(id).wins.at(-1);
+    if (win === undefined) throw new BadFigure(`${id} ${deed}`, `${id} has never won an election`);
+    return win.term;
   }
 
-  #beats(id: ProcessId, cells: Answers): void {
-    const { term } = this.#lastBeat(id, 'sends a heartbeat');
-    for (const [follower, cell] of cells) {
-      const news = this.#heard(follower).at(-1);
-      const reply = this.#arrives(id, follower, 'AppendEntries');
-      const its = reply ? termIn({ message: reply }) : term;
-      if (cell !== (its > term ? 'is ahead' : 'follows')) {
-        const what = `${follower} was in term ${its} when it got ${id}'s heartbeat of term ${term}.`;
-        const before = news
-          ? ` Its last message had been ${news.from}'s ${news.message.type}${news.isIgnored ? ", which it didn't answer" : ''}.`
-          : '';
-        fails(this.world, follower, `${what}${before}`);
-      }
-      this.#arrives(follower, id, 'AppendEntriesReply');
-    }
-  }
-
-  #goesOn(id: ProcessId, ms: number, answers: Answers): void {
-    const world = this.world;
-    const { term } = this.#lastBeat(id, 'goes on');
-    const followers = [...without(id, answers).keys()];
+  #goesOn(id: ProcessId, ms: number, answers: Line['answers']): void {
+    const term = this.#lastLedTerm(id, 'goes on');
+    const followers = [...answers.keys()].filter((each) => each !== id);
     if (followers.length > 0 && !this.#isLeader(id)) {
       const why = `${id} has quit, so there's no new heartbeat for ${list(followers)} to answer`;
       throw new BadFigure(`${id} goes on`, why);
     }
-    const end = world.nowMs + ms;
-    for (let isDue = true; isDue;) {
-      const reached = this.#isLeader(id) ? followers : [];
-      for (const follower of reached) this.#arrives(id, follower, 'AppendEntries');
-      for (const follower of reached) this.#arrives(follower, id, 'AppendEntriesReply');
-      isDue = world.nowMs < end;
-      if (isDue) this.after(heartbeatMs);
+    this.talks(id, followers);
+    for (let left = ms; left > 0; left -= heartbeatMs) {
+      this.after(heartbeatMs);
+      if (this.#isLeader(id)) this.talks(id, followers);
     }
-    const lastMs = this.lastBeatMs(id) ?? 0;
-    if (answers.get(id) === (lastMs === end ? 'leads' : 'has quit')) {
-      if (lastMs < end) this.checkWaits(id);
-      return;
-    }
-    const what =
-      lastMs === end
-        ? `still led term ${term} at ${end} ms`
-        : `sent its last heartbeat of term ${term} at ${lastMs} ms`;
-    fails(world, id, `${id} ${what}. ${this.#support(id, term)}`);
+    const lastMs = this.#lastBeatMs(id);
+    const leads = lastMs === this.world.nowMs;
+    const what = leads
+      ? `still led term ${term} at ${lastMs} ms`
+      : `sent its last heartbeat of term ${term} at ${lastMs} ms`;
+    if (leads !== (answers.get(id) === 'leads'))
+      fails(this.world, id, `${id} ${what}. ${this.#support(id, term)}`);
+    if (!leads) this.checkWaits(id);
   }
 
   /** When a leader won, and who has answered it since. */
   #support(id: ProcessId, term: number): string {
-    const won = this.said(id, 0, 'AppendEntries').find((each) => termIn(each) === term);
-    const got = this.#heard(id).filter(({ index, message }) => {
-      return index > (won?.index ?? 0) && message.type === 'AppendEntriesReply';
-    });
+    const won = this.said(id, 'AppendEntries').find(({ message }) => message.term === term);
+    const got = (this.world.trace.all('deliver') as readonly ElectionPost[]).filter(
+      ({ process, index, message }) =>
+        process === id && index > (won?.index ?? 0) && message.type === ANSWERS.answer,
+    );
     const last = new Map(
-      got.filter((each) => termIn(each) === term).map(({ from, at }) => [from, at]),
+      got.filter(({ message }) => message.term === term).map(({ from, at }) => [from, at]),
     );
     const times = [...last].map(([from, at]) => `${from} at ${at} ms`);
     const who =
       times.length === 0
         ? 'no server had answered in that term'
         : `was last answered by ${list(times)}`;
-    const old = got.some((each) => termIn(each) < term)
+    const old = got.some(({ message }) => (message.term ?? 0) < term)
       ? ' An answer from an earlier term had arrived.'
       : '';
-    const later = this.#term(id) > term ? ` It had joined term ${this.#term(id)}.` : '';
+    const later = this.server(id).term > term ? ` It had joined term ${this.server(id).term}.` : '';
     return `It won at ${won?.at} ms, and ${who}.${old}${later}`;
   }
 
@@ -259,103 +195,25 @@ class Game extends Cluster {
     if (id === successor) throw new BadFigure(deed, 'a successor has to be another server');
     if (!this.#isLeader(id))
       throw new BadFigure(deed, `${id} doesn't lead, so it can't pick a successor`);
-    if (this.#term(successor) > this.#term(id))
+    if (this.server(successor).term > this.server(id).term)
       throw new BadFigure(
         deed,
         `${successor} is in a later term, so it no longer listens to ${id}`,
       );
-    this.world.call(id, `wants ${successor} to lead`, (server) => {
-      if (server instanceof RaftServer) server.transferTo(successor);
-    });
-    this.#arrives(id, successor, 'TimeoutNow');
-  }
-
-  // ── What can be seen of a server ───────────────────────────────────────────────────────────────
-
-  /** The last such message arrives. Returns the answer, if there is one. */
-  #arrives(from: ProcessId, to: ProcessId, type: Message['type']): Message | undefined {
-    const replies = arrives(this.world, from, to, type);
-    this.after(0);
-    return replies?.at(-1)?.message as Message | undefined;
+    this.handsOver(id, successor);
   }
 
   /** All times in the game are multiples of `heartbeatMs`, so a leader has always just sent a heartbeat. */
   #isLeader(id: ProcessId): boolean {
     const { trace, nowMs } = this.world;
-    return this.lastBeatMs(id) === nowMs && !isRunning(trace, id, 'election');
+    return this.#lastBeatMs(id) === nowMs && !isRunning(trace, id, 'election');
   }
 
-  #heard(id: ProcessId): readonly Heard[] {
-    const { trace } = this.world;
-    const answered = new Set(trace.all('send').map(({ cause }) => cause));
-    return trace.all('deliver').flatMap(({ process, from, index, at, ...event }) => {
-      const message = event.message as Message;
-      const isIgnored = message.type === 'RequestVote' && !answered.has(index);
-      return process === id ? [{ from, index, at, message, isIgnored }] : [];
-    });
-  }
-
-  /** The term that a server must be in. A question or an ignored request doesn't count. */
-  #term(id: ProcessId): number {
-    const heard = this.#heard(id).map(({ message, isIgnored }) =>
-      'term' in message && !isIgnored ? message.term : 0,
-    );
-    return Math.max(FIRST_TERM, ...heard, ...this.said(id, 0, 'RequestVote').map(termIn));
-  }
-
-  /** What decides a server's answer to a candidate: its leader, its vote in that term, and the logs. */
-  #facts(id: ProcessId, candidate: ProcessId, asked: number): string {
-    const term = this.#term(id);
-    const beat = this.#heard(id).findLast(
-      (each) => each.message.type === 'AppendEntries' && termIn(each) === term,
-    );
-    const past = this.after(0);
-    const { min } = this.settings.electionTimeoutMs;
-    const tuned = min === allRemedies.electionTimeoutMs.min ? '' : ` Timeouts start at ${min} ms.`;
-    const leader = this.#isLeader(id)
-      ? 'was the leader'
-      : past[leaderOf(term)]?.by === id
-        ? 'had quit as its leader'
-        : beat
-          ? `had last heard its leader at ${beat.at} ms, ${this.world.nowMs - beat.at} ms before`
-          : 'had heard no leader in it';
-    const { whom } = past[voteOf(id, asked)] ?? {};
-    const vote = whom ? ` It had voted for ${whom === id ? 'itself' : whom} in term ${asked}.` : '';
-    const [own, theirs] = [id, candidate].map((each) => show(this.logs[each]));
-    const logs =
-      own !== theirs
-        ? ` Its log is ${own}, and ${candidate}'s is ${theirs}.`
-        : own === '[]'
-          ? ' Both logs are empty.'
-          : '';
-    const question = this.said(id, 0, 'PreVote').at(-1);
-    const asks =
-      !whom && question && termIn(question) === asked + 1
-        ? ` It had asked for pre-votes for term ${asked + 1}.`
-        : '';
-    return `It was in term ${term}, and ${leader}.${tuned}${vote}${asks}${logs}`;
+  #lastBeatMs(id: ProcessId): number | undefined {
+    return this.said(id, 'AppendEntries').at(-1)?.at;
   }
 }
 
-interface Heard {
-  readonly from: ProcessId;
-  readonly index: number;
-  readonly at: number;
-  readonly message: Message;
-  readonly isIgnored: boolean;
-}
-
-/** The term that a message is about. */
-function termIn(event: { readonly message: unknown }): number {
-  const message = event.message as Message;
-  return 'nextTerm' in message ? message.nextTerm : message.term;
-}
-
-function without(id: ProcessId, answers: Answers): Answers {
-  return new Map([...answers].filter(([each]) => each !== id));
-}
-
-const SET_UP = /^(logs|timeouts)/;
 /** By the words in a cell. */
 const ANSWERS = {
   'pre-vote': 'PreVoteReply',

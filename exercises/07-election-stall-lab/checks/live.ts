@@ -1,14 +1,14 @@
 import type { Live } from '#harness';
 import { RaftServer } from '../election-stall-lab.ts';
 import { messages } from './cluster.ts';
-import { check, FIRST_TERM } from './laws.ts';
+import { laws } from './laws.ts';
 
-const server = () => new RaftServer({ currentTerm: FIRST_TERM, log: [1] });
+const server = () => new RaftServer({ currentTerm: 3, log: [1] });
 
 /** `npm run live 07`: five servers with PreVote, stickiness and CheckQuorum. */
 export const live: Live<RaftServer> = {
   processes: { s1: server, s2: server, s3: server, s4: server, s5: server },
   messages,
   hasLeader: true,
-  judge: (trace) => void check(trace),
+  judge: (trace) => void laws.check(trace),
 };

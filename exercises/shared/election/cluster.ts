@@ -1,0 +1,147 @@
+import { faultPlans } from '../../../harness/engine/faults/fault-plans.ts';
+import { type FaultKind, type FaultPlan, within } from '../../../harness/engine/faults/plan.ts';
+import { simulate } from '../../../harness/engine/faults/simulate.ts';
+import { covered } from '../../../harness/engine/guarantee/situations.ts';
+import type { Exploration } from '../../../harness/engine/model-checker/exploration.ts';
+import type { Laws } from '../../../harness/engine/scripted/laws.ts';
+import type { SimulationOptions } from '../../../harness/engine/simulator/event-loop.ts';
+import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
+import type { Process } from '../../../harness/engine/simulator/process.ts';
+import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import { checkSettled, type Elections, leaderOf, voteOf } from '../election-laws.ts';
+import { type ServerDeed, serverDeedsIn } from './deeds.ts';
+import { type ElectionCluster, isElectionTimer, type LogTerms } from './protocol.ts';
+import type { ElectionDuty, ElectionReferee, RefereeSetting } from './referee.ts';
+
+/** What an exercise brings to the shared checks. */
+export interface Election<Referee extends ElectionReferee = ElectionReferee> {
+  /** The attempt, with what earlier terms left on its disk. */
+  readonly Server: new (stored: { currentTerm: number; log: LogTerms }) => Process<never>;
+  /** One of each type, with the fields that the brief declares. */
+  readonly messages: readonly ExampleMessage[];
+  readonly refereeOf: (setting: RefereeSetting) => Referee;
+}
+
+export const ELECTORS = ['s1', 's2', 's3', 's4', 's5'] as const;
+/** The term in which figures and model checking begin. */
+export const FIRST_ELECTION_TERM = 3;
+
+const FOUR_LOGS = { s1: [1, 1, 2, 2], s2: [1, 3], s3: [1], s4: [1, 3] };
+
+/** A new cluster, one where half of the votes look like a majority, and one that reaches term 10, which is lower as text. */
+export const ELECTION_CLUSTERS = {
+  three: { logs: { s1: [], s2: [], s3: [] }, firstTerm: 0 },
+  four: { logs: FOUR_LOGS, firstTerm: 3 },
+  five: { logs: { ...FOUR_LOGS, s5: [1, 1, 1] }, firstTerm: 8 },
+} satisfies Record<string, ElectionCluster>;
+
+type Options = Partial<SimulationOptions<Process<never>>> & { readonly faults?: FaultPlan };
+
+export function electionWorld(
+  { Server, messages }: Election,
+  cluster: ElectionCluster,
+  { faults = [], ...options }: Options = {},
+): Simulation {
+  return simulate({
+    processes: serversOf(Server, cluster),
+    faults: within(Object.keys(cluster.logs), faults),
+    // Several times what a run needs, so servers that answer each other without end are told soon.
+    maxEvents: 15_000,
+    messages,
+    ...options,
+  });
+}
+
+function serversOf(Server: Election['Server'], { logs, firstTerm: currentTerm }: ElectionCluster) {
+  return Object.fromEntries(
+    Object.entries(logs).map(([id, log]) => [id, () => new Server({ currentTerm, log })]),
+  );
+}
+
+/** The `invariant` for a `property`: in a run that's over, each server has done these duties. */
+export function refereed({ refereeOf }: Election, ...duties: readonly ElectionDuty[]) {
+  return ({
+    trace,
+    cluster,
+  }: {
+    readonly trace: Trace;
+    readonly cluster: ElectionCluster;
+  }): void => {
+    for (const id of Object.keys(cluster.logs))
+      refereeOf({ ...cluster, id, trace, duties }).catchUp();
+  };
+}
+
+// ── Liveness ─────────────────────────────────────────────────────────────────────────────────────
+
+const CALM_MS = 500;
+/** The longest election timeout. */
+const TIMEOUT_MS = 300;
+const SETTLED_MS = CALM_MS + 10 * TIMEOUT_MS;
+
+/** Faults of these kinds, which are over after half a second. */
+export function faultsBeforeTheCalm(kinds: readonly FaultKind[]) {
+  return faultPlans({
+    processes: ELECTORS,
+    kinds,
+    crashes: 3,
+    messagesPerLink: 3,
+    untilMs: CALM_MS,
+  });
+}
+
+/** Runs a cluster through its faults, and on until it has had the time to settle. */
+export function intoTheCalm(election: Election, cluster: ElectionCluster, faults: FaultPlan) {
+  const world = electionWorld(election, cluster, { faults, latencyMs: [5, 15] });
+  const { trace } = world.runFor(CALM_MS + 4 * TIMEOUT_MS);
+  const wins = trace.all('note').flatMap(serverDeedsIn);
+  if (!wins.some(({ at = 0 }) => at < CALM_MS)) covered(LEADERLESS);
+  // A leader that has stayed for two timeouts needn't be watched to the end: the long life watches one for longer.
+  const lastTimeoutMs = trace.all('timeout').findLast(isElectionTimer)?.at ?? 0;
+  const hasSettled = wins.length > 0 && lastTimeoutMs <= CALM_MS + 2 * TIMEOUT_MS;
+  if (!hasSettled) world.runFor(SETTLED_MS - CALM_MS);
+  return { trace, cluster };
+}
+
+export const LEADERLESS = 'nobody led when the calm began';
+
+/** Three seconds after the calm began, a server has won the last term, and no other campaigns. @throws Broken */
+export function oneLeaderStays({ trace }: { readonly trace: Trace }): void {
+  const deeds = [...trace.all('note'), ...trace.all('send')].flatMap(serverDeedsIn);
+  checkSettled(trace, deeds, { calmMs: CALM_MS, settledMs: SETTLED_MS });
+}
+
+// ── Model checking ───────────────────────────────────────────────────────────────────────────────
+
+type Past = Elections<ServerDeed>;
+
+/** The servers and the monitor of a small cluster. The exercise adds the budgets, which must reach a win in `lastTerm`. */
+export function smallElection<Name extends string>(
+  Server: Election['Server'],
+  logs: ElectionCluster['logs'],
+  laws: Laws<ServerDeed, Past, Name>,
+  { lastTerm, names = [] }: { readonly lastTerm: number; readonly names?: readonly Name[] },
+): Exploration<Process<never>, Past, 'send' | 'note'> {
+  const firstTerm = FIRST_ELECTION_TERM;
+  const ids = Object.keys(logs);
+  // The monitor skips writes, to be fast. So it begins with those that tell the laws about the servers.
+  const writes = ids.flatMap((process) => [
+    { kind: 'write', process, key: 'currentTerm', value: firstTerm },
+    { kind: 'write', process, key: 'log', value: logs[process] },
+  ]);
+  return {
+    processes: serversOf(Server, { logs, firstTerm }),
+    watch: {
+      kinds: ['send', 'note'],
+      start: writes.reduce((past, write) => laws.after(past, write), laws.nothing),
+      next: (past, event, trace) => {
+        const now = laws.after(past, event, trace, names);
+        const candidates = ids.filter((id) => now[voteOf(id, firstTerm + 1)]?.whom === id);
+        if (candidates.length > 1) covered('a term had two candidates');
+        if (now[leaderOf(lastTerm)]) covered(`a server won term ${lastTerm}`);
+        return now;
+      },
+    },
+  };
+}

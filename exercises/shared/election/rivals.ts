@@ -1,0 +1,251 @@
+import type { Draw } from '../../../harness/engine/faults/lists.ts';
+import { simulate } from '../../../harness/engine/faults/simulate.ts';
+import { restarts } from '../../../harness/engine/scripted/crashes.ts';
+import { LARGE } from '../../../harness/engine/scripted/manners.ts';
+import { Puppet, says } from '../../../harness/engine/scripted/puppet.ts';
+import { anyCrash, crashes } from '../../../harness/engine/scripted/walks/crash.ts';
+import { shuffled } from '../../../harness/engine/scripted/walks/walks.ts';
+import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import type { Election } from './cluster.ts';
+import {
+  type ElectionCluster,
+  type ElectionMessage,
+  isLogBehind,
+  LEADER_SILENCE_MS,
+  logEnd,
+} from './protocol.ts';
+import type { ElectionReferee, RefereeSetting } from './referee.ts';
+
+export type RivalsSetting = Omit<RefereeSetting, 'trace'>;
+
+/** One server among puppets, which do anything that right servers and their network may do. A referee judges each step. */
+export class ElectionRivals<Referee extends ElectionReferee = ElectionReferee> {
+  protected readonly world: Simulation;
+  protected readonly referee: Referee;
+  protected readonly logs: ElectionCluster['logs'];
+  protected readonly peers: readonly ProcessId[];
+  /** The fewest peers that make a majority with the server. The others are out of its reach. */
+  protected inReach: readonly ProcessId[];
+  readonly #firstTerm: number;
+  /** Whom each puppet has voted for, by `s2 4`. */
+  readonly #votes = new Map<string, ProcessId>();
+  readonly #told: (readonly [from: ProcessId, message: ElectionMessage])[] = [];
+  /** The terms that the server's messages were about, by their type and receiver: `RequestVote s2`. */
+  readonly #sent = new Map<string, number[]>();
+
+  constructor({ Server, messages, refereeOf }: Election<Referee>, setting: RivalsSetting) {
+    const { id, logs, firstTerm } = setting;
+    const server = () => new Server({ currentTerm: firstTerm, log: logs[id] ?? [] });
+    const ids = Object.keys(logs);
+    const processes = Object.fromEntries(ids.map((each) => [each, each === id ? server : Puppet]));
+    // A server may send heartbeats at any rate, or have a timer that ticks all day.
+    this.world = simulate<Process<never>>({
+      processes,
+      messages,
+      maxEvents: 200_000,
+      latencyMs: 0,
+    });
+    this.referee = refereeOf({ ...setting, trace: this.world.trace });
+    this.logs = logs;
+    this.peers = ids.filter((each) => each !== id);
+    this.inReach = this.peers.slice(0, Math.floor(ids.length / 2));
+    this.#firstTerm = firstTerm;
+    // What happens at 0 ms is left to the figures, whose stories point that time out.
+    this.passes(1);
+  }
+
+  readonly moves = {
+    'time passes': (draw: Draw) => this.passes(draw.integer(1, 140)),
+    'a timer runs out': () => this.timesOut(),
+    'no message arrives for a while': (draw: Draw) => {
+      for (let left = draw.pick([2, 5, 12, 60]); left > 0; left--) this.timesOut();
+    },
+    'a message arrives again': (draw: Draw) => {
+      const old = this.#told.at(-draw.pick([1, 1, 2, 3, draw.integer(1, 20)]));
+      if (old) this.tells(...old);
+    },
+    'the server restarts': () => {
+      restarts(this.world, this.referee.id);
+      this.passes(0);
+    },
+    'the server will crash between two lines': (draw: Draw) => {
+      crashes(this.world, this.referee.id, { ...anyCrash(draw), after: draw.integer(1, 7) });
+      this.passes(0);
+    },
+
+    'a candidate asks': (draw: Draw) => this.asks(draw.pick(this.peers), this.someTerm(draw)),
+    'each candidate asks': (draw: Draw) => {
+      const term = Math.max(this.referee.term, this.#firstTerm + 1);
+      for (const from of shuffled(this.peers, draw)) this.asks(from, term);
+    },
+    'each candidate asks in a new term': () => {
+      for (const from of this.peers) this.asks(from, this.referee.term + 1);
+    },
+    'a leader is heard': (draw: Draw) => this.beats(this.someTerm(draw), draw),
+    'the leader of this term is heard for a while': (draw: Draw) => {
+      const term = Math.max(this.referee.term, this.#firstTerm + 1);
+      for (let left = draw.integer(1, 5); left > 0; left--) {
+        this.beats(term, draw);
+        this.passes(LEADER_SILENCE_MS);
+      }
+    },
+    'the last heartbeat arrives again': () => {
+      const { heartbeat } = this.referee;
+      if (heartbeat) this.tells(heartbeat.from, heartbeat.message);
+    },
+
+    'a voter says yes': (draw: Draw) => {
+      const from = draw.pick(this.peers);
+      this.#grants(from, this.sentTo(from, 'RequestVote').at(draw.pick([-1, -1, -1, -2, -3])));
+    },
+    'a voter says no': (draw: Draw) =>
+      this.#refuses(
+        draw.pick(this.peers),
+        draw.chance(3) ? this.someTerm(draw) : this.referee.term,
+        draw,
+      ),
+    'each voter says no, and then yes if it may': (draw: Draw) => {
+      for (const from of this.peers) this.#refuses(from, this.referee.term, draw);
+      for (const from of this.peers) {
+        this.#grants(from, this.referee.term);
+        // Its yes to the campaign before may come after the new one.
+        if (draw.chance(2)) this.#grants(from, this.sentTo(from, 'RequestVote').at(-2));
+      }
+    },
+    'the server wins an election': () => {
+      this.campaigns();
+      // Those that it doesn't need may still be candidates.
+      for (const from of [...this.inReach, ...this.peers])
+        if (this.referee.role === 'candidate') this.#grants(from, this.referee.term);
+    },
+
+    'a heartbeat is answered': (draw: Draw) => {
+      const from = draw.pick(this.peers);
+      const terms = this.sentTo(from, 'AppendEntries');
+      const term = draw.chance(3) ? this.someTerm(draw) : terms.at(draw.pick([-1, -1, -2]));
+      if (term !== undefined) this.answers([from], term);
+    },
+    'other servers are in reach': (draw: Draw) => {
+      this.inReach = shuffled(this.peers, draw).slice(0, this.inReach.length);
+    },
+    'a majority keeps answering': (draw: Draw) => this.keepAnswering(this.inReach, draw),
+    'a minority keeps answering': (draw: Draw) => this.keepAnswering(this.inReach.slice(1), draw),
+  };
+
+  /** A majority may answer this rarely, in ms, and the leader has to stay. */
+  protected readonly rarelyMs: number = 249;
+
+  /** Mostly the server's term or the next one. */
+  protected someTerm(draw: Draw): number {
+    const ahead = draw.pick([-2, -1, 0, 0, 0, 0, 1, 1, 1, draw.pick([2, 3, 11, LARGE.many])]);
+    return Math.max(this.#firstTerm + 1, this.referee.term + ahead);
+  }
+
+  protected timesOut(): void {
+    const { nowMs } = this.world;
+    // One more ms, because a sum of fractions may fall just short.
+    this.passes(Math.ceil((this.referee.dueAt ?? nowMs + LEADER_SILENCE_MS / 2) - nowMs) + 1);
+  }
+
+  /** Makes a candidate of the server, unless it's one or leads. */
+  protected campaigns(): void {
+    if (this.referee.role === 'follower') this.timesOut();
+  }
+
+  /** `more` has the fields that an exercise adds to the request. */
+  protected asks(from: ProcessId, term: number, more = {}): void {
+    if (!this.#votesFor(from, from, term)) return;
+    const request = { type: 'RequestVote', term, candidateId: from, ...logEnd(this.logs[from]) };
+    this.tells(from, { ...request, ...more });
+  }
+
+  #grants(from: ProcessId, term = 0): void {
+    if (
+      this.sentTo(from, 'RequestVote').includes(term) &&
+      this.#votesFor(from, this.referee.id, term)
+    )
+      this.tells(from, { type: 'RequestVoteReply', term, voteGranted: true });
+  }
+
+  /** A no to an older request carries the voter's own term, so it may come along with a yes in that term. */
+  #refuses(from: ProcessId, term: number, draw: Draw): void {
+    const [first = Infinity] = this.sentTo(from, 'RequestVote');
+    if (term < first || (term === first && !this.#votesFor(from, from, term))) return;
+    for (let left = draw.pick([1, 1, 3]); left > 0; left--)
+      this.tells(from, { type: 'RequestVoteReply', term, voteGranted: false });
+  }
+
+  /** A puppet that has won a term, or can win it now. The server may have voted for another one. */
+  protected winnerOf(term: number, draw: Draw): ProcessId | undefined {
+    const { whom } = this.referee.votes.get(term) ?? {};
+    for (const winner of shuffled(this.peers, draw)) {
+      const voters = this.peers.filter((id) => this.#mayVote(id, winner, term));
+      const spare = voters.length + (whom === winner ? 1 : 0) - (this.inReach.length + 1);
+      if (!voters.includes(winner) || spare < 0) continue;
+      // Those that it doesn't need may still be candidates.
+      const isSure = (id: ProcessId) => Number(this.#votes.has(`${id} ${term}`));
+      const others = voters.filter((id) => id !== winner).toSorted((a, b) => isSure(a) - isSure(b));
+      for (const id of [winner, ...others.slice(spare)]) this.#votesFor(id, winner, term);
+      return winner;
+    }
+    return undefined;
+  }
+
+  protected beats(term: number, draw: Draw): void {
+    const leaderId = this.winnerOf(term, draw);
+    if (leaderId) this.tells(leaderId, { type: 'AppendEntries', term, leaderId });
+  }
+
+  /** Those of some peers that have ever had a heartbeat answer one, in this term. */
+  protected answers(peers: readonly ProcessId[], term = this.referee.term): void {
+    for (const from of peers) {
+      const [first = Infinity] = this.sentTo(from, 'AppendEntries');
+      if (term >= first) this.tells(from, { type: 'AppendEntriesReply', term });
+    }
+  }
+
+  protected keepAnswering(peers: readonly ProcessId[], draw: Draw): void {
+    const everyMs = draw.pick([LEADER_SILENCE_MS / 2, this.rarelyMs, this.rarelyMs]);
+    // Sometimes an answer from the last term that it led comes after each new one.
+    const wins = this.referee.wins.slice(-draw.pick([1, 1, 2])).toReversed();
+    for (let left = draw.integer(1, 9); left > 0 && this.referee.role === 'leader'; left--) {
+      for (const { term } of wins) this.answers(peers, term);
+      this.passes(everyMs);
+    }
+  }
+
+  #mayVote(voter: ProcessId, whom: ProcessId, term: number): boolean {
+    const isFree = (this.#votes.get(`${voter} ${term}`) ?? whom) === whom;
+    return isFree && !isLogBehind(this.logs[whom], this.logs[voter]);
+  }
+
+  /** A puppet gives its vote if it may. Returns whether it did. */
+  #votesFor(voter: ProcessId, whom: ProcessId, term: number): boolean {
+    const may = this.#mayVote(voter, whom, term);
+    if (may) this.#votes.set(`${voter} ${term}`, whom);
+    return may;
+  }
+
+  /** The terms that the server's messages of a type to a peer were about, in order. */
+  protected sentTo(peer: ProcessId, type: string): readonly number[] {
+    return this.#sent.get(`${type} ${peer}`) ?? [];
+  }
+
+  protected tells(from: ProcessId, message: ElectionMessage): void {
+    this.#told.push([from, message]);
+    says(this.world, from, this.referee.id, { ...message });
+    this.passes(0);
+  }
+
+  protected passes(ms: number): void {
+    const { nowMs } = this.world.runFor(ms);
+    for (const { to, message } of this.referee.catchUp(nowMs).flatMap(({ sent }) => sent)) {
+      const key = `${message.type} ${to}`;
+      const terms = this.#sent.get(key) ?? [];
+      const term = message.nextTerm ?? message.term ?? 0;
+      if (terms.at(-1) !== term) terms.push(term);
+      this.#sent.set(key, terms);
+    }
+  }
+}
