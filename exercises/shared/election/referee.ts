@@ -112,7 +112,7 @@ export class ElectionReferee {
     const heard = got ? senderTerm(got.message) : 0;
     const ahead = heard - this.term;
     const mayWait = this.role === 'leader' || this.isTermUnsure || ahead > 0;
-    const hadVoted = this.votes.has(heard);
+    const hadVoted = this.votes.has(heard) || heard <= this.#spoiledTerm;
     const isCut = did.some(({ kind }) => kind === 'crash');
     const timer = did.findLast(isElectionTimer);
     if (timer || isElectionTimer(trigger))
