@@ -43,6 +43,17 @@ test("refuses to append to something that isn't text, and says what to use", () 
 });
 
 describe('a crash', () => {
+  test.each<[DiskLoss, expected: string]>([
+    ['garbage', 'one;thr\0\0;'],
+    ['hole', '\0\0\0\0three;'],
+  ])('can leave zeros as its %s', (loss, expected) => {
+    const disk = new DiskContents();
+    disk.append('wal', 'one;');
+    disk.append('wal', 'three;');
+    disk.crash(loss, '\0');
+    expect(disk.read('wal')).toBe(expected);
+  });
+
   test.each<[DiskLoss, expected: unknown]>([
     ['nothing', { term: 2, wal: 'one;two;three;', gone: [] }],
     ['unflushed', { term: 1, wal: 'one;', gone: ['term', 'wal'] }],

@@ -17,6 +17,9 @@ export type DiskLoss =
   | 'hole'
   | 'everything';
 
+/** What a file has where a write didn't arrive: visible garbage, or zeros, as many file systems leave. */
+export type Noise = '▒' | '\0';
+
 /** The flush failed: nothing written since the last flush is known to be safe. */
 export class FlushFailed extends Error {
   override readonly name = 'FlushFailed';
@@ -92,7 +95,7 @@ export class DiskContents {
   }
 
   /** Applies a crash. Returns the keys that have lost something. */
-  crash(loss: DiskLoss): readonly string[] {
+  crash(loss: DiskLoss, noise: Noise = '▒'): readonly string[] {
     const unflushed = this.#unflushed;
     const gone = loss === 'everything' ? [...this.#current.keys()] : unflushed.map((w) => w.key);
     switch (loss) {
@@ -107,8 +110,8 @@ export class DiskContents {
       case 'hole': {
         const hole = holeIn(unflushed);
         if (hole === undefined) return this.crash('nothing');
-        const noise = { ...hole, text: NOISE.repeat(hole.text.length) };
-        for (const write of unflushed) this.#apply(this.#durable, write === hole ? noise : write);
+        const lost = { ...hole, text: noise.repeat(hole.text.length) };
+        for (const write of unflushed) this.#apply(this.#durable, write === hole ? lost : write);
         gone.splice(0, gone.length, hole.key);
         break;
       }
@@ -120,7 +123,7 @@ export class DiskContents {
         if (last?.kind === 'append') {
           const { length } = last.text;
           const kept = last.text.slice(0, loss === 'last-character' ? -1 : Math.floor(length / 2));
-          const rest = loss === 'garbage' ? garbage(last.text.slice(kept.length)) : '';
+          const rest = loss === 'garbage' ? garbage(last.text.slice(kept.length), noise) : '';
           this.#apply(this.#durable, { ...last, text: kept + rest });
         }
         gone.splice(0, unflushed.length);
@@ -165,13 +168,10 @@ function holeIn(unflushed: readonly Write[]): Append | undefined {
   return overtaken[Math.floor(overtaken.length / 2)];
 }
 
-/** Always the same, so that a run can be repeated. */
-const NOISE = '▒';
-
 /**
  * Disks write the parts of a file in any order. So the last character can arrive without those before it, and a
  * record seems to have an end.
  */
-function garbage(text: string): string {
-  return NOISE.repeat(Math.max(0, text.length - 1)) + text.slice(-1);
+function garbage(text: string, noise: Noise): string {
+  return noise.repeat(Math.max(0, text.length - 1)) + text.slice(-1);
 }

@@ -323,9 +323,9 @@ export class EventLoop<P extends Process<never>> {
   }
 
   protected takeDown(machine: Machine, downMs: number | undefined): void {
-    const loss = machine.mishaps.losses.get(++machine.crashes) ?? 'nothing';
+    const [loss, noise] = machine.mishaps.losses.get(++machine.crashes) ?? ['nothing'];
     const crashed = this.record(CODES.crash, machine.index, NO_CAUSE);
-    const keys = machine.contents.crash(loss);
+    const keys = machine.contents.crash(loss, noise);
     if (keys.length > 0) {
       const left = machine.contents.under(keys);
       this.record(CODES.forgot, machine.index, crashed, { keys, left });

@@ -1,6 +1,6 @@
 import type { Fields } from './changes.ts';
 import { Clock } from './drifting-clock.ts';
-import type { DiskLoss } from './disk.ts';
+import type { DiskLoss, Noise } from './disk.ts';
 import { Host, type Maker, type World } from './host.ts';
 import type { Process, ProcessId } from './process.ts';
 import { RandomStream } from './random.ts';
@@ -10,7 +10,7 @@ import { NO_CAUSE } from './trace.ts';
 /** The faults of one machine: those that are planned, and those under way. */
 class Mishaps {
   /** The data that its nth crash takes from the disk. */
-  readonly losses = new Map<number, DiskLoss>();
+  readonly losses = new Map<number, readonly [loss: DiskLoss, noise?: Noise]>();
   /** The flushes that fail, from 1. */
   readonly failingFlushes = new Set<number>();
   /** The effects after which it crashes (from 1), and for how many ms. */

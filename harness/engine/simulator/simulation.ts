@@ -1,4 +1,4 @@
-import type { DiskLoss } from './disk.ts';
+import type { DiskLoss, Noise } from './disk.ts';
 import { EventLoop, RunStopped } from './event-loop.ts';
 import type { Machine } from './machine.ts';
 import { fits, type MessagePattern, patternText } from './message-pattern.ts';
@@ -120,9 +120,9 @@ export class Simulation<P extends Process<never> = Process<never>> extends Event
     return this;
   }
 
-  /** Plans the data loss of a process's nth crash (from 1). */
-  loseAtCrash(id: ProcessId, nth: number, loss: DiskLoss): this {
-    this.machine(id).mishaps.losses.set(nth, loss);
+  /** Plans the data loss of a process's nth crash (from 1). `garbage` and `hole` leave `noise`, by default ▒. */
+  loseAtCrash(id: ProcessId, nth: number, loss: DiskLoss, noise: Noise = '▒'): this {
+    this.machine(id).mishaps.losses.set(nth, [loss, noise]);
     return this;
   }
 
