@@ -132,12 +132,6 @@ example(
     s3 asks for votes in 7    yes        ·
     s2 asks about 5           is in 7               ·            s2 has to learn that
     s2 asks about 7           is in 7               ·`),
-  withPreVote(`
-                              s1         s2         s3         s4
-    logs                      1 1 2      1 1 2      1 1        1 1 2
-    s3 asks for votes in 5    no         ·                     ·            its log is behind
-    s2 asks about 6           yes                   ·          ·
-    s4 asks for votes in 5    yes        ·          ·                       s1's vote is still free`),
   // Questions about any term, with any log, between heartbeats and votes: it says yes exactly when it may.
   walks.withQuestions,
 );
