@@ -1,15 +1,35 @@
-import { drawnAs, example, exhaustive, safety, yourRuns } from '#harness';
-import { drawing, figure } from './checks/figures.ts';
-import { smallSystems } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
-import { anyRun, covers } from './checks/walk.ts';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  listOf,
+  property,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { drawing, figure, HOLES, LOSSES } from './checks/figures.ts';
+import {
+  cutTooEarly,
+  laws,
+  lostEntries,
+  mayStop,
+  stoppedForNothing,
+  toldTooEarly,
+  wrongEntry,
+} from './checks/laws.ts';
+import { type Deed, indexOf, isSame, type Past } from './checks/past.ts';
+import { atTheDesk, covers, smallSystem, told } from './checks/runs.ts';
+import * as sweeps from './checks/sweeps.ts';
+import { long, ODD_VALUES } from './checks/values.ts';
 import { writeAheadLog } from './checks/whiteboard.ts';
 
 drawnAs(writeAheadLog);
 
 // An example shows one run. Time runs down, and the column on the right says what `db`, the store, answers or
 // notes. Each example is played several times. A crash takes everything that wasn't flushed, or nothing, or it
-// tears the last write: half of it is on disk, and sometimes garbage is where the rest would be.
+// tears the last write: half of it is on disk, and sometimes garbage or zeros are where the rest would be.
 
 example(
   'flush-first',
@@ -59,26 +79,68 @@ example(
     alice sets c=green
     db flushes              saved
     db crashes              recovers a=blue, c=green`),
-  also.withOtherTexts,
-  also.withSpacesAndAccents,
-  also.withDraws,
-  also.withEqualEntries,
-  also.withARecordInside,
-  also.withALongText,
-  also.withAHugeText,
-  also.inALongLog,
-  also.withCutAfterCut,
-  also.withManyEntries,
-  also.withUnusualCharacters,
-  also.withAChecksumOfZero,
-  also.withACutAfterAnyText,
+  figure(`
+                            db
+    alice sets a=blue
+    bob sets b=red
+    alice sets a=blue                       entries can be the same
+    db flushes              saved
+    alice rewinds to 2      rewound
+    alice sets b=red                        even twice in a row
+    alice sets a=blue
+    db flushes              saved
+    db crashes              recovers a=blue, b=red, b=red, a=blue
+    alice draws n                           db picks a random number
+    db flushes              saved
+    db crashes                              and it's still the same one`),
+  // Each cut moves the place of the next entry, and so does a torn write. No two entries have the same length.
+  figure(`
+                            db
+    alice sets a=blue
+    bob sets b=red
+    alice rewinds to 1      rewound
+    alice sets c=dark green
+    bob sets d=golden
+    alice rewinds to 2      rewound
+    db crashes              recovers a=blue, c=dark green
+    bob sets e=light yellow
+    db crashes                              in the middle of the write
+    alice sets f=black
+    bob sets g=1
+    alice rewinds by 1      rewound
+    bob sets h=12
+    db flushes              saved
+    db crashes
+    alice rewinds to 0      rewound
+    alice sets i=purple
+    bob sets j=dark red
+    alice rewinds to 1      rewound
+    db crashes              recovers i=purple`),
+  // Spaces, separators, accents, control characters and a copy of a record: each survives cuts and crashes.
+  sweeps.withEveryValue,
+  // A long life: the longest entry that the brief allows, and more entries than a batch or a cache holds.
+  figure(`
+                            db
+    bob sets b=red
+    alice sets a=${long(19_996)}!!
+    alice makes 300 writes
+    db flushes              saved
+    bob rewinds to 3        rewound
+    bob sets c=green
+    db flushes              saved
+    db crashes
+    alice makes 300 writes
+    db flushes              saved
+    db crashes
+    bob rewinds to 2        rewound
+    db crashes`),
 );
 
 example(
   'torn-write',
   'A torn write leaves no trace: the next entry follows the last one that was whole.',
   { points: 20 },
-  also.wherever(`
+  sweeps.withThePlugPulled(`
                             db              the plug is also pulled after each write, flush and message
     alice sets a=dark blue
     db flushes
@@ -87,11 +149,19 @@ example(
     alice sets c=green
     db flushes
     db crashes`),
-  also.withEqualBeginnings,
-  also.withATornCopy,
-  also.withAnyTear,
-  also.withManyTears,
-  also.withAHole,
+  figure(`
+                            db
+    alice sets a=blue
+    db flushes              saved
+    bob copies a record to b                so what's left of the write may have a whole record in it
+    db crashes
+    alice sets c=green
+    db flushes              saved
+    db crashes`),
+  // A write ends after each of its characters in turn, with nothing, garbage or zeros after it. db starts, and goes on.
+  sweeps.withEveryTear,
+  // One write of a batch is garbage or zeros, and later ones are whole. db stops, or ends its log there for good.
+  sweeps.withEveryHole,
 );
 
 example(
@@ -107,28 +177,97 @@ example(
     its disk turns blue into glue
     db crashes              stops
     db crashes              stops           and nothing was cut off`),
-  also.withAnyCharacter,
-  also.withTwoDamagedLines,
-  also.withSlightDamage,
-  also.withADamagedRepeat,
-  also.withALongLog,
-  also.withDeepDamage,
-  also.withALongJoinedLine,
-  also.withDecoysInAJoinedLine,
+  figure(`
+                            db
+    alice sets a=blue
+    bob sets a=blue
+    alice sets c=green
+    db flushes              saved
+    its disk turns blue into glue           the second one: its checksum has been right before
+    bob sets d=gold
+    db crashes              stops           in the middle of a write`),
+  figure(`
+                            db
+    alice sets a=${long(300)} blue
+    bob makes 300 writes
+    alice sets c=green
+    db flushes              saved
+    its disk turns blue into glue           deep in an entry, and far from the end
+    db crashes              stops
+    its disk turns each n= into ▒▒          now only the last line is whole
+    db crashes              stops`),
+  // Each character of two records turns into a similar one, a line break, a zero or garbage. db stops.
+  sweeps.withEveryCharacterDamaged,
+  // A damaged line break joins the last two records, and one of them is long or looks like several. db stops.
+  sweeps.withJoinedRecords,
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+const client = fc.constantFrom('alice', 'bob');
+const key = fc.constantFrom('a', 'a', 'a', 'b', 'b', 'b', '#', ' c');
+const value = fc.oneof(fc.constantFrom('1', '2'), fc.constantFrom(...ODD_VALUES));
+const write = fc.tuple(client, key, value).map(([who, k, v]) => `${who} sets ${k}=${v}`);
+const rewind = fc.oneof(
+  fc.nat(4).map((n) => `bob rewinds to ${n}`),
+  fc.constant('alice rewinds by 1'),
+);
+const other = fc.constantFrom(
+  'db crashes',
+  'db crashes',
+  'db flushes',
+  'bob gets a',
+  'bob copies a record to b',
+);
+
+/** Generated: a row as above, what the next crash takes, and after how many effects the plug is pulled, if at all. */
+const step = {
+  deed: fc.oneof({ arbitrary: write, weight: 3 }, rewind, { arbitrary: other, weight: 2 }),
+  loss: fc.constantFrom(...LOSSES, ...HOLES),
+  effects: fc.oneof({ arbitrary: fc.constant(0), weight: 7 }, fc.integer({ min: 1, max: 3 })),
+};
+const damage = { place: fc.nat(9_999), into: fc.constantFrom(...'\n 09x▒\0') };
+
+const generate = {
+  steps: listOf(30, step, told),
+  damages: listOf(1, damage, () => 'in the end, the disk damages a character'),
+};
+
+/** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
+function flushedFirst(deed: Deed, past: Past, _: Past, trace?: Trace) {
+  const removes = deed.does === 'says rewound' && (deed.to ?? 0) < past.log.length;
+  if (removes && past.cut !== 'done') return cutTooEarly(deed, past);
+  return indexOf(past, deed) < past.safe ? undefined : toldTooEarly(deed, past, trace);
+}
+
+/** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
+function durable(deed: Deed, past: Past, _: Past, trace?: Trace) {
+  if (deed.does === 'stops' && !mayStop(past)) return stoppedForNothing(deed, past, trace);
+  if (deed.entries === undefined) return undefined;
+  const wrong = deed.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
+  if (wrong >= 0) return wrongEntry(deed, wrong, past);
+  const lost = past.log.slice(deed.entries.length, past.rewindsTo).filter((entry) => entry.told);
+  return lost.length === 0 ? undefined : lostEntries(deed, lost, past, trace);
+}
+
+laws.invariant('early', flushedFirst);
 
 safety(
   'any-crash',
   'Whatever clients do and whenever the store crashes, all of this holds.',
   { points: 10, laws: ['early', 'shown', 'recovered'], runs: 40, covers },
-  anyRun,
+  property({
+    generate,
+    run: atTheDesk,
+    invariant: laws.invariant('recovered', durable, 'early', 'shown'),
+  }),
 );
 
 exhaustive(
   'every-effect',
   'We pull the plug after every write, flush and message, twice, and all of this still holds.',
   { points: 15, covers: ['entries were recovered'] },
-  smallSystems,
+  smallSystem,
 );
 
 // Have you caught bugs with `npm run catch 10`? Paste your run between the backticks.

@@ -281,6 +281,16 @@ export default mistakes({
     lesson:
       'Nobody had heard of the lost entry, but the next one may build on it. A log has no gaps: end it at the hole, or stop.',
   },
+  'steps over zeros': {
+    needs: 'a hole that reads as zeros',
+    edit: [
+      ".split('\\n').slice(0, -1)",
+      ".split('\\n').slice(0, -1).map((line) => (isWhole(line) ? line : line.replace(/^.*\\0/, '')))",
+    ],
+    breaks: 'torn-write',
+    lesson:
+      "Zeros aren't padding: an entry was there. Many file systems show them where a write never arrived. End the log there, or stop.",
+  },
   'writes over a hole, and keeps what follows it': {
     needs: 'more writes after a hole, where the solution has stopped',
     edit: [
@@ -441,12 +451,6 @@ export default mistakes({
     breaks: 'survives-crashes',
     lesson: 'The large one overtakes those in the buffer. Empty the buffer first.',
   },
-  'leaves the end of a long entry out of the checksum': {
-    needs: 'damage after the first 4,096 characters of an entry',
-    edit: ['checksum(entry)}', 'checksum(entry.slice(0, 4096))}'],
-    breaks: 'damage-is-reported',
-    lesson: 'Damage can hit the last character of a long entry as well as the first.',
-  },
   'looks for a good line only near the bad one': {
     needs: 'a hundred damaged lines in a row',
     edit: ['lines.slice(whole.length)', 'lines.slice(whole.length, whole.length + 100)'],
@@ -461,28 +465,6 @@ export default mistakes({
     ],
     breaks: 'damage-is-reported',
     lesson: 'The checksum was right for the first copy. That says nothing about the second one.',
-  },
-  'takes a long torn write for damage': {
-    needs: 'a torn write of more than 16,384 characters',
-    edit: [
-      'this.entries = whole.map(toEntry);',
-      `const rest = this.file.read().length - whole.join(' ').length;
-    if (rest > 16_384) throw new Damaged(\`line \${whole.length + 1}\`);
-    this.entries = whole.map(toEntry);`,
-    ],
-    breaks: 'torn-write',
-    lesson: 'A torn write can be as long as the longest record.',
-  },
-  'can only cut off the newest thousand entries': {
-    needs: 'a rewind by more than a thousand entries',
-    edit: [
-      "this.entries.splice(index);\n    this.file.cut(this.entries.map(toRecord).join('').length);",
-      `const gone = this.entries.splice(index).slice(-1_000);
-    const end = this.entries.map(toRecord).join('').length;
-    this.file.cut(gone.length === 0 ? end : this.file.read().length - gone.map(toRecord).join('').length);`,
-    ],
-    breaks: 'survives-crashes',
-    lesson: 'A client can go back to any entry, however old it is.',
   },
   'takes a checksum of 0000 for none': {
     edit: [

@@ -4,8 +4,6 @@ import {
   fails,
   hangs,
   type Line,
-  type Manner,
-  MANNERS,
   play,
   type Process,
   type ProcessId,
@@ -18,7 +16,6 @@ import {
   type Stage,
   type Trace,
   type TraceEvent,
-  VALUES,
 } from '#harness';
 import { type Message, Store } from '../write-ahead-log.ts';
 import { Drawn } from './drawn.ts';
@@ -39,23 +36,25 @@ export const messages: readonly Message[] = [
   { type: 'rewound', to: 0 },
 ];
 
-/**
- * The data that a crash may take: none of it, all that isn't flushed, or a part of that. Figures have no `hole`,
- * because the store may stop there.
- */
-export const LOSSES: readonly DiskLoss[] = [
+/** The data that a crash may take. Zeros are garbage or a hole that reads as the character 0. */
+export type Loss = DiskLoss | 'zeros' | 'hole of zeros';
+
+/** Figures have no holes, because the store may stop there. */
+export const LOSSES: readonly Loss[] = [
   'unflushed',
   'nothing',
   'torn-tail',
   'garbage',
   'last-character',
+  'zeros',
 ];
+export const HOLES: readonly Loss[] = ['hole', 'hole of zeros'];
 
 export const clients = { alice: Puppet, bob: Puppet };
 
 /**
  * Plays a schedule as it's drawn, and fails where the store does something else. Each crash tears the disk in every way,
- * and in some manners the store crashes again as soon as it's back.
+ * and in some runs the store crashes again as soon as it's back.
  */
 export function figure(text: string, losses = LOSSES): () => void {
   const rows = rowsOf(text);
@@ -63,9 +62,9 @@ export function figure(text: string, losses = LOSSES): () => void {
     const worlds: World[] = [];
     for (const [i, loss] of losses.entries()) {
       const stage = () => {
-        const world = withLoss(newWorld(), loss);
+        const world = newWorld(loss);
         worlds.push(world);
-        return new Desk(world, { ...MANNERS[i] });
+        return new Desk(world, { restartsTwice: i % 3 === 1 });
       };
       // Twice at once, so that two stores can't share anything.
       play(rows, i === 0 && losses.length > 1 ? [stage, stage] : [stage]);
@@ -77,16 +76,25 @@ export function figure(text: string, losses = LOSSES): () => void {
 
 /** Plays a run of the game once, and only what's drawn. */
 export function drawing(text: string): void {
-  const world = newWorld(PatientStore);
+  const world = newWorld('nothing', PatientStore);
   play(readFigure(text).rows, [() => new Drawn(world, new Desk(world))]);
 }
 
-export function newWorld(db = LegibleStore): World {
-  return simulate<Process<Message>>({ processes: { db }, clients, messages });
+/** A store and its clients. Each of its crashes takes this data, unless `losesAt` says otherwise. */
+export function newWorld(loss: Loss = 'nothing', db = LegibleStore): World {
+  const world = simulate<Process<Message>>({ processes: { db }, clients, messages });
+  for (let crash = 1; crash <= MOST_CRASHES; crash++) losesAt(world, crash, loss);
+  return world;
+}
+
+export function losesAt(world: World, crash: number, loss: Loss): void {
+  if (loss === 'zeros') world.loseAtCrash('db', crash, 'garbage', '\0');
+  else if (loss === 'hole of zeros') world.loseAtCrash('db', crash, 'hole', '\0');
+  else world.loseAtCrash('db', crash, loss);
 }
 
 /** A store whose notes show every character of its entries. */
-export class LegibleStore extends Store {
+class LegibleStore extends Store {
   protected override note(
     text: string,
     about?: { readonly recovered: readonly string[] | null },
@@ -111,11 +119,6 @@ export function rowsOf(text: string): readonly Row[] {
   }));
 }
 
-export function withLoss(world: World, loss: DiskLoss): World {
-  for (let crash = 1; crash <= MOST_CRASHES; crash++) world.loseAtCrash('db', crash, loss);
-  return world;
-}
-
 /** A store, and two clients who do what the figure says. */
 export class Desk implements Stage {
   readonly #world: World;
@@ -124,13 +127,7 @@ export class Desk implements Stage {
   readonly #isRough: boolean;
   readonly #crashes: number;
 
-  constructor(
-    world: World,
-    {
-      isRough = false,
-      restartsTwice = false,
-    }: Partial<Manner> & { readonly isRough?: boolean } = {},
-  ) {
+  constructor(world = newWorld(), { isRough = false, restartsTwice = false } = {}) {
     this.#world = world;
     this.#judge = laws.following(world.trace);
     this.#isRough = isRough;
@@ -157,14 +154,6 @@ export class Desk implements Stage {
         for (let i = 1; i <= count; i++) client.say('db', { type: 'set', key: 'n', value: `${i}` });
       });
       this.#runs(ARRIVES_MS);
-    },
-    has: ({ what }) => {
-      for (let i = 0; i < Number.parseInt(what, 10); i++) {
-        // Each of them twice in a row, and most of them in one flush.
-        const value = TEXTS[Math.floor(i / 2) % TEXTS.length] ?? recordIn(this.#world.trace);
-        this.#says('alice', { type: 'set', key: 'z', value }, i < 10 ? ARRIVES_MS : 0);
-      }
-      this.#runs(FLUSHED_MS);
     },
     gets: (line) => {
       const { who, what: key } = line;
@@ -198,9 +187,15 @@ export class Desk implements Stage {
     crashes: (line) => {
       for (let crash = 0; crash < this.#crashes; crash++) this.#restarts(answerIn(line));
     },
+    // `its disk turns blue into glue` hits the last one in the file, and `turns each blue into glue` all
     its: ({ what }) => {
-      const [, before = '', after = ''] = /turns (.*) into (.*)/.exec(what) ?? [];
-      this.damages(`${before} into ${after}`, (text) => text.replace(before, after));
+      const [, each = '', before = '', after = ''] =
+        /turns (each )?(.*) into (.*)/.exec(what) ?? [];
+      const last = new RegExp(`${before}(?!.*${before})`, 's');
+      this.#damages(
+        `${each}${before} into ${after}`,
+        each ? this.file.replaceAll(before, after) : this.file.replace(last, after),
+      );
     },
   };
 
@@ -216,19 +211,19 @@ export class Desk implements Stage {
     return String(diskAt(trace, { ...last, index: trace.length })['log']);
   }
 
-  /** It becomes the next one in the alphabet, unless it's said. */
-  damagesCharacter(at: number, into?: string): void {
-    const old = this.file.charAt(at);
-    const other = into ?? String.fromCodePoint(1 + (old.codePointAt(0) ?? 0));
-    if (other === old) return;
+  damagesCharacter(at: number, into: string): void {
+    const { file } = this;
+    const old = file.charAt(at);
     const name = (text: string) => (text === '\n' ? 'a line break' : `“${visible(text)}”`);
-    this.damages(`${name(old)} into ${name(other)}`, (text) => {
-      return text.slice(0, at) + other + text.slice(at + 1);
-    });
+    if (into !== old)
+      this.#damages(
+        `${name(old)} into ${name(into)}`,
+        file.slice(0, at) + into + file.slice(at + 1),
+      );
   }
 
-  /** Only so many characters of the last write reach the disk. False if it's flushed, or no longer than that. */
-  tears(kept: number, hasGarbage: boolean): boolean {
+  /** Only so many characters of the last write reach the disk, and noise fills the rest. False if there's no such tear. */
+  tears(kept: number, noise: string): boolean {
     const last = this.#world.trace.events.findLast(({ kind }) =>
       ['append', 'write', 'flush'].includes(kind),
     );
@@ -237,7 +232,7 @@ export class Desk implements Stage {
     this.#world.call('db', 'the power fails in mid-write', (db) => {
       if (!(db instanceof Store)) return;
       const { file } = db.log;
-      file.disk.write('log', file.read().slice(0, -lost) + '▒'.repeat(hasGarbage ? lost : 0));
+      file.disk.write('log', file.read().slice(0, -lost) + noise.repeat(lost));
     });
     this.#restarts(undefined);
     return true;
@@ -252,11 +247,11 @@ export class Desk implements Stage {
     return this;
   }
 
-  damages(what: string, change: (text: string) => string): void {
+  #damages(what: string, file: string): void {
     this.#world.call('db', `${DAMAGE} ${what}`, (db) => {
       if (!(db instanceof Store)) return;
       const { disk } = db.log.file;
-      disk.write('log', change(db.log.file.read()));
+      disk.write('log', file);
       disk.flush();
     });
     this.#runs(ARRIVES_MS);
@@ -318,24 +313,12 @@ function answerIn({ answers }: Line): string | undefined {
 }
 
 /** What the store added to its file last, without line breaks. A client can write that, too. */
-export function recordIn(trace: Trace): string {
+function recordIn(trace: Trace): string {
   return `${trace.all('append').at(-1)?.text ?? ''}`.replaceAll(LINE_BREAKS, '').slice(0, 200);
 }
 
 /** The brief promises that an entry has none of any kind. */
 const LINE_BREAKS = /[\n-\r\u0085\u2028\u2029]/g;
-
-/** Texts that are harmless in a log, although they don't look like it. Undefined stands for a copy of a record. */
-export const TEXTS: readonly (string | undefined)[] = [
-  undefined,
-  '  indented',
-  'long '.repeat(60),
-  '',
-  'C:\\new\\',
-  '"a"\t#1;$&%20',
-  'Cafe\u0301 ▒ ',
-  ...new Set(VALUES.flatMap((values) => Object.values(values)).map(String)),
-];
 
 const ARRIVES_MS = 10;
 /** Longer than the store waits before it flushes. */

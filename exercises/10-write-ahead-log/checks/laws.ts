@@ -23,35 +23,29 @@ import {
 } from './past.ts';
 import { abridged, named } from './visible.ts';
 
-/** Nobody hears of an entry before it's flushed. */
-const early: Law<Deed, Past> = (deed, past, _, trace) => {
-  const { by, does, client, to } = deed;
-  if (
-    does === 'says rewound' &&
-    (past.isDirty || past.isUntouched) &&
-    (to ?? 0) < past.log.length
-  ) {
-    const undone = past.isDirty ? 'flushed that' : 'changed its file';
-    const gone = textsOf(past.log.slice(to));
-    return [
-      `${by} told ${client}${when(deed)} that it had removed ${gone}, but hadn't ${undone}. A crash could bring back what's gone.`,
-    ];
-  }
-  const at = indexOf(past, deed);
-  if (at < past.safe) return undefined;
+/** The sentence for a cut that a client heard of too early. */
+export function cutTooEarly(deed: Deed, past: Past): Breach<Deed> {
+  const undone = past.cut === 'not flushed' ? 'flushed that' : 'changed its file';
+  const what = `told ${deed.client}${when(deed)} that it had removed ${textsOf(past.log.slice(deed.to))}`;
+  return [`${deed.by} ${what}, but hadn't ${undone}. A crash could bring back what's gone.`];
+}
+
+/** The sentence for an entry that a client heard of too early. */
+export function toldTooEarly(deed: Deed, past: Past, trace?: Trace): Breach<Deed> {
+  const { by, does, client } = deed;
   const entry = named(deed.entry ?? '');
   const did =
     does === 'shows'
       ? `showed ${client} ${entry}${when(deed)}`
       : `told ${client}${when(deed)} that ${entry} was saved`;
   const undone =
-    at >= past.written
+    indexOf(past, deed) >= past.written
       ? "hadn't written it to the file"
       : hasJustFlushed(deed, trace)
         ? 'had written it after the flush, not before'
         : "hadn't flushed it";
   return [`${by} ${did}, but ${undone}. If it crashed now, ${entry} would be gone.`];
-};
+}
 
 /** Whether the store has flushed in this very ms, and got no message since. */
 function hasJustFlushed({ by, at, index = 0 }: Deed, trace?: Trace): boolean {
@@ -92,56 +86,56 @@ const shown: Law<Deed, Past> = (deed, past) => {
   ];
 };
 
-/** Everything that counts is there again after a crash, and nothing else is. */
-const recovered: Law<Deed, Past> = (deed, past, _, trace) => {
-  const { by, does, entries = [] } = deed;
-  const { log, isDamaged, hasHole, rewindsTo = Infinity } = past;
-  if (does === 'stops' && !isDamaged) {
-    if (hasHole) {
-      // Without marks, a hole looks like damage. An attempt says that it has them: see “Done?” in the brief.
-      if (Reflect.get(Log, 'marksFlushes') !== true) return undefined;
-      return [
-        `${by} reported damage, but the crash only left a hole in writes that weren't flushed. With \`marksFlushes\`, it has to end the log there, and start.`,
-      ];
-    }
-    for (const entry of log) {
-      const line = joinedLine(entry, deed, trace);
-      if (line === undefined) continue;
-      return [
-        `${by} appended ${named(entry.text)} in the middle of a line: “${named(line)}”. After a restart, it took that for damage.`,
-      ];
-    }
-    return [
-      past.safe === log.length
-        ? `${by} reported damage (${deed.where}), but its file is just as it was written.`
-        : `${by} reported damage, but the crash only tore the last write. Nobody had heard of ${textsOf(log.slice(past.safe))} yet.`,
-    ];
+/** Without marks, a hole looks like damage. An attempt says that it has them: see “Done?” in the brief. */
+export function mayStop({ isDamaged, hasHole }: Past): boolean {
+  return isDamaged || (hasHole && Reflect.get(Log, 'marksFlushes') !== true);
+}
+
+/** The sentence for a store that reports damage where there is none. */
+export function stoppedForNothing(deed: Deed, past: Past, trace?: Trace): Breach<Deed> {
+  const { log, safe, hasHole } = past;
+  const what = `${deed.by} reported damage`;
+  if (hasHole) {
+    const should = 'With `marksFlushes`, it has to end the log there, and start';
+    return [`${what}, but the crash only left a hole in writes that weren't flushed. ${should}.`];
   }
-  if (does !== 'recovers') return undefined;
-  const wrong = entries.findIndex((entry, i) => !isSame(log[i], entry));
-  if (wrong >= 0) return wrongly(deed, entries, wrong, past);
-  const lost = log.slice(entries.length, rewindsTo).filter(({ told }) => told);
-  const [first] = lost;
-  if (first === undefined) return undefined;
-  if (isDamaged) {
+  for (const entry of log) {
+    const joined = joinedLine(entry, deed, trace);
+    if (joined) return [`${joined}. After a restart, it took that for damage.`];
+  }
+  if (safe === log.length)
+    return [`${what} (${deed.where}), but its file is just as it was written.`];
+  return [
+    `${what}, but the crash only tore the last write. Nobody had heard of ${textsOf(log.slice(safe))} yet.`,
+  ];
+}
+
+/** The sentence for entries that counted, and weren't recovered. */
+export function lostEntries(
+  deed: Deed,
+  lost: readonly Entry[],
+  past: Past,
+  trace?: Trace,
+): Breach<Deed> {
+  const first = lost[0] as Entry;
+  const told = first.told as Deed;
+  if (past.isDamaged) {
     const isJoined = trace
       ?.all('step')
       .some(({ label }) => label.startsWith(`${DAMAGE} a line break`));
+    const why = `its disk had damaged ${isJoined ? 'a line break' : 'the log'}, and there were good entries after that`;
     return [
-      `${by} silently cut off ${textsOf(lost)}. But that was no torn write: its disk had damaged ${isJoined ? 'a line break' : 'the log'}, and there were good entries after that. Report the damage instead.`,
-      first.told as Deed,
+      `${deed.by} silently cut off ${textsOf(lost)}. But that was no torn write: ${why}. Report the damage instead.`,
+      told,
     ];
   }
-  const line = joinedLine(first, deed, trace);
-  const sentence =
-    line === undefined
-      ? `${by} lost ${textsOf(lost)}, although ${knew(first)}.`
-      : `${by} appended ${named(first.text)} in the middle of a line, so it couldn't recover it: “${line}”. But ${knew(first)}.`;
-  return [sentence, first.told as Deed];
-};
+  const joined = joinedLine(first, deed, trace);
+  if (joined) return [`${joined}. So it couldn't recover it, although ${knew(first)}.`, told];
+  return [`${deed.by} lost ${textsOf(lost)}, although ${knew(first)}.`, told];
+}
 
-/** An entry was recovered where there should be another one, or none. */
-function wrongly({ by }: Deed, entries: readonly string[], at: number, past: Past): Breach<Deed> {
+/** The sentence for an entry that was recovered where there should be another one, or none. */
+export function wrongEntry({ by, entries = [] }: Deed, at: number, past: Past): Breach<Deed> {
   const [entry, should] = [entries[at] as string, past.log[at]];
   if (should?.isDrawn && keyOf(entry) === keyOf(should.text)) {
     return [
@@ -184,9 +178,9 @@ function strange(entry: string, past: Past): readonly [string, ...Deed[]] {
     return ['although it had ended its log at a hole before that entry. It never cut off the rest'];
   }
   if (log.some(({ text }) => text === entry)) return ['but it was only written once'];
-  if (entry.includes('▒'))
+  if (entry.includes('▒') || entry.includes('\0'))
     return [
-      `which nobody wrote. ${past.hasHole ? HOLE : 'A crash tore the write, and left garbage'}`,
+      `which nobody wrote. ${past.hasHole ? HOLE : `A crash tore the write, and left ${entry.includes('▒') ? 'garbage' : 'zeros'}`}`,
     ];
   const torn = entry && log.find(({ text }) => text.startsWith(entry));
   return [torn ? `but that's only the beginning of ${named(torn.text)}` : 'which nobody wrote'];
@@ -201,7 +195,7 @@ function knew({ told, ...entry }: Entry): string {
   return `it had told ${told?.client}${time} that ${text} was saved`;
 }
 
-/** A lost entry may still be in the file, right after a torn one. Returns the line that they share. */
+/** A lost entry may still be in the file, right after a torn one. Says so, with the line that they share. */
 function joinedLine({ text }: Entry, { by, index = 0 }: Deed, trace?: Trace): string | undefined {
   const isBefore = (each: TraceEvent) => each.process === by && each.index < index;
   const restart = trace?.all('restart').findLast(isBefore);
@@ -214,7 +208,8 @@ function joinedLine({ text }: Entry, { by, index = 0 }: Deed, trace?: Trace): st
   const lines = String(diskAt(trace, restart)['log']).split('\n');
   // A value may be a copy of a record.
   if (lines.includes(own)) return undefined;
-  return lines.find((line) => line.endsWith(own));
+  const line = lines.find((each) => each.endsWith(own));
+  return line && `${by} appended ${named(text)} in the middle of a line: “${named(line)}”`;
 }
 
 function textsOf(entries: readonly Entry[]): string {
@@ -225,5 +220,5 @@ export const laws = new Laws<Deed, Past, 'early' | 'shown' | 'recovered'>({
   nothing: NOTHING,
   deedsIn,
   remember,
-  laws: { early, shown, recovered },
+  laws: { early: 'in the test file', shown, recovered: 'in the test file' },
 });

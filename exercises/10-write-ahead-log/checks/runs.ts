@@ -1,46 +1,105 @@
-import { covered, type Exploration, type Happened, type Process, Puppet } from '#harness';
+import {
+  cover,
+  covered,
+  type Exploration,
+  percentsOf,
+  type Process,
+  Puppet,
+  type Situations,
+  type Trace,
+} from '#harness';
 import { type Message, Store } from '../write-ahead-log.ts';
-import { clients } from './figures.ts';
+import { clients, Desk, effectsIn, type Loss, losesAt, newWorld } from './figures.ts';
 import { laws } from './laws.ts';
 import { KINDS, type Past } from './past.ts';
+import { named } from './visible.ts';
 
-// ── Every order of events, and the plug is pulled after every effect ─────────────────────────────
-
-type Small = Exploration<Process<Message>, Past, (typeof KINDS)[number]>;
-
-const calls = (...all: readonly Message[]) =>
-  all.map((message) => ({
-    label: `sends ${message.type}`,
-    act: (client: Process<Message>) => {
-      if (client instanceof Puppet) client.say('db', message);
-    },
-  }));
-
-/** No client reads here: a read never reaches the log, and multiplies the states. */
-export const smallSystems = (): readonly Small[] => [
-  small(
-    calls({ type: 'set', key: 'a', value: 'blue' }, { type: 'set', key: 'b', value: 'red' }),
-    calls({ type: 'rewind', to: 1 }),
-  ),
-];
-
-function small(alice: ReturnType<typeof calls>, bob: ReturnType<typeof calls>): Small {
-  return {
-    processes: { db: Store },
-    clients,
-    calls: { alice, bob },
-    crashes: 2,
-    timeouts: 2,
-    // Each of these repeats every step. `torn-write` has the other tears, and without a batch, `hole` loses nothing.
-    losses: ['unflushed', 'garbage', 'hole'],
-    deepEnough: 4,
-    watch: {
-      kinds: KINDS,
-      start: laws.nothing,
-      next: (past, event: Happened, trace) => {
-        if (event.kind === 'note') covered('entries were recovered');
-        return laws.after(past, event, trace);
-      },
-    },
-  };
+interface Step {
+  /** A line of a figure. */
+  readonly deed: string;
+  /** For the next crash. */
+  readonly loss: Loss;
+  /** Unless it's 0, the plug is pulled after so many more writes, flushes and messages. */
+  readonly effects: number;
 }
+
+export function told({ deed, effects }: Step): string {
+  return `${named(deed)}${effects ? ', and the plug is pulled soon after' : ''}`;
+}
+
+interface Generated {
+  readonly steps: readonly Step[];
+  readonly damages: readonly { readonly place: number; readonly into: string }[];
+}
+
+/** The steps follow each other closely, so that each finds the leftovers of the others. */
+export function atTheDesk({ steps, damages }: Generated): { readonly trace: Trace } {
+  const world = newWorld();
+  const desk = new Desk(world, { isRough: true });
+  let lastPlug = 0;
+  for (const { deed, loss, effects } of steps) {
+    losesAt(world, world.trace.all('crash').length + 1, loss);
+    if (effects > 0) {
+      const nth = effectsIn(world).length + effects;
+      world.crashAfterEffect('db', nth, 0);
+      lastPlug = Math.max(lastPlug, nth);
+    }
+    if (desk.plays(deed).isAtHole) break;
+  }
+  // Only a restart shows what's in the file.
+  desk.plays('db flushes', 'db crashes');
+  cover(situations, world.trace);
+  for (const { place, into } of damages) {
+    // Damage can only be told from a torn write if a whole entry follows it. So no crash may take that one.
+    if (effectsIn(world.runFor(0)).length < lastPlug || desk.isAtHole) break;
+    const { length } = desk.plays('alice sets c=green', 'db flushes').file;
+    desk.plays('bob sets d=gold', 'db flushes').damagesCharacter(place % length, into);
+    desk.plays('db crashes');
+  }
+  return world;
+}
+
+const situations: Situations<Trace> = {
+  'a write was saved': [
+    60,
+    (trace) => trace.all('send').some(({ message }) => (message as Message).type === 'saved'),
+  ],
+  'entries were recovered': [
+    30,
+    (trace) => trace.all('note').some(({ text }) => text.startsWith('recovers ')),
+  ],
+  'a write was torn': [2, (trace) => trace.all('forgot').some(({ left }) => left.length > 0)],
+};
+
+export const covers = percentsOf(situations);
+
+const sends = (message: Message) => ({
+  label: `sends ${message.type}`,
+  act: (client: Process<Message>) => void (client instanceof Puppet && client.say('db', message)),
+});
+
+/** For model checking. No client reads here: a read never reaches the log, and multiplies the states. */
+export const smallSystem = (): Exploration<Process<Message>, Past, (typeof KINDS)[number]> => ({
+  processes: { db: Store },
+  clients,
+  calls: {
+    alice: [
+      sends({ type: 'set', key: 'a', value: 'blue' }),
+      sends({ type: 'set', key: 'b', value: 'red' }),
+    ],
+    bob: [sends({ type: 'rewind', to: 1 })],
+  },
+  crashes: 2,
+  timeouts: 2,
+  // Each of these repeats every step. `torn-write` has the other tears, and without a batch, `hole` loses nothing.
+  losses: ['unflushed', 'garbage', 'hole'],
+  deepEnough: 4,
+  watch: {
+    kinds: KINDS,
+    start: laws.nothing,
+    next: (past, event, trace) => {
+      if (event.kind === 'note') covered('entries were recovered');
+      return laws.after(past, event, trace);
+    },
+  },
+});
