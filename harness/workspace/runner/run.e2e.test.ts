@@ -178,7 +178,7 @@ test('a change to a shared file counts in the next run', () => {
   const test = () => checkout.told('test', '06', '--from', 'solutions').said;
   expect(test()).toContain('100 of 100 points');
   const laws = join(checkout.root, 'exercises/shared/election-laws.ts');
-  writeFileSync(laws, readFileSync(laws, 'utf8').replace('2 * voters.length >', 'voters.length >'));
+  writeFileSync(laws, readFileSync(laws, 'utf8').replace('&& each.whom === by', '&& false'));
   expect(test()).toContain('became leader');
   checkout.remove();
 });
