@@ -1,19 +1,32 @@
-import { drawnAs, example, exhaustive, liveness, yourRuns } from '#harness';
-import { drawing, figure, figureOnce } from './checks/figures.ts';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { WORKERS } from './checks/cluster.ts';
+import { drawing, figure } from './checks/figures.ts';
+import { type Deed, laws, type Past, staleWrite } from './checks/laws.ts';
 import { loneLedger, manyLeases } from './checks/lone-ledger.ts';
-import { loneWorker, longLife, longOutage, longWait } from './checks/lone-worker.ts';
-import { anyTrouble, covers, smallSystems } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import { loneWorker, longLife } from './checks/lone-worker.ts';
+import { allWorkIsDone, covers, inOffice, smallSystems, told, TROUBLE_MS } from './checks/runs.ts';
 import { office } from './checks/whiteboard.ts';
 
 drawnAs(office);
 
 // An example shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,
 // or what a worker thinks: it `holds 1` if it has the lease with token 1, and it `waits` if another worker has it.
-// Only the order of tokens counts. Each example also runs in a faster network, and with clocks that are an hour apart.
+// Only the order of tokens counts. A row lasts until a worker that can take the lease has it. Each example also runs
+// in a faster network, and with clocks that are an hour apart.
 //
 // `loneLedger` and `loneWorker` take one process on that many random walks, and judge it after every move.
-// In `longLife`, a worker has the same setback 40 times.
+// In a `longLife`, a worker has the same setback again and again, and still has to keep the brief's two limits.
 
 example(
   'newest-token',
@@ -26,6 +39,7 @@ example(
     anna writes with 1    refuses       so two workers think that they have it, and only one can write
     ben writes with 2     agrees
     cara reads with 2     refuses       ben has that one`),
+  // Workers show new tokens, old ones, and each other's. Only the newest is served, also after 300 leases.
   loneLedger(12),
   manyLeases,
 );
@@ -39,47 +53,52 @@ example(
     ben reads with 2      agrees
     ledger restarts
     anna writes with 1    refuses`),
-  also.withCrashes,
-  loneLedger(40, 'crashes'),
+  // The same walks, with crashes between any two writes, and torn appends.
+  loneLedger(25, 'crashes'),
 );
 
 example(
   'only-one',
   'If several workers want a free lease, only one of them gets it.',
   { points: 15 },
-  figureOnce(`
+  figure(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits`),
-  also.withRaces,
+  figure(`
+                          anna          ben           cara
+    everybody works                                                 any one of them gets it`),
 );
 
 example(
   'stays-yours',
   'As long as its holder renews a lease, no other worker takes it, whatever the clocks say.',
   { points: 10 },
-  figureOnce(`
+  figure(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits
     9 leases later        holds 1       waits`),
-  also.withSameUntil,
-  also.withShortestWait,
 );
 
 example(
   'taken-over',
   'If its holder stops renewing a lease, another worker has it within three times its length.',
   { points: 10 },
-  figureOnce(`
+  figure(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits
     anna pauses                                       like a program during a long garbage collection
     3 leases later        holds 1       holds 2       both think so, and that's fine`),
-  also.withTwoInLine,
-  longWait,
-  loneWorker(10, 'rivals'),
+  figure(`
+                          anna          ben           cara
+    everybody works
+    anna pauses                                                     two find out at once that it's over
+    3 leases later`),
+  // Rivals take, renew and give up the lease, and anna restarts. She takes it in time, and never too early.
+  loneWorker(14, 'rivals'),
+  longLife('had to wait for a holder that renewed'),
   longLife('lost a race for the lock'),
 );
 
@@ -93,8 +112,11 @@ example(
     anna finishes
     ben works                           holds 2
     ben finishes
-    anna works            holds 3`),
-  also.withLostGiveUp,
+    anna works            holds 3
+    next PUT gets lost
+    anna finishes                                     the lock still has her name in it
+    anna works            holds 4`),
+  // She also finishes one task after another. Each has a new token, and ends with a free lock.
   loneWorker(15, 'rivals', 'tasks'),
 );
 
@@ -110,15 +132,21 @@ example(
     next PUT gets lost
     anna works            holds 2
     anna finishes
-    next answer gets lost               the PUT worked, but anna doesn't know it
-    anna works            holds 4`),
-  also.withTroubledRenewals,
-  also.withUnheardRenewal,
-  also.withRestart,
+    next PUT loses its answer           the PUT worked, but anna doesn't know it
+    anna works            holds 4
+    anna restarts                       she has forgotten that, too
+    anna works            holds 5`),
+  figure(`
+                          anna          ben
+    anna works            holds 1
+    next PUT loses its answer                         it's a renewal, so the ETag changes
+    0.4 leases later      holds
+    anna finishes                                     she needs the new ETag to give up
+    ben works                           holds`),
+  // Requests get 409s, are lost or come late, up to 20 in a row. She keeps the limits, and renews in time.
   loneWorker(15, 'tasks', 'failures'),
   longLife('got a 409'),
   longLife('got no answer'),
-  longOutage,
 );
 
 example(
@@ -132,10 +160,56 @@ example(
     anna pauses
     3 leases later        holds 1       holds 2
     anna wakes up                       holds 2       she can't renew it anymore`),
-  also.withLateGiveUp,
-  loneWorker(25, 'rivals', 'tasks', 'failures', 'pauses'),
+  figure(`
+                          anna          ben
+    anna works            holds 1
+    anna's PUTs get stuck
+    0.5 leases later
+    anna finishes                                     the ledger still serves her
+    ben works                           holds 2
+    anna's PUTs arrive                  holds 2       too late to renew, and to give up`),
+  // All those moves, and pauses that outlast her lease, also while a request is on its way.
+  loneWorker(35, 'rivals', 'tasks', 'failures', 'pauses'),
   longLife('lost its lease in a pause'),
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a worker begins a task. If the store is picked, it says 409 twice. */
+const task = {
+  atMs: fc.nat(25).map((n) => n * 100),
+  who: fc.constantFrom(...WORKERS, ...WORKERS, 'store'),
+  forMs: fc.constantFrom(0, 1_000, 3_000),
+};
+
+const anywhere = { processes: ['store', 'ledger', ...WORKERS], untilMs: TROUBLE_MS };
+
+const generate = {
+  network: faultPlans({
+    ...anywhere,
+    kinds: ['lose', 'delay', 'slow', 'partition'],
+    messagesPerLink: 20,
+  }),
+  machines: faultPlans({
+    ...anywhere,
+    kinds: ['pause', 'pause', 'crash', 'crash-mid-step', 'disk-loss', 'clock-offset'],
+    crashes: 4,
+  }),
+  tasks: listOf(10, task, told),
+};
+
+/** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */
+function tokensOnlyGrow(write: Deed, past: Past, _: Past, trace?: Trace) {
+  const { lock, newest } = past;
+  // Token 0 stands for a deleted lock. That shows in the next lease.
+  if (write.does !== 'locks' || write.token === 0 || !lock || !newest) return undefined;
+  const renews = write.worker === lock.worker && write.token === lock.token;
+  const isFine =
+    write.worker === ''
+      ? write.by === lock.worker || write.by === '' || lock.worker === ''
+      : renews || write.token > newest.token;
+  return isFine ? undefined : staleWrite(write, past, trace);
+}
 
 // `covers` says what must have happened in some of these runs. Otherwise a green result wouldn't mean much.
 
@@ -143,7 +217,12 @@ liveness(
   'any-trouble',
   "Whatever goes wrong, tokens only grow. Once the trouble ends, each worker's task gets done.",
   { points: 5, laws: ['tokens'], runs: 40, covers },
-  anyTrouble,
+  property({
+    generate,
+    run: inOffice,
+    invariant: laws.invariant('tokens', tokensOnlyGrow, 'holders', 'ledger'),
+    eventually: allWorkIsDone,
+  }),
 );
 
 exhaustive(

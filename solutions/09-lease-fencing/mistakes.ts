@@ -139,7 +139,7 @@ export default mistakes({
         'const hasRunOut = lock.until === this.until;\n    this.until = lock.until;',
       ],
     ],
-    breaks: 'stays-yours',
+    breaks: 'taken-over',
     lesson:
       'Two holders can write the same time, because their clocks differ. The ETag covers everything in the lock.',
   },
@@ -188,7 +188,7 @@ export default mistakes({
   },
   'rounds the end of its lease': {
     edit: ['until: this.now() + leaseMs', 'until: Math.ceil((this.now() + leaseMs) / 500) * 500'],
-    breaks: 'stays-yours',
+    breaks: 'taken-over',
     lesson:
       "Some renewals write the same as the one before, so the ETag doesn't change. If the last one does, its lease is too short.",
   },
@@ -394,7 +394,7 @@ export default mistakes({
     edit: ['      this.put(lock, condition);', '      this.get();'],
     breaks: 'not-yours',
     lesson:
-      'It looks at the lock after a failed renewal, and remembers the ETag of the new holder. When its work is done, it gives up that lease. Call `lose()` as soon as you see another name.',
+      'It looks at the lock after a failed renewal, and remembers the ETag of the new holder. Then it takes that lease too early, or gives it up. Call `lose()` as soon as you see another name.',
   },
   'gives up only before its own until': {
     edit: [
@@ -439,5 +439,55 @@ export default mistakes({
     breaks: 'newest-token',
     lesson:
       "As text, '100' comes before '99', so it throws away the newest token. That's the only one that it needs.",
+  },
+  'ignores a 200 that comes after its lease has run out': {
+    edit: [
+      ["  etag = '';", "  etag = '';\n  sentMs = 0;"],
+      [
+        '    this.put({ holder: this.id',
+        '    this.sentMs = this.now();\n    this.put({ holder: this.id',
+      ],
+      [
+        '      this.put(lock, condition);',
+        '      this.sentMs = this.now();\n      this.put(lock, condition);',
+      ],
+      [
+        '      this.hold(lock.token);',
+        '      if (this.now() < this.sentMs + leaseMs) this.hold(lock.token);',
+      ],
+    ],
+    breaks: 'not-yours',
+    lesson:
+      "It may distrust an answer that's so old. But then it has to call `lose()`, or nothing ever happens again.",
+  },
+  'stops renewing once its lease has run out, and goes on working': {
+    needs: 'a pause that outlasts the lease, and seconds in which no other worker takes it',
+    edit: [
+      ["  etag = '';", "  etag = '';\n  endMs = 0;"],
+      [
+        '      this.hold(lock.token);',
+        '      this.endMs = this.now() + leaseMs;\n      this.hold(lock.token);',
+      ],
+      ['  renew(): void {', '  renew(): void {\n    if (this.now() > this.endMs) return;'],
+    ],
+    breaks: 'not-yours',
+    lesson:
+      'After a pause, either renew, which the condition makes safe, or call `lose()`. Otherwise it works on without a lease.',
+  },
+  'saves the owner of a token before the token': {
+    needs: 'a crash between two flushes',
+    edit: [
+      [
+        "this.disk.read<Shown>('newest') ?? { token: 0, by: '' }",
+        "{ token: this.disk.read<number>('token') ?? 0, by: this.disk.read<string>('by') ?? '' }",
+      ],
+      [
+        "this.disk.write('newest', this.newest);",
+        "this.disk.write('by', worker);\n    this.disk.flush();\n    this.disk.write('token', token);",
+      ],
+    ],
+    breaks: 'survives-a-crash',
+    lesson:
+      'A crash between the two leaves the old token with a new owner. Save both in one write.',
   },
 });

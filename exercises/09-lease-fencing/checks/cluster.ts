@@ -65,3 +65,4 @@ export function works(ms: number) {
 /** Work that only ends when a script says so. */
 export const FOREVER_MS = 1e9;
 export const HOUR_MS = 3_600_000;
+export const ROUND_TRIP_MS = 20;

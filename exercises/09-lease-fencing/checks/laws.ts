@@ -41,7 +41,7 @@ export const laws = new Laws<Deed, Past, Name>({
   nothing: {},
   deedsIn,
   remember,
-  laws: { tokens: hasNewToken, patience: hasRunOut, holders: hasLease, ledger: isFenced },
+  laws: { tokens: 'in the test file', patience: hasRunOut, holders: hasLease, ledger: isFenced },
 });
 
 /** Judges what happens in a run by some of the laws, or by all of them, and returns what matters of it. */
@@ -49,24 +49,19 @@ export function judge(trace: Trace, ...names: readonly Name[]): () => Past {
   return laws.following(trace, ...names);
 }
 
-/** A new lease has a higher token than all before. And whoever renews or gives up a lease still has it. */
-function hasNewToken(
-  { does, by, worker, token, at, index }: Deed,
+/** Says how a write to the lock came to break the law about tokens. */
+export function staleWrite(
+  { by, worker, token, at, index }: Deed,
   past: Past,
-  _: Past,
   trace?: Trace,
 ): Breach<Deed> {
-  const { lock, newest } = past;
-  if (does !== 'locks' || newest === undefined || token === 0) return undefined;
-  const isSame = lock?.worker === worker && lock.token === token;
+  const { lock, newest } = past as Past & { readonly newest: Deed };
   const theirs = `${newest.worker} had taken over${when(newest)}, with token ${newest.token}`;
-  if (worker === '') {
-    if (by === '' || lock?.worker === by || lock?.worker === '') return undefined;
-    const gave = `${by} gave up a lease that wasn't its own anymore${when({ at })}`;
-    return [`${gave}: ${theirs}.${aboutPut(index, trace).why}`, newest];
-  }
-  if (isSame || token > newest.token) return undefined;
   const { held, why: how } = aboutPut(index, trace);
+  if (worker === '') {
+    const gave = `${by} gave up a lease that wasn't its own anymore${when({ at })}`;
+    return [`${gave}: ${theirs}.${how}`, newest];
+  }
   if (newest.worker !== by && (held === token || past[`${by}'s`]?.token === token)) {
     const renewed = `${by} renewed a lease that wasn't its own anymore${when({ at })}`;
     return [`${renewed}: ${theirs}.${how}`, newest];

@@ -9,7 +9,7 @@ import {
   says,
   walks,
 } from '#harness';
-import { ledgerAlone, LOSSES, WORKERS } from './cluster.ts';
+import { ledgerAlone, LOSSES, ROUND_TRIP_MS, WORKERS } from './cluster.ts';
 import { judge } from './laws.ts';
 
 interface Request {
@@ -22,8 +22,20 @@ type Move = Request | Crash | { readonly does: 'waits' };
 
 /** The ledger is shown tokens around the newest one: new ones, old ones, and those of other workers. */
 export function loneLedger(count: number, trouble?: 'crashes'): () => void {
-  return () => walks(count, (draw) => movesOf(draw, trouble === 'crashes'), walk);
+  return () =>
+    walks(
+      count,
+      (draw) => movesOf(draw, trouble === 'crashes'),
+      (moves, nth) =>
+        walk(moves, EARLIER_TOKENS[Math.floor((nth / count) * EARLIER_TOKENS.length)]),
+    );
 }
+
+/** Tokens soon get another digit, or are as large as a clock's time. Small ones come first, for the story. */
+const EARLIER_TOKENS = [0, 0, 7, 97, 997, LARGE.clockMs];
+
+/** More than fit into a ring of 256. */
+const MANY_LEASES = 300;
 
 /** Many leases, one after the other. When a token gets one more digit, and at the end, stale ones come back. */
 export function manyLeases(): void {
@@ -32,7 +44,7 @@ export function manyLeases(): void {
     who: WORKERS[owner % WORKERS.length]!,
     token,
   });
-  checkSmallest(LARGE.many, (length) => {
+  checkSmallest(MANY_LEASES, (length) => {
     const moves = Array.from({ length }, (_, before) => {
       const token = before + 1;
       const isTried = before > 0 && (token === length || Number.isInteger(Math.log10(token)));
@@ -44,34 +56,43 @@ export function manyLeases(): void {
 
 function movesOf(draw: Draw, hasCrashes: boolean): readonly Move[] {
   const requests: Request[] = [];
-  let top = draw.pick([0, 0, 7, 97, 997, 65_534, LARGE.clockMs]);
+  let top = 0;
   const [length, crashesOneIn] = draw.pick([
     [15, 3],
     [20, 3],
     [25, 4],
     [60, 15],
   ] as const);
-  return Array.from({ length }, (): Move => {
-    if (hasCrashes && draw.chance(crashesOneIn))
-      return { ...anyCrash(draw), loss: draw.pick(LOSSES) };
+  const shows = (token: number, who = draw.pick(WORKERS)): Request => {
+    top = Math.max(top, token);
+    requests.push({ does: draw.pick(['read', 'write']), who, token });
+    return requests.at(-1)!;
+  };
+  const anyMove = (): Move | readonly Move[] => {
+    if (hasCrashes && draw.chance(crashesOneIn)) {
+      const crash = { ...anyCrash(draw), loss: draw.pick(LOSSES) };
+      if (draw.chance(2)) return crash;
+      // The crash hits a new token. Half of a record would give it to the old owner, or the old token to the new one.
+      const [old, next] = [shows(top + 1), shows(top + 1)];
+      return [old, crash, next, shows(old.token, next.who), shows(next.token, old.who), next];
+    }
     if (draw.chance(20)) return { does: 'waits' };
     if (requests.length > 0 && draw.chance(4))
       return draw.pick(requests.slice(-draw.pick([1, 3, 60])));
-    const token = Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 120]));
-    top = Math.max(top, token);
-    requests.push({ does: draw.pick(['read', 'write']), who: draw.pick(WORKERS), token });
-    return requests.at(-1)!;
-  });
+    return shows(Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 120])));
+  };
+  return Array.from({ length }, anyMove).flat();
 }
 
-function walk(moves: readonly Move[]): void {
+function walk(moves: readonly Move[], earlierTokens = 0): void {
   const world = ledgerAlone();
   for (const move of moves) {
     if (move.does === 'crashes') crashes(world, 'ledger', move);
     // A lease expires, but what the ledger knows doesn't.
     else if (move.does === 'waits') world.runFor(LARGE.quietMs);
     else {
-      const { does: type, who, token } = move;
+      const { does: type, who } = move;
+      const token = earlierTokens + move.token;
       says(
         world,
         who,
@@ -83,5 +104,3 @@ function walk(moves: readonly Move[]): void {
   }
   judge(world.trace, 'ledger')();
 }
-
-const ROUND_TRIP_MS = 20;

@@ -8,54 +8,34 @@ import {
   type TraceEvent,
   walks,
 } from '#harness';
-import {
-  answerMs,
-  leaseMs,
-  Ledger,
-  type Lock,
-  type Message,
-  renewMs,
-  Worker,
-} from '../lease-fencing.ts';
+import { answerMs, leaseMs, Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, messages, works, type World } from './cluster.ts';
-import { conflicts, Store } from './store.ts';
+import { type Change, conflicts, etagOf, Store } from './store.ts';
 import { Duties } from './worker-duties.ts';
 
-interface Move {
-  readonly does:
-    | 'works'
-    | 'looks slowly'
-    | 'loses a race'
-    | 'gets through'
-    | 'gets it'
-    | 'finishes'
-    | 'restarts'
-    | 'pauses'
-    | 'waits'
-    | 'rival takes'
-    | 'rival renews'
-    | 'rival renews after her look'
-    | 'rival gives up'
-    | 'conflicts'
-    | 'loses requests'
-    | 'loses answers'
-    | 'slow requests'
-    | 'slow answers';
+/** The details of a move. */
+interface Details {
   /** How often, or which of a few ways. From 1 up. */
   readonly n: number;
   /** The time until the next move. */
   readonly ms: number;
 }
 
+type Move = Details & { readonly does: keyof Walk['moves'] };
+
 /** Moves that belong together. A walk is a list of such scenes. */
 type Scene = readonly Move['does'][];
+
+const AT_WORK: Scene = ['works', 'gets it'];
+const WAITING: Scene = ['rival takes', 'works'];
 
 const SCENES = {
   rivals: [
     ['restarts', 'waits', 'rival takes', 'works', 'rival renews'],
     ['rival renews', 'rival renews', 'rival renews'],
     ['rival takes', 'works'],
-    ['rival renews after her look', 'waits', 'waits'],
+    ['looks', 'rival renews', 'waits', 'waits'],
+    [...AT_WORK, 'waits', 'restarts', 'rival takes over', 'works', 'rival takes over'],
     ['rival gives up', 'rival takes'],
     ['rival gives up', 'works'],
     ['waits'],
@@ -63,7 +43,8 @@ const SCENES = {
   tasks: [
     ['finishes', 'works'],
     ['finishes', 'rival takes', 'looks slowly'],
-    ['finishes', 'works', 'loses a race'],
+    ['finishes', 'works', 'puts', 'rival takes'],
+    ['puts', 'finishes', 'works'],
     ['finishes', 'rival takes', 'works'],
     ['finishes', 'rival takes', 'rival gives up', 'works'],
   ],
@@ -75,15 +56,20 @@ const SCENES = {
     ['loses answers'],
     ['finishes', 'loses requests', 'works'],
     ['finishes', 'loses answers', 'works'],
+    ['outage', 'gets through', 'finishes', 'works'],
+    ['finishes', 'outage', 'works', 'gets through', 'finishes', 'works'],
     ['slow requests'],
     ['slow answers'],
     ['restarts', 'works'],
   ],
   pauses: [
     ['pauses'],
+    ['puts', 'pauses'],
+    ['finishes', 'works', 'puts', 'pauses'],
+    ['finishes', ...WAITING, 'looks', 'pauses'],
     ['pauses', 'finishes', 'works'],
     ['pauses', 'rival renews', 'rival renews'],
-    ['conflicts', 'pauses', 'finishes', 'works'],
+    [...AT_WORK, 'conflicts', 'pauses', 'finishes', 'works'],
     ['loses answers', 'pauses'],
     ['works', 'waits', 'loses requests', 'pauses', 'finishes'],
   ],
@@ -109,18 +95,11 @@ export function loneWorker(count: number, ...kinds: readonly (keyof typeof SCENE
 }
 
 /** `again` happens many times. */
-type Life = Readonly<Record<'first' | 'again' | 'last', Scene>>;
+type Life = Readonly<Record<'first' | 'again' | 'last', Scene>> & { readonly rounds?: number };
 
-const AT_WORK: Scene = ['works', 'gets it'];
-const LONGEST_WAIT: Scene = ['rival renews after her look', 'gets it'];
-const BOTH_LIMITS: Scene = [
-  'finishes',
-  'rival takes',
-  'works',
-  ...LONGEST_WAIT,
-  'finishes',
-  ...AT_WORK,
-];
+/** After a renewal right behind her look, she needs two more looks. */
+const LONGEST_WAIT: Scene = ['looks', 'rival renews', 'gets it'];
+const BOTH_LIMITS: Scene = ['finishes', ...WAITING, ...LONGEST_WAIT, 'finishes', ...AT_WORK];
 
 /** A request fails when she takes the lease, and another one when she renews it. */
 const CONFLICTS: Scene = ['finishes', 'conflicts', ...AT_WORK, 'conflicts', 'gets it'];
@@ -129,9 +108,15 @@ const ALL_LIMITS: Scene = [...BOTH_LIMITS, ...CONFLICTS, ...SILENCES];
 
 /** By what happens to anna in each round. */
 const LIVES = {
+  'had to wait for a holder that renewed': {
+    first: WAITING,
+    again: ['waits a bit', 'rival renews'],
+    last: LONGEST_WAIT,
+    rounds: 300,
+  },
   'lost a race for the lock': {
-    first: ['rival takes', 'works'],
-    again: ['loses a race'],
+    first: WAITING,
+    again: ['puts', 'rival takes'],
     last: LONGEST_WAIT,
   },
   'lost its lease in a pause': { first: AT_WORK, again: ['pauses', 'gets it'], last: ALL_LIMITS },
@@ -142,22 +127,6 @@ const LIVES = {
 /** The limits hold after any number of setbacks, so a back-off has to shrink again, and a budget has to refill. */
 export function longLife(setback: keyof typeof LIVES): () => void {
   return () => new Walk(10, LARGE.clockMs).live(setback, LIVES[setback]);
-}
-
-/** A rival renews for minutes, and stops at the worst moment. A pause that grows a little with each look is long by then. */
-export function longWait(): void {
-  new Walk(10, 0).outwaits();
-}
-
-/** Her first PUT, or a renewal, gets lost for longer than a lease. Right after it gets through, her work is done. */
-export function longOutage(): void {
-  const move = (does: Move['does'], ms = 15): Move => ({ does, n: (2 * leaseMs) / answerMs, ms });
-  for (const first of [
-    [move('loses requests'), move('works')],
-    [move('works', renewMs / 2), move('loses requests', renewMs)],
-  ]) {
-    new Walk(10, 0).play([...first, move('gets through'), move('finishes')]);
-  }
 }
 
 class Walk {
@@ -180,13 +149,13 @@ class Walk {
   }
 
   play(moves: readonly Move[]): void {
-    for (const move of moves) if (this.#moves[move.does](move) !== false) this.#pass(move.ms);
+    for (const move of moves) if (this.moves[move.does](move) !== false) this.#pass(move.ms);
     this.#pass(3.2 * leaseMs);
   }
 
-  live(setback: string, { first, again, last }: Life): void {
+  live(setback: string, { first, again, last, rounds = LARGE.setbacks }: Life): void {
     this.#act(first);
-    for (let times = 1; times <= LARGE.setbacks; times++) {
+    for (let times = 1; times <= rounds && this.#world.trace.length < MOST_EVENTS; times++) {
       // A back-off that grows in small steps needs more failures than there are rounds.
       this.#act(again, times % 4 === 1 ? BURST : 1);
       if (times > 1)
@@ -195,49 +164,30 @@ class Walk {
     this.#act(last);
   }
 
-  outwaits(): void {
-    const world = this.#world;
-    this.#act(['rival takes', 'works']);
-    while (world.nowMs < LONG_WAIT.ms && world.trace.length < LONG_WAIT.events) {
-      world.runFor(0.9 * leaseMs);
-      this.#act(['rival renews']);
-    }
-    // The rival goes on until she looks. If it stopped before, that look could already end her wait.
-    for (let ms = 0, hasLooked = false; !hasLooked && ms < 3 * leaseMs; ms += renewMs) {
-      hasLooked = this.#waitsFor('deliver', 'GET', renewMs);
-      this.#act(['rival renews']);
-    }
-    // After such a long wait, readers suspect a pause that grows.
-    const looks = world.trace.all('send').filter(({ process }) => process === 'anna');
-    const gaps = new Set(looks.slice(1).map(({ at }, i) => Math.round(at - looks[i]!.at)));
-    const pace = gaps.size === 1 ? `, and asked every ${[...gaps].join()} ms from the start` : '';
-    this.#duties.earlier = ` Before that, anna had waited for ${Math.floor(world.nowMs / 1_000)} seconds while the holder renewed${pace}.`;
-    this.#act(['gets it']);
-  }
-
   /** Plays moves without time in between. While she takes the lease, so many `failures` come in a row. */
   #act(scene: Scene, failures = 1): void {
     for (const [i, does] of scene.entries()) {
-      this.#moves[does]({ does, n: scene[i + 1] === 'works' ? failures : 1, ms: 0 });
+      this.moves[does]({ n: scene[i + 1] === 'works' ? failures : 1, ms: 0 });
       this.#duties.check();
     }
   }
 
-  /** Each returns false if it's impossible now. */
-  readonly #moves: Record<Move['does'], (move: Move) => unknown> = {
+  /** After one that returns false, no time passes: it's impossible now, or it only leads up to the next move. */
+  readonly moves = {
     works: () =>
       this.#duties.beganMs === undefined &&
       this.#world.call('anna', 'wants to work', works(FOREVER_MS)),
     // A rival renews while her first GET is on its way, so the lock is younger than her request.
-    'looks slowly': (move) => {
+    'looks slowly': () => {
       this.#world.slow('anna', 'store', SLOW_MS);
-      this.#moves.works(move);
+      this.moves.works();
       this.#world.slow('anna', 'store', -SLOW_MS);
       this.#pass(SLOW_MS);
-      this.#moves['rival renews'](move);
+      this.moves['rival renews']();
     },
-    // A rival writes between her GET and her PUT.
-    'loses a race': (move) => this.#waitsFor('send', 'PUT') && this.#moves['rival takes'](move),
+    // Time passes until her next PUT is on its way, or the answer to her next GET.
+    puts: () => this.#waitsFor('send', 'PUT'),
+    looks: () => this.#rivals() !== undefined && this.#waitsFor('deliver', 'GET'),
     // She writes the lock once more, and is at work. The duties say when that takes too long.
     'gets through': () => {
       const { trace, nowMs } = this.#world;
@@ -246,37 +196,40 @@ class Walk {
         return worker === 'anna' && at > nowMs && isRunning(trace, 'anna', 'work');
       };
       while (!hasIt() && this.#world.nowMs < nowMs + 5 * leaseMs) this.#pass(TICK_MS);
+      return false;
     },
-    'gets it': (move) => {
-      this.#moves['gets through'](move);
+    'gets it': () => {
+      this.moves['gets through']();
       this.#pass(answerMs + TICK_MS);
     },
     finishes: () =>
       isRunning(this.#world.trace, 'anna', 'work') &&
       this.#world.fire('anna', 'work').runFor(GIVE_UP_MS),
-    restarts: ({ n }) => {
+    restarts: ({ n }: Details) => {
       restarts(this.#world, 'anna', { restartsTwice: n === 2 });
       // A request from before may still be on its way.
       this.#pass(GIVE_UP_MS);
     },
     waits: () => this.#pass(leaseMs),
-    pauses: (move) => {
-      const ms = move.n === 2 ? leaseMs / 2 : 1.1 * leaseMs;
+    'waits a bit': () => this.#pass(0.9 * leaseMs),
+    pauses: (move: Details) => {
+      const ms = ({ 2: 0.5, 12: 4 }[move.n] ?? 1.1) * leaseMs;
       this.#duties.troubles.push({ kind: 'paused', atMs: this.#world.nowMs + ms });
       this.#world.pause('anna');
       this.#pass(ms);
-      if (move.n !== 6) this.#moves['rival takes'](move);
-      if (move.n === 3) this.#moves['rival gives up'](move);
+      if (move.n !== 6) this.moves['rival takes'](move);
+      if (move.n === 3) this.moves['rival gives up'](move);
       this.#world.resume('anna');
     },
-    'rival takes': ({ n, ms }) => {
-      const { lock, newest } = this.#duties.past;
-      const { nowMs } = this.#world;
-      if (lock?.worker && nowMs - lock.at! < leaseMs) return false;
-      const token = Math.max(lock?.token ?? 0, newest?.token ?? 0) + (n > 3 ? 8 * n : 1);
-      // Its clock may show anything, even the time that the last rival wrote.
-      const until = [nowMs + leaseMs, this.#until, nowMs + 2 * HOUR_MS][(n - 1) % 4] ?? 0;
-      return this.#writes({ holder: ms < 300 ? 'ben' : 'cara', token, until });
+    'rival takes': (move: Details) => {
+      const { worker, at = 0 } = this.#duties.past['lock'] ?? {};
+      return (!worker || this.#world.nowMs - at >= leaseMs) && this.#rivalTakes(move);
+    },
+    // At the first moment at which the ETag has been the same for a lease.
+    'rival takes over': (move: Details) => {
+      const dueMs = () => this.#changedMs() + leaseMs;
+      this.#pass(dueMs() - this.#world.nowMs);
+      return this.#world.nowMs >= dueMs() && this.#rivalTakes(move);
     },
     'rival renews': () => {
       const lock = this.#rivals();
@@ -288,37 +241,50 @@ class Walk {
         })
       );
     },
-    // Then she needs two more looks.
-    'rival renews after her look': (move) =>
-      this.#rivals() !== undefined &&
-      this.#waitsFor('deliver', 'GET') &&
-      this.#moves['rival renews'](move),
-    'rival gives up': ({ n }) => {
+    'rival gives up': ({ n }: Details) => {
       const lock = this.#rivals();
       if (lock === undefined) return false;
       const [token, until] = [lock.token + (n > 3 ? n : 0), [lock.until, 0, -1][n - 1] ?? 0];
       return this.#writes({ holder: '', token, until }, lock.holder);
     },
-    conflicts: ({ n }) => this.#world.call('store', 'is busy', conflicts(n)),
-    'loses requests': (move) => this.#loses('anna', 'store', move),
-    'loses answers': (move) => this.#loses('store', 'anna', move),
-    'slow requests': (move) => this.#slows('anna', 'store', move),
-    'slow answers': (move) => this.#slows('store', 'anna', move),
+    conflicts: ({ n }: Details) => this.#world.call('store', 'is busy', conflicts(n)),
+    'loses requests': (move: Details) => this.#loses('anna', 'store', move),
+    'loses answers': (move: Details) => this.#loses('store', 'anna', move),
+    outage: ({ ms }: Details) => this.#loses('anna', 'store', { n: (2 * leaseMs) / answerMs, ms }),
+    'slow requests': (move: Details) => this.#slows('anna', 'store', move),
+    'slow answers': (move: Details) => this.#slows('store', 'anna', move),
   };
 
-  /** Stops within one latency after such a request. Returns false if there's none in time. */
-  #waitsFor(kind: 'send' | 'deliver', type: Message['type'], withinMs = 3 * leaseMs): boolean {
+  /** Stops within one latency after such a request, if there's one in time. */
+  #waitsFor(kind: 'send' | 'deliver', type: Message['type']): false {
     const { trace } = this.#world;
     const isIt = (event: TraceEvent) =>
       event.kind === kind && (event.message as Message).type === type;
-    for (let ms = 0; ms < withinMs; ms += this.#latencyMs) {
+    for (let ms = 0; ms < 3 * leaseMs; ms += this.#latencyMs) {
       const { length } = trace;
       this.#world.runFor(this.#latencyMs);
       if (trace.length === length) continue;
       this.#duties.check();
-      if (trace.events.slice(length).some(isIt)) return true;
+      if (trace.events.slice(length).some(isIt)) break;
     }
     return false;
+  }
+
+  /** When the ETag last changed. After trouble, it's the last write: right code may have written the same again. */
+  #changedMs(): number {
+    const writes = this.#world.trace.all('note').filter(({ process }) => process === 'store');
+    const isNew = ({ lock, before }: Change) => etagOf(lock) !== etagOf(before);
+    const isTroubled = this.#duties.troubles.length > 0;
+    return writes.findLast(({ about }) => isTroubled || isNew(about as Change))?.at ?? -Infinity;
+  }
+
+  #rivalTakes({ n, ms }: Details): void {
+    const { lock, newest } = this.#duties.past;
+    const { nowMs } = this.#world;
+    const token = Math.max(lock?.token ?? 0, newest?.token ?? 0) + (n > 3 ? 8 * n : 1);
+    // Its clock may show anything, even the time that the last rival wrote.
+    const until = [nowMs + leaseMs, this.#until, nowMs + 2 * HOUR_MS][(n - 1) % 4] ?? 0;
+    this.#writes({ holder: ms < 300 ? 'ben' : 'cara', token, until });
   }
 
   /** The lock, if a rival has it. */
@@ -336,7 +302,7 @@ class Walk {
   }
 
   /** Loses the next messages on a link. One may get through first, such as the GET before a PUT. */
-  #loses(from: string, to: string, { n, ms }: Move): void {
+  #loses(from: string, to: string, { n, ms }: Details): void {
     const sent = this.#world.trace
       .all('send')
       .filter((each) => each.process === from && each.to === to);
@@ -346,7 +312,7 @@ class Walk {
   }
 
   /** For a while, messages on a link arrive just in time, or long after later ones. */
-  #slows(from: string, to: string, { n }: Move): void {
+  #slows(from: string, to: string, { n }: Details): void {
     const world = this.#world;
     const [byMs, forMs] = n === 1 ? [SLOW_MS, leaseMs] : [150 * n, leaseMs / 2];
     const endMs = world.nowMs + forMs;
@@ -365,8 +331,8 @@ class Walk {
 
 /** Failures in a row. Only after a single one does the brief demand the lease within its length. */
 const BURST = 6;
-/** Five minutes. It ends sooner for a worker that looks very often, whose run would take too long. */
-const LONG_WAIT = { ms: 300_000, events: 10_000 };
+/** A life ends sooner for a worker that looks very often, whose run would take too long. */
+const MOST_EVENTS = 30_000;
 /** How often the limits are checked. */
 const TICK_MS = 50;
 /** Time to write to the ledger, and then to the store. */

@@ -1,22 +1,19 @@
 import {
   cover,
   covered,
-  type Draw,
   type Exploration,
-  faultPlans,
-  given,
+  type FaultPlan,
   type Happened,
-  hangs,
-  listOf,
   percentsOf,
   type Process,
   Puppet,
   type Situations,
   type Trace,
+  type Violation,
 } from '#harness';
 import { leaseMs, Ledger, type Message, Worker } from '../lease-fencing.ts';
 import { cluster, FOREVER_MS, WORKERS, works, type World } from './cluster.ts';
-import { judge, laws, type Past } from './laws.ts';
+import { laws, type Past } from './laws.ts';
 import { type Change, conflicts, Store } from './store.ts';
 
 // ── Any workers, any network, any crashes ────────────────────────────────────────────────────────
@@ -27,70 +24,46 @@ interface Step {
   readonly forMs: number;
 }
 
-const steps = listOf(
-  10,
-  (draw: Draw): Step => ({
-    atMs: draw.integer(0, 25) * 100,
-    who: draw.pick([...WORKERS, ...WORKERS, 'store']),
-    forMs: draw.pick([0, 1_000, 3_000]),
-  }),
-  ({ atMs, who, forMs }) =>
-    who === 'store'
-      ? `from ${atMs} ms on, the store says 409 twice`
-      : `at ${atMs} ms ${who} begins to work, for ${forMs} ms`,
-);
+export const told = ({ atMs, who, forMs }: Step) =>
+  who === 'store'
+    ? `from ${atMs} ms on, the store says 409 twice`
+    : `at ${atMs} ms ${who} begins to work, for ${forMs} ms`;
 
 const troubled: Situations<Trace> = {
   'a lease was taken over': [5, (trace) => trace.all('note').some(isTakeover)],
 };
 
-const UNTIL_MS = 5_000;
-const machines = ['store', 'ledger', ...WORKERS];
+/** The faults end then. */
+export const TROUBLE_MS = 5_000;
+/** Each worker may have to wait for the two others, and each time until a lease runs out. */
+const CALM_MS = 23 * leaseMs;
 
-/** Requests get lost or arrive late, and machines stand still or crash. */
-export const anyTrouble = given(
-  faultPlans({
-    processes: machines,
-    kinds: ['lose', 'delay', 'slow', 'partition'],
-    messagesPerLink: 20,
-    untilMs: UNTIL_MS,
-  }),
-  faultPlans({
-    processes: machines,
-    kinds: ['pause', 'pause', 'crash', 'crash-mid-step', 'disk-loss', 'clock-offset'],
-    crashes: 4,
-    untilMs: UNTIL_MS,
-  }),
-  steps,
-  (faults, more, todo) => {
-    const world = cluster([...faults, ...more]);
-    for (const { atMs, who, forMs } of todo) {
-      if (who === 'store') world.callAt(atMs, who, 'is busy', conflicts(2));
-      else world.callAt(atMs, who, 'wants to work', works(forMs));
-    }
-    cover(troubled, world.runFor(UNTIL_MS + 3 * leaseMs).trace);
-    checkRun(world);
-  },
-);
-
-/** While there's trouble, tokens only grow. After that, everybody's work gets done. */
-function checkRun(world: World): void {
-  judge(world.trace, 'tokens', 'holders', 'ledger')();
-  world.runFor(LONGEST_MS);
-  for (const id of WORKERS) {
-    const last = world.trace.events.findLast(
-      (event) =>
-        event.process === id &&
-        (event.kind === 'restart' ||
-          event.kind === 'step' ||
-          ('text' in event && event.text === 'done')),
-    );
-    if (last?.kind === 'step') hangs(world, id, `${id} never finished its work.`);
+/** Three workers, the store and the ledger get through these faults, and then have time to finish. */
+export function inOffice(generated: {
+  network: FaultPlan;
+  machines: FaultPlan;
+  tasks: readonly Step[];
+}): World {
+  const world = cluster([...generated.network, ...generated.machines]);
+  for (const { atMs, who, forMs } of generated.tasks) {
+    if (who === 'store') world.callAt(atMs, who, 'is busy', conflicts(2));
+    else world.callAt(atMs, who, 'wants to work', works(forMs));
   }
+  cover(troubled, world.runFor(TROUBLE_MS + CALM_MS).trace);
+  return world;
 }
 
-/** Each worker may have to wait for the two others, and each time until a lease runs out. */
-const LONGEST_MS = 20_000;
+/** Each task is done, unless its worker has crashed and forgotten it. */
+export function allWorkIsDone({ trace }: World): Violation {
+  for (const id of WORKERS) {
+    const own = trace.events.filter(({ process }) => process === id);
+    const began = own.findLastIndex(({ kind }) => kind === 'step');
+    const ended = own.findLastIndex(
+      (event) => event.kind === 'restart' || (event.kind === 'note' && event.text === 'done'),
+    );
+    if (began > ended) return [`${id} never finished its work.`, own.at(-1)];
+  }
+}
 
 function isTakeover({ about }: { readonly about?: unknown }): boolean {
   const { lock, before } = about as Partial<Change>;

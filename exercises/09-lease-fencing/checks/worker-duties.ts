@@ -152,7 +152,9 @@ export class Duties {
     const why =
       length === 0
         ? "anna didn't renew its lease in time"
-        : "A renewal was held up, and anna didn't try again soon enough";
+        : troubles.at(-1)?.kind === 'paused'
+          ? 'anna was held up, and then it neither renewed its lease nor called lose()'
+          : "A renewal was held up, and anna didn't try again soon enough";
     hangs(
       this.#world,
       'anna',
