@@ -54,7 +54,7 @@ example(
     ledger restarts
     anna writes with 1    refuses`),
   // The same walks, with crashes between any two writes, and torn appends.
-  loneLedger(25, 'crashes'),
+  loneLedger(36, 'crashes'),
 );
 
 example(
@@ -168,6 +168,14 @@ example(
     anna finishes                                     the ledger still serves her
     ben works                           holds 2
     anna's PUTs arrive                  holds 2       too late to renew, and to give up`),
+  figure(`
+                          anna          ben
+    anna works            holds 1
+    anna pauses
+    3 leases later                                    her lease runs out, but no other worker takes it
+    anna wakes up         holds                       she renews it, or takes a new one
+    ben works             holds         waits
+    3 leases later        holds         waits`),
   // All those moves, and pauses that outlast her lease, also while a request is on its way.
   loneWorker(35, 'rivals', 'tasks', 'failures', 'pauses'),
   longLife('lost its lease in a pause'),

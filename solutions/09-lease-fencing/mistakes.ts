@@ -461,7 +461,6 @@ export default mistakes({
       "It may distrust an answer that's so old. But then it has to call `lose()`, or nothing ever happens again.",
   },
   'stops renewing once its lease has run out, and goes on working': {
-    needs: 'a pause that outlasts the lease, and seconds in which no other worker takes it',
     edit: [
       ["  etag = '';", "  etag = '';\n  endMs = 0;"],
       [

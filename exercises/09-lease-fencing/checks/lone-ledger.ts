@@ -7,6 +7,7 @@ import {
   LARGE,
   type ProcessId,
   says,
+  shuffled,
   walks,
 } from '#harness';
 import { ledgerAlone, LOSSES, ROUND_TRIP_MS, WORKERS } from './cluster.ts';
@@ -74,7 +75,9 @@ function movesOf(draw: Draw, hasCrashes: boolean): readonly Move[] {
       if (draw.chance(2)) return crash;
       // The crash hits a new token. Half of a record would give it to the old owner, or the old token to the new one.
       const [old, next] = [shows(top + 1), shows(top + 1)];
-      return [old, crash, next, shows(old.token, next.who), shows(next.token, old.who), next];
+      const inside = { ...crash, after: draw.integer(1, 3) };
+      const mixed = [shows(old.token, next.who), shows(next.token, old.who), next];
+      return [old, inside, next, ...shuffled(mixed, draw)];
     }
     if (draw.chance(20)) return { does: 'waits' };
     if (requests.length > 0 && draw.chance(4))

@@ -69,7 +69,7 @@ const SCENES = {
     ['finishes', ...WAITING, 'looks', 'pauses'],
     ['pauses', 'finishes', 'works'],
     ['pauses', 'rival renews', 'rival renews'],
-    [...AT_WORK, 'conflicts', 'pauses', 'finishes', 'works'],
+    [...AT_WORK, 'pauses, then gets a 409', 'finishes', 'works'],
     ['loses answers', 'pauses'],
     ['works', 'waits', 'loses requests', 'pauses', 'finishes'],
   ],
@@ -220,6 +220,10 @@ class Walk {
       if (move.n !== 6) this.moves['rival takes'](move);
       if (move.n === 3) this.moves['rival gives up'](move);
       this.#world.resume('anna');
+    },
+    'pauses, then gets a 409': (move: Details) => {
+      this.moves.conflicts({ ...move, n: 1 });
+      this.moves.pauses(move);
     },
     'rival takes': (move: Details) => {
       const { worker, at = 0 } = this.#duties.past['lock'] ?? {};
