@@ -1,7 +1,17 @@
-import { drawnAs, example, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import { drawnAs, example, listOf, liveness, property, safety, yourRuns } from '#harness';
 import { drawing, figure } from './checks/figures.ts';
-import { anyClocks, anyWaits, covers } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import { type Deed, isBefore, laws, outOfOrder, type Past } from './checks/laws.ts';
+import { longLife, VALUES } from './checks/long-life.ts';
+import {
+  covers,
+  DISTANT_MS,
+  inTwoStores,
+  settings,
+  told,
+  toldEnding,
+  withEndings,
+} from './checks/runs.ts';
 import { commitWait } from './checks/whiteboard.ts';
 
 drawnAs(commitWait);
@@ -46,19 +56,36 @@ example(
     alice gets 108              109 to 117
     alice commits y             109 to 117      y gets 117
     bob reads 117               112 to 120      y is waiting
+    carol reads 117             114 to 122      the clock shows 118, but it may be ahead
+    bob reads 117                               he asks again, and gets two answers
     bob gets y                  118 to 126
     bob reads 116               118 to 126
     bob gets x                  118 to 126
     bob reads 107               118 to 126
     bob gets nothing            118 to 126
+    carol reads -1              118 to 126
     bob reads 0                 118 to 126      that's a time like any other
     bob gets nothing            118 to 126`),
-  also.withAClockThatJumps,
-  also.withTheSameReadTwice,
-  also.withAValueThatComesBack,
-  also.withReadsOfAWaitingWrite,
-  also.withALongHistory,
-  also.withAnyValues,
+  // A later write may get a lower timestamp, and both waits end at once.
+  figure(`
+                                paris
+    alice commits x             100 to 108
+    paris's clock jumps by -8   92 to 100
+    carol commits y                             y may get 100, which is lower than 108
+    carol waits                 100 to 108
+    paris's clock jumps by 8    108 to 116
+    bob reads 115               109 to 117
+    bob gets x                  116 to 124`),
+  // A value that comes back is a new version.
+  figure(`
+                                paris
+    alice commits x             100 to 108
+    alice commits y             110 to 118
+    alice commits x             120 to 128
+    bob reads 150
+    bob gets x                  151 to 159`),
+  // One store gets all kinds of values, hundreds of requests at once, and weeks of silence. Then each version is read.
+  longLife,
 );
 
 example(
@@ -70,21 +97,85 @@ example(
     bob reads 110               100 to 108      a write can still get 110
     alice commits x             101 to 109      x gets 109
     carol commits y                             y can't have the same, so it gets 110
-    bob gets y                  111 to 119      now 110 has passed`),
+    bob gets y                  111 to 119      now 110 has passed
+    alice commits x
+    alice commits x                             the same again is another write, with its own timestamp
+    alice commits x             113 to 121`),
   figure(`
                                 paris
     bob reads 107               100 to 108      the next write would get 108, so why wait?
+    carol reads 50                              an answer about 50 takes nothing back
+    carol gets nothing          100 to 108
     bob gets nothing            108 to 116
     paris's clock jumps by -8   100 to 108
     alice commits x                             x gets 108, but could have got 100`),
-  also.withTheSameWriteTwice,
-  also.withAnOlderRead,
-  also.withAWriteThatIsDue,
-  also.withACrowd,
-  also.withAReadBetweenWrites,
-  also.withAReadOfNow,
-  also.withAReadOfTomorrow,
+  figure(`
+                                paris
+    bob reads 104               100 to 108      that's what the clock shows, and the store is empty
+    carol reads 100                             it may still be 100
+    paris's clock jumps by -8   92 to 100
+    alice commits x                             x gets 100
+    bob gets x                  105 to 113`),
+  figure(`
+                                paris
+    alice commits x             100 to 108
+    bob reads 112               104 to 112
+    alice gets 108              109 to 117      no write is waiting now, but bob still has to
+    paris's clock jumps by -8   101 to 109
+    alice commits y                             y gets 109
+    bob gets y                  113 to 121`),
+  // The wait of a write is over, but the store hasn't looked at its clock since.
+  figure(`
+                                paris
+    alice commits x             92 to 100       x gets 100
+    alice waits                 95 to 103
+    paris's clock jumps by 8    103 to 111      now 100 is over
+    bob reads 100
+    bob gets x                  103 to 111`),
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+const weighted = <const T>(...choices: readonly (readonly [weight: number, choice: T])[]) =>
+  fc.oneof(...choices.map(([weight, choice]) => ({ weight, arbitrary: fc.constant(choice) })));
+
+/** Generated: a few ms after the last step, a client sends a request to a store, or that store's clock jumps. */
+const step = {
+  store: fc.constantFrom('paris', 'paris', 'tokyo'),
+  afterMs: weighted([20, 0], [5, 1], [5, 2], [5, 5], [1, 9], [1, 15], [1, 45]),
+  // A burst is 12 writes at once. In a pile-up, reads join them, and a jump ends all their waits at once.
+  // A reread asks for the timestamp of the last committed write.
+  does: weighted(
+    [14, 'writes'],
+    [1, 'bursts'],
+    [1, 'piles up'],
+    [13, 'reads'],
+    [3, 'rereads'],
+    [10, 'jumps'],
+  ),
+  client: fc.constantFrom('alice', 'bob', 'carol'),
+  value: fc.oneof(fc.constantFrom('x', 'y'), fc.constantFrom(...VALUES)),
+  // Whether the next step waits for the commit.
+  waits: fc.constantFrom(true, false, false),
+  // The time that a read asks for, from now on.
+  aheadMs: fc.oneof(
+    { weight: 5, arbitrary: fc.integer({ min: -20, max: 24 }).map((n) => n / 2) },
+    { weight: 1, arbitrary: fc.constantFrom(-30, 30, 150, ...DISTANT_MS) },
+  ),
+  // A clock jumps as far back or forward as TrueTime allows.
+  side: fc.constantFrom(-1, 1),
+};
+
+const steps = listOf(30, step, told);
+
+/** Invariant: a write that was committed before another one began has the lower timestamp. */
+function realTimeOrder(reply: Deed, _: Past, { writes }: Past) {
+  const second = writes.find(({ replied }) => replied === reply);
+  if (second === undefined) return undefined;
+  const before = writes.filter(({ replied }) => isBefore(replied, second.asked));
+  const first = before.find(({ timestamp }) => timestamp >= second.timestamp);
+  return first && outOfOrder(first, second);
+}
 
 safety(
   'any-clocks',
@@ -93,17 +184,44 @@ safety(
     points: 10,
     restsOn: ['waits-it-out', 'real-time-order', 'settled'],
     laws: ['waits', 'hides', 'order', 'history'],
-    runs: 24,
+    runs: 50,
     covers,
   },
-  anyClocks,
+  property({
+    generate: { setting: settings('usual', 'usual', 'early', 'late', 'exact', 'vague'), steps },
+    run: inTwoStores,
+    // The others: a timestamp has passed before a client sees the write, and a read sees the last write up to its time.
+    invariant: laws.invariant('order', realTimeOrder, 'waits', 'hides', 'history'),
+  }),
 );
+
+/** After the steps, bob keeps sending one kind of request while others wait, or he asks for times that are far ahead. */
+const ending = {
+  kind: weighted(
+    [5, 'writes'],
+    [3, 'reads'],
+    [3, 'rereads'],
+    [5, 'distant'],
+    [3, 'ahead'],
+    [2, 'vigil'],
+  ),
+  pause: fc.constantFrom(1, 4, 14),
+  distance: fc.constantFrom(...DISTANT_MS),
+};
 
 liveness(
   'in-time',
   'No client waits more than 100 ms after its write, or after the time that its read asks for.',
-  { points: 10, runs: 20, covers },
-  anyWaits,
+  { points: 10, runs: 30, covers },
+  property({
+    generate: {
+      setting: settings('usual', 'usual', 'early', 'exact'),
+      steps,
+      endings: listOf(2, ending, toldEnding),
+    },
+    run: withEndings,
+    eventually: (visit) => void visit.awaitsReplies(),
+  }),
 );
 
 // Have you caught bugs with `npm run catch 13`? Paste your run between the backticks.

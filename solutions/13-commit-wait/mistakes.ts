@@ -6,10 +6,10 @@ const waitForRead = `    this.waiting.push({ client, until: at });
     this.timeout();`;
 const answer = `this.send(client, { type: 'answer', at, value: this.valueAt(at) });`;
 
-/** It answers some reads at once, and stamps later writes above them. Two writes are at least `apartMs` apart. */
-const answersEarly = (condition: string, apartMs: number): [string, string][] => [
+/** It answers some reads at once, and stamps later writes above them. */
+const answersEarly = (condition: string): [string, string][] => [
   ['  versions: Version[] = [];', '  versions: Version[] = [];\n  answered = 0;'],
-  [timestamp, `Math.max(this.trueTime().latest, last + ${apartMs}, this.answered + 1)`],
+  [timestamp, 'Math.max(this.trueTime().latest, last + 1, this.answered + 1)'],
   [
     waitForRead,
     `    if (${condition} && !this.waiting.some(({ written }) => written)) {
@@ -315,20 +315,14 @@ ${waitForRead}`,
     lesson: 'While one read waits for a distant time, the pauses grow. New writes pay for that.',
   },
   'answers reads so far ahead that the next write has to wait': {
-    edit: answersEarly('at < this.now() + 100', 1),
+    edit: answersEarly('at < this.now() + 100'),
     breaks: 'in-time',
     lesson:
       "The reader doesn't wait, so the next writer does: for that time, and for the uncertainty on top.",
   },
-  'answers reads so far ahead that only the first of three writes is in time': {
-    edit: answersEarly('at <= this.trueTime().latest + 50', 15),
-    breaks: 'in-time',
-    lesson:
-      'The waits add up: for the time of the read, for a clock that is set back, and for each earlier write.',
-  },
   'lets at most a hundred reads wait': {
     edit: [waitForRead, `    if (this.waiting.length >= 100) return;\n${waitForRead}`],
-    breaks: 'settled',
+    breaks: 'reads-the-past',
     needs: 'more than a hundred requests that wait at once',
     lesson: 'No client asks again here, so a request that you drop waits forever.',
   },
@@ -440,5 +434,24 @@ ${waitForRead}`,
     needs: 'eleven writes in one ms, another one in the next, and their replies',
     lesson:
       'The eleventh write gets the timestamp of the next ms. Count on from the last timestamp instead.',
+  },
+  'skips every other write that is due, and answers all reads': {
+    edit: [
+      [
+        'const done = this.waiting.filter(({ until }) => until < earliest);',
+        `const writes = this.waiting.filter(({ written }) => written);
+    const done = this.waiting.filter(({ until, written }) => !written && until < earliest);
+    writes.forEach((each, i) => {
+      if (each.until < earliest) done.unshift(...writes.splice(i, 1));
+    });`,
+      ],
+      [
+        '({ timestamp }) => timestamp <= time',
+        '(each) => each.timestamp <= time && !this.waiting.some(({ written }) => written === each)',
+      ],
+    ],
+    breaks: 'any-clocks',
+    lesson:
+      'After splice, the loop skips the next write. That only shows when several waits end at once: a read then misses a write up to its time.',
   },
 });

@@ -9,7 +9,6 @@ import {
   type Stage,
   violated,
 } from '#harness';
-import { awaitReplies } from './patience.ts';
 import { Visit } from './visit.ts';
 
 /** Plays a run of the game. Only what's drawn happens. */
@@ -56,7 +55,6 @@ class Drawn implements Stage {
   readonly #plan: Planned[] = [];
   /** The true time, if all replies come as early as they can. */
   #planMs = START_MS;
-  readonly #aheadMs = new Map<ProcessId, number>();
 
   readonly verbs: Stage['verbs'] = {
     writes: ({ who, answers }) => answers.forEach((value, store) => this.#write(who, store, value)),
@@ -102,12 +100,12 @@ class Drawn implements Stage {
       const why = last ? 'has to wait until tomorrow for that' : `hasn't asked ${store} anything`;
       throw new BadFigure(`${client} gets`, `${client} ${why}`);
     }
-    const { world, past } = this.#visit;
+    const { past } = this.#visit;
     for (const each of this.#plan.filter((one) => one.client === client && !isDistant(one))) {
       while (!each.isReplied) this.#passes(1);
       each.isAwaited = true;
     }
-    awaitReplies(world, past, client);
+    this.#visit.awaitsReplies(client);
     if (last.value === undefined) {
       const { value } = past().reads.findLast(isOwn) ?? {};
       const seen = this.#writesIn(store).findLast(({ until }) => until <= last.until);
@@ -126,11 +124,8 @@ class Drawn implements Stage {
   }
 
   #setClocks(answers: Line['answers']): void {
-    for (const [store, words] of answers) {
-      const ms = (SIGNS[words] ?? 0) * (UNCERTAINTY_MS[store] ?? 0);
-      this.#visit.world.stepClock(store, ms - (this.#aheadMs.get(store) ?? 0));
-      this.#aheadMs.set(store, ms);
-    }
+    for (const [store, words] of answers)
+      this.#visit.setsClock(store, (SIGNS[words] ?? 0) * (UNCERTAINTY_MS[store] ?? 0));
   }
 
   #writesIn(store: ProcessId): readonly Planned[] {
@@ -138,7 +133,7 @@ class Drawn implements Stage {
   }
 
   #trueTime(store: ProcessId): { readonly earliest: number; readonly latest: number } {
-    const now = this.#planMs + (this.#aheadMs.get(store) ?? 0);
+    const now = this.#planMs + (this.#visit.aheadMs.get(store) ?? 0);
     const ms = UNCERTAINTY_MS[store] ?? 0;
     return { earliest: now - ms, latest: now + ms };
   }

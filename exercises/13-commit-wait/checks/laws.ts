@@ -12,7 +12,7 @@ import {
 import type { Message } from '../commit-wait.ts';
 
 /** A request that a client sent, a store's reply, or what TrueTime says in a store. */
-type Deed = AnyDeed & {
+export type Deed = AnyDeed & {
   readonly store: ProcessId;
   readonly client?: ProcessId;
   readonly message?: Message;
@@ -36,7 +36,7 @@ export interface Request {
   readonly replied?: Deed;
 }
 
-interface Write extends Request {
+export interface Write extends Request {
   readonly value: unknown;
   /** NaN until it's committed, so that it's neither before nor after anything. */
   readonly timestamp: number;
@@ -131,8 +131,10 @@ const hides: Law<Deed, Past> = (deed, _, past) => {
 function answersAfter(deed: Deed, past: Past) {
   const { store, message } = deed;
   if (message?.type !== 'committed' && message?.type !== 'answer') return [];
-  const reads = past.reads.filter(({ replied }) =>
-    message.type === 'committed' ? replied?.store === store : replied === deed,
+  const reads = past.reads.filter(({ replied, at, value }) =>
+    message.type === 'committed'
+      ? replied?.store === store && (at >= message.timestamp || same(value, message.value))
+      : replied === deed,
   );
   if (reads.length === 0) return [];
   const writes = past.writes.filter((write) => write.store === store);
@@ -152,14 +154,8 @@ function lastUpTo(at: number, writes: readonly Write[]): Write | undefined {
   return last;
 }
 
-/** If one write was committed before another one began, it has the lower timestamp. */
-const order: Law<Deed, Past> = (deed, _, { writes }) => {
-  const second = writes.find(({ replied }) => replied === deed);
-  if (second === undefined) return undefined;
-  const first = writes.find(
-    ({ replied, timestamp }) => isBefore(replied, second.asked) && timestamp >= second.timestamp,
-  );
-  if (first?.replied === undefined) return undefined;
+/** Says why a write got no higher timestamp than one that was committed before it began. */
+export function outOfOrder(first: Write, second: Write): Breach<Deed> {
   const { store, value, timestamp, said, asked } = second;
   const isSame = first.timestamp === timestamp;
   // If the first store replied too early, the second one couldn't know better.
@@ -168,8 +164,8 @@ const order: Law<Deed, Past> = (deed, _, { writes }) => {
     early === undefined
       ? `${store} gave ${show(value)} the timestamp ${timestamp}, although ${show(first.value)} had already been committed with ${isSame ? 'the same one' : first.timestamp}.${told(said, asked)}`
       : `${early} After that, ${store} gave ${show(value)} ${isSame ? 'the same timestamp' : `a lower timestamp, ${timestamp}`}.`;
-  return [sentence, first.replied, second.asked];
-};
+  return [sentence, first.replied as Deed, second.asked];
+}
 
 /** A read at t sees the last write up to t, also if that's committed only afterwards. */
 const history: Law<Deed, Past> = (deed, _, past) => {
@@ -242,11 +238,6 @@ function whyMissed({ timestamp, asked }: Write, at: number, writes: readonly Wri
 /** So many that a store may have dropped an old version to make room. */
 const MANY_WRITES = 10;
 
-/** Whether something happened while a request was waiting for its reply. */
-export function isDuring(deed: Deed, { asked, replied }: Request): boolean {
-  return isBefore(asked, deed) && replied !== undefined && isBefore(deed, replied);
-}
-
 /** The requests without a reply. */
 export function open({ writes, reads }: Past): readonly Request[] {
   return [...writes, ...reads].filter(({ replied }) => replied === undefined);
@@ -280,18 +271,12 @@ function timeOf(deed: Deed | undefined): number {
 
 export type LawName = 'replies' | 'waits' | 'hides' | 'order' | 'history';
 
-const laws = new Laws<Deed, Past, LawName>({
+export const laws = new Laws<Deed, Past, LawName>({
   nothing: { writes: [], reads: [], says: {} },
   deedsIn,
   remember,
-  laws: { replies, waits, hides, order, history },
+  laws: { replies, waits, hides, order: 'in the test file', history },
 });
-
-/** Judges what's new in a run, by some of the laws or by all. */
-export const judge = laws.following.bind(laws);
-
-/** A client who only keeps a store busy. Judging its many requests would take longer than all other runs together. */
-export const CROWD = 'crowd';
 
 function deedsIn(event: Happened): readonly Deed[] {
   const { kind, process: by, at, index, to = '' } = event;
@@ -303,7 +288,7 @@ function deedsIn(event: Happened): readonly Deed[] {
   const message = event.message as Message;
   const isRequest = message.type === 'commit' || message.type === 'read';
   const [store, client] = isRequest ? [to, by] : [by, to];
-  return client === CROWD ? [] : [{ by, at, index, store, client, message }];
+  return [{ by, at, index, store, client, message }];
 }
 
 function remember(past: Past, deed: Deed): Past {

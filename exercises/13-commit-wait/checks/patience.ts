@@ -1,9 +1,9 @@
 import { neverReplied, same, show, stuck, type Trace } from '#harness';
-import { open, type Past, type Request } from './laws.ts';
+import { isBefore, open, type Past, type Request } from './laws.ts';
 import type { World } from './stores.ts';
 
 /** The brief's limit. */
-const PATIENCE_MS = 100;
+export const PATIENCE_MS = 100;
 
 /** A store may commit its writes one by one. With more of them at once, the brief sets no limit. */
 const FEW_WRITES = 3;
@@ -38,17 +38,23 @@ export function checkWaits(world: World, judge: () => Past): void {
     timeouts.length >= MANY_TIMEOUTS
       ? ` Its timers ran out ${timeouts.length} times in the meantime, so it wasn't asleep.`
       : '';
+  const distant = reads.find(
+    (each) =>
+      each.store === store &&
+      isBefore(each.asked, asked) &&
+      each.at > dueMs(late) + PATIENCE_MS / 2,
+  );
+  const behind = distant
+    ? ` ${distant.client} had asked it for a distant time, ${distant.at}.`
+    : '';
   if (reply === undefined && arrived !== undefined) {
-    const before = trace.events.slice(0, arrived.index).filter(({ process }) => process === store);
-    const count = (kind: string) => before.filter((each) => each.kind === kind).length;
-    const others = count('deliver') - count('send');
-    const distant = reads.find((each) => each.store === store && each.at > world.nowMs);
-    if (distant !== undefined) {
-      stuck(
-        `${store} still hadn't replied to ${client} after ${Math.round(world.nowMs - dueMs(late))} ms. ${distant.client} had asked it for a distant time, ${distant.at}.${awake}`,
-        trace,
-        arrived,
-      );
+    const others = [...writes, ...reads].filter(
+      (each) =>
+        each.store === store && isBefore(each.asked, asked) && !isBefore(each.replied, asked),
+    ).length;
+    if (distant !== undefined && distant.at > world.nowMs) {
+      const still = `${store} still hadn't replied to ${client} after ${Math.round(world.nowMs - dueMs(late))} ms`;
+      stuck(`${still}.${behind}${awake}`, trace, arrived);
     }
     if (others < MANY_REQUESTS) {
       checkTwin(trace, late, judge());
@@ -68,7 +74,7 @@ export function checkWaits(world: World, judge: () => Past): void {
   const what = 'at' in late ? ` to read at ${late.at}` : '';
   // With a timestamp that far ahead, it had to wait, awake or not.
   const more =
-    (why === '' && awake) || ' TrueTime is only off by a few ms, so a few ms are enough.';
+    (why === '' && behind + awake) || ' TrueTime is only off by a few ms, so a few ms are enough.';
   stuck(
     `${store} let ${client} wait for ${waitedMs} ms${what}${why}.${more}`,
     trace,
@@ -120,19 +126,6 @@ const HORIZON_MS = 500;
 /** The requests whose replies will come soon, if the store is right. */
 export function awaited(world: World, past: Past): readonly Request[] {
   return open(past).filter((each) => dueMs(each) <= world.nowMs + HORIZON_MS);
-}
-
-/** Time passes until a client has those replies, or until all clients have. */
-export function awaitReplies(world: World, judge: () => Past, client?: string): void {
-  const isWaiting = () =>
-    awaited(world, judge()).some((each) => (client ?? each.client) === each.client);
-  // A client goes on in the very ms of its reply.
-  const stepMs = client === undefined ? 10 : 1;
-  for (let ms = stepMs; isWaiting(); ms += stepMs) {
-    world.runFor(stepMs);
-    if (ms % PATIENCE_MS === 0) checkWaits(world, judge);
-  }
-  checkWaits(world, judge);
 }
 
 /** The number of writes that were waiting in its store when a request became due. */

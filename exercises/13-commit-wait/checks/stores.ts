@@ -1,8 +1,7 @@
-import { type Process, type ProcessId, simulate, type Simulation } from '#harness';
+import { type Process, type ProcessId, Puppet, simulate, type Simulation } from '#harness';
 import { type Message, Store } from '../commit-wait.ts';
 
 export type World = Simulation<Process<Message>>;
-type Client = (new () => Process<Message>) | (() => Process<Message>);
 
 /** One of each type, with the fields that the brief declares. A read may ask for a time below 0. */
 const messages: readonly Message[] = [
@@ -16,16 +15,16 @@ const messages: readonly Message[] = [
  * Stores, and clients that sit right next to them: a message takes no time. Otherwise the way to the next store
  * would hide that somebody didn't wait for long enough.
  */
-export function stores(
-  uncertainties: Readonly<Record<ProcessId, number>>,
-  clients: Readonly<Record<ProcessId, Client>>,
-  limit: { readonly maxEvents?: number } = {},
-): World {
+export function stores(uncertainties: Readonly<Record<ProcessId, number>>): World {
   const processes = Object.fromEntries(
     Object.entries(uncertainties).map(([id, ms]) => [id, (kinds[ms] ??= storeWith(ms))]),
   );
-  return simulate<Process<Message>>({ processes, clients, messages, latencyMs: 0, ...limit });
+  const clients = { alice: Puppet, bob: Puppet, carol: Puppet, dave: Puppet };
+  return simulate<Process<Message>>({ processes, clients, messages, latencyMs: 0, maxEvents });
 }
+
+/** Enough for a store in which each of hundreds of requests looks at the clock in every ms. */
+const maxEvents = 250_000;
 
 /** By uncertainty. A new class for each run would keep the engine from optimising it. */
 const kinds: Record<number, typeof Store> = {};

@@ -1,23 +1,27 @@
-import { type ProcessId, Puppet, same, says } from '#harness';
+import { type ProcessId, same, says, type Trace } from '#harness';
 import type { Message } from '../commit-wait.ts';
-import { CROWD, judge, type LawName, type Past } from './laws.ts';
-import { awaited } from './patience.ts';
+import { type LawName, laws, type Past } from './laws.ts';
+import { awaited, checkWaits, PATIENCE_MS } from './patience.ts';
 import { stores, type World } from './stores.ts';
 
-export const clients = ['alice', 'bob', 'carol'] as const;
-
-/** Stores, and clients who do what a script says. */
+/** Stores and their clients, and the moves that examples, the game and generated runs are made of. */
 export class Visit {
   readonly world: World;
+  readonly trace: Trace;
+  /** Judges what's new by the laws that were named, or by all. */
   readonly past: () => Past;
+  /** How far each clock is ahead of the true time. */
+  readonly aheadMs = new Map<ProcessId, number>();
 
-  constructor(uncertainties: Readonly<Record<ProcessId, number>>, ...laws: readonly LawName[]) {
-    this.world = stores(
-      uncertainties,
-      Object.fromEntries([...clients, CROWD].map((id) => [id, Puppet<Message>])),
-      { maxEvents: MOST_EVENTS },
-    );
-    this.past = judge(this.world.trace, ...laws);
+  constructor(uncertainties: Readonly<Record<ProcessId, number>>, ...names: readonly LawName[]) {
+    this.world = stores(uncertainties);
+    this.trace = this.world.trace;
+    this.past = laws.following(this.trace, ...names);
+  }
+
+  sends(client: ProcessId, store: ProcessId, request: Message): this {
+    says(this.world, client, store, request);
+    return this.waits(0);
   }
 
   /** Does nothing if the same write is still waiting, because their replies couldn't be told apart. */
@@ -26,36 +30,46 @@ export class Visit {
       (each) =>
         !each.replied && each.client === client && each.store === store && same(each.value, value),
     );
-    if (twin === undefined) says(this.world, client, store, { type: 'commit', value });
-    return this.waits(0);
+    return twin === undefined ? this.sends(client, store, { type: 'commit', value }) : this;
+  }
+
+  /** So many writes in one ms. */
+  bursts(client: ProcessId, store: ProcessId, count: number): this {
+    for (let i = 1; i <= count; i++) this.writes(client, store, `v${i}`);
+    return this;
+  }
+
+  /** Writes and reads of them wait while the clock is behind. Then it jumps ahead, and many waits end at once. */
+  pilesUp(client: ProcessId, store: ProcessId, count: number, offMs: number): this {
+    const { nowMs } = this.setsClock(store, -offMs).bursts(client, store, count).world;
+    for (const ms of [0, 2, 7, 11]) this.reads('bob', store, nowMs + ms);
+    // If those writes count in fractions of a ms, they have used up the next one.
+    this.waits(1).writes('carol', store, 'next');
+    return this.waits(Math.max(0, 2 * offMs - 2)).setsClock(store, offMs);
   }
 
   reads(client: ProcessId, store: ProcessId, at: number): this {
-    says(this.world, client, store, { type: 'read', at });
-    return this.waits(0);
+    return this.sends(client, store, { type: 'read', at });
   }
 
-  /** Requests that nobody judges. */
-  crowds(store: ProcessId, requests: readonly Message[]): this {
-    this.world.call(CROWD, `sends ${requests.length} requests`, (crowd) => {
-      if (crowd instanceof Puppet) for (const request of requests) crowd.say(store, request);
-    });
-    return this.waits(0);
+  /** Reads at the timestamp of a store's last committed write. */
+  rereads(client: ProcessId, store: ProcessId): this {
+    const last = this.past().writes.findLast((each) => each.store === store && each.replied);
+    return this.reads(client, store, last?.timestamp ?? 0);
   }
 
-  /** The same for writes. Time passes until they're committed, if they ever are. */
-  fills(store: ProcessId, values: readonly unknown[]): this {
-    const { length } = this.world.trace;
-    this.crowds(
-      store,
-      values.map((value) => ({ type: 'commit', value })),
-    );
-    const replies = () =>
-      this.world.trace.events
-        .slice(length)
-        .filter((each) => each.kind === 'send' && each.to === CROWD);
-    for (let ms = 0; ms < values.length * GIVES_UP_MS && replies().length < values.length; ms += 40)
-      this.waits(40);
+  /** Each version is still there, and wasn't a moment before. */
+  readsAllVersions(): this {
+    for (const { store, timestamp, replied } of this.past().writes) {
+      if (replied) this.reads('bob', store, timestamp).reads('bob', store, timestamp - 0.25);
+    }
+    return this;
+  }
+
+  setsClock(store: ProcessId, aheadMs: number): this {
+    const byMs = aheadMs - (this.aheadMs.get(store) ?? 0);
+    if (byMs !== 0) this.world.stepClock(store, byMs);
+    this.aheadMs.set(store, aheadMs);
     return this;
   }
 
@@ -72,6 +86,21 @@ export class Visit {
       if (last === undefined || last.replied) break;
       this.world.runFor(1);
     }
+    return this;
+  }
+
+  /** Until a client has its replies, or all clients have. @throws Broken if that takes too long */
+  awaitsReplies(client?: ProcessId): this {
+    const { world, past } = this;
+    const isWaiting = () =>
+      awaited(world, past()).some((each) => (client ?? each.client) === each.client);
+    // A client goes on in the very ms of its reply.
+    const stepMs = client === undefined ? 10 : 1;
+    for (let ms = stepMs; isWaiting(); ms += stepMs) {
+      world.runFor(stepMs);
+      if (ms % PATIENCE_MS === 0) checkWaits(world, past);
+    }
+    checkWaits(world, past);
     return this;
   }
 
@@ -96,5 +125,3 @@ export class Visit {
 /** Much longer than a client has to wait. */
 const GIVES_UP_MS = 500;
 const IDLE_EVENTS = 500;
-/** Enough for a store in which each request of a crowd looks at the clock in every ms. */
-const MOST_EVENTS = 250_000;

@@ -1,0 +1,36 @@
+import { checkShortest } from '#harness';
+import { Visit } from './visit.ts';
+
+/** Each looks like the one before, or like a part of it. */
+export const VALUES = [
+  [{ a: 1, b: { c: 2 } }, { b: { d: 3 } }, { b: null }, {}, [], [[]], ['x', 'y'], ['y', 'x']],
+  [['x'], 'x', 'X', ' x ', 0.3, 0.1 + 0.2, '1', 1, true, 'null', null, '', 0, false],
+].flat();
+
+/** More than fit into a buffer of 256. */
+const MANY = 260;
+/** Times get more digits. At a real date, a tiny fraction in a timestamp would get lost. */
+const IDLE_MS = [2 ** 16, 2 ** 16, 2 ** 19, 2 ** 19, 2 ** 31];
+
+const LIFE: readonly ((visit: Visit) => Visit)[] = [
+  ...VALUES.map((value) => (visit: Visit) => visit.writes('alice', 'paris', value).settles()),
+  // A crowd of reads waits for a write.
+  (visit) => {
+    const { nowMs } = visit.writes('alice', 'paris', 'y').world;
+    for (let i = 0; i < MANY; i++) visit.reads('bob', 'paris', nowMs + (i % 20));
+    return visit.awaitsReplies();
+  },
+  (visit) => visit.pilesUp('alice', 'paris', MANY, 4).awaitsReplies(),
+  ...IDLE_MS.map(
+    (ms) => (visit: Visit) => visit.idles(ms).bursts('carol', 'paris', 2).awaitsReplies(),
+  ),
+];
+
+/** One store gets all kinds of values, hundreds of requests at once, and weeks of silence. It keeps every version. */
+export function longLife(): void {
+  checkShortest(LIFE, (moves) => {
+    const visit = new Visit({ paris: 4 }, 'replies', 'history').setsClock('paris', -4).waits(100);
+    for (const move of moves) move(visit);
+    visit.readsAllVersions().awaitsReplies();
+  });
+}
