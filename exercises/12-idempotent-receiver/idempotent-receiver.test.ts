@@ -1,8 +1,21 @@
-import { drawnAs, example, exhaustive, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  listOf,
+  property,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { servers } from './checks/cluster.ts';
 import { drawing, figure } from './checks/figures.ts';
-import { anyRun, covers, smallSystems, withCrashesAnywhere } from './checks/runs.ts';
-import { withExpire } from './checks/server.ts';
-import * as also from './checks/walks.ts';
+import { balanceBefore, type Deed, laws, notOnce, type Past } from './checks/laws.ts';
+import { clients, covers, crashesAnywhere, inCluster, smallSystems, told } from './checks/runs.ts';
+import { isLate, isSame, withExpire } from './checks/server.ts';
+import { lateCopies, longLife, quickLogs, slowLogs } from './checks/walks.ts';
 import { sameLog } from './checks/whiteboard.ts';
 
 drawnAs(sameLog);
@@ -16,8 +29,7 @@ example(
   'once',
   'A request that comes again has no effect, and gets the same reply as before.',
   { points: 20 },
-  () => {
-    figure(`
+  figure(`
                               s1
     alice adds 10 as 1        10
     alice adds 10 as 1        10        she heard nothing, so she asks again
@@ -28,11 +40,13 @@ example(
     alice adds -20 as 3       0         the same reply as before
     alice adds 0 as 4         5         adding nothing is a request, too
     bob adds 5 as 8           10
-    alice adds 0 as 4         5`);
-  },
+    alice adds 0 as 4         5`),
 );
 
-example('own-numbers', 'Each client numbers its own requests.', { points: 10 }, () => {
+example(
+  'own-numbers',
+  'Each client numbers its own requests.',
+  { points: 10 },
   figure(`
                               s1
     alice adds 10 as 1        10
@@ -43,24 +57,30 @@ example('own-numbers', 'Each client numbers its own requests.', { points: 10 }, 
     kiosks add 1 as 2         70        all 30 of them
     kiosk adds 5 as 11        75
     1kiosk adds 5 as 1        80        a name can begin with a digit, too
-    alice adds 10 as 1        10`);
-});
+    alice adds 10 as 1        10`),
+);
 
 example(
   'any-order',
   'A client can have many requests under way, and they may overtake each other.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                               s1
     alice adds 10 as 2        10        request 1 is still on its way
     alice adds 5 as 3         15
     alice adds 20 as 1        35
     alice adds 10 as 2        10
     alice adds 1 as 4 to 15   47        12 requests at once
-    alice adds 10 as 2        10`);
-  },
-  also.withAnyNumbers,
+    alice adds 10 as 2        10`),
+  figure(`
+                              s1
+    bob adds -1 as 2          -1        any number can be a reply
+    bob adds -1 as 2          -1
+    bob adds 1 as 3 to 35     32
+    bob adds 5 as 1           37        all the others have overtaken it
+    bob adds -1 as 2          -1`),
+  // Generated logs: new requests and copies, with names, numbers and amounts that look alike. Each counts once.
+  quickLogs(),
 );
 
 // ── On every server ──────────────────────────────────────────────────────────────────────────────
@@ -69,8 +89,7 @@ example(
   'survives-a-crash',
   'After a crash at any moment, a server still knows which requests it has carried out.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                               s1        s2
     alice adds 10 as 1        10        10
     s1 crashes                                    so alice asks s2, the new leader
@@ -78,17 +97,50 @@ example(
     bob adds 5 as 1           ·         15
     s1 restarts
     alice adds 10 as 1        10        10
-    bob adds 5 as 1           15        15`);
-    withCrashesAnywhere();
-  },
-  also.withAnyRestarts,
+    bob adds 5 as 1           15        15`),
+  // A server crashes after each thing that it writes or sends. Then it restarts within the generated logs.
+  crashesAnywhere,
+  quickLogs('restarts'),
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, a client sends one of its three requests to a server. So most of them come again. */
+const asking = {
+  atMs: fc.nat(30).map((n) => n * 10),
+  client: fc.constantFrom(...clients),
+  seq: fc.integer({ min: 1, max: 3 }),
+  server: fc.constantFrom(...servers),
+};
+
+const generate = {
+  faults: faultPlans({
+    processes: [...clients, ...servers],
+    kinds: ['lose', 'delay', 'duplicate', 'pause', 'crash', 'crash-mid-step', 'disk-loss'],
+    messagesPerLink: 4,
+    crashes: 3,
+  }),
+  requests: listOf(16, asking, told),
+};
+
+/** Invariant, for each entry of the log: a new request counts, a copy gets the old reply, and all servers agree. */
+function exactlyOnce(entry: Deed, past: Past, _: Past, trace?: Trace) {
+  const { n, request, reply, balance } = entry;
+  const before = balanceBefore(past, n);
+  const copies = past.filter((each) => each.n < n && isSame(each.request, request));
+  const mayCount = copies[0] === undefined || isLate(request, copies[0].request);
+  const counts = balance === before + request.command && reply === balance;
+  const repeats = balance === before && copies.some((each) => each.reply === reply);
+  const other = past.find((each) => each.n === n) ?? entry;
+  const agrees = reply === other.reply && balance === other.balance;
+  return agrees && (repeats || (mayCount && counts)) ? undefined : notOnce(entry, past, trace);
+}
 
 safety(
   'new-leader',
   'All servers have the same balance, even if messages get lost and the leader changes.',
   { points: 10, runs: 20, covers },
-  anyRun,
+  property({ generate, run: inCluster, invariant: laws.invariant('once', exactlyOnce) }),
 );
 
 exhaustive(
@@ -108,7 +160,7 @@ example(
   'forgets',
   'A server forgets the requests that no client repeats any more, and no others.',
   { points: 10 },
-  withExpire(() =>
+  withExpire(
     figure(`
                               s1
     900 ms later
@@ -116,37 +168,27 @@ example(
     50 ms later                         a new second has begun
     alice adds 10 as 1        10`),
   ),
-  () => {
-    figure(`
+  figure(`
                               s1
     550 ms later
     alice adds 10 as 1        10
     400 ms later
-    alice adds 10 as 1        10        she asks for half a second`);
-    figure(`
+    alice adds 10 as 1        10        she asks for half a second`),
+  figure(`
                               s1
     alice adds 10 as 1        10
     900 ms later
     bob adds 25 as 1          35
     400 ms later
-    bob adds 25 as 1          35        only alice's request is old`);
-    figure(`
-                              s1
-    alice adds 10 as 1        10
-    900 ms later
-    alice adds 25 as 2        35
-    400 ms later
-    alice adds 25 as 2        35        only her first request is old`);
-    figure(`
+    bob adds 25 as 1          35        only alice's request is old`),
+  figure(`
                               s1
     alice adds 10 as 1        10
     900 ms later
     alice adds 25 as 10       35        2 to 9 are still on their way
     400 ms later
-    alice adds 25 as 10       35`);
-  },
-  () => {
-    figure(`
+    alice adds 25 as 10       35        only her first request is old`),
+  figure(`
                               s1
     alice adds 10 as 1        10
     kiosks add 1 as 1         40        all 30 of them
@@ -166,38 +208,18 @@ example(
     bob adds 5 as 4           85
     700 ms later
     bob adds 5 as 5           90
-    s1 remembers only bob`);
-  },
-  () => {
-    figure(`
-                              s1
-    bob adds 1 as 1 to 40     40        40 requests at once
-    700 ms later
-    bob adds 5 as 41          45        he goes on, but he won't repeat those
-    700 ms later
-    bob adds 5 as 42          50
-    700 ms later
-    bob adds 5 as 43          55
-    700 ms later
-    bob adds 5 as 44          60
-    700 ms later
-    bob adds 5 as 45          65
-    700 ms later
-    bob adds 5 as 46          70
-    s1 forgets most`);
-  },
-  also.withAnyAges,
-  also.withARush,
-  also.withASilence,
-  also.withASteadyLoad,
+    s1 remembers only bob`),
+  // Generated logs of many seconds: clients ask, repeat, keep busy and fall silent. Nothing goes early, or stays too long.
+  slowLogs,
+  // A steady load, and then 2,500 requests at once.
+  longLife,
 );
 
 example(
   'same-time',
   'All servers forget a request at the same place in the log, even if they restart or their clocks are wrong.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                               s1        s2        s3
     s2 runs 4 times as fast                                 its clock does
     alice adds 10 as 1        10        10        10
@@ -210,20 +232,19 @@ example(
     250 ms later
     kiosk1 adds 5 as 1        40        40        40
     alice adds 20 as 2        35        35        35        she's been silent for less than a second
-    bob adds 5 as 1                                         a late copy: all servers still know it, or none does`);
-  },
-  () => {
-    figure(`
+    bob adds 5 as 1                                         a late copy: all servers still know it, or none does`),
+  figure(`
                               s1        s2
     900 ms later
     alice adds 10 as 1        10        10
-    800 ms later
+    bob adds 5 as 1           15        15
+    750 ms later
     alice adds 10 as 1                            a late copy: she was there, as far as all servers know
     s2 restarts
     400 ms later
-    alice adds 10 as 1                            another one`);
-  },
-  also.withLateCopies,
+    alice adds 10 as 1                            another one`),
+  // The same logs with late copies, while one of two servers restarts or has a wrong clock. Both reply the same.
+  lateCopies,
 );
 
 // Have you caught bugs with `npm run catch 12`? Paste your run between the backticks.

@@ -519,4 +519,13 @@ export default mistakes({
     breaks: 'every-order',
     lesson: 'Other requests can come between a request and its retry. Keep a reply for each.',
   },
+  'answers a late copy with the current balance': {
+    edit: [
+      'return before.reply;',
+      'return at - before.at > sessionMs / 2 ? this.state.balance : before.reply;',
+    ],
+    breaks: 'same-time',
+    lesson:
+      "A late copy counts again, or it gets the old reply. This reply says that it has just counted, and it hasn't.",
+  },
 });

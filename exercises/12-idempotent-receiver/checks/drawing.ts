@@ -10,7 +10,7 @@ import {
 } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
 import { asks, cluster, type World } from './cluster.ts';
-import { checkForgotten, FORGOTTEN_MS } from './forgetting.ts';
+import { checkForgotten, hasCaughtUp } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
 import { type Handled, isLate, isSame, isTick, PATIENCE_MS } from './server.ts';
 
@@ -79,7 +79,7 @@ class Drawn implements Stage {
       this.#sends(request);
       if (seq === Number(to)) this.#checkPredictions(answers, request, first);
       this.#judge();
-      if (isExpired) this.#checkDisks(at);
+      if (isExpired && hasCaughtUp(this.#log, at)) this.#checkDisks();
     }
   }
 
@@ -122,11 +122,7 @@ class Drawn implements Stage {
     return handled.findLast((each) => each?.n === n)?.balance ?? 0;
   }
 
-  /** After a pause, `expire` has three seconds to catch up. */
-  #checkDisks(nowMs: number): void {
-    for (let ms = nowMs - FORGOTTEN_MS; ms < nowMs; ms += 1_000) {
-      if (this.#log.every(({ at }) => isTick(at, ms) || isTick(ms, at))) return;
-    }
+  #checkDisks(): void {
     for (const server of this.#servers) {
       const own = this.#judge().filter(({ by }) => by === server);
       // In so short a run, the request at 0 ms is often the only old one, whatever the bug.

@@ -8,23 +8,24 @@ import {
   readFigure,
   restarts,
   type Stage,
-  violated,
 } from '#harness';
 import { asks, cluster, type World } from './cluster.ts';
-import { FORGOTTEN_MS, whatIsGone } from './forgetting.ts';
+import { checkForgotten } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
 import { isSame } from './server.ts';
 
 export { drawing } from './drawing.ts';
 
 /** Plays a schedule as it's drawn, and in other manners. */
-export function figure(text: string): void {
+export function figure(text: string): () => void {
   const { columns, rows } = readFigure(text);
   const kiosks = text.includes('kiosks') ? ['kiosk', '1kiosk', ...KIOSKS] : ['kiosk1'];
-  play(
-    rows,
-    manners.map((manner) => () => new Bank(columns, ['alice', 'bob', ...kiosks], manner)),
-  );
+  const clients = ['alice', 'bob', ...kiosks];
+  return () =>
+    play(
+      rows,
+      manners.map((manner) => () => new Bank(columns, clients, manner)),
+    );
 }
 
 /** There are no values here, so only the numbers and restarts differ. */
@@ -75,60 +76,8 @@ class Bank implements Stage {
     runs: ({ who, what }) => {
       this.#world.driftClock(who, (Number.parseInt(what, 10) - 1) * 1_000_000);
     },
-    // `s1 forgets most`, compared with the most that it ever saved
-    forgets: ({ who }) => {
-      const { trace } = this.#world;
-      const saved = trace.all('write').filter(({ process }) => process === who);
-      const size = (value: unknown) => JSON.stringify(value).length;
-      const most = saved.reduce((a, b) => (size(b.value) > size(a.value) ? b : a));
-      const last = saved.at(-1);
-      if (2 * size(last?.value) < size(most.value)) return;
-      const old = this.#judge().filter(
-        ({ by, at = 0 }) => by === who && at < this.#world.nowMs - FORGOTTEN_MS,
-      );
-      violated(
-        `${who} still keeps its replies to old requests: nobody repeats the first ${old.length} any more, but its state is as large as ever. So it grows with every request, even if no new clients come.`,
-        trace,
-        most,
-        last,
-      );
-    },
-    // `s1 remembers only bob`
-    remembers: ({ who, what }) => {
-      const { trace } = this.#world;
-      const saved = trace.all('write').findLast(({ process }) => process === who);
-      const text = JSON.stringify(saved?.value);
-      // After kiosk1, there may be anything but another digit.
-      const isKept = (client: string) => new RegExp(`${client}(?!\\d)`).test(text);
-      const silent = this.#judge().filter(
-        ({ by, request: { client } }) => by === who && !what.endsWith(client),
-      );
-      const last = silent.findLast(({ request }) => isKept(request.client));
-      if (last === undefined) return;
-      const { client, at } = last.request;
-      const silentMs = Math.round((saved?.at ?? 0) - at);
-      const restart = trace.all('restart').find(({ process }) => process === who);
-      const others = new Set(silent.map(({ request }) => request.client));
-      const gone = [...others].filter((each) => !isKept(each));
-      const since = silent.filter(({ index = 0 }) => index > (restart?.index ?? Infinity));
-      const isSince = (each: string) => since.some(({ request }) => request.client === each);
-      const isOld = gone.length > 0 && gone.every(isSince) && !isSince(client);
-      const digits =
-        String(at).length < String(saved?.at).length
-          ? ` ${client}'s last request has the time ${at}, which has fewer digits than ${saved?.at}.`
-          : '';
-      const why = isOld
-        ? ` ${who} restarted in between, and forgets only those that it has heard since.`
-        : gone.length > 0
-          ? ` It has forgotten ${gone.length} others.${digits}`
-          : whatIsGone(trace, last, this.#judge());
-      violated(
-        `${who} still remembers ${client}, who has been silent for ${silentMs} ms. So its state grows with every new client.${why}`,
-        trace,
-        trace.at(last.index as number),
-        saved,
-      );
-    },
+    // `s1 remembers only bob`: all others have been silent for too long
+    remembers: () => checkForgotten(this.#world.trace, this.#judge()),
   };
 
   #add(clients: readonly ProcessId[], what: string, answers: Line['answers']): void {

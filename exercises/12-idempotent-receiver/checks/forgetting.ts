@@ -1,12 +1,18 @@
 import { same, type Trace, violated } from '#harness';
 import type { Deed, Past } from './laws.ts';
-import { CROWD, type Saved } from './server.ts';
+import { CROWD, isTick, type Saved } from './server.ts';
 
 /** The brief's limit. */
 export const FORGOTTEN_MS = 3_000;
 
 /** No time and no request number is a multiple of this amount, so a reply can be recognised on disk. */
 export const MARKED = 1_000_000;
+
+/** Whether `expire` has had its three seconds to catch up: it's only called in a second with a request. */
+export function hasCaughtUp(log: readonly { readonly at: number }[], nowMs: number): boolean {
+  const isBusy = (ms: number) => log.some(({ at }) => !isTick(at, ms) && !isTick(ms, at));
+  return [1_000, 2_000, FORGOTTEN_MS].every((agoMs) => isBusy(nowMs - agoMs));
+}
 
 /** The state that a server has just saved has no name and no reply that only old requests have. */
 export function checkForgotten(
@@ -32,7 +38,8 @@ export function checkForgotten(
     for (const each of [reply, balance, command, balance - command, at])
       numbers.delete(Math.trunc(Math.abs(Number(each))));
   }
-  for (const { by, request, reply, index = 0 } of past.slice(0, -young.length).toReversed()) {
+  for (const deed of past.slice(0, -young.length).toReversed()) {
+    const { by, request, reply, index = 0 } = deed;
     const { client, seq, at } = request;
     const isSilent = !young.some((each) => each.request.client.includes(client));
     const hasName = isSilent && text.includes(client);
@@ -42,9 +49,15 @@ export function checkForgotten(
       : `its reply to ${client}'s request ${seq}, which`;
     const zero = blamesZero && at === 0 ? ' 0 ms is a time like any other.' : '';
     const isRush = trace.all('step').some(({ label }) => label === CROWD.label);
-    const rush = isRush ? ' Thousands of requests had come at once.' : '';
+    const why = isRush
+      ? ' Thousands of requests had come at once.'
+      : hasName
+        ? whatIsGone(trace, deed, past)
+        : isSilent
+          ? ''
+          : ' So its state grows with every request, even if no new clients come.';
     violated(
-      `${by} still remembers ${what} got into the log at ${at} ms. It should be gone after expire(${now}).${zero}${rush}`,
+      `${by} still remembers ${what} got into the log at ${at} ms. It should be gone after expire(${now}).${zero || why}`,
       trace,
       trace.at(index),
       write,
@@ -52,11 +65,18 @@ export function checkForgotten(
   }
 }
 
-/** For a server that still has a silent client's name: whose replies it has removed, as far as the numbers on disk show. */
-export function whatIsGone(trace: Trace, kept: Deed, past: Past): string {
+/** For a server that still has a silent client's name: what it did forget, as far as the names and numbers on disk show. */
+function whatIsGone(trace: Trace, kept: Deed, past: Past): string {
   const saves = savesIn(trace)
     .filter(({ process }) => process === kept.by)
     .map(({ value }) => value as Saved);
+  const { at: now, state } = saves.at(-1) as Saved;
+  const { at } = kept.request;
+  const names = new Set(past.map(({ request }) => request.client));
+  const { length } = [...names].filter((name) => !JSON.stringify(state).includes(name));
+  const digits =
+    String(at).length < String(now).length ? ` ${at} has fewer digits than ${now}.` : '';
+  if (length > 1) return ` It has forgotten ${length} other clients.${digits}`;
   const has = (saved: Saved | undefined, reply: unknown) =>
     JSON.stringify({ ...saved?.state, balance: undefined })
       .match(/-?\d+/g)
@@ -65,7 +85,7 @@ export function whatIsGone(trace: Trace, kept: Deed, past: Past): string {
     !has(saves.at(-1), reply) && saves.some((saved) => saved.n === n && has(saved, reply));
   if (isGone(kept)) return ' The reply is gone, but the name is still there.';
   const other = past.find((each) => each.n > kept.n && isGone(each))?.request;
-  if (other === undefined) return '';
+  if (other === undefined) return ' So its state grows with every new client.';
   return ` It did forget a newer request of ${other.client}, who kept sending requests.`;
 }
 

@@ -18,31 +18,14 @@ export interface Deed extends AnyDeed, Handled {}
 export type Past = readonly Deed[];
 
 /** The balance before an entry. The past has been judged, so any server's will do. */
-function balanceBefore(past: Past, n: number): number {
+export function balanceBefore(past: Past, n: number): number {
   return past.findLast((each) => each.n < n)?.balance ?? 0;
 }
 
-/** What every server has to reply to an entry, and the balance that it has to have then. */
-function rightFor(deed: Deed, past: Past): Pick<Deed, 'reply' | 'balance'> {
-  const { n, request } = deed;
-  const other = past.findLast((each) => each.n <= n);
-  if (other?.n === n) return other;
-  const before = balanceBefore(past, n);
-  const after = before + request.command;
-  const first = past.find((each) => isSame(each.request, request));
-  if (first === undefined) return { reply: after, balance: after };
-  // A late copy may count again, or not. The first server that handles it decides for all.
-  if (isLate(request, first.request) && [before, after].includes(deed.balance)) return deed;
-  return { reply: first.reply, balance: before };
-}
-
-/** Each request has one effect, and always gets the same reply. So all servers agree. */
-function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
+/** Says how a server's reply or balance breaks the law. */
+export function notOnce(deed: Deed, past: Past, trace?: Trace): Breach<Deed> {
   const { by, n, request, reply, balance } = deed;
   const { client, seq, command } = request;
-  const right = rightFor(deed, past);
-  if (reply === right.reply && balance === right.balance) return undefined;
-
   const its = `${client}'s request ${seq}`;
   const before = balanceBefore(past, n);
   const earlier = past.filter((each) => each.n < n);
@@ -50,7 +33,8 @@ function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
   const isCopy = (each: Deed) => isSame(each.request, request);
   const first = own.find(isCopy) ?? earlier.find(isCopy);
   const other = past.find((each) => each.n === n);
-  if (first !== undefined && other !== undefined && isLate(request, first.request)) {
+  const mayCount = first === undefined || isLate(request, first.request);
+  if (first !== undefined && other !== undefined && mayCount) {
     const [knew, forgot] = (command === 0 ? reply !== balance : balance === before)
       ? [by, other.by]
       : [other.by, by];
@@ -58,7 +42,7 @@ function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
     const differ = `${again}, ${knew} still knew it, and ${forgot} had forgotten it.`;
     return [`${differ}${whyOnly(deed, past, trace)}`, first, other];
   }
-  if (first !== undefined && balance === before + command && command !== 0) {
+  if (!mayCount && balance === before + command && command !== 0) {
     const twice = `${by} added ${command} twice for ${its}:${when(first)} and${when(deed)}`;
     return [`${twice}${whyTwice(deed, first, past, trace)}`, first];
   }
@@ -68,7 +52,7 @@ function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
     const old = isOld ? `, and ${reply} was the balance before that` : '';
     const now = !isOld && reply === balance ? `, and ${reply} is the balance now` : '';
     return [
-      `${by} ${replied} when ${its} came again${when(deed)}. The first time, the reply was ${right.reply}${old}${now}.`,
+      `${by} ${replied} when ${its} came again${when(deed)}. The first time, the reply was ${first.reply}${old}${now}.`,
       first,
     ];
   }
@@ -82,11 +66,12 @@ function once(deed: Deed, past: Past, _: Past, trace?: Trace): Breach<Deed> {
     if (like === undefined) return [`${never}. The request was new.${found(deed, trace)}`];
     return [`${never}. It took it for ${like.request.client}'s request ${like.request.seq}.`, like];
   }
-  if (balance === right.balance) {
+  const right = other?.balance ?? (mayCount ? before + command : before);
+  if (balance === right) {
     return [`${by} replied ${show(reply)} to ${its}${when(deed)}, but the balance was ${balance}.`];
   }
   return [
-    `${by} had a balance of ${balance} after ${its}${when(deed)}. It should have been ${right.balance}.`,
+    `${by} had a balance of ${balance} after ${its}${when(deed)}. It should have been ${right}.`,
   ];
 }
 
@@ -199,7 +184,7 @@ export const laws = new Laws<Deed, Past, 'once'>({
     return isKnown ? past : past.toSpliced(at + 1, 0, deed);
   },
   showDisk,
-  laws: { once },
+  laws: { once: 'in the test file' },
 });
 
 export function judge(trace: Trace): () => Past {

@@ -1,12 +1,13 @@
-import { checkShortest, drawFor } from '#harness';
+import { checkShortest, type Draw, drawFor } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
 import { MARKED } from './forgetting.ts';
+import { isSame, type Named } from './server.ts';
 
 export interface Step extends Request {
   /** Whether a server restarts before this request. */
   readonly isRestart?: boolean;
   /** Names each request of a crowd that comes right before this one. They count from 1. */
-  readonly crowd?: (nth: number) => Pick<Request, 'client' | 'seq'>;
+  readonly crowd?: (nth: number) => Named;
 }
 
 /** Names that are easy to mix up, and some with separators in it. */
@@ -24,42 +25,96 @@ const NAMES = [
 const NUMBERS = [0, 1, 2, 3, 9, 10, 11, 33, 100, 257, 1_001, 1_025, 2 ** 32, 2 ** 32 + 1];
 
 /** Each name and each number, because random logs may leave some out. */
-export const EACH_ONCE: readonly Step[] = [
+const EACH_ONCE: readonly Step[] = [
   ...[...new Set(NAMES)].map((client) => ({ client, seq: 4 })),
   ...NUMBERS.map((seq) => ({ client: 'bob', seq })),
 ].map((request) => ({ ...request, command: MARKED, at: 1 }));
 
+const PACES = {
+  /** It ends within the first second, so nobody has to forget anything. Replies need all their decimals, or over 32 bits. */
+  quick: {
+    startsMs: [0],
+    gapsMs: [0, 0, 1, 20],
+    amounts: [1, -1, 0, 0.1, 0.2, 5e9],
+    rare: ['floods'],
+  },
+  /** Times begin at 0, or get another digit. */
+  slow: {
+    startsMs: [0, 8_000, 1],
+    gapsMs: [0, 1, 99, 200, 400, 700],
+    amounts: [1, 1, 2, 3, 0, -1].map((n) => n * MARKED),
+    rare: ['insists', 'keeps busy', 'straddles', 'is silent'],
+  },
+  /** Calls of `expire` come right after each other, or after a pause of any length. */
+  uneven: {
+    startsMs: [0, 8_000],
+    gapsMs: [1, 1, 99, 300, 700, 950, 1_400, 3_500],
+    amounts: [1, 2],
+    rare: ['straddles'],
+  },
+} as const;
+
 /** Logs with new requests and copies of earlier ones, in any order. */
-export function anyLogs(
-  count: number,
-  startsMs: readonly number[],
-  gapsMs: readonly number[],
-): readonly (readonly Step[])[] {
-  const { pick } = drawFor(`${count} logs`);
-  return Array.from({ length: count }, (_, nth) => {
-    const log: Step[] = [];
-    for (let at = startsMs[nth % startsMs.length] ?? 0; log.length < LENGTH; at += pick(gapsMs)) {
-      const recent = log.slice(-pick([1, 3, 3, LENGTH]));
-      const { client, seq } =
-        recent.length > 0 && pick([true, false])
-          ? pick(recent)
-          : { client: pick(NAMES), seq: pick(NUMBERS) };
-      const first = log.find((each) => each.client === client && each.seq === seq);
-      const command = first?.command ?? MARKED * pick([1, 1, 2, 3, 0, -1]);
-      log.push({ client, seq, command, at, isRestart: pick([true, false, false, false]) });
-    }
-    return log;
-  });
+export function anyLogs(count: number, pace: keyof typeof PACES): readonly (readonly Step[])[] {
+  const draw = drawFor(`${count} logs`);
+  return [EACH_ONCE, ...Array.from({ length: count }, (_, nth) => anyLog(draw, pace, nth))];
 }
 
-const LENGTH = 20;
+function anyLog(
+  { pick, chance, integer }: Draw,
+  pace: keyof typeof PACES,
+  nth: number,
+): readonly Step[] {
+  const { startsMs, gapsMs, amounts, rare } = PACES[pace];
+  const log: Step[] = [];
+  let at: number = startsMs[nth % startsMs.length] ?? 0;
+  const logs = ({ client, seq }: Named, gapMs: number = pick(gapsMs)) => {
+    const first = log.find((each) => isSame(each, { client, seq }));
+    log.push({ client, seq, command: first?.command ?? pick(amounts), at, isRestart: chance(4) });
+    at += gapMs;
+  };
+  // The first logs have plain names, small numbers and no silence, for the story.
+  const [names, rareMoves] = nth < 4 ? [['alice', 'bob'], rare.slice(0, 3)] : [NAMES, rare];
+  const anyRequest = () => ({
+    client: pick(names),
+    seq: pick(nth < 4 ? NUMBERS.slice(0, 8) : NUMBERS),
+  });
+  const recent = () => pick(log.slice(-pick([1, 3, 3, MOVES])));
+  const moves = {
+    asks: () => logs(anyRequest()),
+    repeats: () => logs(recent()),
+    floods: (request = recent()) => {
+      for (let i = 0; i < 12; i++) logs(request, 0);
+    },
+    // For seconds, only copies of one request come. The requests before and after it get old.
+    insists: (request = anyRequest()) => {
+      for (const each of [anyRequest(), request, anyRequest()]) logs(each, 1);
+      for (let i = 0; i < 12; i++) logs(request, 500);
+    },
+    // A number says nothing about age.
+    'keeps busy': ({ client } = recent()) => {
+      for (let i = 0; i < 14; i++) logs({ client, seq: integer(1, 999) }, 400);
+    },
+    // Two calls of `expire` are 1 ms apart, and a request gets too old in between.
+    straddles: () => {
+      at += 999 - (at % 1_000);
+      for (const gapMs of [1_000, 1, 1]) logs(anyRequest(), gapMs);
+    },
+    // For weeks. After that, times need more than 32 bits.
+    'is silent': () => (at += 5_432_100_000),
+  };
+  moves.asks();
+  for (let i = 1; i < MOVES; i++)
+    moves[chance(6) ? pick(rareMoves) : pick(['asks', 'repeats'] as const)]();
+  return log;
+}
+
+const MOVES = 20;
 
 /** The same log with one more copy of each request, this long after the first. */
 export function withCopies(log: readonly Step[], afterMs: number): readonly Step[] {
   const copies = log
-    .filter(
-      (step) => step === log.find((each) => each.client === step.client && each.seq === step.seq),
-    )
+    .filter((step) => step === log.find((each) => isSame(each, step)))
     .map((step) => ({ ...step, at: step.at + afterMs, isRestart: false }));
   return [...log, ...copies].toSorted((a, b) => a.at - b.at);
 }

@@ -2,21 +2,18 @@ import {
   cover,
   covered,
   crashAnywhere,
-  type Draw,
   type Exploration,
-  faultPlans,
-  given,
+  type FaultPlan,
   type Happened,
-  listOf,
   percentsOf,
   type ProcessId,
   type Situations,
 } from '#harness';
-import { asks, cluster, servers } from './cluster.ts';
+import { asks, cluster, servers, type World } from './cluster.ts';
 import { type Deed, judge, laws, type Past } from './laws.ts';
 import { Client, isSame, Log, Server } from './server.ts';
 
-const clients = ['alice', 'bob'] as const;
+export const clients = ['alice', 'bob'] as const;
 
 /** No two requests add the same, and after some of them the balance is 0. */
 const AMOUNTS: Readonly<Record<string, readonly number[]>> = {
@@ -30,7 +27,7 @@ function request(client: string, seq: number, server: ProcessId) {
 }
 
 /** A crash after anything that a server writes to its disk or sends, and then everybody asks again. */
-export function withCrashesAnywhere(): void {
+export function crashesAnywhere(): void {
   crashAnywhere('s1', (prepared) => {
     const world = prepared(cluster(['s1', 's2'], clients));
     for (const [client, seq] of [
@@ -47,32 +44,25 @@ export function withCrashesAnywhere(): void {
 
 // ── Any requests, to any server, over any network ────────────────────────────────────────────────
 
-const requests = listOf(
-  16,
-  (draw: Draw) => ({
-    atMs: draw.integer(0, 30) * 10,
-    client: draw.pick(clients),
-    seq: draw.integer(1, 3),
-    server: draw.pick(servers),
-  }),
-  ({ atMs, client, seq, server }) => `at ${atMs} ms ${client} asks ${server}: request ${seq}`,
-);
+interface Asked {
+  readonly atMs: number;
+  readonly client: ProcessId;
+  readonly seq: number;
+  readonly server: ProcessId;
+}
+
+export const told = ({ atMs, client, seq, server }: Asked) =>
+  `at ${atMs} ms ${client} asks ${server}: request ${seq}`;
 
 /** Everything is over before the log has counted its first second, so nobody has to forget anything. */
-const troubles = faultPlans({
-  processes: [...clients, ...servers],
-  kinds: ['lose', 'delay', 'duplicate', 'pause', 'crash', 'crash-mid-step', 'disk-loss'],
-  messagesPerLink: 4,
-  crashes: 3,
-});
-
-export const anyRun = given(troubles, requests, (faults, asked) => {
-  const world = cluster(servers, clients, faults);
-  for (const { atMs, client, seq, server } of asked) {
+export function inCluster(generated: { faults: FaultPlan; requests: readonly Asked[] }): World {
+  const world = cluster(servers, clients, generated.faults);
+  for (const { atMs, client, seq, server } of generated.requests) {
     world.callAt(atMs, client, ...request(client, seq, server));
   }
   cover(retrying, judge(world.runFor(900).trace)());
-});
+  return world;
+}
 
 /** Whether two entries of the log fit a condition, the first one being the later one. */
 function some(past: Past, isTrue: (later: Deed, earlier: Deed) => boolean): boolean {

@@ -126,7 +126,7 @@ interface Entry {
   readonly via: ProcessId;
 }
 
-type Named = Pick<Request, 'client' | 'seq'>;
+export type Named = Pick<Request, 'client' | 'seq'>;
 
 /** Whether a request is a copy of another one. */
 export function isSame(a: Named, b: Named): boolean {

@@ -1,16 +1,19 @@
-import { LARGE, type ProcessId, Puppet, restarts, simulate, type Simulation } from '#harness';
+import { type ProcessId, Puppet, restarts, simulate, type Simulation } from '#harness';
 import {
   checkForgotten,
   checkSteady,
   FORGOTTEN_MS,
+  hasCaughtUp,
   MARKED,
   whereStatesDiffer,
 } from './forgetting.ts';
 import { judge, type Past } from './laws.ts';
-import { anyLogs, checkLog, EACH_ONCE, type Step, withCopies } from './logs.ts';
-import { CROWD, isTick, PATIENCE_MS, type Saved, Server } from './server.ts';
+import { anyLogs, checkLog, type Step, withCopies } from './logs.ts';
+import { CROWD, isTick, PATIENCE_MS, Server } from './server.ts';
 
 const FIRST = { client: 'bob', seq: 1, command: MARKED };
+/** Longer than any gap in a log, except for a silence. */
+const MOST_MS = 20_000;
 
 /** Hands a log straight to some servers, without clients or a network. Only the last server restarts. */
 class Feed {
@@ -20,8 +23,8 @@ class Feed {
   #n = 0;
   #at = 0;
 
-  constructor(servers: readonly ProcessId[] = ['s1'], kind = Server) {
-    const processes = Object.fromEntries(servers.map((id) => [id, kind]));
+  constructor(servers: readonly ProcessId[] = ['s1']) {
+    const processes = Object.fromEntries(servers.map((id) => [id, Server]));
     this.#servers = servers;
     this.world = simulate<Server | Puppet>({ processes, clients: { log: Puppet }, latencyMs: 0 });
     this.past = judge(this.world.trace);
@@ -36,7 +39,7 @@ class Feed {
     const { world } = this;
     for (const { client, seq, command, at, isRestart, crowd } of log) {
       // The servers' own time lags after a long silence, in case they have timers.
-      world.runFor(Math.min(at - this.#at, LARGE.quietMs));
+      world.runFor(Math.min(at - this.#at, MOST_MS));
       this.#at = at;
       if (isRestart) restarts(world, this.#servers.at(-1) as ProcessId);
       if (crowd) this.#takesCrowd(crowd, at);
@@ -70,99 +73,52 @@ class Feed {
   }
 }
 
-/** They end within the first second, so nobody has to forget anything. */
-const quickLogs = () => anyLogs(4, [0], [0, 0, 1, 20]).map((log) => withCopies(log, 500));
-/** Their times begin at 0, or get another digit. */
-const slowLogs = (count: number) =>
-  anyLogs(count, [0, 8_000, 1, 98_500], [0, 1, 99, 200, 400, 700]);
+/** Each request comes once more at the end. The server restarts between any two, or never. */
+export function quickLogs(trouble?: 'restarts'): () => void {
+  return () => {
+    for (const log of anyLogs(8, 'quick')) {
+      const steps = withCopies(log, PATIENCE_MS).map((step) => ({
+        ...step,
+        isRestart: trouble === 'restarts' && step.isRestart !== false,
+      }));
+      checkLog(steps, (some) => new Feed().takes(some));
+    }
+  };
+}
 
-/** The replies look like "none", need all their decimals, or don't fit into 32 bits. */
-const ODD = [-1, 1, 0.1, 0.2, 5e9, -1e10].map((command, i) => ({
-  client: 'bob',
-  seq: i + 1,
-  command,
-  at: 1,
-}));
-
-export function withAnyNumbers(): void {
-  new Feed().takes(withCopies(ODD, 1));
-  checkLog(withCopies(EACH_ONCE, 1), (steps) => new Feed().takes(steps));
-  // The first numbers are overtaken by many others.
-  const numbers = [...Array.from({ length: 34 }, (_, i) => i + 2), 1, 0];
-  const overtaken = numbers.map((seq) => ({ client: 'bob', seq, command: 1, at: 1 }));
-  checkLog(withCopies(overtaken, 1), (steps) => new Feed().takes(steps));
-  for (const log of quickLogs()) {
-    const calm = log.map((step) => ({ ...step, isRestart: false }));
-    checkLog(calm, (steps) => new Feed().takes(steps));
+/** Each request comes again at the last moment, or never, and has to be gone in time. */
+export function slowLogs(): void {
+  for (const [nth, log] of anyLogs(16, 'slow').entries()) {
+    const steps = nth % 3 === 0 ? log : withCopies(log, PATIENCE_MS - 1);
+    checkLog(steps, checkForgets);
   }
 }
 
-export function withAnyRestarts(): void {
-  new Feed().takes(withCopies(ODD, 1).map((step) => ({ ...step, isRestart: true })));
-  const copies = EACH_ONCE.map((step, i) => ({ ...step, at: 2, isRestart: i === 0 }));
-  for (const log of [[...EACH_ONCE, ...copies], ...quickLogs()])
-    checkLog(log, (steps) => new Feed().takes(steps));
-}
-
-/** Each request comes again at the last moment, and has to be gone in time. */
-export function withAnyAges(): void {
-  for (const log of slowLogs(12)) checkLog(withCopies(log, PATIENCE_MS - 1), checkForgets);
-  // A request that never comes again.
-  for (const log of [EACH_ONCE, ...slowLogs(2)]) checkLog(log, checkForgets);
-  // A number says nothing about age: for seconds, the lowest and the highest are the youngest.
-  const outwards = Array.from({ length: 16 }, (_, i) => ({
-    ...FIRST,
-    seq: i % 2 === 0 ? 20 + i : 20 - i,
-    at: i * 400,
-  }));
-  checkLog(outwards, checkForgets);
-  // For seconds, only copies of one request come. The requests before and after it get old.
-  const alice = { ...FIRST, client: 'alice' };
-  const others = ['carol', 'dave'].map((client) => ({ ...FIRST, client }));
-  const firsts = [FIRST, alice, { ...alice, seq: 2 }, ...others];
-  const copies = Array.from({ length: 9 }, (_, i) => ({ ...alice, at: 1_000 + i * 500 }));
-  checkLog([...firsts.map((step) => ({ ...step, at: 900 })), ...copies], checkForgets);
-}
-
-/** Alice fills each second without a request, because a server may count the calls of `expire`. */
-function checkForgets(log: readonly Step[]): void {
+/** After the log, alice sends a request in each second, until all others have to be gone. */
+function checkForgets(steps: readonly Step[]): void {
   const feed = new Feed();
-  const { world } = feed;
-  const takes = (step: Step): void => {
-    const isExpired = isTick(feed.at, step.at);
+  const endMs = steps.at(-1)?.at ?? 0;
+  const alice = [1, 2, 3, 4].map((n) => ({
+    ...FIRST,
+    client: 'alice',
+    seq: 2_000 + n,
+    at: endMs + n * 1_000,
+  }));
+  const log = [...steps, ...alice];
+  for (const step of log) {
+    const isDue = isTick(feed.at, step.at) && hasCaughtUp(log, step.at);
     feed.takes([step]);
-    if (isExpired) checkForgotten(world.trace, feed.past());
-  };
-  let seq = 300;
-  const fillsUntil = (ms: number): void => {
-    while (feed.at + 1_000 < ms)
-      takes({ client: 'alice', seq: ++seq, command: MARKED, at: feed.at + 1_000 });
-  };
-  for (const [i, step] of log.entries()) {
-    if (i > 0) fillsUntil(step.at);
-    takes(step);
+    if (isDue) checkForgotten(feed.world.trace, feed.past());
   }
-  fillsUntil(feed.at + FORGOTTEN_MS + 2_000);
 }
 
 const RUSH_MS = 900;
-
-/** Doesn't save its state until a rush has to be forgotten, and never crashes. Copying it each time would take too long. */
-class Rushed extends Server {
-  override saveAll(saved: Saved): void {
-    super.saveAll(
-      saved.n > 0 && saved.at <= RUSH_MS + FORGOTTEN_MS
-        ? { ...saved, state: {} as Saved['state'] }
-        : saved,
-    );
-  }
-}
 
 /**
  * A rush of one client, and one of many. Its first and last requests come again. Then all of them have to be gone at
  * the first `expire` that the brief allows, after as few calls as possible.
  */
-export function withARush(): void {
+function rushes(): void {
   const first = { ...FIRST, at: RUSH_MS };
   const last = { ...first, seq: CROWD.steps * CROWD.requests + 2 };
   const [carol, dave] = [
@@ -180,50 +136,32 @@ export function withARush(): void {
     (nth: number) => ({ client: 'bob', seq: FIRST.seq + nth }),
     (nth: number) => ({ client: `kiosk${nth}`, seq: 1 }),
   ]) {
-    const feed = new Feed(['s1'], Rushed);
+    const feed = new Feed();
     feed.takes([first, carol, { ...last, crowd }, dave, ...copies, ...later]);
     checkForgotten(feed.world.trace, feed.past());
   }
 }
 
-/** What was there before a long silence has to go, too. After it, times need more than 32 bits. */
-export function withASilence(): void {
-  const feed = new Feed().takes([{ ...FIRST, at: 1 }]);
-  const log = [1, 2, 3, 4, 5].map((seq) => ({
-    client: 'alice',
-    seq,
-    command: MARKED,
-    at: 5e9 + seq * 999,
-  }));
-  checkForgotten(feed.takes(withCopies(log, 500)).world.trace, feed.past());
-}
-
-export function withASteadyLoad(): void {
+/** Under a steady load, the state stops growing. And the highest load is remembered and forgotten like any other. */
+export function longLife(): void {
   const log = Array.from({ length: 60 }, (_, i) => ({
-    client: 'bob',
+    ...FIRST,
     seq: i + 1,
     command: 1,
     at: i * 500,
   }));
   checkSteady(new Feed().takes(log).world.trace);
+  rushes();
 }
 
 /** Late copies of all ages. s1 never restarts, and s2 sometimes does, or before every request. */
-export function withLateCopies(): void {
-  for (const [i, log] of slowLogs(12).slice(0, 9).entries()) {
-    const aheadMs = i < 5 ? 0 : i % 2 === 0 ? 2_500 : -2_500;
-    checkAlike(withCopies(log, PATIENCE_MS + 100 + i * 275), aheadMs);
+export function lateCopies(): void {
+  for (const log of anyLogs(5, 'uneven'))
+    checkAlike(log.map((step) => ({ ...step, isRestart: true })));
+  for (const [i, log] of anyLogs(9, 'slow').entries()) {
+    const aheadMs = i < 6 ? 0 : i % 2 === 0 ? 2_500 : -2_500;
+    checkAlike(withCopies(log, PATIENCE_MS + 100 + i * 250), aheadMs);
   }
-  for (const log of unevenLogs()) checkAlike(log.map((step) => ({ ...step, isRestart: true })));
-}
-
-/** Calls of `expire` come right after each other, or after a pause of any length. */
-function unevenLogs(): readonly (readonly Step[])[] {
-  const times = [999, 1_998, 2_000, 4_000, 4_999, 7_000, 7_999, 13_000, LARGE.quietMs];
-  return [
-    times.map((at, i) => ({ ...FIRST, seq: i + 1, at })),
-    ...anyLogs(3, [0, 8_000], [1, 99, 300, 300, 700, 950, 1_400, 3_500]),
-  ];
 }
 
 /**
