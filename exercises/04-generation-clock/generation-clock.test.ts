@@ -1,9 +1,30 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
+import fc from 'fast-check';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
 import { drawing, figure } from './checks/figures.ts';
-import { loneCoordinator, longReign, pastAnyReserve } from './checks/lone-coordinator.ts';
-import { alikeNames, loneReplica, longLife, sameAgain } from './checks/lone-replica.ts';
-import { anyRun, covers, smallSystems, twoTries } from './checks/runs.ts';
-import * as also from './checks/variations.ts';
+import { aboutLeaders, type Deed, type Past, wrongLeader } from './checks/laws.ts';
+import { loneCoordinator, longReign } from './checks/lone-coordinator.ts';
+import { loneReplica, longLife } from './checks/lone-replica.ts';
+import {
+  coordinators,
+  covers,
+  eastLeads,
+  inCluster,
+  replicas,
+  smallSystems,
+  thenEastAlone,
+  told,
+} from './checks/runs.ts';
 import { generationClock } from './checks/whiteboard.ts';
 
 drawnAs(generationClock);
@@ -15,7 +36,7 @@ drawnAs(generationClock);
 //   rejects       does neither, and reports the generation that it has promised
 //   · or blank    doesn't get the request
 //
-// East, west and north are coordinators. `east asks with 2` means that east asks for generation 2. x and y
+// East and west are coordinators. `east asks with 2` means that east asks for generation 2. x and y
 // stand for any values, even 0 or null.
 //
 // After its example, each guarantee takes one process on random walks, and judges it after every move.
@@ -26,43 +47,37 @@ example(
   'higher-only',
   'A replica promises every newer generation, but never an older one, and never the same one to two coordinators.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                           r1
     east asks with 1      promises
     west asks with 1      rejects       east has that one
     west asks with 3      promises
     east asks with 3      rejects
-    east asks with 2      rejects`);
-    loneReplica(10);
-    sameAgain('prepare');
-    alikeNames();
-  },
+    east asks with 2      rejects`),
+  // Coordinators ask for new, old and the same generations, again and again. Each gets the right answer.
+  loneReplica(24),
 );
 
 example(
   'nothing-below',
   'A replica accepts values from the newest generation it knows of, and rejects older ones.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                           r1
     west asks with 2      promises
     east writes x with 1  rejects
     west writes y with 2  accepts
     east writes x with 4  accepts       east must have a majority without r1
-    west asks with 3      rejects       because 4 is newer`);
-    loneReplica(25, 'values');
-    sameAgain('accept');
-  },
+    west asks with 3      rejects       because 4 is newer`),
+  // The same walks, with values from each generation's leader.
+  loneReplica(25, 'values'),
 );
 
 example(
   'survives-a-crash',
   'After a crash at any moment, a replica still knows the newest generation that it promised or accepted.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                           r1
     east asks with 2      promises
     r1 restarts
@@ -70,93 +85,138 @@ example(
     west writes y with 3  accepts
     r1 restarts
     east writes x with 2  rejects       and what it accepted
-    west writes y with 3  accepts`);
-    also.withCrashesOfReplicas();
-    loneReplica(60, 'values', 'crashes');
-    alikeNames({ restarts: true });
-    longLife();
-  },
+    west writes y with 3  accepts`),
+  figure(`
+                          r1
+    r1 will crash                       right after the first thing that it writes or sends
+    east asks with 2
+    west asks with 2                    if east has got its promise, west mustn't`),
+  // The same walks, with crashes between any two writes. And a restart after 300 generations.
+  loneReplica(60, 'values', 'crashes'),
+  longLife,
 );
 
 // ── Coordinators ─────────────────────────────────────────────────────────────────────────────────
+//
+// From here on, east is your coordinator. It gets each answer at once. When it `hears`, the network repeats one.
 
 example(
   'majority-leads',
   'A coordinator leads as soon as a majority has promised it that very generation.',
   { points: 15 },
-  () => {
-    figure(`
+  figure(`
                           r1            r2            r3
-    east asks with 1      promises      ·             ·
-    east hears again      promises      ·             ·             the network repeats the message
-    east leads nothing
-    east asks with 2      ·             promises      ·
-    east hears again      promises      ·             ·             but that was for 1
-    east leads nothing
-    east asks with 2      ·             ·             promises
-    east leads 2
+    east runs with 1      promises      ·             ·
+    east hears            promise       ·             ·             the same promise again
+    east writes nothing                                             it doesn't lead
+    east runs with 2      ·             promises      ·
+    east hears            promise       ·             ·             but that was for 1
+    east writes nothing
+    east asks again       ·             ·             promises      its request reaches r3, too
+    east writes x         ·             ·             ·             now it leads
     east restarts
-    east hears again      ·             promises      promises
-    east leads nothing                                              not before it runs again`);
-    loneCoordinator(24);
-  },
+    east hears            ·             promise       promise
+    east writes nothing                                             not before it runs again`),
+  // East runs again and again, and gets new, late and repeated promises from 3 to 5 replicas. It leads with a majority.
+  loneCoordinator(30),
 );
 
 example(
   'steps-down',
   'A leader hands out values until it hears of a higher generation, and none after that.',
   { points: 10 },
-  () => {
-    figure(`
+  figure(`
                           r1            r2            r3
-    east asks with 1      promises      promises      ·
-    east leads 1
-    east writes x with 1  accepts       accepts       ·
+    east runs with 1      promises      promises      ·
+    east writes x         accepts       accepts       ·
     west asks with 2      ·             promises      promises
-    east writes y with 1  accepts       ·             ·             it can't know yet
-    east writes x with 1  ·             rejects       ·             now it does
-    east writes nothing`);
-    loneCoordinator(60, 'rejects');
-    longReign();
-  },
+    east writes x         accepts       ·             ·             it can't know yet
+    east writes x         ·             rejects       ·             now it does
+    east writes nothing`),
+  // The same walks, with rejects. Only one that reports a higher generation ends a campaign.
+  loneCoordinator(60, 'rejects'),
 );
 
 example(
   'jumps-ahead',
   'Each campaign asks for a generation above all that the coordinator has used or heard of.',
   { points: 10, laws: ['numbers'] },
-  () => {
-    figure(`
+  figure(`
                           r1            r2            r3
-    east asks with 1      promises      ·             ·
     west asks with 12     ·             promises      ·
-    north asks with 9     ·             ·             promises
-    east asks with 1      ·             rejects       rejects       it hears of 12, and of 9
-    east asks with 13     promises      ·             ·
+    west asks with 9      ·             ·             promises
+    east runs with 1      promises      rejects       rejects       it hears of 12, and of 9
+    east runs with 13     promises      ·             ·
     east restarts
-    east asks with 14     promises      ·             ·`);
-    also.withCrashesOfCoordinators();
-    loneCoordinator(45, 'rejects', 'crashes');
-    pastAnyReserve();
-  },
+    east runs with 14     promises      ·             ·`),
+  // The same walks, with crashes between any two lines. And one life with 260 campaigns.
+  loneCoordinator(45, 'rejects', 'crashes'),
+  longReign,
 );
 
-// ── Random runs: messages lost, late and repeated, and crashes in the middle of a handler ────────
-//
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: at some time, one of three coordinators campaigns, or gets a value to hand out. */
+const step = {
+  atMs: fc.nat(10).map((n) => n * 10),
+  who: fc.constantFrom(...coordinators),
+  does: fc.constantFrom('runs', 'runs', 'writes'),
+};
+
+const steps = listOf(12, step, told);
+const anywhere = {
+  processes: [...coordinators, ...replicas],
+  messagesPerLink: 3,
+  crashes: 3,
+  untilMs: 200,
+};
+
+/** Invariant: a generation has one leader. That has asked for it since its restart, and has promises from a majority. */
+function oneLeader(deed: Deed, past: Past, replicaCount: number, trace?: Trace) {
+  if (deed.does !== 'leads') return undefined;
+  const earlier = past.filter(({ generation }) => generation === deed.generation);
+  const isFirst = !earlier.some(({ does }) => does === 'leads');
+  const hasAsked = earlier.some(
+    ({ does, by, isOver }) => does === 'prepare' && by === deed.by && !isOver,
+  );
+  const promises = earlier.filter(({ does, to }) => does === 'promise' && to === deed.by);
+  const mayLead = isFirst && hasAsked && promises.length > replicaCount / 2;
+  return mayLead ? undefined : wrongLeader(deed, past, replicaCount, trace);
+}
+
 // `covers` says what must have happened in some of these runs. Otherwise a green result wouldn't mean much.
 
 safety(
   'one-coordinator',
   'No generation ever has two leaders.',
   { points: 10, restsOn: ['survives-a-crash'], laws: ['leaders'], runs: 40, covers },
-  anyRun,
+  property({
+    generate: {
+      faults: faultPlans({
+        ...anywhere,
+        kinds: ['lose', 'delay', 'duplicate', 'pause', 'crash', 'crash-mid-step', 'disk-loss'],
+      }),
+      steps,
+    },
+    sizes: [3, 4, 5],
+    run: inCluster,
+    invariant: aboutLeaders(oneLeader),
+  }),
 );
 
 liveness(
   'two-tries',
   'With a majority up and no rival, a coordinator leads after two tries.',
   { points: 5, runs: 30, covers },
-  twoTries,
+  property({
+    generate: {
+      faults: faultPlans({ ...anywhere, kinds: ['partition', 'pause', 'crash', 'slow'] }),
+      steps,
+    },
+    sizes: [3, 4, 5],
+    run: thenEastAlone,
+    eventually: eastLeads,
+  }),
 );
 
 exhaustive(

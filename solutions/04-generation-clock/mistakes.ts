@@ -538,16 +538,6 @@ export default mistakes({
     lesson:
       'One reject can take a coordinator past its reserve. Check in every run that the number on disk is high enough.',
   },
-  'clears its disk before it saves every hundredth promise': {
-    edit: [
-      "    this.disk.write('promised', generation);",
-      "    if (generation % 100 === 50) this.disk.write('promised', 0);\n    this.disk.write('promised', generation);",
-    ],
-    breaks: 'survives-a-crash',
-    needs: 'generation 50, and a crash after which the disk has kept only the first of two writes',
-    lesson:
-      'A crash can also hit the rare step that tidies up the disk. Save the new promise before you remove the old one.',
-  },
   'stops answering a coordinator that keeps asking': {
     edit: [
       [
@@ -611,22 +601,5 @@ export default mistakes({
     ],
     breaks: 'higher-only',
     lesson: 'east and northeast are two coordinators. Compare whole names.',
-  },
-  'clears its disk before it saves every hundredth run': {
-    edit: [
-      ['  highest = 0;\n', '  highest = 0;\n  runs = 0;\n'],
-      [
-        "this.disk.write('generation', this.generation);",
-        `if (++this.runs % 100 === 0) {
-      this.disk.write('generation', 0);
-      this.disk.flush();
-    }
-    this.disk.write('generation', this.generation);`,
-      ],
-    ],
-    breaks: 'jumps-ahead',
-    needs: 'a hundred runs, and a crash in the last one',
-    lesson:
-      'After a crash between the two flushes, it begins with generation 1 again. One write replaces the old number safely.',
   },
 });

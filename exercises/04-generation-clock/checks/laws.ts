@@ -2,7 +2,6 @@ import {
   type Breach,
   type Deed as AnyDeed,
   type Happened,
-  type Law,
   Laws,
   list,
   type ProcessId,
@@ -31,8 +30,7 @@ export type Past = readonly Deed[];
 
 export type Name = 'replicas' | 'leaders' | 'values' | 'numbers';
 
-/** The laws of a cluster with `n` replicas. */
-export const lawsFor = (n: number) =>
+const newLaws = () =>
   new Laws<Deed, Past, Name>({
     nothing: [],
     deedsIn,
@@ -43,13 +41,20 @@ export const lawsFor = (n: number) =>
     },
     remember,
     showDisk: show,
-    laws: {
-      replicas,
-      leaders: (deed, past, _, trace) => leaders(deed, past, n, trace),
-      values,
-      numbers,
-    },
+    laws: { replicas, leaders: 'in the test file', values, numbers },
   });
+
+/** A majority depends on the number of replicas, so each size of a cluster has its own laws. */
+const bySize = [1, 2, 3, 4, 5].map(newLaws);
+
+export const lawsFor = (n: number) => bySize[n - 1]!;
+
+/** Like `Laws.invariant`, for clusters of every size. */
+export function aboutLeaders(law: typeof wrongLeader) {
+  for (const [i, laws] of bySize.entries())
+    laws.invariant('leaders', (deed, past, _, trace) => law(deed, past, i + 1, trace));
+  return ({ trace }: { readonly trace: Trace }) => void judge(trace, 'leaders')();
+}
 
 /** Judges what happens in a run by some of the laws, or by all of them, and returns what matters of it. */
 export function judge(trace: Trace, ...names: readonly Name[]): () => Past {
@@ -57,7 +62,7 @@ export function judge(trace: Trace, ...names: readonly Name[]): () => Past {
 }
 
 /** A replica never goes back, and promises each generation to only one coordinator. */
-const replicas: Law<Deed, Past> = (deed, past) => {
+function replicas(deed: Deed, past: Past): Breach<Deed> {
   const { by, does, generation, to, promised = generation } = deed;
   if (!isReplica(by) || does === 'restarts') return undefined;
   const given = past.filter((each) => each.by === by);
@@ -84,12 +89,11 @@ const replicas: Law<Deed, Past> = (deed, past) => {
       ? `${by} promised generation ${generation} twice: to ${other.to}${when(other)} and to ${to}${when(deed)}. Now both could lead it.`
       : `${by} ${inWords(deed)}, although it had ${inWords(other)}. So ${other.to} already leads it.`;
   return [sentence, other];
-};
+}
 
-/** It takes a majority to lead, and a generation has only one leader. */
-function leaders(deed: Deed, past: Past, n: number, trace?: Trace): Breach<AnyDeed> {
+/** Says why a coordinator mustn't lead the generation that it leads. */
+export function wrongLeader(deed: Deed, past: Past, n: number, trace?: Trace): Breach<AnyDeed> {
   const { does, by, generation, at } = deed;
-  if (does !== 'leads') return undefined;
   const same = past.filter((each) => each.generation === generation);
   const promises = same.filter((each) => each.does === 'promise' && each.to === by);
   const leads = `${by} became leader of generation ${generation}${when({ at })}`;
@@ -116,12 +120,11 @@ function leaders(deed: Deed, past: Past, n: number, trace?: Trace): Breach<AnyDe
       ...(others.length === 0 ? promises : others),
     ];
   }
-  if (other === undefined) return undefined;
-  const theirs = same.filter((each) => each.does === 'promise' && each.to === other.by);
+  const theirs = same.filter((each) => each.does === 'promise' && each.to === other?.by);
   const both = theirs.map((each) => each.by).filter((id) => promises.some((own) => own.by === id));
   return [
-    `${list(both)} promised generation ${generation} to ${other.by} and to ${by}. So both lead it, and nobody can tell their values apart.`,
-    other,
+    `${list(both)} promised generation ${generation} to ${other?.by} and to ${by}. So both lead it, and nobody can tell their values apart.`,
+    other as Deed,
   ];
 }
 
@@ -157,7 +160,7 @@ function uncounted(
 }
 
 /** A coordinator hands out values in the generation that it leads, until it hears of a higher one. */
-const values: Law<Deed, Past> = ({ does, by, generation }, past) => {
+function values({ does, by, generation }: Deed, past: Past): Breach<Deed> {
   if (does !== 'accept') return undefined;
   const own = past.filter((each) => each.by === by && !each.isOver);
   const sent = `${by} handed out a value in generation ${generation}`;
@@ -165,10 +168,10 @@ const values: Law<Deed, Past> = ({ does, by, generation }, past) => {
   if (higher !== undefined) return [`${sent}, although ${inWords(higher)}.`, higher];
   const last = own.findLast((each) => each.does !== 'hears');
   return isNow(last, 'leads', generation) ? undefined : [`${sent}, but it doesn't lead that one.`];
-};
+}
 
 /** Every run takes a number above all that the coordinator used or heard of. */
-const numbers: Law<Deed, Past> = ({ does, by, generation }, past) => {
+function numbers({ does, by, generation }: Deed, past: Past): Breach<Deed> {
   if (does !== 'prepare') return undefined;
   const own = past.filter((each) => each.by === by);
   const asked = `${by} asked for generation ${generation}`;
@@ -181,7 +184,7 @@ const numbers: Law<Deed, Past> = ({ does, by, generation }, past) => {
   if (higher !== undefined) return [`${asked}, although ${inWords(higher)}.`, higher];
   const last = own.findLast((each) => each.does === 'runs' || each.does === 'prepare');
   return last?.does === 'runs' ? undefined : [`${asked}, although nobody had called run() again.`];
-};
+}
 
 function deedsIn(event: Happened): Past {
   const { kind, process: by, at, index } = event;

@@ -2,7 +2,6 @@ import {
   checkSmallest,
   type Crash,
   crashes,
-  crashesInRareSteps,
   type Draw,
   fails,
   hangs,
@@ -11,19 +10,17 @@ import {
   type Process,
   type ProcessId,
   Puppet,
-  restarts,
   RESTART,
   says,
   simulate,
   type Simulation,
-  type Trace,
   walks,
 } from '#harness';
 import { Coordinator, type Message } from '../generation-clock.ts';
 import { distraction, messages } from './replies.ts';
 import { judge, type Past } from './laws.ts';
 import { cleanCrash } from './lone-replica.ts';
-import { calls, replicas } from './runs.ts';
+import { calls, idles, replicas } from './runs.ts';
 
 interface Answer {
   readonly does: 'promise' | 'reject';
@@ -39,58 +36,37 @@ type Move = Answer | Crash | { readonly does: 'runs' | 'writes' | 'waits' };
 type Trouble = 'rejects' | 'crashes';
 
 /** One coordinator runs again and again, and gets any answers that three, four or five replicas could give. */
-export function loneCoordinator(count: number, ...troubles: readonly Trouble[]): void {
-  walks(
-    count,
-    (draw) => Array.from({ length: draw.pick([3, 3, 12]) }, () => anyRun(draw, troubles)).flat(),
-    (moves, nth) => play(moves, 3 + (nth % 3)),
-  );
+export function loneCoordinator(count: number, ...troubles: readonly Trouble[]): () => void {
+  return () =>
+    walks(
+      count,
+      (draw) => Array.from({ length: draw.pick([3, 3, 12]) }, () => anyRun(draw, troubles)).flat(),
+      (moves, nth) => play(moves, 3 + (nth % 3)),
+    );
 }
 
-/** A leader outlasts many rejects without news, and a long silence. Then its very first run brings news. */
+/**
+ * A coordinator runs more often than fits into a ring of 256, and restarts. As a leader, it outlasts many rejects
+ * without news, and a long silence. Then an answer to its very first run reports a generation as large as a clock's time.
+ */
 export function longReign(): void {
-  checkSmallest(LARGE.setbacks, (length) =>
+  checkSmallest(260, (length) =>
     play([
-      ...Array.from({ length }, () => [RUNS, answer('promise', 0), answer('reject', 1)]).flat(),
+      ...Array<Move>(length).fill(RUNS),
+      RESTART,
       RUNS,
       answer('promise', 0),
       answer('promise', 1),
-      ...Array<Move>(length).fill(answer('reject', 2)),
+      ...Array<Move>(Math.min(length, LARGE.setbacks)).fill(answer('reject', 2)),
       { does: 'waits' },
       { does: 'writes' },
       answer('reject', 2, LARGE.clockMs, length),
       { does: 'writes' },
+      RUNS,
+      RESTART,
+      RUNS,
     ]),
   );
-}
-
-/** A coordinator may reserve numbers in advance. One jump, or many runs, take it past any reserve. */
-export function pastAnyReserve(): void {
-  checkSmallest(LARGE.clockMs, (above) =>
-    play([RUNS, answer('reject', 0, above), RUNS, RESTART, RUNS]),
-  );
-  let trace!: Trace;
-  checkSmallest(LARGE.many, (runs) => (trace = manyRuns(runs)));
-  const begun = trace.all('step').map(({ index }) => index);
-  for (const { nth, crash } of crashesInRareSteps(trace, 'east', begun)) manyRuns(nth + 1, crash);
-}
-
-/** It may crash in the last of these runs. Then it restarts, and runs once more. */
-function manyRuns(runs: number, crash?: Crash): Trace {
-  const world = worldOf(['r1']);
-  for (let count = 1; count <= runs; count++) {
-    if (crash && count === runs) crashes(world, 'east', crash);
-    world.call('east', 'runs', calls.runs).runFor(LATENCY_MS);
-  }
-  restarts(world, 'east');
-  const { length } = world.runFor(0).trace;
-  const sent = world.call('east', 'runs', calls.runs).runFor(LATENCY_MS).trace.all('send');
-  const highest = (some: typeof sent) =>
-    Math.max(0, ...some.map(({ message }) => (message as Message).generation));
-  // The laws are slow on such a long run, so they only tell the story.
-  if (highest(sent) <= highest(sent.filter(({ index }) => index < length)))
-    judge(world.trace, 'numbers')();
-  return world.trace;
 }
 
 const RUNS: Move = { does: 'runs' };
@@ -104,14 +80,9 @@ function play(moves: readonly Move[], size = 3): void {
   for (const move of moves) walk.play(move);
 }
 
-function worldOf(ids: readonly ProcessId[]): Simulation<Process<Message>> {
-  const processes = Object.fromEntries(ids.map((id) => [id, Puppet]));
-  return simulate<Process<Message>>({ processes, clients: { east: Coordinator }, messages });
-}
-
 function anyRun(draw: Draw, troubles: readonly Trouble[]): readonly Move[] {
   // Rejects without news only matter while no other one ends the run.
-  const gaps = draw.pick([[0], [0, 0, 1], [0, 1, 2, 8, 95]]);
+  const gaps = draw.pick([[0], [0, 0, 1], [0, 1, 2, 8, 95], [0, 1, 2_000]]);
   const ages = draw.pick([[0], [0, 0, 0, 1], [0, 1, 2, 10]]);
   const after = Array.from({ length: draw.pick([1, 4, 8, 12]) }, (): Move => {
     if (troubles.includes('crashes') && draw.chance(6)) return cleanCrash(draw);
@@ -145,28 +116,21 @@ class Walk {
 
   constructor(ids: readonly ProcessId[]) {
     this.#ids = ids;
-    this.#world = worldOf(ids);
+    const processes = Object.fromEntries(ids.map((id) => [id, Puppet]));
+    this.#world = simulate<Process<Message>>({
+      processes,
+      clients: { east: Coordinator },
+      messages,
+    });
     this.#judge = judge(this.#world.trace, 'leaders', 'values', 'numbers');
   }
 
   play(move: Move): void {
     if ('from' in move) this.#answers(move);
     else if (move.does === 'crashes') this.#step(() => crashes(this.#world, 'east', move));
-    else if (move.does === 'waits') this.#step(() => this.#waits());
+    else if (move.does === 'waits') this.#step(() => idles(this.#world));
     else if (move.does === 'runs') this.#runsAgain();
     else this.#writes();
-  }
-
-  /** Neither a run, nor leading, nor what it has heard ends by itself. */
-  #waits(): void {
-    const { length } = this.#world.trace;
-    // A coordinator that keeps repeating its requests would fill the trace.
-    for (
-      let ms = 0;
-      ms < LARGE.quietMs && this.#world.trace.length < length + BUSY_EVENTS;
-      ms += PAUSE_MS
-    )
-      this.#world.runFor(PAUSE_MS);
   }
 
   #runsAgain(): void {
@@ -248,6 +212,3 @@ class Walk {
 }
 
 const LATENCY_MS = 10;
-/** A long silence is made of such pauses, and ends early after so many events. */
-const PAUSE_MS = 5_000;
-const BUSY_EVENTS = 1_000;

@@ -3,7 +3,6 @@ import {
   checkSmallest,
   type Crash,
   crashes,
-  crashesInRareSteps,
   type Draw,
   fails,
   LARGE,
@@ -13,92 +12,64 @@ import {
   RESTART,
   says,
   simulate,
-  type Trace,
   VALUES,
   walks,
 } from '#harness';
 import { type Message, Replica } from '../generation-clock.ts';
 import { checkReplies, messages } from './replies.ts';
 import { judge } from './laws.ts';
-import { coordinators } from './runs.ts';
+import { coordinators, idles } from './runs.ts';
 
 interface Request {
   readonly does: 'prepare' | 'accept';
   readonly who: ProcessId;
   readonly generation: number;
-  readonly value: unknown;
+  readonly value?: unknown;
+  /** How many copies of it arrive in the same ms. */
+  readonly copies?: number;
+  /** What an example says. */
+  readonly answer?: string | undefined;
 }
 
-type Move = Request | Crash | { readonly does: 'waits' };
+export type Move = Request | Crash | { readonly does: 'waits' };
 type Trouble = 'values' | 'crashes';
 
 /** One replica gets requests around its promise: new ones, late ones and repeated ones. */
-export function loneReplica(count: number, ...troubles: readonly Trouble[]): void {
-  walks(
-    count,
-    (draw) => movesOf(draw, troubles),
-    (moves) => walk(moves),
-  );
+export function loneReplica(count: number, ...troubles: readonly Trouble[]): () => void {
+  return () =>
+    walks(
+      count,
+      (draw) => movesOf(draw, troubles),
+      (moves, nth) => walk(moves, VARIANTS[Math.floor((nth / count) * VARIANTS.length)]),
+    );
 }
 
-/** Coordinators insist: each request comes again and again, and still gets its answer. */
-export function sameAgain(does: Request['does']): void {
-  const asks = (who: ProcessId, generation: number): Move => ({
-    does,
-    who,
-    generation,
-    value: 'x',
-  });
-  checkSmallest(LARGE.setbacks, (times) =>
-    walk(
-      [asks('west', 2), asks('east', 1), asks('east', 3), asks('west', 2), asks('west', 4)].flatMap(
-        (move) => Array<Move>(times).fill(move),
-      ),
-    ),
-  );
+/** All generations are higher by `earlier`, and east, west and north have other `names`. */
+interface Variant {
+  readonly earlier?: number;
+  readonly names?: readonly ProcessId[];
 }
 
-/** One is a part of the other, or they have the same letters or hash. And c1 with 12 reads like c11 with 2. */
-const ALIKE = [
-  ['east', 'northeast'],
-  ['north', 'northeast'],
-  ['east', 'East'],
-  ['c1', 'c11'],
-  ['c12', 'c21'],
-  ['Aa', 'BB'],
-] as const;
+/** Generations soon get another digit, and names look alike. The plain ones come first, for the story. */
+const VARIANTS: readonly Variant[] = [
+  {},
+  {},
+  { earlier: 7, names: ['east', 'northeast', 'north'] },
+  { earlier: 97, names: ['east', 'East', 'west'] },
+  { earlier: 997, names: ['c1', 'c11', 'c21'] },
+  { earlier: LARGE.clockMs },
+];
 
-/** Two coordinators with similar names ask for the same generation. The replica may restart in between. */
-export function alikeNames({ restarts = false } = {}): void {
-  const between = restarts ? [RESTART] : [];
-  const asks = (who: ProcessId, generation: number): Move => {
-    return { does: 'prepare', who, generation, value: 'x' };
-  };
-  for (const [one, other] of ALIKE.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]))
-    walk([asks(one, 12), ...between, asks(other, 12), asks(other, 2)], [one, other]);
-}
-
-/** A replica remembers the last of many generations, also if they are as large as a clock's time. */
+/** A replica remembers the last of more generations than fit into a ring of 256. */
 export function longLife(): void {
-  const asks = (who: ProcessId, nth: number): Move => {
-    return { does: 'prepare', who, generation: nth + 1, value: 'x' };
-  };
-  const upTo = (length: number) => Array.from({ length }, (_, i) => asks('east', i));
-  let trace!: Trace;
-  checkSmallest(LARGE.many, (nth) => {
-    trace = walk([...upTo(nth + 1), RESTART, asks('west', nth)]);
+  checkSmallest(300, (last) => {
+    const moves = Array.from({ length: last }, (_, i): Move => ({
+      does: 'prepare',
+      who: 'east',
+      generation: i + 1,
+    }));
+    walk([...moves, RESTART, { does: 'prepare', who: 'west', generation: Math.max(1, last) }]);
   });
-  // A replica may compact its disk now and then.
-  const begun = trace.all('deliver').flatMap(({ to, index }) => (to === 'r1' ? [index] : []));
-  for (const { nth, crash } of crashesInRareSteps(trace, 'r1', begun)) {
-    const ending = crash
-      ? [crash, asks('east', nth), asks('west', Math.max(0, nth - 1))]
-      : [asks('east', nth), RESTART, asks('west', nth)];
-    walk([...upTo(nth), ...ending]);
-  }
-  checkSmallest(LARGE.clockMs, (nth) =>
-    walk([asks('east', nth), RESTART, asks('west', nth), asks('west', nth + 1)]),
-  );
 }
 
 /** Torn appends are the subject of exercise 10. */
@@ -112,31 +83,53 @@ const WRITTEN = VALUES.flatMap(Object.values<unknown>);
 function movesOf(draw: Draw, troubles: readonly Trouble[]): readonly Move[] {
   const leaders = new Map<number, ProcessId>();
   const requests: Request[] = [];
-  let top = draw.pick([0, 0, 7, 97, 997, 65_534]);
+  let top = 0;
   const [length, crashesOneIn] = draw.pick([
     [15, 3],
     [20, 3],
     [25, 4],
     [60, 15],
   ] as const);
-  return Array.from({ length }, (): Move => {
-    if (draw.chance(20)) return { does: 'waits' };
-    if (troubles.includes('crashes') && draw.chance(crashesOneIn)) return cleanCrash(draw);
+  const asks = (generation: number, rival: ProcessId = draw.pick(coordinators)): Request => {
     const does = troubles.includes('values') && draw.chance(2) ? 'accept' : 'prepare';
-    if (requests.length > 0 && draw.chance(4))
-      return draw.pick(requests.slice(-draw.pick([1, 3, 60])));
-    const generation = Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12]));
     top = Math.max(top, generation);
     // A generation has one leader, but this replica may have promised it to a rival.
     if (!leaders.has(generation)) leaders.set(generation, draw.pick(coordinators));
-    const who = does === 'accept' ? leaders.get(generation)! : draw.pick(coordinators);
+    const who = does === 'accept' ? leaders.get(generation)! : rival;
     requests.push({ does, who, generation, value: draw.pick(WRITTEN) });
     return requests.at(-1)!;
-  });
+  };
+  const anyMove = (): Move | readonly Move[] => {
+    if (draw.chance(20)) return { does: 'waits' };
+    if (troubles.includes('crashes') && draw.chance(crashesOneIn)) {
+      if (draw.chance(2)) return cleanCrash(draw);
+      // The crash hits a new generation. Half of a record would give it to the old owner, or the old one to the new.
+      const [old, next] = [asks(top + 1), asks(top + 1)];
+      return [
+        old,
+        cleanCrash(draw),
+        next,
+        asks(old.generation, next.who),
+        asks(next.generation, next.who),
+        asks(next.generation, old.who),
+      ];
+    }
+    // A recent or an old request comes again, sometimes many times at once.
+    if (requests.length > 0 && draw.chance(4)) {
+      const again = draw.pick(requests.slice(-draw.pick([1, 3, 60])));
+      return { ...again, copies: draw.chance(4) ? draw.pick([2, 12]) : 1 };
+    }
+    return asks(Math.max(1, top + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12])));
+  };
+  return Array.from({ length }, anyMove).flat();
 }
 
-function walk(moves: readonly Move[], ids: readonly ProcessId[] = coordinators): Trace {
-  const clients = Object.fromEntries(ids.map((id) => [id, Puppet]));
+export function walk(
+  moves: readonly Move[],
+  { earlier = 0, names = coordinators }: Variant = {},
+): void {
+  const nameOf = new Map<ProcessId, ProcessId>(coordinators.map((id, i) => [id, names[i]!]));
+  const clients = Object.fromEntries(names.map((id) => [id, Puppet]));
   const world = simulate<Process<Message>>({ processes: { r1: Replica }, clients, messages });
   const judged = judge(world.trace, 'replicas');
   /** The highest generation of any request. The laws know when it must say no, and this when it must say yes. */
@@ -145,20 +138,24 @@ function walk(moves: readonly Move[], ids: readonly ProcessId[] = coordinators):
   const unheard = new Set<string>();
   const led = new Set<number>();
 
-  const asks = ({ does: type, who, generation, value }: Request): void => {
+  const asks = ({ does: type, who, generation, value, copies = 1, answer }: Request): void => {
     if (type === 'accept') led.add(generation);
     else if (led.has(generation) && unheard.has(`${who} ${generation}`)) return;
     const message: Message = type === 'accept' ? { type, generation, value } : { type, generation };
     const yes = type === 'accept' ? generation >= top && 'accepts' : generation > top && 'promises';
     top = Math.max(top, generation);
-    says(world, who, 'r1', message);
+    for (let i = 0; i < copies; i++) says(world, who, 'r1', message);
     const { length } = world.trace;
     const events = world.runFor(ROUND_TRIP_MS).trace.events.slice(length);
     judged();
     if (events.some(({ kind }) => kind === 'crash'))
       return void unheard.add(`${who} ${generation}`);
     const replies = events.filter((event) => event.kind === 'send');
-    checkReplies(world, 'r1', who, message, replies, yes || 'any answer');
+    const arrivals = events.filter(({ kind, process }) => kind === 'deliver' && process === 'r1');
+    for (const [i, { index }] of arrivals.entries()) {
+      const own = replies.filter(({ cause }) => cause === index);
+      checkReplies(world, 'r1', who, message, own, answer ?? ((i === 0 && yes) || 'any answer'));
+    }
     const reply = replies.find(({ to }) => to === who)?.message as Message;
     if (reply.type !== 'reject' || reply.promised <= top) return;
     fails(
@@ -170,10 +167,9 @@ function walk(moves: readonly Move[], ids: readonly ProcessId[] = coordinators):
 
   for (const move of moves) {
     if (move.does === 'crashes') crashes(world, 'r1', move);
-    else if (move.does === 'waits') world.runFor(LARGE.quietMs);
-    else asks(move);
+    else if (move.does === 'waits') idles(world);
+    else asks({ ...move, who: nameOf.get(move.who)!, generation: earlier + move.generation });
   }
-  return world.trace;
 }
 
 const ROUND_TRIP_MS = 20;

@@ -128,7 +128,7 @@ const SHOULD: Readonly<Record<string, string>> = {
   rejects: 'rejected',
 };
 
-export const TYPES: Readonly<Record<string, Message['type']>> = {
+const TYPES: Readonly<Record<string, Message['type']>> = {
   promises: 'promise',
   accepts: 'accepted',
   rejects: 'reject',

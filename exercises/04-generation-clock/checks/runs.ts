@@ -1,15 +1,10 @@
 import {
   cover,
   covered,
-  type Draw,
   type Exploration,
-  type FaultKind,
   type FaultPlan,
-  faultPlans,
-  given,
   type Happened,
-  hangs,
-  listOf,
+  LARGE,
   percentsOf,
   type Process,
   type ProcessId,
@@ -17,6 +12,7 @@ import {
   type Simulation,
   type Situations,
   type Trace,
+  type Violation,
   within,
 } from '#harness';
 import { Coordinator, type Message, Replica } from '../generation-clock.ts';
@@ -31,7 +27,7 @@ export const coordinators = ['east', 'west', 'north'] as const;
 type World = Simulation<Process<Message>>;
 
 /** Some replicas, and three coordinators that wait for a call of `run`. */
-export function cluster(n: number, faults: FaultPlan = []): World {
+function cluster(n: number, faults: FaultPlan = []): World {
   const ids = replicas.slice(0, n);
   return simulate<Process<Message>>({
     processes: Object.fromEntries(ids.map((id) => [id, Replica])),
@@ -46,8 +42,11 @@ export const calls = {
   writes: (process: Process<Message>) => process instanceof Coordinator && process.write('x'),
 };
 
-export function runs(world: World, id: ProcessId): World {
-  return world.call(id, 'runs', calls.runs).runFor(40);
+/** A long silence, in which nothing may expire. It ends early for code that keeps a timer running. */
+export function idles(world: World): void {
+  const most = world.trace.length + 1_000;
+  for (let ms = 0; ms < LARGE.quietMs && world.trace.length < most; ms += 1_000)
+    world.runFor(1_000);
 }
 
 interface Step {
@@ -56,62 +55,52 @@ interface Step {
   readonly does: keyof typeof calls;
 }
 
-const steps = listOf(
-  12,
-  (draw: Draw): Step => ({
-    atMs: draw.integer(0, 10) * 10,
-    who: draw.pick(coordinators),
-    does: draw.pick(['runs', 'runs', 'writes']),
-  }),
-  ({ atMs, who, does }) => `at ${atMs} ms ${who} ${does}`,
-);
+export const told = ({ atMs, who, does }: Step) => `at ${atMs} ms ${who} ${does}`;
 
-/** Such faults and any steps happen to clusters of three, four and five replicas. */
-function anyCluster(kinds: readonly FaultKind[], then: (world: World, n: number) => void) {
-  const processes = [...coordinators, ...replicas];
-  const faults = faultPlans({ processes, kinds, messagesPerLink: 3, crashes: 3, untilMs: 200 });
-  return given(faults, steps, (plan, todo) => {
-    for (const n of [3, 4, 5]) {
-      const world = cluster(n, plan);
-      for (const { atMs, who, does } of todo) world.callAt(atMs, who, does, calls[does]);
-      cover(racing, world.runFor(1_000).trace);
-      then(world, n);
-    }
-  });
+interface Generated {
+  readonly faults: FaultPlan;
+  readonly steps: readonly Step[];
 }
 
-export const anyRun = anyCluster(
-  ['lose', 'delay', 'duplicate', 'pause', 'crash', 'crash-mid-step', 'disk-loss'],
-  ({ trace }) => void judge(trace, 'leaders')(),
-);
+/** Plays the steps with `n` replicas, until the faults are over. */
+export function inCluster({ faults, steps }: Generated, n: number): World {
+  const world = cluster(n, faults);
+  for (const { atMs, who, does } of steps) world.callAt(atMs, who, does, calls[does]);
+  cover(racing, world.runFor(1_000).trace);
+  return world;
+}
 
-/** The trouble ends, a minority goes down for good, and only east runs. */
-export const twoTries = anyCluster(['partition', 'pause', 'crash', 'slow'], (world, n) => {
+/** After that, a minority goes down for good, and east runs twice. */
+export function thenEastAlone(generated: Generated, n: number): World {
+  const world = inCluster(generated, n);
   for (const id of replicas.slice(Math.floor(n / 2) + 1, n)) world.crash(id);
-  runs(runs(world, 'east'), 'east');
-  const last = judge(world.trace)().findLast(({ by, does }) => by === 'east' && does !== 'hears');
-  if (last?.does === 'leads') return;
-  hangs(
-    world,
-    'east',
-    `east ran twice and still doesn't lead, although a majority is up and nobody else runs.`,
-  );
-});
+  for (let tries = 0; tries < 2; tries++) world.call('east', 'runs', calls.runs).runFor(40);
+  return world;
+}
+
+export function eastLeads({ trace }: World): Violation {
+  const last = judge(trace)().findLast(({ by, does }) => by === 'east' && does !== 'hears');
+  if (last?.does === 'leads') return undefined;
+  return [
+    "east ran twice and still doesn't lead, although a majority is up and nobody else runs.",
+    trace.events.findLast(({ process }) => process === 'east'),
+  ];
+}
 
 const racing: Situations<Trace> = {
   'a generation had a leader': [60, (trace) => trace.all('note').length > 0],
-  'a replica restarted after it had promised': [10, (trace) => restarted(trace, 'promise')],
+  'a replica restarted after it had promised': [10, restartedAfterPromise],
 };
 
-function sends(trace: Trace, type: Message['type']) {
-  return trace.all('send').filter(({ message }) => (message as Message).type === type);
-}
-
-function restarted(trace: Trace, after: Message['type']): boolean {
-  const restarts = trace.all('restart');
-  return sends(trace, after).some((sent) =>
-    restarts.some(({ process, index }) => process === sent.process && index > sent.index),
-  );
+function restartedAfterPromise(trace: Trace): boolean {
+  const promises = trace
+    .all('send')
+    .filter(({ message }) => (message as Message).type === 'promise');
+  return trace
+    .all('restart')
+    .some(({ process, index }) =>
+      promises.some((sent) => sent.process === process && sent.index < index),
+    );
 }
 
 /** For the `covers` of each guarantee. */
