@@ -90,7 +90,12 @@ example(
                           r1
     r1 will crash                       right after the first thing that it writes or sends
     east asks with 2
-    west asks with 2                    if east has got its promise, west mustn't`),
+    west asks with 2                    if east has got its promise, west mustn't
+    east asks with 3      promises
+    r1 will crash
+    west asks with 4
+    west writes x with 4  accepts
+    east asks with 4      rejects       whatever the crash has left on the disk`),
   // The same walks, with crashes between any two writes. And a restart after 300 generations.
   loneReplica(60, 'values', 'crashes'),
   longLife,

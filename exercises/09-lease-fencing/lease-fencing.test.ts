@@ -53,8 +53,18 @@ example(
     ben reads with 2      agrees
     ledger restarts
     anna writes with 1    refuses`),
+  figure(`
+                          ledger
+    anna reads with 1     agrees
+    ledger will crash                   while it saves the next token, and its disk keeps the first write
+    ben reads with 2      crashes
+    ben reads with 1      refuses       that's still anna's
+    ben reads with 2      agrees
+    ledger will lose power              this time, the first write is torn or lost
+    cara reads with 3     crashes
+    cara reads with 2     refuses`),
   // The same walks, with crashes between any two writes, and torn appends.
-  loneLedger(36, 'crashes'),
+  loneLedger(30, 'crashes'),
 );
 
 example(

@@ -136,6 +136,7 @@ example(
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
 
+/** One of the choices. One with twice the weight comes twice as often. */
 const weighted = <const T>(...choices: readonly (readonly [weight: number, choice: T])[]) =>
   fc.oneof(...choices.map(([weight, choice]) => ({ weight, arbitrary: fc.constant(choice) })));
 
@@ -220,6 +221,7 @@ liveness(
       endings: listOf(2, ending, toldEnding),
     },
     run: withEndings,
+    // It fails as soon as a client has waited for too long.
     eventually: (visit) => void visit.awaitsReplies(),
   }),
 );

@@ -15,7 +15,7 @@ export function figure(text: string): () => void {
         // `east asks with 2`, `east writes x with 2`, `r1 restarts` or `r1 will crash`
         const [who = '', verb, letter = ''] = deed.split(' ');
         if (verb === 'restarts') return Array<Move>(i + 1).fill(RESTART);
-        if (verb === 'will') return { ...RESTART, after: 1 };
+        if (verb === 'will') return { does: 'crashes', after: 1, loss: 'nothing' };
         const generation = before + Number(deed.split(' with ')[1]);
         const does = verb === 'asks' ? 'prepare' : 'accept';
         return { does, who, generation, value: VALUES[i]?.[letter], answer: answers.get('r1') };
