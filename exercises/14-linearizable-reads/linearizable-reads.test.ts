@@ -1,22 +1,27 @@
-import { drawnAs, example, exhaustive, liveness, safety, yourRuns } from '#harness';
-import * as backlogs from './checks/backlogs.ts';
-import * as calm from './checks/calm-walks.ts';
-import { withAnyCareer } from './checks/careers.ts';
-import * as deadline from './checks/deadline.ts';
-import { withManyReads } from './checks/disks.ts';
+import {
+  drawnAs,
+  example,
+  exhaustive,
+  faultPlans,
+  linearizable,
+  liveness,
+  property,
+  register,
+  safety,
+  type Trace,
+  yourRuns,
+} from '#harness';
+import { operations } from '../shared/client-operations.ts';
+import { historyOf } from '../shared/linearizable-history.ts';
 import { drawing, figure } from './checks/figures.ts';
-import * as laggard from './checks/laggard.ts';
-import * as loads from './checks/loads.ts';
-import * as lives from './checks/long-lives.ts';
-import * as old from './checks/old-answers.ts';
+import { confirmed, noWrites, upToDate } from './checks/laws.ts';
+import { loadWalks, longLife } from './checks/loads.ts';
+import { FIVE, THREE } from './checks/network.ts';
 import { smallSystems } from './checks/orders.ts';
-import * as outages from './checks/outages.ts';
-import * as partners from './checks/partners.ts';
-import { withAYesFromBeyondTheRange } from './checks/ranges.ts';
-import { anyRun, covers, inTheEnd } from './checks/runs.ts';
-import * as setbacks from './checks/setbacks.ts';
-import * as also from './checks/variations.ts';
-import { withAnyLeaders, withAnyLog } from './checks/walks.ts';
+import { partnerWalks } from './checks/partners.ts';
+import { CALM_MS, covers, readAndWrite, readInTheEnd, TROUBLE_MS } from './checks/runs.ts';
+import { staleRead } from './checks/stale-reads.ts';
+import { logWalks, walks } from './checks/walks.ts';
 import { stillTheLeader } from './checks/whiteboard.ts';
 
 drawnAs(stillTheLeader);
@@ -24,6 +29,9 @@ drawnAs(stillTheLeader);
 // An example shows one run. Time runs down, and each server has a column for what it does when a message reaches it.
 // `·` means that none does. `late` means that its answer stays on the way, until a line like `s1 hears`. A write is done
 // once a majority stores it. In the end, the checker judges every value that a client got.
+//
+// A walk is a random list of moves, such as "a follower answers" or "a rival is elected". `walks(100, kinds, invariant)`
+// plays 100 of them, and checks the invariant after each move. The central property is near the end of this file.
 
 example(
   'empty-entry',
@@ -36,9 +44,8 @@ example(
     alice writes x at s1                stores    ·           x is done, but only s1 knows
     s2 leads                  ·                   votes
     s2 commits                ·                   stores`),
-  also.withTheOldLeaderAgain,
-  backlogs.withManyTerms,
-  withAnyLog,
+  // Generated: writes, elections and restarts. Asserted: a new leader that reaches a majority commits.
+  logWalks,
 );
 
 example(
@@ -59,40 +66,29 @@ example(
     carol reads at s1
     bob gets y                          ·         talks
     carol gets y                        ·         talks`),
-  also.withNothingWritten,
-  also.withTwoOfFiveDown,
-  also.withOneOfFourDown,
-  loads.withACrowd,
-  loads.withOddNames,
-  loads.withOpenReads,
-  loads.withAConfirmedReadOpen,
-  loads.withManyPairs,
-  loads.withTwoLeftBehind,
-  loads.withSteadyLoad,
-  loads.withSteadyLag,
-  deadline.withLongDelays,
-  loads.withInterruptedReads,
-  loads.withAShorterLog,
-  loads.withAFollowerLost,
-  loads.withAFollowerBack,
-  setbacks.withNoesFromEverybody,
-  setbacks.withOddValues,
-  outages.withLongOutages,
-  outages.withAnOutageLongAgo,
-  setbacks.withVeryLateAnswers,
-  setbacks.withFollowersInTurns,
-  partners.withPartnersThatAsk,
-  calm.withAnyOrder,
-  calm.withAnyLosses,
-  calm.withAFastClock,
-  setbacks.withALeapInTime,
-  deadline.withAnyLoads,
-  deadline.withHeavyLoads,
-  setbacks.withManyInARow,
-  deadline.withLossesUnderLoad,
-  lives.withManyRepeats,
-  lives.withManyAbandoned,
-  lives.withAFullQueue,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    s1 replicates                       stores    stores
+    bob reads at s1
+    bob gets nothing                    talks     talks
+    alice writes x at s1                stores    ·
+    carol reads at s3
+    carol gets x                        talks     talks`),
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    bob reads at s1
+    s1 leads                            votes     votes       its questions are still on the way
+    s1 asks                             answers   answers     both say no, in s1's new term
+    carol reads at s1
+    carol gets nothing                  talks     talks`),
+  // Generated: bursts and steady load, with slow replies. Asserted: each read gets a value within 500 ms.
+  loadWalks(5, ['loads', 'writes']),
+  // Generated: lost messages, outages, pauses, a racing clock and new terms. Asserted: the same, within a second.
+  loadWalks(10, ['faults', 'elections', 'writes']),
+  // Generated: other people's leaders ask your follower, with any rounds. Asserted: it says yes only to its own term.
+  partnerWalks,
 );
 
 example(
@@ -125,8 +121,24 @@ example(
     s2 leads                  ·                   votes       300 ms later, or 30 for s1
     alice writes y at s2      ·                   stores
     carol reads at s1`),
-  also.withAFastClock,
-  also.withAFollowerThatOnlyVoted,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    bob reads at s1
+    bob gets x                          talks     talks
+    s2 leads at once          ·                   votes
+    alice writes y at s2      ·                   stores
+    carol reads at s1`),
+  figure(`
+                              s1        s2        s3        s4        s5
+    s1 leads                            votes     votes
+    alice writes x at s1                stores    stores    stores    stores
+    s5 leads                  ·         ·         votes     votes
+    s5 replicates             ·         stores    ·         stores
+    alice writes y at s5      ·         stores    ·         stores
+    bob reads at s1
+    s1 asks                             ·         repeats   ·         ·`),
 );
 
 example(
@@ -156,21 +168,50 @@ example(
     alice writes y at s2      ·                   stores
     carol reads at s1
     s1 hears                            answers   ·`),
-  also.withTheSameClient,
-  also.withOneOldAndOneNewAnswer,
-  also.withoutARestart,
-  also.withALateQuestion,
-  partners.withALateNo,
-  old.withOneLeftBehind,
-  old.withSingleYeses,
-  old.withAYesLeftOver,
-  old.withManyLives,
-  withAYesFromBeyondTheRange,
-  old.withManyRounds,
-  old.withALongQueue,
-  old.withNoShortcuts,
-  laggard.withAnyTallies,
-  old.withALongTerm,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    bob reads at s1
+    s1 asks                             late      ·
+    s3 leads                  votes     votes
+    s1 leads                            votes     votes
+    s1 replicates                       stores    stores
+    s2 leads                  ·                   votes
+    alice writes y at s2      ·                   stores
+    carol reads at s1
+    s1 hears                            answers   ·`),
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    bob reads at s1
+    s1 restarts
+    s1 leads                            votes
+    s1 replicates                       stores    stores
+    s1 asks                             late      ·           the old question gets a no
+    s2 leads                  ·                   votes
+    alice writes y at s2      ·                   stores
+    carol reads at s1
+    s1 hears                            answers   ·`),
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    bob reads at s1
+    carol reads at s1
+    s1 asks                             answers   ·           s2 has seen two rounds
+    s1 restarts
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    bob reads at s1
+    s1 asks                             late      ·           this yes is only for the first one
+    s2 leads                  ·                   votes
+    alice writes y at s2      ·                   stores
+    carol reads at s1
+    s1 hears                            answers   ·`),
+  // Generated: reads, and questions and answers that are late, lost or repeated.
+  // Asserted: a value only goes out after a majority has answered a question that's newer than the read.
+  walks(120, ['reads', 'late answers'], confirmed),
 );
 
 example(
@@ -195,20 +236,42 @@ example(
     bob reads at s2
     s2 asks                   ·                   answers     s2 really leads
     bob gets x                ·                   talks`),
-  also.withALeaderThatHasRestarted,
-  also.withANewLeaderThatLags,
-  also.withASecondTerm,
-  also.withTwoReadsAndAWriteBetween,
-  also.withAReadThatWaitsForTheNextTerm,
-  also.withAWriteThatGetsLost,
-  also.withAValueThatComesBack,
-  backlogs.withALongWait,
-  backlogs.withTurnsToLead,
-  backlogs.withAnyThreeWrites,
-  backlogs.withTimersFromAnOldTerm,
-  backlogs.withOneEntryAtATime,
-  backlogs.withABacklog,
-  laggard.withAnyBacklog,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    alice writes y at s1                                      y is never committed
+    bob reads at s1
+    s1 asks                             answers   answers
+    s2 leads                  ·                   votes
+    carol reads at s2
+    carol gets x              ·                   talks`),
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    s2 leads                  ·                   votes
+    alice writes y at s2      ·                   stores
+    bob reads at s1
+    s1 lags
+    s2 replicates             stores              stores
+    s1 asks                             answers   answers     s1 only follows now
+    s1 leads                            votes
+    carol reads at s1
+    s1 asks                             answers   answers`),
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    s1 lags
+    alice writes y at s1                stores    stores
+    alice writes x at s1                                      its log ends in the value that it holds
+    s1 leads                            votes
+    bob reads at s1
+    s1 asks                             answers   answers`),
+  // Generated: reads, writes, and a leader that applies them late, one at a time.
+  // Asserted: a read gets a value that was the committed one at some moment since it arrived.
+  walks(80, ['reads', 'writes'], upToDate),
 );
 
 example(
@@ -224,20 +287,65 @@ example(
     bob gets nothing                    talks     talks
     carol reads at s1
     carol gets nothing                  talks     talks`),
-  withManyReads,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes     votes       its empty entry isn't committed yet
+    disks rest
+    bob reads at s1
+    s1 asks                             answers   answers
+    bob retries`),
+  // Generated: the loads and faults of gets-a-value, without writes. Asserted: no server touches its disk.
+  loadWalks(4, ['loads', 'faults'], noWrites),
 );
-
-// ── Runs that aren't drawn ───────────────────────────────────────────────────────────────────────
 
 example(
   'any-leaders',
   'However often the leader changes, reads get their values, and none is stale.',
   { points: 5 },
-  withAnyLeaders,
-  withAnyCareer,
-  laggard.withAnyRivals,
-  lives.withManyLostTerms,
+  figure(`
+                              s1        s2        s3
+    s1 leads                            votes
+    alice writes x at s1                stores    stores
+    bob reads at s1
+    bob gets x                          talks     talks
+    s2 leads                  votes               votes
+    s2 replicates             stores              stores
+    alice writes y at s2      stores              stores      s1 doesn't know that y is done
+    s1 applies
+    s1 leads                            ·         votes
+    bob reads at s1
+    s1 asks                             ·         answers
+    bob gets y                          ·         talks`),
+  // Generated: all moves above, and rivals that lead in between. Asserted: all of the above.
+  walks(70, ['reads', 'late answers', 'writes', 'rivals'], confirmed, upToDate),
+  // The same for one leader that gets thousands of reads.
+  longLife(confirmed, upToDate),
 );
+
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Generated: a list of faults. Meanwhile alice keeps writing, and bob and carol keep reading (`readAndWrite`). */
+// prettier-ignore
+const faults = faultPlans({
+  processes: THREE,
+  kinds: [
+    'lose', 'delay', 'duplicate', 'partition', 'cut',
+    'pause', 'crash', 'crash-mid-step', 'clock-drift', 'clock-step',
+  ],
+  crashes: 3,
+  messagesPerLink: 30,
+  untilMs: TROUBLE_MS,
+});
+
+/**
+ * Invariant: the clients can't tell the cluster from a single variable (a register). Their reads and writes fit into
+ * one order in which each read gets the last write, and what was done before another began comes before it.
+ */
+function isLinearizable({ trace }: { trace: Trace }) {
+  const history = historyOf(operations(trace));
+  const answer = linearizable(history, register);
+  if (answer.verdict !== 'yes') staleRead(answer, trace);
+}
 
 safety(
   'linearizable',
@@ -249,14 +357,28 @@ safety(
     runs: 10,
     covers,
   },
-  anyRun,
+  property({ generate: { faults }, run: readAndWrite, invariant: isLinearizable }),
 );
 
 liveness(
   'reads-go-on',
   'Once the network is calm and a majority has a leader, a read gets its value within a second.',
   { points: 5, runs: 3 },
-  inTheEnd,
+  property({
+    generate: {
+      faults: faultPlans({
+        processes: FIVE,
+        kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'crash'],
+        messagesPerLink: 8,
+        untilMs: CALM_MS,
+      }),
+    },
+    sizes: [THREE, FIVE],
+    // After the faults, a minority goes down for good. Then bob reads.
+    run: readInTheEnd,
+    invariant: isLinearizable,
+    eventually: (read) => (read.hasValue ? undefined : read.whyNot()),
+  }),
 );
 
 exhaustive(

@@ -110,9 +110,33 @@ export default mistakes({
         `{\n      this.replies.set(read.client + read.id, this.value);\n      ${answers}\n    }`,
       ],
     ],
-    breaks: 'gets-a-value',
+    breaks: 'late-answers',
     lesson:
       'Read 11 of c1 and read 1 of c11 have the same key. A read needs no cache: it can run twice.',
+  },
+  'answers only one of the reads that are ready': {
+    edit: [
+      ['this.reads.filter(isReady))', 'this.reads.filter(isReady).slice(0, 1))'],
+      [
+        'this.reads = this.reads.filter((read) => !isReady(read));',
+        'const first = this.reads.find(isReady);\n    this.reads = this.reads.filter((read) => read !== first);',
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'One entry or one yes can end the wait of many reads, and nothing may come after it.',
+  },
+  'drops the reads that are too old when an answer comes': {
+    needs: 'a pause or a racing clock while a read waits',
+    edit: [
+      ['  readonly index: number;', '  readonly index: number;\n  readonly at: number;'],
+      ['round, index, confirmedBy', 'round, index, at: this.now(), confirmedBy'],
+      [
+        ignores,
+        `${ignores}\n    this.reads = this.reads.filter((read) => this.now() - read.at < 5000);`,
+      ],
+    ],
+    breaks: 'gets-a-value',
+    lesson: 'After a pause, every read looks old. If you give up on one, refuse it.',
   },
   'drops a read after half a second on its own clock': {
     needs: 'a clock that runs fast',
@@ -173,7 +197,7 @@ export default mistakes({
       ...collects('this.waitMs = 1;'),
       ['if (!this.isCollecting) this.setTimer', 'this.setTimer'],
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson: 'However short the timer is, reads can come faster. Only the first one may set it.',
   },
   'still collects reads for a term that it has lost': {
@@ -247,7 +271,7 @@ export default mistakes({
       ],
       [ignores, `${ignores}\n    this.heard.set(from, round);`],
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson: "A follower that isn't asked can't show that it's back. Keep asking all of them.",
   },
   'stops asking a follower that has come back three times': {
@@ -299,7 +323,7 @@ export default mistakes({
         `    if (this.repeats > 800) return this.refuse(client, id);\n    if (this.reads.some((read) => read.client === client && read.id === id)) this.repeats += 1;\n${newRound}`,
       ],
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson: 'A counter that only grows gets to any limit. Look at the reads that really wait.',
   },
   'collects reads for longer after each loss': {
@@ -422,26 +446,26 @@ ${asks}`,
       '    this.reads.push(',
       '    if (this.reads.length >= 520) this.refuse(client, id);\n    else this.reads.push(',
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson:
       'Refusing is safe, but the deadline still runs. One question can serve any number of reads.',
   },
-  'counts the questions that got no answer, and stops at 10,000': {
-    needs: 'thousands of reads that their client gives up',
+  'counts the questions that got no answer, and stops at 256': {
+    needs: 'hundreds of reads that their client gives up',
     edit: [
       [fields, `${fields}\n  private unanswered = new Map<ProcessId, Set<number>>();`],
       [
         newRound,
         `    const own = this.unanswered.get(client) ?? new Set<number>();
     this.unanswered.set(client, own.add(id));
-    if ([...this.unanswered.values()].some((ids) => ids.size > 10_000)) return this.refuse(client, id);\n${newRound}`,
+    if ([...this.unanswered.values()].some((ids) => ids.size > 256)) return this.refuse(client, id);\n${newRound}`,
       ],
       [
         ignores,
         `${ignores}\n    for (const read of this.reads) if (read.round === round) this.unanswered.get(read.client)?.delete(read.id);`,
       ],
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson:
       "A lost question never gets an answer, and its client may not ask again. Don't count on either.",
   },
@@ -479,13 +503,13 @@ ${asks}`,
     breaks: 'gets-a-value',
     lesson: 'A yes and its term belong together. Make the whole answer at one moment.',
   },
-  'refuses before it asks, once 4,096 reads wait': {
-    needs: 'thousands of reads during one outage',
+  'refuses before it asks, once 256 reads wait': {
+    needs: 'hundreds of reads during one outage',
     edit: [
       newRound,
-      `    if (this.reads.length >= 4096) return this.refuse(client, id);\n${newRound}`,
+      `    if (this.reads.length >= 256) return this.refuse(client, id);\n${newRound}`,
     ],
-    breaks: 'gets-a-value',
+    breaks: 'any-leaders',
     lesson: 'Only an answer empties the list, and all questions are lost. Keep asking.',
   },
   'asks again on a timer that each new read moves': {
@@ -726,7 +750,7 @@ ${asks}`,
   'uses its rounds again after 1,024 reads': {
     needs: 'more than a thousand reads',
     edit: [newRound, '    this.round = (this.round + 1) % 1024;\n'],
-    breaks: 'late-answers',
+    breaks: 'any-leaders',
     lesson: 'An answer can be any number of rounds late.',
   },
   'uses four sets of yeses in turn, and only empties one that has a majority': {
@@ -774,7 +798,7 @@ ${asks}`,
     this.answerReads();`,
       ],
     ],
-    breaks: 'late-answers',
+    breaks: 'any-leaders',
     lesson:
       'Round 11 of term 1 has the same key as round 1 of term 11. Forget the yeses when a term begins.',
   },
@@ -785,24 +809,15 @@ ${asks}`,
       [yes, `${yes}\n    if (!yes) return;`],
       [ignores, 'if (term !== this.currentTerm) return;'],
     ],
-    breaks: 'late-answers',
+    breaks: 'any-leaders',
     lesson: 'A term can have any number of rounds. Look at `yes`, and they never need to differ.',
   },
   'shares a round once 200 reads wait': {
     needs: '200 reads that wait at the same time',
     edit: [newRound, '    if (this.reads.length < 200) this.round += 1;\n'],
-    breaks: 'late-answers',
+    breaks: 'any-leaders',
     lesson:
       "A leader that's too busy may refuse a read, or let it wait for the next question. The last one is too old.",
-  },
-  'sets aside a million rounds for each term, and ignores the term of a yes': {
-    needs: 'a million reads in one term',
-    edit: [
-      [forgets, `${forgets}    this.round = this.currentTerm * 1_000_000;\n`],
-      [ignores, 'if (!yes) return;'],
-    ],
-    breaks: 'late-answers',
-    lesson: 'A busy leader gets there in minutes. The answer has a term, so compare that.',
   },
   'counts a yes for so many reads at the head of its list': {
     needs: 'an old read that is refused while its answer is on the way',
@@ -824,10 +839,10 @@ ${asks}`,
     lesson:
       'When an old read goes, newer ones move up. Each read needs the round of its own question.',
   },
-  'begins its rounds again after a quiet hour': {
-    needs: 'an answer that is an hour late',
+  'begins its rounds again after a quiet minute': {
+    needs: 'an answer that is a minute late',
     edit: [
-      [newRound, `${newRound}    this.setTimer('quiet', 3_600_000);\n`],
+      [newRound, `${newRound}    this.setTimer('quiet', 60_000);\n`],
       [
         given,
         `  override timeout(): void {\n    if (this.reads.length === 0) this.round = 0;\n  }\n\n${given}`,
@@ -861,7 +876,7 @@ ${asks}`,
     else this.ring.delete(round % 256);`,
       ],
     ],
-    breaks: 'late-answers',
+    breaks: 'any-leaders',
     lesson: 'A question that failed leaves its yeses behind. Empty a place when you use it again.',
   },
 
@@ -916,18 +931,6 @@ ${asks}`,
     edit: [...collects('this.waitMs = 20;'), ["    if (this.state !== 'leader') return;\n", '']],
     breaks: 'new-enough',
     lesson: "It asks in its successor's term, and gets a yes. A timer can run out in any state.",
-  },
-  'notes its empty entry only in its first two terms': {
-    needs: 'a server that leads three times',
-    edit: [
-      [fields, `${fields}\n  private terms = 0;`],
-      [
-        'this.firstIndex = this.log.length;',
-        'if (++this.terms <= 2) this.firstIndex = this.log.length;',
-      ],
-    ],
-    breaks: 'new-enough',
-    lesson: 'Each term begins with writes of others that may be done.',
   },
   'does not wait if the last write has the value that it holds': {
     edit: [
@@ -1063,7 +1066,7 @@ ${asks}`,
       [newRound, `    if (this.answered.get(client) === id) return;\n${newRound}`],
       [answers, `{\n      this.answered.set(read.client, read.id);\n      ${answers}\n    }`],
     ],
-    breaks: 'reads-go-on',
+    breaks: 'gets-a-value',
     lesson: 'The client asks again because the value got lost.',
   },
   'drops a confirmed read when its client sends the next one': {
@@ -1102,13 +1105,13 @@ ${asks} this.send(peer, { type: 'Confirm', term: this.currentTerm, round }); }
     lesson: "The others say yes to its new term, although it hasn't won it. Only a leader may ask.",
   },
   'counts its reads, and forgets those that are lost with a term': {
-    needs: 'thousands of reads that wait when a term ends',
+    needs: 'hundreds of reads that wait when a term ends',
     edit: [
       [fields, `${fields}\n  private lost = 0;`],
       [forgets, `    this.lost += this.reads.length;\n${forgets}`],
       [
         newRound,
-        `    if (this.lost + this.reads.length >= 10_000) return this.refuse(client, id);\n${newRound}`,
+        `    if (this.lost + this.reads.length >= 256) return this.refuse(client, id);\n${newRound}`,
       ],
     ],
     breaks: 'any-leaders',

@@ -1,11 +1,14 @@
-import { Process, type ProcessId, show } from '#harness';
+import { type ProcessId, show } from '#harness';
+import { RaftClient } from '../../shared/raft-log/client.ts';
 import type { AnyMessage, Of } from './messages.ts';
 
+export const clients = ['alice', 'bob', 'carol'] as const;
+/** Name and number run together for read 11 of the first, and read 1 of the second. */
+export const KIOSKS = ['kiosk', 'kiosk1'] as const;
+
 /** Reads and writes, one at a time. It asks again until it has an answer, and tries all servers in turn. */
-export class Client extends Process<AnyMessage> {
-  number = this.disk.read<number>('number') ?? 0;
+export class Client extends RaftClient<AnyMessage> {
   request: Of<'Read' | 'Write'> | undefined = undefined;
-  target = this.everyone[0] as ProcessId;
 
   reads(target = this.target): void {
     this.begins(target, { type: 'Read', id: this.number + 1 });
@@ -22,22 +25,20 @@ export class Client extends Process<AnyMessage> {
       this.ends(`gets ${show(message.value)}`, { responded: true, value: message.value });
     }
     if (message.type !== 'Refused' || from !== this.target) return;
-    this.target = message.leaderId ?? this.after(from);
+    this.turnsTo(message.leaderId);
     this.setTimer('refused', REFUSED_MS);
   }
 
   override timeout(timer: string): void {
     if (this.request === undefined) return;
-    if (timer === 'silence') this.target = this.after(this.target);
+    if (timer === 'silence') this.turnsTo();
     this.send(this.target, this.request);
     this.setTimer('silence', SILENCE_MS);
   }
 
   private begins(target: ProcessId, request: Of<'Read' | 'Write'>): void {
     if (this.request !== undefined) this.ends('gives up', { gaveUp: true });
-    this.number = request.id;
-    this.disk.write('number', this.number);
-    this.disk.flush();
+    this.countsRequest();
     this.request = request;
     this.target = target;
     const invoked = 'value' in request ? { op: 'write', value: request.value } : { op: 'read' };
@@ -51,10 +52,6 @@ export class Client extends Process<AnyMessage> {
     this.cancelTimer('silence');
     this.note(text, about);
   }
-
-  private after(id: ProcessId): ProcessId {
-    return this.everyone[(this.everyone.indexOf(id) + 1) % this.everyone.length] as ProcessId;
-  }
 }
 
 /** For scripts: it asks again only if it's refused. Otherwise a second try would hide a read that was forgotten. */
@@ -64,42 +61,33 @@ export class Patient extends Client {
   }
 }
 
-/** For scripts: it has many reads open, and the script chooses their numbers. It asks again only if it's refused. */
+export type Retries = 'never' | 'when refused' | 'always';
+
+/** For walks: it has many reads open, and the walk chooses their numbers, and when it asks again. */
 export class Kiosk extends Client {
-  asks(id: number, target: ProcessId): void {
+  readonly #open = new Map<number, Retries>();
+
+  asks(id: number, target: ProcessId, retries: Retries): void {
     this.target = target;
-    this.send(target, { type: 'Read', id });
+    if (retries !== 'never') this.#open.set(id, retries);
+    this.timeout(String(id));
+  }
+
+  givesUp(ids = [...this.#open.keys()]): void {
+    for (const id of ids) if (this.#open.delete(id)) this.cancelTimer(String(id));
   }
 
   override receive(message: AnyMessage): void {
-    if (message.type === 'Refused') this.setTimer(String(message.id), REFUSED_MS);
+    if (!('id' in message) || !this.#open.has(message.id)) return;
+    if (message.type === 'Value') this.givesUp([message.id]);
+    else this.setTimer(String(message.id), REFUSED_MS);
   }
 
-  override timeout(id: string): void {
-    this.asks(Number(id), this.target);
+  override timeout(timer: string): void {
+    const id = Number(timer);
+    this.send(this.target, { type: 'Read', id });
+    if (this.#open.get(id) === 'always') this.setTimer(timer, SILENCE_MS);
   }
-}
-
-/** It also asks again if it hears nothing. */
-export class Insistent extends Kiosk {
-  override asks(id: number, target: ProcessId): void {
-    super.asks(id, target);
-    this.setTimer(String(id), SILENCE_MS);
-  }
-
-  givesUp(id: number): void {
-    this.cancelTimer(String(id));
-  }
-
-  override receive(message: AnyMessage): void {
-    if (message.type === 'Value') this.givesUp(message.id);
-    super.receive(message);
-  }
-}
-
-/** It never asks again, so its reads stay where a script has left them. */
-export class Silent extends Kiosk {
-  override receive(): void {}
 }
 
 const REFUSED_MS = 20;

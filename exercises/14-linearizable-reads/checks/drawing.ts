@@ -11,7 +11,10 @@ import {
   type TraceEvent,
 } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { checkReads } from './laws.ts';
+import { votersFor } from '../../shared/raft-log/elections.ts';
+import { clients } from './client.ts';
+import { noWrites } from './laws.ts';
+import { checkReads } from './stale-reads.ts';
 import { type AnyMessage, isAboutReads } from './messages.ts';
 import { COLLECT_MS, Network, TICK_MS } from './network.ts';
 import type { Server } from './server.ts';
@@ -19,7 +22,7 @@ import type { Server } from './server.ts';
 /** Plays a run of the game once, and only what's drawn. */
 export function drawing(text: string): void {
   const { columns, rows } = readFigure(text);
-  play(rows, [() => new Drawn(columns, ['alice', 'bob', 'carol'], 0)]);
+  play(rows, [() => new Drawn(columns, clients, { latencyMs: 0 })]);
 }
 
 /** The network of the figures. Here, a new message may overtake an old one. */
@@ -34,7 +37,7 @@ class Drawn extends Network implements Stage {
     leads: this.#judged((line) => this.#leads(line)),
     writes: this.#judged((line) => {
       this.#mustBeFollowed(line);
-      this.write('alice', line.what, line.who);
+      this.write(line.what, line.who, []);
       this.replicate(line.who, [...line.answers.keys()]);
     }),
     replicates: this.#judged((line) => {
@@ -63,7 +66,7 @@ class Drawn extends Network implements Stage {
       this.apply(line.who);
     }),
     restarts: ({ who }) => {
-      this.world.crash(who).restart(who);
+      this.restart(who);
       this.#servers.delete(who);
     },
   };
@@ -85,14 +88,12 @@ class Drawn extends Network implements Stage {
     const missing = Math.floor(this.ids.length / 2) - voters.length;
     if (missing > 0)
       cannot(line, `${who} needs a majority. Choose 'votes' for ${missing} more of the servers`);
-    const own = this.#server(who).log;
-    for (const id of voters) {
-      const { log } = this.#server(id);
-      if (((log.at(-1)?.term ?? 0) - (own.at(-1)?.term ?? 0) || log.length - own.length) > 0)
-        cannot(line, `${id} has a newer log than ${who}. Choose another voter, or let ${id} lead`);
-    }
+    const logs = Object.fromEntries([who, ...voters].map((id) => [id, this.#server(id).log]));
+    const id = voters.find((each) => !votersFor(who, logs, voters).includes(each));
+    if (id !== undefined)
+      cannot(line, `${id} has a newer log than ${who}. Choose another voter, or let ${id} lead`);
     // It has campaigned in vain until it reached the newest term.
-    const newest = Math.max(...this.ids.map((id) => this.#server(id).currentTerm));
+    const newest = Math.max(...this.ids.map((each) => this.#server(each).currentTerm));
     while (this.#server(who).currentTerm < newest) this.campaign(who);
     if (!this.elect(who, voters, what === 'at once' ? 0 : undefined))
       cannot(line, `${who} doesn't get these votes. Choose other voters`);
@@ -126,14 +127,14 @@ class Drawn extends Network implements Stage {
     const { world } = this;
     const [at, client] = [line.who, line.what.replace('for ', '')];
     this.#mustLead(line);
-    const [old, { length }] = [world.held(), world.trace];
+    const [old, checkDisks] = [world.held(), noWrites(world.trace, this.ids)];
     this.#readAt.set(client, { at, term: this.#server(at).currentTerm });
     this.read(client, at);
     const isCollecting = () =>
       lastOf(world.trace, client)?.end === undefined && world.held().length === old.length;
     for (let ms = 0; ms < COLLECT_MS && isCollecting(); ms += TICK_MS) world.runFor(TICK_MS);
-    this.mustNotHaveWritten(length);
-    for (const id of this.ids.filter((each) => each !== at)) {
+    checkDisks();
+    for (const id of this.others(at)) {
       const how = line.answers.get(id);
       if (how === undefined) this.#onTheWay.question.add(`${at} ${id}`);
       else this.#asks(at, id, how, old);
@@ -151,12 +152,8 @@ class Drawn extends Network implements Stage {
   }
 
   #delivers(from: ProcessId, to: ProcessId, except: readonly unknown[], times: number): void {
-    for (const message of this.world.held(from, to) as readonly AnyMessage[]) {
-      if (!isAboutReads(message) || except.includes(message)) continue;
-      const isIt = (each: AnyMessage) => each === message;
-      for (let n = 1; n < times; n++) this.world.deliverCopy(from, to, isIt);
-      this.world.deliver(from, to, isIt);
-    }
+    const messages = this.held(from, to, (each) => isAboutReads(each) && !except.includes(each));
+    this.deliver(from, to, messages, times);
   }
 
   #takes(line: Line, kind: 'question' | 'answer', advice: string): void {

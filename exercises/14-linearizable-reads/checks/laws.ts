@@ -1,261 +1,129 @@
 import {
   breaksLaw,
-  hangs,
-  linearizable,
   list,
-  type Operation,
   type ProcessId,
-  register,
   show,
-  type Simulation,
-  stuck,
   type Trace,
   type TraceEvent,
+  violated,
 } from '#harness';
-import { lastOf, operations } from '../../shared/client-operations.ts';
-import { historyOf } from '../../shared/linearizable-history.ts';
-import { type AnyMessage, isAboutReads } from './messages.ts';
+import type { AnyMessage } from './messages.ts';
+
+// The invariants of the walks. They judge why each value went out, so a run doesn't have to be unlucky as well.
+// Each returns a function that judges the events since its last call, and throws Broken.
+
+export type Invariant = (trace: Trace, servers: readonly ProcessId[]) => () => void;
+
+/** For each server, where in the trace the newest question was sent that it's known to have got. */
+type Heard = Readonly<Record<ProcessId, number>>;
 
 /**
- * The checker judges what the clients saw. Only the sentence looks at the servers: which one answered, and what it
- * had heard.
- *
- * @throws Broken
+ * Since a read first arrived, so many servers were asked and have answered that the others can't elect a leader.
+ * Messages of any type count, also by way of other servers.
  */
-export function checkReads(trace: Trace): void {
-  const history = historyOf(operations(trace));
-  const answer = linearizable(history, register);
-  if (answer.verdict === 'yes') return;
-  if (answer.verdict === 'not decided') throw new Error('a history took too long to judge');
-  const { blocked: read, witness } = answer;
-  const newer = witness.findLast(
-    (each) => (each.respondedAt ?? Infinity) < read.invokedAt && valueOf(each) !== read.result,
-  );
-  const got = trace.at(read.respondedAt ?? 0);
-  const sent = causeOf(trace, causeOf(trace, got));
-  const gave = `${sent.process} gave ${read.client} ${show(read.result)}`;
-  if (newer === undefined) {
-    const sentence = `${gave}, and no order of the reads and writes explains that value.`;
-    breaksLaw('linearizable', sentence, trace, sent, got);
-  }
-  const before =
-    newer.op === 'read'
-      ? `${newer.client} had got ${show(newer.result)}`
-      : `${newer.client}'s write of ${show(newer.argument)} was done`;
-  const [why, ...shownBy] = tooNew(trace, newer) ?? tooOld(trace, read, sent);
-  const marks = [...shownBy, trace.at(newer.respondedAt ?? 0), trace.at(read.invokedAt), got];
-  breaksLaw(
-    'linearizable',
-    `${gave}, although ${before} before this read began. ${why}`,
-    trace,
-    ...marks.toSorted((a, b) => a.index - b.index).map(({ index }) => trace.at(index)),
-  );
+export const confirmed: Invariant = (trace, ids) => {
+  const heard = new Map<ProcessId, Heard>(ids.map((id) => [id, {}]));
+  const carried = new Map<number, Heard>();
+  const arrivals = new Map<string, TraceEvent>();
+  let lastAnswer: TraceEvent | undefined;
+  return following(trace, ids, (event, message, request) => {
+    const { process: id, index, cause = 0 } = event;
+    const own = heard.get(id) ?? {};
+    if (request === undefined) {
+      if (event.kind === 'send') return void carried.set(index, own);
+      heard.set(id, merged(own, { ...carried.get(cause), [id]: cause }));
+      lastAnswer = event;
+      return;
+    }
+    if (message.type === 'Read') {
+      heard.set(id, { ...own, [id]: index });
+      if (!arrivals.has(request)) arrivals.set(request, event);
+    }
+    const arrival = arrivals.get(request);
+    if (message.type !== 'Value' || arrival === undefined) return;
+    const fresh = ids.filter((it) => it !== id && (own[it] ?? -1) >= arrival.index);
+    if (2 * (fresh.length + 1) >= ids.length) return;
+    const who = fresh.length === 0 ? 'no server' : `only ${list(fresh)}`;
+    const why = `${who} had answered a question that was sent after this read arrived`;
+    const risk = `The other ${ids.length - fresh.length - 1} servers may have a new leader, and a newer value.`;
+    const isSince = lastAnswer?.process === id && lastAnswer.index > arrival.index;
+    const sentence = `${id} gave ${event.to} ${show(message.value)}, although ${why}. ${risk}`;
+    violated(sentence, trace, arrival, isSince ? lastAnswer : undefined, event);
+  });
+};
+
+function merged(a: Heard, b: Heard): Heard {
+  const both = { ...a };
+  for (const id in b) both[id] = Math.max(a[id] ?? -1, b[id] ?? -1);
+  return both;
 }
 
-interface Note extends Pick<TraceEvent, 'process' | 'index'> {
-  readonly value: unknown;
-}
+/** A read gets a value that was the committed one at some moment since the read first arrived. */
+export const upToDate: Invariant = (trace, ids) => {
+  const reads = new Map<string, { readonly arrival: TraceEvent; readonly oldest: number }>();
+  /** Without a value once it's done. */
+  const writes = new Map<string, string | undefined>();
+  const committed: { readonly value: string | null; readonly at?: TraceEvent }[] = [
+    { value: null },
+  ];
+  return following(trace, ids, (event, message, request) => {
+    if (request === undefined) return;
+    if (message.type === 'Write' && !writes.has(request)) writes.set(request, message.value);
+    if (message.type === 'Done') {
+      const value = writes.get(request);
+      if (value !== undefined) committed.push({ value, at: event });
+      writes.set(request, undefined);
+    }
+    if (message.type === 'Read' && !reads.has(request))
+      reads.set(request, { arrival: event, oldest: committed.length - 1 });
+    const read = reads.get(request);
+    if (message.type !== 'Value' || read === undefined) return;
+    if (committed.findLastIndex(({ value }) => value === message.value) >= read.oldest) return;
+    const { value, at } = committed[read.oldest] ?? {};
+    const gave = `${event.process} gave ${event.to} ${show(message.value)}`;
+    const sentence = `${gave}, although the committed value was ${show(value)} when this read arrived.`;
+    breaksLaw('linearizable', sentence, trace, at, read.arrival, event);
+  });
+};
 
-type Why = readonly [sentence: string, ...shownBy: Pick<TraceEvent, 'index'>[]];
-
-/** The earlier read is the wrong one if it saw a write that wasn't committed. */
-function tooNew(trace: Trace, { op, result, respondedAt = 0 }: Operation): Why | undefined {
-  if (op !== 'read') return undefined;
-  const sent = causeOf(trace, causeOf(trace, trace.at(respondedAt)));
-  const isApplied = notes(trace, 'state', sent.index).some(({ value }) => value === result);
-  if (isApplied) return undefined;
-  return [`${sent.process} had answered with ${show(result)} before any server applied it.`];
-}
-
-function tooOld(trace: Trace, read: Operation, sent: TraceEvent): Why {
-  const { process: id } = sent;
-  const leaders = notes(trace, 'leads', sent.index);
-  const own = leaders.findLast(({ process }) => process === id);
-  if (own === undefined) return [`${id} is a follower, and hadn't applied that write.`];
-  const next = leaders.find(({ value }) => Number(value) > Number(own.value));
-  if (next !== undefined && next.index < read.invokedAt) {
-    const deposed = `${id} led term ${show(own.value)}, but ${next.process} had won term ${show(next.value)}.`;
-    const [heard, ...shownBy] = heardBy(trace, own, read.invokedAt, sent.index);
-    return [`${deposed} ${heard}`, next, ...shownBy];
-  }
-  if (own.index > read.invokedAt) {
-    return [`The read is older than ${id}'s election in term ${show(own.value)}.`, own];
-  }
-  const last = (field: string) =>
-    notes(trace, field, sent.index).findLast(({ process, index }) => {
-      return process === id && index > own.index;
+/** No server writes to its disk from now on. */
+export const noWrites: Invariant = (trace, ids) => {
+  let seen = trace.length;
+  return () => {
+    const write = trace.events.slice(seen).find(({ kind, process }) => {
+      return ['write', 'append', 'flush'].includes(kind) && ids.includes(process);
     });
-  const [committed, applied] = [last('commits'), last('applies')];
-  if (committed === undefined) {
-    return [`${id} had won term ${show(own.value)}, but committed no entry of it yet.`, own];
-  }
-  if (applied !== undefined && applied.value === committed.value) {
-    return [`${id} had applied that write, but didn't answer with this.value.`, applied];
-  }
-  return [`${id} had committed entry ${show(committed.value)}, but not applied it yet.`, committed];
-}
-
-/** The answers that a server got between the beginning of a read and its reply. */
-function heardBy(trace: Trace, elected: Note, from: number, to: number): Why {
-  const { process: id } = elected;
-  const answers = trace.all('deliver').filter((each) => {
-    const isBetween = each.process === id && each.index > from && each.index < to;
-    const isServer = each.from !== id && /^s\d$/.test(each.from);
-    return isBetween && isServer && isAboutReads(each.message as AnyMessage);
-  });
-  const no = answers.every(isNo) ? answers.at(-1) : undefined;
-  if (no !== undefined) return [`${no.from} had even said no.`, no];
-  const old = answers.findLast((each) => (each.cause ?? 0) < from && !isNo(each));
-  if (old !== undefined) return [`The answer from ${old.from} is older than the read.`, old];
-  const last = answers.at(-1);
-  if (last === undefined) return [`No server had confirmed ${id} since the read began.`];
-  const { yes, term } = last.message as { readonly yes?: boolean; readonly term?: number };
-  if (yes === false) return [`${last.from} had even said no.`, last];
-  if (yes === true && Number(term) > Number(elected.value)) {
-    return [`${last.from} said yes, although it was in term ${term} already.`, last];
-  }
-  const names = [...new Set(answers.map((each) => each.from))];
-  const times = answers.length > names.length ? `, in ${answers.length} messages` : '';
-  const only = `Since the read began, ${id} had heard only from ${list(names)}`;
-  const before = trace.all('deliver').filter(({ process, index }) => {
-    return process === id && index > elected.index && index < from;
-  });
-  const read = before.findLast(({ message }) => (message as AnyMessage).type === 'Read');
-  const other = before.findLast((each) => {
-    const isYes = (each.message as { readonly yes?: boolean }).yes === true;
-    return isYes && each.index > (read?.index ?? Infinity) && !names.includes(each.from);
-  });
-  if (read === undefined || other === undefined) return [`${only}${times}.`, ...answers.slice(-2)];
-  return [`${only}. The yes from ${other.from} was for ${read.from}'s earlier read.`, other, last];
-}
-
-function isNo({ message }: { readonly message: unknown }): boolean {
-  return (message as { readonly yes?: boolean }).yes === false;
-}
-
-/** How far a read got that began at a place in the trace. Only questions that were sent after it arrived count. */
-export function whyNoValue(
-  trace: Trace,
-  began: number,
-  client: ProcessId,
-  leader: ProcessId,
-  followers: readonly ProcessId[],
-): string {
-  const [elected, committed] = ['leads', 'commits'].map((field) => notes(trace, field).at(-1));
-  if ((committed?.index ?? 0) < (elected?.index ?? 0))
-    return `${leader} has committed no entry of its term.`;
-  const since = arrivalOf(trace, began, client, leader)?.index ?? began;
-  const times = refusalsOf(trace, since, leader);
-  const refused =
-    times === 0 ? '' : `${leader} refused it${times === 1 ? '' : ` ${times} times`}. `;
-  return refused + howFar(trace, since, client, leader, followers);
-}
-
-function howFar(
-  trace: Trace,
-  since: number,
-  client: ProcessId,
-  leader: ProcessId,
-  followers: readonly ProcessId[],
-): string {
-  const sent = questionsOf(trace, leader, since);
-  if (sent.length === 0) return `${leader} has asked no server since the read arrived.`;
-  const lost = new Set(trace.all('lose').map(({ cause }) => cause));
-  const questions = sent.filter(({ index }) => !lost.has(index));
-  if (!sent.some(({ to }) => followers.includes(to)))
-    return `${leader} asked others, but not ${list(followers)}.`;
-  if (questions.length === 0) return `${leader}'s questions got lost, and it hasn't asked again.`;
-  const asked = followers.filter((id) => questions.some(({ to }) => to === id));
-  const answered = asked.filter((id) =>
-    questionsOf(trace, id, since).some((reply) => {
-      const step = causeOf(trace, reply);
-      return reply.to === leader && (step.kind !== 'deliver' || (step.cause ?? 0) > since);
-    }),
-  );
-  const silent = asked.filter((id) => !answered.includes(id));
-  if (silent.length > 0) return `${leader} asked, but ${list(silent)} ignored the question.`;
-  const unasked = followers.filter((id) => !asked.includes(id));
-  if (unasked.length > 0) return `${leader} asked others, but not ${list(unasked)}.`;
-  const served = trace.all('send').find(({ index, message }) => {
-    return index > since && (message as AnyMessage).type === 'Value';
-  });
-  if (served === undefined)
-    return `${list(answered)} answered ${leader}, which has applied all that's committed.`;
-  return served.to === client
-    ? `${leader} answered another read of ${client}, but not this one.`
-    : `${leader} answered ${served.to}, but not ${client}.`;
-}
-
-/** How often a server has refused the read that arrived at a place in the trace. */
-function refusalsOf(trace: Trace, arrived: number, id: ProcessId): number {
-  const arrival = trace.at(arrived);
-  if (arrival.kind !== 'deliver') return 0;
-  const read = arrival.message as AnyMessage;
-  return trace.all('send').filter(({ index, process, to, message }) => {
-    const sent = message as AnyMessage;
-    const isAboutIt = read.type === 'Read' && sent.type === 'Refused' && sent.id === read.id;
-    return isAboutIt && index > arrived && process === id && to === arrival.from;
-  }).length;
-}
-
-function arrivalOf(trace: Trace, began: number, client: ProcessId, leader: ProcessId) {
-  return trace.all('deliver').find(({ cause = 0, from, process }) => {
-    return cause >= began && from === client && process === leader;
-  });
-}
-
-/** Ends a check because a read got no value. The picture marks the read, the leader's first question and its last answer. */
-export function neverServed(
-  world: Pick<Simulation, 'trace' | 'messages'>,
-  client: ProcessId,
-  leader: ProcessId,
-  sentence: string,
-  beganAt = lastOf(world.trace, client)?.index ?? 0,
-): never {
-  const { trace } = world;
-  const began = trace.at(beganAt);
-  const arrival = arrivalOf(trace, beganAt, client, leader);
-  const since = arrival?.index ?? Infinity;
-  const answer = trace.all('deliver').findLast(({ index, process, from, message }) => {
-    const isFromServer = /^s\d$/.test(from);
-    return (
-      index > since && process === leader && isFromServer && isAboutReads(message as AnyMessage)
+    seen = trace.length;
+    if (write === undefined) return;
+    const key = 'key' in write ? write.key : undefined;
+    const what =
+      key === 'log' ? 'added an entry to the log on' : key ? `wrote '${key}' to` : 'flushed';
+    violated(
+      `${write.process} ${what} its disk, although clients were only reading.`,
+      trace,
+      write,
     );
-  });
-  try {
-    // It adds a word about a message type that looks misspelled.
-    hangs(world, leader, sentence);
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    stuck(error.message, trace, began, arrival, questionsOf(trace, leader, since)[0], answer);
-  }
-}
+  };
+};
 
-/** What a server has sent to other servers about reads, after a place in the trace. */
-export function questionsOf(trace: Trace, id: ProcessId, since: number) {
-  return trace.all('send').filter(({ index, process, to, message }) => {
-    const isToServer = to !== id && /^s\d$/.test(to);
-    return index > since && process === id && isToServer && isAboutReads(message as AnyMessage);
-  });
-}
+type Posted = Extract<TraceEvent, { kind: 'send' | 'deliver' }>;
 
-/** The notes of the log that have a field, between two places in the trace. */
-export function notes(trace: Trace, field: string, before = Infinity, since = 0): readonly Note[] {
-  const found: Note[] = [];
-  const { events } = trace;
-  for (let at = since; at < events.length && at <= before; at++) {
-    const event = events[at] as TraceEvent;
-    if (event.kind !== 'note') continue;
-    const value = (event.about as Readonly<Record<string, unknown>> | null | undefined)?.[field];
-    if (value !== undefined) found.push({ process: event.process, index: event.index, value });
-  }
-  return found;
-}
-
-function causeOf(trace: Trace, event: TraceEvent): TraceEvent {
-  return event.cause === undefined ? event : trace.at(event.cause);
-}
-
-function valueOf({ op, argument, result }: Operation): unknown {
-  return op === 'read' ? result : argument;
+/** Shows `see` what servers send and get. `request` names a client's read or write, and is missing between servers. */
+function following(
+  trace: Trace,
+  ids: readonly ProcessId[],
+  see: (event: Posted, message: AnyMessage, request: string | undefined) => void,
+): () => void {
+  let seen = 0;
+  return () => {
+    for (const { events } = trace; seen < events.length; seen++) {
+      const event = events[seen] as TraceEvent;
+      if ((event.kind !== 'send' && event.kind !== 'deliver') || !ids.includes(event.process))
+        continue;
+      const message = event.message as AnyMessage;
+      const other = event.kind === 'send' ? event.to : event.from;
+      if (ids.includes(other)) see(event, message, undefined);
+      else if ('id' in message) see(event, message, `${message.id} ${other}`);
+    }
+  };
 }

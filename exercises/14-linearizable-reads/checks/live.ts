@@ -1,6 +1,6 @@
 import type { Live } from '#harness';
 import { Client } from './client.ts';
-import { checkReads } from './laws.ts';
+import { checkReads } from './stale-reads.ts';
 import { messages } from './messages.ts';
 import { Server } from './server.ts';
 

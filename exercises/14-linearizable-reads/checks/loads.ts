@@ -1,207 +1,244 @@
-import { flow, LARGE, type ProcessId, PUNCTUATION } from '#harness';
-import { lastOf } from '../../shared/client-operations.ts';
-import { Kiosk } from './client.ts';
-import { clients } from './figures.ts';
-import { ANSWER_MS, Network } from './network.ts';
-import {
-  afterManyReads,
-  afterTwelveReads,
-  CROWD,
-  judgeValues,
-  serve,
-  THREE,
-  withASilentKiosk,
-  withOneWrite,
-  write,
-} from './scripts.ts';
-import { Server } from './server.ts';
+import { type Draw, drawFor, effortFromNow, LARGE, type ProcessId, walksOfMoves } from '#harness';
+import { KIOSKS } from './client.ts';
+import type { Invariant } from './laws.ts';
+import { isAppend } from './messages.ts';
+import { ANSWER_MS, FIVE, oneRead, SILENCES_MS } from './network.ts';
+import { type Delays, type Load, QUICK, Traffic, type Trouble } from './traffic.ts';
+import { judged } from './walks.ts';
 
-// Runs with many reads, clients and terms. They go past the limits that people give their batches, caches and queues.
+// Random walks at the edge of the brief's deadline. Each move is a load, and whatever a leader has learned from the last
+// one may be wrong.
 
-/** Many clients read at the same moment, all with the same number. One entry makes all of them ready. */
-export function withACrowd(): void {
-  const network = withOneWrite(THREE, [...clients, ...CROWD]);
-  network.lagging.add('s1');
-  write(network, 's1', 'y', ['s2']);
-  network.readAtOnce(CROWD, 's1');
-  network.ask('s1', ['s2']);
-  network.hear('s1', ['s2']);
-  network.apply('s1');
-  for (const id of CROWD) network.serve(id, 's1', ['s2']);
-  judgeValues(network);
+const MOVES = {
+  loads: ['a read', 'a read', 'a burst', 'a steady load', 'a silence'],
+  faults: [
+    'other followers are in reach',
+    'messages get lost',
+    'messages get lost under load',
+    'an outage',
+    's1 pauses',
+    "s1's clock races",
+  ],
+  elections: ['s1 is elected again', 's1 restarts'],
+} as const;
+
+type Name = (typeof MOVES)[keyof typeof MOVES][number];
+
+/** Plays so many walks with moves of these kinds. Without `writes`, clients only read. Each read has its deadline. */
+export function loadWalks(
+  count: number,
+  kinds: readonly (keyof typeof MOVES | 'writes')[],
+  ...invariants: readonly Invariant[]
+): () => void {
+  return () => {
+    // The log sends few entries at a time, and only repeats them when it's told to. So it's spared all but small loads.
+    const isSpared = readsThroughTheLog();
+    const mix = (isSpared ? (['loads'] as const) : kinds).flatMap((kind): readonly Name[] =>
+      kind === 'writes' ? [] : MOVES[kind],
+    );
+    const sizes = {
+      ...(isSpared ? SMALL : USUAL),
+      ...(!kinds.includes('writes') && { writes: [0] }),
+    };
+    const begin = (first: Draw) => {
+      const traffic = new Traffic(FIVE.slice(0, first.pick([3, 3, 4, 5])));
+      return movesOf(traffic, sizes, invariants);
+    };
+    walksOfMoves({ count, length: 8, mix, last: 'a read', begin });
+  };
 }
 
-/** Read 11 of c1 isn't read 1 of c11, whichever comes first in a key. And no value is special. */
-export function withOddNames(): void {
-  const names = ['c1', 'c11', 'c', '1c'];
-  const values = ['', '0', 'null', ' X ', PUNCTUATION, 'x', 'y'.repeat(LARGE.characters)];
-  const network = withOneWrite(THREE, [...clients, ...names]);
-  for (let n = 0; n < 12; n++) {
-    network.readAtOnce(names, 's1');
-    for (const id of names) network.serve(id, 's1', ['s2', 's3']);
-    write(network, 's1', values[n] ?? `v${n}`, ['s2', 's3']);
-  }
-  judgeValues(network);
-}
-
-/** Clients have several reads open, in any order. Names and numbers run together, and messages overtake each other. */
-export function withOpenReads(): void {
-  const network = withKiosks('kiosk1', 'kiosk11', '1kiosk1');
-  const of = (kiosk: ProcessId, ...ids: number[]) => ids.map((id) => [kiosk, id] as const);
-  const waves = [
-    of('kiosk1', 8, 9, 7),
-    // Lower than those that have their values.
-    of('kiosk1', 2, 0),
-    [...of('kiosk1', 11), ...of('kiosk11', 1), ...of('1kiosk1', 1)],
-    of('kiosk11', LARGE.clockMs, 2 ** 32 + 2, 2),
-    of('1kiosk1', ...Array.from({ length: LARGE.setbacks }, (_, i) => 100 - i)),
-    of('kiosk11', 3, LARGE.many, LARGE.clockMs + 1),
-  ];
-  for (const [n, reads] of waves.entries()) {
-    if (n > 0) network.lagging.add('s1');
-    network.open(reads.slice(0, -1), 's1');
-    write(network, 's1', `v${n}`, ['s2']);
-    network.open(reads.slice(-1), 's1');
-    if (n % 2 === 1) network.overtake('s1', 's2');
-    else network.ask('s1', ['s2']);
-    network.overtake('s2', 's1');
-    network.apply('s1');
-    for (const [kiosk, id] of reads) network.serve(kiosk, 's1', ['s2'], { id });
-  }
-  judgeValues(network);
-}
-
-/** A read has its majority, and waits for the state. Then its client sends the next one. */
-export function withAConfirmedReadOpen(): void {
-  const network = withKiosks('kiosk1');
-  network.lagging.add('s1');
-  write(network, 's1', 'y', ['s2']);
-  for (const id of [1, 2]) {
-    network.open([['kiosk1', id]], 's1');
-    network.ask('s1', ['s2']);
-    network.hear('s1', ['s2']);
-    write(network, 's1', `v${id}`, ['s2']);
-  }
-  network.apply('s1');
-  for (const id of [1, 2]) network.serve('kiosk1', 's1', ['s2'], { id });
-  judgeValues(network);
-}
-
-function withKiosks(...kiosks: readonly ProcessId[]): Network {
-  const cast = Object.fromEntries(kiosks.map((id) => [id, Kiosk]));
-  return withOneWrite(THREE, [...clients, ...kiosks], cast);
-}
-
-/** Reads come in pairs for a long time, so a wait that grows with each batch gets too long. */
-export function withManyPairs(): void {
-  const network = withOneWrite(THREE);
-  for (let n = 0; n < 60; n++) {
-    network.readAtOnce(['bob', 'carol'], 's1');
-    for (const client of ['bob', 'carol']) network.serve(client, 's1', ['s2', 's3']);
-  }
-  judgeValues(network);
-}
-
-/** Two of five fall silent before round 10. As text, their rounds stay the highest. */
-export function withTwoLeftBehind(): void {
-  judgeValues(afterTwelveReads(['s4', 's5']));
-}
-
-/** A follower that has answered many reads goes down, and then the leader restarts. Each next read gets its value without a second try. */
-export function withAFollowerLost(): void {
-  for (const [lost, left] of [
-    ['s2', 's3'],
-    ['s3', 's2'],
-  ] as const) {
-    const network = withOneWrite(THREE);
-    for (let n = 0; n < 40; n++) serve(network, 'bob', [lost, left]);
-    network.world.crash(lost);
-    serve(network, 'bob', [left]);
-    network.world.crash('s1').restart('s1');
-    network.elect('s1', [left]);
-    serve(network, 'bob', [left]);
-    judgeValues(network);
-  }
-}
-
-/** A follower has missed many questions, for minutes. Then it's the only one that's left. */
-export function withAFollowerBack(): void {
-  const { network } = afterManyReads(LARGE.many / 4, ANSWER_MS);
-  network.world.crash('s2');
-  serve(network, 'bob', ['s3']);
-  judgeValues(network);
-}
-
-/** Each turn brings a read and a write. So there's always a newer round and entry. */
-export function withSteadyLoad(behind = 0): Network {
-  const network = withOneWrite(THREE);
-  const { world } = network;
-  const followers = ['s2', 's3'];
-  if (behind > 0) network.lagging.add('s1');
-  for (let n = 0; n < behind; n++) write(network, 's1', `w${n}`, followers);
-  const untilMs = world.nowMs + ANSWER_MS;
-  world.call('bob', 'turns to s1', (it) => 'reads' in it && it.reads('s1'));
-  while (lastOf(world.trace, 'bob')?.end === undefined) {
-    if (world.nowMs > untilMs) {
-      network.neverAnswered('bob', 's1', followers, 'Other reads and writes kept arriving.');
+/** One leader goes through these moves, with hundreds of reads in each. Whatever it counts would reach a limit. */
+export function longLife(...invariants: readonly Invariant[]): () => void {
+  return () => {
+    if (readsThroughTheLog()) return;
+    const traffic = new Traffic(FIVE);
+    const moves = movesOf(traffic, HUGE, invariants);
+    const [draw, effort] = [drawFor('long life'), effortFromNow()];
+    for (const name of LIFE) {
+      // An attempt may keep every read and look at all of them each time, or send much more. Then its life is shorter.
+      if (effort() > MOST.effort || traffic.network.world.trace.length > MOST.entries) return;
+      moves[name](draw);
     }
-    world.call('alice', 'goes on', (it) => 'writes' in it && it.writes(`v${world.nowMs}`, 's1'));
-    network.readAtOnce(['carol'], 's1');
-    flow(world, followers, ['s1']);
-    world.call('s1', 'gets round to applying', (it) => {
-      if (it instanceof Server) it.raftApply(Math.max(it.lastApplied, it.commitIndex - behind));
-    });
-    flow(world, ['s1'], followers);
-  }
-  judgeValues(network);
-  return network;
+  };
 }
 
-/** The leader always has a few entries left to apply. The first read comes when that's so already. */
-export function withSteadyLag(): void {
-  withSteadyLoad(3);
+const LIFE: readonly Name[] = [
+  'messages get lost',
+  'messages get lost',
+  'an outage',
+  'an outage',
+  'a steady load',
+  'other followers are in reach',
+  'a silence',
+  'a burst',
+  'other followers are in reach',
+  ...MOVES.elections,
+];
+const MOST = { effort: 12_000_000, entries: 180_000 } as const;
+
+function readsThroughTheLog(): boolean {
+  return oneRead().some((it) => isAppend(it) && 'entries' in it && it.entries.length > 0);
 }
 
-/** A server leads again without a restart, and its log is shorter than at its last election. */
-export function withAShorterLog(): void {
-  // A read of that time is confirmed or not, and is repeated in the end.
-  for (const confirming of [[], ['s3']]) {
-    const network = withASilentKiosk(THREE);
-    for (let n = 0; n < 12; n++) network.write('alice', `lost${n}`, 's1');
-    network.elect('s2', ['s1', 's3']);
-    network.elect('s1', ['s3']);
-    network.open([['kiosk', 1]], 's1');
-    network.ask('s1', confirming);
-    network.hear('s1', confirming);
-    network.elect('s2', ['s3']);
-    network.replicate('s2', ['s1', 's3']);
-    network.elect('s1', ['s2', 's3']);
-    serve(network, 'carol', ['s2', 's3']);
-    network.serve('kiosk', 's1', ['s2', 's3'], { id: 1, asksAgain: true });
-    judgeValues(network);
-  }
+/** What the moves choose from. */
+interface Sizes {
+  /** Reads at once, on a calm network and with trouble. */
+  readonly bursts: readonly number[];
+  readonly troubled: readonly number[];
+  /** Between the reads of a steady load. */
+  readonly gapsMs: readonly number[];
+  readonly writes: readonly number[];
+  /** Terms that s1 begins in vain. */
+  readonly campaigns: readonly number[];
 }
 
-/** The leader loses its term, or restarts, at each stage of a read. Once it leads again, reads work as before. */
-export function withInterruptedReads(): Network {
-  const network = withOneWrite(THREE);
-  for (const restarts of [false, true]) {
-    for (let stage = 0; stage < 4; stage++) {
-      serve(network, 'carol', ['s2', 's3']);
-      if (stage === 3) network.lagging.add('s1');
-      write(network, 's1', `v${network.world.nowMs}`, ['s2', 's3']);
-      network.read('bob', 's1');
-      if (stage >= 2) network.ask('s1', ['s2', 's3']);
-      if (stage === 3) network.hear('s1', ['s2', 's3']);
-      if (restarts) network.world.crash('s1').restart('s1');
-      else network.elect('s2', ['s1', 's3'], 0);
-      // In stage 0, its timers are still running when it's elected.
-      network.elect('s1', ['s2', 's3'], stage === 0 ? 0 : undefined);
-      network.replicate('s1', ['s2', 's3']);
-      network.apply('s1');
-      serve(network, 'bob', ['s3']);
+const USUAL: Sizes = {
+  bursts: [2, 4, 12, 150],
+  troubled: [1, 1, 8],
+  gapsMs: [4, 45, 130],
+  writes: [0, 1, 1],
+  campaigns: [0, 1],
+};
+const SMALL = { ...USUAL, bursts: [2, 12], gapsMs: [45, 130] };
+const HUGE = { bursts: [LARGE.many], troubled: [300], gapsMs: [0.5], writes: [0], campaigns: [10] };
+
+const SLOW = { replyMs: 196, applyMs: 0 };
+/** The slow ones are just under the 200 ms after which a client asks again. */
+const DELAYS: readonly Delays[] = [
+  SLOW,
+  { replyMs: 100, applyMs: 96 },
+  { replyMs: 2, applyMs: 194 },
+  QUICK,
+];
+
+function movesOf(traffic: Traffic, sizes: Sizes, invariants: readonly Invariant[]) {
+  const { network } = traffic;
+  const { world, ids } = network;
+  const calm = (draw: Draw) => {
+    const retries = draw.pick(['always', 'when refused', 'when refused'] as const);
+    return { retries, writes: draw.pick(sizes.writes), hasOddNumbers: draw.chance(2) };
+  };
+  const some = (draw: Draw) => {
+    traffic.delay(sizes === HUGE || draw.chance(2) ? QUICK : draw.pick(DELAYS));
+    return { reads: draw.pick(sizes.troubled) };
+  };
+  const oneMore = () => {
+    traffic.delay(QUICK);
+    traffic.bear({ retries: 'when refused' });
+  };
+  const loss = (draw: Draw, forMs: number, meanwhile = () => {}): Trouble => {
+    // Of four or five, one follower gets through. So the leader is left with a part of its majority.
+    const cutOff = ids.length > 3 ? traffic.followers.slice(0, -1) : traffic.followers;
+    const [what, links] = draw.pick<[string, (readonly [ProcessId, ProcessId])[]]>([
+      ['questions', cutOff.map((id) => ['s1', id])],
+      ['answers', cutOff.map((id) => [id, 's1'])],
+      ['values', KIOSKS.map((id) => ['s1', id])],
+    ]);
+    const play = () => {
+      world.cut(links, `${what} get lost`).runFor(forMs);
+      meanwhile();
+      world.heal(links, `${what} get lost`);
+      network.beat('s1');
+    };
+    return { words: `${what} got lost for ${forMs} ms`, play };
+  };
+  const underEach = (all: readonly Delays[], play: () => void) => {
+    for (const delays of all) {
+      traffic.delay(delays);
+      play();
     }
-  }
-  judgeValues(network);
-  return network;
+  };
+  /** The first read makes up for earlier losses. So the others need no second try. */
+  const patiently = (load: Load, words: string, play: () => void, isNewTerm = false) => {
+    traffic.bear({});
+    if (isNewTerm) traffic.elect();
+    traffic.bear({ ...load, retries: 'when refused' }, { words, play, isLossless: true });
+  };
+  const election = (draw: Draw, first: () => void) => {
+    const play = () => {
+      world.runFor(draw.pick([2, 110]));
+      first();
+      traffic.elect();
+    };
+    traffic.bear(some(draw), { words: 's1 was elected again', play });
+    traffic.bear({});
+  };
+  const moves: Record<Name, (draw: Draw) => void> = {
+    'a read': (draw) => underEach(DELAYS, () => traffic.bear(calm(draw))),
+    'a burst': (draw) => {
+      traffic.delay(SLOW);
+      traffic.bear({ ...calm(draw), reads: draw.pick(sizes.bursts) });
+      oneMore();
+    },
+    'a steady load': (draw) => {
+      const gapMs = draw.pick(sizes.gapsMs);
+      const steady = { gapMs, times: Math.ceil(ANSWER_MS / gapMs) + 2 };
+      // With hundreds of writes or slow replies, it would take too long to play.
+      const more = () =>
+        gapMs < 30
+          ? { writes: 0 }
+          : { reads: draw.pick([1, 2]), writes: Math.max(...sizes.writes) };
+      underEach(gapMs < 30 ? [QUICK] : DELAYS, () =>
+        traffic.bear({ ...calm(draw), ...steady, ...more() }),
+      );
+    },
+    'a silence': (draw) => network.rest(draw.pick(SILENCES_MS)),
+    'other followers are in reach': () => {
+      underEach([QUICK], () => traffic.bear({ gapMs: 5, times: 25 }));
+      const turns = [...traffic.followers, ...network.others('s1', ...traffic.followers)];
+      traffic.reach(turns.slice(-Math.floor(ids.length / 2)));
+      oneMore();
+    },
+    'messages get lost': (draw) => {
+      const replays = () => network.replay(network.others('s1'), ['s1'], 20);
+      traffic.bear(some(draw), loss(draw, draw.pick([150, 450]), replays));
+    },
+    'messages get lost under load': (draw) => {
+      traffic.delay(draw.pick([QUICK, SLOW]));
+      const gapMs = draw.pick([30, 70]);
+      traffic.bear({ gapMs, times: (3 * ANSWER_MS) / gapMs }, loss(draw, 150));
+    },
+    'an outage': (draw) => {
+      const givesUp = () => {
+        traffic.giveUp();
+        network.rest(draw.pick(SILENCES_MS));
+      };
+      traffic.bear({}, loss(draw, draw.pick([3_000, 8_000]), draw.chance(2) ? givesUp : undefined));
+      network.rest(2 * ANSWER_MS);
+      traffic.bear({});
+    },
+    's1 pauses': (draw) => {
+      const [afterMs, forMs] = [draw.pick([1, 2, 100]), draw.pick(SILENCES_MS)];
+      const play = () => void world.runFor(afterMs).pause('s1').runFor(forMs).resume('s1');
+      patiently(some(draw), `s1 was paused for ${forMs} ms`, play);
+    },
+    "s1's clock races": (draw) => {
+      const play = () => {
+        traffic.race(1_000);
+        world.runFor(190);
+        traffic.race(1);
+      };
+      underEach(DELAYS.slice(0, -1), () => {
+        // The reads may also wait for a write, or for the first entry of a term.
+        const { writes } = calm(draw);
+        patiently({ reads: 8, writes }, "s1's clock raced", play, writes > 0 && draw.chance(2));
+      });
+    },
+    's1 is elected again': (draw) =>
+      election(draw, () => {
+        // Its timers run out while it's a candidate.
+        const links = traffic.followers.map((id) => ['s1', id] as const);
+        for (let n = draw.pick(sizes.campaigns); n > 0; n--) {
+          world.cut(links, 'requests for votes get lost');
+          network.campaign('s1');
+          world.runFor(150).heal(links, 'requests for votes get lost');
+        }
+      }),
+    's1 restarts': (draw) => election(draw, () => network.restart('s1')),
+  };
+  return judged(
+    moves,
+    invariants.map((each) => each(world.trace, ids)),
+  );
 }

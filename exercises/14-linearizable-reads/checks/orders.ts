@@ -10,7 +10,7 @@ import {
 import { historyAfter } from '../../shared/linearizable-history.ts';
 import type { Message } from '../linearizable-reads.ts';
 import { Client } from './client.ts';
-import { checkReads } from './laws.ts';
+import { checkReads } from './stale-reads.ts';
 import type { AnyMessage } from './messages.ts';
 import { Scripted, type Server, TIMERS } from './server.ts';
 

@@ -155,7 +155,7 @@ export class Server extends Reads {
   }
 
   /** The entries replace all that comes after an index. */
-  raftSave(after: number, entries: readonly Logged[]): void {
+  private raftSave(after: number, entries: readonly Logged[]): void {
     this.log = [...this.log.slice(0, after), ...entries];
     this.disk.append('log', `${JSON.stringify([after, entries])}\n`);
     this.disk.flush();
@@ -263,32 +263,5 @@ function entriesIn(lines: string): readonly Logged[] {
 export class Scripted extends Server {
   protected override setTimer(timer: string, ms: number): void {
     if (!Object.values<string>(TIMERS).includes(timer)) super.setTimer(timer, ms);
-  }
-}
-
-/** It answers a question of an older term as the brief's table says, whatever the attempt would do. */
-export class SaysNo extends Scripted {
-  override receive(message: AnyMessage, from: ProcessId): void {
-    const term = this.currentTerm;
-    if (message.type !== 'Confirm' || message.term >= term) return super.receive(message, from);
-    this.send(from, { type: 'ConfirmReply', term, round: message.round, yes: false });
-  }
-}
-
-/** A follower that a script lets say yes, to a question that it only imagines. */
-export class Answers extends Scripted {
-  raftYes(to: ProcessId, round: number): void {
-    this.send(to, { type: 'ConfirmReply', term: this.currentTerm, round, yes: true });
-  }
-}
-
-/** A leader whose questions a script chooses, whatever the attempt would ask. */
-export class Asks extends Scripted {
-  override onElected(): void {
-    this.addEmptyEntry();
-  }
-
-  raftAsk(to: ProcessId, term: number, round: number): void {
-    this.send(to, { type: 'Confirm', term, round });
   }
 }

@@ -1,9 +1,10 @@
 import { count, type ProcessId, type TraceEvent, violated } from '#harness';
-import { Insistent } from './client.ts';
+import { linksBetween } from '../../shared/raft-log/network.ts';
+import { Client, Kiosk, KIOSKS, type Retries } from './client.ts';
 import type { AnyMessage } from './messages.ts';
 import { ANSWER_MS, COLLECT_MS, Network, TICK_MS } from './network.ts';
-import { judgeValues, THREE, TWO_TRIES } from './scripts.ts';
 import { Scripted, TIMERS } from './server.ts';
+import { neverServed } from './unserved-reads.ts';
 
 export interface Delays {
   readonly replyMs: number;
@@ -17,169 +18,218 @@ export interface Load {
   readonly reads?: number;
   /** and again after each gap, */
   readonly gapMs?: number;
-  /** for this long. */
-  readonly forMs?: number;
-  /** Each time, a write comes with them. */
-  readonly writes?: boolean;
-  /** These get lost, from soon after the beginning */
-  readonly loses?: 'questions' | 'answers' | 'values';
-  /** for this long, and until s1 has sent the next one. */
-  readonly lossMs?: number;
+  /** so many times. */
+  readonly times?: number;
+  /** Each time, so many writes come just before them. */
+  readonly writes?: number;
+  /** Their numbers leap and go down, and look like those of the other kiosk. */
+  readonly hasOddNumbers?: boolean;
+  /** Default: always. Without a second try, a read that was forgotten stays open. */
+  readonly retries?: Retries;
 }
 
-/** For the way to the leader and back. */
-const TRAVEL_MS = 2;
-const LOSS_BEGINS_MS = 300;
+/** Something that goes wrong during a load. After it, the reads have a second. */
+export interface Trouble {
+  readonly words: string;
+  /** No message gets lost, so no client has to ask again. */
+  readonly isLossless?: true;
+  /** Lets time pass until it's over. */
+  readonly play: () => void;
+}
 
-/**
- * A cluster that runs by itself, under one load after the other. S1 always leads, so each read has to get its value
- * in time.
- */
+/** A cluster that runs by itself, under one load after the other. S1 leads, so each read has to get its value in time. */
 export class Traffic {
   readonly network: Network;
-  readonly #followers: readonly ProcessId[];
+  /** Those that s1 can reach. */
+  followers: readonly ProcessId[];
   #delays = QUICK;
+  /** How many times faster than true time s1's clock is. */
+  #speed = 1;
   #reads = 0;
   /** The load before this one, in words. */
   #past = '';
-  /** The reads that have no value yet, oldest first, and when each began. */
-  readonly #open = new Map<number, number>();
+  /** The reads that have no value yet, oldest first. */
+  readonly #open = new Map<string, { client: ProcessId; id: number; atMs: number }>();
   /** The oldest read that s1 has neither asked about nor answered. */
   #collected: TraceEvent | undefined;
   #seen = 0;
-  /** When the last loss was over. */
-  #healedMs = -Infinity;
+  /** When the last trouble was over. */
+  #calmMs = -Infinity;
+  /** The last load lost messages, so s1 may still wait for an answer. */
+  #mayWait = false;
 
-  constructor(ids: readonly ProcessId[] = THREE) {
-    const cast = { s1: applyingAfter(() => this.#delays.applyMs), kiosk: Insistent };
-    this.network = new Network(ids, ['alice', 'kiosk'], 1, cast);
-    this.#followers = ids.slice(1);
-    this.network.elect('s1', this.#followers);
-    this.network.replicate('s1', this.#followers);
+  constructor(ids: readonly ProcessId[]) {
+    const leader = applyingAfter(() => this.#delays.applyMs * this.#speed);
+    const serverFor = (id: ProcessId) => (id === 's1' ? leader : Scripted);
+    this.network = new Network(ids, ['alice', ...KIOSKS], { serverFor });
+    this.followers = ids.slice(1);
+    this.network.elect('s1');
+    this.network.replicate('s1');
     this.network.world.release();
   }
 
   /** All that's on its way arrives first, so no read meets both the old and the new delays. */
-  change(delays: Delays): this {
-    const { world } = this.network;
-    world.runFor(2 * (this.#delays.replyMs + this.#delays.applyMs));
-    for (const id of this.#followers) world.slow(id, 's1', delays.replyMs - this.#delays.replyMs);
-    if (this.#reads > 0 && delays.replyMs > this.#delays.replyMs)
-      this.#past = `replies took ${this.#delays.replyMs} ms`;
+  delay(delays: Delays): void {
+    if (delays === this.#delays) return;
+    this.#drain();
+    const byMs = delays.replyMs - this.#delays.replyMs;
+    for (const id of this.network.others('s1')) this.network.world.slow(id, 's1', byMs);
     this.#delays = delays;
-    return this;
+  }
+
+  /** All followers catch up. Then only these are in reach. */
+  reach(followers: readonly ProcessId[]): void {
+    const { world } = this.network;
+    const away = () => this.network.others('s1', ...this.followers);
+    const links = (id: ProcessId) => [linksBetween('s1', [id]), `${id} is out of reach`] as const;
+    this.#drain();
+    for (const id of away()) world.heal(...links(id));
+    for (let length = 0; world.trace.all('append').length > length;) {
+      length = world.trace.all('append').length;
+      this.network.beat('s1');
+      this.#drain();
+    }
+    this.followers = followers;
+    for (const id of away()) world.cut(...links(id));
+  }
+
+  /** S1 wins a new term. Its first entry is still on the way. */
+  elect(): void {
+    this.network.campaign('s1');
+    this.network.world.runFor(this.#delays.replyMs + 1);
+  }
+
+  /** S1's clock runs so many times too fast from now on. It never goes back. */
+  race(speed: number): void {
+    const { world } = this.network;
+    const slowedMs = Math.max(0, Math.ceil(world.nowMs * (this.#speed - speed)));
+    world.driftClock('s1', (speed - 1) * 1e6).stepClock('s1', slowedMs);
+    this.#speed = speed;
+  }
+
+  /** The kiosks don't wait for their reads any more. */
+  giveUp(): void {
+    for (const id of KIOSKS)
+      this.network.world.call(id, 'gives up', (it) => it instanceof Kiosk && it.givesUp());
+    this.#open.clear();
   }
 
   /** Plays a load until all of its reads have their values. @throws Broken */
-  bear(load: Load): this {
-    const { reads = 1, gapMs = Infinity, forMs = 1, writes = false } = load;
+  bear(load: Load, trouble?: Trouble): void {
     const { world } = this.network;
-    const startMs = world.nowMs;
-    for (let atMs = startMs; atMs < startMs + forMs; atMs += gapMs) {
-      if (writes)
-        world.callAt(
-          atMs,
-          'alice',
-          'goes on',
-          (it) => 'writes' in it && it.writes(`v${atMs}`, 's1'),
-        );
-      world.callAt(atMs, 'kiosk', 'turns to s1', (it) => {
-        for (let n = 0; n < reads && it instanceof Insistent; n++) {
-          this.#open.set(++this.#reads, atMs);
-          it.asks(this.#reads, 's1');
-        }
-      });
+    const untilMs = this.#plan(this.#mayWait ? { ...load, retries: 'always' } : load);
+    const now = [inWords(load), trouble?.words].filter(Boolean).join(', and ');
+    const story = [
+      now && `Now, ${now}.`,
+      trouble?.isLossless
+        ? 'If s1 gives up on a read, it has to refuse it.'
+        : this.#past && `Before, ${this.#past}.`,
+    ]
+      .join(' ')
+      .trim();
+    if (trouble !== undefined) {
+      trouble.play();
+      [this.#calmMs, this.#mayWait] = [world.nowMs, true];
     }
-    if (load.loses !== undefined) this.#lose(load.loses, load.lossMs ?? 0);
-    const now = inWords(load);
     this.#collected = undefined;
     do {
       world.runFor(TICK_MS);
       for (const { events } = world.trace; this.#seen < events.length; this.#seen++)
-        this.#see(events[this.#seen] as TraceEvent, now);
-      const [id, beganMs = Infinity] = this.#open.entries().next().value ?? [];
-      if (id !== undefined && world.nowMs > this.#dueMs(beganMs)) this.#tooLate(id, beganMs, now);
-    } while (this.#open.size > 0 || world.nowMs < startMs + forMs);
-    judgeValues(this.network);
-    this.#past = now;
-    return this;
+        this.#see(events[this.#seen] as TraceEvent, story);
+      this.#checkDeadline(story);
+    } while (this.#open.size > 0 || world.nowMs < untilMs);
+    [this.#past, this.#mayWait] = [now || this.#past, trouble !== undefined && !trouble.isLossless];
   }
 
-  #lose(loses: NonNullable<Load['loses']>, forMs: number): void {
+  /** Returns when the last reads come. */
+  #plan({ reads = 1, gapMs = 0, times = 1, writes = 0, hasOddNumbers, retries }: Load): number {
     const { world } = this.network;
-    const links = {
-      questions: this.#followers.map((id) => ['s1', id] as const),
-      answers: this.#followers.map((id) => [id, 's1'] as const),
-      values: [['s1', 'kiosk'] as const],
-    }[loses];
-    const [fromMs, text] = [world.nowMs + LOSS_BEGINS_MS, `${loses} get lost`];
-    const healAfterTheNext = (since: number, untilMs: number) => {
-      const isLost = world.trace.events.slice(since).some(({ kind }) => kind === 'lose');
-      if (!isLost && world.nowMs < untilMs) {
-        const { length } = world.trace;
-        return void world.faultAt(world.nowMs + TICK_MS, () => healAfterTheNext(length, untilMs));
+    for (let nth = 0; nth < times; nth++) {
+      const atMs = world.nowMs + nth * gapMs + (writes > 0 ? COMMIT_MS : 0);
+      for (let n = 0; n < writes; n++) {
+        const write = (it: object) => it instanceof Client && it.writes(`v${atMs}.${n}`, 's1');
+        world.callAt(atMs - COMMIT_MS, 'alice', 'goes on', write);
       }
-      world.heal(links, text);
-      this.#healedMs = world.nowMs;
-    };
-    world.faultAt(fromMs, () => {
-      world.cut(links, text);
-      this.#healedMs = Infinity;
-    });
-    world.faultAt(fromMs + forMs, () =>
-      healAfterTheNext(world.trace.length, world.nowMs + TWO_TRIES.withinMs),
-    );
+      for (let n = 0; n < reads; n++) {
+        const next = this.#reads++;
+        const [client, id] = hasOddNumbers ? oddRead(next) : [KIOSKS[1], next];
+        this.#open.set(`${id} ${client}`, { client, id, atMs });
+        const ask = (it: object) => it instanceof Kiosk && it.asks(id, 's1', retries ?? 'always');
+        world.callAt(atMs, client, 'turns to s1', ask);
+      }
+    }
+    return world.nowMs + (times - 1) * gapMs + COMMIT_MS;
   }
 
-  /** After a loss, there's a second. */
+  #withinMs(beganMs: number): number {
+    return beganMs < this.#calmMs + 2 * ANSWER_MS ? 2 * ANSWER_MS : ANSWER_MS;
+  }
+
   #dueMs(beganMs: number): number {
-    if (!this.#isAfterALoss(beganMs)) return beganMs + ANSWER_MS + TRAVEL_MS;
-    return Math.max(beganMs, this.#healedMs) + TWO_TRIES.withinMs + TRAVEL_MS;
+    return Math.max(beganMs, this.#calmMs) + this.#withinMs(beganMs) + TRAVEL_MS;
   }
 
-  #isAfterALoss(atMs: number): boolean {
-    return atMs < this.#healedMs + TWO_TRIES.withinMs;
-  }
-
-  #see(event: TraceEvent, now: string): void {
+  #see(event: TraceEvent, story: string): void {
     if (event.kind !== 'send' && event.kind !== 'deliver') return;
     const message = event.message as AnyMessage;
-    if (event.process === 'kiosk' && message.type === 'Value') {
-      if (event.at <= this.#dueMs(this.#open.get(message.id) ?? 0)) this.#open.delete(message.id);
+    if (event.kind === 'deliver' && message.type === 'Value') {
+      const key = `${message.id} ${event.to}`;
+      if (event.at <= this.#dueMs(this.#open.get(key)?.atMs ?? 0)) this.#open.delete(key);
     }
     if (event.process !== 's1') return;
     if (event.kind === 'deliver') {
-      if (message.type === 'Read' && this.#open.has(message.id)) this.#collected ??= event;
+      const isOpen = message.type === 'Read' && this.#open.has(`${message.id} ${event.from}`);
+      if (isOpen) this.#collected ??= event;
       return;
     }
     const since = this.#collected ?? event;
     this.#collected = undefined;
     // If anything is slow or lost, a leader may be waiting for that.
-    const isCalm = this.#delays === QUICK && !this.#isAfterALoss(since.at);
-    if (isCalm && event.at - since.at > COLLECT_MS + TICK_MS) {
-      const waited = `s1 sent nothing for ${Math.round(event.at - since.at)} ms after a read arrived`;
-      const sentence = `${waited}, but may only collect reads for ${COLLECT_MS} ms.`;
-      violated(`${sentence} ${this.#story(now)}`, this.network.world.trace, since, event);
-    }
+    if (this.#delays !== QUICK || this.#mayWait || event.at - since.at <= COLLECT_MS + TICK_MS)
+      return;
+    const waited = `s1 sent nothing for ${Math.round(event.at - since.at)} ms after a read arrived`;
+    const sentence = `${waited}, but may only collect reads for ${COLLECT_MS} ms. ${story}`;
+    violated(sentence.trim(), this.network.world.trace, since, event);
   }
 
-  #tooLate(id: number, beganMs: number, now: string): never {
+  #checkDeadline(story: string): void {
+    const { nowMs, trace } = this.network.world;
+    const read = this.#open.values().next().value;
+    if (read === undefined || nowMs <= this.#dueMs(read.atMs)) return;
     const { replyMs, applyMs } = this.#delays;
-    const more = `Replies took ${replyMs} ms, and applying ${applyMs}. kiosk asked again. ${this.#story(now)}`;
-    const withinMs = this.#isAfterALoss(beganMs) ? TWO_TRIES.withinMs : ANSWER_MS;
-    return this.network.neverAnswered('kiosk', 's1', this.#followers, more, { id, withinMs });
+    const slow =
+      this.#delays === QUICK ? '' : `Replies took ${replyMs} ms, and applying ${applyMs}. `;
+    const since = trace.events.findIndex(({ at }) => at >= read.atMs);
+    const where = { since, leader: 's1', followers: this.followers };
+    neverServed(
+      this.network,
+      { ...read, ...where, withinMs: this.#withinMs(read.atMs) },
+      slow + story,
+    );
   }
 
-  #story(now: string): string {
-    return [now && `Now, ${now}.`, this.#past && `Before, ${this.#past}.`].join(' ').trim();
+  #drain(): void {
+    this.network.world.runFor(2 * (this.#delays.replyMs + this.#delays.applyMs));
   }
 }
 
-function inWords({ reads = 1, gapMs, loses }: Load): string {
-  if ((gapMs ?? 1) < 1) return 'reads came without a pause';
+/** For the way to the leader and back. */
+const TRAVEL_MS = 2;
+/** With quick replies, a write is done after this time. */
+const COMMIT_MS = 4;
+
+/** Of four reads in a row, two have the same number, two run together with their names, and one is far ahead. */
+function oddRead(nth: number): readonly [ProcessId, number] {
+  const id = nth - (nth % 4);
+  if (nth % 4 === 0) return [KIOSKS[1], id];
+  if (nth % 4 === 1) return [KIOSKS[0], Number(`1${id}`)];
+  return nth % 4 === 2 ? [KIOSKS[0], id] : [KIOSKS[1], 2 ** 32 - id];
+}
+
+function inWords({ reads = 1, gapMs }: Load): string {
   const many = reads === 1 ? 'a read came' : `${count(reads)} reads came at once`;
   if (gapMs === undefined) return reads === 1 ? '' : many;
-  return `${many} every ${gapMs} ms${loses ? `, and some ${loses} got lost at first` : ''}`;
+  return gapMs < 1 ? 'reads came without a pause' : `${many} every ${gapMs} ms`;
 }
 
 /** A leader that applies each entry this long after it's committed. Under load, it never catches up. */
