@@ -49,6 +49,17 @@ export default mistakes({
     lesson:
       'An old leader may not know that its term is over. Whoever knows better has to refuse its entries.',
   },
+  'moves nextIndex on only with matchIndex': {
+    edit: [
+      [
+        '    if (matchIndex < known) return;\n',
+        '    if (success && matchIndex <= known) return;\n',
+      ],
+    ],
+    breaks: 'late-messages',
+    lesson:
+      'A late no sets nextIndex back. The next yes confirms nothing new, but has to move it on again. Otherwise each heartbeat carries the same entries.',
+  },
   'replaces an entry, but keeps those behind it': {
     edit: [
       '...entries.slice(first)];',
@@ -157,6 +168,16 @@ export default mistakes({
     breaks: 'committed',
     lesson:
       'Behind the entries of this message, your log may still hold others, from an old leader. You only know that it matches up to there.',
+  },
+  'lets its commitIndex go back': {
+    needs: 'a follower that gets an old message, and then leads',
+    edit: [
+      'Math.max(this.commitIndex, Math.min(leaderCommit, matchIndex))',
+      'Math.min(leaderCommit, matchIndex)',
+    ],
+    breaks: 'figure-8',
+    lesson:
+      "An old message has an old leaderCommit. If this server leads next, it doesn't tell its followers what it has applied itself.",
   },
   'counts itself twice': {
     edit: [
@@ -388,7 +409,7 @@ export default mistakes({
         '    this.matched.set(from, matchIndex);\n    this.reply(from, true, matchIndex);',
       ],
     ],
-    breaks: 'committed',
+    breaks: 'late-messages',
     lesson:
       'Between two of its terms, a leader may have lost entries. A match with its log only holds for one term.',
   },

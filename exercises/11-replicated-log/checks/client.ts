@@ -1,14 +1,13 @@
-import { Process, type ProcessId } from '#harness';
+import type { ProcessId } from '#harness';
+import { RaftClient } from '../../shared/raft-log/client.ts';
 import type { Message, WriteReply } from '../replicated-log.ts';
 
 /**
  * Writes one command after the other. It asks any server, and goes on to the leader if that one isn't. If it doesn't
  * know whether a write was done, it says so: trying again might write it twice.
  */
-export class Client extends Process<Message> {
-  request = this.disk.read<number>('request') ?? 0;
+export class Client extends RaftClient<Message> {
   command: string | undefined = undefined;
-  target = this.everyone[0] as ProcessId;
 
   /** It asks the server that it knows as the leader, or the one that it's told to. */
   writes(command: string, target = this.target): void {
@@ -19,17 +18,15 @@ export class Client extends Process<Message> {
 
   protected begins(command: string, text: string, operation: object): void {
     if (this.command !== undefined) return;
-    this.request++;
-    this.disk.write('request', this.request);
-    this.disk.flush();
+    this.countsRequest();
     this.command = command;
-    this.note(text, { invoked: { ...operation, request: this.request } });
+    this.note(text, { invoked: { ...operation, request: this.number } });
     this.setTimer('operation', OPERATION_MS);
     this.asks();
   }
 
   receive(message: Message, from: ProcessId): void {
-    if (message.type !== 'WriteReply' || message.id !== this.request) return;
+    if (message.type !== 'WriteReply' || message.id !== this.number) return;
     if (this.command !== undefined) this.hears(message, from);
   }
 
@@ -42,8 +39,7 @@ export class Client extends Process<Message> {
     if (outcome === 'done') return this.succeeds(reply);
     if (outcome === 'unknown') return this.givesUp();
     if (from !== this.target) return;
-    const next = (this.everyone.indexOf(from) + 1) % this.everyone.length;
-    this.target = leaderId ?? (this.everyone[next] as ProcessId);
+    this.turnsTo(leaderId);
     this.setTimer('retry', leaderId === null ? RETRY_MS : 0);
   }
 
@@ -54,12 +50,11 @@ export class Client extends Process<Message> {
   }
 
   private asks(): void {
-    this.send(this.target, { type: 'Write', id: this.request, command: this.command ?? '' });
+    this.send(this.target, { type: 'Write', id: this.number, command: this.command ?? '' });
   }
 
   private givesUp(): void {
-    const next = (this.everyone.indexOf(this.target) + 1) % this.everyone.length;
-    this.target = this.everyone[next] as ProcessId;
+    this.turnsTo();
     this.ends("gives up: nobody knows whether it's done", { gaveUp: true, outcome: 'pending' });
   }
 

@@ -11,7 +11,7 @@ import {
 } from '#harness';
 import { type Entry, type Message, RaftServer } from '../replicated-log.ts';
 import { Client } from './client.ts';
-import { lawsFor, type Log, type Logs, type Past } from './laws.ts';
+import { beginning, laws, type Log, type Logs, type Past } from './laws.ts';
 
 export const servers = ['s1', 's2', 's3', 's4', 's5'] as const;
 export const clients = ['alice', 'bob'] as const;
@@ -93,6 +93,10 @@ export function logOf(text: string, termsBefore = 0): Log {
     });
 }
 
+export function logsOf(texts: Readonly<Record<ProcessId, string>>): Logs {
+  return Object.fromEntries(Object.entries(texts).map(([id, text]) => [id, logOf(text)]));
+}
+
 // ── Every order of events, in systems small enough to try them all ───────────────────────────────
 
 type Small = Exploration<
@@ -118,9 +122,7 @@ function small(
   Server: typeof RaftServer,
   budgets: Partial<Small>,
 ): Small {
-  const logs = Object.fromEntries(Object.entries(texts).map(([id, text]) => [id, logOf(text)]));
-  const ids = Object.keys(logs);
-  const laws = lawsFor(ids);
+  const logs = logsOf(texts);
   return {
     processes: serversWith(logs, Server),
     clients: { alice: Puppet<Message> },
@@ -129,7 +131,7 @@ function small(
     firstStates: 1_000_000,
     watch: {
       kinds: ['write', 'append', 'forgot', 'note', 'crash', 'send'],
-      start: { ...laws.nothing, logs },
+      start: { ...beginning(Object.keys(logs)), logs },
       next: (past, event: Happened, trace) => {
         const now = laws.after(past, event, trace, LAWS);
         const isNew = now.committed.some(({ term }) => term > FIRST_TERM);

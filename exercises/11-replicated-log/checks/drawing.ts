@@ -10,6 +10,7 @@ import {
   restarts,
   type Stage,
 } from '#harness';
+import { votersFor } from '../../shared/raft-log/elections.ts';
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -18,7 +19,7 @@ import {
   type WriteReply,
 } from '../replicated-log.ts';
 import { FIRST_TERM, logOf, needsAllSteps } from './cluster.ts';
-import { entryCount, lastNews, type Logs, named, showLog, votersFor } from './laws.ts';
+import { entryCount, lastNews, type Logs, named, showLog } from './laws.ts';
 import { Network } from './network.ts';
 import { Choosy } from './partners.ts';
 
@@ -58,7 +59,6 @@ class Drawn extends Network implements Stage {
       logs,
       firstTerm: FIRST_TERM,
       server: Choosy,
-      commands: [],
       laws: [],
       duties: 'clients',
     });
@@ -92,8 +92,7 @@ class Drawn extends Network implements Stage {
         line,
         `${who} needs the votes of a majority, its own included. Choose 'votes' for ${missing} more of the servers in this row`,
       );
-    const highest = Math.max(...this.ids.map((id) => this.duties.termOf(id)));
-    for (let term = this.duties.termOf(who); term <= highest; term++) this.campaigns(who);
+    this.campaignsUpTo(who);
     // A lazy leader's disk may lag behind the log that it votes by.
     this.#goesOwnWay ||= [...this.#reigns].some(
       ([id, { term, length }]) => term === this.duties.termOf(id) && this.#lengthOf(id) < length,
@@ -108,12 +107,10 @@ class Drawn extends Network implements Stage {
         `${against} has the log ${its}, so it doesn't vote for ${who} with ${own}`,
       );
     }
-    for (const id of voters) this.arrives(who, id);
-    for (const id of voters) this.arrives(id, who);
-    if (!this.duties.leaders.includes(who)) return this.#cannot(line, `${who} didn't win`);
+    if (!this.collectsVotes(who, voters)) return this.#cannot(line, `${who} didn't win`);
     const length = this.#lengthOf(who);
     this.#goesOwnWay ||= length > (logs[who]?.length ?? 0);
-    this.#reigns.set(who, { term: highest + 1, length, complete: new Set() });
+    this.#reigns.set(who, { term: this.duties.termOf(who), length, complete: new Set() });
     return true;
   }
 

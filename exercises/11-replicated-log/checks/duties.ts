@@ -48,6 +48,8 @@ interface Reign {
   readonly writes: Posted<Write>[];
   /** What each follower has confirmed with its last answer, unless that one was late. */
   readonly confirmed: Map<ProcessId, number>;
+  /** When each follower last said yes. */
+  readonly heardAt: Map<ProcessId, number>;
 }
 
 /** The laws say what must never happen. This is what the brief says that a server has to do. */
@@ -99,7 +101,13 @@ export class Duties {
       if (life.reign && event.kind === 'timer-set' && event.timer === 'election')
         life.reign.hasEnded = true;
       if (event.kind !== 'note' || !event.text.startsWith('leads term')) continue;
-      life.reign ??= { wonAt: event.at, hasEnded: false, writes: [], confirmed: new Map() };
+      life.reign ??= {
+        wonAt: event.at,
+        hasEnded: false,
+        writes: [],
+        confirmed: new Map(),
+        heardAt: new Map(),
+      };
     }
   }
 
@@ -113,19 +121,13 @@ export class Duties {
     for (const each of sent) {
       if (each.message.type === 'WriteReply' && this.#topic === 'clients')
         this.#checkAnswer(each as Posted<WriteReply>, step);
-      if (each.message.type === 'AppendEntries' && !reign)
-        this.#breaks(
-          `${id} sent entries in term ${each.message.term}, although it doesn't lead.`,
-          each,
-        );
+      if (each.message.type !== 'AppendEntries' || reign) continue;
+      const took = got?.message.type === 'Write' ? `took ${got.from}'s write and ` : '';
+      const what = `${id} ${took}sent entries in term ${each.message.term}`;
+      this.#breaks(`${what}, although it doesn't lead.`, each);
     }
     if (did.some(({ kind }) => kind === 'crash')) return;
-    if (reign?.hasEnded && trigger.at - reign.wonAt < electionTimeoutMs.min) {
-      this.#breaks(
-        `${id} stepped down only ${trigger.at - reign.wonAt} ms after it won term ${term}, although it hadn't heard of a higher term.`,
-        trigger,
-      );
-    }
+    if (reign?.hasEnded) this.#checkStepsDown(trigger, reign);
     if (reign && now.committed.length > before.committed.length) this.#checkOwnEntry(step, now);
     if (got === undefined) {
       if (trigger.kind === 'timeout' && trigger.timer === 'heartbeat')
@@ -138,25 +140,32 @@ export class Duties {
     const { message } = got;
     if (message.type === 'Write' && this.#topic === 'clients')
       this.#checkWrite(got as Posted<Write>);
-    if (message.type === 'AppendEntries')
-      this.#checkFollows(got as Posted<AppendEntries>, sent, isNew, before, now);
+    if (message.type === 'AppendEntries') this.#checkFollows(step, isNew, before, now);
     if (message.type === 'AppendEntriesReply' && message.term === term) {
       reign?.confirmed.set(got.from, isNew && message.success ? message.matchIndex : 0);
+      if (isNew && message.success && !reign?.hasEnded) reign?.heardAt.set(got.from, got.at);
     }
   }
 
-  #checkFollows(
-    got: Posted<AppendEntries>,
-    sent: readonly Sent[],
-    isNew: boolean,
-    before: Past,
-    now: Past,
-  ): void {
-    const {
-      process: id,
-      from,
-      message: { term, prevLogIndex, prevLogTerm, entries, leaderCommit },
-    } = got;
+  /** Within its term, a leader only steps down if it hasn't heard from a majority for a while. */
+  #checkStepsDown(trigger: TraceEvent, { wonAt, heardAt }: Reign): void {
+    const { process: id, at } = trigger;
+    const isLately = (ms: number) => at - ms < electionTimeoutMs.min;
+    const heard = this.#ids.filter((each) => isLately(heardAt.get(each) ?? -Infinity));
+    const why = isLately(wonAt)
+      ? `only ${at - wonAt} ms after it won term ${this.termOf(id)}`
+      : 2 * (heard.length + 1) > this.#ids.length && `just after ${list(heard)} had answered`;
+    if (why)
+      this.#breaks(
+        `${id} stepped down ${why}, although it hadn't heard of a higher term.`,
+        trigger,
+      );
+  }
+
+  #checkFollows(step: Step<Message>, isNew: boolean, before: Past, now: Past): void {
+    const [got, { sent }] = [step.got as Posted<AppendEntries>, step];
+    const { process: id, from } = got;
+    const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = got.message;
     const reply = sent.find(({ message }) => message.type === 'AppendEntriesReply') as
       | Posted<AppendEntriesReply>
       | undefined;
@@ -223,13 +232,8 @@ export class Duties {
     const term = this.termOf(id);
     const mark = did.findLast(({ kind }) => kind === 'note');
     const have = this.#ids.filter((each) => (logs[each]?.at(-1)?.term ?? 0) >= term);
-    if (
-      this.#topic === 'logs' ||
-      this.#topic === 'commits' ||
-      mark === undefined ||
-      2 * have.length > this.#ids.length
-    )
-      return;
+    if (this.#topic === 'logs' || this.#topic === 'commits') return;
+    if (mark === undefined || 2 * have.length > this.#ids.length) return;
     if (this.#ids.every((each) => startsWith(logs[each] ?? [], committed))) return;
     this.#breaks(
       `${id} leads term ${term}, and committed entry ${committed.length}, ${named(committed.at(-1))}, although no majority has an entry of term ${term} yet.`,
@@ -291,80 +295,71 @@ export class Duties {
     );
   }
 
-  /** If anything is still missing after a leader has talked to a majority, the result reports it. */
-  missing(
-    id: ProcessId,
-    followers: readonly ProcessId[],
-    { logs, applied }: Past,
-  ): (() => never) | undefined {
+  /** What's still missing after a leader has talked to a majority. It's only put into words when time is up. */
+  missing(id: ProcessId, followers: readonly ProcessId[], past: Past): (() => never) | undefined {
+    const { logs, applied } = past;
     const { term, reign } = this.#lifeOf(id);
     const writes = reign?.writes ?? [];
     const log = logs[id] ?? [];
     const own = log.filter((entry) => entry.term === term && entry.command !== '');
-    const lastOf = (who: ProcessId) =>
-      this.#trace.events.findLast(({ process }) => process === who);
-    const lost = writes.find(({ message }, i) => own[i]?.command !== message.command);
-    if (lost) {
-      // The picture ends with the lost one.
-      const place = writes.indexOf(lost);
-      const all = writes
-        .slice(Math.max(0, place - 3), place + 1)
-        .map(
-          ({ from, message }) => `${showCommand(message.command)} (${from}'s number ${message.id})`,
-        );
-      const instead = own[place];
-      const isLater = writes
-        .slice(place)
-        .some(({ message }) => message.command === instead?.command);
-      const its = `${lost.from}'s ${showCommand(lost.message.command)}`;
-      const kept = instead
-        ? `where ${its} belongs, its log on disk has ${isLater ? 'a later write' : showCommand(instead.command)}`
-        : `its log on disk ends before ${its}`;
-      return () =>
-        this.#breaks(
-          `${id} leads term ${term}, and got the write${place > 0 ? 's' : ''} ${place > 3 ? '… ' : ''}${list(all)}. But ${kept}.`,
-          lost,
-        );
-    }
+    const lost = writes.findIndex(({ message }, i) => own[i]?.command !== message.command);
+    if (lost >= 0) return () => this.#lostAWrite(writes, lost, own[lost]?.command);
     const empty = log.filter((entry) => entry.term === term).length - own.length;
     if (this.#topic === 'clients' && (own.length > writes.length || empty > 1)) {
-      return () =>
-        this.#breaks(
-          `${id} added more to its log in term ${term} than its clients' ${writes.length} writes and one empty entry: ${showLog(log)}.`,
-          lastOf(id),
-        );
+      const more = `more to its log in term ${term} than its clients' ${writes.length} writes and one empty entry`;
+      return () => this.#breaks(`${id} added ${more}: ${showLog(log)}.`, this.#lastOf(id));
     }
     const behind = followers.find((each) => !startsWith(logs[each] ?? [], log));
     if (behind) {
-      return () =>
-        this.#breaks(
-          `${id} leads, and all messages arrive, but ${behind} doesn't get its log ${showLog(log)}. ${behind}'s log on disk stays ${showLog(logs[behind] ?? [])}.${lastNews(this.#trace, id, behind)}`,
-          lastOf(behind),
-        );
+      const what = `${id} leads, and all messages arrive, but ${behind} doesn't get its log ${showLog(log)}.`;
+      const its = `${behind}'s log on disk stays ${showLog(logs[behind] ?? [])}.`;
+      const news = () => lastNews(this.#trace, id, behind);
+      return () => this.#breaks(`${what} ${its}${news()}`, this.#lastOf(behind));
     }
     if (this.#topic === 'logs') return undefined;
     const due = own.length > 0 ? log.length : (applied[id] ?? 0);
     const late = [id, ...followers].find((each) => (applied[each] ?? 0) < due);
     if (late) {
-      return () =>
-        this.#breaks(
-          `${late} has only applied ${applied[late]} of ${due} entries, although ${list([id, ...followers])} have them, and all their messages arrive. ${id} leads.`,
-          lastOf(late),
-        );
+      const why = `${list([id, ...followers])} have them, and all their messages arrive. ${id} leads`;
+      const sentence = `${late} has only applied ${applied[late]} of ${due} entries, although ${why}.`;
+      return () => this.#appliedTooFew(sentence, late, id);
     }
     const unheard = writes.find(({ from, message, at }) => {
       const { answer } = this.#writes.get(`${from} ${message.id}`) ?? {};
       return !answer || (answer.message.outcome !== 'done' && answer.at - at < patienceMs);
     });
-    return (
-      unheard &&
-      (() =>
-        this.#breaks(
-          `${id} has applied ${unheard.from}'s write '${unheard.message.command}', but didn't answer 'done'.`,
-          unheard,
-          lastOf(id),
-        ))
-    );
+    if (unheard === undefined) return undefined;
+    const what = `${id} has applied ${unheard.from}'s write '${unheard.message.command}'`;
+    return () => this.#breaks(`${what}, but didn't answer 'done'.`, unheard, this.#lastOf(id));
+  }
+
+  /** The picture ends with the lost one. */
+  #lostAWrite(writes: readonly Posted<Write>[], place: number, instead?: string): never {
+    const lost = writes[place] as Posted<Write>;
+    const all = writes.slice(Math.max(0, place - 3), place + 1).map(({ from, message }) => {
+      return `${showCommand(message.command)} (${from}'s number ${message.id})`;
+    });
+    const isLater = writes.slice(place).some(({ message }) => message.command === instead);
+    const its = `${lost.from}'s ${showCommand(lost.message.command)}`;
+    const kept = instead
+      ? `where ${its} belongs, its log on disk has ${isLater ? 'a later write' : showCommand(instead)}`
+      : `its log on disk ends before ${its}`;
+    const got = `got the write${place > 0 ? 's' : ''} ${place > 3 ? '… ' : ''}${list(all)}`;
+    const id = lost.process;
+    this.#breaks(`${id} leads term ${this.termOf(id)}, and ${got}. But ${kept}.`, lost);
+  }
+
+  /** If the leader's commitIndex has gone back, the picture shows that moment. */
+  #appliedTooFew(sentence: string, late: ProcessId, leader: ProcessId): never {
+    const lowered = this.#trace.all('note').findLast(({ process, about }) => {
+      return process === leader && (about as { lowers?: true } | undefined)?.lowers;
+    });
+    if (lowered === undefined) this.#breaks(sentence, this.#lastOf(late));
+    this.#breaks(`At ${lowered.at} ms, ${leader} ${lowered.text}. Later, ${sentence}`, lowered);
+  }
+
+  #lastOf(id: ProcessId): TraceEvent | undefined {
+    return this.#trace.events.findLast(({ process }) => process === id);
   }
 
   #lifeOf(id: ProcessId): Life {

@@ -1,5 +1,4 @@
 import {
-  arrives,
   backwards,
   BadFigure,
   fails,
@@ -10,95 +9,104 @@ import {
   play,
   type ProcessId,
   readFigure,
-  Puppet,
   restarts,
-  says,
   show,
   type Stage,
-  type TraceEvent,
   violated,
 } from '#harness';
 import { RaftStage, TURNS } from '../../shared/raft-stage.ts';
 import {
   type AppendEntries,
-  electionTimeoutMs,
   type Entry,
   heartbeatMs,
-  patienceMs,
   type Message,
+  patienceMs,
   type Write,
   type WriteReply,
 } from '../replicated-log.ts';
-import { cluster, FIRST_TERM, logOf, needsAllSteps, type World } from './cluster.ts';
+import { FIRST_TERM, logOf, needsAllSteps, type World } from './cluster.ts';
+import type { Topic } from './duties.ts';
 import {
-  entryCount,
   isSame,
   lastNews,
-  lawsFor,
   type Log,
   LOG_LAWS,
-  type Name,
   named,
   type Past,
   showCommand,
   showLog,
 } from './laws.ts';
+import { Network } from './network.ts';
 import { Careful, Patient } from './partners.ts';
 
 export { drawing } from './drawing.ts';
 
 /** Plays a schedule as it's drawn, and fails where an attempt does something else. */
-export function figure(text: string): void {
+export function figure(text: string): () => void {
   const drawn = readFigure(text);
+  const has = (verb: string) => drawn.rows.some(({ deed }) => deed.split(' ').includes(verb));
   // Without these lines, it's about logs, and steps 1 to 4 are enough.
-  const isAboutCommits = drawn.rows.some(({ deed }) => /^applied|hears/.test(deed));
-  if (isAboutCommits) needsAllSteps();
-  const laws: readonly Name[] = isAboutCommits ? [] : ['kept', ...LOG_LAWS];
-  play(
-    drawn.rows,
-    TURNS.map((turn) => () => new Cluster(drawn, turn, laws)),
-  );
+  const topic = has('hears') ? 'clients' : has('applied') ? 'commits' : 'logs';
+  const stages = TURNS.map((turn) => () => new Cluster(drawn, turn, topic));
+  return () => {
+    if (topic !== 'logs') needsAllSteps();
+    play(drawn.rows, stages);
+  };
 }
 
-/** Servers on a network that holds everything back until the figure lets it arrive. */
-export class Cluster extends RaftStage<Past> implements Stage {
+/** The network of the walks, with its laws and duties. A leader that may step down and does so ends the figure. */
+class Cluster extends RaftStage<Past> implements Stage {
   protected readonly world: World;
-  protected readonly judge: () => Past;
+  protected readonly judge = () => this.#network.past;
+  readonly #network: Network;
   readonly #isPlain: boolean;
-  /** Messages that arrived, or that a later one has overtaken. */
-  readonly #old = new Set<unknown>();
-  #writes = 0;
-  /** The last server that won an election, and its term. */
+  /** The last server that won an election. */
   #leader: ProcessId = '';
-  #term = 0;
 
-  constructor(drawn: Figure, turn: number, laws: readonly Name[]) {
+  constructor(drawn: Figure, turn: number, duties: Topic) {
     super(drawn, turn);
     this.#isPlain = turn < 2;
-    const byName = this.firstLogs((cell = '1a') => this.#log(cell));
-    const options = {
+    this.#network = new Network({
+      logs: this.firstLogs((cell = '1a') => this.#log(cell)),
       firstTerm: FIRST_TERM + this.manner.before,
       latencyMs: 1,
       server: this.#isPlain ? Patient : Careful,
-      client: Puppet<Message>,
-    };
-    this.world = cluster(byName, options).hold().boot();
-    this.judge = lawsFor(Object.keys(byName)).following(this.world.trace, ...laws);
+      laws: duties === 'logs' ? ['kept', ...LOG_LAWS] : [],
+      duties,
+    });
+    this.world = this.#network.world;
   }
 
   readonly verbs: Stage['verbs'] = {
     logs: () => {},
-    restarts: ({ who }) => restarts(this.world, this.id(who), this.manner),
+    restarts: ({ who }) => {
+      restarts(this.world, this.id(who), this.manner);
+      this.#network.passes(0);
+    },
     leads: (line) => this.#leads(this.#inOrder(line)),
-    gets: ({ who, what }) => this.#gets(this.id(who), what),
+    gets: ({ who, what }) => {
+      if (this.id(who) === this.#leader && !this.#stillLeads(who)) return false;
+      return this.#network.asks('alice', this.id(who), this.#command(what));
+    },
     tells: (line) => this.#tells(this.#inOrder(line)),
-    sends: (line) => this.#sends(this.#inOrder(line)),
-    beats: (line) => this.#beats(line),
+    sends: (line) => this.#stillLeads(line.who) && this.#sends(this.#inOrder(line)),
+    beats: ({ who, answers }) => {
+      // A careful leader always repeats some entries.
+      if (this.#isPlain) this.#network.checkRests(this.id(who), this.#reached(answers), 1);
+    },
     repeats: (line) => this.#repeats(this.#inOrder(line)),
     answers: (line) => this.#repeats(line),
     applied: ({ answers }) => this.#applied(answers),
     hears: ({ what }) => this.#hears(what),
   };
+
+  #reached(answers: Line['answers']): readonly ProcessId[] {
+    return [...answers.keys()].map((who) => this.id(who));
+  }
+
+  #stillLeads(who: string): boolean {
+    return this.#network.duties.leaders.includes(this.id(who));
+  }
 
   #inOrder(line: Line): Line {
     if (!this.manner.isBackwards) return line;
@@ -129,154 +137,48 @@ export class Cluster extends RaftStage<Past> implements Stage {
     );
   }
 
-  /** A leader that hears from no majority may step down. Then the rest of the figure doesn't apply. */
-  #steppedDown(id: ProcessId): boolean {
-    const { trace, nowMs } = this.world;
-    if (id !== this.#leader) return false;
-    const isLately = ({ at }: { readonly at: number }, ms: number) => at >= nowMs - ms;
-    const isSending = trace.all('send').some((event) => {
-      return (
-        event.process === id &&
-        isLately(event, 2 * heartbeatMs) &&
-        isLike(event.message, 'AppendEntries')
-      );
-    });
-    const heard = trace.all('deliver').filter((event) => {
-      return (
-        event.process === id &&
-        isLately(event, electionTimeoutMs.min) &&
-        isLike(event.message, 'AppendEntriesReply')
-      );
-    });
-    const isAlone = 2 * (new Set(heard.map(({ from }) => from)).size + 1) <= this.ids.length;
-    return !isSending && isAlone;
-  }
-
   /** It wins an election. Without a column for the others, all of them may vote. */
   #leads({ who, what, answers }: Line): boolean {
-    const world = this.world;
     const id = this.id(who);
-    const term = this.term(what);
-    const voters = this.ids.filter(
-      (each) => each !== who && (answers.size === 0 || answers.has(each)),
-    );
-    const asked = () => world.held(id).some((each) => isLike(each, 'RequestVote', term));
-    for (let times = 0; !asked() && times < MOST_ROUNDS; times++)
-      world.fire(id, 'election').runFor(1);
-    const leads = () =>
-      world.trace.all('note').some(({ process, about }) => {
-        return process === id && (about as { leads?: number } | null)?.leads === term;
-      });
-    for (const each of voters) {
-      arrives(world, id, this.id(each), { type: 'RequestVote', term });
-      this.after(1);
-      if (!leads()) arrives(world, this.id(each), id, { type: 'RequestVoteReply', term });
-      this.after(1);
-    }
-    if (!leads() && this.#hasOwnEntries()) return false;
-    if (!leads()) throw new BadFigure(`${who} leads ${what}`, `${who} didn't win`);
     this.#leader = id;
-    this.#term = term;
-    return true;
-  }
-
-  /** A client writes. */
-  #gets(id: ProcessId, letter: string): boolean {
-    const world = this.world;
-    if (this.#steppedDown(id)) return false;
-    says(world, 'alice', id, { type: 'Write', id: ++this.#writes, command: this.#command(letter) });
-    const sent = arrives(world, 'alice', id, { id: this.#writes }) ?? [];
-    this.after(0);
-    const refuses = sent.some(({ message }) => (message as WriteReply).outcome === 'not leader');
-    if (id !== this.#leader || !refuses) return true;
-    return fails(world, id, `${id} leads, but it told alice that it's not the leader.`);
+    this.#network.campaignsUpTo(id, this.term(what));
+    const voters = answers.size === 0 ? this.others(id) : this.#reached(answers);
+    if (this.#network.collectsVotes(id, voters)) return true;
+    if (this.#hasOwnEntries()) return false;
+    throw new BadFigure(`${who} leads ${what}`, `${who} didn't win`);
   }
 
   /** Its messages arrive, but not the last answer. A leader may need the earlier ones to go back, or to send more. */
   #tells({ who, answers }: Line): void {
-    const leader = this.id(who);
+    const [network, leader] = [this.#network, this.id(who)];
     for (const [each, drawn] of answers) {
       const id = this.id(each);
       for (let rounds = 0; rounds < TELLING_ROUNDS && !this.#has(id, drawn); rounds++) {
-        const requests = this.#newest(leader, id, 'AppendEntries');
-        for (const request of requests) this.#arrives(leader, id, request);
-        if (requests.length === 0) this.after(heartbeatMs);
-        else if (!this.#has(id, drawn)) this.#answers(id, leader);
+        const requests = network.takeFresh(leader, id);
+        for (const request of requests) network.delivers(request);
+        if (requests.length === 0) network.passes(heartbeatMs);
+        else if (!this.#has(id, drawn)) network.arrives(id, leader);
       }
       this.#mustHave(id, drawn, leader);
     }
   }
 
   /** The leader and each follower talk until nothing changes any more. */
-  #sends({ who, answers }: Line): boolean {
-    const leader = this.id(who);
-    if (this.#steppedDown(leader)) return false;
-    for (const each of answers.keys()) this.#talk(leader, this.id(each));
-    // Now everybody hears of what was committed in the meantime.
-    for (const each of answers.keys()) this.#talk(leader, this.id(each));
+  #sends({ who, answers }: Line): void {
+    const [leader, followers] = [this.id(who), this.#reached(answers)];
+    // The second time, all of them hear of what was committed in the meantime.
+    for (const id of [...followers, ...followers]) this.#talk(leader, id);
     for (const [each, drawn] of answers) this.#mustHave(this.id(each), drawn, leader);
-    return true;
-  }
-
-  /** Its followers have everything, so its heartbeats bring nothing. */
-  #beats({ who, answers }: Line): void {
-    if (!this.#isPlain) return;
-    const world = this.world;
-    const leader = this.id(who);
-    this.after(2 * heartbeatMs);
-    for (const each of answers.keys()) {
-      const id = this.id(each);
-      const again = this.#newest(leader, id, 'AppendEntries') as readonly AppendEntries[];
-      const { entries, prevLogIndex } = again.find((message) => message.entries.length > 0) ?? {};
-      if (entries === undefined) continue;
-      const last = (prevLogIndex ?? 0) + entries.length;
-      const what = `${leader} sent ${showLog(entries)} to ${id} again`;
-      fails(
-        world,
-        leader,
-        `${what}, although ${id} had said that their logs are the same up to entry ${last}.`,
-      );
-    }
   }
 
   #talk(leader: ProcessId, id: ProcessId): void {
     let last = '';
     for (let rounds = 0; rounds < MOST_ROUNDS; rounds++) {
-      const requests = this.#newest(leader, id, 'AppendEntries');
-      if (requests.length === 0) {
-        this.after(heartbeatMs);
-        continue;
-      }
-      // The leader hears about each entry before the next one arrives.
-      const replies = requests.flatMap((request) => {
-        this.#arrives(leader, id, request);
-        return this.#answers(id, leader);
-      });
-      const now = show([requests, replies]);
-      if (now === last) return;
-      last = now;
+      const said = this.#network.talks(leader, id, 1);
+      if (said.length === 0) this.#network.passes(heartbeatMs);
+      else if (show(said) === last) return;
+      else last = show(said);
     }
-  }
-
-  #answers(id: ProcessId, leader: ProcessId): readonly unknown[] {
-    const replies = this.#newest(id, leader, 'AppendEntriesReply');
-    for (const reply of replies) this.#arrives(id, leader, reply);
-    return replies;
-  }
-
-  #arrives(from: ProcessId, to: ProcessId, message: unknown): Past {
-    this.world.deliverCopy(from, to, (each) => each === message);
-    return this.after(0);
-  }
-
-  /** The last message of a type, and others from the same step. Those before them are late from now on. */
-  #newest(from: ProcessId, to: ProcessId, type: string): readonly unknown[] {
-    const held = this.world.held(from, to).filter((each) => isLike(each, type));
-    const isNew = held.length > 0 && !this.#old.has(held.at(-1));
-    for (const each of held) this.#old.add(each);
-    if (!isNew) return [];
-    const sent = this.world.trace.all('send').filter(({ message }) => held.includes(message));
-    return sent.filter(({ cause }) => cause === sent.at(-1)?.cause).map(({ message }) => message);
   }
 
   /** Whether a log is as drawn, apart from what new leaders added. */
@@ -287,59 +189,40 @@ export class Cluster extends RaftStage<Past> implements Stage {
   }
 
   #mustHave(id: ProcessId, drawn: string, leader: ProcessId): void {
-    if (drawn === ANY || this.#has(id, drawn)) return;
+    if (drawn === 'any' || this.#has(id, drawn)) return;
     const { logs } = this.judge();
     const [own = [], its = []] = [logs[id], logs[leader]];
     const wanted = this.#log(drawn);
     const news = lastNews(this.world.trace, leader, id);
     const next = wanted.findIndex((entry, i) => !isSame(entry, own[i]));
     const sent = this.world.trace.all('send').findLast(({ process, to, message }) => {
-      return process === leader && to === id && isLike(message, 'AppendEntries');
+      return process === leader && to === id && (message as Message).type === 'AppendEntries';
     });
     const { prevLogIndex = 0, entries = [] } = (sent?.message ?? {}) as Partial<AppendEntries>;
     const isSent = prevLogIndex <= next && next < prevLogIndex + entries.length;
-    if (next >= 0 && !isSent && isSame(its[next], wanted[next])) {
-      const what = `${leader} leads, and its log is ${showLog(its)}. But it doesn't send entry ${next + 1} to ${id}, whose log is ${showLog(own)}.`;
-      this.#failsAt(sent, leader, `${what}${news}`);
-    }
     const written = its.filter(({ command }) => command !== '');
-    const lacked = wanted.findIndex((entry, i) => !isSame(entry, written[i]));
-    if (lacked >= 0) {
-      const what = `${leader} leads, and its log should be ${showLog(wanted)} by now, but it's ${showLog(its)}`;
-      this.#failsAt(sent, leader, `${what}. So ${id} can't get ${named(wanted[lacked])}.`);
-    }
-    const why = `${leader} leads, and its log is ${showLog(its)}.${news}`;
-    fails(
-      this.world,
-      id,
-      `${id}'s log is ${showLog(own)}, but it should be ${showLog(wanted)} by now. ${why}`,
-    );
-  }
-
-  /** Marks the message that a sentence is about. The leader's last event may concern another follower. */
-  #failsAt(sent: TraceEvent | undefined, leader: ProcessId, sentence: string): never {
-    if (sent === undefined) fails(this.world, leader, sentence);
-    violated(sentence, this.world.trace, sent);
+    const lacked = wanted.find((entry, i) => !isSame(entry, written[i]));
+    const leads = `${leader} leads, and its log`;
+    // If the leader is to blame, its last message to this follower is marked.
+    const blame =
+      next >= 0 && !isSent && isSame(its[next], wanted[next])
+        ? `${leads} is ${showLog(its)}. But it doesn't send entry ${next + 1} to ${id}, whose log is ${showLog(own)}.${news}`
+        : lacked &&
+          `${leads} should be ${showLog(wanted)} by now, but it's ${showLog(its)}. So ${id} can't get ${named(lacked)}.`;
+    if (blame && sent) violated(blame, this.world.trace, sent);
+    if (blame) fails(this.world, leader, blame);
+    const what = `${id}'s log is ${showLog(own)}, but it should be ${showLog(wanted)} by now`;
+    fails(this.world, id, `${what}. ${leads} is ${showLog(its)}.${news}`);
   }
 
   /** Everything that it ever told the others arrives again, in the order that does most harm: the oldest last. */
   #repeats({ who, answers }: Line): void {
-    const world = this.world;
-    const from = this.id(who);
     for (const [each, drawn] of answers) {
       const id = this.id(each);
-      const sent = world.held(from, id).filter((message) => typeOf(message).startsWith('Append'));
-      for (const message of sent.toReversed()) {
-        const before = showLog(this.judge().logs[id] ?? []);
-        const { logs } = this.#arrives(from, id, message);
-        const own = showLog(logs[id] ?? []);
-        if (own === before || drawn === ANY || this.#has(id, drawn)) continue;
-        const { term, entries = [], prevLogIndex } = message as AppendEntries;
-        const late = `an old message from ${from}, with ${showLog(entries)} after entry ${prevLogIndex}`;
-        const over = `${from} sent it in term ${term}, and now it's term ${this.#term}`;
-        const why = term < this.#term ? ` ${over}.` : '';
-        fails(world, id, `${id}'s log was ${before}, and ${late}, changed it to ${own}.${why}`);
-      }
+      const past = this.#network.sent.filter(({ from, to }) => from === this.id(who) && to === id);
+      const before = this.judge().logs[id] ?? [];
+      for (const sent of past.toReversed()) this.#network.delivers(sent);
+      if (show(this.judge().logs[id]) !== show(before)) this.#mustHave(id, drawn, this.#leader);
     }
   }
 
@@ -364,44 +247,15 @@ export class Cluster extends RaftStage<Past> implements Stage {
       hangs(
         world,
         id,
-        `${id} applied ${own}, but it should have applied ${should.map(showCommand).join(' ') || NOTHING} by now.${why}${this.#knownTo(id)}`,
+        `${id} applied ${own}, but it should have applied ${should.map(showCommand).join(' ') || NOTHING} by now.${why}`,
       );
     }
-  }
-
-  /** What a leader has heard from its followers, or a follower from its leader. */
-  #knownTo(id: ProcessId): string {
-    const got = this.world.trace.all('deliver').filter(({ process }) => process === id);
-    const news = new Map<ProcessId, string>();
-    const confirmed = new Map<ProcessId, number>();
-    for (const { from, message: its } of got) {
-      const message = its as Message;
-      if (message.type === 'AppendEntries' && from === this.#leader) {
-        news.set(
-          from,
-          `${from} last told it that ${entryCount(message.leaderCommit)} ${message.leaderCommit === 1 ? 'is' : 'are'} committed`,
-        );
-      }
-      if (message.type === 'AppendEntriesReply' && message.success && id === this.#leader) {
-        news.set(from, `${from} last confirmed ${entryCount(message.matchIndex)}`);
-        confirmed.set(from, message.matchIndex);
-      }
-    }
-    if (news.size === 0) return '';
-    const { length } = this.ids;
-    const heard = `${list([...news.values()])}.`;
-    const counts = [...confirmed.values()].toSorted((a, b) => b - a);
-    // The leader is the rest of the majority.
-    const safe = counts[Math.floor(length / 2) - 1] ?? 0;
-    if (safe === 0 || safe === counts[0]) return ` There are ${length} servers. ${heard}`;
-    const have = counts.filter((count) => count >= safe).length + 1;
-    return ` ${heard} A yes to entry ${counts[0]} also counts for entry ${safe}, so ${have} of ${length} have that one.`;
   }
 
   /** The last answer that a client got. */
   #hears(what: string): void {
     const world = this.world;
-    if (what === 'unknown') this.after(2 * patienceMs);
+    if (what === 'unknown') this.#network.passes(2 * patienceMs);
     const asked = world.trace.all('deliver').findLast(({ from }) => from === 'alice');
     if (asked === undefined) throw new BadFigure(`alice hears ${what}`, 'nobody got her write');
     const { id, command } = asked.message as Write;
@@ -414,30 +268,15 @@ export class Cluster extends RaftStage<Past> implements Stage {
     if (given === wanted) return;
     const server = asked.process;
     const heard = given === undefined ? 'heard nothing' : `heard '${given}'`;
-    const why =
-      leaderId && wanted === 'ask nobody'
-        ? `, because no leader has reached ${server} in this term`
-        : '';
-    const should = `should have heard '${wanted}'${why}`;
     fails(
       world,
       server,
-      `alice asked ${server} to write ${showCommand(command)}, and ${heard}. She ${should}.`,
+      `alice asked ${server} to write ${showCommand(command)}, and ${heard}. She should have heard '${wanted}'.`,
     );
   }
 }
 
-function typeOf(message: unknown): string {
-  return (message as Message).type;
-}
-
-function isLike(message: unknown, type: string, term?: number): boolean {
-  const its = message as { readonly type: string; readonly term: number };
-  return its.type === type && (term === undefined || its.term === term);
-}
-
 const NOTHING = 'nothing';
-const ANY = 'any';
 /** Enough to go back over an empty entry and then send one entry at a time, each with a heartbeat of its own. */
 const TELLING_ROUNDS = 10;
 /** Enough to back up through the longest log in a figure, one entry for each heartbeat. */

@@ -3,6 +3,16 @@ import { type Entry, type Message, RaftServer } from '../replicated-log.ts';
 
 /** The attempt, stopped at the line that passes on a bad index or entry. Later, another server would get the blame. */
 export class Guarded extends RaftServer {
+  /** A lower commitIndex only does harm later, so the moment is noted for that story. */
+  override receive(message: Message, from: ProcessId): void {
+    const { commitIndex } = this;
+    super.receive(message, from);
+    if (this.commitIndex < commitIndex)
+      this.note(`lowered its commitIndex from ${commitIndex} to ${this.commitIndex}`, {
+        lowers: true,
+      });
+  }
+
   protected override send(to: ProcessId, message: Message): void {
     try {
       super.send(to, message);

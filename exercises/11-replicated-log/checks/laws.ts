@@ -1,4 +1,5 @@
 import {
+  type Breach,
   type Deed,
   type Happened,
   Laws,
@@ -8,12 +9,13 @@ import {
   type Trace,
   when,
 } from '#harness';
+import { votersFor, winsIn } from '../../shared/raft-log/elections.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, Message } from '../replicated-log.ts';
 
 /** Something that a server did with its log, or told a client. */
-type LogDeed = Deed &
+export type LogDeed = Deed &
   (
-    | { readonly does: 'stops' }
+    | { readonly does: 'starts' | 'stops' }
     | { readonly does: 'leads'; readonly term: number }
     | { readonly does: 'saves' | 'adds' | 'loses'; readonly log: Log }
     | {
@@ -22,7 +24,6 @@ type LogDeed = Deed &
         readonly whom: ProcessId;
         readonly term: number;
       }
-    | { readonly does: 'follows'; readonly whom: ProcessId; readonly term: number }
     | { readonly does: 'applies'; readonly nth: number; readonly entry: Entry | undefined }
     | {
         readonly does: 'confirms' | 'refuses';
@@ -30,6 +31,8 @@ type LogDeed = Deed &
         readonly id: number | undefined;
       }
   );
+
+type Saving = Extract<LogDeed, { readonly log: Log }>;
 
 export type Log = readonly Entry[];
 export type Logs = Readonly<Record<ProcessId, Log>>;
@@ -43,10 +46,6 @@ export interface Past {
   readonly applied: Readonly<Record<ProcessId, number>>;
   /** The last term that each server led, unless it has lost or replaced entries since then. */
   readonly led: Readonly<Record<ProcessId, number>>;
-  /** The leader whose entries a server got last, and its term. Not while every order of events is explored. */
-  readonly follows: Readonly<
-    Record<ProcessId, { readonly whom: ProcessId; readonly term: number }>
-  >;
 }
 
 export type Name =
@@ -61,182 +60,210 @@ export type Name =
 /** The laws about steps 1 to 4. A wrong commit doesn't break them. */
 export const LOG_LAWS: readonly Name[] = ['matching', 'saved', 'shared'];
 
-export const lawsFor = (servers: readonly ProcessId[]) =>
-  new Laws<LogDeed, Past, Name>({
-    // With all names from the beginning, the order of events doesn't show.
-    nothing: {
-      logs: each(servers, []),
-      committed: [],
-      applied: each(servers, 0),
-      led: each(servers, 0),
-      follows: {},
+export const laws = new Laws<LogDeed, Past, Name>({
+  nothing: beginning([]),
+  deedsIn,
+  remember,
+  showDisk: ({ log }) => `the log ${showLog(entriesIn(log))}`,
+  laws: {
+    /** If two logs have an entry of the same term at the same place, they're the same up to there. */
+    matching: (deed, { logs }, now) => {
+      if (deed.does !== 'saves' && deed.does !== 'adds') return undefined;
+      const { by } = deed;
+      const log = now.logs[by] ?? [];
+      for (const [other, its] of Object.entries(logs)) {
+        const last = log.findLastIndex(({ term }, i) => term === its[i]?.term);
+        const at = log.findIndex((entry, i) => i <= last && !isSame(entry, its[i]));
+        if (other === by || at < 0) continue;
+        const both = `Both have an entry of term ${log[last]?.term} at ${last + 1}`;
+        const differ = `but at ${at + 1}, ${by} has ${named(log[at])} and ${other} has ${named(its[at])}`;
+        return [`The logs of ${by} and ${other} don't match${when(deed)}. ${both}, ${differ}.`];
+      }
+      return undefined;
     },
-    deedsIn: (event) => deedsIn(event, servers),
-    remember,
-    showDisk: ({ log }) => `the log ${showLog(entriesIn(log))}`,
-    laws: {
-      /** If two logs have an entry of the same term at the same place, they're the same up to there. */
-      matching: (deed, { logs }, now) => {
-        if (deed.does !== 'saves' && deed.does !== 'adds') return undefined;
-        const { by } = deed;
-        const log = now.logs[by] ?? [];
-        for (const other of servers) {
-          const its = logs[other] ?? [];
-          const last = log.findLastIndex(({ term }, i) => term === its[i]?.term);
-          const at = log.findIndex((entry, i) => i <= last && !isSame(entry, its[i]));
-          if (other === by || at < 0) continue;
-          const both = `Both have an entry of term ${log[last]?.term} at ${last + 1}`;
-          const differ = `but at ${at + 1}, ${by} has ${named(log[at])} and ${other} has ${named(its[at])}`;
-          return [`The logs of ${by} and ${other} don't match${when(deed)}. ${both}, ${differ}.`];
-        }
-        return undefined;
-      },
 
-      /** A follower only says yes to what it has saved, and if its leader has the same. */
-      saved: (deed, { logs, led }, _, trace) => {
-        if (deed.does !== 'agrees') return undefined;
-        const { by, upTo, whom, term } = deed;
-        const [own, its] = [logs[by] ?? [], logs[whom] ?? []];
-        const what = `${by} told ${whom}${when(deed)} that their logs are the same up to entry ${upTo}`;
-        if (own.length < upTo) {
-          const last = own.length === 0 ? 'has none' : `ends at entry ${own.length}`;
-          return [`${what}, but its own log on disk ${last}.`];
-        }
-        // A leader whose term is over ignores the answer.
-        const at = its.slice(0, upTo).findIndex((entry, i) => !isSame(entry, own[i]));
-        if (led[whom] !== term || at < 0) return undefined;
-        const differ = `as entry ${at + 1}, ${by} has ${named(own[at])} on disk, and ${whom} has ${named(its[at])}`;
-        return [`${what}. But ${differ}.${answeredWhat(deed, at + 1, trace)}`];
-      },
-
-      /** Nobody removes a committed entry. A crash may take it from a disk, as long as a majority has it. */
-      kept: (deed, past, now, trace) => {
-        const { logs, committed } = past;
-        if (deed.does !== 'saves' && deed.does !== 'loses') return undefined;
-        const { by, does, log } = deed;
-        const at = committed.findIndex(
-          (entry, i) => isSame(logs[by]?.[i], entry) && !isSame(log[i], entry),
-        );
-        if (at < 0) return undefined;
-        const first = firstToApply(at + 1, trace);
-        const known = `although ${first?.by ?? 'a server'} had already applied it${when(first ?? {})}`;
-        if (does === 'loses') {
-          const rival = rivalOf(at + 1, committed[at], now.logs, servers);
-          if (rival === undefined) return undefined;
-          const what = `${by} lost entry ${at + 1}, ${named(committed[at])}, in a crash${when(deed)}`;
-          return [`${what}, ${known}. Now ${rival} can win an election without it.`];
-        }
-        const instead = log[at] ? `replaced it by ${named(log[at])}` : 'removed it from its log';
-        // If the entry was applied too early, this server may be right to replace it.
-        const then = first && trace && logsBefore(first, trace, servers);
-        const winner = then && rivalOf(at + 1, committed[at], then, servers);
-        if (first && winner) {
-          const early = `${first.by} applied entry ${at + 1}, ${named(committed[at])}${when(first)}, before it was committed`;
-          const rival = `${winner} could still win an election without it`;
-          return [`${early}: ${rival}. Then ${by} ${instead}${when(deed)}.`, first];
-        }
-        const what = `${by} had entry ${at + 1}, ${named(committed[at])}, and ${instead}${when(deed)}`;
-        return [`${what}, ${known}.`, ...(first ? [first] : [])];
-      },
-
-      shared: (deed, past) =>
-        deed.does === 'saves' ? keepsWhatItsLeaderHas(deed, past) : undefined,
-
-      /** Everybody applies the same entries in the same order, each of them once. */
-      order: (deed, { committed, applied }, _, trace) => {
-        if (deed.does !== 'applies') return undefined;
-        const { by, nth, entry } = deed;
-        const before = applied[by] ?? 0;
-        if (entry === undefined) {
-          return [`${by} applied entry ${nth}${when(deed)}, but its log has no such entry.`];
-        }
-        if (nth <= before) {
-          const first = trace?.all('note').findLast(({ process, index, about }) => {
-            const { applies } = (about ?? {}) as Partial<About>;
-            return process === by && applies === nth && index < (deed.index ?? 0);
-          });
-          const times = first ? `:${when(first)} and${when(deed)}` : '';
-          return [`${by} applied entry ${nth}, ${named(entry)}, twice${times}.`];
-        }
-        if (nth > before + 1) {
-          return [`${by} applied entry ${nth}${when(deed)}, but it left out entry ${before + 1}.`];
-        }
-        const known = committed[nth - 1];
-        if (known === undefined || isSame(known, entry)) return undefined;
-        const first = firstToApply(nth, trace);
-        const what = `${by} applied ${named(entry)} as entry ${nth}${when(deed)}`;
-        const other = `${first?.by ?? 'another server'} had applied ${named(known)} there${when(first ?? {})}`;
-        return [`${what}, but ${other}.${unchecked(deed, trace)}`, ...(first ? [first] : [])];
-      },
-
-      /** An entry is only applied when a majority has it. */
-      majority: (deed, { logs, committed }, _, trace) => {
-        if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
-        const { by, nth, entry } = deed;
-        if (committed[nth - 1] !== undefined) return undefined;
-        const have = servers.filter((id) => isSame(logs[id]?.[nth - 1], entry));
-        const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
-        if (2 * have.length <= servers.length) {
-          const whose = have.length === 0 ? 'nobody' : `only ${list(have)}`;
-          return [
-            `${what}, when ${whose} had it on disk. That's no majority of ${servers.length}.${oldYes(deed, have, trace) || tooFar(deed, logs, trace)}`,
-          ];
-        }
-        return undefined;
-      },
-
-      /** An entry is only applied when no server can win an election without it. */
-      safe: (deed, { logs, committed }) => {
-        if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
-        const { by, nth, entry } = deed;
-        const rival = committed[nth - 1] ? undefined : rivalOf(nth, entry, logs, servers);
-        if (rival === undefined) return undefined;
-        const have = servers.filter((id) => isSame(logs[id]?.[nth - 1], entry));
-        const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
-        const why = `${rival}'s last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, servers))} can vote for ${rival}`;
-        return [
-          `${what}, because ${list(have)} had it. But ${rival} can still be elected and replace that entry: ${why}.`,
-        ];
-      },
-
-      /** A client only hears *done* about a command that was applied, and *not leader* if it isn't in the log. */
-      answers: (deed, { committed, applied, logs }, _, trace) => {
-        if (deed.does === 'refuses') {
-          const { by } = deed;
-          const asked = commandOf(deed, trace);
-          const entry = logs[by]?.find(({ command }) => command === asked);
-          if (entry === undefined || !tookItself(deed, entry, trace)) return undefined;
-          const what = `${by} took '${entry.command}' into its log in term ${entry.term}`;
-          return [
-            `${what}, but told its client${when(deed)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,
-          ];
-        }
-        if (deed.does !== 'confirms') return undefined;
-        const { by } = deed;
-        const command = commandOf(deed, trace);
-        const at = committed.findIndex((entry) => entry.command === command);
-        if (at >= 0 && at < (applied[by] ?? 0)) return undefined;
-        return [
-          `${by} told a client that '${command}' is done${when(deed)}, but hadn't applied it.`,
-        ];
-      },
+    /** A follower only says yes to what it has saved, and if its leader has the same. */
+    saved: (deed, { logs, led }, _, trace) => {
+      if (deed.does !== 'agrees') return undefined;
+      const { by, upTo, whom, term } = deed;
+      const [own, its] = [logs[by] ?? [], logs[whom] ?? []];
+      const what = `${by} told ${whom}${when(deed)} that their logs are the same up to entry ${upTo}`;
+      if (own.length < upTo) {
+        const last = own.length === 0 ? 'has none' : `ends at entry ${own.length}`;
+        return [`${what}, but its own log on disk ${last}.`];
+      }
+      // A leader whose term is over ignores the answer.
+      const at = its.slice(0, upTo).findIndex((entry, i) => !isSame(entry, own[i]));
+      if (led[whom] !== term || at < 0) return undefined;
+      const differ = `as entry ${at + 1}, ${by} has ${named(own[at])} on disk, and ${whom} has ${named(its[at])}`;
+      return [`${what}. But ${differ}.${answeredWhat(deed, at + 1, trace)}`];
     },
-  });
 
-/** Judges a run by some of the laws, or by all of them. Returns what happened in it. */
-export function check(
-  trace: Trace,
-  servers: readonly ProcessId[],
-  ...names: readonly Name[]
-): Past {
-  return lawsFor(servers).check(trace, ...names);
+    kept: 'in the test file',
+
+    /** A follower may have confirmed whatever it has in common with its leader. So it keeps that, even for a moment. */
+    shared: (deed, { logs, led }, _, trace) => {
+      const got = deed.does === 'saves' ? arrivalBefore(deed, trace) : undefined;
+      const message = got?.message as Message | undefined;
+      if (deed.does !== 'saves' || !got || message?.type !== 'AppendEntries') return undefined;
+      const { by, log } = deed;
+      const [own = [], its = []] = [logs[by], logs[got.from]];
+      const at = own.findIndex((entry, i) => isSame(entry, its[i]) && !isSame(entry, log[i]));
+      if (at < 0 || led[got.from] !== message.term) return undefined;
+      const what = `${by} had entry ${at + 1}, ${named(own[at])}, and removed it from its log${when(deed)}`;
+      return [`${what}, although ${got.from} leads, and has the same one. It may be committed.`];
+    },
+
+    /** Everybody applies the same entries in the same order, each of them once. */
+    order: (deed, { committed, applied }, _, trace) => {
+      if (deed.does !== 'applies') return undefined;
+      const { by, nth, entry } = deed;
+      const before = applied[by] ?? 0;
+      if (entry === undefined) {
+        return [`${by} applied entry ${nth}${when(deed)}, but its log has no such entry.`];
+      }
+      if (nth <= before) {
+        const first = trace?.all('note').findLast(({ process, index, about }) => {
+          const { applies } = (about ?? {}) as Partial<About>;
+          return process === by && applies === nth && index < (deed.index ?? 0);
+        });
+        const times = first ? `:${when(first)} and${when(deed)}` : '';
+        return [`${by} applied entry ${nth}, ${named(entry)}, twice${times}.`];
+      }
+      if (nth > before + 1) {
+        return [`${by} applied entry ${nth}${when(deed)}, but it left out entry ${before + 1}.`];
+      }
+      const known = committed[nth - 1];
+      if (known === undefined || isSame(known, entry)) return undefined;
+      const first = firstToApply(nth, trace);
+      const what = `${by} applied ${named(entry)} as entry ${nth}${when(deed)}`;
+      const other = `${first?.by ?? 'another server'} had applied ${named(known)} there${when(first ?? {})}`;
+      return [`${what}, but ${other}.${unchecked(deed, trace)}`, ...(first ? [first] : [])];
+    },
+
+    /** An entry is only applied when a majority has it. */
+    majority: (deed, { logs, committed }, _, trace) => {
+      if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
+      const { by, nth, entry } = deed;
+      if (committed[nth - 1] !== undefined) return undefined;
+      const [servers, have] = [Object.keys(logs), having(nth, entry, logs)];
+      const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
+      if (2 * have.length <= servers.length) {
+        const whose = have.length === 0 ? 'nobody' : `only ${list(have)}`;
+        return [
+          `${what}, when ${whose} had it on disk. That's no majority of ${servers.length}.${oldYes(deed, have, trace) || tooFar(deed, logs, trace)}`,
+        ];
+      }
+      return undefined;
+    },
+
+    /** No server can win an election without an entry that's applied, not even after a crash. */
+    safe: (deed, past, now, trace) => {
+      const { logs, committed } = past;
+      if (deed.does === 'loses') return lostInACrash(deed, past, now, trace);
+      if (deed.does !== 'applies' || deed.entry === undefined) return undefined;
+      const { by, nth, entry } = deed;
+      const rival = committed[nth - 1] ? undefined : rivalOf(nth, entry, logs);
+      if (rival === undefined) return undefined;
+      const have = having(nth, entry, logs);
+      const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
+      const why = `${rival}'s last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, Object.keys(logs)))} can vote for ${rival}`;
+      return [
+        `${what}, because ${list(have)} had it. But ${rival} can still be elected and replace that entry: ${why}.`,
+      ];
+    },
+
+    /** A client only hears *done* about a command that was applied, and *not leader* if it isn't in the log. */
+    answers: (deed, { committed, applied, logs }, _, trace) => {
+      if (deed.does === 'refuses') {
+        const { by } = deed;
+        const asked = commandOf(deed, trace);
+        const entry = logs[by]?.find(({ command }) => command === asked);
+        if (entry === undefined || !tookItself(deed, entry, trace)) return undefined;
+        const what = `${by} took '${entry.command}' into its log in term ${entry.term}`;
+        return [
+          `${what}, but told its client${when(deed)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,
+        ];
+      }
+      if (deed.does !== 'confirms') return undefined;
+      const { by } = deed;
+      const command = commandOf(deed, trace);
+      const at = committed.findIndex((entry) => entry.command === command);
+      if (at >= 0 && at < (applied[by] ?? 0)) return undefined;
+      return [`${by} told a client that '${command}' is done${when(deed)}, but hadn't applied it.`];
+    },
+  },
+});
+
+/** The past before a run. With all names from the beginning, the order of events doesn't show. */
+export function beginning(servers: readonly ProcessId[]): Past {
+  const each = <Value>(value: Value) => Object.fromEntries(servers.map((id) => [id, value]));
+  return { logs: each([]), committed: [], applied: each(0), led: each(0) };
 }
 
-function deedsIn(event: Happened, servers: readonly ProcessId[]): readonly LogDeed[] {
-  if (!TELLING.has(event.kind)) return [];
-  const { kind, process: by, at, index, about, message, from, to, key } = event;
+/** Judges a run by all laws. Returns what happened in it. */
+export function check(trace: Trace, servers: readonly ProcessId[]): Past {
+  return trace.events.reduce((past, event) => laws.after(past, event, trace), beginning(servers));
+}
+
+/** What has happened after some more events. It judges nothing. */
+export function pastAfter(events: readonly Happened[], past = laws.nothing): Past {
+  return events.flatMap(deedsIn).reduce(remember, past);
+}
+
+/** The sentence for a server that has removed a committed entry. */
+export function removed(
+  deed: Saving,
+  nth: number,
+  { committed }: Past,
+  trace?: Trace,
+): Breach<Deed> {
+  const { by, log } = deed;
+  const entry = committed[nth - 1];
+  const first = firstToApply(nth, trace);
+  const instead = log[nth - 1]
+    ? `replaced it by ${named(log[nth - 1])}`
+    : 'removed it from its log';
+  // If the entry was applied too early, this server may be right to replace it.
+  const winner =
+    first && trace && rivalOf(nth, entry, pastAfter(trace.events.slice(0, first.index)).logs);
+  if (first && winner) {
+    const early = `${first.by} applied entry ${nth}, ${named(entry)}${when(first)}, before it was committed`;
+    const rival = `${winner} could still win an election without it`;
+    return [`${early}: ${rival}. Then ${by} ${instead}${when(deed)}.`, first];
+  }
+  const what = `${by} had entry ${nth}, ${named(entry)}, and ${instead}${when(deed)}`;
+  return [`${what}, ${alreadyApplied(first)}.`, ...(first ? [first] : [])];
+}
+
+/** A crash may take a committed entry from a disk, as long as a majority has it. */
+function lostInACrash(
+  deed: Saving,
+  { logs, committed }: Past,
+  now: Past,
+  trace?: Trace,
+): Breach<Deed> {
+  const { by, log } = deed;
+  const at = committed.findIndex(
+    (entry, i) => isSame(logs[by]?.[i], entry) && !isSame(log[i], entry),
+  );
+  const rival = at < 0 ? undefined : rivalOf(at + 1, committed[at], now.logs);
+  if (rival === undefined) return undefined;
+  const what = `${by} lost entry ${at + 1}, ${named(committed[at])}, in a crash${when(deed)}`;
+  const known = alreadyApplied(firstToApply(at + 1, trace));
+  return [`${what}, ${known}. Now ${rival} can win an election without it.`];
+}
+
+function alreadyApplied(first: Deed | undefined): string {
+  return `although ${first?.by ?? 'a server'} had already applied it${when(first ?? {})}`;
+}
+
+function deedsIn(event: Happened): readonly LogDeed[] {
+  if (!isServer(event.process)) return [];
+  const { kind, process: by, at, index, about, message, to, key } = event;
   // Without a place, deeds of different runs are the same: that keeps the number of states small.
   const place = at === undefined ? { by } : { by, at, index };
+  if (kind === 'start') return [{ does: 'starts', ...place }];
   if (kind === 'crash') return [{ does: 'stops', ...place }];
   if (kind === 'write' && key === 'log') {
     return [{ does: 'saves', log: entriesIn(event.value), ...place }];
@@ -254,30 +281,17 @@ function deedsIn(event: Happened, servers: readonly ProcessId[]): readonly LogDe
     return applies === undefined ? [] : [{ does: 'applies', nth: applies, entry, ...place }];
   }
   const { type, id, outcome } = (message ?? {}) as Partial<Message & Words>;
-  if (kind === 'deliver' && type === 'AppendEntries' && from !== undefined) {
-    return [{ does: 'follows', whom: from, term: (message as AppendEntries).term, by, at, index }];
-  }
   if (kind === 'send' && type === 'AppendEntriesReply' && to !== undefined) {
     const { success, matchIndex: upTo = 0, term } = message as AppendEntriesReply;
     return success ? [{ does: 'agrees', upTo, whom: to, term, ...place }] : [];
   }
-  if (kind !== 'send' || type !== 'WriteReply' || !servers.includes(by)) return [];
+  if (kind !== 'send' || type !== 'WriteReply') return [];
   if (outcome === 'done') return [{ does: 'confirms', client: to, id, ...place }];
   return outcome === 'not leader' ? [{ does: 'refuses', client: to, id, ...place }] : [];
 }
 
-const TELLING: ReadonlySet<string> = new Set([
-  'crash',
-  'write',
-  'append',
-  'forgot',
-  'note',
-  'deliver',
-  'send',
-]);
-
-function each<Value>(ids: readonly ProcessId[], value: Value): Readonly<Record<ProcessId, Value>> {
-  return Object.fromEntries(ids.map((id) => [id, value]));
+function isServer(id: ProcessId): boolean {
+  return /^s\d$/.test(id);
 }
 
 interface About {
@@ -294,30 +308,21 @@ interface Words {
 function remember(past: Past, deed: LogDeed): Past {
   const { by } = deed;
   switch (deed.does) {
-    case 'stops':
+    case 'starts':
       return {
         ...past,
+        logs: { ...past.logs, [by]: past.logs[by] ?? [] },
         applied: { ...past.applied, [by]: 0 },
-        led: { ...past.led, [by]: 0 },
-        ...(by in past.follows && { follows: without(past.follows, by) }),
       };
-    case 'follows':
-      if (past.follows[by]?.whom === deed.whom && past.follows[by].term === deed.term) return past;
-      return {
-        ...past,
-        follows: { ...past.follows, [by]: { whom: deed.whom, term: deed.term } },
-      };
+    case 'stops':
+      return { ...past, applied: { ...past.applied, [by]: 0 }, led: { ...past.led, [by]: 0 } };
     case 'leads':
       return { ...past, led: { ...past.led, [by]: deed.term } };
     case 'adds':
       return { ...past, logs: { ...past.logs, [by]: [...(past.logs[by] ?? []), ...deed.log] } };
     case 'saves':
     case 'loses':
-      return {
-        ...past,
-        logs: { ...past.logs, [by]: deed.log },
-        led: { ...past.led, [by]: 0 },
-      };
+      return { ...past, logs: { ...past.logs, [by]: deed.log }, led: { ...past.led, [by]: 0 } };
     case 'applies': {
       const { committed, applied } = past;
       const isNew = deed.nth === committed.length + 1 && deed.entry !== undefined;
@@ -330,30 +335,6 @@ function remember(past: Past, deed: LogDeed): Past {
     default:
       return past;
   }
-}
-
-function without<Value>(
-  values: Readonly<Record<ProcessId, Value>>,
-  id: ProcessId,
-): Readonly<Record<ProcessId, Value>> {
-  return Object.fromEntries(Object.entries(values).filter(([key]) => key !== id));
-}
-
-/** A follower may have confirmed whatever it has in common with its leader. So nobody may remove it, even for a moment. */
-function keepsWhatItsLeaderHas(
-  deed: LogDeed & { readonly does: 'saves' | 'adds' | 'loses' },
-  { logs, led, follows }: Past,
-): readonly [string] | undefined {
-  const { by, log } = deed;
-  const { whom = '', term = 0 } = follows[by] ?? {};
-  if (deed.does !== 'saves' || led[whom] !== term || term === 0) return undefined;
-  const its = logs[whom] ?? [];
-  const own = logs[by] ?? [];
-  const at = own.findIndex((entry, i) => isSame(entry, its[i]) && !isSame(entry, log[i]));
-  if (at < 0) return undefined;
-  return [
-    `${by} had entry ${at + 1}, ${named(own[at])}, and removed it from its log${when(deed)}, although ${whom} leads, and has the same one. It may be committed.`,
-  ];
 }
 
 /** The command of the write that a server answers. */
@@ -377,42 +358,27 @@ function commandOf(
 const commands = new WeakMap<Trace, { seen: number; readonly byWrite: Map<string, string> }>();
 
 /** Whether a server put an entry into its log as the leader. If a write comes late, others may have done that. */
-function tookItself({ by, index = 0 }: LogDeed, entry: Entry, trace?: Trace): boolean {
-  const told = trace?.events[index];
-  const cause = told && 'cause' in told ? trace?.events[told.cause ?? -1] : undefined;
-  const isNew = cause?.kind === 'deliver' && (cause.message as Message).type === 'Write';
-  const led = trace?.all('note').some(({ process, about }) => {
-    return process === by && (about as About | null)?.leads === entry.term;
-  });
-  return led === true && !isNew;
+function tookItself(deed: LogDeed, entry: Entry, trace?: Trace): boolean {
+  const isNew = (arrivalBefore(deed, trace)?.message as Message | undefined)?.type === 'Write';
+  if (isNew || trace === undefined) return false;
+  return winsIn(trace).some(({ leader, term }) => leader === deed.by && term === entry.term);
+}
+
+/** The message that a server was handling. */
+function arrivalBefore({ index = -1 }: Deed, trace?: Trace) {
+  const cause = trace?.events[trace.events[index]?.cause ?? -1];
+  return cause?.kind === 'deliver' ? cause : undefined;
 }
 
 /** A server that lacks an entry, although its log is good enough for the votes of a majority. */
-function rivalOf(
-  nth: number,
-  entry: Entry | undefined,
-  logs: Logs,
-  servers: readonly ProcessId[],
-): ProcessId | undefined {
-  return servers.find(
-    (id) =>
-      !isSame(logs[id]?.[nth - 1], entry) &&
-      2 * votersFor(id, logs, servers).length > servers.length,
-  );
+function rivalOf(nth: number, entry: Entry | undefined, logs: Logs): ProcessId | undefined {
+  const servers = Object.keys(logs);
+  const canWin = (id: ProcessId) => 2 * votersFor(id, logs, servers).length > servers.length;
+  return servers.find((id) => !isSame(logs[id]?.[nth - 1], entry) && canWin(id));
 }
 
-export function votersFor(
-  id: ProcessId,
-  logs: Logs,
-  servers: readonly ProcessId[],
-): readonly ProcessId[] {
-  return servers.filter((voter) => isUpToDate(logs[id] ?? [], logs[voter] ?? []));
-}
-
-/** Whether a log is at least as up to date as another: by the last term, then by length (§5.4.1). */
-function isUpToDate(log: Log, other: Log): boolean {
-  const [term, otherTerm] = [log.at(-1)?.term ?? 0, other.at(-1)?.term ?? 0];
-  return term === otherTerm ? log.length >= other.length : term > otherTerm;
+function having(nth: number, entry: Entry, logs: Logs): readonly ProcessId[] {
+  return Object.keys(logs).filter((id) => isSame(logs[id]?.[nth - 1], entry));
 }
 
 /** ` It counted s2's yes from term 4.`, if a follower said in an earlier term that it had this entry. */
@@ -459,9 +425,9 @@ function unchecked({ by, nth }: LogDeed & { readonly does: 'applies' }, trace?: 
 }
 
 /** What a follower answered. If it has just got this entry and written nothing, its field `log` may well be right. */
-function answeredWhat({ by, index = 0 }: LogDeed, nth: number, trace?: Trace): string {
-  const got = trace?.events[trace.at(index).cause ?? -1];
-  if (got?.kind !== 'deliver') return '';
+function answeredWhat({ by, index }: LogDeed, nth: number, trace?: Trace): string {
+  const got = arrivalBefore({ by, index }, trace);
+  if (got === undefined) return '';
   const { prevLogIndex, entries = [] } = got.message as AppendEntries;
   if (entries.length === 0) return ' That was its answer to a heartbeat without entries.';
   const hasSaved = trace?.events
@@ -469,12 +435,6 @@ function answeredWhat({ by, index = 0 }: LogDeed, nth: number, trace?: Trace): s
     .some((event) => 'key' in event && event.key === 'log');
   if (hasSaved || entries[nth - 1 - prevLogIndex] === undefined) return '';
   return ` ${by} had just got that entry, but didn't save it.`;
-}
-
-/** The logs on all disks at an earlier point of a run. */
-function logsBefore({ index }: Deed, trace: Trace, servers: readonly ProcessId[]): Logs {
-  const deeds = trace.events.slice(0, index).flatMap((event) => deedsIn(event, servers));
-  return deeds.reduce(remember, lawsFor(servers).nothing).logs;
 }
 
 function firstToApply(nth: number, trace?: Trace): Deed | undefined {

@@ -1,5 +1,6 @@
 import {
   type Draw,
+  fails,
   isRunning,
   LARGE,
   type Posted,
@@ -11,23 +12,27 @@ import {
   stepsIn,
   violated,
 } from '#harness';
+import { votersFor } from '../../shared/raft-log/elections.ts';
+import { RaftNetwork } from '../../shared/raft-log/network.ts';
 import {
   type AppendEntries,
   heartbeatMs,
   type Message,
   type RaftServer,
 } from '../replicated-log.ts';
-import { clients, cluster, type World } from './cluster.ts';
+import type { Client } from './client.ts';
+import { clients, cluster } from './cluster.ts';
 import { Duties, type Topic } from './duties.ts';
-import { lawsFor, type Logs, type Name, type Past, showLog, votersFor } from './laws.ts';
+import { laws, type Logs, type Name, pastAfter, showLog } from './laws.ts';
 
 export interface Setting {
   readonly logs: Logs;
   readonly firstTerm: number;
   readonly server: typeof RaftServer;
-  readonly commands: readonly string[];
-  /** The laws that are judged. An empty list means all of them. */
-  readonly laws: readonly Name[];
+  readonly commands?: readonly string[];
+  readonly latencyMs?: number;
+  /** The laws that are judged at each event. An empty list means all of them. */
+  readonly laws: readonly Name[] | 'none';
   readonly duties: Topic | 'none';
 }
 
@@ -37,16 +42,15 @@ export type MoveName = keyof Network['moves'];
  * Servers on a network that holds everything back until a move lets it arrive. All of them run the attempt, because
  * it may add fields to its messages that a puppet wouldn't know.
  */
-export class Network {
-  readonly #setting: Setting;
-  protected readonly ids: readonly ProcessId[];
-  protected readonly world: World;
-  protected readonly duties: Duties;
-  readonly #laws: () => Past;
-  readonly #newSteps: () => readonly Step<Message>[];
-  protected past: Past;
+export class Network extends RaftNetwork<RaftServer | Client | Puppet<Message>, Message> {
+  readonly duties: Duties;
+  past = laws.nothing;
   /** All entries and answers that were ever sent. */
-  readonly #sent: Posted<Message>[] = [];
+  readonly sent: Posted<Message>[] = [];
+  readonly #setting: Setting;
+  readonly #newSteps: () => readonly Step<Message>[];
+  /** The events that `past` includes. */
+  #seen = 0;
   readonly #mayComeAgain = new Set<Message>();
   /** By link: the messages of the sender's last step, unless they have arrived. */
   readonly #fresh = new Map<string, Posted<Message>[]>();
@@ -54,29 +58,21 @@ export class Network {
   readonly #numbers = new Map<ProcessId, number>();
 
   constructor(setting: Setting) {
-    const { logs, firstTerm, server, laws, duties } = setting;
-    this.#setting = setting;
-    this.ids = Object.keys(logs);
-    this.world = cluster(logs, {
-      firstTerm,
-      server,
-      latencyMs: 0,
-      maxEvents: 2 * MOST_EVENTS,
-      client: Puppet<Message>,
-    });
-    for (const from of this.ids) for (const to of this.ids) this.world.hold(from, to);
+    const { logs, firstTerm, server, latencyMs = 0, duties } = setting;
+    const options = { firstTerm, server, latencyMs, maxEvents: 2 * MOST_EVENTS };
+    super(cluster(logs, { ...options, client: Puppet<Message> }), Object.keys(logs));
     const { trace } = this.world.boot();
+    this.#setting = setting;
     this.duties = new Duties(this.ids, firstTerm, trace, duties === 'none' ? 'logs' : duties);
-    this.#laws = lawsFor(this.ids).following(trace, ...laws);
     this.#newSteps = stepsIn(trace, this.ids);
-    this.past = this.#laws();
+    this.settle();
   }
 
   readonly moves = {
     'another server is elected': (draw: Draw) => this.#elects(draw),
     'a server campaigns in vain': (draw: Draw) => {
       const id = draw.pick(this.ids);
-      this.campaigns(id);
+      this.#campaigns(id);
       this.arrives(id, draw.pick(this.others(id)));
     },
     'a leader gets writes': (draw: Draw) => {
@@ -92,24 +88,20 @@ export class Network {
       const id = this.#leader(draw);
       const peer = draw.pick(this.others(id));
       if (!this.#fresh.has(`${id} ${peer}`)) this.passes(heartbeatMs);
-      this.#talks(id, peer, draw.pick([1, 2, 6]));
+      this.talks(id, peer, draw.pick([1, 2, 6]));
     },
     'a heartbeat is due': () => this.passes(heartbeatMs),
     'old messages arrive': (draw: Draw) => {
-      for (let left = 3; left > 0 && this.#sent.length > 0; left--) {
-        this.delivers(draw.pick(draw.chance(2) ? this.#sent : this.#sent.slice(-12)));
+      for (let left = 3; left > 0 && this.sent.length > 0; left--) {
+        this.delivers(draw.pick(draw.chance(2) ? this.sent : this.sent.slice(-12)));
       }
     },
     'a majority catches up': (draw: Draw) => {
       const id = this.#leader(draw);
       const others = draw.chance(2) ? this.others(id) : this.others(id).toReversed();
-      this.#settles(
-        id,
-        draw.chance(3) ? others : others.slice(Math.floor(others.length / 2)),
-        draw,
-      );
+      const majority = others.slice(Math.floor(others.length / 2));
+      this.#settles(id, draw.chance(3) ? others : majority, draw);
     },
-    'a follower misses some leaders': (draw: Draw) => this.#leavesOut(draw),
     'a leader gets a flood of writes': (draw: Draw) => this.#floods(draw),
     'a follower is silent for long': (draw: Draw) => this.#outlasts(draw),
     'a server restarts': (draw: Draw) => {
@@ -119,8 +111,7 @@ export class Network {
     'a server will crash between two lines': (draw: Draw) => {
       const id = draw.pick(this.ids);
       const own = this.world.trace.events.filter(({ process }) => process === id);
-      const count = (...kinds: readonly string[]) =>
-        own.filter(({ kind }) => kinds.includes(kind)).length;
+      const count = (...kinds: string[]) => own.filter(({ kind }) => kinds.includes(kind)).length;
       this.world
         .loseAtCrash(id, count('crash') + 1, draw.pick(['nothing', 'unflushed'] as const))
         .crashAfterEffect(id, count('send', 'write', 'append', 'flush') + draw.integer(1, 6), 0);
@@ -129,10 +120,6 @@ export class Network {
 
   get #isTooLong(): boolean {
     return this.world.trace.length > MOST_EVENTS;
-  }
-
-  protected others(id: ProcessId): readonly ProcessId[] {
-    return this.ids.filter((each) => each !== id);
   }
 
   /** Mostly the newest one. */
@@ -150,50 +137,47 @@ export class Network {
     );
     if (able.length === 0) return;
     const id = draw.pick(able);
-    const highest = Math.max(...this.ids.map((each) => duties.termOf(each)));
-    for (let term = duties.termOf(id); term <= highest; term++) this.campaigns(id);
+    this.campaignsUpTo(id);
     const voters = this.others(id);
     for (const voter of draw.chance(2) ? voters : voters.toReversed()) {
-      if (!duties.leaders.includes(id)) this.#talks(id, voter, 1);
+      if (!duties.leaders.includes(id)) this.talks(id, voter, 1);
     }
   }
 
-  protected campaigns(id: ProcessId): void {
+  /** It campaigns in vain until it's a candidate in this term, usually the next one. */
+  campaignsUpTo(
+    id: ProcessId,
+    term = 1 + Math.max(...this.ids.map((it) => this.duties.termOf(it))),
+  ): void {
+    for (let left = term - this.duties.termOf(id); left > 0; left--) this.#campaigns(id);
+  }
+
+  /** Some servers get its request, and then it gets the votes that it needs. Returns whether it has won. */
+  collectsVotes(id: ProcessId, voters: readonly ProcessId[]): boolean {
+    for (const voter of voters) this.arrives(id, voter);
+    const hasWon = () => this.duties.leaders.includes(id);
+    for (const voter of voters) if (!hasWon()) this.arrives(voter, id);
+    return hasWon();
+  }
+
+  #campaigns(id: ProcessId): void {
     if (isRunning(this.world.trace, id, 'election')) this.world.fire(id, 'election');
     this.passes(0);
   }
 
   #writes(id: ProcessId, draw: Draw, command?: string): void {
-    this.asks(draw.pick(clients), id, command ?? draw.pick(this.#setting.commands));
+    this.asks(
+      draw.pick(clients),
+      id,
+      command ?? draw.pick(this.#setting.commands ?? ['x', 'y', 'z']),
+    );
   }
 
-  protected asks(client: ProcessId, id: ProcessId, command: string): void {
+  asks(client: ProcessId, id: ProcessId, command: string): void {
     const number = this.#numbers.get(client) ?? 0;
     this.#numbers.set(client, number + 1);
     says(this.world, client, id, { type: 'Write', id: number, command });
-    this.passes(0);
-  }
-
-  /** Only one follower gets some entries, and a rival replaces them. Then the first leader may come back. */
-  #leavesOut(draw: Draw): void {
-    const first = this.#leader(draw);
-    const away = draw.pick(this.others(first));
-    this.#settles(first, this.others(first), draw);
-    for (let left = draw.integer(1, 3); left > 0; left--) this.#writes(first, draw);
-    this.#talks(first, away, 8);
-    const rivals = this.others(first).filter((id) => id !== away);
-    for (const candidates of draw.chance(4) ? [rivals] : [rivals, [first]]) {
-      this.#elects(draw, candidates);
-      const id = this.duties.leaders.at(-1) ?? first;
-      for (let left = draw.integer(1, 2); left > 0; left--) this.#writes(id, draw);
-      this.#settles(
-        id,
-        this.others(id).filter((peer) => peer !== away),
-        draw,
-      );
-    }
-    const last = this.duties.leaders.at(-1) ?? first;
-    this.#settles(last, this.others(last), draw);
+    this.passes(this.#setting.latencyMs ?? 0);
   }
 
   /** All of them wait at once, and one follower gets them. The other one has to get them from the next leader. */
@@ -212,11 +196,11 @@ export class Network {
   #outlasts(draw: Draw): void {
     const id = this.#leader(draw);
     const [away = '', ...rest] = this.others(id);
-    const { trace, nowMs } = this.world;
+    const { nowMs } = this.world;
     const beats = (count: number) => {
       for (let left = count; left > 0 && !this.#isTooLong; left -= 2) {
         this.passes(2 * heartbeatMs);
-        for (const peer of rest) this.#talks(id, peer, 1);
+        for (const peer of rest) this.talks(id, peer, 1);
       }
     };
     beats(SILENT_HEARTBEATS);
@@ -224,11 +208,9 @@ export class Network {
     beats(SPARE_HEARTBEATS);
     if (this.#isTooLong || !this.duties.leaders.includes(id)) return;
     if (!this.#fresh.has(`${id} ${away}`)) {
-      violated(
-        `${id} leads, but has sent ${away} no heartbeat since ${last?.at ?? nowMs} ms. ${away} has been silent for ${this.world.nowMs - nowMs} ms, but it may be back by now.`,
-        trace,
-        trace.events.findLast(({ process }) => process === id),
-      );
+      const silent = `${away} has been silent for ${this.world.nowMs - nowMs} ms, but it may be back by now`;
+      const what = `${id} leads, but has sent ${away} no heartbeat since ${last?.at ?? nowMs} ms`;
+      fails(this.world, id, `${what}. ${silent}.`);
     }
     this.#writes(id, draw);
     this.#settles(id, this.others(id), draw);
@@ -241,19 +223,14 @@ export class Network {
     const most = 2 * longest + SPARE_HEARTBEATS;
     let last = { beats: 0, past: this.past, places: '' };
     for (let beats = 0; beats <= most; beats++) {
-      for (const peer of followers) this.#talks(id, peer, longest + 2);
-      if (
-        this.#isTooLong ||
-        !this.duties.leaders.includes(id) ||
-        followers.some((peer) => this.duties.termOf(peer) > this.duties.termOf(id))
-      )
-        return;
-      const report = this.duties.missing(id, followers, this.past);
-      if (this.#setting.duties === 'none' && beats > 0) return;
+      for (const peer of followers) this.talks(id, peer, longest + 2);
+      const { duties } = this;
+      const isDeposed = followers.some((peer) => duties.termOf(peer) > duties.termOf(id));
+      if (this.#isTooLong || !duties.leaders.includes(id) || isDeposed) return;
+      const report = duties.missing(id, followers, this.past);
+      if (this.#setting.duties === 'none' && (beats > 0 || report === undefined)) return;
       if (report === undefined)
-        return draw.chance(4) && this.#setting.duties !== 'none'
-          ? this.#checkRests(id, followers, most)
-          : undefined;
+        return draw.chance(3) ? this.checkRests(id, followers, most) : undefined;
       if (beats === most || beats - last.beats > SPARE_HEARTBEATS) report();
       this.passes(heartbeatMs);
       const places = followers.map((peer) => this.#lastEntries(id, peer)?.prevLogIndex).join();
@@ -263,27 +240,20 @@ export class Network {
   }
 
   /** Its followers have everything. So its heartbeats go on, and soon they bring nothing. */
-  #checkRests(id: ProcessId, followers: readonly ProcessId[], beatsLeft: number): void {
-    const { trace } = this.world;
+  checkRests(id: ProcessId, followers: readonly ProcessId[], beatsLeft: number): void {
     this.passes(heartbeatMs);
     if (this.#isTooLong || !this.duties.leaders.includes(id)) return;
-    const lastTo = (peer: ProcessId) => this.#fresh.get(`${id} ${peer}`)?.at(-1);
-    const entriesFor = (peer: ProcessId) => this.#lastEntries(id, peer)?.entries;
-    const [peer, ...more] = followers.filter((each) => entriesFor(each)?.length !== 0);
+    const busy = followers.filter((each) => this.#lastEntries(id, each)?.entries.length !== 0);
+    const [peer] = busy;
     if (peer === undefined) return;
     if (beatsLeft === 0) {
-      const entries = entriesFor(peer);
-      const what = entries
-        ? `keeps sending ${showLog(entries)} to ${peer}, although ${peer} has its whole log`
-        : `leads, but sends ${peer} no more heartbeats`;
-      violated(
-        `${id} ${what}.`,
-        trace,
-        lastTo(peer) ?? trace.events.findLast(({ process }) => process === id),
-      );
+      const { entries } = this.#lastEntries(id, peer) ?? {};
+      if (!entries) fails(this.world, id, `${id} leads, but sends ${peer} no more heartbeats.`);
+      const sentence = `${id} keeps sending ${showLog(entries)} to ${peer}, although ${peer} has confirmed its whole log.`;
+      violated(sentence, this.world.trace, this.#fresh.get(`${id} ${peer}`)?.at(-1));
     }
-    for (const each of followers) this.#talks(id, each, 4);
-    this.#checkRests(id, [peer, ...more], beatsLeft - 1);
+    for (const each of followers) this.talks(id, each, 4);
+    this.checkRests(id, busy, beatsLeft - 1);
   }
 
   #lastEntries(id: ProcessId, peer: ProcessId): AppendEntries | undefined {
@@ -291,37 +261,52 @@ export class Network {
     return message?.type === 'AppendEntries' ? message : undefined;
   }
 
-  #talks(id: ProcessId, peer: ProcessId, rounds: number): void {
+  /** A server hears the answer to each message before the next one arrives. Returns what both have said. */
+  talks(id: ProcessId, peer: ProcessId, rounds: number): readonly Message[] {
+    const said: Message[] = [];
     for (let left = rounds; left > 0 && this.#fresh.has(`${id} ${peer}`); left--) {
       for (const request of this.takeFresh(id, peer)) {
-        if (this.#isTooLong) return;
+        if (this.#isTooLong) return said;
         this.delivers(request);
-        this.arrives(peer, id);
+        said.push(request.message, ...this.arrives(peer, id));
       }
     }
+    return said;
   }
 
-  protected arrives(from: ProcessId, to: ProcessId): void {
-    for (const sent of this.takeFresh(from, to)) this.delivers(sent);
+  arrives(from: ProcessId, to: ProcessId): readonly Message[] {
+    const fresh = this.takeFresh(from, to);
+    for (const sent of fresh) this.delivers(sent);
+    return fresh.map(({ message }) => message);
   }
 
-  protected takeFresh(from: ProcessId, to: ProcessId): readonly Posted<Message>[] {
+  takeFresh(from: ProcessId, to: ProcessId): readonly Posted<Message>[] {
     const fresh = this.#fresh.get(`${from} ${to}`) ?? [];
     this.#fresh.delete(`${from} ${to}`);
     return fresh;
   }
 
-  protected delivers({ from, to, message }: Posted<Message>): void {
-    const isIt = (each: unknown) => each === message;
-    if (this.#mayComeAgain.has(message)) this.world.deliverCopy(from, to, isIt);
-    else this.world.deliver(from, to, isIt);
+  delivers({ from, to, message, index }: Posted<Message>): void {
+    if (this.#mayComeAgain.has(message)) this.world.deliverAgain(index);
+    else this.deliver(from, to, [message]);
     this.passes(0);
   }
 
-  protected passes(ms: number): void {
+  passes(ms: number): void {
     this.world.runFor(ms);
-    const before = this.past;
-    this.past = this.#laws();
+    this.settle();
+  }
+
+  /** Judges all that has happened since the last call. */
+  protected settle(): void {
+    const [{ trace }, names, before] = [this.world, this.#setting.laws, this.past];
+    for (; this.#seen < trace.length; this.#seen++) {
+      const event = trace.at(this.#seen);
+      this.past =
+        names === 'none'
+          ? pastAfter([event], this.past)
+          : laws.after(this.past, event, trace, names);
+    }
     const steps = this.#newSteps();
     for (const step of steps) {
       this.duties.follow(step);
@@ -334,8 +319,8 @@ export class Network {
     const { from, to, message, cause } = sent;
     if (to === from || !this.ids.includes(to)) return;
     // Only entries and their answers arrive again. The fewer messages are held, the sooner one is found.
-    if (message.type.startsWith('Append') && this.#sent.length < MOST_HELD) {
-      this.#sent.push(sent);
+    if (message.type.startsWith('Append') && this.sent.length < MOST_HELD) {
+      this.sent.push(sent);
       this.#mayComeAgain.add(message);
     }
     const fresh = this.#fresh.get(`${from} ${to}`);

@@ -22,47 +22,32 @@ const USUAL: readonly MoveName[] = [
   'a heartbeat is due',
 ];
 const LATE: readonly MoveName[] = [...USUAL, 'old messages arrive', 'old messages arrive'];
-const CRASHING: readonly MoveName[] = [
-  ...LATE,
-  'a server restarts',
-  'a server restarts',
-  'a server will crash between two lines',
-];
 
-export const withOtherLogs = () => walksOf(20, 20, USUAL, 'logs');
-export const withOldMessages = () => walksOf(15, 30, LATE, 'logs');
-export const withCommits = () => walksOf(12, 25, LATE, 'commits');
-export const withManyLeaders = () =>
-  walksOf(
-    20,
-    40,
-    [...LATE, ...TALKING, 'another server is elected', 'another server is elected'],
-    'old terms',
-  );
-/** It takes five servers to replace entries that two of them have. */
-export const withComebacks = () =>
-  walksOf(32, 1, ['a follower misses some leaders'], 'commits', [5]);
-export const withCrashes = () => walksOf(25, 35, CRASHING, 'old terms');
-export const withClients = () =>
-  walksOf(
-    30,
-    35,
-    [
-      ...LATE,
-      'a server gets a write',
-      'a server gets a write',
-      'a server gets a write',
-      'a server campaigns in vain',
-      'a majority catches up',
-      'a server restarts',
-    ],
-    'clients',
-  );
+/** A move that's listed twice is twice as likely. */
+const MIXES = {
+  'elections and writes': USUAL,
+  'late messages': LATE,
+  'many leaders': [...LATE, ...TALKING, 'another server is elected', 'another server is elected'],
+  crashes: [
+    ...LATE,
+    'a server restarts',
+    'a server restarts',
+    'a server will crash between two lines',
+  ],
+  'writes at any server': [
+    ...LATE,
+    ...Array<MoveName>(3).fill('a server gets a write'),
+    'a server campaigns in vain',
+    'a majority catches up',
+    'a server restarts',
+  ],
+} satisfies Record<string, readonly MoveName[]>;
 
 /** More writes than fit into any batch or queue, and a longer silence than any back-off should grow with. */
-export function atLargeSizes(): void {
+export function longLife(): void {
+  needsAllSteps();
   const logs = { s1: [], s2: [], s3: [] };
-  const setting = { logs, firstTerm: 0, server: Flooded, commands: ['x', 'y', 'z'] };
+  const setting = { logs, firstTerm: 0, server: Flooded };
   for (const does of [
     'a leader gets a flood of writes',
     'a follower is silent for long',
@@ -73,28 +58,26 @@ export function atLargeSizes(): void {
 }
 
 /** For the random runs. */
-export const anyMoves = listOfMoves(40, CRASHING);
+export const anyMoves = listOfMoves(40, MIXES.crashes);
 
-function walksOf(
+/** Plays so many walks of so many moves. After each event, it checks the laws and duties up to a topic. */
+export function walks(
   count: number,
   length: number,
-  mix: readonly MoveName[],
+  mix: keyof typeof MIXES,
   duties: Topic,
-  sizes = [3, 3, 3, 4, 5],
-): void {
-  if (duties !== 'logs') needsAllSteps();
+): () => void {
   const laws = LAWS[duties] ?? [];
-  walksOfMoves({
-    count,
-    length,
-    mix,
-    begin: (draw) => new Network({ ...clusterFrom(draw, sizes), laws, duties }).moves,
-  });
+  const begin = (draw: Draw) => new Network({ ...clusterFrom(draw), laws, duties }).moves;
+  return () => {
+    if (duties !== 'logs') needsAllSteps();
+    walksOfMoves<MoveName>({ count, length, mix: MIXES[mix], begin });
+  };
 }
 
 /** Three leaders in a row have added entries to a part of an earlier log. Each server has a part of one of these. */
-function clusterFrom(draw: Draw, sizes: readonly number[]): Omit<Setting, 'laws' | 'duties'> {
-  const ids = servers.slice(0, draw.pick(sizes));
+function clusterFrom(draw: Draw): Omit<Setting, 'laws' | 'duties'> {
+  const ids = servers.slice(0, draw.pick([3, 3, 3, 4, 5]));
   const firstTerm = draw.pick([0, 4, 4, 8, 11, 98]);
   const commands = draw.pick(COMMANDS);
   const entries = (length: number, term: number) =>
