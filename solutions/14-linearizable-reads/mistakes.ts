@@ -1109,10 +1109,7 @@ ${asks} this.send(peer, { type: 'Confirm', term: this.currentTerm, round }); }
     edit: [
       [fields, `${fields}\n  private lost = 0;`],
       [forgets, `    this.lost += this.reads.length;\n${forgets}`],
-      [
-        newRound,
-        `    if (this.lost + this.reads.length >= 256) return this.refuse(client, id);\n${newRound}`,
-      ],
+      [newRound, `    if (this.lost >= 256) return this.refuse(client, id);\n${newRound}`],
     ],
     breaks: 'any-leaders',
     lesson:

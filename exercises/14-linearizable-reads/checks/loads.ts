@@ -157,7 +157,8 @@ function movesOf(traffic: Traffic, sizes: Sizes, invariants: readonly Invariant[
   };
   const election = (draw: Draw, first: () => void) => {
     const play = () => {
-      world.runFor(draw.pick([2, 110]));
+      // The reads have just arrived, or a leader that collects them has asked.
+      world.runFor(sizes === HUGE ? 2 : draw.pick([2, 110]));
       first();
       traffic.elect();
     };

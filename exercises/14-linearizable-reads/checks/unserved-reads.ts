@@ -78,7 +78,7 @@ function howFar(trace: Trace, { since, client, id: read, leader, followers }: Un
   if (unasked.length > 0) return `${leader} asked others, but not ${list(unasked)}.`;
   const unheard = answered.filter((id) => repliesOf(id).every(({ index }) => lost.has(index)));
   if (unheard.length > 0)
-    return `The answers of ${list(unheard)} got lost, and ${leader} hasn't asked again.`;
+    return `The answers of ${list(unheard)} got lost, and ${leader} hasn't asked since.`;
   const values = trace.all('send').filter(({ index, message }) => {
     return index > since && (message as AnyMessage).type === 'Value';
   });
