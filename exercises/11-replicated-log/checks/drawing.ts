@@ -10,7 +10,7 @@ import {
   restarts,
   type Stage,
 } from '#harness';
-import { votersFor } from '../../shared/raft-log/elections.ts';
+import { willingVoters } from '../../shared/raft-log/elections.ts';
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -98,7 +98,7 @@ class Drawn extends Network implements Stage {
       ([id, { term, length }]) => term === this.duties.termOf(id) && this.#lengthOf(id) < length,
     );
     const { logs } = this.past;
-    const willing = votersFor(who, logs, this.ids);
+    const willing = willingVoters(who, logs, this.ids);
     const against = voters.find((id) => !willing.includes(id));
     if (against !== undefined) {
       const [its, own] = [against, who].map((id) => showLog(logs[id] ?? []));

@@ -9,7 +9,7 @@ import {
   type Trace,
   when,
 } from '#harness';
-import { votersFor, winsIn } from '../../shared/raft-log/elections.ts';
+import { willingVoters, winsIn } from '../../shared/raft-log/elections.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, Message } from '../replicated-log.ts';
 
 /** Something that a server did with its log, or told a client. */
@@ -167,7 +167,7 @@ export const laws = new Laws<LogDeed, Past, Name>({
       if (rival === undefined) return undefined;
       const have = having(nth, entry, logs);
       const what = `${by} applied entry ${nth}, ${named(entry)}${when(deed)}`;
-      const why = `${rival}'s last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(votersFor(rival, logs, Object.keys(logs)))} can vote for ${rival}`;
+      const why = `${rival}'s last entry is from term ${logs[rival]?.at(-1)?.term}, so ${list(willingVoters(rival, logs, Object.keys(logs)))} can vote for ${rival}`;
       return [
         `${what}, because ${list(have)} had it. But ${rival} can still be elected and replace that entry: ${why}.`,
       ];
@@ -373,7 +373,7 @@ function arrivalBefore({ index = -1 }: Deed, trace?: Trace) {
 /** A server that lacks an entry, although its log is good enough for the votes of a majority. */
 function rivalOf(nth: number, entry: Entry | undefined, logs: Logs): ProcessId | undefined {
   const servers = Object.keys(logs);
-  const canWin = (id: ProcessId) => 2 * votersFor(id, logs, servers).length > servers.length;
+  const canWin = (id: ProcessId) => 2 * willingVoters(id, logs, servers).length > servers.length;
   return servers.find((id) => !isSame(logs[id]?.[nth - 1], entry) && canWin(id));
 }
 

@@ -12,7 +12,7 @@ import {
   stepsIn,
   violated,
 } from '#harness';
-import { votersFor } from '../../shared/raft-log/elections.ts';
+import { willingVoters } from '../../shared/raft-log/elections.ts';
 import { RaftNetwork } from '../../shared/raft-log/network.ts';
 import {
   type AppendEntries,
@@ -131,7 +131,7 @@ export class Network extends RaftNetwork<RaftServer | Client | Puppet<Message>, 
 
   #elects(draw: Draw, candidates = this.ids): void {
     const duties = this.duties;
-    const votersOf = (id: ProcessId) => votersFor(id, this.past.logs, this.ids);
+    const votersOf = (id: ProcessId) => willingVoters(id, this.past.logs, this.ids);
     const able = candidates.filter(
       (id) => !duties.leaders.includes(id) && 2 * votersOf(id).length > this.ids.length,
     );

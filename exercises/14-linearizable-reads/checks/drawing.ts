@@ -11,7 +11,7 @@ import {
   type TraceEvent,
 } from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
-import { votersFor } from '../../shared/raft-log/elections.ts';
+import { willingVoters } from '../../shared/raft-log/elections.ts';
 import { clients } from './client.ts';
 import { noWrites } from './laws.ts';
 import { checkReads } from './stale-reads.ts';
@@ -89,7 +89,7 @@ class Drawn extends Network implements Stage {
     if (missing > 0)
       cannot(line, `${who} needs a majority. Choose 'votes' for ${missing} more of the servers`);
     const logs = Object.fromEntries([who, ...voters].map((id) => [id, this.#server(id).log]));
-    const id = voters.find((each) => !votersFor(who, logs, voters).includes(each));
+    const id = voters.find((each) => !willingVoters(who, logs, voters).includes(each));
     if (id !== undefined)
       cannot(line, `${id} has a newer log than ${who}. Choose another voter, or let ${id} lead`);
     // It has campaigned in vain until it reached the newest term.

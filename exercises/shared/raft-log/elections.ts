@@ -6,7 +6,7 @@ import type { Trace } from '../../../harness/engine/simulator/trace.ts';
 type Log = readonly { readonly term: number }[];
 
 /** The servers whose logs let them vote for a candidate, itself included (Ongaro and Ousterhout 2014, §5.4.1). */
-export function votersFor(
+export function willingVoters(
   candidate: ProcessId,
   logs: Readonly<Record<ProcessId, Log>>,
   servers: readonly ProcessId[],
