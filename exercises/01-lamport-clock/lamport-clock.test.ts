@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { drawnAs, example, faultPlans, listOf, property, safety, yourRuns } from '#harness';
 import { cities } from './checks/cities.ts';
 import { drawing, figure } from './checks/figures.ts';
-import { causesOf, type Event, laws, notLater, type Past } from './checks/laws.ts';
+import { causesOf, type Event, laws, violation, type Past } from './checks/laws.ts';
 import { longLife } from './checks/long-life.ts';
 import { compared, sortsLookalikes } from './checks/order.ts';
-import { covers, inCities, told } from './checks/runs.ts';
+import { covers, inCities, inWords } from './checks/runs.ts';
 import { clocks } from './checks/whiteboard.ts';
 
 drawnAs(clocks);
@@ -57,7 +57,7 @@ example(
                          athens       byzantium
     athens works         1
     athens works         2
-    athens writes        3            4              byzantium was behind, so its clock jumps
+    athens writes        3            4              byzantium reads it, and its clock jumps
     byzantium works                   5
     byzantium works                   6
     athens writes        4            7              now athens is behind, but no clock goes back`),
@@ -67,23 +67,29 @@ example(
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
 
-/** Generated: at some time, a city writes a letter to another one. If it picks itself, it works. */
+/** Generated: at some time, a city writes a letter to another one. Or, if `to` is the city itself, it does some work. */
 const deed = {
   atMs: fc.nat(20).map((n) => n * 10),
   city: fc.constantFrom(...cities),
   to: fc.constantFrom(...cities),
 };
 
+/** A run has any faults of these kinds, and up to 40 deeds. */
 const generate = {
   faults: faultPlans({ processes: cities, kinds: ['lose', 'delay', 'duplicate'] }),
-  deeds: listOf(40, deed, told),
+  deeds: listOf(40, deed, inWords),
 };
 
-/** Invariant: an event is later than the one before it in its city, and than the writing of its letter. */
+/**
+ * Invariant: an event is later than the one before it in its city, and than the writing of its letter.
+ * It returns what's wrong, or undefined if nothing is.
+ */
 function clockCondition(event: Event, past: Past) {
   const cause = causesOf(event, past).find(({ stamp }) => !(stamp.time < event.stamp.time));
-  return cause && notLater(event, cause, past);
+  return cause && violation(event, cause, past);
 }
+
+// fast-check tries 80 runs, and shrinks one that fails. `covers` says what must happen in them, such as that a letter is read.
 
 safety(
   'clock-condition',
@@ -92,7 +98,7 @@ safety(
   property({ generate, run: inCities, invariant: laws.invariant('clock', clockCondition) }),
 );
 
-// The same runs, after a table of pairs and some names and times that look alike.
+// `compare` has to order the events of such runs, the pairs in this table, and names that look alike.
 
 const pairs = `
     a                b                compare(a, b)

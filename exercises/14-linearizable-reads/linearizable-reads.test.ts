@@ -30,6 +30,12 @@ drawnAs(stillTheLeader);
 // `·` means that none does. `late` means that its answer stays on the way, until a line like `s1 hears`. A write is done
 // once a majority stores it. In the end, the checker judges every value that a client got.
 //
+//   answers       gets the leader's question, and its answer arrives. With `repeats`, that arrives several times
+//   talks         all its messages arrive, in both directions
+//   s1 lags       s1 commits entries, but doesn't apply them until `s1 applies`
+//   gets nothing  the read succeeds, and no value was written yet
+//   disks rest    from here on, no server may write to its disk
+//
 // A walk is a random list of moves, such as "a follower answers" or "a rival is elected". `walks(100, kinds, invariant)`
 // plays 100 of them, and checks the invariant after each move. The central property is near the end of this file.
 
@@ -87,7 +93,7 @@ example(
   loadWalks(5, ['loads', 'writes']),
   // Generated: lost messages, outages, pauses, a racing clock and new terms. Asserted: the same, within a second.
   loadWalks(10, ['faults', 'elections', 'writes']),
-  // Generated: other people's leaders ask your follower, with any rounds. Asserted: it says yes only to its own term.
+  // Generated: questions to your follower from leaders that number their rounds in other ways. Asserted: it says yes only to its own term.
   partnerWalks,
 );
 
@@ -118,7 +124,7 @@ example(
     alice writes x at s1                stores    stores
     bob reads at s1
     s1 asks                             answers   answers
-    s2 leads                  ·                   votes       300 ms later, or 30 for s1
+    s2 leads                  ·                   votes       300 ms later, but s1's clock says 30
     alice writes y at s2      ·                   stores
     carol reads at s1`),
   figure(`
@@ -344,7 +350,7 @@ const faults = faultPlans({
 function isLinearizable({ trace }: { trace: Trace }) {
   const history = historyOf(operations(trace));
   const answer = linearizable(history, register);
-  if (answer.verdict !== 'yes') staleRead(answer, trace);
+  return answer.verdict === 'yes' ? undefined : staleRead(answer, trace);
 }
 
 safety(

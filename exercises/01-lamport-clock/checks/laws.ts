@@ -39,7 +39,7 @@ export function causesOf({ by, letter }: Event, past: Past): Past {
 }
 
 /** The sentence about an event that isn't later than its cause. */
-export function notLater(event: Event, cause: Event, past: Past): Breach<Event> {
+export function violation(event: Event, cause: Event, past: Past): Breach<Event> {
   const { time } = event.stamp;
   const did = `${event.by} ${PAST[event.does]}`;
   const before = cause.stamp.time;

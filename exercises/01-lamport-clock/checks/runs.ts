@@ -16,7 +16,7 @@ interface Deed {
   readonly to: string;
 }
 
-export const told = (deed: Deed) => `at ${deed.atMs} ms ${deed.city} ${labelOf(deed)}`;
+export const inWords = (deed: Deed) => `at ${deed.atMs} ms ${deed.city} ${labelOf(deed)}`;
 const labelOf = ({ city, to }: Deed) => (city === to ? 'works' : `writes to ${to}`);
 
 const situations: Situations<Trace> = {
