@@ -7,7 +7,6 @@ import {
   type ProcessId,
   show,
   type Trace,
-  type TraceEvent,
   when,
 } from '#harness';
 import type { Message } from '../generation-clock.ts';
@@ -112,7 +111,7 @@ export function wrongLeader(deed: Deed, past: Past, n: number, trace?: Trace): B
   if (2 * promises.length <= n) {
     const voters = promises.map((each) => each.by);
     const who = voters.length === 0 ? 'no replica' : `only ${list(voters)}`;
-    const others = trace ? uncounted(trace, deed, voters) : [];
+    const others = trace ? uncounted(trace, deed) : [];
     const also =
       others.length === 0 ? '' : ` It can't count ${list(others.map(({ what }) => what))}.`;
     return [
@@ -128,35 +127,23 @@ export function wrongLeader(deed: Deed, past: Past, n: number, trace?: Trace): B
   ];
 }
 
-/** What else a coordinator has heard since its restart, and may have taken for a promise. One for each replica. */
-function uncounted(
-  trace: Trace,
-  { by, generation, index = 0 }: Deed,
-  voters: readonly ProcessId[],
-) {
-  const isBefore = (event: TraceEvent) => event.process === by && event.index < index;
-  const restart = trace.all('restart').findLast(isBefore)?.index ?? -1;
-  const got = trace.all('deliver').filter((event) => isBefore(event) && event.index > restart);
-  return trace.processes.filter(isReplica).flatMap((id) => {
-    const answers = got
-      .filter(({ from }) => from === id)
-      .map(({ message, index }) => ({ ...(message as Message), index }))
-      .filter(({ type }) => type === 'promise' || type === 'reject');
-    const copies = answers.filter(
-      (each) => each.type === 'promise' && each.generation === generation,
-    );
-    // Of another answer, the first copy is the one that counted.
-    const other = answers.find(
-      ({ type, generation }) =>
-        type === answers.at(-1)?.type && generation === answers.at(-1)?.generation,
-    );
-    const last = voters.includes(id) ? copies[1] : other;
-    if (last === undefined) return [];
-    const what = voters.includes(id)
-      ? 'promise twice'
-      : `${last.type} of generation ${last.generation}`;
-    return [{ by, index: last.index, what: `${id}'s ${what}` }];
-  });
+/** What else a coordinator has heard since its restart, and may have taken for a promise. The last from each replica. */
+function uncounted(trace: Trace, { by, generation, index = 0 }: Deed) {
+  const voters = new Set<ProcessId>();
+  const others = new Map<ProcessId, AnyDeed & { readonly what: string }>();
+  const own = trace.events.slice(0, index).filter(({ process }) => process === by);
+  for (const event of own.slice(own.findLastIndex(({ kind }) => kind === 'restart') + 1)) {
+    if (event.kind !== 'deliver') continue;
+    const { from, index } = event;
+    const answer = event.message as Message;
+    const isVote = answer.type === 'promise' && answer.generation === generation;
+    const what = isVote ? 'promise twice' : `${answer.type} of generation ${answer.generation}`;
+    if (isVote && !voters.has(from)) others.delete(from);
+    else if (isVote || !voters.has(from))
+      others.set(from, { by, index, what: `${from}'s ${what}` });
+    if (isVote) voters.add(from);
+  }
+  return trace.processes.flatMap((id) => others.get(id) ?? []);
 }
 
 /** A coordinator hands out values in the generation that it leads, until it hears of a higher one. */

@@ -1,5 +1,6 @@
 import {
   fails,
+  neverReplied,
   type Process,
   type ProcessId,
   same,
@@ -33,10 +34,8 @@ export function distraction(trace: Trace, id: ProcessId, past: Past): string {
   if (timer !== undefined) return ` Its timer '${timer.timer}' had run out before that.`;
   const own = past.filter((each) => each.by === id && !each.isOver);
   const heard = own.filter(({ does }) => does === 'hears').map(({ generation }) => generation);
-  if (heard.length > 0)
-    return ` The rejects that it got reported at most ${Math.max(...heard)}, which isn't higher.`;
-  const led = own.findLast(({ does, index = 0 }) => does === 'leads' && index < ran);
-  return led === undefined ? '' : ` It still led generation ${led.generation} when it ran again.`;
+  if (heard.length === 0) return '';
+  return ` The rejects that it got reported at most ${Math.max(...heard)}, which isn't higher.`;
 }
 
 /** A replica must have answered a coordinator's request as a figure would say it: `promises`, `any answer`. */
@@ -48,71 +47,38 @@ export function checkReplies(
   replies: readonly Extract<TraceEvent, { kind: 'send' }>[],
   answer: string,
 ): void {
-  const { type, generation } = message;
-  const yes = type === 'prepare' ? 'promise' : 'accepted';
+  const { trace } = world;
+  const request = requestOf(id, message);
   const own = replies.filter(({ to }) => to === id);
   const [reply, second] = own.map((each) => each.message as Message);
-  if (reply !== undefined && second !== undefined && reply.type !== second.type) {
+  const [yes, did] =
+    message.type === 'prepare' ? ['promise', 'promised'] : ['accepted', 'accepted'];
+  const [mayAgree, mayReject] = [answer !== 'rejects', ['rejects', 'any answer'].includes(answer)];
+  const should = `It should have ${mayAgree && mayReject ? `${did} or rejected` : mayAgree ? did : 'rejected'} it.`;
+  if (reply === undefined) {
+    const asked = trace.events[replies[0]?.cause ?? -1];
+    if (asked?.kind === 'deliver') neverReplied(world, asked);
+    fails(world, by, `${by} didn't answer ${request}. ${should}`);
+  }
+  if (second !== undefined && reply.type !== second.type) {
     const both = `with ${show(reply.type)} and with ${show(second.type)}`;
-    violated(
-      `${by} answered ${requestOf(id, message)} twice: ${both}.`,
-      world.trace,
-      own[0],
-      own[1],
-    );
+    violated(`${by} answered ${request} twice: ${both}.`, trace, own[0], own[1]);
   }
-  const isRight =
-    reply &&
-    (answer === 'any answer'
-      ? ['reject', yes].includes(reply.type)
-      : reply.type === TYPES[answer]) &&
-    (reply.type === 'reject' || reply.generation === generation);
-  const isWhole =
-    reply?.type !== 'accepted' || same(reply.value, 'value' in message && message.value);
-  if (!isRight || !isWhole) {
-    const [astray] = reply ? [] : replies;
-    if (astray !== undefined) {
-      const where = replies.some(({ to }) => to === by)
-        ? `${by} itself. A broadcast doesn't reach ${id}, so use this.send(from, …)`
-        : astray.to;
-      const lost = `${by}'s answer to ${requestOf(id, message)} never reached ${id}.`;
-      violated(`${lost} It went to ${where}.`, world.trace, astray);
-    }
-    const wrong = wrongReply(
-      by,
-      id,
-      message,
-      reply,
-      SHOULD[answer] ?? (type === 'prepare' ? 'promised or rejected' : 'accepted or rejected'),
-    );
-    // Only `fails` points out a misspelled type.
-    if (!messages.some((each) => each.type === reply?.type)) fails(world, by, wrong);
-    violated(wrong, world.trace, own[0]);
-  }
-}
-
-/** `r1 rejected west's request for generation 2, because it had promised 1. It should have promised it.` */
-function wrongReply(
-  by: ProcessId,
-  to: ProcessId,
-  message: Message,
-  reply: Message | undefined,
-  should: string,
-): string {
-  const { generation } = message;
-  const request = requestOf(to, message);
-  if (reply === undefined) return `${by} didn't answer ${request}. It should have ${should} it.`;
   if (reply.type === 'reject') {
-    return `${by} rejected ${request}, because it had promised ${reply.promised}. It should have ${should} it.`;
+    if (mayReject) return;
+    const rejected = `${by} rejected ${request}, because it had promised ${reply.promised}.`;
+    violated(`${rejected} ${should}`, trace, own[0]);
   }
-  if (reply.type === 'promise' && should === 'promised') {
-    return `${by} promised generation ${reply.generation} when ${to} asked for ${generation}.`;
-  }
-  const isItsGeneration = reply.type === 'accepted' && reply.generation === generation;
-  if (message.type === 'accept' && isItsGeneration && should !== 'rejected') {
-    return `${by} answered ${request} with ${show(reply.value)} instead.`;
-  }
-  return `${by} answered ${request} with ${show(reply)}. It should have ${should} it.`;
+  if (reply.type !== yes || !mayAgree)
+    fails(world, by, `${by} answered ${request} with ${show(reply)}. ${should}`);
+  if (reply.generation !== message.generation)
+    violated(
+      `${by} ${did} generation ${reply.generation} when ${id} asked for ${message.generation}.`,
+      trace,
+      own[0],
+    );
+  if (reply.type === 'accepted' && 'value' in message && !same(reply.value, message.value))
+    violated(`${by} answered ${request} with ${show(reply.value)} instead.`, trace, own[0]);
 }
 
 /** `west's request for generation 1`. */
@@ -121,15 +87,3 @@ function requestOf(id: ProcessId, message: Message): string {
     ? `${id}'s value ${show(message.value)} in generation ${message.generation}`
     : `${id}'s request for generation ${message.generation}`;
 }
-
-const SHOULD: Readonly<Record<string, string>> = {
-  promises: 'promised',
-  accepts: 'accepted',
-  rejects: 'rejected',
-};
-
-const TYPES: Readonly<Record<string, Message['type']>> = {
-  promises: 'promise',
-  accepts: 'accepted',
-  rejects: 'reject',
-};
