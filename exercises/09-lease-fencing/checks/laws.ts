@@ -1,10 +1,8 @@
 import {
   type Breach,
   type Deed as AnyDeed,
-  diskAt,
   type Happened,
   Laws,
-  list,
   type ProcessId,
   show,
   type Trace,
@@ -41,6 +39,7 @@ export const laws = new Laws<Deed, Past, Name>({
   nothing: {},
   deedsIn,
   remember,
+  showDisk: show,
   laws: { tokens: 'in the test file', patience: hasRunOut, holders: hasLease, ledger: isFenced },
 });
 
@@ -149,42 +148,20 @@ function hasLease({ does, by, token, at }: Deed, past: Past): Breach<Deed> {
 
 /** The ledger serves the highest token that it has seen, and only one worker with it. */
 function isFenced(
-  { does, worker, token, answer, at, index }: Deed,
+  { does, worker, token, answer, at }: Deed,
   { served, shown }: Past,
-  _: Past,
-  trace?: Trace,
 ): Breach<Deed> {
-  const lastRestart = () =>
-    trace
-      ?.all('restart')
-      .findLast((each) => each.process === 'ledger' && each.index < (index ?? 0));
   if (does === 'refuses') {
     if (token !== shown?.token || worker !== shown.worker) return undefined;
-    const refused = `The ledger refused ${worker}${when({ at })}, although its token ${token} is the newest`;
-    const restart = lastRestart();
-    const hasRestarted = restart !== undefined && restart.index > (shown.index ?? 0);
-    return [
-      `${refused}.${hasRestarted ? ` It restarted in between, ${foundBy(trace, restart)}.` : ''}`,
-    ];
+    const refused = `The ledger refused ${worker}${when({ at })}`;
+    return [`${refused}, although its token ${token} is the newest.`, shown];
   }
   if (does !== 'serves' || served === undefined || token > served.token) return undefined;
   if (token === served.token && worker === served.worker) return undefined;
   const did = `let ${worker} ${answer === 'written' ? 'write' : 'read'} with token ${token}`;
   const isSame = token === served.token;
   const had = `${served.worker} had shown it ${isSame ? 'the same one' : `token ${served.token}`}`;
-  const restart = lastRestart();
-  const hasForgotten = restart !== undefined && restart.index > (served.index ?? 0);
-  const why = hasForgotten ? ` It restarted in between, ${foundBy(trace, restart)}.` : '';
-  return [`The ledger ${did}${when({ at })}, although ${had}${when(served)}.${why}`, served];
-}
-
-/** `and found { balance: 10 } on its disk`, or what it never looked at. */
-function foundBy(trace: Trace | undefined, restart: TraceEvent): string {
-  const disk = diskAt(trace, restart);
-  const unread = Object.keys(disk).filter((key) => !trace?.keysRead.get(restart.index)?.has(key));
-  if (unread.length > 0) return `and never read ${list(unread)} from its disk`;
-  const isEmpty = Object.keys(disk).length === 0;
-  return `and found ${isEmpty ? 'nothing' : show(disk)} on its disk`;
+  return [`The ledger ${did}${when({ at })}, although ${had}${when(served)}.`, served];
 }
 
 function deedsIn(event: Happened): readonly Deed[] {
@@ -209,9 +186,9 @@ function deedsIn(event: Happened): readonly Deed[] {
   }
   if (kind !== 'deliver' && kind !== 'send') return [];
   const { type, token } = event.message as Message & { readonly token: number };
-  if (kind === 'deliver') return [{ by: from, does: 'shows', worker: from, token, ...place }];
+  if (kind === 'deliver') return [{ by: process, does: 'shows', worker: from, token, ...place }];
   const does = type === 'refused' ? 'refuses' : 'serves';
-  return [{ by: to, does, worker: to, token, answer: type, ...place }];
+  return [{ by: process, does, worker: to, token, answer: type, ...place }];
 }
 
 function remember(past: Past, deed: Deed): Past {

@@ -43,12 +43,6 @@ function blame(world: World, id: ProcessId, { lock }: Past): readonly [ProcessId
     const ms = Math.round(world.nowMs - began.at);
     return [id, `${instead}. ${free}. But ${ms} ms later, ${id} still doesn't have it.`];
   }
-  // The picture ends with this worker's last event, so it doesn't show a later renewal.
-  const own = world.trace.events.findLast(({ process }) => process === id);
-  if (worker !== '' && own !== undefined && own.index < (lock.index ?? 0)) {
-    const end = `${worker} stopped renewing, and its lease expired${when({ at: (lock.at ?? 0) + leaseMs })}`;
-    return [id, `${instead}, and has done nothing since. Meanwhile, ${end}.`];
-  }
   const why =
     worker === ''
       ? `The lease has been free since ${Math.round(lock.at ?? 0)} ms: its holder is ''`
@@ -79,16 +73,11 @@ function insteadOf(
   if (last === undefined) return `${id} never asked the store for the lock`;
   const answers = own.filter((event) => event.kind === 'deliver' && event.from === 'store');
   const answer = answers.at(-1);
-  const refusal = answers.findLast((event) => typeOf(event) === '412' && event.index > since);
   const isSilent = answer === undefined || answer.index < last.index;
   if (isSilent && world.nowMs - last.at > answerMs) {
     return `${id} got no answer to its ${typeOf(last)}${when(last)}, and never tried again`;
   }
-  if (isSilent) {
-    return refusal === undefined
-      ? `${id} has asked the store ${times}, and still has no lease`
-      : `The store refuses each PUT from ${id}, the last one${when(refusal)}`;
-  }
+  if (isSilent) return `${id} has asked the store ${times}, and still has no lease`;
   const said = `The store said ${typeOf(answer)} to ${id}${when(answer)}`;
   const isTaken = typeOf(last) === 'PUT' && typeOf(answer) === '200';
   return `${said}, and ${id} never ${isTaken ? 'called hold()' : 'tried again'}`;
