@@ -57,44 +57,17 @@ export interface Past {
 }
 
 /** A reply goes to the client that asked, and only once. */
-const replies: Law<Deed, Past> = ({ store, client = '', message }, { writes, reads }) => {
+const replies: Law<Deed, Past> = (deed, _, { writes, reads }) => {
+  const { store, client, message } = deed;
   if (message?.type !== 'committed' && message?.type !== 'answer') return undefined;
-  const isAsked = (each: Request) =>
-    !each.replied && each.store === store && each.client === client;
-  const isAwaited =
+  const requests: readonly Request[] = message.type === 'committed' ? writes : reads;
+  if (requests.findLast(({ replied }) => replied === deed)) return undefined;
+  const what =
     message.type === 'committed'
-      ? writes.findLast((each) => isAsked(each) && same(each.value, message.value))
-      : reads.findLast((each) => isAsked(each) && each.at === message.at);
-  if (isAwaited) return undefined;
-  const [all, what, did] =
-    message.type === 'committed'
-      ? [
-          writes.filter(({ value }) => same(value, message.value)),
-          `that ${show(message.value)} was committed`,
-          'wrote that',
-        ]
-      : [
-          reads.filter(({ at }) => at === message.at),
-          `what the value was at ${message.at}`,
-          'asked for that time',
-        ];
-  const own = all.filter((each) => each.store === store && each.client === client);
-  const askers = all.filter((each) => each.store === store).map((each) => each.client);
-  const waiting = writes.find(isAsked);
-  if (message.type === 'committed' && waiting !== undefined) {
-    return [
-      `${store} told ${client} ${what}, but ${client} had written ${show(waiting.value)}.`,
-      waiting.asked,
-    ];
-  }
-  const before = own.at(-1)?.replied;
-  if (before !== undefined)
-    return [`${store} told ${client} again ${what}. Each request gets only one reply.`, before];
-  const told = `${store} told ${client === store ? 'itself' : client} ${what}`;
+      ? `that ${show(message.value)} was committed`
+      : `what the value was at ${message.at}`;
   return [
-    askers.length > 0
-      ? `${told}, but it was ${askers[0]} who ${did}.`
-      : `${told}, but nobody ${did}.`,
+    `${store} told ${client} ${what}, but ${client} had sent no such request, or already had its reply.`,
   ];
 };
 
@@ -170,9 +143,10 @@ export function outOfOrder(first: Write, second: Write): Breach<Deed> {
 /** A read at t sees the last write up to t, also if that's committed only afterwards. */
 const history: Law<Deed, Past> = (deed, _, past) => {
   const { store, message } = deed;
-  // Only a reply shows something new.
-  if (message?.type !== 'committed' && message?.type !== 'answer') return undefined;
-  const written = past.writes.findLast(({ replied }) => replied === deed);
+  const written =
+    message?.type === 'committed'
+      ? past.writes.findLast(({ replied }) => replied === deed)
+      : undefined;
   const twin =
     written &&
     past.writes.find(

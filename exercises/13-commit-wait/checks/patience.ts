@@ -1,4 +1,4 @@
-import { neverReplied, same, show, stuck, type Trace } from '#harness';
+import { isRunning, neverReplied, same, stuck, when } from '#harness';
 import { isBefore, open, type Past, type Request } from './laws.ts';
 import type { World } from './stores.ts';
 
@@ -23,21 +23,18 @@ export function checkWaits(world: World, judge: () => Past): void {
     const queue = queueOf(request, past);
     return queue <= FEW_WRITES || waitedMs > queue * PATIENCE_MS;
   });
-  if (late === undefined) return;
+  if (late !== undefined) tellLate(world, judge, late);
+}
+
+/** The run goes on for a while, to see whether the reply is late or never comes. */
+function tellLate(world: World, judge: () => Past, late: Request): never {
   const { store, client, asked } = late;
   const { trace } = world.runFor(10 * PATIENCE_MS);
   const { writes, reads } = judge();
-  const reply = [...writes, ...reads].find((each) => each.asked === asked)?.replied;
+  const requests = [...writes, ...reads].filter((each) => each.store === store);
+  const reply = requests.find((each) => each.asked === asked)?.replied;
   const arrived = trace.all('deliver').find(({ cause }) => cause === asked.index);
-  const timeouts = trace
-    .all('timeout')
-    .filter(({ process, at }) => process === store && at > dueMs(late))
-    .filter(({ index }) => index < (reply?.index ?? Infinity));
-  // A diagram folds these into one line, so it looks as if the store had slept.
-  const awake =
-    timeouts.length >= MANY_TIMEOUTS
-      ? ` Its timers ran out ${timeouts.length} times in the meantime, so it wasn't asleep.`
-      : '';
+  const what = 'at' in late ? `read at ${late.at}` : `write at ${asked.at} ms`;
   const distant = reads.find(
     (each) =>
       each.store === store &&
@@ -47,77 +44,53 @@ export function checkWaits(world: World, judge: () => Past): void {
   const behind = distant
     ? ` ${distant.client} had asked it for a distant time, ${distant.at}.`
     : '';
-  if (reply === undefined && arrived !== undefined) {
-    const others = [...writes, ...reads].filter(
-      (each) =>
-        each.store === store && isBefore(each.asked, asked) && !isBefore(each.replied, asked),
-    ).length;
-    if (distant !== undefined && distant.at > world.nowMs) {
-      const still = `${store} still hadn't replied to ${client} after ${Math.round(world.nowMs - dueMs(late))} ms`;
-      stuck(`${still}.${behind}${awake}`, trace, arrived);
-    }
-    if (others < MANY_REQUESTS) {
-      checkTwin(trace, late, judge());
-      checkLastTimer(trace, late);
-      neverReplied(world, arrived);
-    }
-    stuck(
-      `${store} never replied to ${client}, who asked while ${others} other requests had no reply yet.`,
-      trace,
-      arrived,
-    );
+  const timeouts = trace
+    .all('timeout')
+    .filter(({ process, index }) => process === store && index < (reply?.index ?? Infinity));
+  // A diagram folds these into one line, so it looks as if the store had slept.
+  const { length } = timeouts.filter(({ at }) => at > dueMs(late));
+  const awake =
+    length >= MANY_TIMEOUTS
+      ? ` Its timers ran out ${length} times in the meantime, so it wasn't asleep.`
+      : '';
+  if (reply === undefined) {
+    const last = timeouts.findLast(({ index }) => index > (asked.index ?? 0));
+    const isAsleep = last !== undefined && !isRunning(trace, store, last.timer);
+    const asleep = isAsleep
+      ? ` Its last timer ran out${when(last)}, and it didn't start it again.`
+      : '';
+    const why = mixedUp(late, requests) || behind + awake || asleep;
+    if (why === '' && arrived !== undefined) neverReplied(world, arrived);
+    const marks = why === asleep ? [arrived, last] : [arrived];
+    stuck(`${store} never replied to ${client}'s ${what}.${why}`, trace, ...marks);
   }
-  const waitedMs = Math.round((reply?.at ?? world.nowMs) - dueMs(late));
+  const waitedMs = Math.round((reply.at ?? 0) - dueMs(late));
   const { timestamp = 0 } = writes.find((each) => each.asked === asked) ?? {};
   const aheadMs = Math.round(timestamp - dueMs(late));
-  const why = aheadMs > PATIENCE_MS / 2 ? `: the timestamp was ${aheadMs} ms ahead` : '';
-  const what = 'at' in late ? ` to read at ${late.at}` : '';
   // With a timestamp that far ahead, it had to wait, awake or not.
-  const more =
-    (why === '' && behind + awake) || ' TrueTime is only off by a few ms, so a few ms are enough.';
+  const why =
+    aheadMs > PATIENCE_MS / 2
+      ? ` The timestamp was ${aheadMs} ms ahead.${FEW_MS}`
+      : behind + awake || FEW_MS;
   stuck(
-    `${store} let ${client} wait for ${waitedMs} ms${what}${why}.${more}`,
+    `${store} let ${client} wait for ${waitedMs} ms${'at' in late ? ` to ${what}` : ''}.${why}`,
     trace,
     arrived,
-    trace.events[reply?.index ?? -1],
+    trace.events[reply.index ?? -1],
   );
 }
 
-/** A request without a reply may have been mixed up with another one of the same value, or for the same time. */
-function checkTwin(trace: Trace, { store, client, asked }: Request, { writes, reads }: Past): void {
-  const twin = [...writes, ...reads].find(
-    (each) =>
-      each.store === store &&
-      same(each.asked.message, asked.message) &&
-      (each.replied?.index ?? 0) > (asked.index ?? 0),
-  );
-  if (twin === undefined) return;
-  const [did, other] =
-    'at' in twin
-      ? [`asked for the time ${twin.at}`, 'read of that time']
-      : [`wrote ${show(twin.value)}`, 'write of the same value'];
-  const whose = `${twin.client}'s${twin.client === client ? ' other' : ''}`;
-  stuck(
-    `${store} never replied to ${client}, who ${did}. It did reply to ${whose} ${other}.`,
-    trace,
-    ...[asked, twin.asked, twin.replied].map((deed) => trace.events[deed?.index ?? -1]),
-  );
-}
+const FEW_MS = ' TrueTime is only off by a few ms, so a few ms are enough.';
 
-/** A request without a reply may still have had to wait when its store stopped looking at the clock. */
-function checkLastTimer(trace: Trace, late: Request): void {
-  const { store, client, asked, said } = late;
-  const last = trace.all('timeout').findLast(({ process }) => process === store);
-  if (last === undefined || last.index < (asked.index ?? 0)) return;
-  if (last.at > dueMs(late) + 2 * (said?.uncertaintyMs ?? 0)) return;
-  if (trace.all('timer-set').some(({ process, index }) => process === store && index > last.index))
-    return;
-  stuck(
-    `${store} never replied to the ${show(asked.message?.type)} from ${client} at ${asked.at} ms. Its last timer ran out at ${last.at} ms, and it started no new one.`,
-    trace,
-    trace.events[asked.index ?? -1],
-    last,
-  );
+/** A request without a reply may have been dropped to make room, or taken for another one like it. */
+function mixedUp({ client, asked }: Request, requests: readonly Request[]): string {
+  const others = requests.filter((each) => each.asked !== asked && !isBefore(each.replied, asked));
+  const { length } = others.filter((each) => isBefore(each.asked, asked));
+  if (length >= MANY_REQUESTS) return ` It came while ${length} other requests had no reply yet.`;
+  const twin = others.find((each) => each.replied && same(each.asked.message, asked.message));
+  if (twin === undefined) return '';
+  const what = 'at' in twin ? 'read of that time' : 'write of the same value';
+  return ` It did reply to ${twin.client}'s ${twin.client === client ? 'other ' : ''}${what}.`;
 }
 
 /** No run lasts until the time of a read that's further ahead than this. */
