@@ -135,7 +135,7 @@ export class Referee {
       const why = sent
         ? `it used the old version ${nameOf(sent.message.version)} again. ${OWN}`
         : `${turn.by} hadn't sent out the value.`;
-      this.#fails(`${named(turn)} was done, but ${why}${this.#stray(turn, event)}`, sent, event);
+      this.#fails(`${named(turn)} was done, but ${why}`, sent, event);
     }
     const fresh = this.#newEnough(turn, copies, did, event);
     if (op === 'write' || task.isAtomic) this.#checkSpread(turn, fresh, event);
@@ -212,14 +212,14 @@ export class Referee {
       .map(([id]) => id);
     if (names.length < R) {
       const what = choice.index < event.index ? 'chose its value' : did();
-      const why = this.#stray(turn, choice) || this.#leftOver(turn, 'R');
+      const why = this.#leftOver(turn, 'R');
       this.#fails(`${named(turn)} ${what}, ${tooFew(names, 'replied to it', R)}${why}`, choice);
     }
     const newest = newestOf([...heard.values()]);
     const replies = [...heard].map(([id, copy]) => `${id} had ${withVersion(copy)}`);
     const should =
       turn.op === 'read'
-        ? `The newest is ${show(newest.value)}.${this.#sameAsBefore(turn)}`
+        ? `The newest is ${show(newest.value)}.`
         : 'A new write needs a higher version.';
     this.#fails(`${named(turn)} ${did()}, but ${list(replies)}. ${should}`, newest.event, event);
   }
@@ -267,12 +267,7 @@ export class Referee {
     const hasty =
       stores[0]?.cause === event.cause ? ` ${by} sent it out, but didn't wait for replies.` : '';
     const why =
-      this.#stray(turn, event) ||
-      this.#mixedUp(turn, copy, event) ||
-      skipped ||
-      other ||
-      hasty ||
-      this.#leftOver(turn, 'W');
+      this.#mixedUp(turn, copy, event) || skipped || other || hasty || this.#leftOver(turn, 'W');
     const risk =
       op === 'read' ? ', so a later read can miss it' : `. It needs ${W} of ${replicas.length}`;
     breaksLaw(
@@ -295,24 +290,6 @@ export class Referee {
 
   // ── Facts that point to the cause ──────────────────────────────────────────────────────────────
 
-  /** The reply that caused this event, if it doesn't count. */
-  #stray({ requests, stores, index }: Turn, { cause = 0 }: TraceEvent): string {
-    const reply = this.#trace.at(cause) as Letter;
-    if (reply.kind !== 'deliver') return '';
-    const { request } = reply.message;
-    if (!requests.has(request) && !stores.some(({ message }) => message.request === request)) {
-      return ` ${reply.from}'s last reply was for an earlier operation.`;
-    }
-    const isRepeat = (this.#trace.events.slice(index, cause) as Letter[]).some(
-      ({ kind, from, message }) =>
-        kind === 'deliver' &&
-        from === reply.from &&
-        message.type === reply.message.type &&
-        message.request === request,
-    );
-    return isRepeat ? ` ${reply.from}'s reply arrived twice.` : '';
-  }
-
   /** The reply that caused this event, if it's for an older value that had the same request number. */
   #mixedUp({ by, stores }: Turn, copy: Shown, { cause = 0 }: TraceEvent): string {
     const reply = this.#trace.at(cause) as Letter;
@@ -321,15 +298,6 @@ export class Referee {
     const older = own.find(({ message }) => isAbove(copy.version, message.version));
     if (!older || own.every(({ message }) => isAbove(copy.version, message.version))) return '';
     return ` ${by} had also sent out ${withVersion(older.message)} with this operation's request number.`;
-  }
-
-  /** Whether a read returned what the one before it did, so the client may have remembered that. */
-  #sameAsBefore(turn: Turn): string {
-    const before = this.turns.findLast(
-      (each) => each !== turn && each.op === 'read' && each.task.key === turn.task.key,
-    )?.end;
-    if (before?.how !== 'responded' || before.value !== turn.end?.value) return '';
-    return ` ${show(before.value)} is what ${turn.by}'s previous read had returned${when(before)}.`;
   }
 
   /** Something from an earlier operation that the client may still go by. */
