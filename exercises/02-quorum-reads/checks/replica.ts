@@ -156,7 +156,7 @@ function play(steps: readonly Step[], prepared = (world: World) => world): Repli
       latencyMs: 0,
     }),
   );
-  const sent: Sent = { byRequest: new Map(), byKey: new Map() };
+  const sent: Sent[] = [];
   const begun: number[] = [];
   for (const step of steps) {
     begun.push(world.boot().trace.length);
@@ -168,37 +168,32 @@ function play(steps: readonly Step[], prepared = (world: World) => world): Repli
     }
     if (step.does !== 'ask') continue;
     const message = legal(step.client, step.message, sent);
+    sent.push({ ...message, client: step.client });
     for (let count = 0; count < step.times; count++) {
       says(world, step.client, 'r1', { ...message });
       world.runFor(step.pauseMs);
     }
   }
   world.runFor(DISK_MS);
-  for (const [i, key] of [...sent.byKey.keys()].entries())
+  for (const [i, key] of [...new Set(sent.map(({ key }) => key))].entries())
     says(world, 'carol', 'r1', { type: 'fetch', request: i + 1, key });
   // A replica leaves alone what it doesn't know.
   says(world, 'bob', 'r1', { type: 'gossip' });
   return { trace: world.runFor(DISK_MS).trace, messages: world.messages, begun };
 }
 
-interface Sent {
-  readonly byRequest: Map<string, readonly (Fetch | Store)[]>;
-  readonly byKey: Map<string, readonly (Fetch | Store)[]>;
-}
+type Sent = (Fetch | Store) & { readonly client: ProcessId };
 
-/** A version has one value, and a client's request has one key and one version. Adds the result to `sent`. */
-function legal(client: ProcessId, message: Fetch | Store, sent: Sent): Fetch | Store {
+/** A version has one value, and a client's request has one key and one version. */
+function legal(client: ProcessId, message: Fetch | Store, sent: readonly Sent[]): Fetch | Store {
   const { request, key } = message;
-  const fits = (other: Fetch | Store) =>
+  const fits = (other: Sent) =>
     other.key === key &&
     (other.type === 'fetch' || message.type === 'fetch' || isSame(other.version, message.version));
-  const sameRequest = sent.byRequest.get(`${client} ${request}`) ?? [];
-  if (!sameRequest.every(fits)) return legal(client, { ...message, request: request + 1 }, sent);
-  const sameKey = sent.byKey.get(key) ?? [];
-  const first = sameKey.find((each) => each.type === message.type && fits(each));
-  sent.byRequest.set(`${client} ${request}`, [...sameRequest, message]);
-  sent.byKey.set(key, [...sameKey, message]);
-  return { ...(first ?? message), request };
+  if (sent.some((each) => each.request === request && each.client === client && !fits(each)))
+    return legal(client, { ...message, request: request + 1 }, sent);
+  const first = sent.find((each): each is Sent & Store => each.type === 'store' && fits(each));
+  return first && message.type === 'store' ? { ...message, value: first.value } : message;
 }
 
 /** Each request gets a reply with its number and its key, unless the replica crashes first. */
