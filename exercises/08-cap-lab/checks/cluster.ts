@@ -85,11 +85,26 @@ export function asksNobody(mode: Mode, op: 'read' | 'write'): boolean {
   return mode === 'local' || (mode === 'mixed' && op === 'read');
 }
 
-/** What was asked of the nodes, with times in ms. Without a response there is no `respondedAt`. */
+/** An entry of a history. `value` is what it wrote or read. Without an answer, it ends at Infinity. */
+export function entry(
+  client: ProcessId,
+  op: string,
+  value: unknown,
+  invokedAt: number,
+  respondedAt: number,
+): Operation {
+  const asked = { client, op, invokedAt, ...(op === 'write' && { argument: value }) };
+  if (respondedAt === Infinity) return asked;
+  return { ...asked, respondedAt, ...(op === 'read' && { result: value }) };
+}
+
+/** The entry for an operation of a node, with these times if it got an answer. */
+export function entryOf({ by, op, value, end }: ClientOperation, fromMs = 0, toMs = 0): Operation {
+  const respondedAt = end?.how === 'responded' ? toMs : Infinity;
+  return entry(by, op, op === 'read' ? end?.value : value, fromMs, respondedAt);
+}
+
+/** What was asked of the nodes, with times in ms. */
 export function historyIn(trace: Trace): readonly Operation[] {
-  return operations(trace).map(({ by: client, op, value, at = 0, end }): Operation => {
-    const asked = { client, op, invokedAt: at, ...(op === 'write' && { argument: value }) };
-    if (end?.how !== 'responded') return asked;
-    return { ...asked, respondedAt: end.at as number, ...(op === 'read' && { result: end.value }) };
-  });
+  return operations(trace).map((each) => entryOf(each, each.at, each.end?.at));
 }

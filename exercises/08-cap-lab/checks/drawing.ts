@@ -11,7 +11,7 @@ import {
   violated,
 } from '#harness';
 import { measure, report, type Run } from '../cap-lab.ts';
-import { cluster, type NodeOperation, type World } from './cluster.ts';
+import { cluster, entryOf, type World } from './cluster.ts';
 import { isOf } from './report.ts';
 import { checkHeard, operates } from './stage.ts';
 
@@ -102,22 +102,9 @@ class Lab implements Stage {
       throw new BadFigure(who, `${who} can't reach ${beyond} while the network is cut`);
     const operation = operates(this.#world, line, { values: VALUES, isBackwards: false });
     checkHeard(this.#world, operation, line, VALUES);
-    this.#record(operation);
-  }
-
-  #record({ by: client, op, mode, value, end }: NodeOperation): void {
-    const invokedAt = this.#nextMs;
+    const { op, mode } = operation;
     const roundTrips = mode === 'local' ? 0 : op === 'read' && mode === 'quorum' ? 1 : 2;
-    this.#history.push({
-      client,
-      op,
-      invokedAt,
-      ...(op === 'write' && { argument: value }),
-      ...(end?.how === 'responded' && {
-        respondedAt: invokedAt + roundTrips * ROUND_TRIP_MS,
-        ...(op === 'read' && { result: end.value }),
-      }),
-    });
+    this.#history.push(entryOf(operation, this.#nextMs, this.#nextMs + roundTrips * ROUND_TRIP_MS));
     // The run has the mode of its weakest operation.
     if (mode === 'local' || (mode === 'quorum' && this.#run.mode === 'atomic'))
       this.#run = { ...this.#run, mode };

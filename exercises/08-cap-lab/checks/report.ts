@@ -24,7 +24,7 @@ import {
   type Row,
   type Run,
 } from '../cap-lab.ts';
-import { MODES } from './cluster.ts';
+import { entry, MODES } from './cluster.ts';
 
 // ── Tables: what an attempt is given, and what it should say ─────────────────────────────────────
 
@@ -151,10 +151,8 @@ export const verdicts = (text: string) => (): void => {
 
 /** `0-10` or `0-never`. */
 function lasting(client: ProcessId, op: string, span: string, value: unknown = null): Operation {
-  const [invokedAt = 0, respondedAt] = span.split('-').map((ms) => toMs(ms) as number);
-  const asked = { client, op, invokedAt, ...(op === 'write' && { argument: value }) };
-  if (respondedAt === Infinity) return asked;
-  return { ...asked, respondedAt, ...(op === 'read' && { result: value }) } as Operation;
+  const [invokedAt = 0, respondedAt = 0] = span.split('-').map((ms) => toMs(ms) as number);
+  return entry(client, op, value, invokedAt, respondedAt);
 }
 
 function toMs(word = 'none'): number | null {
@@ -237,12 +235,8 @@ function compare(history: readonly Operation[], run: Run, trace: Trace | undefin
       silent === undefined
         ? 'every node that never failed answered everything'
         : `${silent.client} never answered the ${silent.op} at ${Math.round(silent.invokedAt)} ms. Available means all operations, and ${measuresOf(working).answered} of ${working.length} were answered`;
-    const isOutweighed = silent !== undefined && !report([silent], run).available;
-    const alone = isOutweighed
-      ? ` With only that ${silent.op} in the history, the report is right.`
-      : '';
     violated(
-      `The report says that the run was${told.available ? '' : "n't"} available. But ${why}.${alone}`,
+      `The report says that the run was${told.available ? '' : "n't"} available. But ${why}.`,
       trace,
     );
   }

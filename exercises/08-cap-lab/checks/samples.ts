@@ -1,6 +1,6 @@
 import { checkShortest, type Draw, drawFor, LARGE, type Operation, shuffled } from '#harness';
 import { operationTimeoutMs, type Run } from '../cap-lab.ts';
-import { MODES } from './cluster.ts';
+import { entry, MODES } from './cluster.ts';
 import { checkMeasure, checkPercentile, checkPhase, checkReport, UNCUT } from './report.ts';
 
 // Generated inputs for the functions of the report.
@@ -90,13 +90,7 @@ function historyOf(
       const [op, value] = [draw.pick(['read', 'write']), draw.pick(values)];
       const ms = draw.chance(8) ? Infinity : draw.pick(TIMES_MS);
       freeAtMs.set(client, invokedAt + (ms === Infinity ? operationTimeoutMs : ms));
-      const asked = { client, op, invokedAt, ...(op === 'write' && { argument: value }) };
-      if (ms === Infinity) return [asked];
-      const done = {
-        ...asked,
-        respondedAt: invokedAt + ms,
-        ...(op === 'read' && { result: value }),
-      };
+      const done = entry(client, op, value, invokedAt, invokedAt + ms);
       // What takes no time can happen twice in one ms.
       return ms === 0 ? [done, { ...done }] : [done];
     },
@@ -106,9 +100,7 @@ function historyOf(
 /** Reads at n1 that all take different times. The last few get no answer. */
 function manyReads(fromMs: number, silent: number): readonly Operation[] {
   return Array.from({ length: MANY }, (_, i) => {
-    const asked = { client: 'n1', op: 'read', invokedAt: fromMs + 220 * i };
-    return i < MANY - silent
-      ? { ...asked, result: null, respondedAt: asked.invokedAt + i / 8 }
-      : asked;
+    const atMs = fromMs + 220 * i;
+    return entry('n1', 'read', null, atMs, i < MANY - silent ? atMs + i / 8 : Infinity);
   });
 }
