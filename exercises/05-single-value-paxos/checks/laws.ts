@@ -41,7 +41,7 @@ export function check(trace: Trace, ...names: readonly Name[]): Past {
 }
 
 /** The test file states the central invariant, for a cluster with so many acceptors. */
-export function setAgreement(invariant: typeof agreement): void {
+export function judgeAgreementBy(invariant: typeof agreement): void {
   agreement = invariant;
 }
 

@@ -37,7 +37,7 @@ interface Request {
 /** Values of all kinds, also 0, false and null. */
 export const WANTED = [...new Set(VALUES.flatMap(Object.values<Value>))];
 
-export const told = ({ atMs, proposer, value }: Request) =>
+export const inWords = ({ atMs, proposer, value }: Request) =>
   `at ${atMs} ms the client of ${proposer} ${wish(value)}`;
 
 /** Clients come at their times. A proposer that is down, or already has a client, sends them away. */
