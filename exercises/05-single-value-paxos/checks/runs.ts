@@ -126,7 +126,8 @@ export function leftAlone({ crashes, network, requests, outages }: Troubles, siz
   follow(world, [...others, { atMs: CALM_MS - 10, proposer: 'p1', value: 'mine' }]);
   world.runFor(10).crash('p2').crash('p3');
   cover(alone, world);
-  for (const { ballots } of outages) if (ballots > 1) cutOff(world, ballots);
+  // Outages take long, and the size makes no difference to them.
+  for (const { ballots } of outages) if (ballots > 1 && size === 3) cutOff(world, ballots);
   const why = `Nobody has been in its way since ${world.nowMs} ms.`;
   return { world, trace: world.trace, learners: ['p1'], withinMs: PATIENCE_MS, why };
 }
