@@ -29,7 +29,7 @@ export const messages: readonly Message[] = [
 
 /** The attempt with these settings. A patient server campaigns only when a row says so. */
 export function raftWith(settings: Settings, isPatient = false): Election<Referee> {
-  const key = JSON.stringify([settings, isPatient]);
+  const key = JSON.stringify([Object.entries(settings), isPatient]);
   const Server =
     classes.get(key) ??
     class extends RaftServer {
