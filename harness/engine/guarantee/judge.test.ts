@@ -333,7 +333,7 @@ describe('error', () => {
         }
         simulate({ processes: { p1: Editor } }).run();
       },
-      'Received messages, stored values and built-ins are frozen, so change a copy: { ...message }.',
+      'Received messages and built-ins are frozen, so change a copy: { ...message }.',
       true,
     ],
     [

@@ -109,5 +109,4 @@ function fromHere(where: string | undefined): string | undefined {
   return where?.startsWith(here) ? where.slice(here.length) : where;
 }
 
-const FROZEN =
-  'Received messages, stored values and built-ins are frozen, so change a copy: { ...message }.';
+const FROZEN = 'Received messages and built-ins are frozen, so change a copy: { ...message }.';

@@ -16,7 +16,7 @@ test("a value is copied when it's written, so later changes don't reach the disk
   expect(disk.read('log')).toEqual([{ term: 1 }]);
 });
 
-test("a value is frozen when it's read", () => {
+test('a stored value is frozen, so traces can share it', () => {
   const disk = new DiskContents();
   disk.write('log', [{ term: 1 }]);
   const [entry] = disk.read('log') as [{ term: number }];

@@ -26,8 +26,8 @@ export class FlushFailed extends Error {
 }
 
 /**
- * Stable storage, which survives a restart. Values are copied when written and frozen when read. A crash *may* take
- * unflushed data, but never flushed data.
+ * Stable storage, which survives a restart. Values are copied when they're written and when they're read. A crash
+ * *may* take unflushed data, but never flushed data.
  *
  * ```ts
  * class Voter extends Process<{ term: number }> {
@@ -40,7 +40,7 @@ export class FlushFailed extends Error {
  * ```
  */
 export interface Disk {
-  /** Returns the last value written under the key, or undefined. */
+  /** Returns a copy of the last value written under the key, or undefined. Changing it doesn't change the disk. */
   read<T>(key: string): T | undefined;
   /** Replaces the value under the key. @throws RuleBroken if it isn't plain data */
   write(key: string, value: unknown): void;

@@ -1,6 +1,6 @@
 import { type Disk, DiskContents } from './disk.ts';
 import { withHiddenMethod } from './hidden-method.ts';
-import { copyPlain } from './plain-data.ts';
+import { copyPlain, thawed } from './plain-data.ts';
 import { construct, type Process, type ProcessId, type Surroundings } from './process.ts';
 import {
   culprit,
@@ -217,7 +217,7 @@ export class Host implements Surroundings {
     return Object.assign(new OwnDisk(), {
       read: <T>(key: string) => {
         this.keysRead?.add(key);
-        return this.contents.read(key) as T | undefined;
+        return thawed(this.contents.read(key)) as T | undefined;
       },
       write: (key: string, value: unknown) => {
         if (!this.#may('disk.write()')) return;

@@ -16,6 +16,15 @@ export function copyPlain<T>(value: T, name: string): T {
   throw new RuleBroken(`${culprit()} ${cannot} this: ${fault}. ${PLAIN_DATA}`);
 }
 
+/** A copy of plain data that can be changed. */
+export function thawed(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(thawed);
+  const copy: Record<string, unknown> = {};
+  for (const key in value) copy[key] = thawed((value as typeof copy)[key]);
+  return copy;
+}
+
 const NOT_PLAIN = Symbol('not plain');
 /** Deeper than any message that a person writes. A cycle gets there at once. */
 const MAX_DEPTH = 100;

@@ -385,6 +385,19 @@ describe('a pause', () => {
 });
 
 describe('a disk', () => {
+  test("returns a copy: changing that changes nothing until it's written", () => {
+    class Diary extends Town {
+      override start(): void {
+        this.disk.write('days', [{ mood: 'good' }]);
+        const [day] = this.disk.read('days') as [{ mood: string }];
+        day.mood = 'bad';
+        this.note('reads', this.disk.read('days'));
+      }
+    }
+    const { trace } = new Simulation({ processes: { a: Diary } }).run();
+    expect(trace.all('note')[0]?.about).toEqual([{ mood: 'good' }]);
+  });
+
   class Store extends Town {
     save(): void {
       this.disk.write('term', 1);
