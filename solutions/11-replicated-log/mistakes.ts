@@ -169,6 +169,12 @@ export default mistakes({
     lesson:
       'Behind the entries of this message, your log may still hold others, from an old leader. You only know that it matches up to there.',
   },
+  'takes leaderCommit as it is': {
+    edit: ['Math.min(leaderCommit, matchIndex)', 'leaderCommit'],
+    breaks: 'committed',
+    lesson:
+      "The leader may have committed more than this message has brought. Commit only as far as you know that your log is the leader's.",
+  },
   'lets its commitIndex go back': {
     needs: 'a follower that gets an old message, and then leads',
     edit: [

@@ -31,6 +31,8 @@ export class Guarded extends RaftServer {
   override apply(index: number): void {
     if (!(index >= 1))
       stop(`${this.id} applied entry ${show(index)}, but entries are numbered from 1.`);
+    // The step that applies is right. The one that moved commitIndex there is to blame.
+    if (index > this.lastLogIndex && this.commitIndex >= index) beyondTheLog(this);
     checkIndex(this, 'applied entry', index);
     super.apply(index);
   }
@@ -46,6 +48,12 @@ function checkIndex({ id, lastLogIndex }: RaftServer, did: string, index: number
   stop(
     `${id} ${did} ${index}, but its log ${lastLogIndex === 0 ? 'is empty' : `ends at entry ${lastLogIndex}`}.`,
   );
+}
+
+function beyondTheLog({ id, commitIndex, lastLogIndex }: RaftServer): never {
+  const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
+  const sentence = `${id} set commitIndex to ${commitIndex}, but its log has ${entries}.`;
+  throw new FieldMissing(sentence, 'nowhere');
 }
 
 function checkEntries(

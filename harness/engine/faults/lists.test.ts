@@ -51,6 +51,12 @@ describe('shrinking', () => {
     }
   });
 
+  test('lowers ordinals as far as the list still fails', () => {
+    const faults = listOf(1, { nth: fc.constant(8), afterEffect: fc.constant(12) });
+    const holds = fc.property(faults, (all) => !all.some(({ nth }) => nth >= 3));
+    expect(fc.check(holds).counterexample).toEqual([[{ nth: 3, afterEffect: 1 }]]);
+  });
+
   test('stops at once if even an empty list fails', () => {
     expect(shortest(exactly(60), () => true)).toEqual({ list: [], runs: 2 });
   });

@@ -15,7 +15,7 @@ export interface Draw {
 /**
  * Generated lists that shrink by *delta debugging* (Zeller and Hildebrandt 2002): first we remove large chunks,
  * then smaller ones, then single items. After that, we move times closer to 0, and try single items once more.
- * A field is a time if its name ends in `Ms`.
+ * A field is a time if its name ends in `Ms`. The ordinals `nth` and `afterEffect` move closer to 1.
  */
 export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
   /** The word for the items in a story, such as `faults` or `actions`. */
@@ -120,9 +120,11 @@ function* onceAround(length: number, first: number): IterableIterator<number> {
   for (let turn = 0; turn < length; turn++) yield (first + turn) % length;
 }
 
-/** Copies of the item with one time closer to 0: 0 itself, half of it, or the next round number. */
+/** Copies of the item with one time closer to 0: 0 itself, half of it, or the next round number. Or with a lower ordinal. */
 function* earlier<Item extends object>(item: Item): IterableIterator<Item> {
   for (const [key, value] of Object.entries(item)) {
+    if (ORDINALS.has(key) && typeof value === 'number')
+      for (let lower = 1; lower < value; lower++) yield { ...item, [key]: lower };
     if (!key.endsWith('Ms') || typeof value !== 'number' || value === 0) continue;
     const round = Math.trunc(value / 10) * 10;
     const steps = [0, Math.trunc(value / 2), round, value - 10 * Math.sign(value)];
@@ -131,6 +133,8 @@ function* earlier<Item extends object>(item: Item): IterableIterator<Item> {
     }
   }
 }
+
+const ORDINALS: ReadonlySet<string> = new Set(['nth', 'afterEffect']);
 
 export function drawWith(integer: Draw['integer']): Draw {
   return {

@@ -1,3 +1,4 @@
+import { putUnderTest } from '../simulator/under-test.ts';
 import { protectBuiltIns, restoreBuiltIns } from './built-ins.ts';
 
 /** The file under test, or one of its exports, can't be used. The message says why. */
@@ -31,6 +32,7 @@ export async function attempted(
   const exported = await load().catch(toStandIn);
   const replaced = restoreBuiltIns();
   const loaded = replaced === undefined ? exported : standIn(new CannotLoad(replaced));
+  if (typeof loaded !== 'function') putUnderTest(loaded);
   return Object.fromEntries(
     names.map((name) => {
       if (typeof loaded === 'function') return [name, loaded];

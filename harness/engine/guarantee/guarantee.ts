@@ -80,13 +80,21 @@ export function liveness(
  * Model checking: safety in a small system, in every order of its messages, calls, timers and faults. Several systems
  * are tried one after the other. Everything in `covers` must happen at least once.
  */
-export function exhaustive<P extends Process<never>, Seen, Kind extends UntimedEvent['kind']>(
+export function exhaustive<
+  P extends Process<never>,
+  Seen,
+  Kind extends UntimedEvent['kind'],
+  Option extends string = never,
+  InList extends string = never,
+>(
   id: string,
   promise: string,
   options: Pick<GuaranteeOptions, 'points' | 'laws' | 'restsOn'> & {
     readonly covers?: readonly string[];
   },
-  systems: () => Exploration<P, Seen, Kind> | readonly Exploration<P, Seen, Kind>[],
+  systems: () =>
+    | (Exploration<P, Seen, Kind> & KnownOnly<Option>)
+    | readonly (Exploration<P, Seen, Kind> & KnownOnly<InList>)[],
 ): void {
   const covers = Object.fromEntries((options.covers ?? []).map((name) => [name, 1]));
   const explorations = () => [systems()].flat() as unknown as readonly Exploration<never>[];
@@ -98,6 +106,11 @@ export function exhaustive<P extends Process<never>, Seen, Kind extends UntimedE
     { kind: 'explored', explorations },
   );
 }
+
+/** TypeScript doesn't look for unknown fields in what a function returns, so this does. */
+type KnownOnly<Option extends string> = {
+  readonly [Key in Option]?: Key extends keyof Exploration ? unknown : 'no such option';
+};
 
 /** Receives the guarantees of a test file: vitest (see `bind.ts`), or a check that collects them. */
 let receiver: ((guarantee: Guarantee) => void) | undefined;

@@ -1,3 +1,4 @@
+import { culpritOf } from '../story/culprit.ts';
 import { notANumber } from '../story/not-a-number.ts';
 import {
   report,
@@ -49,7 +50,9 @@ export interface Outcome {
   /** Whether a check saw something bad happen, as opposed to nothing good. */
   readonly isViolation?: boolean | undefined;
   /** A counterexample for the goal of the exercise's proof. */
-  readonly consequence?: Pick<Outcome, 'id' | 'story' | 'picture' | 'explored'> | undefined;
+  readonly consequence?:
+    | Pick<Outcome, 'id' | 'story' | 'picture' | 'explored' | 'line'>
+    | undefined;
   /** The invariant that broke, if that has a name. */
   readonly broke?: string | undefined;
   /** The guarantee whose run breaks this one, if none of its own does. */
@@ -63,6 +66,10 @@ export interface Outcome {
   readonly failing: Failing | undefined;
   /** The number of states that were tried, and whether there are more. */
   readonly explored: { readonly states: number; readonly all: boolean } | undefined;
+  /** If model checking found nothing: its bounds, in words. */
+  readonly tried?: string | undefined;
+  /** The line of the attempt that threw, or that sent, wrote or noted what the story marks. */
+  readonly line?: number | undefined;
   /** The counterexample, or a passing run. Only if `trace` is set. */
   readonly picture: { readonly sentence: string; readonly trace: TraceData } | undefined;
 }
@@ -120,6 +127,8 @@ export function judge(guarantee: Guarantee, options: JudgeOptions = {}): Outcome
     covered,
     failing,
     explored,
+    tried: result.tried,
+    line: trouble && lineOf(trouble),
     picture: picture(guarantee, trouble, traces),
   };
 }
@@ -148,12 +157,20 @@ function consequenceOf(
   const { id, promise } = proof.goal;
   const goal = { ...guarantee, id, promise, proof: undefined, check: { ...check, explorations } };
   const found = withSettings({ onlyLaw }, () => judge(goal, { telling, trace, seed }));
-  const { broke, story, picture, explored } = found;
-  return broke === onlyLaw ? { id, story, picture, explored } : undefined;
+  const { broke, story, picture, explored, line } = found;
+  return broke === onlyLaw ? { id, story, picture, explored, line } : undefined;
 }
 
 /** About two seconds. A Paxos that never flushes needs most of them. */
 const PURSUED_STATES = 1_000_000;
+
+function lineOf({ where, how, trace, marks }: Trouble): number | undefined {
+  // If nothing happens, no line is to blame.
+  const culprit = how === 'violated' && trace ? culpritOf(trace, marks) : undefined;
+  const place = where ?? (culprit && trace?.places?.get(culprit.index));
+  const [, line] = /:(\d+):\d+$/.exec(place ?? '') ?? [];
+  return line === undefined ? undefined : Number(line);
+}
 
 function tell(guarantee: Guarantee, trouble: Trouble, schedule: readonly ScheduleList[]): Finding {
   const cause = trouble.trace && notANumber(trouble.trace);

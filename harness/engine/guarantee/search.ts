@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { type Explored, explore } from '../model-checker/explore.ts';
 import type { Thrown } from '../model-checker/walk.ts';
+import { leadingTo } from '../story/culprit.ts';
 import type { ScheduleList } from '../story/report.ts';
 import { settings, USUAL_SEED, withSettings, worlds } from '../simulator/run-settings.ts';
 import { beginRun } from '../simulator/runaway.ts';
@@ -10,6 +11,7 @@ import { restoreBuiltIns } from './built-ins.ts';
 import type { Check } from './given.ts';
 import type { Guarantee } from './guarantee.ts';
 import { beginCovering, covered as cover } from './situations.ts';
+import { noteTimer, type Timers, whatWasTried } from './tried.ts';
 import { type Trouble, troubleFrom, troubleIn, withoutRun } from './trouble.ts';
 import { followed, type Route, routeOf } from './walk-through.ts';
 
@@ -35,19 +37,22 @@ export interface Searched {
   readonly all: boolean;
   /** The situations that came up. */
   readonly covered: readonly string[];
+  readonly timers: readonly { readonly name: string; readonly hasFired: boolean }[];
 }
 
 /** Model-checks one system of an exhaustive guarantee. Undefined unless it holds there. */
 export function searchSystem({ id, check }: Guarantee, system: number): Searched | undefined {
   const covered = beginCovering();
   let answer: Explored | undefined;
+  const timers: Searched['timers'][number][] = [];
   const trouble = troubleIn(id, () => {
     const exploration = check.kind === 'explored' ? check.explorations()[system] : undefined;
     beginRun(true);
-    answer = exploration && explore(exploration);
+    const onTimer = (name: string, hasFired: boolean) => timers.push({ name, hasFired });
+    answer = exploration && explore(exploration, { onTimer });
   });
   if ((restoreBuiltIns() ?? trouble) !== undefined || answer?.verdict !== 'holds') return undefined;
-  return { states: answer.states, all: answer.all, covered: [...covered] };
+  return { states: answer.states, all: answer.all, covered: [...covered], timers };
 }
 
 /** The number of its small systems. 0 if it has none, or can't even list them. */
@@ -79,6 +84,7 @@ interface Result {
   readonly covered?: Readonly<Record<string, number>>;
   readonly failing?: Failing | undefined;
   readonly explored?: { readonly states: number; readonly all: boolean };
+  readonly tried?: string | undefined;
   /** Replays the counterexample. */
   readonly again?: (() => Pick<Trouble, 'trace'> | undefined) | undefined;
 }
@@ -132,7 +138,9 @@ function lookCloser(
   const last = Math.max(0, ...trouble.marks);
   const from = last - (isDrawn ? DRAWN_ENTRIES : CLOSE_ENTRIES);
   const to = isDrawn || last === 0 ? Infinity : last + CLOSE_ENTRIES;
-  const closer = withSettings({ remembers: true, remembersOnly: { from, to, nth } }, again);
+  // A picture has no lines, so that it's the same for a long run as for a short one.
+  const lines = isDrawn ? [] : leadingTo(trouble.trace, trouble.marks).map(({ index }) => index);
+  const closer = withSettings({ remembers: true, remembersOnly: { from, to, nth, lines } }, again);
   return closer?.sentence === trouble.sentence ? closer : trouble;
 }
 
@@ -187,18 +195,23 @@ function tryEveryOrder(
       return troubleIn(id, () => void (run = play())) ?? run;
     };
   };
+  const timers: Timers = new Map();
+  const onTimer = noteTimer.bind(undefined, timers);
+  let models: ReturnType<typeof explorations> = [];
   let trouble = troubleIn(id, () => {
-    for (const [nth, exploration] of explorations().entries()) {
+    models = explorations();
+    for (const [nth, exploration] of models.entries()) {
       const known = searched[nth];
       if (known !== undefined) {
         [states, all] = [states + known.states, all && known.all];
         for (const name of known.covered) cover(name);
+        for (const { name, hasFired } of known.timers) onTimer(name, hasFired);
         continue;
       }
       beginRun(true);
       const firstStates = Math.min(QUICK_STATES, exploration.firstStates ?? QUICK_STATES);
       const system = isQuick ? { ...exploration, firstStates, deepEnough: 0 } : exploration;
-      answer = explore(system, { found });
+      answer = explore(system, { found, onTimer });
       states += answer.states;
       if (answer.verdict !== 'holds') break;
       all &&= answer.all;
@@ -224,7 +237,9 @@ function tryEveryOrder(
   const covered = Object.fromEntries(
     Object.keys(covers).map((name) => [name, coveredNow.has(name) ? 1 : 0]),
   );
-  return { trouble, covered, explored: { states, all: all && trouble === undefined }, again };
+  const explored = { states, all: all && trouble === undefined };
+  const tried = trouble === undefined ? whatWasTried(explored, models, timers) : undefined;
+  return { trouble, covered, explored, tried, again };
 }
 
 function tryGenerated(

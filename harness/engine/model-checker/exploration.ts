@@ -32,8 +32,8 @@ export interface Exploration<
 /** The number of faults and timeouts in one run. Default: 0. */
 export interface Budgets {
   /**
-   * Messages that are lost. This only matters to a monitor that looks at losses. Otherwise a lost message is one that
-   * arrives too late, and that is tried anyway.
+   * Messages that are lost. This matters to a monitor that has an `end`, or looks at losses. For any other, a lost
+   * message is one that arrives too late, and that is tried anyway.
    */
   readonly loses?: number;
   /** Messages that arrive twice. `Infinity`: every message can arrive again and again. */

@@ -1,15 +1,14 @@
 import type { Process } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { forgetBroken } from '../simulator/running.ts';
-import { show } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
+import { checkOptions, limitsOf } from './budgets.ts';
 import { Cells, END } from './cells.ts';
 import { Endless } from './endless.ts';
 import type { Budgets, Exploration, UntimedEvent, Watch } from './exploration.ts';
 import { DroppedTooEarly, Ignored } from './ignored.ts';
 import { Inboxes } from './inboxes.ts';
 import {
-  BUDGETS,
   COST,
   ENVELOPE,
   FAILED,
@@ -17,7 +16,6 @@ import {
   HEAD,
   isSent,
   LETTER,
-  MAX_BUDGET,
   type Transition,
   Transitions,
   NO_OP,
@@ -41,6 +39,8 @@ export interface ExploreOptions {
   readonly keepsIgnored?: boolean;
   /** Gets a function that replays only the counterexample. */
   readonly found?: (play: () => Pick<Walk, 'trace'>) => void;
+  /** Gets the name of each timer that was set, and whether it could ever run out. Only if nothing was violated. */
+  readonly onTimer?: (name: string, hasFired: boolean) => void;
 }
 
 /** The extent of a search. */
@@ -109,6 +109,7 @@ export function explore<P extends Process<never>, Seen, Kind extends UntimedEven
   options: ExploreOptions = {},
 ): Explored {
   const system = exploration as unknown as Exploration<never>;
+  checkOptions(system);
   const answer = new ModelChecker(system, options, false).explore();
   return answer ?? (new ModelChecker(system, options, true).explore() as Explored);
 }
@@ -130,6 +131,7 @@ class ModelChecker {
   readonly #limits: Required<Budgets>;
   readonly #firstStates: number;
   readonly #found: ExploreOptions['found'];
+  readonly #onTimer: ExploreOptions['onTimer'];
   readonly #keepsIgnored: boolean;
   #generated = 0;
   /** Whether states at different times differ. */
@@ -137,11 +139,12 @@ class ModelChecker {
 
   constructor(
     exploration: Exploration<never>,
-    { keepsIgnored = false, found }: ExploreOptions,
+    { keepsIgnored = false, found, onTimer }: ExploreOptions,
     readsClock: boolean,
   ) {
     this.#exploration = exploration;
     this.#found = found;
+    this.#onTimer = onTimer;
     this.#keepsIgnored = keepsIgnored;
     this.#limits = limitsOf(exploration);
     const { watch } = exploration as { watch?: Watch<unknown> };
@@ -170,7 +173,9 @@ class ModelChecker {
     try {
       const answer = this.#answer();
       if (this.#steps.readsClock !== this.#readsClock) return undefined;
-      if (answer.verdict !== 'violated') checkPurity(this.#steps);
+      if (answer.verdict === 'violated') return answer;
+      checkPurity(this.#steps);
+      for (const [name, hasFired] of this.#transitions.timers()) this.#onTimer?.(name, hasFired);
       return answer;
     } catch (error) {
       if (this.#steps.readsClock === this.#readsClock) throw error;
@@ -367,22 +372,6 @@ class ModelChecker {
     this.#found?.(play);
     return play();
   }
-}
-
-function limitsOf(exploration: Budgets): Required<Budgets> {
-  const limits = { loses: 0, copies: 0, crashes: 0, timeouts: 0 };
-  for (const budget of BUDGETS) {
-    const limit = exploration[budget] ?? 0;
-    const isCount = Number.isInteger(limit) && limit >= 0 && limit <= MAX_BUDGET;
-    if (!isCount && limit !== Infinity) {
-      throw new RuleBroken(
-        `${budget} is ${show(limit)}, but it must be a whole number from 0 to ${MAX_BUDGET}, or Infinity.`,
-        'nowhere',
-      );
-    }
-    limits[budget] = limit;
-  }
-  return limits;
 }
 
 const FIRST_STATES = 500_000;

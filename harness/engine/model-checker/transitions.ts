@@ -98,6 +98,15 @@ export class Transitions {
     return start;
   }
 
+  /** The timers that were running in some state, and whether each has run out in one. */
+  timers(): ReadonlyMap<string, boolean> {
+    const all = new Map<string, boolean>();
+    for (const { timers } of this.#steps.locals)
+      for (const { name } of timers) all.set(name, false);
+    for (const each of this.all) if (each.kind === 'timeout') all.set(each.timer, true);
+    return all;
+  }
+
   /** Begins a list. */
   #begin(): number {
     this.#reserve(1);
@@ -152,7 +161,8 @@ export class Transitions {
   /** Adds a transition to the list, unless it changes nothing: then it needn't happen. */
   #push(from: number, transition: WithoutProcess, outcome: Outcome, cost: number): void {
     const { local, sends, watched, error } = outcome;
-    const isUsedUp = this.#judgesEnds && transition.kind === 'deliver';
+    const isUsedUp =
+      this.#judgesEnds && (transition.kind === 'deliver' || transition.kind === 'lose');
     const changes = local !== from || sends.length > 0 || isUsedUp;
     if (!changes && watched === 0) return;
     this.#reserve(HEAD + 2 * sends.length);

@@ -7,9 +7,10 @@ import { here } from '../simulator/stack.ts';
 import { messageOf } from '../simulator/show.ts';
 import { RunStopped } from '../simulator/event-loop.ts';
 import { CODES, NO_CAUSE, NO_PROCESS, Trace } from '../simulator/trace.ts';
+import { isUnderTest } from '../simulator/under-test.ts';
 import type { UntimedEvent, Watch } from './exploration.ts';
 import { type Transition, USUAL_LOSSES } from './transitions.ts';
-import type { Observer } from './sandbox.ts';
+import type { Local, Observer } from './sandbox.ts';
 import type { Envelope, Steps, Stimulus } from './steps.ts';
 
 /** Something that may happen next, if nothing goes wrong. */
@@ -57,6 +58,8 @@ export class Walk {
       this.#causes = [NO_CAUSE];
       const { local } = steps.boot(process, this.#observer(process));
       this.trace.changes?.set(start, { before: new Map(), after: this.#fields(local) });
+      if (isUnderTest((steps.locals[local] as Local).owner))
+        this.trace.underTest.add(steps.ids[process] as ProcessId);
       return local;
     });
   }

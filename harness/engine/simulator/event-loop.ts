@@ -6,6 +6,8 @@ import { Machine } from './machine.ts';
 import { type ExampleMessage, inOrder } from './message-fields.ts';
 import { CALM_LATENCY_MS, CUT, Network } from './network.ts';
 import type { Process, ProcessId } from './process.ts';
+import { here } from './stack.ts';
+import { isUnderTest } from './under-test.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { settings, worlds } from './run-settings.ts';
 import { checkMemory } from './runaway.ts';
@@ -301,9 +303,19 @@ export class EventLoop<P extends Process<never>> {
     if (changes === undefined || machine.instance === undefined) return;
     const { from = 0, to = Infinity } = settings.remembersOnly ?? {};
     if (machine.step < from || machine.step >= to) return;
+    if (isUnderTest(machine.instance)) this.trace.underTest.add(machine.id);
     const before = machine.fields ?? new Map<string, unknown>();
     machine.fields = snapshot(machine.instance);
     changes.set(machine.step, { before, after: machine.fields });
+  }
+
+  /** Records the line of code that causes the next entry, if the judge has asked for it. */
+  #rememberLine(): void {
+    const { trace } = this;
+    if (trace.changes === undefined || !settings.remembersOnly?.lines?.includes(trace.length))
+      return;
+    const place = here();
+    if (place !== undefined) (trace.places ??= new Map()).set(trace.length, place);
   }
 
   /** Names the process that sends most, or the timer that runs out most often. */
@@ -355,6 +367,7 @@ export class EventLoop<P extends Process<never>> {
     send: (machine: Machine, to, message) => {
       const target = this.#places.get(to);
       if (target === undefined) throw new RuleBroken(sentToNobody(machine.id, to, this.ids));
+      this.#rememberLine();
       this.network.post(this.#nowMs, machine, target, inOrder(machine.id, message, this.messages));
     },
     setTimer: (machine: Machine, name, ms) => {
@@ -376,6 +389,7 @@ export class EventLoop<P extends Process<never>> {
       if (fails) throw new FlushFailed(`the disk of ${machine.id} failed to flush`);
     },
     record: (machine: Machine, kind, data) => {
+      this.#rememberLine();
       this.record(CODES[kind], machine.index, machine.step, data);
     },
     now: (machine: Machine) => machine.clock.read(this.#nowMs),

@@ -19,6 +19,8 @@ interface RunSettings {
     readonly from: number;
     readonly to: number;
     readonly nth?: number | undefined;
+    /** The entries whose line of code is recorded, too. */
+    readonly lines?: readonly number[];
   };
 }
 

@@ -142,6 +142,8 @@ export class Trace {
   isAllNeeded = false;
   /** The lines of the code under test, by the index of the entry that they caused. Undefined unless recorded. */
   places: Map<number, string> | undefined;
+  /** The processes that run code of the attempt. It's recorded with `changes`. */
+  readonly underTest = new Set<ProcessId>();
   /** For each restart: the keys that the process has read from its disk since then. */
   readonly keysRead = new Map<number, ReadonlySet<string>>();
   #length = 0;

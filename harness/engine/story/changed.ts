@@ -1,12 +1,14 @@
 import { changedFields, type FieldChange } from '../simulator/changes.ts';
 import { show } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
+import { culpritOf } from './culprit.ts';
 import { bulleted, shorten, wrapInto } from '../text/wrap.ts';
 
-/** The changes that the step of the last mark made to its process, as lines. None if nobody recorded them. */
+/** The changes that the attendee's last step before the mark made to its process, as lines. None if nobody recorded them. */
 export function changed(trace: Trace, marks: readonly number[], width: number): readonly string[] {
-  if (marks.length === 0) return [];
-  const { index, cause, at, process, kind } = trace.at(Math.max(...marks));
+  const culprit = culpritOf(trace, marks);
+  if (culprit === undefined) return [];
+  const { index, cause, at, process, kind } = culprit;
   // A handler that threw got only halfway.
   if (kind === 'throw') return [];
   const changes = trace.changes?.get(index) ?? trace.changes?.get(cause ?? -1);
@@ -20,7 +22,10 @@ export function changed(trace: Trace, marks: readonly number[], width: number): 
       ([name, value]) => `${name} ${shorten(brief(value), SHORT)}`,
     );
     if (fields.length === 0) return [];
-    const told = `The last marked step changed nothing in ${process}: ${fields.join(', ')}.`;
+    const step = marks.includes(index)
+      ? 'The last marked step'
+      : `The step at ${Math.round(at)} ms`;
+    const told = `${step} changed nothing in ${process}: ${fields.join(', ')}.`;
     return wrapInto(told, width, MAX_LINES);
   }
   // One field with many entries mustn't hide the others.

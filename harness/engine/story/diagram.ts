@@ -1,5 +1,6 @@
 import type { ProcessId } from '../simulator/process.ts';
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
+import { leadingTo } from './culprit.ts';
 import { counted, endsOf, fit, type Focus, fold, type Row } from './folding.ts';
 import { label } from './label.ts';
 import { Lifelines, put } from './lifelines.ts';
@@ -42,7 +43,7 @@ export function drawn(trace: Trace, options: DiagramOptions): Drawn {
 
   const ids = whoIsDrawn(trace, involved, marks);
   const lifelines = new Lifelines(ids.inOrder, ids.byRank, width - margin.length);
-  const drawing = new Drawing(trace, involved, lifelines);
+  const drawing = new Drawing(trace, involved, lifelines, decisive(trace, marks, involved));
   const rows: Row[] = [];
   for (const event of involved) {
     lifelines.follow(event);
@@ -58,6 +59,17 @@ export function drawn(trace: Trace, options: DiagramOptions): Drawn {
   const foot = counted(margin, missing, 'more process', ' not drawn');
   const body = fit(rows, folded, height - head.length - foot.length, margin);
   return { head, rows, body: [...body, ...foot] };
+}
+
+/** The entries that are never shortened: the last mark, what led to it, and the last message before it. */
+function decisive(
+  trace: Trace,
+  marks: readonly number[],
+  involved: readonly TraceEvent[],
+): ReadonlySet<TraceEvent | undefined> {
+  const last = Math.max(...marks);
+  const before = involved.findLast(({ kind, index }) => kind === 'deliver' && index < last);
+  return new Set([...leadingTo(trace, marks), before]);
 }
 
 /** The involved processes, in their order. `byRank` begins with those that are marked, or active at the end. */
@@ -81,10 +93,17 @@ class Drawing {
   readonly #trace: Trace;
   readonly #involved: readonly TraceEvent[];
   readonly #lifelines: Lifelines;
+  readonly #whole: ReadonlySet<TraceEvent | undefined>;
   readonly #usualMs: number;
 
-  constructor(trace: Trace, involved: readonly TraceEvent[], lifelines: Lifelines) {
+  constructor(
+    trace: Trace,
+    involved: readonly TraceEvent[],
+    lifelines: Lifelines,
+    whole: ReadonlySet<TraceEvent | undefined>,
+  ) {
     this.#trace = trace;
+    this.#whole = whole;
     this.#involved = involved;
     this.#lifelines = lifelines;
     const took = trace
@@ -112,7 +131,7 @@ class Drawing {
     const { from, to } = event;
     const said = label(event.message, this.#trace.says);
     const remarks = this.#remarks(event);
-    const text = shorten(said, LONGEST_LABEL) + remarks;
+    const text = (this.#whole.has(event) ? said : shorten(said, LONGEST_LABEL)) + remarks;
     const mark = event.kind === 'lose' ? '×' : '●';
     if (from === to) return this.#text(to, mark, `to itself: ${text}`);
     if (!this.#lifelines.has(from)) return this.#text(to, mark, `from ${from}: ${text}`);
@@ -167,7 +186,11 @@ class Drawing {
       [on, after, before].find(({ room }) => text.length <= room) ??
       (on.room >= ENOUGH || on.room >= after.room ? on : after);
     const whole = shorten(said, place.room * MAX_LINES - remarks.length - ROUGH) + remarks;
-    return wrapInto(whole, Math.max(1, place.room), MAX_LINES).map((part, i) => {
+    const parts = wrapInto(whole, Math.max(1, place.room), MAX_LINES);
+    // Then it takes the whole width, below its arrow.
+    if (this.#whole.has(event) && parts.join(' ') !== said + remarks)
+      return [arrow.join(''), ...wrapInto(said + remarks, this.#lifelines.width, MAX_LINES)];
+    return parts.map((part, i) => {
       const line = i === 0 ? arrow : this.#lifelines.line();
       put(line, place.at + (place.end ? place.room - part.length : 0), part);
       return line.join('');

@@ -3,6 +3,7 @@
 import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
+import { culpritOf } from './culprit.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
 import { LIFE_AFTER } from './life.ts';
 import { plural } from '../text/plural.ts';
@@ -20,7 +21,7 @@ export interface Folded {
   readonly involved: readonly TraceEvent[];
   /** Those of them that may get a row. There's no room for more, so nobody has to draw all of a long run. */
   readonly told: ReadonlySet<TraceEvent>;
-  /** The indexes of the marked entries and of their triggers, such as the message that arrived. They go last. */
+  /** The indexes of the marked entries, their triggers and the restarts that matter. They go last. */
   readonly kept: ReadonlySet<number>;
   /** The number of involved entries that came too early to be told. */
   readonly earlier: number;
@@ -52,7 +53,8 @@ export function fold(trace: Trace, { marks, cycle }: Focus, height: number): Fol
   const all = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
   const { from = 0, until = Infinity } = cycle ?? {};
   const involved = all.filter(({ index }) => index >= from && index < until);
-  const kept = new Set([...marks, ...marks.flatMap((mark) => trace.at(mark).cause ?? [])]);
+  const triggers = marks.flatMap((mark) => trace.at(mark).cause ?? []);
+  const kept = new Set([...marks, ...triggers, ...restartsBehind(trace, marks, involved)]);
   const told = new Set(
     involved.filter(({ index }, i) => i >= involved.length - height || kept.has(index)),
   );
@@ -98,6 +100,19 @@ export function counted(margin: string, n: number, what: string, how = ''): read
 /** The processes of an entry: both ends of a message. */
 export function endsOf(event: TraceEvent): readonly ProcessId[] {
   return 'from' in event ? [event.from, event.to] : [event.process];
+}
+
+/** The last restart of the process that's to blame, and of each marked one. It has forgotten something since. */
+function restartsBehind(
+  trace: Trace,
+  marks: readonly number[],
+  involved: readonly TraceEvent[],
+): readonly number[] {
+  const about = [culpritOf(trace, marks), ...marks.map((mark) => trace.at(mark))];
+  return [...new Set(about.map((event) => event?.process))].flatMap(
+    (id) =>
+      involved.findLast(({ kind, process }) => kind === 'restart' && process === id)?.index ?? [],
+  );
 }
 
 /**

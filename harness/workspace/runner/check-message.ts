@@ -123,13 +123,19 @@ const text: Shape<string> = (it) =>
   visible(string(it).length > MAX_TEXT ? `${string(it).slice(0, MAX_TEXT)}…` : string(it));
 
 const SYSTEMS = list((it) => must(count(it) <= MAX_SYSTEMS));
-const SEARCHED = object({ states: count, all: flag, covered: list(string) });
+const SEARCHED = object({
+  states: count,
+  all: flag,
+  covered: list(string),
+  timers: list(object({ name: text, hasFired: flag })),
+});
 const ENTRY = object({ index: count, at: number, kind: string, process: string, words: string });
 const TRACE = object({ processes: list(string), entries: list(ENTRY), marks: list(number) });
 const ROUTE = object({ system: count, path: list(string) });
 const COUNTEREXAMPLE = {
   id: string,
   story: text,
+  line: optional(count),
   picture: optional(object({ sentence: text, trace: json(TRACE) })),
   explored: optional(object({ states: count, all: flag })),
 };
@@ -143,6 +149,7 @@ const OUTCOME = object({
   isViolation: optional(flag),
   consequence: optional(object(COUNTEREXAMPLE)),
   broke: optional(text),
+  tried: optional(text),
   shrunk: optional(object({ from: count, to: count })),
   covered: (all) =>
     Object.fromEntries(Object.entries(record(all)).map(([name, n]) => [text(name), count(n)])),

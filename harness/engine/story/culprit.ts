@@ -1,0 +1,20 @@
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+
+/** The last marked entry, and the few that directly led to it: a note, the arrival that caused it, its sending … */
+export function leadingTo(trace: Trace, marks: readonly number[]): readonly TraceEvent[] {
+  const chain = marks.length === 0 ? [] : [trace.at(Math.max(...marks))];
+  for (let last = chain[0]; last?.cause !== undefined && chain.length < MAX_CAUSES;)
+    chain.push((last = trace.at(last.cause)));
+  return chain;
+}
+
+/** The first of those that happened in the attendee's code. The mark itself is often in a client of the tests. */
+export function culpritOf(trace: Trace, marks: readonly number[]): TraceEvent | undefined {
+  const { underTest } = trace;
+  return leadingTo(trace, marks).find(
+    ({ process }) => underTest.size === 0 || underTest.has(process),
+  );
+}
+
+/** Enough to get from a client's note, through one more process, to the attempt. */
+const MAX_CAUSES = 5;
