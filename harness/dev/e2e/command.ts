@@ -48,7 +48,14 @@ function forgets(root: string): Readonly<Record<string, string>> {
 
 /** The environment without the variables that vitest sets for its tests, and without certificates, which take long to read. */
 export function outsideOfVitest(): NodeJS.ProcessEnv {
-  const leftOut = ['VITEST', 'VITEST_MODE', 'NODE_ENV', 'TEST', 'NODE_EXTRA_CA_CERTS'];
+  const leftOut = [
+    'VITEST',
+    'VITEST_MODE',
+    'KATA_VERIFY',
+    'NODE_ENV',
+    'TEST',
+    'NODE_EXTRA_CA_CERTS',
+  ];
   return Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !leftOut.includes(name)),
   );

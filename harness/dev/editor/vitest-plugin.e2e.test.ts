@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
+import { outsideOfVitest } from '../e2e/command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 test('editors find every guarantee of a test file, at its line, without running it', () => {
@@ -23,4 +25,17 @@ test('editors find every guarantee of a test file, at its line, without running 
   const tests = JSON.parse(stdout) as [string, number][];
   expect(tests.map(([id]) => id)).toContain('majority');
   expect(new Set(tests.map(([, line]) => line)).size).toBe(tests.length);
+});
+
+test.for([
+  ['.', /^(\[exercises\] exercises\/.*\n){30,}$/],
+  ['exercises/01-lamport-clock', /^\[exercises\] .*\/lamport-clock\.test\.ts\n$/],
+] as const)('in %s, vitest only finds the exercises there', ([folder, files]) => {
+  const vitest = join(ROOT, 'node_modules/vitest/vitest.mjs');
+  const { stdout } = spawnSync(process.execPath, [vitest, 'list', '--filesOnly'], {
+    cwd: join(ROOT, folder),
+    env: outsideOfVitest(),
+    encoding: 'utf8',
+  });
+  expect(stdout).toMatch(files);
 });
