@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { betsOf } from '../../workspace/progress/bets.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { hasTmux, terminal } from './terminal.ts';
 
 const checkout = copyCheckout();
 afterAll(() => checkout.remove());
@@ -21,6 +22,27 @@ test('a green exercise offers a bet, and npm run bet answers one after the other
     expect(said).toContain(next ? `Next bet: ${next.bet}` : 'That was the last bet.');
     expect(exitCode).toBe(0);
   }
+});
+
+test('it takes a bet before it tells', async () => {
+  expect(checkout.told('bet', '01', 'nonsense').said).toContain('You can bet on own-events, ');
+  expect(checkout.told('bet', '01', 'own-events').said).toContain(
+    "You lose: the tests of own-events don't notice it. It breaks clock-condition.",
+  );
+  expect(checkout.told('bet', '01', 'clock-condition').said).toContain('You win');
+});
+
+test.skipIf(!hasTmux)('in a terminal, it asks for the bet', async () => {
+  const screen = terminal(`'${process.execPath}' harness/cli/launch.js bet 01`, {
+    cwd: checkout.root,
+  });
+  onTestFinished(screen.close);
+  await screen.says('Your bet');
+  expect(screen.shown()).not.toContain('✗');
+  screen.press('9 Enter');
+  await screen.says("That's no number from 1 to 6.");
+  screen.press('5 Enter');
+  await screen.says('You win: it breaks clock-condition.');
 });
 
 test('hint stays with the guarantee that was on the screen', () => {
