@@ -74,3 +74,15 @@ test('hints fit the screen', () => {
     for (const { lines } of hints)
       expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(77);
 });
+
+test('the hints are about the mistake, also if another guarantee shows it first', () => {
+  const own = copyCheckout();
+  const log = '11-replicated-log/replicated-log.ts';
+  const code = own
+    .read('solutions', log)
+    .replace('Math.min(leaderCommit, matchIndex)', 'leaderCommit');
+  writeFileSync(join(own.root, 'exercises', log), code);
+  expect(own.told('test', '11').said).toMatch(/✗ repair A follower.* set commitIndex to \d/);
+  expect(own.told('hint', '11').said).toMatch(/^ committed Nudge/);
+  own.remove();
+});

@@ -15,8 +15,9 @@ export function knownFailuresFile({ solution }: Pick<Exercise, 'solution'>): str
   return join(dirname(solution), 'told.json');
 }
 
-/** Whether two sentences say the same. Numbers don't count. */
+/** Whether two sentences say the same. Numbers don't count, nor the plural after one. */
 export function isAlike(one: string, other: string): boolean {
-  const bare = (text: string) => text.replaceAll(/\d+/g, '#');
+  const bare = (text: string) =>
+    text.replaceAll(/\d+/g, '#').replaceAll(/(# \w+?)(y|ies|s)\b/g, '$1');
   return bare(one) === bare(other);
 }
