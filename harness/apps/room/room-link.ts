@@ -8,13 +8,15 @@ import { type Exercise, exercises, isOutage } from '../../workspace/exercises/ca
 import { remember, rememberedJson } from '../../workspace/progress/state-dir.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
-import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { answerTo, keyList } from '../../workspace/terminal/keyboard.ts';
 import { interrupt } from '../../updater/platform/signals.js';
 
 /** `npm start` has these keys in a room. */
 export const ROOM_KEYS = { w: 'I need help', s: 'show my code', g: 'give all my code' } as const;
 export type RoomKey = keyof typeof ROOM_KEYS;
+
+/** Shows news to the attendee. */
+type Say = (sentence: string) => void;
 
 interface JoinedToday extends Joined {
   /** It's forgotten tomorrow, when somebody else may have this address. */
@@ -26,11 +28,14 @@ interface JoinedToday extends Joined {
  *
  * @throws UserError if that's no address of a room
  */
-export async function joinRoom(address: string | undefined): Promise<RoomLink | undefined> {
+export async function joinRoom(
+  address: string | undefined,
+  say: Say,
+): Promise<RoomLink | undefined> {
   const day = new Date().toDateString();
   const last = rememberedJson<JoinedToday>(FILE);
   const known = last?.day === day ? last : undefined;
-  if (address === undefined) return known && new RoomLink(known);
+  if (address === undefined) return known && new RoomLink(known, say);
   if (address.toLowerCase() === 'none') {
     remember(FILE, '');
     if (known !== undefined) await new Member(known, () => {}).leave();
@@ -43,7 +48,7 @@ export async function joinRoom(address: string | undefined): Promise<RoomLink | 
   const key = known?.key ?? newKey();
   const joined = { address: place, name: await askName(), key, day };
   remember(FILE, JSON.stringify(joined));
-  return new RoomLink(joined);
+  return new RoomLink(joined, say);
 }
 
 async function askName(): Promise<string> {
@@ -55,13 +60,17 @@ async function askName(): Promise<string> {
 export class RoomLink {
   readonly #address: string;
   readonly #member: Member;
+  readonly #say: Say;
   #hasTold = false;
   #answer: Answer | undefined = { collects: false };
 
-  constructor(joined: Joined) {
+  constructor(joined: Joined, say: Say) {
+    this.#say = say;
     this.#address = joined.address;
     this.#member = new Member(joined, (answer) => this.#heard(answer));
-    say(`In the room ${joined.name === '' ? 'without a name' : `as ${joined.name}`}. ${KEYS}`);
+    this.#say(
+      `In the room ${joined.name === '' ? 'without a name' : `as ${joined.name}`}. ${KEYS}`,
+    );
   }
 
   tell({ exercise, guarantees, points }: ExerciseResult): void {
@@ -79,18 +88,19 @@ export class RoomLink {
 
   /** Does what a key stands for. */
   async press(key: RoomKey): Promise<void> {
-    if (!this.#hasTold) return say(NOT_YET);
-    if (this.#answer === undefined) return say(NO_ANSWER(this.#address));
-    if (this.#answer.isFull) return say(FULL);
-    if (key === 'w') return say(this.#member.toggle('needsHelp') ? HELP : NO_HELP);
-    if (key === 's') return say(this.#member.toggle('showsCode') ? SHOWN : HIDDEN);
+    if (!this.#hasTold) return this.#say(NOT_YET);
+    if (this.#answer === undefined) return this.#say(NO_ANSWER(this.#address));
+    if (this.#answer.isFull) return this.#say(FULL);
+    if (key === 'w') return this.#say(this.#member.toggle('needsHelp') ? HELP : NO_HELP);
+    if (key === 's') return this.#say(this.#member.toggle('showsCode') ? SHOWN : HIDDEN);
     const files = exercises().flatMap((each) => {
       const code = codeOf(each);
       return code === undefined ? [] : [[each.id, code] as const];
     });
     const tooLong = await this.#member.handIn(Object.fromEntries(files));
-    if (tooLong === undefined) return say(this.#answer?.collects ? NOT_ARRIVED : NOBODY_COLLECTS);
-    say(tooLong.length === 0 ? GIVEN : tooLongToHandIn(tooLong));
+    if (tooLong === undefined)
+      return this.#say(this.#answer?.collects ? NOT_ARRIVED : NOBODY_COLLECTS);
+    this.#say(tooLong.length === 0 ? GIVEN : tooLongToHandIn(tooLong));
   }
 
   end(): void {
@@ -101,11 +111,11 @@ export class RoomLink {
   #heard(answer: Answer | undefined): void {
     const before = this.#answer;
     this.#answer = answer;
-    if (answer === undefined && before !== undefined) say(NO_ANSWER(this.#address));
-    if (answer?.isFull && !before?.isFull) say(FULL);
+    if (answer === undefined && before !== undefined) this.#say(NO_ANSWER(this.#address));
+    if (answer?.isFull && !before?.isFull) this.#say(FULL);
     if (answer?.task?.isGame && !before?.task?.isGame)
-      say(`The room catches bugs now: ${this.#address}${gamePath(answer.task.exercise)}`);
-    if (answer?.collects === true && before?.collects !== true) say(COLLECTS);
+      this.#say(`The room catches bugs now: ${this.#address}${gamePath(answer.task.exercise)}`);
+    if (answer?.collects === true && before?.collects !== true) this.#say(COLLECTS);
   }
 }
 
@@ -114,18 +124,14 @@ function codeOf({ stub }: Exercise): string | undefined {
   return existsSync(stub) ? savedText(readFileSync(stub)) : undefined;
 }
 
-function say(sentence: string): void {
-  process.stdout.write(`\n${sentence.includes('\n') ? ` ${sentence}` : paragraph(sentence)}\n`);
-}
-
 const FILE = 'room.json';
 const SUCH = '192.168.1.7:38255/k5m2xp';
 const NO_ADDRESS = (typed: string) =>
   `${typed} isn't the address of a room. The projector shows the right one.`;
 const WHO = 'Your name, or where you sit (or just Enter): ';
 const KEYS = `Your instructor sees what's green, but not your code.
- Keys: ${keyList(ROOM_KEYS)}. What you send isn't encrypted.
- Leave the room: npm start -- --room none`;
+Keys: ${keyList(ROOM_KEYS)}. What you send isn't encrypted.
+Leave the room: npm start -- --room none`;
 const LEFT = "You aren't in a room any more.";
 const NOT_YET = 'The room knows you as soon as an exercise with a number was tested.';
 const HELP = 'You asked your instructor for help.';

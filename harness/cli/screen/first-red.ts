@@ -1,7 +1,8 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
-import { paint, paintStory } from '../../workspace/terminal/paint.ts';
-import { isPlain } from '../../workspace/terminal/plain.ts';
-import { visible } from '../../workspace/terminal/visible.ts';
+import { isRed } from '../../workspace/runner/focus.ts';
+import { paint } from '../../workspace/terminal/paint.ts';
+import { isPlain, width } from '../../workspace/terminal/plain.ts';
+import { explanation } from './explanation.ts';
 
 interface Screen {
   readonly isTTY: boolean;
@@ -19,13 +20,11 @@ export class FirstRed {
   }
 
   readonly heard = ({ verdict, story }: Outcome): void => {
-    const isRed = verdict === 'violated' || verdict === 'error';
     // A screen reader would read the story twice, and a pipe can't take it back.
-    if (!isRed || this.#lines > 0 || !this.#screen.isTTY || isPlain()) return;
+    if (!isRed({ verdict }) || this.#lines > 0 || !this.#screen.isTTY || isPlain()) return;
     // Lines that have left the window can't be taken back either.
-    const lines = paintStory(visible(story))
-      .split('\n')
-      .slice(0, this.#screen.rows - 5);
+    const room = { rows: this.#screen.rows - 5, columns: width() };
+    const lines = explanation({ story }, {}, room);
     const text = `\n${lines.join('\n')}\n\n ${paint().dim('The others are still running …')}\n`;
     this.#lines = lines.length + 3;
     // Without wrapping, each line takes one row.

@@ -1,5 +1,7 @@
 import { writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import { assert, describe, expect, test } from 'vitest';
+import { dashboard } from '../../cli/screen/dashboard.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures, knownFailuresFile } from '../../workspace/exercises/known-failures.ts';
@@ -46,6 +48,7 @@ describe.each(askedExercises.map((exercise) => [exercise.id, exercise] as const)
         records || told[name] === known[name],
         `${advice}\nRecorded: ${known[name] ?? 'nothing'}\nNow: ${told[name]}`,
       );
+      expectToFit(exercise, outcome);
       await expectFairMark(exercise, withMistake(exercise, mistake), outcome);
       expectDeepEnough(catcher);
       assert(catcher.kind !== 'exhaustive' || routeOf(catcher, failing?.trace), NO_ROUTE);
@@ -85,6 +88,32 @@ describe.each(askedExercises.map((exercise) => [exercise.id, exercise] as const)
     });
   },
 );
+
+/** In the smallest window, with every guarantee red, people see the sentence and the row that breaks. */
+function expectToFit(exercise: Exercise, focus: Outcome): void {
+  const guarantees = guaranteeTable(exercise).map(({ id }) => ({ ...focus, id }));
+  const { verdict, story } = focus;
+  const result = {
+    exercise,
+    verdict,
+    guarantees,
+    points: 0,
+    of: 100,
+    why: [],
+    troubles: [],
+    printed: [],
+  };
+  const code = 'a line of code\n'.repeat(1_000);
+  const shown = { exercise, result, focus, code, footer: ['two lines', 'of keys'] };
+  const lines = dashboard(shown, { columns: 80, rows: 24 }).map(stripVTControlCharacters);
+  const screen = lines.join('\n');
+  const breaking = story.split('\n').findLast((line) => line.startsWith('  ✗')) ?? '';
+  // A file's path stays in one piece, so that editors can open it.
+  const tooLong = lines.filter((line) => line.length > 80 && !line.startsWith('   at '));
+  assert(lines.length <= 24 && tooLong.length === 0, screen);
+  assert(screen.includes(story.split('\n\n')[1] ?? ''), `Its sentence is cut off:\n${screen}`);
+  assert(screen.includes(breaking), `The row that breaks is cut off:\n${screen}`);
+}
 
 /** The mark of a mistake lies between two others: if all other guarantees hold, and if none does. */
 async function expectFairMark(exercise: Exercise, code: string, caught: Outcome): Promise<void> {

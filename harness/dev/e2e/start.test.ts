@@ -95,11 +95,11 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
 
   /** Somebody types `npm start`, with options. */
   function started(
-    options: { args?: string; columns?: number; env?: Record<string, string> } = {},
+    options: { args?: string; columns?: number; rows?: number; env?: Record<string, string> } = {},
   ) {
-    const { args = '', columns = 80, env = {} } = options;
+    const { args = '', columns = 80, rows = 60, env = {} } = options;
     const command = `'${process.execPath}' harness/cli/launch.js start ${args}`;
-    const terminals = terminal(command, { cwd: checkout.root, columns, env });
+    const terminals = terminal(command, { cwd: checkout.root, columns, rows, env });
     open.push(terminals);
     return terminals;
   }
@@ -132,13 +132,12 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await green.says('saved, run 2');
     await green.says(KEYS);
     green.press('n');
-    await green.says("01-lamport-clock isn't green yet: npm start 01 goes back to it.");
-    await green.says('02 Quorum reads');
+    await green.says(/02 Quorum reads[^]*01-lamport-clock isn't green yet: npm start 01 goes back/);
   });
 
   test('keys ask for a hint, the list, another run and the next exercise', async () => {
     const screen = started();
-    await screen.says('c catch');
+    await screen.says('h hint');
     await screen.says(KEYS);
     screen.press('h');
     await screen.says('Running npm run hint 00');
@@ -146,6 +145,8 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await screen.says(KEYS);
     screen.press('l');
     await screen.says('to go, about');
+    screen.press('Enter');
+    await screen.says("You haven't written step 1 yet");
     screen.press('Enter');
     await screen.says('again, run 2');
     await screen.says(KEYS);
@@ -155,6 +156,60 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     screen.press('C-c');
     await screen.says('Stopped. Your files are as you saved them.');
     await screen.says('it ended with 130');
+    // The window is gone, and what stood there before is back.
+    expect(screen.visible().join('\n')).toMatch(/hint 1 of 3[^]*Stopped/);
+    expect(screen.visible().join('\n')).not.toContain('01 Lamport clock ');
+  });
+
+  test('a failure fits the window, also when that changes, and keys lead to the rest', async () => {
+    save(solution.replace('remote.time) + 1', 'remote.time)'));
+    const screen = started({ args: '01', rows: 24 });
+    await screen.says(KEYS);
+    const small = screen.visible().join('\n');
+    expect(small).toMatch(/^ 01 Lamport clock +30 of 100 points\n.*✗ 3 broken/);
+    expect(small).toMatch(/Reading\s+has to be later than writing\.[^]*\n {2}✗ .*reads, C = 3/);
+    screen.resize(110, 50);
+    await screen.says(/read it at time 3\. Reading has to be later than writing\.[^]*q quit/);
+    expect(screen.visible().join('\n')).toMatch(/own-events +10\/10/);
+    screen.press('f');
+    await screen.says('✗ clock-condition   If a happened');
+    screen.press('h');
+    await screen.says('clock-condition   Nudge');
+    await screen.says(KEYS);
+    screen.press('k');
+    await screen.says('Share: npm run replay -- --token');
+    screen.press('e');
+    await screen.says('The shortest run we found');
+  });
+
+  test('follows a save in another exercise, and shows a type error first', async () => {
+    const screen = started();
+    await screen.says('00 Majority');
+    await screen.says(KEYS);
+    save(solution.replace('remote.time) + 1', 'remote.tiem) + 1'));
+    await screen.says('01 Lamport clock');
+    await screen.says(/Type error: Property 'tiem' does not exist[^]*q quit/);
+    expect(screen.visible().join('\n')).toMatch(
+      /Line \d+: .*remote\.tiem[^]*\n ✗ letters-move-clocks/,
+    );
+  });
+
+  test('with --plain, everything scrolls', async () => {
+    save(solution.replace('remote.time) + 1', 'remote.time)'));
+    const screen = started({ args: '01 --plain', rows: 24 });
+    for (const text of ['to go, about', 'own-events', 'Share: ', 'Look here', KEYS])
+      await screen.says(text);
+  });
+
+  test('npm test ends with the explanation and two commands', async () => {
+    save(solution.replace('remote.time) + 1', 'remote.time)'));
+    const command = `'${process.execPath}' harness/cli/launch.js test 01 clock-condition`;
+    const screen = terminal(command, { cwd: checkout.root, rows: 16 });
+    open.push(screen);
+    await screen.says('it ended with 1');
+    expect(screen.visible().join('\n')).toMatch(
+      /Reading\s+has to be later[^]*\n {2}✗ .*\n\n Hint: .*\n The whole run: npm run replay\nit ended/,
+    );
   });
 
   test('a second one watches, too', async () => {
@@ -213,7 +268,8 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
   test("prints only ASCII if the terminal can't show more", async () => {
     const screen = started({ env: { LC_ALL: 'POSIX' } });
     await screen.says(KEYS);
-    expect(screen.shown()).toContain('>  00-majority-quorum');
+    screen.press('l');
+    await screen.says('>  00-majority-quorum');
     expect(screen.shown()).not.toMatch(/[^\0-\x7f]/);
   });
 });

@@ -10,6 +10,9 @@ export interface Terminal {
   press(key: string): void;
   /** Everything that was shown so far. */
   shown(): string;
+  /** The rows of the window as they are now. */
+  visible(): readonly string[];
+  resize(columns: number, rows: number): void;
   close(): void;
 }
 
@@ -21,14 +24,19 @@ export const hasTmux = spawnSync('tmux', ['-V']).status === 0;
  */
 export function terminal(
   command: string,
-  { columns = 80, cwd, env = {} }: { columns?: number; cwd: string; env?: Record<string, string> },
+  {
+    columns = 80,
+    rows = 60,
+    cwd,
+    env = {},
+  }: { columns?: number; rows?: number; cwd: string; env?: Record<string, string> },
 ): Terminal {
   const name = `kata-${process.pid}-${threadId}-${++opened}`;
   const variables = Object.entries({ LC_ALL: 'C.UTF-8', ...env }).flatMap(([key, value]) => [
     '-e',
     `${key}=${value}`,
   ]);
-  const size = ['-x', String(columns), '-y', '60'];
+  const size = ['-x', String(columns), '-y', String(rows)];
   const args = [
     '-L',
     name,
@@ -51,7 +59,7 @@ export function terminal(
   let ended = false;
   let look = (): void => {};
   // Without this it takes the size of its viewer, and there is none.
-  tmux.stdin.write(`refresh-client -C ${columns}x60\n`);
+  tmux.stdin.write(`refresh-client -C ${columns}x${rows}\n`);
   createInterface(tmux.stdout).on('line', (line) => {
     const [, output] = /^%output %\d+ (.*)$/.exec(line) ?? [];
     if (output !== undefined) text += unescaped(output);
@@ -86,6 +94,11 @@ export function terminal(
       }),
     press: (key) => void tmux.stdin.write(`send-keys ${key}\n`),
     shown: () => plain(text),
+    visible: () =>
+      spawnSync('tmux', ['-u', '-L', name, 'capture-pane', '-p'], { encoding: 'utf8' })
+        .stdout.trimEnd()
+        .split('\n'),
+    resize: (...size) => void tmux.stdin.write(`refresh-client -C ${size.join('x')}\n`),
     close: () => void spawnSync('tmux', ['-L', name, 'kill-server']),
   };
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
 import type { Failing } from '../../engine/guarantee/search.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { UserError } from '../../updater/user-error.js';
@@ -30,8 +31,8 @@ type Asked = Pick<RunOptions, 'from' | 'runs'>;
 export function failureIn(
   { exercise, guarantees }: ExerciseResult,
   { from, runs }: Asked,
+  focus = focusOf(guarantees),
 ): Failure | undefined {
-  const focus = focusOf(guarantees);
   if (focus === undefined) return undefined;
   const { id: guarantee, seed, failing } = focus;
   const failure = {
@@ -47,9 +48,13 @@ export function failureIn(
   return isPlain ? { ...failure, failing } : failure;
 }
 
-/** Remembers the first failure. */
-export function rememberFailure(results: readonly ExerciseResult[], asked: Asked): void {
-  const failure = results.map((result) => failureIn(result, asked)).find(Boolean);
+/** Remembers the first failure, or the one in `focus`. */
+export function rememberFailure(
+  results: readonly ExerciseResult[],
+  asked: Asked,
+  focus?: Outcome,
+): void {
+  const failure = results.map((result) => failureIn(result, asked, focus)).find(Boolean);
   if (failure === undefined) return;
   remember(FILE, `${JSON.stringify(failure, undefined, 2)}\n`);
 }

@@ -16,3 +16,8 @@ export function focusOf<Judged extends Pick<Outcome, 'id' | 'verdict' | 'shownBy
     guarantees.find(({ verdict }) => verdicts.includes(verdict));
   return first('violated', 'error') ?? first('to do') ?? first('not decided');
 }
+
+/** Whether something went wrong, and isn't only still to do or undecided. */
+export function isRed({ verdict }: Pick<Outcome, 'verdict'>): boolean {
+  return verdict === 'violated' || verdict === 'error';
+}

@@ -1,0 +1,70 @@
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { MARKS, type Verdict } from '../../engine/guarantee/verdict.ts';
+import type { Room } from '../../engine/story/fit.ts';
+import { wrap, wrapInto } from '../../engine/text/wrap.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import type { ExerciseResult } from '../../workspace/runner/run.ts';
+import { explanation, type Source, typeErrorLines } from './explanation.ts';
+import { greenLines, heading, list } from './screen.ts';
+
+/** All that `npm start` shows in its window. */
+export interface Dashboard extends Source {
+  readonly exercise: Exercise;
+  /** Undefined while the tests run. */
+  readonly result?: ExerciseResult | undefined;
+  /** The failure to explain. */
+  readonly focus?: Pick<Outcome, 'story' | 'line'> | undefined;
+  readonly bet?: string | undefined;
+  /** Paragraphs at the bottom: news, and the keys. */
+  readonly footer: readonly string[];
+}
+
+/** The lines of the window. They never take more room than there is. */
+export function dashboard(shown: Dashboard, room: Room): readonly string[] {
+  const { exercise, result, focus } = shown;
+  const columns = Math.min(room.columns, MAX_COLUMNS);
+  const paragraphs = (texts: readonly string[]) =>
+    texts.flatMap((text) => wrap(text, columns - 2)).map((line) => ` ${line}`);
+  const footer = paragraphs(shown.footer).map((line) => line.replaceAll('\u00a0', ' '));
+  const rows = room.rows - footer.length;
+  const title = heading(exercise, result, columns);
+  const troubles = paragraphs(result?.troubles ?? []);
+  const body = (left: number) => {
+    if (focus !== undefined) return explanation(focus, shown, { columns, rows: left });
+    const green = result?.verdict === 'holds' ? greenLines(result, shown.bet).split('\n') : [];
+    return [...typeErrorLines(shown, columns), ...green];
+  };
+
+  const all = result === undefined ? [] : [...list(result.guarantees).split('\n'), ''];
+  const printed = paragraphs(result?.printed ?? []);
+  const whole = [title, '', ...all, ...paragraphs(result?.why ?? []), ...troubles, ...printed];
+  whole.push(...(whole.at(-1) === '' ? [] : ['']), ...body(Infinity), '');
+  if (whole.length <= rows) return [...whole, ...footer];
+
+  const top = [title, ...summary(result?.guarantees ?? [], columns), ...troubles];
+  top.push(...printed.slice(-MAX_PRINTED), '');
+  const lines = [...top, ...body(rows - top.length), ''];
+  return [...lines.slice(0, Math.max(0, rows)), ...footer].slice(0, room.rows);
+}
+
+/** All guarantees in a line or two: `✓ 9 hold   ✗ p2c, agreement`. */
+function summary(guarantees: readonly Outcome[], columns: number): readonly string[] {
+  const ids = (...verdicts: readonly Verdict[]) =>
+    guarantees.filter(({ verdict }) => verdicts.includes(verdict)).map(({ id }) => id);
+  const counted = (verdict: Verdict, words: string = verdict) =>
+    ids(verdict).length > 0 ? [`${MARKS[verdict]} ${ids(verdict).length} ${words}`] : [];
+  const red = ids('violated', 'error');
+  const parts = [
+    ...counted('holds', ids('holds').length === 1 ? 'holds' : 'hold'),
+    ...counted('to do'),
+    ...counted('not decided'),
+    ...(red.length > 0 ? [`${MARKS.violated} ${red.length} broken: ${red.join(', ')}`] : []),
+  ];
+  if (parts.length === 0) return [];
+  return wrapInto(parts.join('   '), columns - 2, 2).map((line) => ` ${line}`);
+}
+
+/** Longer lines are hard to read. */
+const MAX_COLUMNS = 110;
+/** The last lines that the code printed outside of processes. */
+const MAX_PRINTED = 3;

@@ -1,0 +1,47 @@
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { fitStory, type Room } from '../../engine/story/fit.ts';
+import { shorten, wrapInto } from '../../engine/text/wrap.ts';
+import { foreignAttempt } from '../../workspace/runner/load-result.ts';
+import type { TypeErrorIn } from '../../workspace/exercises/type-error.ts';
+import { paint, paintStory } from '../../workspace/terminal/paint.ts';
+import { visible } from '../../workspace/terminal/visible.ts';
+
+/** What's known about the file that was judged. */
+export interface Source {
+  readonly code?: string | undefined;
+  readonly typeError?: TypeErrorIn | undefined;
+}
+
+/** The text of an attempt. Undefined if it can't be read: the story says why. */
+export function codeIn(attempt: string): string | undefined {
+  const read = foreignAttempt(attempt);
+  return 'value' in read ? read.value : undefined;
+}
+
+/** A failure in the room that there is: the type error if there's one, then the story with the attendee's line. */
+export function explanation(
+  { story, line }: Pick<Outcome, 'story' | 'line'>,
+  source: Source,
+  { rows, columns }: Room,
+): readonly string[] {
+  const first = typeErrorLines(source, columns);
+  const room = { columns, rows: rows - first.length };
+  const lines = fitStory(visible(story), room, quoted(source, line, columns));
+  return [...first, ...paintStory(lines.join('\n')).split('\n')];
+}
+
+/** With an empty line after them. None if the types are right. */
+export function typeErrorLines(source: Source, columns: number): readonly string[] {
+  if (source.typeError === undefined) return [];
+  const { line, sentence, more } = source.typeError;
+  const said = `✗ Type error${more > 0 ? `, 1 of ${more + 1}` : ''}: ${sentence}`;
+  const lines = wrapInto(said, columns - 4, 3).map((each, i) => (i === 0 ? ' ' : '   ') + each);
+  return [...lines.map((each) => paint().red(each)), ...quoted(source, line, columns), ''];
+}
+
+function quoted({ code }: Source, line: number | undefined, columns: number): readonly string[] {
+  const text = line === undefined ? undefined : code?.split(/\r?\n/)[line - 1]?.trim();
+  return text
+    ? [shorten(`   Line ${line}: ${visible(text).replaceAll('\t', ' ')}`, columns - 1)]
+    : [];
+}

@@ -1,0 +1,99 @@
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import type { ExerciseResult } from '../../workspace/runner/run.ts';
+import { paragraph } from '../../workspace/terminal/paragraph.ts';
+import { Window, windowSize } from '../../workspace/terminal/window.ts';
+import { dashboard } from './dashboard.ts';
+import { type Source, typeErrorLines } from './explanation.ts';
+import { screen } from './screen.ts';
+import { width } from '../../workspace/terminal/plain.ts';
+
+/** A finished run, and the failure in it that somebody looks at. */
+export interface Judged extends Source {
+  readonly result: ExerciseResult;
+  readonly focus: Outcome | undefined;
+  readonly bet: string | undefined;
+}
+
+/** What `npm start` shows while it watches: a window that's drawn anew, or with `--plain`, text that scrolls. */
+export class WatchView {
+  readonly #window = windowSize() && new Window();
+  #exercise: Exercise | undefined;
+  #shown: Partial<Judged> = {};
+  #footer: readonly string[] = [];
+  /** By its topic. It stays until the next save, or for good. */
+  readonly #news = new Map<'once' | 'lasting', string>();
+
+  get hasWindow(): boolean {
+    return this.#window !== undefined;
+  }
+
+  /** Whether other text has taken the window's place. */
+  get isAside(): boolean {
+    return this.#window?.isOpen === false;
+  }
+
+  /** The tests begin. `why` is missing the first time. */
+  begin(exercise: Exercise, why?: string): void {
+    if (why !== undefined) this.#news.delete('once');
+    this.#exercise = exercise;
+    this.#shown = {};
+    this.#footer = [`${why ?? 'The tests run'} …`];
+    if (this.hasWindow) this.#draw();
+    else if (why !== undefined) process.stdout.write(`\n── ${why} ${'─'.repeat(43)}\n`);
+  }
+
+  /** A failure, while the other guarantees are still being judged. A screen reader would read it twice. */
+  early(focus: Outcome, source: Source): void {
+    if (!this.#window?.isOpen || this.#shown.focus !== undefined) return;
+    this.#shown = { focus, ...source };
+    this.#footer = ['The others are still running …'];
+    this.#draw();
+  }
+
+  show(judged: Judged, footer: readonly string[]): void {
+    this.#shown = judged;
+    this.#footer = footer;
+    if (this.hasWindow) this.#draw();
+    else this.aside(() => this.printAll());
+  }
+
+  /** It comes when the compiler is done. */
+  typeError(typeError: Source['typeError']): void {
+    this.#shown = { ...this.#shown, typeError };
+    if (typeError === undefined) return;
+    if (this.#window?.isOpen) this.#draw();
+    else process.stdout.write(`\n${typeErrorLines(this.#shown, width()).join('\n')}`);
+  }
+
+  say(sentence: string, how: 'once' | 'lasting' = 'once'): void {
+    if (this.hasWindow) this.#news.set(how, sentence);
+    if (this.#window?.isOpen) this.#draw();
+    else if (!this.hasWindow || this.#exercise) process.stdout.write(`\n${paragraph(sentence)}\n`);
+  }
+
+  /** Every guarantee and the whole story. */
+  printAll(): void {
+    const { result, ...rest } = this.#shown;
+    if (result !== undefined) process.stdout.write(screen(result, { watched: true, ...rest }));
+  }
+
+  /** Prints something where people can scroll, with the keys below it. */
+  aside(print: () => void): void {
+    this.close();
+    print();
+    const back = this.hasWindow ? ['Press Enter to go back.'] : [];
+    const lines = [...back, ...this.#footer].map((each) => paragraph(each)).join('\n');
+    process.stdout.write(`\n${lines.replaceAll('\u00a0', ' ')}\n`);
+  }
+
+  close(): void {
+    this.#window?.close();
+  }
+
+  #draw(): void {
+    const footer = [...this.#news.values(), ...this.#footer];
+    const shown = { ...this.#shown, exercise: this.#exercise as Exercise, footer };
+    this.#window?.show((room) => dashboard(shown, room));
+  }
+}

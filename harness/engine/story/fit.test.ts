@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { fitStory } from './fit.ts';
+
+const story = `\
+ ✗ one-vote   A server votes once in a term.
+
+   s1 voted for s2 in term 4, and later for s3 in the same term, although each
+   server has one vote.
+
+   The shortest run we found needs 1 of 6 faults:
+     · s1 crashes at 20 ms
+
+      ms  s1            s2            s3
+          … 7 earlier events
+  ✗   10  ├─yes────────▶│             │
+      20  ┴ crashes     │             │
+      30  ┬ restarts    │             │
+      40  │             ├─I lead─────▶│
+      50  │             ├─I lead─────▶│
+      60  │◀─────────────vote for me?─┤
+  ✗   70  ├─yes──────────────────────▶│
+      70  ● logs hello  │             │
+          … 2 events not involved`;
+
+test('a story that fits stays as it is', () => {
+  expect(fitStory(story, { rows: 19, columns: 80 }).join('\n')).toBe(story);
+});
+
+test('in less room, the restart and the message before the breaking row stay longest', () => {
+  expect(fitStory(story, { rows: 12, columns: 80 }, ['   Line 7: vote()']).join('\n')).toBe(`\
+ ✗ one-vote   A server votes once in a term.
+
+   s1 voted for s2 in term 4, and later for s3 in the same term, although each
+   server has one vote.
+   Line 7: vote()
+
+      ms  s1            s2            s3
+          … 9 earlier events
+      30  ┬ restarts    │             │
+          … 2 other events
+      60  │◀─────────────vote for me?─┤
+  ✗   70  ├─yes──────────────────────▶│`);
+});
+
+test('a wide window gets longer lines', () => {
+  expect(fitStory(story, { rows: 19, columns: 110 })[2]).toMatch(/^ {3}s1 voted .* one vote\.$/);
+});
+
+test('it never takes more rows than there are', () => {
+  for (let rows = 0; rows < 20; rows++)
+    expect(fitStory(story, { rows, columns: 80 }).length).toBeLessThanOrEqual(rows);
+});

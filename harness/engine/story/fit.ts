@@ -1,0 +1,117 @@
+import { plural } from '../text/plural.ts';
+import { wrap } from '../text/wrap.ts';
+
+/** The room for a story, in characters. */
+export interface Room {
+  readonly rows: number;
+  readonly columns: number;
+}
+
+/** An entry of the run with all its lines, or a line that counts entries which the story has left out. */
+interface Row {
+  readonly lines: string[];
+  readonly leftOut: number | undefined;
+}
+
+/**
+ * As much of a story as fits. The guarantee, the sentence and the row that breaks always stay, and the run then ends
+ * at that row. It works on the text, so a window can be resized without another run.
+ *
+ * @param code lines that go below the sentence
+ */
+export function fitStory(story: string, room: Room, code: readonly string[] = []): string[] {
+  const [title = [], sentence = [], ...rest] = story.split('\n\n').map((it) => it.split('\n'));
+  const top = [widened(title, room.columns), [...widened(sentence, room.columns), ...code]];
+  const fits = (paragraphs: readonly string[][]) => spaced(paragraphs).length <= room.rows;
+  if (fits([...top, ...rest])) return spaced([...top, ...rest]);
+
+  const hasRun = rest.at(-1)?.some((line) => BEGINS_ROW.test(line)) ?? false;
+  const { head, rows } = runIn(hasRun ? (rest.pop() as string[]) : []);
+  const told = rows.filter(({ leftOut }) => leftOut === undefined).toReversed();
+  const chosen = new Set<Row | string[]>(told.slice(0, 1));
+  const paragraphs = () => [
+    ...top,
+    ...rest.filter((each) => chosen.has(each)),
+    hasRun ? [...head, ...linesOf(rows, chosen)] : [],
+  ];
+  const add = (part: Row | string[]): boolean => {
+    chosen.add(part);
+    return fits(paragraphs()) || (chosen.delete(part), false);
+  };
+  const addWhileTheyFit = (some: readonly Row[]) =>
+    some.every((row) => chosen.has(row) || add(row));
+  addWhileTheyFit(told.slice(1, 2));
+  const marked = told.filter(({ lines: [first = ''] }) => MARKED.test(first));
+  for (const row of [...lastRestarts(told), ...marked]) if (!chosen.has(row)) add(row);
+  addWhileTheyFit(told.slice(2, FIRST_ROWS));
+  // What changed says more than the list of faults.
+  for (const paragraph of rest.toReversed()) add(paragraph);
+  addWhileTheyFit(told);
+  if (fits(paragraphs())) return spaced(paragraphs());
+  return paragraphs().flat().slice(0, Math.max(0, room.rows));
+}
+
+/** The latest restart of each process, from rows that go back in time. */
+function lastRestarts(rows: readonly Row[]): readonly Row[] {
+  const who = ({ lines: [line = ''] }: Row) =>
+    line.includes('┬') ? line.indexOf('┬') : / ms (\S+) restarts/.exec(line)?.[1];
+  return rows.filter((row) => who(row) && rows.find((each) => who(each) === who(row)) === row);
+}
+
+function spaced(paragraphs: readonly string[][]): string[] {
+  return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).slice(1);
+}
+
+/** The names of the processes, and the rows up to the last marked one. */
+function runIn(lines: readonly string[]): { head: readonly string[]; rows: readonly Row[] } {
+  const head: string[] = [];
+  const rows: Row[] = [];
+  for (const line of lines) {
+    const [, leftOut] = COUNTS.exec(line) ?? [];
+    if (leftOut !== undefined) rows.push({ lines: [], leftOut: Number(leftOut) });
+    else if (BEGINS_ROW.test(line)) rows.push({ lines: [line], leftOut: undefined });
+    else if (!/^ +… /.test(line)) (rows.at(-1)?.lines ?? head).push(line);
+  }
+  const end = rows.findLastIndex(({ lines: [first = ''] }) => MARKED.test(first)) + 1;
+  return { head, rows: end > 0 ? rows.slice(0, end) : rows };
+}
+
+/** The chosen rows, and a count for each gap. */
+function linesOf(rows: readonly Row[], chosen: ReadonlySet<unknown>): readonly string[] {
+  const lines: string[] = [];
+  let gap = 0;
+  for (const row of rows) {
+    if (!chosen.has(row)) gap += row.leftOut ?? 1;
+    else {
+      const what = lines.length === 0 ? 'earlier event' : 'other event';
+      lines.push(...(gap > 0 ? [`          … ${plural(gap, what)}`] : []), ...row.lines);
+      gap = 0;
+    }
+  }
+  return lines;
+}
+
+/** Text that was wrapped for 80 columns, wrapped for more. Lines that ended for another reason still end there. */
+function widened(lines: readonly string[], columns: number): string[] {
+  if (columns <= USUAL_COLUMNS) return [...lines];
+  const whole: string[] = [];
+  for (const [i, line] of lines.entries()) {
+    const [word = ''] = line.trimStart().split(' ');
+    const wasWrapped =
+      i > 0 && (lines[i - 1] as string).trim().length + 1 + word.length > USUAL_COLUMNS - 3;
+    if (wasWrapped && !/^ +at \S.*:\d+$/.test(line)) whole.push(`${whole.pop()} ${line.trim()}`);
+    else whole.push(line);
+  }
+  return whole.flatMap((line) => {
+    const indent = ' '.repeat(line.length - line.trimStart().length);
+    return wrap(line.trimStart(), columns - 4).map((part, i) => (i === 0 ? indent : '   ') + part);
+  });
+}
+
+// As diagram.ts and sentences.ts write them.
+const BEGINS_ROW = /^ {2}[ ✗] +\d+ {2}|^ {3}(Look here: at|At) \d+ ms (?!this changed)/;
+const MARKED = /^ {2}✗|^ {3}Look here:/;
+const COUNTS = /^ +… (\d+) (?:earlier|other) events?$/;
+/** So many rows of the run come before the paragraphs about it. */
+const FIRST_ROWS = 5;
+const USUAL_COLUMNS = 80;

@@ -1,0 +1,50 @@
+import type { Room } from '../../engine/story/fit.ts';
+import { isPlain } from './plain.ts';
+
+/** The size of the terminal. Undefined if text should just scroll: in a pipe, or for a screen reader. */
+export function windowSize(): Room | undefined {
+  const { isTTY, rows, columns } = process.stdout;
+  if (!isTTY || isPlain() || process.env['TERM'] === 'dumb') return undefined;
+  return { rows: rows || 24, columns: columns || 80 };
+}
+
+/** The terminal's alternate screen, as editors use it. When it closes, the terminal is as it was. */
+export class Window {
+  #draw: ((room: Room) => readonly string[]) | undefined;
+  readonly #redraw = (): void => {
+    const lines = this.#draw?.(windowSize() as Room) ?? [];
+    process.stdout.write(`${BEGIN}${lines.map((line) => CLEAR_LINE + line).join('\n')}${END}`);
+  };
+
+  get isOpen(): boolean {
+    return this.#draw !== undefined;
+  }
+
+  /** Shows these lines, and asks for them again when the size changes. */
+  show(draw: (room: Room) => readonly string[]): void {
+    if (!this.isOpen) {
+      process.stdout.write(OPEN);
+      process.stdout.on('resize', this.#redraw);
+      // Before those that say goodbye.
+      for (const event of ENDS) (process as NodeJS.EventEmitter).prependListener(event, this.close);
+    }
+    this.#draw = draw;
+    this.#redraw();
+  }
+
+  readonly close = (): void => {
+    if (!this.isOpen) return;
+    this.#draw = undefined;
+    process.stdout.off('resize', this.#redraw);
+    for (const event of ENDS) process.off(event, this.close);
+    process.stdout.write(CLOSE);
+  };
+}
+
+const ENDS = ['SIGINT', 'exit'] as const;
+const OPEN = '\x1b[?1049h';
+const CLOSE = '\x1b[?1049l';
+const CLEAR_LINE = '\x1b[2K';
+/** From the top left, without wrapping. A terminal that knows 2026 shows the whole frame at once. */
+const BEGIN = '\x1b[?2026h\x1b[?7l\x1b[H';
+const END = '\x1b[J\x1b[?7h\x1b[?2026l';
