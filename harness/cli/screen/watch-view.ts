@@ -21,16 +21,11 @@ export class WatchView {
   #exercise: Exercise | undefined;
   #shown: Partial<Judged> = {};
   #footer: readonly string[] = [];
-  /** By its topic. It stays until the next save, or for good. */
+  /** The latest sentence that stays until the next save, and the one that stays for good. */
   readonly #news = new Map<'once' | 'lasting', string>();
 
   get hasWindow(): boolean {
     return this.#window !== undefined;
-  }
-
-  /** Whether other text has taken the window's place. */
-  get isAside(): boolean {
-    return this.#window?.isOpen === false;
   }
 
   /** The tests begin. `why` is missing the first time. */
@@ -54,8 +49,16 @@ export class WatchView {
   show(judged: Judged, footer: readonly string[]): void {
     this.#shown = judged;
     this.#footer = footer;
-    if (this.hasWindow) this.#draw();
-    else this.aside(() => this.printAll());
+    // Somebody who's reading a hint isn't interrupted.
+    if (this.#window?.isOpen) this.#draw();
+    if (!this.hasWindow) this.aside(() => this.printAll());
+  }
+
+  /** Opens the window again, if other text has taken its place. Returns whether it had. */
+  goBack(): boolean {
+    const isAside = this.#window?.isOpen === false;
+    if (isAside) this.#draw();
+    return isAside;
   }
 
   /** It comes when the compiler is done. */
@@ -69,7 +72,7 @@ export class WatchView {
   say(sentence: string, how: 'once' | 'lasting' = 'once'): void {
     if (this.hasWindow) this.#news.set(how, sentence);
     if (this.#window?.isOpen) this.#draw();
-    else if (!this.hasWindow || this.#exercise) process.stdout.write(`\n${paragraph(sentence)}\n`);
+    else process.stdout.write(`\n${paragraph(sentence)}\n`);
   }
 
   /** Every guarantee and the whole story. */

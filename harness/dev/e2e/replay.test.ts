@@ -14,7 +14,7 @@ afterAll(() => checkout.remove());
 
 /** The story alone, without what stands above and below it. */
 function storyIn(stdout: string): string {
-  return / ✗ [\w-]+ {3}[^]*?(?=\n\n (Again|Next): )/.exec(stdout)?.[0] ?? '';
+  return / ✗ [\w-]+ {3}[^]*?(?=\n\n (Hint|Next): )/.exec(stdout)?.[0] ?? '';
 }
 
 describe('npm run replay', () => {

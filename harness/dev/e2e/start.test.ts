@@ -127,7 +127,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await screen.says('it ended with 0');
     // Who asks for it may break it on purpose.
     const green = started({ args: '01' });
-    await green.says(/c to catch bugs in other programs, or n for\s+the next exercise/);
+    await green.says(/c to catch bugs in other programs, or n for the next\s+exercise/);
     save(solution.replace('remote.time) + 1', 'remote.time)'));
     await green.says('saved, run 2');
     await green.says(KEYS);
@@ -167,7 +167,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await screen.says(KEYS);
     const small = screen.visible().join('\n');
     expect(small).toMatch(/^ 01 Lamport clock +30 of 100 points\n.*✗ 3 broken/);
-    expect(small).toMatch(/Reading\s+has to be later than writing\.[^]*\n {2}✗ .*reads, C = 3/);
+    expect(small).toMatch(/Reading has\s+to be later than writing\.[^]*\n {2}✗ .*reads, C = 3/);
     screen.resize(110, 50);
     await screen.says(/read it at time 3\. Reading has to be later than writing\.[^]*q quit/);
     expect(screen.visible().join('\n')).toMatch(/own-events +10\/10/);
@@ -208,7 +208,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     open.push(screen);
     await screen.says('it ended with 1');
     expect(screen.visible().join('\n')).toMatch(
-      /Reading\s+has to be later[^]*\n {2}✗ .*\n\n Hint: .*\n The whole run: npm run replay\nit ended/,
+      /Reading has\s+to be later[^]*\n {2}✗ .*\n\n Hint: .*\n The whole run: npm run replay\nit ended/,
     );
   });
 

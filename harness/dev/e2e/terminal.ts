@@ -115,8 +115,9 @@ function unescaped(output: string): string {
   return Buffer.concat(bytes).toString();
 }
 
-/** The text without escape codes. */
+/** The text without escape codes. A window that's drawn anew begins on a new line. */
 function plain(text: string): string {
+  const frames = text.replaceAll('\u001b[H', '\n');
   // oxlint-disable-next-line no-control-regex
-  return text.replaceAll(/\u001b\[[\d;?]*[a-zA-Z]/g, '').replaceAll('\r', '');
+  return frames.replaceAll(/\u001b\[[\d;?]*[a-zA-Z]/g, '').replaceAll('\r', '');
 }
