@@ -141,7 +141,7 @@ function isLinearizable({ trace, quorum }: Run) {
   // A write with a wrong version gets lost later. This law says so first, and names the cause.
   quorumLaws(() => quorum).check(trace, 'versions');
   const answer = linearizable(historyOf(operations(trace)), register);
-  if (answer.verdict !== 'yes') notLinearizable(answer, trace, quorum.replicas);
+  return answer.verdict === 'yes' ? undefined : notLinearizable(answer, trace, quorum.replicas);
 }
 
 safety(

@@ -23,7 +23,7 @@ import {
   replicas,
   smallSystems,
   thenEastAlone,
-  told,
+  inWords,
 } from './checks/runs.ts';
 import { generationClock } from './checks/whiteboard.ts';
 
@@ -168,7 +168,7 @@ const step = {
   does: fc.constantFrom('runs', 'runs', 'writes'),
 };
 
-const steps = listOf(12, step, told);
+const steps = listOf(12, step, inWords);
 const anywhere = {
   processes: [...coordinators, ...replicas],
   messagesPerLink: 3,

@@ -15,7 +15,14 @@ import { drawing, figure } from './checks/figures.ts';
 import { type Deed, laws, type Past, staleWrite } from './checks/laws.ts';
 import { loneLedger, manyLeases } from './checks/lone-ledger.ts';
 import { loneWorker, longLife } from './checks/lone-worker.ts';
-import { allWorkIsDone, covers, inOffice, smallSystems, told, TROUBLE_MS } from './checks/runs.ts';
+import {
+  allWorkIsDone,
+  covers,
+  inOffice,
+  smallSystems,
+  inWords,
+  TROUBLE_MS,
+} from './checks/runs.ts';
 import { office } from './checks/whiteboard.ts';
 
 drawnAs(office);
@@ -213,7 +220,7 @@ const generate = {
     kinds: ['pause', 'pause', 'crash', 'crash-mid-step', 'disk-loss', 'clock-offset'],
     crashes: 4,
   }),
-  tasks: listOf(10, task, told),
+  tasks: listOf(10, task, inWords),
 };
 
 /** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */

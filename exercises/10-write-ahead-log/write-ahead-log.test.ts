@@ -20,7 +20,7 @@ import {
   wrongEntry,
 } from './checks/laws.ts';
 import { type Deed, indexOf, isSame, type Past } from './checks/past.ts';
-import { atTheDesk, covers, smallSystem, told } from './checks/runs.ts';
+import { atTheDesk, covers, smallSystem, inWords } from './checks/runs.ts';
 import * as sweeps from './checks/sweeps.ts';
 import { long, ODD_VALUES } from './checks/values.ts';
 import { writeAheadLog } from './checks/whiteboard.ts';
@@ -229,7 +229,7 @@ const step = {
 const damage = { place: fc.nat(9_999), into: fc.constantFrom(...'\n 09x▒\0') };
 
 const generate = {
-  steps: listOf(30, step, told),
+  steps: listOf(30, step, inWords),
   damages: listOf(1, damage, () => 'in the end, the disk damages a character'),
 };
 

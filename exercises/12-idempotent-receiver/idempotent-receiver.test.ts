@@ -13,7 +13,14 @@ import {
 import { servers } from './checks/cluster.ts';
 import { drawing, figure } from './checks/figures.ts';
 import { balanceBefore, type Deed, laws, notOnce, type Past } from './checks/laws.ts';
-import { clients, covers, crashesAnywhere, inCluster, smallSystems, told } from './checks/runs.ts';
+import {
+  clients,
+  covers,
+  crashesAnywhere,
+  inCluster,
+  smallSystems,
+  inWords,
+} from './checks/runs.ts';
 import { isLate, isSame, withExpire } from './checks/server.ts';
 import { lateCopies, longLife, quickLogs, slowLogs } from './checks/walks.ts';
 import { sameLog } from './checks/whiteboard.ts';
@@ -120,7 +127,7 @@ const generate = {
     messagesPerLink: 4,
     crashes: 3,
   }),
-  requests: listOf(16, asking, told),
+  requests: listOf(16, asking, inWords),
 };
 
 /** Invariant, for each entry of the log: a new request counts, a copy gets the old reply, and all servers agree. */

@@ -8,7 +8,7 @@ import {
   DISTANT_MS,
   inTwoStores,
   settings,
-  told,
+  inWords,
   toldEnding,
   withEndings,
 } from './checks/runs.ts';
@@ -167,7 +167,7 @@ const step = {
   side: fc.constantFrom(-1, 1),
 };
 
-const steps = listOf(30, step, told);
+const steps = listOf(30, step, inWords);
 
 /** Invariant: a write that was committed before another one began has the lower timestamp. */
 function realTimeOrder(reply: Deed, _: Past, { writes }: Past) {

@@ -55,7 +55,7 @@ interface Step {
   readonly does: keyof typeof calls;
 }
 
-export const told = ({ atMs, who, does }: Step) => `at ${atMs} ms ${who} ${does}`;
+export const inWords = ({ atMs, who, does }: Step) => `at ${atMs} ms ${who} ${does}`;
 
 interface Generated {
   readonly faults: FaultPlan;

@@ -24,7 +24,7 @@ interface Step {
   readonly forMs: number;
 }
 
-export const told = ({ atMs, who, forMs }: Step) =>
+export const inWords = ({ atMs, who, forMs }: Step) =>
   who === 'store'
     ? `from ${atMs} ms on, the store says 409 twice`
     : `at ${atMs} ms ${who} begins to work, for ${forMs} ms`;

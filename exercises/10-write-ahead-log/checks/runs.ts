@@ -23,7 +23,7 @@ interface Step {
   readonly effects: number;
 }
 
-export function told({ deed, effects }: Step): string {
+export function inWords({ deed, effects }: Step): string {
   return `${named(deed)}${effects ? ', and the plug is pulled soon after' : ''}`;
 }
 

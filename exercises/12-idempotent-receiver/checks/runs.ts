@@ -51,7 +51,7 @@ interface Asked {
   readonly server: ProcessId;
 }
 
-export const told = ({ atMs, client, seq, server }: Asked) =>
+export const inWords = ({ atMs, client, seq, server }: Asked) =>
   `at ${atMs} ms ${client} asks ${server}: request ${seq}`;
 
 /** Everything is over before the log has counted its first second, so nobody has to forget anything. */

@@ -35,7 +35,7 @@ interface Step {
   readonly side: number;
 }
 
-export function told({ does, client, store, value, side }: Step): string {
+export function inWords({ does, client, store, value, side }: Step): string {
   if (does === 'jumps') return `the clock in ${store} is set ${side < 0 ? 'back' : 'forward'}`;
   if (does === 'writes') return `${client} writes ${show(value)} in ${store}`;
   if (does === 'piles up')
