@@ -84,6 +84,8 @@ export class WatchView {
   /** Prints something where people can scroll, with the keys below it. */
   aside(print: () => void): void {
     this.close();
+    // Earlier hints and runs still stand there.
+    if (this.hasWindow) process.stdout.write(`\n${'─'.repeat(width() - 1)}\n`);
     print();
     const back = this.hasWindow ? ['Press Enter to go back.'] : [];
     const lines = [...back, ...this.#footer].map((each) => paragraph(each)).join('\n');

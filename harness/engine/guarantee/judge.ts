@@ -22,6 +22,8 @@ export interface JudgeOptions extends SearchOptions {
   readonly trace?: boolean | undefined;
   /** Judges a guarantee that's still to do once more, with `todo()` as an empty body. It has its points if it then holds. */
   readonly skipsTodo?: boolean | undefined;
+  /** The functions that the attendee writes. An outcome's `line` is in one of them, if it can be. */
+  readonly steps?: readonly string[] | undefined;
   /** The format of failure reports. */
   readonly telling?: Telling | undefined;
   /** Gets the counterexample, to replay it. */
@@ -81,7 +83,7 @@ export function judge(guarantee: Guarantee, options: JudgeOptions = {}): Outcome
   const remembers = options.trace === true;
   const traces: Trace[] | undefined = remembers ? [] : undefined;
   const remembersOnly = { from: 0, to: DRAWN_ENTRIES };
-  const settings = { walkSeed: seed, traces, remembers, remembersOnly };
+  const settings = { walkSeed: seed, steps: options.steps, traces, remembers, remembersOnly };
   const result = withSettings(settings, () => search(guarantee, seed, options));
   const { trouble, runs = 1, schedule = [], covered = {}, failing, explored, again } = result;
   const verdict = trouble?.how === 'stuck' ? 'violated' : (trouble?.how ?? 'holds');
@@ -141,7 +143,7 @@ function consequenceOf(
   guarantee: Guarantee,
   trouble: Trouble | undefined,
   failing: Failing | undefined,
-  { quick, telling, trace, seed = DEFAULT_SEED }: JudgeOptions,
+  { quick, telling, trace, steps, seed = DEFAULT_SEED }: JudgeOptions,
 ): Outcome['consequence'] {
   const { proof, check } = guarantee;
   const [onlyLaw] = proof?.goal.laws ?? [];
@@ -156,7 +158,7 @@ function consequenceOf(
       .map((each, nth) => (nth === 0 ? { ...each, firstStates: PURSUED_STATES } : each));
   const { id, promise } = proof.goal;
   const goal = { ...guarantee, id, promise, proof: undefined, check: { ...check, explorations } };
-  const found = withSettings({ onlyLaw }, () => judge(goal, { telling, trace, seed }));
+  const found = withSettings({ onlyLaw }, () => judge(goal, { telling, trace, steps, seed }));
   const { broke, story, picture, explored, line } = found;
   return broke === onlyLaw ? { id, story, picture, explored, line } : undefined;
 }

@@ -41,7 +41,7 @@ test('a pass says its bounds, and which timer never fired', async () => {
     "all 2 states, with 0 crashes, 0 repeats and 0 timeouts. The timer 'retry' was set, and never fired.",
   );
   expect((await within({ timeouts: 1 })).tried).toBe(
-    'all 4 states, with up to 0 crashes, 0 repeats and 1 timeout.',
+    'all 4 states, with 0 crashes, 0 repeats and up to 1 timeout.',
   );
 });
 

@@ -19,14 +19,15 @@ export function whatWasTried(
   const budgets = WORDS.filter(([budget]) => budget !== 'loses' || most(budget) > 0);
   const told = budgets.map(([budget, one, many]) => {
     const n = most(budget);
-    return n === Infinity ? `any number of ${many}` : `${n} ${n === 1 ? one : many}`;
+    return n === Infinity
+      ? `any number of ${many}`
+      : `${n > 0 ? 'up to ' : ''}${n} ${n === 1 ? one : many}`;
   });
-  const upTo = budgets.some(([budget]) => most(budget) > 0) ? 'up to ' : '';
   const where = models.length > 1 ? ` of ${models.length} small systems` : '';
   const idle = [...timers].flatMap(([name, hasFired]) => (hasFired ? [] : [`'${name}'`]));
   const others = idle.length > 1 ? `, like ${idle.length - 1} more` : '';
   const never = idle.length === 0 ? '' : ` The timer ${idle[0]} was set, and never fired${others}.`;
-  return `${all ? 'all' : 'the first'} ${count(states)} states${where}, with ${upTo}${told.slice(0, -1).join(', ')} and ${told.at(-1)}.${never}`;
+  return `${all ? 'all' : 'the first'} ${count(states)} states${where}, with ${told.slice(0, -1).join(', ')} and ${told.at(-1)}.${never}`;
 }
 
 const WORDS = [

@@ -3,6 +3,17 @@ export function here(): string | undefined {
   return whereIn(new Error('here').stack);
 }
 
+/** Like `here`, but it looks past given code, such as `reply`, for one of the steps that the attendee writes. */
+export function hereInStep(steps: readonly string[] = []): string | undefined {
+  const method = (name: string) => name.split('.').at(-1);
+  const frames = framesIn(new Error('here').stack);
+  // A function without a name is a callback in a step.
+  const inStep = frames.find(({ name }) =>
+    steps.some((step) => [method(step), ''].includes(method(name))),
+  );
+  return (inStep ?? frames[0])?.at;
+}
+
 /**
  * The first place in a stack that is neither the harness nor a library: `path/file.ts:12:7`.
  * Tests of the harness count as code under test.

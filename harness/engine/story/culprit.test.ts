@@ -14,7 +14,11 @@ class Server extends Process<string> {
   served = 0;
   receive(_: string, from: ProcessId): void {
     this.served++;
-    this.send(from, ((place = here()), LONG));
+    this.reply(from, (place = here()));
+  }
+  /** Given code. */
+  reply(to: ProcessId, _: unknown): void {
+    this.send(to, LONG);
   }
 }
 
@@ -41,7 +45,7 @@ test("a story that ends in a client is about the attendee's process", async () =
       violated('a was served.', world.trace, world.trace.all('note').at(-1));
     }),
   );
-  const { story, line } = judge(guarantee as Guarantee);
+  const { story, line } = judge(guarantee as Guarantee, { steps: ['Server.receive'] });
   expect(story).toMatch(/this changed in server:\n +· served: 16 → 17/);
   expect(story).toContain('┬ restarts');
   expect(story.replaceAll(/\s+/g, ' ')).toContain(LONG);

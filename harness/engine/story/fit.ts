@@ -51,6 +51,11 @@ export function fitStory(story: string, room: Room, code: readonly string[] = []
   return paragraphs().flat().slice(0, Math.max(0, room.rows));
 }
 
+/** The number of events that led to a failure, but that its story has no room for. */
+export function eventsLeftOut(story: string): number {
+  return story.split('\n').reduce((sum, line) => sum + Number(COUNTS.exec(line)?.[1] ?? 0), 0);
+}
+
 /** The latest restart of each process, from rows that go back in time. */
 function lastRestarts(rows: readonly Row[]): readonly Row[] {
   const who = ({ lines: [line = ''] }: Row) =>

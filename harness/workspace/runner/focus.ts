@@ -1,23 +1,27 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { eventsLeftOut } from '../../engine/story/fit.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 
 /**
  * The guarantee to look at first. It stays the one that was `shown` last, as long as that fails. Otherwise
- * something wrong goes before something to do.
+ * something wrong goes before something to do, and a short run before a long one.
  */
-export function focusOf<Judged extends Pick<Outcome, 'id' | 'verdict' | 'shownBy'>>(
-  all: readonly Judged[],
-  shown?: string,
-): Judged | undefined {
+export function focusOf<
+  Judged extends Pick<Outcome, 'id' | 'verdict' | 'shownBy'> & { readonly story?: string },
+>(all: readonly Judged[], shown?: string): Judged | undefined {
   const guarantees = all.filter(({ shownBy }) => shownBy === undefined);
   const same = guarantees.find(({ id, verdict }) => id === shown && verdict !== 'holds');
   if (same !== undefined) return same;
   const first = (...verdicts: readonly Verdict[]) =>
     guarantees.find(({ verdict }) => verdicts.includes(verdict));
-  return first('violated', 'error') ?? first('to do') ?? first('not decided');
+  const short = guarantees.find((it) => isRed(it) && eventsLeftOut(it.story ?? '') <= MAX_LEFT_OUT);
+  return short ?? first('violated', 'error') ?? first('to do') ?? first('not decided');
 }
 
 /** Whether something went wrong, and isn't only still to do or undecided. */
 export function isRed({ verdict }: Pick<Outcome, 'verdict'>): boolean {
   return verdict === 'violated' || verdict === 'error';
 }
+
+/** A drawn example has fewer, even with its elections. */
+const MAX_LEFT_OUT = 60;

@@ -129,7 +129,13 @@ async function runOne(
     ({ id, isGenerated }) => (only ?? id) === id && (!onlyGenerated || isGenerated !== false),
   );
   const telling = { plain: isPlain(), width: width() };
-  const task = { tests, ...file, guarantees, debugPort, options: { ...options, telling } };
+  const task = {
+    tests,
+    ...file,
+    guarantees,
+    debugPort,
+    options: { ...options, telling, steps: exercise.steps.flat() },
+  };
   // More random schedules take longer.
   const timeout = timeoutMs * Math.max(1, (options.runs ?? 0) / USUAL_RUNS);
   const judge = (some: readonly GuaranteeInfo[]) =>

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { focusOf } from './focus.ts';
+
+const red = (id: string, events: number) =>
+  ({ id, verdict: 'violated', story: `    … ${events} earlier events` }) as const;
+
+test('the first failure is shown, unless its run is long and another one is short', () => {
+  expect(focusOf([red('first', 20), red('second', 2)])?.id).toBe('first');
+  expect(focusOf([red('first', 300), red('second', 20)])?.id).toBe('second');
+  expect(focusOf([red('first', 300), red('second', 200)])?.id).toBe('first');
+});
