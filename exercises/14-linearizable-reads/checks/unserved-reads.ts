@@ -91,7 +91,7 @@ function howFar(trace: Trace, { since, client, id: read, leader, followers }: Un
       : 'Its value came too late.';
   const [served] = values;
   if (served === undefined)
-    return `${list(answered)} answered ${leader}, which has applied all that's committed.`;
+    return `${list(answered)} answered ${leader}, which has applied all that's committed. With ${leader} itself, that's a majority.`;
   return served.to === client
     ? `${leader} answered another read of ${client}, but not this one.`
     : `${leader} answered ${served.to}, but not ${client}.`;
