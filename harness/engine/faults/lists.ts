@@ -67,10 +67,10 @@ export function listOf<Item extends object>(
   item: { readonly [Field in keyof Item]: fc.Arbitrary<Item[Field]> } | ((draw: Draw) => Item),
   describe: (item: Item) => string = show,
 ): Lists<Item> {
+  const source =
+    typeof item === 'function' ? item : fc.record<Item>(item, { noNullPrototype: true });
   const next = (draw: Draw, random: fc.Random) =>
-    typeof item === 'function'
-      ? item(draw)
-      : fc.record<Item>(item, { noNullPrototype: true }).generate(random, undefined).value;
+    typeof source === 'function' ? source(draw) : source.generate(random, undefined).value;
   return new Lists(
     'action',
     (each: Item) => describe(each),
