@@ -3,6 +3,7 @@ import { MARKS, type Verdict } from '../../engine/guarantee/verdict.ts';
 import type { Room } from '../../engine/story/fit.ts';
 import { wrap, wrapInto } from '../../engine/text/wrap.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { isRed } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { explanation, type Source, typeErrorLines } from './explanation.ts';
 import { greenLines, heading, list } from './screen.ts';
@@ -49,13 +50,12 @@ export function dashboard(shown: Dashboard, room: Room): readonly string[] {
 
 /** All guarantees in a line or two: `✓ 9 hold   ✗ p2c, agreement`. */
 function summary(guarantees: readonly Outcome[], columns: number): readonly string[] {
-  const ids = (...verdicts: readonly Verdict[]) =>
-    guarantees.filter(({ verdict }) => verdicts.includes(verdict)).map(({ id }) => id);
+  const count = (wanted: Verdict) => guarantees.filter(({ verdict }) => verdict === wanted).length;
   const counted = (verdict: Verdict, words: string = verdict) =>
-    ids(verdict).length > 0 ? [`${MARKS[verdict]} ${ids(verdict).length} ${words}`] : [];
-  const red = ids('violated', 'error');
+    count(verdict) > 0 ? [`${MARKS[verdict]} ${count(verdict)} ${words}`] : [];
+  const red = guarantees.filter(isRed).map(({ id }) => id);
   const parts = [
-    ...counted('holds', ids('holds').length === 1 ? 'holds' : 'hold'),
+    ...counted('holds', count('holds') === 1 ? 'holds' : 'hold'),
     ...counted('to do'),
     ...counted('not decided'),
     ...(red.length > 0 ? [`${MARKS.violated} ${red.length} broken: ${red.join(', ')}`] : []),

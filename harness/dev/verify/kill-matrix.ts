@@ -39,17 +39,13 @@ export async function* killMatrices(exercise: Exercise): AsyncGenerator<KillMatr
 /** Each script and each small system as a guarantee of its own, with its name. */
 function runsOf(guarantee: Guarantee): readonly (readonly [name: string, alone: Guarantee])[] {
   const { check } = guarantee;
-  const only = (part: Check) => ({ ...guarantee, check: part, covers: {}, proof: undefined });
+  const only = (part: Check) => ({ ...guarantee, check: part, proof: undefined });
   if (check.kind === 'given') return [['generated runs', guarantee]];
   if (check.kind === 'once')
     return check.scripts.map((script) => [script.name, only({ ...check, scripts: [script] })]);
-  // A system's coverage is declared for all of them together.
   return check
     .explorations()
-    .map((system) => [
-      system.about ?? '',
-      { ...only({ ...check, explorations: () => [system] }), covers: guarantee.covers },
-    ]);
+    .map((system) => [system.about ?? '', only({ ...check, explorations: () => [system] })]);
 }
 
 /** The runs with their counts, and below them a row for each mistake, with a column for each run. */

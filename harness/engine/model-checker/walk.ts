@@ -4,7 +4,7 @@ import { CALM_LATENCY_MS, LOST } from '../simulator/network.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import { settings } from '../simulator/run-settings.ts';
-import { hereInStep } from '../simulator/stack.ts';
+import { here } from '../simulator/stack.ts';
 import { messageOf } from '../simulator/show.ts';
 import { RunStopped } from '../simulator/event-loop.ts';
 import { CODES, NO_CAUSE, NO_PROCESS, Trace } from '../simulator/trace.ts';
@@ -171,7 +171,7 @@ export class Walk {
   #observer(process: number): Observer {
     return {
       happens: (event) => {
-        const place = hereInStep(settings.steps);
+        const place = here(settings.steps);
         if (place !== undefined) this.trace.places?.set(this.trace.length, place);
         this.#tell(process, event);
       },

@@ -6,7 +6,7 @@ import { Machine } from './machine.ts';
 import { type ExampleMessage, inOrder } from './message-fields.ts';
 import { CALM_LATENCY_MS, CUT, Network } from './network.ts';
 import type { Process, ProcessId } from './process.ts';
-import { hereInStep } from './stack.ts';
+import { here } from './stack.ts';
 import { isUnderTest } from './under-test.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { settings, worlds } from './run-settings.ts';
@@ -314,7 +314,7 @@ export class EventLoop<P extends Process<never>> {
     const { trace } = this;
     if (trace.changes === undefined || !settings.remembersOnly?.lines?.includes(trace.length))
       return;
-    const place = hereInStep(settings.steps);
+    const place = here(settings.steps);
     if (place !== undefined) (trace.places ??= new Map()).set(trace.length, place);
   }
 

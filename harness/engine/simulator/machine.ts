@@ -10,7 +10,7 @@ import { NO_CAUSE } from './trace.ts';
 /** The faults of one machine: those that are planned, and those under way. */
 class Mishaps {
   /** The data that its nth crash takes from the disk. */
-  readonly losses = new Map<number, readonly [loss: DiskLoss, noise?: Noise]>();
+  readonly losses = new Map<number, readonly [loss: DiskLoss, noise: Noise | undefined]>();
   /** The flushes that fail, from 1. */
   readonly failingFlushes = new Set<number>();
   /** The effects after which it crashes (from 1), and for how many ms. */

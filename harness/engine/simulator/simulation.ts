@@ -121,7 +121,7 @@ export class Simulation<P extends Process<never> = Process<never>> extends Event
   }
 
   /** Plans the data loss of a process's nth crash (from 1). `garbage` and `hole` leave `noise`, by default ▒. */
-  loseAtCrash(id: ProcessId, nth: number, loss: DiskLoss, noise: Noise = '▒'): this {
+  loseAtCrash(id: ProcessId, nth: number, loss: DiskLoss, noise?: Noise): this {
     this.machine(id).mishaps.losses.set(nth, [loss, noise]);
     return this;
   }

@@ -1,10 +1,5 @@
-/** The line of the code under test that's running. */
-export function here(): string | undefined {
-  return whereIn(new Error('here').stack);
-}
-
-/** Like `here`, but it looks past given code, such as `reply`, for one of the steps that the attendee writes. */
-export function hereInStep(steps: readonly string[] = []): string | undefined {
+/** The line of the code under test that's running. With the attendee's `steps`, it looks past given code for one of them. */
+export function here(steps: readonly string[] = []): string | undefined {
   const method = (name: string) => name.split('.').at(-1);
   const frames = framesIn(new Error('here').stack);
   // A function without a name is a callback in a step.

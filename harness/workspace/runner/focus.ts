@@ -12,10 +12,9 @@ export function focusOf<
   const guarantees = all.filter(({ shownBy }) => shownBy === undefined);
   const same = guarantees.find(({ id, verdict }) => id === shown && verdict !== 'holds');
   if (same !== undefined) return same;
-  const first = (...verdicts: readonly Verdict[]) =>
-    guarantees.find(({ verdict }) => verdicts.includes(verdict));
+  const first = (wanted: Verdict) => guarantees.find(({ verdict }) => verdict === wanted);
   const short = guarantees.find((it) => isRed(it) && eventsLeftOut(it.story ?? '') <= MAX_LEFT_OUT);
-  return short ?? first('violated', 'error') ?? first('to do') ?? first('not decided');
+  return short ?? guarantees.find(isRed) ?? first('to do') ?? first('not decided');
 }
 
 /** Whether something went wrong, and isn't only still to do or undecided. */
