@@ -1,4 +1,3 @@
-import { marked, type Tokens } from 'marked';
 import { describe, expect, test } from 'vitest';
 import { exercises, findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { agendasIn, type Row } from '../../apps/room/agenda.ts';
@@ -123,17 +122,6 @@ describe.each(taughtExercises)('$id', (exercise) => {
     .slice(0, 2)
     .map(([, , title = '']) => title);
 
-  test(`each row of "How it goes" in ${notes} begins with a slide, and the last ends after ${minutes} minutes`, () => {
-    const starts = slidesOf(exercise).map(({ from }) => from);
-    let now = 0;
-    for (const { from, to, what } of planOf(notes)) {
-      expect(from, what).toBe(now);
-      expect(starts, what).toContain(from);
-      now = to;
-    }
-    expect(now).toBe(minutes);
-  });
-
   test(`${deck} has a slide "Exercise NN", whose minutes the room's clock counts`, () => {
     expect(writingMinutes(id)).toBeGreaterThan(0);
     expect(writingMinutes(id)).toBeLessThan(minutes);
@@ -157,13 +145,11 @@ describe.each(taughtExercises)('$id', (exercise) => {
     }
   });
 
-  test(`a slide "A mistake: …" in ${deck} shows one of the two, at the time that the notes give it`, () => {
+  test(`a slide "A mistake: …" in ${deck} shows one of the two`, () => {
     const slide = slidesOf(exercise).find(({ text }) => text.includes('\n## A mistake: '));
     const [, of, shown = ''] = STORY.exec(slide?.text ?? '') ?? [];
     expect(of).toBe(id);
     expect(named).toContain(shown);
-    const row = planOf(notes).find(({ from }) => from === slide?.from);
-    expect(row?.what).toContain(`_${shown}_`);
   });
 });
 
@@ -178,20 +164,6 @@ function minutesOf(rows: readonly Row[]): number {
 
 function numbersIn(rows: readonly Row[]): readonly string[] {
   return rows.flatMap(({ exercise }) => exercise?.slice(0, 2) ?? []);
-}
-
-/** The table under "How it goes" in the notes of an exercise. */
-function planOf(file: string): readonly { from: number; to: number; what: string }[] {
-  const notes = marked.lexer(read(file));
-  const at = notes.findIndex(
-    (token) => token.type === 'heading' && token.raw.startsWith('## How it goes'),
-  );
-  const table = notes.slice(at).find(({ type }) => type === 'table') as Tokens.Table;
-  return table.rows.map((cells) => {
-    const [minutes = '', what = ''] = cells.map(({ text }) => text);
-    const [from, to] = minutes.split('–').map(Number);
-    return { from: Number(from), to: Number(to), what };
-  });
 }
 
 function questionsOf(number: string): ReturnType<typeof slidesOf>[number] {

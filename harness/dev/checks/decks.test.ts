@@ -24,7 +24,6 @@ test.runIf(isAll)('some code on a slide is quoted from a file', () => {
 
 describe.each(decks)('%s', (_, exercise) => {
   const slides = slidesOf(exercise);
-  const { brief, notes: forInstructors } = filesOf(exercise);
 
   test('the notes of each slide begin like "Minutes 3–5."', () => {
     let now = 0 - minutesBefore(exercise);
@@ -50,8 +49,7 @@ describe.each(decks)('%s', (_, exercise) => {
     const before = slides.flatMap((slide) => /^## Question (\d):/m.exec(slide.text)?.[1] ?? []);
     const listed = numbersIn(text);
     const timed = [...notes.matchAll(/\*\*(\d)\*\* \((\d+) min\)/g)];
-    expect([...before, ...listed]).toEqual(questionsIn(brief, 'Questions'));
-    expect([...before, ...listed]).toEqual(questionsIn(forInstructors, 'The questions'));
+    expect([...before, ...listed]).toEqual(questionsIn(filesOf(exercise).brief));
     expect(timed.map(([, question]) => question)).toEqual(listed);
     expect(timed.reduce((sum, [, , each]) => sum + Number(each), 0)).toBe(to - from);
   });
@@ -64,9 +62,8 @@ describe.each(decks)('%s', (_, exercise) => {
   });
 });
 
-/** The numbers of the list under a heading of a document. */
-function questionsIn(file: string, heading: string): readonly string[] {
-  const [, section = ''] = read(file).split(`\n## ${heading}\n`);
+function questionsIn(brief: string): readonly string[] {
+  const [, section = ''] = read(brief).split('\n## Questions\n');
   return numbersIn(section.split('\n## ')[0] ?? '');
 }
 

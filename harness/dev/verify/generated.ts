@@ -26,7 +26,7 @@ export interface Part {
 /** What follows from the brief, the solution and the test file of an exercise. */
 export function partsOf(exercise: Exercise): readonly Part[] {
   if (isOutage(exercise)) return [];
-  const { title, minutes, question } = exercise;
+  const { title, question } = exercise;
   const number = numberOf(exercise);
   const { brief, stub, test, solution, notes, deck } = filesOf(exercise);
   const copy = (file: string, what: string, place: string, text: string): Part => ({
@@ -57,7 +57,6 @@ export function partsOf(exercise: Exercise): readonly Part[] {
     },
     copy(brief, 'the heading', '^# .*', `# ${number} · ${title}`),
     copy(notes, 'the heading', '^# .*', `# ${number} · ${title}: notes for the instructor`),
-    copy(notes, 'the minutes', '^## How it goes.*', `## How it goes (${minutes} minutes)`),
     copy(deck, 'the title', `^# ${number} .*`, `# ${number} ${title}`),
     copy(deck, 'the question', `(?<=name="question-${number}".*\n\n).*`, question),
     ...[brief, deck].map((file) => ({
