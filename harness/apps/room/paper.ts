@@ -4,6 +4,7 @@ import { marked } from 'marked';
 import { renderSVG } from 'uqr';
 import type { Slide } from '../slides/deck.ts';
 import { Html, html } from '../../web/html.ts';
+import { outageIn } from '../../workspace/exercises/outage.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import type { Agenda, Row } from './agenda.ts';
 import { deckOf, writingIn } from './writing-time.ts';
@@ -94,14 +95,18 @@ const STUCK = [
   ['Nothing works', 'npm run doctor'],
 ] as const;
 
-/** The running order of one day, the sections of `workshop` (WORKSHOP.md) that it links to, and the notes of its decks. */
+/** The running order of one day, and what it links to: sections of `workshop` (WORKSHOP.md), an outage, and decks. */
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
   const anchors = linked(/(?<=\]\(#)[\w-]+/g);
   const guides = workshop
     .split(/^(?=## )/m)
     .filter((section) => anchors.includes(anchorOf(section)))
-    .map((section) => new Html(String(marked.parse(section))));
+    .map(markdown);
+  const outages = linked(/exercises\/outages\/[\w-]+\/README\.md/g).map((file) => {
+    const { where, lesson, right, wrong } = outageIn({ readme: join(ROOT, file) });
+    return markdown(`# ${where}\n${lesson}\n## Right\n${right}\n## Tempting, but wrong\n${wrong}`);
+  });
   const decks = linked(/(?<=\]\((?:exercises|slides)\/)\d\d/g).flatMap((id) => {
     const deck = deckOf(id);
     const after = rows.filter(({ what }) => new RegExp(`^(Finish|Discuss) ${id}`).test(what));
@@ -131,7 +136,7 @@ export function notes({ title, rows }: Agenda, workshop: string): string {
       </table>
       ${guides}
     </section>`,
-    html`<section class="decks">${decks}</section>`,
+    html`<section class="decks">${outages}${decks}</section>`,
   ]);
 }
 
@@ -163,8 +168,12 @@ function notesOf({ text, notes: said = '' }: Slide, i: number): Html {
   const withQuestions = said.replaceAll(/^\*\*(\d+)\*\* (\([^)]*\)):?/gm, asked);
   return html`<article>
     <h2><span>${i + 1}</span> ${new Html(String(marked.parseInline(heading)))}</h2>
-    ${new Html(String(marked.parse(withQuestions)))}
+    ${markdown(withQuestions)}
   </article>`;
+}
+
+function markdown(text: string): Html {
+  return new Html(String(marked.parse(text)));
 }
 
 function clone(address: string): string {
