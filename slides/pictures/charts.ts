@@ -36,20 +36,9 @@ export const charts: Readonly<Record<string, string>> = {
 <text class="words large bad start" x="690" y="350">end − start &lt; 0</text>`,
   'to-scale': `<text class="words start" x="0" y="90">cut off: 43 seconds</text><rect class="bar bad" x="0" y="110" width="3" height="90"/>
 <text class="words start" x="0" y="290">degraded: 24 hours and 11 minutes</text><rect class="bar" x="0" y="310" width="${WIDTH}" height="90"/>`,
-  // 100 columns and 50 rows.
-  'five-in-5000': `<defs><pattern id="dots" width="11.5" height="9" patternUnits="userSpaceOnUse"><circle class="dot" cx="5" cy="4.5" r="3.4"/></pattern></defs>
-<rect class="dots" width="1150" height="450"/>${[
-    [39, 13],
-    [8, 22],
-    [68, 31],
-    [91, 37],
-    [24, 45],
-  ]
-    .map(
-      ([x = 0, y = 0]) =>
-        `<circle class="bar bad" cx="${5 + 11.5 * x}" cy="${4.5 + 9 * y}" r="9"/>`,
-    )
-    .join('')}`,
+  // 67 columns and 20 rows.
+  'one-in-1340': `<defs><pattern id="dots" width="17" height="21" patternUnits="userSpaceOnUse"><circle class="dot" cx="8.5" cy="10.5" r="5"/></pattern></defs>
+<rect class="dots" width="${67 * 17}" height="${20 * 21}"/><circle class="bar bad" cx="${66.5 * 17}" cy="${19.5 * 21}" r="14"/>`,
   waits: bars(0.22, ' ms', [
     ['all wait 150 ms', Infinity],
     ['150 to 155 ms', 1989],

@@ -8,7 +8,7 @@ export const command = new Command()
   .addArgument(
     new Argument(
       '[wait]',
-      'measures instead how long people wait: for a whole run, or from a save to a red story',
+      'measures instead how long people wait: for a whole run, or from a save to a counterexample',
     ).choices(['tests', 'saves']),
   )
   .argument('[exercise]', 'only for this one')

@@ -37,9 +37,9 @@ export function wholeTests(print: Print, exercises: readonly Exercise[]): void {
   }
 }
 
-/** From a save to the first red story, when somebody with `npm start` saves each known mistake in turn. */
+/** From a save to the first counterexample, when somebody with `npm start` saves each known mistake in turn. */
 export async function firstReds(print: Print, exercises: readonly Exercise[]): Promise<void> {
-  print(`From a save to the first red story, with ${poolSize()} processes (${NODE})\n`);
+  print(`From a save to the first counterexample, with ${poolSize()} processes (${NODE})\n`);
   print(line('', ['mistakes', 'median', '99 of 100', 'slowest']));
   const all: number[] = [];
   const tell = (name: string, times: readonly number[]) =>

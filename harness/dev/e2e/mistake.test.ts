@@ -176,3 +176,11 @@ test("exits with 1 if the tests don't catch the mistake", () => {
   expect(said).toMatch(/own-events doesn't catch the mistake 'stamps its work.*Next: /);
   expect(exitCode).toBe(1);
 });
+
+test('deck 03 says how many random runs it takes to notice a missing write-back', () => {
+  told('mistake', '03', 'does', 'not', 'write', 'back');
+  const { said } = told('test', '03', 'linearizable', '--from', '.kata/mistake', '--runs', '2000');
+  const [, runs] = /violated after (\d+) random/.exec(said) ?? [];
+  const deck = checkout.read('slides/03-linearizable-register.md');
+  expect(deck).toContain(`**${Number(runs).toLocaleString('en')} random runs**`);
+});
