@@ -93,7 +93,7 @@ example(
     alice draws n                           db picks a random number
     db flushes              saved
     db crashes                              and it's still the same one`),
-  // Each cut moves the place of the next entry, and so does a torn write. No two entries have the same length.
+  // Each cut moves the place of the next entry. No two entries have the same length.
   figure(`
                             db
     alice sets a=blue
@@ -103,8 +103,6 @@ example(
     bob sets d=golden
     alice rewinds to 2      rewound
     db crashes              recovers a=blue, c=dark green
-    bob sets e=light yellow
-    db crashes                              in the middle of the write
     alice sets f=black
     bob sets g=1
     alice rewinds by 1      rewound
@@ -156,6 +154,18 @@ example(
     bob copies a record to b                so what's left of the write may have a whole record in it
     db crashes
     alice sets c=green
+    db flushes              saved
+    db crashes`),
+  figure(`
+                            db
+    alice sets a=blue
+    db flushes              saved
+    bob sets b=light yellow
+    db crashes                              in the middle of the write
+    alice sets c=black
+    bob sets d=1
+    alice rewinds by 1      rewound         the torn line no longer takes up room
+    bob sets e=12
     db flushes              saved
     db crashes`),
   // A write ends after each of its characters in turn, with nothing, garbage or zeros after it. db starts, and goes on.
