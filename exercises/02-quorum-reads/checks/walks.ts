@@ -35,7 +35,8 @@ export function walks(count: number, network: Network, ops: Task['op'][], ...mor
       // In the last walks, keys move between two groups of replicas.
       const isMoving = nth >= 0.8 * count;
       const elsewhere = draw.chance(3) || isMoving ? replicas.slice(-3) : replicas.slice(0, N);
-      const [usual, others] = [quorums(replicas.slice(0, N), draw), quorums(elsewhere, draw)];
+      const usual = quorums(replicas.slice(0, N), network, draw);
+      const others = quorums(elsewhere, network, draw);
       const task = () => {
         const key = draw.pick(keys);
         const isUsual = isMoving ? draw.chance(2) : key === 'x';
@@ -58,9 +59,9 @@ export function longLife(): void {
 }
 
 /** The quorums of one walk. Mostly, every R overlaps every W, and half of them are no larger than needed. */
-function quorums(replicas: readonly ProcessId[], draw: Draw): readonly Quorum[] {
-  // A write needs a version of its own even if they don't overlap.
-  if (draw.chance(8)) return [{ replicas, R: 1, W: 1 }];
+function quorums(replicas: readonly ProcessId[], network: Network, draw: Draw): readonly Quorum[] {
+  // A write needs a version of its own even if they don't overlap. That's the puzzle of time-outs, so it waits for them.
+  if (draw.chance(8) && network !== 'mild') return [{ replicas, R: 1, W: 1 }];
   const R = draw.integer(1, replicas.length);
   const W = replicas.length + 1 - R;
   const larger = quorumsOf(replicas.length).filter((each) => each.R >= R && each.W >= W);
