@@ -1,28 +1,27 @@
 import { TIP } from '../../harness/web/stage/stage.ts';
 
-const [PROPOSER, ACCEPTORS] = [190, 830];
+const [ASKER, ASKED] = [190, 830];
+
+type Phase = readonly [name: string, request: string, effect: string, reply: string];
 
 /** Overviews of a protocol, by name. */
 export const protocols: Readonly<Record<string, string>> = {
-  'paxos-phases': [
-    TIP,
-    words(PROPOSER, 30, 'proposer p1'),
-    words(ACCEPTORS, 30, 'a majority of the acceptors'),
-    `<path class="life" d="M${PROPOSER} 50V460M${ACCEPTORS} 50V460"/>`,
-    words(0, 175, 'phase 1', 'start quiet'),
-    message(120, PROPOSER, ACCEPTORS, 'prepare ballot 1.p1'),
-    words(ACCEPTORS + 24, 175, 'save the promise', 'start quiet'),
-    message(210, ACCEPTORS, PROPOSER, 'promise 1.p1, nothing accepted'),
-    words(0, 395, 'phase 2', 'start quiet'),
-    message(340, PROPOSER, ACCEPTORS, 'accept x in ballot 1.p1'),
-    words(ACCEPTORS + 24, 395, 'save x: chosen', 'start good'),
-    message(430, ACCEPTORS, PROPOSER, 'accepted 1.p1'),
-  ].join(''),
+  'generation-phases': phases(
+    ['coordinator west', 'a majority of the replicas'],
+    ['campaign', 'prepare 2', 'save the promise', 'promise 2'],
+    ['lead', 'accept 2 x', 'take x', 'accepted'],
+  ),
+  'paxos-phases': phases(
+    ['proposer p1', 'a majority of the acceptors'],
+    ['phase 1', 'prepare ballot 1.p1', 'save the promise', 'promise 1.p1, nothing accepted'],
+    ['phase 2', 'accept x in ballot 1.p1', 'save x: chosen', 'accepted 1.p1'],
+  ),
+  'two-logs': log(60, 's1', [1, 1, 1]) + log(280, 's2', [1, 3]),
   'raft-roles': [
     TIP,
-    role(120, 'follower'),
-    role(576, 'candidate'),
-    role(1032, 'leader', true),
+    box(120, 140, 'follower'),
+    box(576, 140, 'candidate'),
+    box(1032, 140, 'leader', true),
     message(190, 244, 452, 'times out'),
     message(190, 700, 908, 'majority'),
     words(804, 232, 'of votes'),
@@ -34,6 +33,26 @@ export const protocols: Readonly<Record<string, string>> = {
     words(576, 452, 'hears of a higher term'),
   ].join(''),
 };
+
+/** Two round trips between one process and a majority. */
+function phases([asker, asked]: readonly [string, string], ...both: [Phase, Phase]): string {
+  const trips = both.map(([name, request, effect, reply], i) =>
+    [
+      words(0, 175 + 220 * i, name, 'start quiet'),
+      message(120 + 220 * i, ASKER, ASKED, request),
+      words(ASKED + 24, 175 + 220 * i, effect, i === 0 ? 'start quiet' : 'start good'),
+      message(210 + 220 * i, ASKED, ASKER, reply),
+    ].join(''),
+  );
+  const lives = `<path class="life" d="M${ASKER} 50V460M${ASKED} 50V460"/>`;
+  return [TIP, words(ASKER, 30, asker), words(ASKED, 30, asked), lives, ...trips].join('');
+}
+
+/** A server's log, with the term of each entry. */
+function log(y: number, server: string, terms: readonly number[]): string {
+  const entries = terms.map((term, i) => box(340 + 260 * i, y, `term ${term}`, term > 1));
+  return words(120, y + 61, server) + entries.join('');
+}
 
 function words(x: number, y: number, text: string, look = ''): string {
   return `<text class="words ${look}" x="${x}" y="${y}">${text}</text>`;
@@ -48,7 +67,7 @@ function message(y: number, from: number, to: number, text: string): string {
   return arrow(`M${from} ${y}H${to}`) + words((from + to) / 2, y - 18, text);
 }
 
-function role(x: number, name: string, isWarm = false): string {
-  const box = `<rect class="${isWarm ? 'warm' : 'cool'}" x="${x - 118}" y="140" width="236" height="100" rx="24"/>`;
-  return box + words(x, 201, name, isWarm ? 'on-warm' : '');
+function box(x: number, y: number, name: string, isWarm = false): string {
+  const frame = `<rect class="${isWarm ? 'warm' : 'cool'}" x="${x - 118}" y="${y}" width="236" height="100" rx="24"/>`;
+  return frame + words(x, y + 61, name, isWarm ? 'on-warm' : '');
 }

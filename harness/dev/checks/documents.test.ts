@@ -192,7 +192,7 @@ describe('a story in a document is what the screen says', async () => {
 
 /** A slide is narrower than a terminal, so its sentences break earlier. */
 function unwrapped(story: string): string {
-  return story.replaceAll(/(?<=[^…\s])\n {3}(?=[A-Za-z])/g, ' ');
+  return story.replaceAll(/(?<=[^…\s])\n {3}(?=[A-Za-z]|\d+ ms)/g, ' ');
 }
 
 /** By exercise and mistake: a test file is only loaded once, however many documents quote it. */

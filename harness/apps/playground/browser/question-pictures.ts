@@ -136,12 +136,15 @@ export function drawElection(vote?: string): string {
       leads: ['s1'],
     },
   } as const;
-  return still({
+  const then = after[vote as keyof typeof after];
+  const request = `<path class="line thin" d="M852 182L612 290"/><text class="words start" x="770" y="275">“Vote for me.”</text><text class="words end" x="420" y="385">you</text>`;
+  const servers = still({
     people: ['s1', 's3'],
     servers: ['s2'],
     shapes: { s3: 'burst', asks: 'box' },
-    ...(after[vote as keyof typeof after] ?? before),
+    ...(then ?? before),
   });
+  return then ? servers : servers + request;
 }
 
 export function drawChain(vote = '?'): string {
