@@ -98,7 +98,7 @@ const STUCK = [
 /** The running order of one day, and what it links to: sections of `workshop` (WORKSHOP.md), an outage, and decks. */
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
-  const anchors = linked(/(?<=\]\(#)[\w-]+/g);
+  const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\(#)[\w-]+/g)];
   const guides = workshop
     .split(/^(?=## )/m)
     .filter((section) => anchors.includes(anchorOf(section)))
@@ -107,20 +107,7 @@ export function notes({ title, rows }: Agenda, workshop: string): string {
     const { where, lesson, right, wrong } = outageIn({ readme: join(ROOT, file) });
     return markdown(`# ${where}\n${lesson}\n## Right\n${right}\n## Tempting, but wrong\n${wrong}`);
   });
-  const decks = linked(/(?<=\]\((?:exercises|slides)\/)\d\d/g).flatMap((id) => {
-    const deck = deckOf(id);
-    const after = rows.filter(({ what }) => new RegExp(`^(Finish|Discuss) ${id}`).test(what));
-    const plan = after.map(({ from, what, minutes }) => `${from} ${what} (${minutes} minutes)`);
-    // A deck doesn't know the agenda, and counts its minutes as if the whole discussion came next.
-    const stop = plan.length > 0 ? html`<p><b>Today: ${plan.join(', then ')}.</b></p>` : '';
-    const slides = deck?.slides.map(
-      (slide, i) => html`${/^## Questions/m.test(slide.text) ? stop : ''}${notesOf(slide, i)}`,
-    );
-    return deck
-      ? html`<h1>${deck.title}</h1>
-          ${slides ?? []}`
-      : [];
-  });
+  const decks = linked(/(?<=\]\((?:exercises|slides)\/)\d\d/g).map((id) => moduleOf(id, rows));
   return paper(`Notes: ${title}`, [
     html`<section class="order">
       <h1>${title}</h1>
@@ -138,6 +125,32 @@ export function notes({ title, rows }: Agenda, workshop: string): string {
     </section>`,
     html`<section class="decks">${outages}${decks}</section>`,
   ]);
+}
+
+/** The notes of a deck, with today's plan among them. If nobody writes its exercise today, only those of its live scenes. */
+function moduleOf(id: string, rows: readonly Row[]): Html | '' {
+  const deck = deckOf(id);
+  if (deck === undefined) return '';
+  const written = rows.find(({ exercise }) => exercise?.startsWith(id))?.exercise;
+  const today = (row: string) =>
+    rows
+      .filter(({ what }) => what.startsWith(`${row} ${id}`))
+      .map(({ what, minutes }) => html`<p><b>Today, ${minutes} minutes: ${what}.</b></p>`);
+  const slides = deck.slides.map((slide, i) =>
+    written || slide.text.includes('<space-time-story')
+      ? html`${/^## Questions/m.test(slide.text) ? today('Discuss') : ''}${notesOf(slide, i)}
+        ${/^## A mistake/m.test(slide.text) ? today('Finish') : ''}`
+      : '',
+  );
+  return html`<h1>${deck.title}</h1>
+    ${slides}${written ? shortcutOf(written) : ''}`;
+}
+
+function shortcutOf(exercise: string): Html {
+  const text = readFileSync(join(ROOT, 'solutions', exercise, 'NOTES.md'), 'utf8');
+  return markdown(
+    text.split(/^(?=## )/m).find((each) => each.startsWith('## If time is short')) ?? '',
+  );
 }
 
 function anchorOf(section: string): string {

@@ -226,6 +226,8 @@ test('before the day, there is a mail with the address, a page for each seat, an
   expect(read('notes.html')).toMatch(
     /<p><strong>4\. May an acceptor .*\(2\smin\)<br> Yes, [^<]*<\/p>/,
   );
+  expect(read('notes.html')).toMatch(/<h2>How to run each module<.*<h2>If time is short</s);
+  expect(read('notes.html')).toMatch(/answer first, save later.*Finish 04.*Write, flush, send/s);
 });
 
 test('the notes are those of the chosen agenda, and a course gets a file for each day', () => {

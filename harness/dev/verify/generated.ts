@@ -115,7 +115,7 @@ export const WORKSHOP_PARTS: readonly Part[] = [
     file: 'WORKSHOP.md',
     what: 'the table of modules',
     from: TOPS,
-    write: (text) => withTable(text, 'How to run each module', tableOfModules()),
+    write: (text) => withTable(text, 'Decks and notes', tableOfModules()),
   },
   {
     file: 'WORKSHOP.md',

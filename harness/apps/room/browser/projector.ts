@@ -16,7 +16,7 @@ function show(overview: Overview): void {
   element('page').innerHTML = (restSeconds === undefined ? page(overview) : rest(restSeconds)).text;
   element('left').textContent = isFramed && seconds > 0 ? clock(seconds) : '';
   frame('deck', shown.kind === 'deck' ? `/index.html?deck=${shown.name}` : undefined);
-  frame('outages', shown.kind === 'outages' ? '/outages.html' : undefined);
+  frame('outages', shown.kind === 'outages' ? '/outages.html#outages' : undefined);
 }
 
 /** Shows an address in an iframe, or hides it. A hidden one stays at its slide, and one that appears gets the focus. */
