@@ -99,10 +99,7 @@ const STUCK = [
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
   const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\(#)[\w-]+/g)];
-  const guides = workshop
-    .split(/^(?=## )/m)
-    .filter((section) => anchors.includes(anchorOf(section)))
-    .map(markdown);
+  const guides = sectionsOf(workshop, anchors);
   const outages = linked(/exercises\/outages\/[\w-]+\/README\.md/g).map((file) => {
     const { where, lesson, right, wrong } = outageIn({ readme: join(ROOT, file) });
     return markdown(`# ${where}\n${lesson}\n## Right\n${right}\n## Tempting, but wrong\n${wrong}`);
@@ -146,11 +143,16 @@ function moduleOf(id: string, rows: readonly Row[]): Html | '' {
     ${slides}${written ? shortcutOf(written) : ''}`;
 }
 
-function shortcutOf(exercise: string): Html {
+function shortcutOf(exercise: string): readonly Html[] {
   const text = readFileSync(join(ROOT, 'solutions', exercise, 'NOTES.md'), 'utf8');
-  return markdown(
-    text.split(/^(?=## )/m).find((each) => each.startsWith('## If time is short')) ?? '',
-  );
+  return sectionsOf(text, ['if-time-is-short']);
+}
+
+function sectionsOf(document: string, anchors: readonly string[]): readonly Html[] {
+  return document
+    .split(/^(?=## )/m)
+    .filter((section) => anchors.includes(anchorOf(section)))
+    .map(markdown);
 }
 
 function anchorOf(section: string): string {
