@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marked } from 'marked';
 import { renderSVG } from 'uqr';
@@ -144,8 +144,10 @@ function moduleOf(id: string, rows: readonly Row[]): Html | '' {
 }
 
 function shortcutOf(exercise: string): readonly Html[] {
-  const text = readFileSync(join(ROOT, 'solutions', exercise, 'NOTES.md'), 'utf8');
-  return sectionsOf(text, ['if-time-is-short']);
+  const file = `solutions/${exercise}/NOTES.md`;
+  if (!existsSync(join(ROOT, file)))
+    return [markdown(`\`${file}\` is missing. It says what to do if time is short.`)];
+  return sectionsOf(readFileSync(join(ROOT, file), 'utf8'), ['if-time-is-short']);
 }
 
 function sectionsOf(document: string, anchors: readonly string[]): readonly Html[] {

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -281,3 +281,13 @@ test.skipIf(process.platform === 'win32')(
     expect(room.addresses.attendees).not.toBe(addresses.attendees);
   },
 );
+
+test("the notes say so if an exercise's NOTES.md is missing", () => {
+  const file = 'solutions/04-generation-clock/NOTES.md';
+  const text = checkout.read(file);
+  rmSync(join(checkout.root, file));
+  const { exitCode } = checkout.told('room', '--prepare');
+  writeFileSync(join(checkout.root, file), text);
+  expect(exitCode).toBe(0);
+  expect(checkout.read('.kata/before/notes.html')).toContain(`${file}</code> is missing`);
+});
