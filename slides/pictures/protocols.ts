@@ -16,12 +16,11 @@ export const protocols: Readonly<Record<string, string>> = {
     ['phase 1', 'prepare ballot 1.p1', 'save the promise', 'promise 1.p1, nothing accepted'],
     ['phase 2', 'accept x in ballot 1.p1', 'save x: chosen', 'accepted 1.p1'],
   ),
-  'two-logs': log(60, 's1', [1, 1, 1]) + log(280, 's2', [1, 3]),
   'raft-roles': [
     TIP,
-    box(120, 140, 'follower'),
-    box(576, 140, 'candidate'),
-    box(1032, 140, 'leader', true),
+    role(120, 'follower'),
+    role(576, 'candidate'),
+    role(1032, 'leader', true),
     message(190, 244, 452, 'times out'),
     message(190, 700, 908, 'majority'),
     words(804, 232, 'of votes'),
@@ -48,12 +47,6 @@ function phases([asker, asked]: readonly [string, string], ...both: [Phase, Phas
   return [TIP, words(ASKER, 30, asker), words(ASKED, 30, asked), lives, ...trips].join('');
 }
 
-/** A server's log, with the term of each entry. */
-function log(y: number, server: string, terms: readonly number[]): string {
-  const entries = terms.map((term, i) => box(340 + 260 * i, y, `term ${term}`, term > 1));
-  return words(120, y + 61, server) + entries.join('');
-}
-
 function words(x: number, y: number, text: string, look = ''): string {
   return `<text class="words ${look}" x="${x}" y="${y}">${text}</text>`;
 }
@@ -67,7 +60,7 @@ function message(y: number, from: number, to: number, text: string): string {
   return arrow(`M${from} ${y}H${to}`) + words((from + to) / 2, y - 18, text);
 }
 
-function box(x: number, y: number, name: string, isWarm = false): string {
-  const frame = `<rect class="${isWarm ? 'warm' : 'cool'}" x="${x - 118}" y="${y}" width="236" height="100" rx="24"/>`;
-  return frame + words(x, y + 61, name, isWarm ? 'on-warm' : '');
+function role(x: number, name: string, isWarm = false): string {
+  const box = `<rect class="${isWarm ? 'warm' : 'cool'}" x="${x - 118}" y="140" width="236" height="100" rx="24"/>`;
+  return box + words(x, 201, name, isWarm ? 'on-warm' : '');
 }
