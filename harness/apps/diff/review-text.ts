@@ -1,8 +1,9 @@
+import { markText } from '../../engine/guarantee/mark.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import type { Review } from './review.ts';
 import { type Layout, sideBySide } from './side-by-side.ts';
-import type { Check, Step } from './suspects.ts';
+import { type Check, likeliestOf, type Step } from './suspects.ts';
 
 export interface View extends Layout {
   /** Whether the steps that pass are unfolded. */
@@ -20,8 +21,7 @@ export function reviewText({ result, checks, steps }: Review, view: View): strin
   const isUnreadable = checks.every(({ verdict }) => verdict === 'error');
   const shown = steps.filter(({ rows, state }) => rows.length > 0 || state === 'to do');
   const suspects = shown.filter(({ state }) => state === 'suspect');
-  const [likeliest, second] = suspects.toSorted((a, b) => b.weight - a.weight);
-  const first = likeliest?.weight === second?.weight ? undefined : likeliest;
+  const first = likeliestOf(shown);
   const titleOf = ({ number, state }: Step) => {
     const names = result.exercise.steps[number - 1]?.join(', ');
     return `${MARKS[state]} ${names ? `Step ${number}, ${names}` : 'Outside the steps'}`;
@@ -55,7 +55,7 @@ export function reviewText({ result, checks, steps }: Review, view: View): strin
     ...open.map(unfolded),
     ...(failed ? [say(`✗ ${isUnreadable ? '' : `${failed.id}: `}${failed.sentence}${where}`)] : []),
     ...result.troubles.map((trouble) => say(trouble)),
-    [...lines, ` ${result.points} of ${result.of} points`].join('\n'),
+    [...lines, ` ${markText(result)}`].join('\n'),
   ].join('\n\n');
 }
 

@@ -1,4 +1,5 @@
 import { writtenSteps } from '../../attempt/steps.ts';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { stepsNamed } from '../../engine/guarantee/mark.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -24,19 +25,28 @@ export async function review(
   code: string,
   from: string | undefined,
 ): Promise<Review> {
-  const solution = solutionOf(exercise).replaceAll('\r\n', '\n');
   const [result] = (await run([exercise], { from })) as [ExerciseResult];
+  return { result, ...(await reviewJudged(exercise, code, result.guarantees)) };
+}
+
+/** The same for code whose verdicts are known. */
+export async function reviewJudged(
+  exercise: Exercise,
+  code: string,
+  guarantees: readonly Pick<Outcome, 'id' | 'verdict' | 'story'>[],
+): Promise<Omit<Review, 'result'>> {
+  const solution = solutionOf(exercise).replaceAll('\r\n', '\n');
   const table = guaranteeTable(exercise);
-  const checks = result.guarantees.map(({ id, verdict, story }): Check => {
+  const checks = guarantees.map(({ id, verdict, story }): Check => {
     const needs = stepsNamed(table.find((row) => row.id === id)?.steps, exercise.steps.length);
     const [, line] = new RegExp(`^ +at .*${exercise.file}:(\\d+)`, 'm').exec(story) ?? [];
     const sentence = sentenceIn(story);
     return { id, verdict, sentence, needs, line: line === undefined ? undefined : Number(line) };
   });
   const [theirs, ours] = stepCodeOf([code, solution], unwrittenStub(exercise), exercise.steps);
-  if (!theirs.isBalanced) return { result, checks, steps: [] };
+  if (!theirs.isBalanced) return { checks, steps: [] };
   const written = writtenSteps(code, exercise.steps);
   const precedents = await precedentsOf(exercise, solution);
   const steps = suspectsAmong(rowsOf(theirs, ours), written, checks, precedents);
-  return { result, checks, steps };
+  return { checks, steps };
 }

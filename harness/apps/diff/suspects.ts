@@ -90,6 +90,13 @@ export function suspectsAmong(
   });
 }
 
+/** The step to look at first, unless another one is as likely. */
+export function likeliestOf(steps: readonly Step[]): Step | undefined {
+  const suspects = steps.filter(({ state, rows }) => state === 'suspect' && rows.length > 0);
+  const [first, second] = suspects.toSorted((a, b) => b.weight - a.weight);
+  return first?.weight === second?.weight ? undefined : first;
+}
+
 /** Each known mistake in the step adds to its weight: more if its sentence is like theirs, less if it's in other steps, too. */
 function evidence(
   step: number,

@@ -1,4 +1,4 @@
-import { type Grade, withMarkSpread } from './grade-checkout.ts';
+import { type Grade, scoresOf } from './grade-checkout.ts';
 
 /**
  * A grade for GitHub's autograding reporter, which adds up the scores, out of `max_score`.
@@ -6,9 +6,9 @@ import { type Grade, withMarkSpread } from './grade-checkout.ts';
  */
 export function classroom(grade: Grade): object {
   const tests = grade.exercises.flatMap((exercise) =>
-    withMarkSpread(exercise).map(({ id, verdict, points, story }) => ({
+    scoresOf(exercise).map(({ id, verdict, passed, points, story }) => ({
       name: `${exercise.id}: ${id}`,
-      status: verdict === 'holds' ? 'pass' : verdict === 'error' ? 'error' : 'fail',
+      status: passed ? 'pass' : verdict === 'error' ? 'error' : 'fail',
       score: points,
       message: story,
       // Without it, the reporter's log says "line undefined".

@@ -1,5 +1,5 @@
 import { UserError } from '../../updater/user-error.js';
-import { type Grade, withMarkSpread } from './grade-checkout.ts';
+import { type Grade, scoresOf } from './grade-checkout.ts';
 
 /** Whose work is graded, in the fields of the result. */
 export type Submission = Readonly<Record<string, string>>;
@@ -21,9 +21,9 @@ export function submissionIn(env: NodeJS.ProcessEnv): Submission {
  */
 export function classroom50(grade: Grade, submission: Submission, at: Date): object {
   const tests = grade.exercises.flatMap((exercise) =>
-    withMarkSpread(exercise).map(({ id, verdict, points, of, story }) => ({
+    scoresOf(exercise).map(({ id, passed, points, of, story }) => ({
       'test-name': `${exercise.id}: ${id}`,
-      passed: verdict === 'holds',
+      passed,
       score: points,
       'max-score': of,
       message: story,

@@ -13,7 +13,7 @@ export interface Copy {
   readonly people: readonly Graded[];
 }
 
-/** Attempts with points that are the solution, or that several people have. */
+/** Attempts that are the solution, or that several people have. */
 export function copiesIn(grades: readonly Graded[]): readonly Copy[] {
   const groups = new Map<string, Copy>();
   for (const copy of exercises().flatMap((each) => copiesOf(each, grades))) {
@@ -27,8 +27,9 @@ function copiesOf(exercise: Exercise, grades: readonly Graded[]): readonly Copy[
   const { id } = exercise;
   const same = new Map<string, Graded[]>();
   for (const person of grades) {
-    const { digest, points = 0 } = person.exercises.find((each) => each.id === id) ?? {};
-    if (digest !== undefined && points > 0) same.set(digest, [...(same.get(digest) ?? []), person]);
+    const { digest, guarantees = [] } = person.exercises.find((each) => each.id === id) ?? {};
+    const isBegun = guarantees.some(({ points, verdict }) => points > 0 || verdict !== 'to do');
+    if (digest !== undefined && isBegun) same.set(digest, [...(same.get(digest) ?? []), person]);
   }
   if (same.size === 0) return [];
   const solution = existsSync(exercise.solution)
@@ -43,9 +44,10 @@ function copiesOf(exercise: Exercise, grades: readonly Graded[]): readonly Copy[
   });
 }
 
-/** `01 02: the solution`, `05: the same as Bob` */
-export function remarksOn(person: Graded, copies: readonly Copy[]): readonly string[] {
-  return copies
+/** `01 02: the solution`, `05: the same as Bob`, `06: 8 of 9 steps have the solution's code` */
+export function remarksOn(person: Graded, copies: readonly Copy[] | undefined): readonly string[] {
+  if (copies === undefined) return [];
+  const whole = copies
     .filter(({ people }) => people.includes(person))
     .map(({ numbers, isSolution, people }) => {
       const others = people.filter((each) => each !== person).map(({ name }) => name);
@@ -53,6 +55,19 @@ export function remarksOn(person: Graded, copies: readonly Copy[]): readonly str
       const same = `the same as ${others.slice(0, MAX_NAMED).join(', ')}${more}`;
       return `${numbers.join(' ')}: ${isSolution ? 'the solution' : same}`;
     });
+  const partly = copiedSteps(person, copies).map((steps) => `${steps} have the solution's code`);
+  return [...whole, ...partly];
+}
+
+/** `06: 8 of 9 steps`, for each exercise that has some of the solution's code, but isn't the solution. */
+export function copiedSteps(person: Graded, copies: readonly Copy[]): readonly string[] {
+  const whole = copies.filter(({ isSolution, people }) => isSolution && people.includes(person));
+  return person.exercises.flatMap(({ id, likeSolution = [] }) => {
+    const number = id.slice(0, 2);
+    const same = likeSolution.filter(Boolean).length;
+    if (same === 0 || whole.some(({ numbers }) => numbers.includes(number))) return [];
+    return [`${number}: ${same} of ${likeSolution.length} steps`];
+  });
 }
 
 const MAX_NAMED = 5;

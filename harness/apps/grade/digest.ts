@@ -1,16 +1,38 @@
 import { createHash } from 'node:crypto';
-import { outlineOf } from '../../attempt/outline.ts';
+import { existsSync } from 'node:fs';
+import { type Declaration, outlineOf } from '../../attempt/outline.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { stepCodeOf } from '../diff/step-code.ts';
 
-/**
- * It's the same for the same code, whatever its names, comments, spaces, quotes, semicolons and modifiers. Each name
- * that the author chose is replaced by a number, in the order in which they first occur.
- */
+/** It's the same for the same code, whatever its names, comments, spaces, quotes, semicolons and modifiers. */
 export function digestOf(code: string): string {
-  const isHuge =
-    code.length > MAX_CHARACTERS || code.split('\n').some(({ length }) => length > MAX_LINE);
-  if (isHuge) return hashOf(code);
+  return hashOf(isHuge(code) ? code : withoutNames(outlineOf(code).declarations));
+}
+
+/** For each step, whether it has the solution's code in that sense. */
+export function stepsLikeSolution(exercise: Exercise, code: string): readonly boolean[] {
+  if (!isComparable(exercise, code)) return [];
+  const both = stepCodeOf([code, solutionOf(exercise)], unwrittenStub(exercise), exercise.steps);
+  return exercise.steps.map((_, i) => {
+    // The given code comes first, so that taking the wrong one of its fields is a difference.
+    const [theirs, ours] = both.map(({ steps }) =>
+      withoutNames([...both[0].given, ...(steps[i] ?? [])]),
+    );
+    return theirs === ours;
+  });
+}
+
+/** Whether some code can be compared with the solution, step by step. */
+export function isComparable({ solution }: Exercise, code: string): boolean {
+  return existsSync(solution) && !isHuge(code);
+}
+
+/** Each name that the author chose is replaced by a number, in the order in which they first occur. */
+function withoutNames(declarations: readonly Declaration[]): string {
   const numbers = new Map<string, number>();
-  const words = outlineOf(code).declarations.flatMap(({ tokens }) =>
+  const words = declarations.flatMap(({ tokens }) =>
     tokens.map(({ text, scope }) => {
       if (scope === undefined) return text;
       const name = `${scope} ${text}`;
@@ -18,7 +40,11 @@ export function digestOf(code: string): string {
       return `@${numbers.get(name)}`;
     }),
   );
-  return hashOf(words.join(' '));
+  return words.join(' ');
+}
+
+function isHuge(code: string): boolean {
+  return code.length > MAX_CHARACTERS || code.split('\n').some(({ length }) => length > MAX_LINE);
 }
 
 /** Also the digest that the saved results of release 811bf451 have for some code. Names count in that one. */

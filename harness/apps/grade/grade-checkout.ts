@@ -9,7 +9,7 @@ import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
 import { UserError } from '../../updater/user-error.js';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';
-import { digestOf } from './digest.ts';
+import { digestOf, stepsLikeSolution } from './digest.ts';
 import type { GuaranteeKind } from '../../engine/guarantee/guarantee.ts';
 
 /** The points of one checkout. */
@@ -34,11 +34,19 @@ export interface ExerciseGrade {
   readonly of: number;
   /** Why its points differ from the sum of those of its guarantees, if they do. */
   readonly why?: readonly string[];
+  /** The id of the guarantee whose invariant broke, if one did. */
+  readonly unsafe?: string | undefined;
+  /** If the instructor has changed the mark: how, and what the tests gave. */
+  readonly changed?: { readonly how: 'capped' | 'corrected'; readonly from: number };
+  /** The instructor's, for this person. */
+  readonly comment?: string | undefined;
   /** The id of the guarantee to look at first: the one that shows unsafe code, or else the first that fails. */
   readonly focus?: string | undefined;
   readonly guarantees: readonly GuaranteeGrade[];
   /** It's the same for the same code, whatever its names, its comments and its layout. */
   readonly digest?: string | undefined;
+  /** For each step, whether it has the solution's code. */
+  readonly likeSolution?: readonly boolean[];
 }
 
 export interface GuaranteeGrade {
@@ -79,7 +87,10 @@ export async function gradeCheckouts(
       const isNew = !known.has(key);
       const judged = async () => ({
         ...gradeOf(exercise, ...(await run([exercise], { from, isOneOfMany: true }))),
-        digest: 'value' in read ? digestOf(read.value) : undefined,
+        ...('value' in read && {
+          digest: digestOf(read.value),
+          likeSolution: stepsLikeSolution(exercise, read.value),
+        }),
       });
       const grade = known.get(key) ?? judged();
       known.set(key, grade);
@@ -108,33 +119,44 @@ function gradeOf(exercise: Exercise, result?: ExerciseResult): ExerciseGrade {
       return { id, verdict: 'error' as const, points: 0, of: points, story: NOT_THERE };
     });
   const { points = 0, why = [], unsafe } = result ?? {};
-  const focus = focusOf(result?.guarantees ?? [], unsafe)?.id;
-  return { id: exercise.id, points, of: sumOf(guarantees).of, why, focus, guarantees };
+  const shown = result?.guarantees.find(
+    ({ id, verdict }) => id === unsafe && verdict === 'violated',
+  );
+  const focus = focusOf(result?.guarantees ?? [], shown?.shownBy ?? shown?.id)?.id;
+  return { id: exercise.id, points, of: sumOf(guarantees).of, why, unsafe, focus, guarantees };
 }
 
-function sumOf<Part extends { readonly points: number; readonly of: number }>(
+export function sumOf<Part extends { readonly points: number; readonly of: number }>(
   parts: readonly Part[],
 ): { readonly points: number; readonly of: number; readonly exercises: readonly Part[] } {
   return {
-    points: parts.reduce((total, { points }) => total + points, 0),
+    // A corrected mark may have decimals.
+    points: Number(parts.reduce((total, { points }) => total + points, 0).toFixed(2)),
     of: parts.reduce((total, part) => total + part.of, 0),
     exercises: parts,
   };
 }
 
-/**
- * The guarantees of an exercise, for reporters that add up a score for each. Its mark goes first to those that have
- * points of their own, and then to the others.
- */
-export function withMarkSpread({ points, guarantees }: ExerciseGrade): readonly GuaranteeGrade[] {
-  let left = points;
-  const take = (most: number) => {
-    const taken = Math.min(most, left);
-    left -= taken;
-    return taken;
-  };
-  const own = guarantees.map((each) => ({ ...each, points: take(each.points) }));
-  return own.map((each) => ({ ...each, points: each.points + take(each.of - each.points) }));
+/** For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones. */
+export function scoresOf(
+  grade: ExerciseGrade,
+): readonly (GuaranteeGrade & { readonly passed: boolean })[] {
+  let left = grade.points;
+  return grade.guarantees.map((each) => {
+    const points = Math.min(each.points, left);
+    left -= points;
+    return { ...each, points, passed: each.verdict === 'holds' || each.points > 0 };
+  });
+}
+
+/** The first guarantee for which the code couldn't run, or came to no end. */
+export function errorIn({ guarantees }: ExerciseGrade): GuaranteeGrade | undefined {
+  return guarantees.find(({ verdict, story }) => verdict === 'error' && story !== NOT_THERE);
+}
+
+/** Whether it was handed in, or the instructor has given it a mark all the same. */
+export function hasMark(grade: ExerciseGrade): boolean {
+  return isThere(grade) || grade.changed !== undefined;
 }
 
 export function isThere({ guarantees }: ExerciseGrade): boolean {

@@ -3,42 +3,54 @@ import { displayWidth } from '../../workspace/terminal/display-width.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { NOT_HANDED_IN } from './checkouts.ts';
-import { type Copy, remarksOn } from './copies.ts';
-import { type ExerciseGrade, type Graded, isThere } from './grade-checkout.ts';
+import { copiedSteps, type Copy, remarksOn } from './copies.ts';
+import { errorIn, type ExerciseGrade, type Graded, hasMark } from './grade-checkout.ts';
 
-/** For the screen: a row for each checkout, what its marks mean, and who has the same code. */
-export function gradeTable(grades: readonly Graded[], copies: readonly Copy[]): string {
+/** For the screen: a row for each checkout, what its marks mean, and with `copies`, who has the same code. */
+export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | undefined): string {
   const marks = grades
-    .flatMap((each) => (isAbsent(each) ? [] : each.exercises.map(pointsOf)))
+    .flatMap((each) => (isAbsent(each) ? [] : each.exercises.map(markCell)))
     .join('');
   const notes = [
     ...LEGEND.filter(([mark]) => marks.includes(mark)).map(([, line]) => line),
     ...grades.flatMap((each) =>
-      each.trouble === undefined || isAbsent(each) ? [] : [` ${visible(each.trouble)}`],
+      each.trouble === undefined || each.trouble === NOT_HANDED_IN
+        ? []
+        : [` ${visible(each.trouble)}`],
     ),
   ];
+  const byPerson = (itemsOf: (person: Graded) => readonly string[]) =>
+    grades.flatMap((each) =>
+      itemsOf(each).length === 0 ? [] : `${nameOf(each)}, ${itemsOf(each).join('; ')}`,
+    );
+  const broken = ({ exercises }: Graded) =>
+    exercises.flatMap(({ id, unsafe }) => (unsafe ? `${id.slice(0, 2)}: ${unsafe}` : []));
   const parts = [
     ...blocksOf(grades),
     notes.join('\n'),
-    copies.length === 0 ? '' : sameCode(copies),
+    titled('Unsafe code, and the invariant that it breaks:', byPerson(broken)),
+    copies && titled(SAME, copies.map(sameCode)),
+    copies &&
+      titled(
+        "Steps that have the solution's code:",
+        byPerson((each) => copiedSteps(each, copies)),
+      ),
   ];
-  return `\n${parts.filter((part) => part !== '').join('\n\n')}\n`;
+  return `\n${parts.filter(Boolean).join('\n\n')}\n`;
 }
 
 /** For a spreadsheet. An exercise that isn't in a checkout has an empty cell, and what was left out has a row. */
 export function gradeSheet(
   grades: readonly Graded[],
-  copies: readonly Copy[],
+  copies: readonly Copy[] | undefined,
   leftOut: readonly string[],
   separator?: string,
 ): string {
   const ids = grades[0]?.exercises.map(({ id }) => id) ?? [];
   const rows = grades.map((person) => {
-    const { name, checkout, exercises, points, of, trouble } = person;
-    const broken = exercises.filter((it) => pointsOf(it).endsWith('!'));
-    const errors = broken.map(({ id }) => `${id.slice(0, 2)}: couldn't run`);
-    const remarks = trouble ?? [...errors, ...remarksOn(person, copies)].join('; ');
-    const each = exercises.map((it) => (isThere(it) ? it.points : ''));
+    const { name, checkout, exercises, points, of } = person;
+    const remarks = [...remarksOnMarks(person), ...remarksOn(person, copies)].join('; ');
+    const each = exercises.map((it) => (hasMark(it) ? it.points : ''));
     return [name, checkout, ...each, points, of, remarks];
   });
   const head = ['name', 'checkout', ...ids, 'total', 'of', 'remarks'];
@@ -46,31 +58,53 @@ export function gradeSheet(
   return spreadsheet([head, ...rows, ...others], separator);
 }
 
-/** Exercises that don't fit into one line go on in another table. The last one has the totals. */
-function blocksOf(grades: readonly Graded[]): readonly string[] {
-  const columns = grades[0]?.exercises.length ?? 0;
-  const blocks = Math.max(1, Math.ceil(columns / MAX_COLUMNS));
-  const size = Math.ceil(columns / blocks);
-  return Array.from({ length: blocks }, (_, i) => {
-    const some = grades.map((each) => ({
-      ...each,
-      exercises: each.exercises.slice(i * size, (i + 1) * size),
-    }));
-    return rowsOf(some, i === blocks - 1);
+/** What a number doesn't say: `05: unsafe: agreement`, `06: corrected from 0 to 80`. */
+export function remarksOnMarks({ exercises, trouble }: Graded): readonly string[] {
+  const remarks = exercises.flatMap((grade) => {
+    const { id, points, unsafe, changed, comment } = grade;
+    return [
+      errorIn(grade) && "couldn't run",
+      unsafe && `unsafe: ${unsafe}`,
+      changed && `${changed.how} from ${changed.from} to ${points}`,
+      comment,
+    ].flatMap((remark) => (remark ? `${id.slice(0, 2)}: ${remark}` : []));
   });
+  return trouble === undefined ? remarks : [trouble, ...remarks];
 }
 
-function rowsOf(grades: readonly Graded[], hasTotals: boolean): string {
-  const numbers = grades[0]?.exercises.map(({ id }) => id.slice(0, 2)) ?? [];
+/** Exercises that don't fit into one line go on in another table. The last one has the totals. */
+function blocksOf(grades: readonly Graded[]): readonly string[] {
+  const blocks: (readonly string[])[][] = [[]];
+  for (const [i, { id }] of (grades[0]?.exercises ?? []).entries()) {
+    const cells = grades.map(({ exercises }) => markCell(exercises[i] as ExerciseGrade));
+    const column = aligned([id.slice(0, 2), ...cells]);
+    const heads = [...(blocks.at(-1) ?? []), column].map(([head]) => head);
+    if (heads.join('').length > MAX_WIDTH_OF_MARKS) blocks.push([]);
+    blocks.at(-1)?.push(column);
+  }
+  return blocks.map((columns) => rowsOf(grades, columns, columns === blocks.at(-1)));
+}
+
+/** The marks stand below each other, and the words after them. */
+function aligned(cells: readonly string[]): readonly string[] {
+  const padded = cells.map((cell) => cell.replace(/\S+/, (mark) => ` ${mark.padStart(3)}`));
+  const widest = Math.max(...padded.map(({ length }) => length));
+  return padded.map((cell) => cell.padEnd(widest));
+}
+
+function rowsOf(
+  grades: readonly Graded[],
+  columns: readonly (readonly string[])[],
+  hasTotals: boolean,
+): string {
   const totals = ['total', ...grades.map(({ points, of }) => `${points}/${of}`)].map((total) =>
     hasTotals ? total : '',
   );
-  const cells = [numbers, ...grades.map(({ exercises }) => exercises.map(pointsOf))];
   const widest = Math.max(...totals.map(({ length }) => length));
-  const rows = cells.map((row, i) =>
+  const rows = totals.map((total, i) =>
     isAbsent(grades[i - 1])
-      ? ` ${NOT_HANDED_IN}`.padStart(4 * row.length + 2 + widest)
-      : `${row.map((cell) => cell.padStart(4)).join('')}  ${totals[i]?.padStart(widest)}`,
+      ? ` ${NOT_HANDED_IN}`
+      : `${columns.map((column) => column[i]).join('')}  ${total.padStart(widest)}`,
   );
   const names = [TITLE, ...grades.map(nameOf)];
   const longest = Math.max(...names.map(displayWidth));
@@ -84,34 +118,40 @@ function rowsOf(grades: readonly Graded[], hasTotals: boolean): string {
   return names.map((name, i) => line(name, i).trimEnd()).join('\n');
 }
 
-function sameCode(copies: readonly Copy[]): string {
-  const lines = copies.map(({ numbers, isSolution, people }) => {
-    const names = [...(isSolution ? ['the solution'] : []), ...people.map(nameOf)].join(' = ');
-    return ` ${paragraph(`${numbers.join(' ')}: ${names}`, WIDTH - 4, '   ').trimStart()}`;
-  });
-  return [paragraph(SAME), ...lines].join('\n');
+function sameCode({ numbers, isSolution, people }: Copy): string {
+  const names = [...(isSolution ? ['the solution'] : []), ...people.map(nameOf)];
+  return `${numbers.join(' ')}: ${names.join(' = ')}`;
+}
+
+/** Nothing if there are no lines. */
+function titled(title: string, lines: readonly string[]): string {
+  const wrapped = lines.map((line) => ` ${paragraph(line, WIDTH - 4, '   ').trimStart()}`);
+  return lines.length === 0 ? '' : [paragraph(title), ...wrapped].join('\n');
 }
 
 function isAbsent(person: Graded | undefined): boolean {
-  return person?.trouble === NOT_HANDED_IN;
+  return person?.trouble === NOT_HANDED_IN && !person.exercises.some(hasMark);
 }
 
 function nameOf({ name }: Graded): string {
   return visible(name).replaceAll(/\s/g, ' ');
 }
 
-/** Points, and whether there's more to say than that some guarantee doesn't hold. */
-function pointsOf(grade: ExerciseGrade): string {
-  if (!isThere(grade)) return '–';
-  return `${grade.points}${grade.guarantees.some(({ verdict }) => verdict === 'error') ? '!' : ''}`;
+/** `100`, `0!`, `55 unsafe`, `80 (0!)` */
+export function markCell(grade: ExerciseGrade): string {
+  const { points, changed, unsafe } = grade;
+  if (!hasMark(grade)) return '–';
+  const tested = `${changed?.from ?? points}${errorIn(grade) ? '!' : ''}`;
+  return `${changed ? `${points} (${tested})` : tested}${unsafe ? ' unsafe' : ''}`;
 }
 
 const WIDTH = 80;
-/** So many exercises fit beside a short name and the total. */
-const MAX_COLUMNS = 15;
+/** So many characters fit beside a short name and the total. */
+const MAX_WIDTH_OF_MARKS = 52;
 const TITLE = 'checkout';
 const LEGEND = [
   ['!', " ! code that couldn't run, or came to no end: --json tells more"],
+  ['(', ' ( ) what the tests gave, before your correction or cap'],
   ['–', ' – not in the checkout'],
 ] as const;
 const SAME =

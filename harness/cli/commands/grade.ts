@@ -15,6 +15,8 @@ import { type Checkout, checkoutsAmong, NOT_HANDED_IN } from '../../apps/grade/c
 import { classroom } from '../../apps/grade/classroom.ts';
 import { classroom50, submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, remarksOn } from '../../apps/grade/copies.ts';
+import { corrected, type Correction, readCorrections } from '../../apps/grade/corrections.ts';
+import { isSamePath } from '../../updater/platform/real-path.js';
 import { gradeCheckouts, type Graded } from '../../apps/grade/grade-checkout.ts';
 import { gradeSheet, gradeTable } from '../../apps/grade/grade-table.ts';
 import { junit } from '../../apps/grade/junit.ts';
@@ -40,6 +42,12 @@ export const command = new Command()
   .option('--csv <file>', 'write a table for a spreadsheet as well', fileName)
   .option('--feedback <folder>', 'write a page for each person, and one about the class', fileName)
   .option('--semicolons', 'separate its cells as Excel expects where 1,5 is a number')
+  .option(
+    '--corrections <file>',
+    'your own marks, as CSV: person, exercise, mark, comment',
+    fileName,
+  )
+  .option('--cap <percent>', 'the most that unsafe code gets in an exercise', percentage)
   .option('--json', 'print the grades as JSON, and nothing else')
   .option('--part <nth/of>', 'grade only a part of the checkouts, for example 3/20', readPart)
   .option('--classroom', "print what GitHub's autograding reporter takes")
@@ -55,6 +63,8 @@ interface GradeOptions {
   readonly csv?: string;
   readonly feedback?: string;
   readonly semicolons?: boolean;
+  readonly corrections?: string;
+  readonly cap?: number;
   readonly json?: boolean;
   readonly part?: Part;
   readonly classroom?: boolean;
@@ -100,6 +110,11 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   if (isForOne && ((earlier?.checkouts ?? all).length > 1 || options.part !== undefined))
     throw new UserError(ONE_ONLY, `npm run grade ${pasted(typed[0] ?? '.')} -- --json`);
   const submission = options.classroom50 ? submissionIn(process.env) : undefined;
+  const counted = earlier
+    ? exercises().filter(({ id }) => earlier.checkouts[0]?.exercises.some((each) => each.id === id))
+    : countedBy(options.only ?? taughtTo(all));
+  const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
+  const corrections = correctionsFor(people, counted, options);
   // Nobody should wait ten minutes to hear that a file can't be written.
   for (const file of [options.junit, options.csv])
     if (file) save(resolve(workingDirectory(), file), '', 'a');
@@ -107,11 +122,12 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const feedback = options.feedback && resolve(workingDirectory(), options.feedback);
   if (feedback) save(join(feedback, CLASS_PAGE), '', 'a');
 
-  const grades = earlier?.checkouts ?? (await graded(all, options));
+  const tested = earlier?.checkouts ?? (await graded(all, counted, options.part));
+  const grades = tested.map((each) => corrected(each, corrections, options.cap));
   const first = grades[0] as Graded;
   // One's own checkout has the solutions after catch-up, and that's no news.
   const isOwn = !isJoined && !all.some(isStrangers);
-  const copies = isOwn ? [] : copiesIn(grades);
+  const copies = isOwn ? undefined : copiesIn(grades);
   const checkouts = grades.map((each) => ({ ...each, remarks: remarksOn(each, copies) }));
   const results: Results = { checkouts, leftOut, isIncomplete, part: options.part };
   if (options.classroom) process.stdout.write(`${JSON.stringify(classroom(first))}\n`);
@@ -136,11 +152,27 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   return !isIncomplete && grades.every(({ trouble = NOT_HANDED_IN }) => trouble === NOT_HANDED_IN);
 }
 
-/** Without any checkout, it's this one. */
-async function graded(all: readonly Checkout[], options: GradeOptions): Promise<readonly Graded[]> {
-  const counted = countedBy(options.only ?? taughtTo(all));
-  const here = { checkout: 'here', name: 'here', folder: undefined };
-  const chosen = partOf<Checkout | typeof here>(all.length === 0 ? [here] : all, options.part);
+/** @throws UserError if one is wrong, or their file would be overwritten */
+function correctionsFor(
+  people: readonly Pick<Graded, 'name' | 'checkout'>[],
+  counted: readonly Exercise[],
+  { corrections, csv, junit, classroom, classroom50 }: GradeOptions,
+): readonly Correction[] {
+  if (corrections === undefined) return [];
+  if (classroom || classroom50)
+    throw new UserError("An autograder's report has no place for corrections.", HELP);
+  const path = (file: string) => resolve(workingDirectory(), file);
+  if ([csv, junit].some((file) => file && isSamePath(path(file), path(corrections))))
+    throw new UserError(`${corrections} has your corrections, so write to another file.`, HELP);
+  return readCorrections(corrections, people, counted);
+}
+
+async function graded(
+  all: readonly Checkout[],
+  counted: readonly Exercise[],
+  part: Part | undefined,
+): Promise<readonly Graded[]> {
+  const chosen = partOf<Checkout | typeof HERE>(all.length === 0 ? [HERE] : all, part);
   if (all.some(isStrangers)) say((await sandbox()).sentences);
   const folders = chosen.map(({ folder }) => folder);
   const grades = await gradeCheckouts(folders, counted, (nth) => {
@@ -178,6 +210,12 @@ function fileName(typed: string): string {
   throw new InvalidArgumentError('It needs the name of a file, such as grades.csv.');
 }
 
+function percentage(typed: string): number {
+  const percent = Number.parseInt(typed, 10);
+  if (/^\d+%?$/.test(typed) && percent <= 100) return percent;
+  throw new InvalidArgumentError('It has to be a whole number from 0 to 100.');
+}
+
 function json(value: object): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
@@ -187,6 +225,8 @@ function say(sentences: string): void {
   process.stderr.write(`${paragraph(visible(sentences))}\n`);
 }
 
+/** Without any checkout, it's this one. */
+const HERE = { checkout: 'here', name: 'here', folder: undefined };
 const SEMICOLONS = 'If Excel shows everything in one column, add --semicolons.';
 const HELP = 'npm run grade -- --help';
 const ONE_ONLY = '--junit, --classroom and --classroom50 are for one checkout.';

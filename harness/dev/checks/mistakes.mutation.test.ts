@@ -13,15 +13,7 @@ import { askedExercises, records } from './asked.ts';
 import { catcherOf, guaranteesOf, judge, routeOf } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
-import {
-  markOf,
-  MAX_IF_NOTHING_HOLDS,
-  MAX_IF_UNSAFE,
-  failedPremise,
-} from '../../engine/guarantee/mark.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { workIn } from '../../workspace/exercises/work.ts';
-import { marked, unwrittenFrom } from './marked.ts';
 
 const sameInBrowser = await withBrowser();
 
@@ -54,7 +46,6 @@ describe.each(askedExercises.map((exercise) => [exercise.id, exercise] as const)
         `${advice}\nRecorded: ${known[name] ?? 'nothing'}\nNow: ${told[name]}`,
       );
       expectToFit(exercise, outcome);
-      await expectFairMark(exercise, withMistake(exercise, mistake), outcome);
       expectDeepEnough(catcher);
       assert(catcher.kind !== 'exhaustive' || routeOf(catcher, failing?.trace), NO_ROUTE);
       await sameInBrowser(exercise, withMistake(exercise, mistake), [outcome]);
@@ -120,37 +111,6 @@ function expectToFit(exercise: Exercise, focus: Outcome): void {
   assert(screen.includes(breaking), `The row that breaks is cut off:\n${screen}`);
 }
 
-/** The mark of a mistake lies between two others: if all other guarantees hold, and if none does. */
-async function expectFairMark(exercise: Exercise, code: string, caught: Outcome): Promise<void> {
-  const work = await workIn(code, exercise);
-  const guarantees = await guaranteesOf(exercise, exercise.solution, code);
-  const outcomesIf = (holds: boolean) =>
-    guarantees.map(({ id, kind, points, laws, restsOn }) =>
-      id === caught.id
-        ? caught
-        : { id, kind, laws, restsOn, of: points, points: holds ? points : 0 },
-    );
-  const markIf = (holds: boolean) => markOf(outcomesIf(holds), work).points;
-  if (failedPremise(outcomesIf(true)) !== undefined) {
-    assert(
-      (await marked(code, exercise)).points === 0,
-      'It refuses a right program, and gets points.',
-    );
-    return;
-  }
-  assert(markIf(false) >= MAX_IF_NOTHING_HOLDS, BLANK);
-  const isAboutSafety = caught.kind === 'safety' || caught.kind === 'exhaustive' || caught.broke;
-  if (!caught.isViolation || !isAboutSafety || markIf(true) <= MAX_IF_UNSAFE) return;
-  const last = await unwrittenFrom(exercise.steps.length, exercise);
-  if (!withoutLastStep.has(last)) withoutLastStep.set(last, (await marked(last, exercise)).points);
-  const max = Math.min(50, (withoutLastStep.get(last) as number) - 1);
-  const points = markIf(true) <= max ? markIf(true) : (await marked(code, exercise)).points;
-  assert(points <= max, `It violates a safety guarantee, and gets ${points} points.`);
-}
-
-/** The marks of solutions without their last step, by their code. */
-const withoutLastStep = new Map<string, number>();
-
 /** A search has to find its mistakes by its depth alone. Otherwise one more field in the code would hide them. */
 function expectDeepEnough(guarantee: Guarantee): void {
   const { check } = guarantee;
@@ -160,7 +120,6 @@ function expectDeepEnough(guarantee: Guarantee): void {
   assert(verdict === 'violated', SHALLOW);
 }
 
-const BLANK = 'It may be marked like a blank page. Does it leave most steps empty?';
 const NO_ROUTE =
   "Somebody who chooses the steps of this run by their names doesn't get there. Do two different messages read the same?";
 const SHALLOW =

@@ -46,7 +46,7 @@ describe('npm run grade', () => {
     const others = numbers.slice(2).map(() => '–');
     const most = 100 * numbers.length;
     expect(cellsOf('ada')).toEqual(['–', '100', ...others, `100/${most}`]);
-    expect(cellsOf('bob/kata-main')).toEqual(['–', '20!', ...others, `20/${most}`]);
+    expect(cellsOf('bob/kata-main')).toEqual(['–', '0!', ...others, `0/${most}`]);
     expect(stdout).toContain("! code that couldn't run");
     expect(stdout).toContain('– not in the checkout');
     expect(stdout).toContain(' 01: the solution = ada\n');
@@ -92,7 +92,7 @@ describe('npm run grade', () => {
   test('prints everything as JSON', () => {
     const { exitCode, stdout } = command(['grade', '--from', bob, '--from', ada, '--json']);
     const { checkouts } = JSON.parse(stdout) as { checkouts: readonly Grade[] };
-    expect(checkouts.map(({ points }) => points)).toEqual([20, 100]);
+    expect(checkouts.map(({ points }) => points)).toEqual([0, 100]);
     expect(checkouts[0]?.exercises[1]?.guarantees[0]?.story).toContain('cannot be read');
     expect(exitCode).toBe(0);
   });
@@ -125,8 +125,8 @@ describe('npm run grade', () => {
     const csv = join(room, 'grades.csv');
     expect(command(['grade', ...parts, '--csv', csv]).stdout).toContain(' 01: =eve = fay\n');
     expect(readFileSync(csv, 'utf8').split('\n').slice(1)).toEqual([
-      `"'=eve","${paths[0]}",100,100,100,"01: the same as fay"`,
-      `"fay","${paths[1]}",100,100,100,"01: the same as =eve"`,
+      `"'=eve","${paths[0]}",100,100,100,"01: the same as fay; 01: 3 of 4 steps have the solution's code"`,
+      `"fay","${paths[1]}",100,100,100,"01: the same as =eve; 01: 3 of 4 steps have the solution's code"`,
       '',
     ]);
   });

@@ -104,7 +104,7 @@ describe.skipIf(executablePath === undefined || !hasTmux)('a workshop', () => {
     const kata = ada.frameLocator('#kata');
     await kata.getByRole('button', { name: 'return the smallest quorum' }).click();
     await ada.keyboard.insertText('Math.floor(n / 2) + 1');
-    await kata.getByText('22 of 100 points').waitFor();
+    await kata.getByText('10 of 100 points').waitFor();
     await button(ada, 'I need help').click();
     await says('Go to Ada');
 

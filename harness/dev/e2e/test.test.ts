@@ -289,7 +289,7 @@ describe('bad input gets one clear sentence and the next command', () => {
     const { exitCode, report } = json(['test', '--from', from]);
     expect(exitCode).toBe(1);
     expect(report.exercises).toHaveLength(1);
-    expect(report.exercises[0]).toMatchObject({ id: clock, verdict: 'error', points: 20, of: 100 });
+    expect(report.exercises[0]).toMatchObject({ id: clock, verdict: 'error', points: 0, of: 100 });
   });
 
   test('an attempt whose file is missing', () => {

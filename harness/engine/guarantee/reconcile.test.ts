@@ -33,3 +33,14 @@ test('a guarantee is not decided while one that it rests on is violated, but hol
   expect(agreement?.story).toContain('it rests on promises, which is violated.');
   expect(calm?.verdict).toBe('holds');
 });
+
+test('nothing holds if the guarantee that all others rest on has an error', async () => {
+  const all = await collect(async () => {
+    example('no-false-alarm', 'It passes right programs.', {}, () => JSON.parse(''));
+    example('catches', 'It fails a wrong one.', { restsOn: ['no-false-alarm'] }, () => {});
+  });
+  expect(reconciled(all.map((each) => judge(each)))).toMatchObject([
+    { verdict: 'error', points: 0 },
+    { verdict: 'not decided', points: 0 },
+  ]);
+});

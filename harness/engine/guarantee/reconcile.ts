@@ -3,7 +3,7 @@ import type { Outcome } from './judge.ts';
 
 /**
  * Takes the tick from each guarantee that was only lucky: its invariant broke in the run of another one, or a guarantee
- * that it rests on is violated. The other outcomes stay the same objects.
+ * that it rests on is violated. One that all others rest on has to hold. The other outcomes stay the same objects.
  */
 export function reconciled(outcomes: readonly Outcome[], telling?: Telling): readonly Outcome[] {
   const seeing = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
@@ -35,13 +35,16 @@ export function reconciled(outcomes: readonly Outcome[], telling?: Telling): rea
       isViolation: true,
     } as Outcome;
   });
+  const isViolated = ({ verdict, isViolation, shownBy }: Outcome) =>
+    verdict === 'violated' && (isViolation || shownBy);
+  const carriesAll = ({ id }: Outcome) =>
+    outcomes.every((other) => other.id === id || other.restsOn?.includes(id));
+  const failed = byLaws.filter((each) => isViolated(each) || (carriesAll(each) && !passes(each)));
   return byLaws.map((outcome) => {
-    const premise = byLaws.find(
-      ({ id, verdict, isViolation, shownBy }) =>
-        verdict === 'violated' && (isViolation || shownBy) && outcome.restsOn?.includes(id),
-    );
+    const premise = failed.find(({ id }) => outcome.restsOn?.includes(id));
     if (!passes(outcome) || premise === undefined) return outcome;
-    const sentence = `no run broke it, but it rests on ${premise.id}, which is violated.`;
+    const fails = premise.verdict === 'violated' ? 'is violated' : "doesn't hold";
+    const sentence = `no run broke it, but it rests on ${premise.id}, which ${fails}.`;
     return seeing(outcome, premise, 'not decided', sentence);
   });
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findExercise } from '../exercises/catalog.ts';
-import { findMistake } from '../exercises/known-mistakes.ts';
+import { findMistake, knownMistakes } from '../exercises/known-mistakes.ts';
 import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { withMistake } from './run-mistake.ts';
@@ -30,13 +30,13 @@ const TODO = "todo('6', 'try again');";
 
 test('a safe Paxos without its last step has the same mark with and without the placeholder', async () => {
   const solution = readFileSync(findExercise('05').solution, 'utf8');
-  expect((await judged('05', unfinished(solution, TODO))).points).toBe(90);
-  expect((await judged('05', unfinished(solution, ''))).points).toBe(90);
+  expect((await judged('05', unfinished(solution, TODO))).points).toBe(85);
+  expect((await judged('05', unfinished(solution, ''))).points).toBe(85);
 });
 
 test("a placeholder doesn't hide that a Paxos is unsafe", async () => {
   const code = unfinished(await wrong('05', 'takes the first value that it hears of'), TODO);
-  expect((await judged('05', code)).points).toBe(30);
+  expect((await judged('05', code)).unsafe).toBe('p2c');
 });
 
 test.each([
@@ -51,5 +51,19 @@ test.each([
 });
 
 test('Math.ceil(n / 2) is unsafe, but no blank page', async () => {
-  expect((await judged('00', await wrong('00', 'rounds half up'))).points).toBe(30);
+  expect(await judged('00', await wrong('00', 'rounds half up'))).toMatchObject({
+    points: 10,
+    unsafe: 'never-two-winners',
+  });
 });
+
+const falseAlarms = (await knownMistakes(findExercise('15'))).filter(
+  ({ breaks }) => breaks === 'no-false-alarm',
+);
+
+test.each(falseAlarms)(
+  'a test that $title refuses a right program, and gets 0',
+  async ({ title }) => {
+    expect((await judged('15', await wrong('15', title))).points).toBe(0);
+  },
+);

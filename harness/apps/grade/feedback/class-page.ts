@@ -2,7 +2,9 @@ import { sentenceIn } from '../../../engine/story/report.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, numberOf } from '../../../workspace/exercises/catalog.ts';
 import { knownFailures } from '../../../workspace/exercises/known-failures.ts';
-import { type ExerciseGrade, type Graded, isThere } from '../grade-checkout.ts';
+import { NOT_HANDED_IN } from '../checkouts.ts';
+import { errorIn, type ExerciseGrade, type Graded } from '../grade-checkout.ts';
+import { markCell, remarksOnMarks } from '../grade-table.ts';
 import { page } from './page.ts';
 
 /** Somebody, the name of their page's file, and what the copy check says about them. */
@@ -11,7 +13,7 @@ export interface Listed extends Graded {
   readonly remarks: readonly string[];
 }
 
-/** For the instructor: who has what, and the commonest mistakes. */
+/** For the instructor: what needs a look, who has what, and the commonest mistakes. */
 export function classPage(
   people: readonly Listed[],
   exercises: readonly Exercise[],
@@ -22,14 +24,18 @@ export function classPage(
     (person) =>
       html`<tr>
         <td>${linkTo(person)}</td>
-        ${person.exercises.map((each) => html`<td class="number">${isThere(each) ? each.points : '–'}</td>`)}
+        ${person.exercises.map((each) => html`<td class="number">${markCell(each)}</td>`)}
         <td class="number"><b>${person.points}</b></td>
-        <td>${person.trouble ?? person.remarks.join('; ')}</td>
+        <td>
+          ${[...remarksOnMarks(person), ...person.remarks].map((each) => html`<div>${each}</div>`)}
+        </td>
       </tr>`,
   );
   return page(
     'The class',
     html`<p>This page has everybody's marks. Each person gets only their own page.</p>
+      ${toLookAt(people)}
+      <h2>Marks</h2>
       <table class="rows">
         <tr>
           <th>name</th>
@@ -45,16 +51,38 @@ export function classPage(
   );
 }
 
-/** Groups people by their first failure, the largest group first. The first of them gives the example. */
+/** The tests can't say what code is worth that doesn't run. */
+function toLookAt(people: readonly Listed[]): Html | string {
+  const errors = people.flatMap((person) =>
+    person.exercises.flatMap((grade) => {
+      const error = errorIn(grade);
+      if (error === undefined) return [];
+      return html`<li>
+        ${linkTo(person, grade)} has ${markCell(grade)} in ${grade.id}: ${sentenceIn(error.story)}
+      </li>`;
+    }),
+  );
+  const unread = people
+    .filter(({ trouble = NOT_HANDED_IN }) => trouble !== NOT_HANDED_IN)
+    .map((person) => html`<li>${linkTo(person)}: ${person.trouble ?? ''}</li>`);
+  if (errors.length + unread.length === 0) return '';
+  return html`<h2>Look at these first</h2>
+    <p>
+      This work couldn't run. If it's worth more, give it a mark with <code>--corrections</code>.
+    </p>
+    <ul>
+      ${errors}${unread}
+    </ul>`;
+}
+
+/** Groups people whose first failure reads the same, the largest group first. Everybody has had the same runs. */
 function commonest(exercise: Exercise, people: readonly Listed[]): Html | string {
   const known = Object.entries(knownFailures(exercise));
   const groups = new Map<string, { readonly what: Html; readonly who: Listed[] }>();
   for (const person of people) {
     const grade = person.exercises.find(({ id }) => id === exercise.id);
-    const { key, what } = (grade && mistakeIn(grade, known)) ?? {};
-    if (key === undefined || what === undefined) continue;
-    const group = groups.get(key) ?? { what, who: [] };
-    groups.set(key, { ...group, who: [...group.who, person] });
+    const what = grade && mistakeIn(grade, known);
+    if (what) groups.set(what.text, { what, who: [...(groups.get(what.text)?.who ?? []), person] });
   }
   if (groups.size === 0) return '';
   const rows = [...groups.values()]
@@ -77,7 +105,7 @@ function commonest(exercise: Exercise, people: readonly Listed[]): Html | string
 function mistakeIn(
   { guarantees, focus }: ExerciseGrade,
   known: readonly (readonly [title: string, sentence: string])[],
-): { readonly key: string; readonly what: Html } | undefined {
+): Html | undefined {
   const first = guarantees.find(({ id }) => id === focus);
   if (first === undefined) return undefined;
   const sentence = sentenceIn(first.story);
@@ -87,15 +115,12 @@ function mistakeIn(
     titles.length === 0
       ? ''
       : `Like the known mistake: ${titles.slice(0, MAX_TITLES).join(', or: ')}.`;
-  const what = html`<code>${first.id}</code> ${sentence} <i>${like}</i>`;
-  // The sentences of violations differ in their names, values and times.
-  const key = first.verdict === 'violated' ? first.id : `${first.verdict} ${sentence}`;
-  return { key, what };
+  return html`<code>${first.id}</code> ${sentence} <i>${like}</i>`;
 }
 
 const MAX_TITLES = 3;
 
-function linkTo({ file, name }: Listed, exercise?: Exercise): Html {
+function linkTo({ file, name }: Listed, exercise?: Pick<Exercise, 'id'>): Html {
   return html`<a href="${encodeURIComponent(file)}${exercise ? `#${exercise.id}` : ''}"
     >${name}</a
   >`;

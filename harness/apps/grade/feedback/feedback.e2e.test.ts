@@ -34,27 +34,26 @@ test('each person has a page of their own, whatever their name', () => {
   );
 });
 
-test('a page has the mark and why, a picture, the code, and the command that shows it again', () => {
+test('a page has the mark, the faulty step, a picture, and the command that shows it again', () => {
   const page = read('Bob.html');
   expect(textOf(page)).toMatch(
-    /Bob: 30 of 100 points .* never-two-winners breaks an invariant.* npm test 00 never-two-winners .* return Math\.ceil/,
+    /10 of 100 points, unsafe: never-two-winners Look here first: step 1, majority .* return Math\.ceil.* npm test 00 never-two-winners/,
   );
   expect(page).toContain('class="group marked"');
   expect(page).not.toContain('<script');
+  expect(page).not.toContain('Math.floor');
 });
 
 test("a page names nobody else, and no folder of the instructor's", () => {
   const text = textOf(read('class-2.html'));
-  expect(text).toMatch(
-    /No guarantee holds, so the mark is at most 20\. .* at majority-quorum\.ts:\d+/,
-  );
+  expect(text).toMatch(/class: 0 of 100 points .* at majority-quorum\.ts:\d+/);
   expect(text).not.toContain(room);
   expect(read('Bob.html')).not.toContain('Bob!');
 });
 
-test('the page about the class has the marks, and the commonest mistake first', () => {
+test('the page about the class has code that does not load, the marks, and the commonest mistakes', () => {
   expect(textOf(read('class.html'))).toMatch(
-    /Ada 100 100 .* commonest mistakes in 00 Majority quorum 2 never-two-winners .*rounds half up.* Bob , Bob! 1 /,
+    /Look at these first .* class has 0! .* Ada 100 100 .* Bob 10 unsafe .* commonest mistakes in 00 Majority quorum 2 never-two-winners .*rounds half up.* Bob , Bob! 1 /,
   );
 });
 
@@ -62,8 +61,28 @@ test('results that were saved earlier give pages without code', () => {
   const folder = makeTemporaryFolder();
   save(join(folder, 'results.json'), results);
   command(['grade', join(folder, 'results.json'), '--feedback', folder]);
-  expect(textOf(read('Bob.html', folder))).toMatch(/Bob: 30 of 100 points .* as a majority/);
+  expect(textOf(read('Bob.html', folder))).toMatch(/Bob: 10 of 100 points .* as a majority/);
   expect(read('Bob.html', folder)).not.toContain('Math.ceil');
+});
+
+test('pages and tables have both marks, and a wrong correction overwrites none of them', () => {
+  const folder = makeTemporaryFolder();
+  const gradeWith = (corrections: string) => {
+    save(join(folder, 'mine.csv'), corrections);
+    const options = '--corrections mine.csv --cap 5 --csv all.csv --feedback .'.split(' ');
+    return command(['grade', 'results.json', ...options], { standing: folder });
+  };
+  save(join(folder, 'results.json'), results);
+  expect(gradeWith('class;0;95;Only a <brace>').stdout).toMatch(
+    /Bob! +5 \(10\) unsafe .*\n class +95 \(0!\)/,
+  );
+  expect(gradeWith('Zed;0;95')).toMatchObject({ exitCode: 2, stdout: '' });
+  expect(read('all.csv', folder)).toMatch(
+    /,95,95,100,"00: couldn't run; 00: corrected from 0 to 95/,
+  );
+  expect(textOf(read('class-2.html', folder))).toMatch(
+    /95 of 100 points The tests gave 0, .* Only a &/,
+  );
 });
 
 test('the page of unfinished work names the steps that are missing', () => {

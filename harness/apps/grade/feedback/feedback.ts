@@ -8,6 +8,9 @@ import { foreignAttempt } from '../../../workspace/runner/load-result.ts';
 import { run } from '../../../workspace/runner/run.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { save } from '../../../workspace/system/save.ts';
+import { reviewJudged } from '../../diff/review.ts';
+import { likeliestOf } from '../../diff/suspects.ts';
+import { isComparable } from '../digest.ts';
 import { type ExerciseGrade, isThere } from '../grade-checkout.ts';
 import { classPage, type Listed } from './class-page.ts';
 import { personPage, type Reviewed } from './person-page.ts';
@@ -54,9 +57,13 @@ async function review(grade: ExerciseGrade, from: string | undefined): Promise<R
   const read = foreignAttempt(attemptIn(from, exercise));
   const code = 'value' in read ? read.value : undefined;
   const first = grade.guarantees.find(({ id }) => id === grade.focus);
-  if (first?.verdict !== 'violated') return { exercise, grade, code };
+  if (first === undefined || code === undefined) return { exercise, grade, code };
+  const step = isComparable(exercise, code)
+    ? likeliestOf((await reviewJudged(exercise, code, grade.guarantees)).steps)
+    : undefined;
+  if (first.verdict !== 'violated') return { exercise, grade, code, step };
   const [again] = await run([exercise], { from, only: first.id, trace: true, isOneOfMany: true });
-  return { exercise, grade, code, trace: again?.guarantees[0]?.picture?.trace };
+  return { exercise, grade, code, step, trace: again?.guarantees[0]?.picture?.trace };
 }
 
 /** A file name that any system takes, and that differs from the taken ones in more than its case. */

@@ -1,10 +1,11 @@
-import { RULE } from '../../../engine/guarantee/mark.ts';
+import { markText, RULE } from '../../../engine/guarantee/mark.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, numberOf } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
-import { type ExerciseGrade, type Graded, isThere } from '../grade-checkout.ts';
+import { type ExerciseGrade, type Graded, hasMark, isThere } from '../grade-checkout.ts';
+import type { Step } from '../../diff/suspects.ts';
 import { page, picture } from './page.ts';
 import { NOT_HANDED_IN } from '../checkouts.ts';
 import { writtenSteps } from '../../../attempt/steps.ts';
@@ -16,6 +17,8 @@ export interface Reviewed {
   readonly grade: ExerciseGrade;
   /** Undefined if their file isn't at hand, or can't be read. */
   readonly code?: string | undefined;
+  /** The one that `diff` says to look at first. */
+  readonly step?: Step | undefined;
   /** The run that breaks the guarantee in the grade's `focus`. */
   readonly trace?: TraceData | undefined;
 }
@@ -27,7 +30,7 @@ export function personPage(person: Graded, all: readonly Reviewed[], version: st
     ({ exercise, grade }) =>
       html`<tr>
         <td><a href="#${exercise.id}">${numberOf(exercise)} ${exercise.title}</a></td>
-        <td class="number">${isThere(grade) ? grade.points : 'not handed in'}</td>
+        <td>${hasMark(grade) ? markText(grade) : 'not handed in'}</td>
       </tr>`,
   );
   return page(
@@ -40,7 +43,7 @@ export function personPage(person: Graded, all: readonly Reviewed[], version: st
             </table>`
           : ''
       }
-      ${all.filter(({ grade }) => isThere(grade)).map(section)}
+      ${all.filter(({ grade }) => hasMark(grade) || grade.comment).map(section)}
       <footer>
         <h3>How an exercise is marked</h3>
         <ol>
@@ -53,15 +56,43 @@ export function personPage(person: Graded, all: readonly Reviewed[], version: st
 
 function section(reviewed: Reviewed): Html {
   const { exercise, grade, code } = reviewed;
+  const lines = code
+    ?.trimEnd()
+    .split('\n')
+    .map((text, i) => ({ number: i + 1, text }));
+  return html`<section id="${exercise.id}">
+    <h2>${numberOf(exercise)} ${exercise.title} <span>${markText(grade)}</span></h2>
+    <p>${grade.why?.join(' ') ?? ''}</p>
+    ${grade.comment ? html`<p class="comment"><b>Your instructor:</b> ${grade.comment}</p>` : ''}
+    ${unwritten(reviewed)} ${suspect(reviewed)} ${failure(reviewed)}
+    ${isThere(grade) ? guarantees(reviewed) : ''}
+    ${lines ? folded(`Your ${exercise.file}`, listing(lines)) : ''}
+  </section>`;
+}
+
+/** Only their own lines: the page must not give the solution away. */
+function suspect({ exercise, step }: Reviewed): Html | string {
+  if (step === undefined) return '';
+  const names = exercise.steps[step.number - 1]?.join(', ');
+  const lines = step.rows.flatMap(({ theirs }) => theirs ?? []);
+  return html`<h3>
+      Look here first: ${names ? `step ${step.number}, ${names}` : 'outside the steps'}
+    </h3>
+    ${listing(lines.toSorted((a, b) => a.number - b.number))}`;
+}
+
+/** The points of each, and all counterexamples as text. */
+function guarantees({ exercise, grade }: Reviewed): Html {
   const promises = new Map(guaranteeTable(exercise).map(({ id, promise }) => [id, promise]));
   const rows = grade.guarantees.map(
-    ({ id, kind, verdict, points, of }) =>
+    ({ id, kind, verdict, points, of, story }) =>
       html`<tr>
         <td class="${verdict}">${MARKS[verdict]}</td>
         <td><code>${id}</code></td>
         <td>
           ${kind === 'safety' || kind === 'exhaustive' ? html`<b>Safety:</b>` : ''}
           ${promises.get(id) ?? ''}
+          ${story === '' || points > 0 ? '' : folded('Why not', storyOf(story))}
         </td>
         <td class="number ${verdict}">
           ${verdict === 'to do' && points > 0 ? 'holds so far' : verdict}
@@ -69,25 +100,15 @@ function section(reviewed: Reviewed): Html {
         <td class="number">${points}/${of}</td>
       </tr>`,
   );
-  const isAllGreen = grade.guarantees.every(({ verdict }) => verdict === 'holds');
-  const why = grade.why?.join(' ') || (isAllGreen ? 'Every guarantee holds.' : '');
-  const lines = code?.trimEnd().split('\n');
-  const numbered = lines?.map((line, i) => `${String(i + 1).padStart(4)}  ${line}`).join('\n');
-  return html`<section id="${exercise.id}">
-    <h2>${numberOf(exercise)} ${exercise.title} <span>${grade.points} of ${grade.of}</span></h2>
-    <p>${why}</p>
-    ${unwritten(reviewed)} ${failures(reviewed)}
-    <h3>The guarantees</h3>
-    <table class="rows">
+  const holding = grade.guarantees.filter(
+    ({ verdict, points }) => verdict === 'holds' || points > 0,
+  );
+  return folded(
+    `${holding.length} of ${rows.length} guarantees hold`,
+    html`<table class="rows">
       ${rows}
-    </table>
-    ${
-      numbered === undefined
-        ? ''
-        : html`<h3>Your ${exercise.file}</h3>
-            <pre class="code">${numbered}</pre>`
-    }
-  </section>`;
+    </table>`,
+  );
 }
 
 /** Which steps are missing, and what that means for the guarantees. */
@@ -111,34 +132,38 @@ function unwritten({ exercise, grade, code }: Reviewed): Html | string {
     </p>`;
 }
 
-/** The first counterexample as a picture, and the others as text. */
-function failures({ exercise, grade, trace }: Reviewed): Html | string {
+/** The first counterexample, as a picture if there is one. */
+function failure({ exercise, grade, trace }: Reviewed): Html | string {
   const first = grade.guarantees.find(({ id }) => id === grade.focus);
   if (first === undefined || first.verdict === 'to do') return '';
-  // The line that names the file would have its path on the instructor's machine.
-  const storyOf = ({ story }: typeof first) => story.replaceAll(/(?<=^ +at ).*[\\/]/gm, '');
   const drawn = trace && picture(trace);
-  const others = grade.guarantees.filter((each) => each !== first && each.verdict === 'violated');
   const title = first.verdict === 'violated' ? 'A counterexample for' : 'What stops';
   return html`<h3>${title} <code>${first.id}</code></h3>
     ${
       drawn
         ? html`<p>${sentenceIn(first.story)}</p>
             ${drawn}`
-        : html`<pre>${storyOf(first)}</pre>`
+        : storyOf(first.story)
     }
     <p>
       To see it again, run this in your kata:
       <code>npm test ${numberOf(exercise)} ${first.id}</code>
-    </p>
-    ${(drawn ? [first, ...others] : others).map(
-      (each) =>
-        html`<details>
-          <summary>
-            <code>${each.id}</code>
-            ${each === first ? 'The same run as text.' : sentenceIn(each.story)}
-          </summary>
-          <pre>${storyOf(each)}</pre>
-        </details>`,
-    )}`;
+    </p>`;
+}
+
+/** The line that names the file would have its path on the instructor's machine. */
+function storyOf(story: string): Html {
+  return html`<pre>${story.replaceAll(/(?<=^ +at ).*[\\/]/gm, '')}</pre>`;
+}
+
+function listing(lines: readonly { readonly number: number; readonly text: string }[]): Html {
+  const numbered = lines.map(({ number, text }) => `${String(number).padStart(4)}  ${text}`);
+  return html`<pre class="code">${numbered.join('\n')}</pre>`;
+}
+
+function folded(summary: string, body: Html): Html {
+  return html`<details>
+    <summary>${summary}</summary>
+    ${body}
+  </details>`;
 }

@@ -2,6 +2,7 @@ import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { html } from '../../../web/html.ts';
 import { type Exercise, markFor, stepsIn } from './exercise.ts';
+import { markText } from '../../../engine/guarantee/mark.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 
 /** Shows the verdict of each guarantee. Buttons are changed in place, so that the focus stays where it is. */
@@ -13,10 +14,10 @@ export function showBoard(
   told: string | undefined,
 ): void {
   const { id: exercise, promises, outage } = shown;
-  const { points, why } = markFor(shown, text, [...outcomes.values()]);
-  element('why').textContent = why.join(' ');
+  const mark = markFor(shown, text, [...outcomes.values()]);
+  element('why').textContent = mark.why.join(' ');
   element('tally').textContent =
-    outage === undefined ? `${points} of 100 points` : `The goal: ${promises[0]?.promise}`;
+    outage === undefined ? markText({ ...mark, of: 100 }) : `The goal: ${promises[0]?.promise}`;
   element('board').setAttribute('aria-busy', String(judging !== undefined));
   if (element('promises').dataset['of'] !== exercise) {
     element('promises').setAttribute('data-of', exercise);

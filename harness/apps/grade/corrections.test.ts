@@ -1,0 +1,70 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { corrected, readCorrections } from './corrections.ts';
+
+const file = join(makeTemporaryFolder(), 'marks.csv');
+const people = ['Müller, Ivo', '00123', '=eve', 'bo', 'Bo'].map((name) => ({
+  name,
+  checkout: `class/${name}`,
+}));
+const clock = findExercise('01');
+
+function read(content: string | Buffer) {
+  save(file, content);
+  return readCorrections(file, people, [clock, findExercise('05')]);
+}
+
+test.each([
+  ['commas', 'person,exercise,mark,comment\n"Müller, Ivo",01,72.5,"Yes, but"\n'],
+  ['no header, and spaces', '"müller, ivo", Lamport clock, 72.5, "Yes, but"'],
+  [
+    'a German Excel',
+    Buffer.from('Name;Aufgabe;Punkte;Text\r\nMüller, Ivo;1;72,5;Yes, but\r\n;;;\r\n', 'latin1'),
+  ],
+  ['tabs in UTF-16', Buffer.from('\ufeffMüller, Ivo\t1\t72.5\tYes, but\r\n', 'utf16le')],
+  [
+    'a title, and other columns',
+    'sep=;\nWeek 1;;;;\nMark;Tutor;Comment;Name;Exercise\n72,50;Al;Yes, but;Mu\u0308ller, Ivo;01',
+  ],
+])('a correction is read from a file with %s', (_, content) => {
+  expect(read(content)).toMatchObject([
+    { checkout: 'class/Müller, Ivo', id: clock.id, points: 72.5, comment: 'Yes, but' },
+  ]);
+});
+
+test('a person is found as a spreadsheet has saved their name', () => {
+  const found = read("123,1,0\n'=eve,1,0\nBo,1,0\nclass/bo,1,0").map(({ checkout }) => checkout);
+  expect(found).toEqual(['class/00123', 'class/=eve', 'class/Bo', 'class/bo']);
+});
+
+test.each([
+  ['zed,01,50', "nobody is called 'zed'"],
+  ['BO,01,50', "'BO' could be bo or Bo"],
+  ['bo,02,50', "'02' isn't one of the graded exercises (01, 05)"],
+  ['bo,01,101', "the mark '101' isn't a number from 0 to 100"],
+  ['bo,01,-1', "the mark '-1' isn't"],
+  ['bo,01,', "the mark '' isn't"],
+  ['bo,5,60', 'line 1 corrects the same mark'],
+  ['bo,01,72,5,good', 'it has too many cells'],
+])('%s is refused with its line', (row, why) => {
+  expect(() => read(`bo,05,50,"two\nlines"\n\n${row}\n`)).toThrow(`line 4: ${why}`);
+});
+
+test.each([
+  ['a cap', '', { points: 30, changed: { how: 'capped', from: 70 } }],
+  ['a comment', 'bo,01,,See me', { points: 30, comment: 'See me' }],
+  ['a correction', 'bo,01,80', { points: 80, changed: { how: 'corrected', from: 70 } }],
+])('with %s, only the marks that are meant change, and only once', (_, row, expected) => {
+  const safe = { id: '05-single-value-paxos', points: 70, of: 100, guarantees: [] };
+  const exercises = [{ ...safe, id: clock.id, unsafe: 'total-order' }, safe];
+  const once = corrected(
+    { name: 'bo', checkout: 'class/bo', points: 140, of: 200, exercises },
+    read(row),
+    30,
+  );
+  expect(once).toMatchObject({ points: 70 + expected.points, exercises: [expected, safe] });
+  expect(corrected(once, [], 30)).toEqual(once);
+});
