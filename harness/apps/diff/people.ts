@@ -22,7 +22,8 @@ export function peopleIn(
   const all = found.checkouts;
   if (name === undefined || (all.length === 1 && all[0]?.folder instanceof UserError)) return found;
   const bare = (text: string) => text.normalize().toLowerCase();
-  const exact = all.filter((each) => bare(each.name) === bare(name));
+  const same = all.filter((each) => each.name === name);
+  const exact = same.length > 0 ? same : all.filter((each) => bare(each.name) === bare(name));
   const fitting = all.filter((each) => bare(each.name).includes(bare(name)));
   if (exact.length > 0 || fitting.length === 1)
     return { checkouts: exact.length > 0 ? exact : fitting, leftOut: [] };

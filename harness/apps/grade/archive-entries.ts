@@ -1,60 +1,89 @@
 import { isUtf8 } from 'node:buffer';
-import { constants, gunzipSync } from 'node:zlib';
-import AdmZip from 'adm-zip';
+import { constants, crc32, gunzipSync, inflateRawSync } from 'node:zlib';
 import { Parser } from 'tar';
+import { type Item, refuse, tried } from './item.ts';
+import { TOO_LARGE } from './left-out.ts';
 
-/** A file, or a folder if its name ends with a slash. */
-export interface Entry {
-  readonly name: string;
-  /** In bytes, unpacked. */
-  readonly size: number;
-  /** Its bytes, or why they can't be had. */
-  read(): Uint8Array | string;
-}
-
-export interface Entries {
-  readonly entries: readonly Entry[];
+interface Entries {
+  /** Their names are paths. A folder's ends with a slash. */
+  readonly entries: readonly Item[];
   /** Why there may have been more. */
   readonly trouble?: string | undefined;
 }
 
-/** @throws if it's no ZIP file, or has lost the directory at its end */
-export function zipEntries(bytes: Buffer): Entries {
-  // The library refuses equal names. But 李雷 and 王芳 are both `??` until their extra fields are read.
-  const decoder = { encode: Buffer.from, decode: (name: Uint8Array) => String(name.byteOffset) };
-  const entries = new AdmZip(bytes, { decoder, noSort: true }).getEntries().map((entry) => ({
-    name: decodedName(unicodePathIn(entry.extra) ?? entry.rawEntryName),
-    size: Math.max(entry.header.size, entry.header.compressedSize),
-    read() {
-      if (entry.header.encrypted) return 'it has a password, so unpack it yourself';
-      if (!METHODS.includes(entry.header.method))
-        return 'it has a rare compression, so unpack it yourself';
-      try {
-        return entry.getData();
-      } catch {
-        return DAMAGED;
-      }
-    },
-  }));
-  return { entries };
+/**
+ * Reads the directory at the end of a ZIP file. adm-zip takes 10 kB for each entry, even for those in `node_modules`.
+ * Files are unpacked on demand, up to `maxBytes` in all.
+ *
+ * @throws if the directory is damaged
+ */
+export function zipEntries(bytes: Buffer, maxBytes: number): Entries {
+  const short = (at: number) => bytes.readUInt16LE(at);
+  const long = (at: number) => bytes.readUInt32LE(at);
+  const end = bytes.lastIndexOf('PK\x05\x06');
+  const isZip64 = end >= 20 && long(end - 20) === 0x07064b50;
+  const last = isZip64 ? long(end - 12) : end;
+  let at = long(last + (isZip64 ? 48 : 16));
+  let left = maxBytes;
+  let [locked, files] = [0, 0];
+  const entries: Item[] = [];
+  while (at < last && long(at) === 0x02014b50 && entries.length < MAX_ENTRIES) {
+    const header = at;
+    const nameEnd = header + 46 + short(header + 28);
+    const extra = bytes.subarray(nameEnd, nameEnd + short(header + 30));
+    let wide = 0;
+    const [size, packed, local] = [24, 20, 42]
+      .map((field) => long(header + field))
+      .map((it) => (it === IN_ZIP64 ? fieldIn(extra, 1).readUIntLE(8 * wide++, 6) : it)) as Triple;
+    if (size > 0) files++;
+    if (size > 0) locked += short(header + 8) & 1;
+    const read = (length?: number) => {
+      const method = short(header + 10);
+      if (short(header + 8) & 1) refuse(PASSWORD);
+      if (!METHODS.includes(method)) refuse('it has a rare compression, so unpack it yourself');
+      if (!length && size > left) refuse(TOO_LARGE);
+      if (!length) left -= size;
+      const data = tried(() => {
+        const start = local + 30 + short(local + 26) + short(local + 28);
+        const raw = bytes.subarray(start, start + Math.min(packed, 2 * (length ?? packed)));
+        const options = { maxOutputLength: size + 1, chunkSize: length, ...LENIENT };
+        return method === 0 || size === 0 ? raw.subarray(0, size) : inflateRawSync(raw, options);
+      });
+      return data && (length || crc32(data) === long(header + 16))
+        ? data.subarray(0, length)
+        : refuse(DAMAGED);
+    };
+    // Info-ZIP's field has a version, a checksum, and the name in UTF-8.
+    const unicode = fieldIn(extra, 0x7075).subarray(5).toString();
+    entries.push({
+      name: unicode || decodedName(bytes.subarray(header + 46, nameEnd)),
+      size,
+      read,
+    });
+    at = nameEnd + extra.length + short(header + 32);
+  }
+  if (locked > 0 && locked === files) return { entries: [], trouble: PASSWORD };
+  if (entries.length === MAX_ENTRIES) return { entries, trouble: TOO_LARGE };
+  return at === last ? { entries } : refuse(DAMAGED);
 }
 
-/** Info-ZIP's extra field 0x7075: a version, a checksum, and the name in UTF-8. */
-function unicodePathIn(extra: Buffer): Buffer | undefined {
+type Triple = [number, number, number];
+
+/** Empty if there's no such extra field. */
+function fieldIn(extra: Buffer, id: number): Buffer {
   for (let at = 0, end = 0; at + 4 <= extra.length; at = end) {
     end = at + 4 + extra.readUInt16LE(at + 2);
-    if (extra.readUInt16LE(at) === 0x7075 && end > at + 9) return extra.subarray(at + 9, end);
+    if (extra.readUInt16LE(at) === id) return extra.subarray(at + 4, end);
   }
-  return undefined;
+  return extra.subarray(0, 0);
 }
 
 /** What comes before a cut or a damaged header is kept. @throws if gzip finds damage, or more than `maxBytes` */
 export function tarEntries(packed: Buffer, maxBytes: number): Entries {
   // Browsers unpack a .tar.gz on its way and keep its name, so the first bytes decide.
   const isZipped = packed[0] === 0x1f && packed[1] === 0x8b;
-  const options = { maxOutputLength: maxBytes, finishFlush: constants.Z_SYNC_FLUSH };
-  const bytes = isZipped ? gunzipSync(packed, options) : packed;
-  const entries = new Map<string, Entry>();
+  const bytes = isZipped ? gunzipSync(packed, { maxOutputLength: maxBytes, ...LENIENT }) : packed;
+  const entries = new Map<string, Item>();
   let [at, hasEnded, isDamaged] = [0, false, false];
   // Only gzip has a limit, so the parser mustn't unpack anything itself.
   if (bytes.length < BLOCK || (bytes[0] === 0x1f && bytes[1] === 0x8b)) throw new Error(DAMAGED);
@@ -65,10 +94,11 @@ export function tarEntries(packed: Buffer, maxBytes: number): Entries {
     const { path, type, size, linkpath = '' } = entry;
     const name = path.includes('\uFFFD') ? legacyName(path, bytes.subarray(0, at + BLOCK)) : path;
     const data = bytes.subarray(at + BLOCK, at + BLOCK + size);
-    const file = { size, read: () => (data.length === size ? data : CUT_OFF) };
-    const link = { size: 0, read: () => "it's a link, so ask for the file" };
+    const read = (length?: number) =>
+      data.length === size ? data.subarray(0, length) : refuse(CUT_OFF);
+    const link = { size: 0, read: () => refuse("it's a link, so ask for the file") };
     const content = type.endsWith('File')
-      ? file
+      ? { size, read }
       : (type === 'Link' && entries.get(linkpath)) || link;
     entries.set(name, { ...content, name: type === 'Directory' ? `${name}/` : name });
     hasEnded = false;
@@ -112,7 +142,14 @@ function decodedName(bytes: Buffer): string {
 }
 
 const DAMAGED = "it's damaged, so ask for it again";
+const PASSWORD = 'it has a password, so unpack it yourself';
 const CUT_OFF = "it's cut off, so ask for it again";
+/** Unpacks what there is of a stream that's cut off. */
+const LENIENT = { finishFlush: constants.Z_SYNC_FLUSH };
+/** A size or a position that stands in the extra field 1 instead. */
+const IN_ZIP64 = 0xffffffff;
+/** So many fit into half a gigabyte of memory. */
+const MAX_ENTRIES = 200_000;
 /** Stored and deflated. */
 const METHODS = [0, 8];
 /** A tar file consists of blocks of so many bytes, and ends with empty ones. */

@@ -1,94 +1,65 @@
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
-import { save } from '../../workspace/system/save.ts';
-import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { type Entries, tarEntries, zipEntries } from './archive-entries.ts';
+import { tarEntries, zipEntries } from './archive-entries.ts';
+import { type Item, refuse, tried } from './item.ts';
+import { TOO_LARGE } from './left-out.ts';
 
-export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar\.\w+)$/i;
+export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar(-\d+)?\.(gz|bz2|xz|zst))$/i;
 
-export interface Unpacked {
-  readonly folder: string;
-  /** Why files couldn't be read, by their path. They're there, but empty. */
-  readonly unread: ReadonlyMap<string, string>;
-  /** Why the archive's end is missing. */
-  readonly trouble: string | undefined;
+/** Its first bytes decide. One that's only called so is a damaged one. */
+export function isArchive(item: Item): boolean {
+  return item.list === undefined && (ARCHIVE.test(item.name) || formatOf(item) !== undefined);
 }
 
 /**
- * Unpacks the wanted files of an archive into a temporary folder. Links aren't unpacked, and no name leads out of the
- * folder. One bad file doesn't stop the others, which may be a whole class's.
+ * An archive as a folder, and why its end is missing. It stays in memory, so no name is too long for the disk, leads
+ * out of a folder, or overwrites one that differs in case.
  *
  * @throws an error that says why it can't
  */
-export function unpacked(path: string, isWanted: (parts: readonly string[]) => boolean): Unpacked {
-  if (!/\.(zip|tar|tgz|tar\.gz)$/i.test(path)) throw new Error('unpack it first');
-  const { entries, trouble } = entriesIn(path);
-  const wanted = new Set(
-    entries.filter(({ name }) => !/[\\/]$/.test(name) && isWanted(partsOf(name))),
-  );
-  const folder = makeTemporaryFolder();
-  const unread = new Map<string, string>();
-  const names = new Map<string, string>();
-  let total = 0;
-  for (const { name, size, read } of wanted) {
-    const to = join(folder, ...partsOf(name));
-    const isLong = size > MAX_BYTES && !ARCHIVE.test(name);
-    total += Math.max(isLong ? 0 : size, BLOCK);
-    if (total > MAX_IN_ARCHIVE) throw new Error(TOO_LARGE);
-    // Such as Ada and ada on a Mac. With the very same name, it's an update.
-    const isTaken = existsSync(to) && names.get(to) !== name;
-    const data = isLong ? TOO_LONG : isTaken ? TWICE : read();
-    if (typeof data === 'string') unread.set(to, data);
-    save(to, typeof data === 'string' ? '' : data);
-    names.set(to, name);
-  }
-  const reasons = new Set(unread.values());
-  // One sentence is enough for an archive with a password.
-  if (unread.size === wanted.size && reasons.size === 1 && !reasons.has(TOO_LONG))
-    throw new Error([...reasons][0]);
-  const empty = new Set<string>();
-  for (const { name } of entries.slice(0, MAX_OTHERS)) leaveName(folder, name, empty);
-  return { folder, unread, trouble };
-}
-
-function entriesIn(path: string): Entries {
-  const file = statSync(path);
-  if (!file.isFile() || file.size > MAX_IN_ARCHIVE) throw new Error(TOO_LARGE);
+export function opened(archive: Item): { folder: Item; trouble: string | undefined } {
+  const format = formatOf(archive);
+  if (format === 'other' || (!format && /\.(7z|rar)$/i.test(archive.name)))
+    refuse('unpack it first');
+  if (archive.size > MAX_IN_ARCHIVE) refuse(TOO_LARGE);
+  const bytes = archive.read();
   try {
-    const bytes = readFileSync(path);
-    return /\.zip$/i.test(path) ? zipEntries(bytes) : tarEntries(bytes, MAX_IN_ARCHIVE);
+    const { entries, trouble } =
+      format === 'zip' ? zipEntries(bytes, MAX_IN_ARCHIVE) : tarEntries(bytes, MAX_IN_ARCHIVE);
+    return { folder: folderOf(archive.name, entries), trouble };
   } catch (error) {
     const isLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
-    throw new Error(isLarge ? TOO_LARGE : UNREADABLE, { cause: error });
+    return refuse(isLarge ? TOO_LARGE : "it's damaged or cut off, so ask for it again");
   }
 }
 
-/** So that what's left out can be named: the first folder or file on its path that isn't there, without anything in it. */
-function leaveName(folder: string, name: string, empty: Set<string>): void {
-  const parts = partsOf(name);
-  const paths = parts.map((_, i) => join(folder, ...parts.slice(0, i + 1)));
-  const first = paths.find((each) => !existsSync(each));
-  if (first === undefined || empty.has(dirname(first))) return;
-  empty.add(first);
-  if (first === paths.at(-1) && !/[\\/]$/.test(name)) save(first, '');
-  else mkdirSync(first);
+function formatOf(item: Item): string | undefined {
+  const start = tried(() => item.read(512).toString('hex')) ?? '';
+  return Object.entries(SIGNATURES).find(([, pattern]) => pattern.test(start))?.[0];
 }
 
-function partsOf(name: string): readonly string[] {
-  return name
-    .normalize('NFC')
-    .split(/[\\/]/)
-    .filter((part) => !/^[. ]*$/.test(part))
-    .map((part) => part.replaceAll(/[<>:"|?*\p{Cc}]/gu, '_'));
+/** Each entry's name is its path, and is read from `at` on. */
+function folderOf(name: string, entries: readonly Item[], at = 0): Item {
+  const list = () => {
+    const files: Item[] = [];
+    const folders = new Map<string, Item[]>();
+    for (const entry of entries) {
+      const parts = entry.name.split(/[\\/]/).filter((part) => !/^[. ]*$/.test(part));
+      const part = parts[at]?.replaceAll(/\p{Cc}/gu, '_');
+      if (part === undefined) continue;
+      if (at === parts.length - 1 && !/[\\/]$/.test(entry.name))
+        files.push({ ...entry, name: part });
+      else if (folders.has(part)) folders.get(part)?.push(entry);
+      else folders.set(part, [entry]);
+    }
+    return [...files, ...[...folders].map(([part, inner]) => folderOf(part, inner, at + 1))];
+  };
+  return { name, size: 0, list, read: () => refuse("it's a folder") };
 }
 
+/** In hexadecimal. A tar file is gzipped, or says `ustar`. The others are RAR, 7z, xz, bzip2 and zstd. */
+const SIGNATURES = {
+  zip: /^504b(0304|0506|0708|3030)/,
+  tar: /^(1f8b|.{514}7573746172(00|202000))/,
+  other: /^(526172211a07|377abcaf271c|fd377a585a00|425a683.3141|28b52ffd)/,
+};
 /** In bytes, packed or not. A checkout with its packages has half of it. */
 const MAX_IN_ARCHIVE = 300_000_000;
-/** What even an empty file takes on a disk. */
-const BLOCK = 4_096;
-const MAX_OTHERS = 500_000;
-const TOO_LARGE = "it's too large, so unpack it yourself";
-const UNREADABLE = "it's damaged or cut off, so ask for it again";
-const TWICE = 'two files in the archive have nearly this name, so unpack them yourself';
-export const TOO_LONG = 'it has more than a megabyte, so ask for a shorter one';

@@ -141,7 +141,7 @@ describe('archives', () => {
     bytes.write('M', bytes.indexOf('mine'));
     const long = zip({ [`eve/${ATTEMPT}`]: new Uint8Array(1_000_001), [`eve/${QUORUM}`]: 'e' });
     expect(found({ 'a.zip': bytes, 'b.zip': long })).toEqual({
-      'a.zip/ada': expect.stringContaining('has nothing that can be graded'),
+      'a.zip/ada': expect.stringContaining("it's damaged"),
       'a.zip/bob': 'mine',
       'b.zip/eve': 'e',
       leftOut: [
@@ -157,6 +157,7 @@ describe('archives', () => {
     for (let at = 0; (at = bytes.indexOf('PK\x01\x02', at + 1)) > 0;) bytes[at + 8] = 1;
     expect(found({ 'a.zip': bytes, [`cleo/${ATTEMPT}`]: 'c' })).toEqual({
       cleo: 'c',
+      'a.zip': expect.stringContaining('it has a password'),
       leftOut: ["a.zip isn't graded: it has a password, so unpack it yourself."],
       isIncomplete: true,
     });
@@ -199,7 +200,8 @@ describe('one person is one row', () => {
       'leeada (101)': 'a+second',
       'leeada (202)': 'b',
       anon_a1B2c: 'c',
-      müllerjo: 'submissions.zip/müllerjo_104_link.html has nothing that can be graded.',
+      müllerjo:
+        "submissions.zip/müllerjo_104_link.html isn't graded: there are no exercises in it.",
       leftOut: [
         "submissions.zip/müllerjo_104_link.html isn't graded: there are no exercises in it.",
         expect.stringMatching(/9002_lamport-clock.ts isn't graded: .*clock-1.ts came later/),

@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { placeOf } from '../../workspace/exercises/catalog.ts';
@@ -8,10 +7,11 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { UserError } from '../../updater/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { ARCHIVE, TOO_LONG } from './archive.ts';
-import { LeftOut, pathOf, UNREADABLE, type Way } from './left-out.ts';
+import { ARCHIVE, isArchive } from './archive.ts';
+import { itemAt } from './item.ts';
+import { LeftOut, pathOf, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
-import { Search } from './search.ts';
+import { hasHandIns, Search } from './search.ts';
 import { counted, groupedBy, joinedByPlatform, type Work } from './work.ts';
 
 /** Somebody's work. */
@@ -46,11 +46,16 @@ export function checkoutsIn(typed: string): Found {
 export function checkoutsAmong(typed: readonly string[]): Found {
   const leftOut = new LeftOut();
   const rows = joinedByPlatform(typed.flatMap((each) => rowsIn(each, typed.length > 1, leftOut)));
-  const nameOf = namerOf(rows);
-  const checkouts = rows.map((row: Row): Checkout => {
-    const { way, taught, trouble } = row;
-    const folder = trouble ?? row.folder ?? assembled(row, leftOut);
-    return { checkout: pathOf(way), name: nameOf(row), folder, taught };
+  const names = numbered(rows.map(namerOf(rows)));
+  const paths = numbered(rows.map(({ way }) => pathOf(way)));
+  const checkouts = rows.map((row: Row, nth): Checkout => {
+    const folder = row.trouble ?? row.folder ?? assembled(row, leftOut);
+    return {
+      checkout: paths[nth] as string,
+      name: names[nth] as string,
+      folder,
+      taught: row.taught,
+    };
   });
   return { checkouts, leftOut: leftOut.sentences, isIncomplete: leftOut.isIncomplete };
 }
@@ -63,24 +68,29 @@ function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly
   const path = typedPath(typed, workingDirectory());
   if (path === undefined) return [alone(typed)];
   const isUpload = isOneOfMany && uploadNamed(basename(path)) !== undefined;
-  if (placeOf(path) !== undefined && !isUpload) {
-    if (statSync(path).size <= MAX_BYTES) return [alone(typed)];
+  const [item, place] = [itemAt(path), placeOf(path)];
+  const isAttempt = item.list
+    ? item.name.toLowerCase() === place?.exercise.id && !hasHandIns(item)
+    : /\.ts$/i.test(path) && !isArchive(item);
+  if (place !== undefined && (place.isOurs || isAttempt) && !isUpload) {
+    if (item.size <= MAX_BYTES) return [alone(typed)];
     const trouble = new UserError(`${typed} isn't graded: ${TOO_LONG}.`, NEXT);
     return [{ way: [typed], attempts: [], trouble }];
   }
   const way: Way = isUpload ? [dirname(typed), basename(typed)] : [typed];
-  const said = leftOut.sentences.length;
   const search = new Search(leftOut);
-  const works = search.look(path, way) ?? [];
-  if (isUpload) return [{ way, attempts: [] }, ...works];
+  const works = search.look(item, way, !isOneOfMany);
+  if (isUpload) return works.length > 0 ? works : [{ way, attempts: [] }];
   const around = collectionIn(dirname(path));
   const person = around?.people.find(({ folder }) => folder === basename(path));
   const rows = withRooms(works, search.rooms, leftOut).map((row) =>
     person && row.way.length === 1 ? { ...row, name: person.name, taught: around?.taught } : row,
   );
   if (rows.length > 0) return rows;
-  if (!ARCHIVE.test(path) || leftOut.sentences.length === said) return [alone(typed)];
-  return [{ way, attempts: [], trouble: new UserError(leftOut.sentences.pop() as string, NEXT) }];
+  if (!isArchive(item) && place === undefined) return [alone(typed)];
+  // The row says it.
+  if (leftOut.about(way) === leftOut.sentences.at(-1)) leftOut.sentences.pop();
+  return [{ way, attempts: [] }];
 }
 
 /** It also knows a single file, and the folder of one exercise. */
@@ -97,10 +107,12 @@ function alone(typed: string): Row {
 function withRooms(works: readonly Work[], rooms: Search['rooms'], leftOut: LeftOut): Row[] {
   const isIn = (outer: Way, way: Way) => outer.every((name, i) => name === way[i]);
   const typed = rooms.filter(({ way }) => way.length === 1);
-  const hasAll = works.every(({ way }) =>
-    rooms.some(
-      (room) => room.way.length < way.length && isIn(room.way, way) && isCollected(room, way),
-    ),
+  const hasAll = works.every(
+    ({ way, attempts }) =>
+      attempts.length === 0 ||
+      rooms.some(
+        (room) => room.way.length < way.length && isIn(room.way, way) && isCollected(room, way),
+      ),
   );
   const believed = typed.length > 0 || !hasAll ? typed : rooms.filter((it) => !uploadOn(it.way));
   for (const { way } of rooms.filter((each) => !believed.includes(each)))
@@ -129,15 +141,14 @@ function missedBy(
   const empty = people.filter(({ folder }) => !rows.some((it) => it.way[way.length] === folder));
   const trouble = new UserError(NOT_HANDED_IN, NEXT);
   return [...empty, ...absent].map(({ name }, nth): Row => {
-    // Results are told apart by their path, and two of these people may have one name.
     return { way: [...way, `absent-${nth + 1}`], attempts: [], name, taught, trouble };
   });
 }
 
 /** A temporary folder with the attempts that count. */
 function assembled(work: Work, leftOut: LeftOut): string | UserError {
-  if (work.attempts.length === 0)
-    return new UserError(`${pathOf(work.way)} has nothing that can be graded.`, NEXT);
+  const why = leftOut.about(work.way) ?? `${pathOf(work.way)} has nothing that can be graded.`;
+  if (work.attempts.length === 0) return new UserError(why, NEXT);
   const folder = makeTemporaryFolder();
   for (const { exercise, path, way } of counted(work, leftOut)) {
     const read = foreignAttempt(path);
@@ -150,19 +161,32 @@ function assembled(work: Work, leftOut: LeftOut): string | UserError {
 /** Two people with one name get their id or their path as well. */
 function namerOf(rows: readonly Work[]): (row: Work) => string {
   // Blackboard's names begin with the assignment's, and both may have underscores.
-  const users = rows.map(({ way }) => uploadOn(way)).filter((it) => it?.platform === 'Blackboard');
+  const users = rows.map(({ upload }) => upload).filter((it) => it?.platform === 'Blackboard');
   let title = users[0]?.name.replace(/[^_]*$/, '') ?? '';
   while (users.some((it) => !it?.name.startsWith(title))) title = title.replace(/[^_]*_$/, '');
-  const plain = ({ way, name }: Work) => {
-    const upload = uploadOn(way);
+  const plain = ({ way, name, upload }: Work) => {
+    // Ada.zip/Ada says it twice.
+    const stems = way.map((part) => part.normalize('NFC').replace(ARCHIVE, ''));
+    const parts = way.filter((_, i) => i > 0 && stems[i] !== stems[i + 1]);
     const given = upload?.name.slice(upload.platform === 'Blackboard' ? title.length : 0) ?? name;
-    return (given ?? (way.slice(1).join('/') || way[0])).normalize('NFC');
+    return (given ?? (parts.join('/') || way[0])).normalize('NFC');
   };
   const namesakes = groupedBy(rows, plain);
-  return (row) =>
-    namesakes.get(plain(row))?.length === 1
-      ? plain(row)
-      : `${plain(row)} (${uploadOn(row.way)?.id || pathOf(row.way)})`;
+  return (row) => {
+    const more = row.upload?.id || pathOf(row.way);
+    return namesakes.get(plain(row))?.length === 1 ? plain(row) : `${plain(row)} (${more})`;
+  };
+}
+
+/** Results are told apart by path and by name, but two files may differ only in their Unicode form. */
+function numbered(names: readonly string[]): readonly string[] {
+  const taken = new Set<string>();
+  for (const name of names) {
+    let free = name;
+    for (let nth = 2; taken.has(free); nth++) free = `${name} #${nth}`;
+    taken.add(free);
+  }
+  return [...taken];
 }
 
 const NEXT = 'npm run grade -- --help';

@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
-import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { ARCHIVE } from './archive.ts';
 import { uploadNamed } from './platforms.ts';
 
 // What the names that people give to their files say.
 
 /** The exercises that a name mentions, however it's spelled: `LamportClock`, `lamport_clock`. */
-export function exercisesNamed(name: string, all: readonly Exercise[]): readonly Exercise[] {
+export function exercisesNamed(name: string, all = (known ??= exercises())): readonly Exercise[] {
   const letters = (text: string) => text.toLowerCase().replaceAll(/[^a-z]/g, '');
   const own = letters(uploadNamed(name)?.file ?? name);
   return all.filter(({ file }) => own.includes(letters(basename(file, '.ts'))));
@@ -23,28 +23,40 @@ export function copyNumberOf(name: string): number {
 }
 
 /**
- * What's left of a name without exercises and words like "final": `ada` for `01_Lamport-Clock_Ada (2).ts`. A number may
+ * What's left of a name without exercises and words like "final": `Ada` for `01_Lamport-Clock_Ada (2).ts`. A number may
  * be a student's, so it goes only if the work `isOnlyAbout` that exercise.
  */
-export function ownerIn(
-  name: string,
-  all: readonly Exercise[],
-  isOnlyAbout: (number: string) => boolean,
-): string {
-  let rest = name.normalize('NFC').toLowerCase().replace(ARCHIVE, '').replace(ENDING, '');
-  for (const exercise of exercisesNamed(name, all)) {
-    const words = basename(exercise.file, '.ts').replaceAll('-', '[\\W_]*');
-    rest = rest.replace(new RegExp(`${words}(?:-\\d$)?`), ' ');
+export function ownerIn(name: string, isOnlyAbout = (_number: string) => false): string {
+  let rest = name.replace(ARCHIVE, '').replace(ENDING, '');
+  for (const { id, file } of exercisesNamed(name)) {
+    const words = basename(file, '.ts').replaceAll('-', '[\\W_]*');
+    rest = rest.replace(new RegExp(`(?:^${id.slice(0, 3)})?${words}(?:-\\d$)?`, 'i'), ' ');
   }
   const isExercise = (word: string) =>
-    /^(?:ex|exercise)?\d\d$/.test(word) && isOnlyAbout(word.slice(-2));
+    /^(?:ex|exercise)?\d\d$/i.test(word) && isOnlyAbout(word.slice(-2));
   return rest
     .replaceAll(/\(\d+\)/g, ' ')
-    .split(/[^\p{L}\p{M}\p{N}]+/u)
-    .filter((word) => !VERSION.test(word) && !isExercise(word))
+    .split(/[^\p{L}\p{M}\p{N}\p{So}]+/u)
+    .filter((word) => !VERSION.test(word.toLowerCase()) && !isExercise(word))
     .join(' ');
 }
 
-const ENDING = /(?:\.(?:[mc]?ts|tsx|txt))+$/;
+/** The words that may name a person: `Ada` for `Ada-report.pdf`, and none for `kata-main` or `README.md`. */
+export function personIn(name: string): string {
+  return ownerIn(name)
+    .split(' ')
+    .filter((word) => !THING.test(word))
+    .join(' ');
+}
+
+export function peopleAmong(names: readonly string[]): ReadonlySet<string> {
+  return new Set(names.map(personIn).filter((person) => person !== ''));
+}
+
+/** Read once: an archive may have 100,000 names. */
+let known: readonly Exercise[] | undefined;
+const ENDING = /(?:\.(?:[mc]?ts|tsx|txt|md|pdf|docx?|xlsx?|od[st]|html|png|jpe?g|db|ini))+$/i;
+const THING =
+  /^(?:patterns|of|distributed|systems|kata|main|src|code|solution|submission|essay|docs|part\d*|readme|notes|report|index|feedback|grades|roster|thumbs|desktop)$/i;
 const VERSION =
   /^(?:|copy|kopie|copie|final|fixed|new|old|backup|exercise|(?:v|version|attempt)\d+)$/;

@@ -13,6 +13,8 @@ export interface Upload {
   readonly time: number;
   /** Canvas counts all uploads. */
   readonly serial: number;
+  /** Whether it has a word that only the platform would write. */
+  readonly isCertain: boolean;
 }
 
 export function uploadNamed(fileName: string): Upload | undefined {
@@ -20,7 +22,10 @@ export function uploadNamed(fileName: string): Upload | undefined {
     const found = pattern.exec(fileName.normalize('NFC'))?.groups;
     if (found === undefined) continue;
     const { id = '', anonymous = '', name = anonymous, file = '', time = '', serial = 0 } = found;
-    return { platform, name, id, file, time: +time.replaceAll('-', ''), serial: +serial };
+    if (platform === 'Canvas' && ASSIGNMENT.test(name)) continue;
+    const isCertain = CERTAIN.test(fileName.slice(0, fileName.length - file.length));
+    const digits = +time.replaceAll('-', '');
+    return { platform, name, id, file, time: digits, serial: +serial, isCertain };
   }
   return undefined;
 }
@@ -30,14 +35,20 @@ export function uploadOn([, ...names]: Way): Upload | undefined {
   return names.map(uploadNamed).find((each) => each !== undefined);
 }
 
+const CERTAIN = /_(assignsubmission|attempt|LATE)_|^anon_/;
+/** `lab_1_20231001_ada.zip` isn't from somebody called lab. */
+const ASSIGNMENT = /^(?:lab|hw|homework|assignment|ex|exercise|kata|project|sheet|task|week)\d*$/;
 const PATTERNS = [
   // `Ada Lee_101_assignsubmission_file`, as a folder or before a file's name. Moodle's mod/assign/classes/downloader.php
   ['Moodle', /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+_?(?<file>.*)$/],
   // `Kata_alee_attempt_2026-05-07-14-30-00_x.ts`, and a receipt that ends in `.txt`. github.com/kwurst/bb-file-cleanup
-  ['Blackboard', /^[^_]+_(?<name>.+?)_\p{L}+_(?<time>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)?$/u],
+  [
+    'Blackboard',
+    /^[^_]+_(?<name>.+?)_(?<id>\p{L}+)_(?<time>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)?$/u,
+  ],
   // `leeada_LATE_101_9001_x.ts`, `anon_a1B2c_9001_x.ts` or `leeada_101_link.html`. Canvas's lib/content_zipper.rb
   [
     'Canvas',
-    /^(?:(?:LATE_)?(?<anonymous>anon_[^\W_]+)|(?<name>\p{L}[^\s\p{Lu}]*?)_(?:LATE_|late_)?(?<id>[1-9]\d*))_(?:(?<serial>[1-9]\d{2,})_(?<file>.+\.\w+)|(?:text|link)\.html)$/u,
+    /^(?:(?:LATE_)?(?<anonymous>anon_[^\W_]+)|(?<name>\d*\p{L}[^\s\p{Lu}]*?)_(?:LATE_|late_)?(?<id>[1-9]\d*))_(?:(?<serial>[1-9]\d{2,})_(?<file>.+)|(?:text|link)\.html)$/u,
   ],
 ] as const;

@@ -1,208 +1,204 @@
-import { lstatSync, readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
+import { realPath } from '../../updater/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts';
+import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
-import { ARCHIVE, TOO_LONG, unpacked } from './archive.ts';
-import { exercisesNamed, isTypeScript } from './file-names.ts';
-import { type LeftOut, pathOf, UNREADABLE, type Way } from './left-out.ts';
+import { ARCHIVE, isArchive, opened } from './archive.ts';
+import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
+import { type Item, itemsIn, refuse, tried } from './item.ts';
+import { EMPTY, LeftOut, pathOf, TOO_LARGE, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
 import { type Attempt, joinedByName, type Work } from './work.ts';
 
-/** Walks through folders and archives, and finds people's work. */
+/** Walks through folders and archives. Everything in a class's folder is a hand-in, with or without attempts. */
 export class Search {
   /** The folders that say that a room has collected them. */
   readonly rooms: { readonly way: Way; readonly collection: Collection }[] = [];
   readonly #leftOut: LeftOut;
   readonly #exercises = exercises();
-  /** Why files couldn't be unpacked, by their path. */
-  readonly #unread = new Map<string, string>();
-  /** The number of attempts that couldn't be read. */
-  #refused = 0;
+  /** How many archives it has opened in the present hand-in. */
+  #innerArchives = 0;
 
   constructor(leftOut: LeftOut) {
     this.#leftOut = leftOut;
   }
 
-  /** Undefined if it has neither found nor said anything. */
-  look(path: string, way: Way, archives = 0): readonly Work[] | undefined {
-    const isFolder = kindOf(path) === 'folder';
-    if (isFolder) return this.#lookInFolder(path, way, archives);
-    if (ARCHIVE.test(path)) return this.#lookInArchive(path, way, archives);
-    const name = basename(path);
-    const [exercise, another] = exercisesNamed(name, this.#exercises);
-    if (exercise === undefined || OURS.test(name)) return undefined;
-    if (!isTypeScript(name) || another !== undefined) return undefined;
-    const attempts = this.#attempt({ exercise, path, way, isLoose: true });
-    return attempts.length === 0 ? [] : [{ way, attempts }];
-  }
-
-  #lookInFolder(path: string, way: Way, archives: number): readonly Work[] | undefined {
-    const own = this.#checkoutAt(path, way);
-    if (way.length > MAX_LEVELS) return own && [own];
-    const collection = collectionIn(path);
-    if (collection !== undefined) this.rooms.push({ way, collection });
-    // Even next to a checkout, there may be newer work, or that of others.
-    const names = namesIn(path).filter((name) => own === undefined || !this.#isKata(name));
-    const found = names.map((name) => {
-      const inner = join(path, name);
-      // Only the instructor's own links are followed. Others could lead anywhere, or in circles.
-      const isStray = way.length > 1 && lstatSync(inner).isSymbolicLink();
-      return isStray ? undefined : this.look(inner, [...way, name], archives);
-    });
-    // A platform lists somebody, whatever they've uploaded.
-    const listed = names
-      .filter((name) => uploadOn(way) === undefined && uploadNamed(name) !== undefined)
-      .map((name): Work => ({ way: [...way, name], attempts: [] }));
-    const works = [...listed, ...found.flatMap((each) => each ?? [])];
-    const people = found.filter((each, i) => each && !isTypeScript(names[i] as string)).length;
-    const hasWork = listed.length > 0 || found.some(Boolean);
-    // Next to one person's work, a file is a note. In a class, it may be all that somebody has handed in.
-    const isClass = own === undefined && hasWork && (way.length === 1 || people > 1);
-    const near = own ? 'checkout' : isClass ? 'class' : hasWork ? 'work' : 'nothing';
-    const said = names.filter(
-      (name, i) =>
-        found[i] === undefined && this.#nameOther(join(path, name), [...way, name], near),
-    );
-    if (own === undefined && !hasWork) return said.length > 0 ? [] : undefined;
-    if (uploadOn(way) !== undefined) return own ? [own, ...works] : works;
-    const [uploads, others] = [true, false].map((isUpload) =>
-      works.filter((each) => (uploadOn(each.way) !== undefined) === isUpload),
-    ) as [Work[], Work[]];
-    return [...joinedByName(way, own, others, this.#leftOut), ...uploads];
-  }
-
-  /** Names what has no attempt in it, if it may have been meant as one. Returns whether it did. */
-  #nameOther(path: string, way: Way, near: 'checkout' | 'class' | 'work' | 'nothing'): boolean {
-    const name = basename(path);
-    const upload = uploadNamed(name);
-    const isFile = kindOf(path) === 'file';
-    if (OURS.test(name) || (upload?.platform === 'Blackboard' && isFile && upload.file === ''))
-      return false;
-    if (isFile && isTypeScript(name) && near === 'checkout')
-      return this.#leftOut.note(way, "it isn't named after an exercise");
-    if (isFile && isTypeScript(name) && (near !== 'nothing' || uploadOn(way) !== undefined))
-      return this.#leftOut.ask(
-        `Which exercise is ${pathOf(way)} for? It's graded once it has that file's name, such as lamport-clock.ts.`,
-      );
-    if (isFile && exercisesNamed(name, this.#exercises).length > 0)
-      return this.#leftOut.note(way, "its name doesn't end in .ts");
-    // Git's branch has such a folder in place of a clone. In an archive, we've left it empty ourselves.
-    if (way.length === 2 && near !== 'checkout' && !ARCHIVE.test(way[0]) && isEmptyFolder(path))
-      return this.#leftOut.note(way, `${EMPTY}. ${CLONE}`);
-    const mayBeWork = near === 'class' || (near === 'work' && !isFile);
-    return (mayBeWork || upload !== undefined) && this.#leftOut.note(way, EMPTY);
-  }
-
-  #lookInArchive(path: string, way: Way, archives: number): readonly Work[] {
+  /** It `isAll` if nothing was typed or found beside it. What goes wrong in an item costs only that item. */
+  look(item: Item, way: Way, isAll: boolean, archives = 0): readonly Work[] {
     try {
-      const why = this.#unread.get(path) ?? (archives < MAX_ARCHIVES ? '' : 'unpack it first');
-      if (why !== '') throw new Error(why);
-      const { folder, unread, trouble } = unpacked(path, (parts) => this.#isWanted(parts));
-      for (const each of unread) this.#unread.set(...each);
-      if (trouble !== undefined)
-        this.#leftOut.ask(`The end of ${pathOf(way)} isn't graded: ${trouble}.`);
-      const works = this.look(folder, way, archives + 1);
-      if (works === undefined && trouble === undefined) this.#leftOut.note(way, EMPTY);
-      return works ?? [];
+      if (way.length > MAX_LEVELS) refuse("it's nested too deeply, so move it up");
+      if (item.list !== undefined) return this.#lookInFolder(item, way, isAll, archives);
+      if (isArchive(item)) return this.#lookInArchive(item, way, isAll, archives);
+      const [exercise, another] = exercisesNamed(item.name);
+      if (exercise === undefined || another !== undefined || !isTypeScript(item.name)) return [];
+      return [{ way, attempts: this.#attempt(item, { exercise, way, isLoose: true }) }];
     } catch (error) {
       this.#leftOut.fail(way, (error as Error).message);
       return [];
     }
   }
 
+  #lookInArchive(item: Item, way: Way, isAll: boolean, archives: number): readonly Work[] {
+    // The outer two may be a platform's download and somebody's upload.
+    this.#innerArchives = archives < 2 ? 0 : this.#innerArchives + 1;
+    if (this.#innerArchives > MAX_INNER_ARCHIVES) refuse('unpack it first');
+    const { folder, trouble } = opened(item);
+    if (trouble && itemsIn(folder).length === 0) refuse(trouble);
+    if (trouble) this.#leftOut.ask(`The end of ${pathOf(way)} isn't graded: ${trouble}.`, way);
+    const works = this.look(folder, way, isAll, archives + 1);
+    return works.length > MAX_PEOPLE ? refuse(TOO_LARGE) : works;
+  }
+
+  #lookInFolder(folder: Item, way: Way, isAll: boolean, archives: number): readonly Work[] {
+    const all = itemsIn(folder);
+    const own = this.#checkoutAt(folder, all, way);
+    const list = all.filter(({ name }) => name === COLLECTION || name === TABLE);
+    const collection = list[0] && tried(() => collectionIn(folder.path ?? copied(list)));
+    if (collection !== undefined) this.rooms.push({ way, collection });
+    // Even next to a checkout, there may be newer work, or that of others.
+    const isKata = (item: Item) => KATA.has(item.name) || this.#isExercise(item);
+    const items = all.filter((item) => !(own && isKata(item)) && !isOurs(item));
+    const isWrapper = isAll && !own && items.filter((it) => it.list || isArchive(it)).length === 1;
+    const rest: Item[] = [];
+    const found = items.flatMap((item) => {
+      const inner: Way = [...way, item.name];
+      const isOnly = isWrapper && items.every((it) => it === item || personIn(it.name) === '');
+      const works = isStray(item, way) ? [] : this.look(item, inner, isOnly, archives);
+      if (works.length === 0) rest.push(item);
+      return works;
+    });
+    const isUpload = (name = '') => !uploadOn(way) && uploadNamed(name) !== undefined;
+    const uploads = new Set(found.filter((work) => work.way.slice(way.length).some(isUpload)));
+    const others = found.filter((work) => !uploads.has(work));
+    // Nobody has to be asked whose the parts of one upload are.
+    const asked = uploadOn(way) ? new LeftOut() : this.#leftOut;
+    const works = [...joinedByName(way, own, others, asked), ...uploads];
+    const people = peopleAmong(works.map((work) => work.way[way.length] ?? ''));
+    const failed = rest.filter(({ name }) => this.#leftOut.hasFailed([...way, name]));
+    const count = new Set([...people, ...peopleAmong(failed.map(({ name }) => name))]).size;
+    // Next to one person's work, a file is a note. In a class, it may be all that somebody has handed in.
+    const isClass = count > 1 || (isAll && !own && (count > 0 || works.length > 1));
+    const near = own ? 'checkout' : isClass ? 'class' : works.length > 0 ? 'work' : 'nothing';
+    for (const item of rest) {
+      const inner: Way = [...way, item.name];
+      const person = personIn(item.name);
+      // A room has its own list, and ada.pdf belongs to ada.zip.
+      const isNew = !collection && person !== '' && (item.list || !people.has(person));
+      const isHandIn =
+        isUpload(item.name) || (near === 'class' && (isNew || failed.includes(item)));
+      if (isHandIn) works.push({ way: inner, attempts: [] });
+      if (!this.#leftOut.about(inner)) this.#nameOther(item, inner, isHandIn ? 'class' : near);
+    }
+    return works;
+  }
+
+  /** Names what has no attempt in it, if it may have been meant as one. */
+  #nameOther(item: Item, way: Way, near: 'checkout' | 'class' | 'work' | 'nothing'): void {
+    // Blackboard's receipt.
+    if (item.name.endsWith('.txt') && uploadNamed(item.name)?.file === '') return;
+    const isCode = !item.list && isTypeScript(item.name);
+    if (item.isLink && near !== 'checkout') this.#leftOut.note(way, UNREADABLE);
+    else if (isCode && near === 'checkout')
+      this.#leftOut.note(way, "it isn't named after an exercise");
+    else if (isCode && (near !== 'nothing' || uploadOn(way) !== undefined))
+      this.#leftOut.ask(`Which exercise is ${pathOf(way)} for? ${RENAME}`, way);
+    else if (!item.list && exercisesNamed(item.name).length > 0)
+      this.#leftOut.note(way, ARCHIVE.test(item.name) ? EMPTY : "its name doesn't end in .ts");
+    // Git's branch has such a folder in place of a clone.
+    else if (way.length === 2 && near !== 'checkout' && item.path && item.list?.().length === 0)
+      this.#leftOut.note(way, `${EMPTY}. ${CLONE}`);
+    else if (near === 'class' || (near === 'work' && item.list) || ARCHIVE.test(item.name))
+      this.#leftOut.note(way, EMPTY);
+  }
+
   /** The work in a folder of `NN-name/` folders, or in its `exercises/`. */
-  #checkoutAt(path: string, way: Way): Work | undefined {
-    const has = (at: string) =>
-      this.#exercises.filter(({ id }) => kindOf(join(at, id)) === 'folder');
-    const below = has(join(path, 'exercises')).length > 0 ? ['exercises'] : [];
-    const folder = join(path, ...below);
-    const all = has(folder);
-    if (all.length === 0) return undefined;
-    const refused = this.#refused;
-    const attempts = all.flatMap((each) =>
-      this.#attemptsFor(each, join(folder, each.id), [...way, ...below, each.id]),
-    );
+  #checkoutAt(folder: Item, items: readonly Item[], way: Way): Work | undefined {
+    const below = items.find(({ name }) => name === 'exercises');
+    const inner = itemsIn(below).filter((item) => this.#exerciseOf(item));
+    const folders = inner[0] ? inner : items.filter((item) => this.#isExercise(item));
+    if (folders.length === 0) return undefined;
+    const at: Way = inner[0] ? [...way, 'exercises'] : way;
+    const attempts = folders.flatMap((each) => this.#attemptsIn(each, [...at, each.name]));
     const isAsItIs =
-      refused === this.#refused &&
-      attempts.every((each) => basename(each.path) === each.exercise.file);
-    return { way, attempts, folder: isAsItIs ? folder : undefined };
+      attempts.length > 0 &&
+      !this.#leftOut.hasFailed(at) &&
+      attempts.every((each) => each.way.at(-1) === each.exercise.file);
+    return { way, attempts, folder: isAsItIs ? (inner[0] ? below : folder)?.path : undefined };
   }
 
   /** In an exercise's folder, its own file counts. Without that one, a file with nearly its name does. */
-  #attemptsFor(exercise: Exercise, folder: string, way: Way): readonly Attempt[] {
-    const names = namesIn(folder).filter((name) => !OURS.test(name));
-    const similar = names.filter((name) => exercisesNamed(name, [exercise]).length > 0);
-    const isThere = names.includes(exercise.file);
-    const taken = isThere ? [exercise.file] : similar.filter(isTypeScript);
-    for (const name of taken.length > 0 ? similar : names) {
-      const isWork = isTypeScript(name) || similar.includes(name);
-      if (isWork && !taken.includes(name))
-        this.#leftOut.note([...way, name], `only ${exercise.file} counts`);
-    }
-    return taken.flatMap((name) =>
-      this.#attempt({ exercise, path: join(folder, name), way: [...way, name], isLoose: false }),
+  #attemptsIn(folder: Item, way: Way): readonly Attempt[] {
+    const exercise = this.#exerciseOf(folder) as Exercise;
+    const all = tried(() => itemsIn(folder));
+    if (all === undefined) this.#leftOut.fail(way, UNREADABLE);
+    const items = all?.filter((item) => !isOurs(item)) ?? [];
+    const similar = items.filter(({ name }) => exercisesNamed(name, [exercise]).length > 0);
+    const exact = items.findLast(({ name }) => name === exercise.file);
+    const taken = exact ? [exact] : similar.filter(({ name }) => isTypeScript(name));
+    for (const item of taken.length > 0 ? similar : items)
+      if ((isTypeScript(item.name) || similar.includes(item)) && !taken.includes(item))
+        this.#leftOut.note([...way, item.name], `only ${exercise.file} counts`);
+    return taken.flatMap((item) =>
+      this.#attempt(item, { exercise, way: [...way, item.name], isLoose: false }),
     );
   }
 
   /** None if it can't be read. */
-  #attempt(attempt: Attempt): readonly Attempt[] {
-    const { path, way, isLoose } = attempt;
-    const isLong = kindOf(path) === 'file' && statSync(path).size > MAX_BYTES;
-    const why = this.#unread.get(path) ?? (isLong ? TOO_LONG : undefined);
-    const isRefused = why === undefined && isLoose && 'cannot' in foreignAttempt(path);
-    if (why === undefined && !isRefused) return [attempt];
-    this.#refused++;
-    this.#leftOut.fail(way, why ?? UNREADABLE);
-    return [];
+  #attempt(item: Item, attempt: Omit<Attempt, 'path'>): readonly Attempt[] {
+    try {
+      if (item.size > MAX_BYTES) refuse(TOO_LONG);
+      const name = attempt.exercise.file;
+      const path = item.path ?? join(copied([{ ...item, name }]), name);
+      if (attempt.isLoose && 'cannot' in foreignAttempt(path)) refuse(UNREADABLE);
+      return [{ ...attempt, path }];
+    } catch (error) {
+      this.#leftOut.fail(attempt.way, (error as Error).message);
+      return [];
+    }
   }
 
-  #isKata(name: string): boolean {
-    return KATA.has(name) || this.#exercises.some(({ id }) => id === name);
+  #exerciseOf({ name, list }: Item): Exercise | undefined {
+    return list && this.#exercises.find(({ id }) => id === name);
   }
 
-  #isWanted(parts: readonly string[]): boolean {
-    const name = parts.at(-1) ?? '';
-    if (parts.some((part) => NO_WORK.test(part))) return false;
-    if (ARCHIVE.test(name) || name === COLLECTION || name === TABLE) return true;
-    const isInExercise = this.#exercises.some(({ id }) => id === parts.at(-2));
-    const isNamed = exercisesNamed(name, this.#exercises).length > 0;
-    return isTypeScript(name) && (isInExercise || isNamed);
+  #isExercise(item: Item): boolean {
+    return this.#exerciseOf(item) !== undefined && !hasHandIns(item);
   }
 }
 
-function kindOf(path: string): 'file' | 'folder' | undefined {
-  try {
-    return statSync(path).isDirectory() ? 'folder' : 'file';
-  } catch {
-    return undefined;
-  }
+/** Instructors, too, call a folder after an exercise. */
+export function hasHandIns(folder: Item): boolean {
+  const items = tried(() => itemsIn(folder))?.filter((item) => !isOurs(item)) ?? [];
+  const named = items.filter(({ name }) => isTypeScript(name) && exercisesNamed(name).length > 0);
+  if (peopleAmong(named.map(({ name }) => name)).size > 1) return true;
+  return items.some((it) => (it.list ? personIn(it.name) : isArchive(it) || uploadNamed(it.name)));
 }
 
-function isEmptyFolder(path: string): boolean {
-  try {
-    return readdirSync(path).length === 0;
-  } catch {
-    return false;
-  }
+/** Only the instructor's own links are followed, and not in circles. Others could lead anywhere. */
+function isStray({ isLink, path = '' }: Item, around: Way): boolean {
+  if (!isLink) return false;
+  const real = (at: string) => join(realPath(at), sep);
+  return around.length > 1 || (tried(() => real(dirname(path)).startsWith(real(path))) ?? true);
 }
 
-function namesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder)
-      .filter((name) => !NO_WORK.test(name))
-      .toSorted();
-  } catch {
-    return [];
-  }
+function isOurs({ name, list }: Item): boolean {
+  if (list) return name === 'checks' || name === 'also-right';
+  return /\.(json|csv|test\.ts)$/.test(name) && uploadNamed(name) === undefined;
 }
 
-/** A course platform puts folders and an archive around people's own archives. */
-const MAX_LEVELS = 8;
-const MAX_ARCHIVES = 2;
-/** `__MACOSX` has the same folders as the archive that it came with, but no code. */
-const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;
+/** A temporary folder with these files. */
+function copied(files: readonly Item[]): string {
+  const folder = makeTemporaryFolder();
+  for (const { name, size, read } of files) if (size <= MAX_BYTES) save(join(folder, name), read());
+  return folder;
+}
+
+/** These limits are far beyond any hand-in. They stop an archive that contains itself, or is made to fill the table. */
+const MAX_LEVELS = 100;
+const MAX_INNER_ARCHIVES = 20;
+const MAX_PEOPLE = 20_000;
 const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
-const OURS = /\.(json|csv|test\.ts)$/;
-const EMPTY = 'there are no exercises in it';
+const RENAME = "It's graded once it has that file's name, such as lamport-clock.ts.";
 const CLONE = 'If it was a clone, git has stored only a link: push it as a ZIP file';

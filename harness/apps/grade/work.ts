@@ -1,10 +1,9 @@
-import { basename } from 'node:path';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { copyNumberOf, ownerIn } from './file-names.ts';
+import { copyNumberOf, exercisesNamed, ownerIn, peopleAmong, personIn } from './file-names.ts';
 import { type LeftOut, pathOf, type Way } from './left-out.ts';
-import { uploadOn } from './platforms.ts';
+import { type Upload, uploadNamed, uploadOn } from './platforms.ts';
 
 // Which files are one person's, and which of them count.
 
@@ -16,6 +15,8 @@ export interface Work {
   readonly folder?: string | undefined;
   /** What they're called, if their way doesn't say so. */
   readonly name?: string | undefined;
+  /** Who a course platform says they are, if that's believed. */
+  readonly upload?: Upload | undefined;
 }
 
 export interface Attempt {
@@ -33,34 +34,41 @@ export function joinedByName(
   inside: readonly Work[],
   leftOut: LeftOut,
 ): readonly Work[] {
-  const isFile = (work: Work) => work.attempts.every((each) => each.way.length === way.length + 1);
-  const entries = groupedBy(inside, (work) => work.way[way.length] as string);
-  const groups = groupedBy(inside, (work) => {
-    const name = work.way[way.length] as string;
+  const entryOf = (work: Work) => work.way[way.length] as string;
+  const entries = groupedBy(inside, entryOf);
+  const groups = groupedBy(inside, (work, nth) => {
     // A folder with several people in it isn't named after one of them.
-    if (entries.get(name)?.length !== 1) return `/${pathOf(work.way)}`;
-    const all = work.attempts.map(({ exercise }) => exercise);
-    const has =
-      (number: string) =>
-      ({ exercise }: Attempt) =>
-        numberOf(exercise) === number;
-    const isOnlyAbout = (number: string) =>
-      work.attempts.some(has(number)) && written(work).every(has(number));
-    return ownerIn(name, all, isOnlyAbout);
+    if (entries.get(entryOf(work))?.length !== 1) return `/${nth}`;
+    return folded(ownerIn(entryOf(work), (number) => isOnlyAbout(work, number)));
   });
+  // A loose file, or an exercise's folder.
+  const isPart = (work: Work) =>
+    work.way.length === way.length + 1 &&
+    work.attempts.every(
+      (it) => it.way.length === work.way.length || it.exercise.id === entryOf(work),
+    );
   const nameless = groups.get('') ?? [];
-  const mine = nameless.length > 0 && nameless.every(isFile);
+  const mine = nameless.length > 0 && nameless.every(isPart);
   if (own !== undefined && mine) groups.delete('');
   // Loose files in a folder of their own. What was typed may be the folder of a class.
-  const mayBeOne = inside.every(isFile) ? mine || inside.length > 1 : mine && groups.size <= 2;
-  const isOne = (mine && groups.size === 1) || (way.length > 1 && mayBeOne && !overlap(inside));
-  if (own === undefined && isOne) return [together(way, inside)];
+  const mayBeOne =
+    groups.size === 1 ? inside.length > 1 && inside.every(isPart) : mine && groups.size === 2;
+  const isOne = (mine && groups.size === 1) || (mayBeOne && !overlap(inside));
+  if (own === undefined && isOne && way.length > 1) return [together(way, inside)];
   const others = [...groups].flatMap(([owner, works]) => {
     const [first, second] = works as [Work, Work?];
+    const isWhole = !own && owner === '' && groups.size === 1 && (mine || second);
+    if (isWhole && !overlap(works)) return [together(way, works)];
     if (second === undefined) return works;
-    if (!overlap(works) && owner === '' && groups.size === 1) return [together(way, works)];
-    // Everybody's download is called kata-main.zip, so equal names alone prove nothing.
-    if (owner !== '' && (works.every(isFile) || !overlap(works)))
+    // Everybody's download is called kata-main.zip, so only names that say which part they are prove something.
+    const names = new Set(works.map((work) => folded(entryOf(work))));
+    const areParts = [...names].every((it) => exercisesNamed(it)[0] || ownerIn(it) !== owner);
+    if (
+      owner &&
+      areParts &&
+      names.size === works.length &&
+      (works.every(isPart) || !overlap(works))
+    )
       return [{ ...together(first.way, works), name: [...way.slice(1), owner].join('/') }];
     const paths = works.map((each) => pathOf(each.way)).join(' and ');
     leftOut.ask(`Are ${paths} one person's? Each has a row, until you remove or rename them.`);
@@ -70,17 +78,47 @@ export function joinedByName(
   return [mine ? together(way, [own, ...nameless]) : own, ...others];
 }
 
-/** Joins everything that a course platform says is one person's. The order stays. */
+function isOnlyAbout(work: Work, number: string): boolean {
+  const has = ({ exercise }: Attempt) => numberOf(exercise) === number;
+  return work.attempts.some(has) && written(work).every(has);
+}
+
+function folded(name: string): string {
+  return name.normalize('NFC').toLowerCase();
+}
+
+/** Joins everything that a course platform says is one person's. */
 export function joinedByPlatform(all: readonly Work[]): readonly Work[] {
+  const uploads = all.flatMap(({ way }) => uploadOn(way) ?? []);
   const people = groupedBy(all, ({ way }, nth) => {
     const upload = uploadOn(way);
     return upload ? [upload.platform, upload.name, upload.id].join('/') : String(nth);
   });
-  return [...people.values()].map((works) => {
+  return [...people.values()].flatMap((works) => {
     const real = works.filter(({ attempts }) => attempts.length > 0);
-    const [first] = [...real, ...works] as [Work];
-    return real.length > 1 ? together(first.way, real) : first;
+    const [first] = [...real, ...works.toReversed()] as [Work];
+    const upload = uploadOn(first.way);
+    if (upload === undefined || !isOnePerson(works, upload, uploads)) return works;
+    return [{ ...(real.length > 1 ? together(first.way, real) : first), upload }];
   });
+}
+
+/** `algo_1_20231001_ada.zip` has the form of Canvas's names, but all in that class begin alike, and differ at the end. */
+function isOnePerson(works: readonly Work[], { name, id, time }: Upload, all: readonly Upload[]) {
+  if (works.some(({ way }) => uploadOn(way)?.isCertain)) return true;
+  const hasClassmates = all.some((it) => it.name !== name && (it.id !== id || time > 0));
+  const ownNames = ({ way }: Work) => way.map((part) => uploadNamed(part)?.file ?? part);
+  const endOf = (work: Work) =>
+    [uploadOn(work.way)?.file, ownNames(work).at(-1)]
+      // Canvas calls a second kata.zip kata-1.zip.
+      .map((end = '') => end.replace(/-\d\b/, ''))
+      .find(personIn) ?? '';
+  const real = works.filter(({ attempts }) => attempts.length > 0);
+  const people = peopleAmong((hasClassmates ? real : works).map(endOf)).size;
+  // A short name or number is more likely a course's.
+  if (hasClassmates && name.length > 3 && id.length > 2) return people <= 2 || !overlap(real);
+  if (hasClassmates) return people <= 1;
+  return people <= 1 && new Set(works.map((it) => ownNames(it).join('/'))).size === works.length;
 }
 
 /** One attempt for each exercise. The others are named, unless they have the same code or are untouched stubs. */
@@ -116,8 +154,8 @@ function later(a: Attempt, b: Attempt): number {
 }
 
 /** The right name in the right folder is best. */
-function aptness({ exercise, path, isLoose }: Attempt): number {
-  return basename(path) === exercise.file ? (isLoose ? 1 : 2) : 0;
+function aptness({ exercise, way, isLoose }: Attempt): number {
+  return way.at(-1) === exercise.file ? (isLoose ? 1 : 2) : 0;
 }
 
 function together(way: Way, works: readonly Work[]): Work {
@@ -162,7 +200,8 @@ export function groupedBy<Item>(
   const groups = new Map<string, Item[]>();
   for (const [nth, item] of items.entries()) {
     const key = keyOf(item, nth);
-    groups.set(key, [...(groups.get(key) ?? []), item]);
+    if (groups.has(key)) groups.get(key)?.push(item);
+    else groups.set(key, [item]);
   }
   return groups;
 }

@@ -1,0 +1,59 @@
+import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { UNREADABLE } from './left-out.ts';
+
+/** A file or a folder, on the disk or in an archive. Its functions throw an error that says why they can't. */
+export interface Item {
+  readonly name: string;
+  /** Only on the disk. */
+  readonly path?: string;
+  readonly isLink?: boolean;
+  /** In bytes, unpacked. */
+  readonly size: number;
+  /** Only for a folder. */
+  readonly list?: (() => readonly Item[]) | undefined;
+  /** With a length, its first bytes are enough. */
+  read(length?: number): Buffer;
+}
+
+export function itemAt(path: string): Item {
+  const stats = tried(() => statSync(path));
+  const size = stats?.size ?? 0;
+  const names = () => tried(() => readdirSync(path)) ?? refuse(UNREADABLE);
+  return {
+    name: basename(path),
+    path,
+    size,
+    isLink: tried(() => lstatSync(path).isSymbolicLink()) ?? false,
+    list: stats?.isDirectory() ? () => names().map((name) => itemAt(join(path, name))) : undefined,
+    read(length = size) {
+      const file = (stats?.isFile() && tried(() => openSync(path, 'r'))) || refuse(UNREADABLE);
+      const bytes = Buffer.alloc(length);
+      const end = tried(() => readSync(file, bytes));
+      closeSync(file);
+      return bytes.subarray(0, end ?? refuse(UNREADABLE));
+    },
+  };
+}
+
+/** What may be work in a folder, by name. */
+export function itemsIn(folder: Item | undefined): readonly Item[] {
+  const items = folder?.list?.().filter(({ name }) => !NO_WORK.test(name)) ?? [];
+  return items.toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
+}
+
+export function refuse(why: string): never {
+  throw new Error(why);
+}
+
+/** Undefined if it throws. */
+export function tried<Value>(get: () => Value): Value | undefined {
+  try {
+    return get();
+  } catch {
+    return undefined;
+  }
+}
+
+/** `__MACOSX` has the same folders as the archive that it came with, but no code. */
+const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;
