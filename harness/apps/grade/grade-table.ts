@@ -16,7 +16,7 @@ export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | 
     ...grades.flatMap((each) =>
       each.trouble === undefined || each.trouble === NOT_HANDED_IN
         ? []
-        : [` ${visible(each.trouble)}`],
+        : [hanging(visible(each.trouble))],
     ),
   ];
   const byPerson = (itemsOf: (person: Graded) => readonly string[]) =>
@@ -125,8 +125,11 @@ function sameCode({ numbers, isSolution, people }: Copy): string {
 
 /** Nothing if there are no lines. */
 function titled(title: string, lines: readonly string[]): string {
-  const wrapped = lines.map((line) => ` ${paragraph(line, WIDTH - 4, '   ').trimStart()}`);
-  return lines.length === 0 ? '' : [paragraph(title), ...wrapped].join('\n');
+  return lines.length === 0 ? '' : [paragraph(title), ...lines.map(hanging)].join('\n');
+}
+
+function hanging(line: string): string {
+  return ` ${paragraph(line, WIDTH - 4, '   ').trimStart()}`;
 }
 
 function isAbsent(person: Graded | undefined): boolean {

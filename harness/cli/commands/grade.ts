@@ -130,9 +130,11 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const copies = isOwn ? undefined : copiesIn(grades);
   const checkouts = grades.map((each) => ({ ...each, remarks: remarksOn(each, copies) }));
   const results: Results = { checkouts, leftOut, isIncomplete, part: options.part };
+  // The other sentences stand in somebody's row.
+  const rowless = leftOut.filter((each) => !grades.some(({ trouble }) => trouble === each));
   if (options.classroom) process.stdout.write(`${JSON.stringify(classroom(first))}\n`);
   else process.stdout.write(options.json ? resultsText(results) : gradeTable(grades, copies));
-  write(options.csv, () => gradeSheet(grades, copies, leftOut, options.semicolons ? ';' : ','));
+  write(options.csv, () => gradeSheet(grades, copies, rowless, options.semicolons ? ';' : ','));
   if (options.csv && !options.semicolons && (1.5).toLocaleString() === '1,5') say(SEMICOLONS);
   write(options.junit, () => junit(first));
   if (submission) write('result.json', () => json(classroom50(first, submission, new Date())));
@@ -145,7 +147,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
       feedback,
       checkouts,
       new Map(isHere ? [['here', undefined]] : sources),
-      leftOut,
+      rowless,
     );
     say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
   }
@@ -187,7 +189,8 @@ function isStrangers({ folder }: Checkout): boolean {
 
 /** What the rooms of all these people have taught. Undefined if somebody wasn't in one, or no clock ran. */
 function taughtTo(all: readonly Checkout[]): readonly string[] | undefined {
-  if (all.some(({ taught = [] }) => taught.length === 0)) return undefined;
+  if (all.some(({ folder, taught = [] }) => typeof folder === 'string' && taught.length === 0))
+    return undefined;
   const taught = exercises().filter(({ id }) => all.some((each) => each.taught?.includes(id)));
   if (taught.length === 0) return undefined;
   say(`The room's clock ran for ${taught.map(numberOf).join(', ')}. To count others, use --only.`);

@@ -180,7 +180,7 @@ describe.skipIf(executablePath === undefined || !hasTmux)('a workshop', () => {
     const [, collected = ''] = /npm run grade (\S+)/.exec(next) ?? [];
     expect(checkout.told('grade', collected).said).toContain("The room's clock ran for 01.");
     const { stdout } = checkout.told('grade', collected, '--only', '00');
-    expect(stdout).toMatch(/ Ada +22 .*\n Bob +0 +0/);
+    expect(stdout).toMatch(/ Ada +10 .*\n Bob +0 +0/);
     expect(problems.flat()).toEqual([]);
   });
 });
