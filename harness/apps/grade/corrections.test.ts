@@ -6,7 +6,7 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { corrected, readCorrections } from './corrections.ts';
 
 const file = join(makeTemporaryFolder(), 'marks.csv');
-const people = ['Müller, Ivo', '00123', '=eve', 'bo', 'Bo'].map((name) => ({
+const people = ['Müller, Ivo', '00123', '=eve', "O'Neil", 'bo', 'Bo'].map((name) => ({
   name,
   checkout: `class/${name}`,
 }));
@@ -36,8 +36,10 @@ test.each([
 });
 
 test('a person is found as a spreadsheet has saved their name', () => {
-  const found = read("123,1,0\n'=eve,1,0\nBo,1,0\nclass/bo,1,0").map(({ checkout }) => checkout);
-  expect(found).toEqual(['class/00123', 'class/=eve', 'class/Bo', 'class/bo']);
+  const found = read("O’Neil,1,0\n123,1,0\n'=eve,1,0\nBo,1,0\nclass/bo,1,0").map(
+    ({ checkout }) => checkout,
+  );
+  expect(found).toEqual(["class/O'Neil", 'class/00123', 'class/=eve', 'class/Bo', 'class/bo']);
 });
 
 test.each([

@@ -31,6 +31,8 @@ export function readCorrections(
     const [exercise, another] = named === '' ? [] : fitting(named.replaceAll(' ', '-'), counted);
     const isForeignHeader = nth === 0 && !person && !exercise && /^\D+$/.test(mark);
     if (isForeignHeader) continue;
+    if (!person && name.includes('?'))
+      throw wrong(`'${name}' has lost letters, so save the file as CSV UTF-8`);
     if (!person) throw wrong(`nobody is called '${name}' in the table of grades`);
     if (namesake) throw wrong(`'${name}' could be ${person.name} or ${namesake.name}`);
     if (!exercise || another)
@@ -50,11 +52,17 @@ export function readCorrections(
   return corrections;
 }
 
-/** People type names without capitals, and a spreadsheet drops the zeros before a student number. */
+/** People type names without capitals or ids. A spreadsheet curls apostrophes, and drops the zeros before a number. */
 function peopleCalled(typed: string, people: readonly Person[]): readonly Person[] {
   const exact = people.filter(({ name, checkout }) => name === typed || checkout === typed);
-  const { compare } = new Intl.Collator('en', { numeric: true, sensitivity: 'accent' });
-  return exact.length > 0 ? exact : people.filter(({ name }) => compare(name, typed) === 0);
+  const { compare } = new Intl.Collator('en', {
+    numeric: true,
+    sensitivity: 'accent',
+    ignorePunctuation: true,
+  });
+  return exact.length > 0
+    ? exact
+    : people.filter(({ name }) => compare(name.replace(/ \(.*\)$/, ''), typed) === 0);
 }
 
 /** @param cap The percentage of an exercise's points that unsafe code may get. A correction goes before it. */

@@ -49,10 +49,17 @@ export function joined(files: readonly string[]): Results {
     if (all.some(({ part }) => part?.nth === nth && part.of === of)) continue;
     lost.push(`Part ${nth} of ${of} is missing. Its people get a row with --part ${nth}/${of}.`);
   }
-  const each = new Map(all.flatMap(({ checkouts }) => checkouts).map((it) => [it.checkout, it]));
-  const checkouts = [...each.values()]
-    .map((it) => ({ ...it, name: (it.name ?? it.checkout).normalize('NFC') }))
-    .toSorted((a, b) => (a.checkout < b.checkout ? -1 : 1));
+  // Back in the order in which they were dealt out.
+  const dealt = all
+    .flatMap(({ checkouts, part }) =>
+      checkouts.map((it, i) => ({ it, at: i * of + (part?.nth ?? 0) })),
+    )
+    .toSorted((a, b) => a.at - b.at);
+  const each = new Map(dealt.map(({ it }) => [it.checkout, it]));
+  const checkouts = [...each.values()].map((it) => ({
+    ...it,
+    name: (it.name ?? it.checkout).normalize('NFC'),
+  }));
   if (new Set(checkouts.map(({ exercises }) => exercises.map(({ id }) => id).join())).size > 1)
     throw new UserError('These results count different exercises.', `${AGAIN} --only 00 01`);
   return {

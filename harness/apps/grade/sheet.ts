@@ -46,7 +46,7 @@ export function readSheet(
     .map(({ line, cells }) => {
       if (cells.slice((header?.cells ?? columns).length).some(Boolean))
         throw new UserError(
-          `${file}, line ${line}: it has too many cells, so put its texts in quotes.`,
+          `${file}, line ${line}: it has too many cells (a text with a separator in it needs quotes).`,
           next,
         );
       return { line, cells: places.map((at) => cells[at] ?? '') };

@@ -1,9 +1,11 @@
 type Cell = string | number;
 
-/** Rows as CSV (RFC 4180). */
+/** Rows as CSV (RFC 4180). Semicolons are for countries with a decimal comma. */
 export function table(rows: readonly (readonly Cell[])[], separator = ','): string {
   const quoted = (cell: Cell) =>
-    typeof cell === 'number' ? String(cell) : `"${cell.replaceAll('"', '""')}"`;
+    typeof cell === 'number'
+      ? String(cell).replace('.', separator === ';' ? ',' : '.')
+      : `"${cell.replaceAll('"', '""')}"`;
   return rows.map((cells) => `${cells.map(quoted).join(separator)}\n`).join('');
 }
 

@@ -34,7 +34,7 @@ export function classPage(
   return page(
     'The class',
     html`<p>This page has everybody's marks. Each person gets only their own page.</p>
-      ${toLookAt(people)}
+      ${toLookAt(people, leftOut)}
       <h2>Marks</h2>
       <table class="rows">
         <tr>
@@ -45,18 +45,18 @@ export function classPage(
         </tr>
         ${rows}
       </table>
-      ${leftOut.map((sentence) => html`<p>${sentence}</p>`)}
+      <p>! couldn't run. In brackets: what the tests gave, before your correction or cap.</p>
       ${exercises.map((each) => commonest(each, people))}
       <footer><p>${version}</p></footer>`,
   );
 }
 
 /** The tests can't say what code is worth that doesn't run. */
-function toLookAt(people: readonly Listed[]): Html | string {
+function toLookAt(people: readonly Listed[], leftOut: readonly string[]): Html | string {
   const errors = people.flatMap((person) =>
     person.exercises.flatMap((grade) => {
       const error = errorIn(grade);
-      if (error === undefined) return [];
+      if (error === undefined || grade.changed?.how === 'corrected') return [];
       return html`<li>
         ${linkTo(person, grade)} has ${markCell(grade)} in ${grade.id}: ${sentenceIn(error.story)}
       </li>`;
@@ -65,13 +65,14 @@ function toLookAt(people: readonly Listed[]): Html | string {
   const unread = people
     .filter(({ trouble = NOT_HANDED_IN }) => trouble !== NOT_HANDED_IN)
     .map((person) => html`<li>${linkTo(person)}: ${person.trouble ?? ''}</li>`);
-  if (errors.length + unread.length === 0) return '';
+  if (errors.length + unread.length + leftOut.length === 0) return '';
   return html`<h2>Look at these first</h2>
     <p>
-      This work couldn't run. If it's worth more, give it a mark with <code>--corrections</code>.
+      This work couldn't run, or was left out. If it's worth more, give it a mark with
+      <code>--corrections</code>.
     </p>
     <ul>
-      ${errors}${unread}
+      ${errors}${unread}${leftOut.map((sentence) => html`<li>${sentence}</li>`)}
     </ul>`;
 }
 

@@ -30,12 +30,12 @@ export function personPage(person: Graded, all: readonly Reviewed[], version: st
     ({ exercise, grade }) =>
       html`<tr>
         <td><a href="#${exercise.id}">${numberOf(exercise)} ${exercise.title}</a></td>
-        <td>${hasMark(grade) ? markText(grade) : 'not handed in'}</td>
+        <td>${hasMark(grade) ? markText(grade) : `no readable ${exercise.file} was handed in`}</td>
       </tr>`,
   );
   return page(
     `${name}: ${points} of ${of} points`,
-    html`${trouble === undefined ? '' : html`<p>${trouble === NOT_HANDED_IN ? 'You handed nothing in.' : 'Nothing of yours could be graded.'} If that surprises you, ask your instructor.</p>`}
+    html`${trouble === undefined ? '' : html`<p>${trouble === NOT_HANDED_IN ? 'You handed nothing in.' : "We couldn't find or read an exercise's file in what you handed in."} If that surprises you, ask your instructor.</p>`}
       ${
         all.length > 1
           ? html`<table class="rows">
