@@ -235,7 +235,7 @@ liveness(
 exhaustive(
   'every-order',
   'In small clusters, no order of events makes a read stale or gives two writes the same version.',
-  { points: 5, covers: ['a read overlapped a write', 'a replica crashed'] },
+  { points: 5, covers: ['a read overlapped a write', 'a replica crashed', 'a write was done'] },
   smallSystems,
 );
 

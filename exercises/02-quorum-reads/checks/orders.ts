@@ -1,4 +1,5 @@
 import { type Call, covered, type Exploration, type Happened, type Trace } from '#harness';
+import { isDone } from '../../shared/client-operations.ts';
 import type { Quorum, QuorumPast } from '../../shared/quorum-laws.ts';
 import { Client, Replica } from '../quorum-reads.ts';
 import { asks, quorumsOf } from './cluster.ts';
@@ -48,6 +49,7 @@ function small(
         const now = clients.after(known, event, trace, ['versions', 'pending', 'fresh']);
         const open = now.operations.filter(({ end }) => end === undefined);
         if (new Set(open.map(({ op }) => op)).size > 1) covered('a read overlapped a write');
+        if (now.operations.some(isDone)) covered('a write was done');
         return now;
       },
     },

@@ -1,4 +1,4 @@
-import { BadFigure, readFigure, type Trace, type TraceEvent, violated, when } from '#harness';
+import { BadFigure, readFigure, stuck, type Trace, violated, when } from '#harness';
 import { allRemedies, type Message, RaftServer } from '../election-stall-lab.ts';
 import { cutAtMs, measuredMs, run, topologies, type Topology } from '../lab.ts';
 import { isWin } from './laws.ts';
@@ -23,8 +23,10 @@ function checkMinute(topology: Topology, mostWins: number, longestMs: number): v
   const runUntil = (ms: number) =>
     run({ RaftServer }, topology, allRemedies, { seed: 1, forMs: ms - cutAtMs });
   const { trace, measures, stalledFromMs } = runUntil(cutAtMs + measuredMs);
-  if (measures.changes <= mostWins && measures.longestStallMs <= longestMs) return;
   const where = `In the network '${topology.name}',`;
+  if (!trace.all('note').some(isWin))
+    stuck(`${where} no server ever led, even while all links worked.`, runUntil(cutAtMs).trace);
+  if (measures.changes <= mostWins && measures.longestStallMs <= longestMs) return;
   // A minute has tens of thousands of events, so the story ends where it is clear.
   const wins = trace.all('note').filter((event) => isWin(event) && event.at > cutAtMs);
   const tooMany = wins[mostWins];
@@ -51,7 +53,7 @@ function checkMinute(topology: Topology, mostWins: number, longestMs: number): v
 }
 
 /** The waits that a PreVote began after some time, of the server that has the most of them. */
-function calmedMost(trace: Trace, fromMs: number): readonly TraceEvent[] {
+function calmedMost(trace: Trace, fromMs: number): Trace['events'] {
   const waits = trace.all('timer-set').filter(({ timer, at, cause = 0 }) => {
     if (timer !== 'election' || at < fromMs) return false;
     const got = trace.at(cause);

@@ -87,7 +87,7 @@ function checksOf(exercise: Exercise): string[] {
   if (isOutage(exercise)) return [...always, ...checks('outages')];
   const own = checks('agendas also-right briefs decks game marks mistakes replay solutions steps');
   const deck = read(filesOf(exercise).deck) === '' ? [] : ['slides/player/decks.', 'slides/scenes'];
-  return [...always, ...own, 'slides/pictures', ...deck];
+  return [...always, ...own, ...checks('doing-nothing'), 'slides/pictures', ...deck];
 }
 
 interface TestError {

@@ -1,0 +1,30 @@
+import { readFileSync } from 'node:fs';
+import { assert, describe, test } from 'vitest';
+import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { stubOf } from '../verify/stub-of.ts';
+import { askedExercises } from './asked.ts';
+import { guaranteesOf, judge } from './guarantees-of.ts';
+
+// Code that does nothing breaks no invariant. So each guarantee also has to ask that something happens.
+
+const TODO = /(return )?todo\(\s*'[^]*?\);$/gm;
+
+describe.each(askedExercises)('doing nothing in $id', (exercise) => {
+  test.for([
+    ['its todo()', (todo: string) => todo],
+    ['an empty body', () => ''],
+    ['only "void this;"', () => 'void this;'],
+  ] as const)('no guarantee holds if each step has %s', async ([what, body]) => {
+    const stub = await stubOf(readFileSync(exercise.solution, 'utf8'));
+    const code = stub.code.replaceAll(TODO, body);
+    const guarantees = await guaranteesOf(exercise, exercise.solution, code);
+    const holding = reconciled(
+      guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
+    ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
+    assert(
+      holding.length === 0,
+      `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => id).join(', ')}.\n` +
+        'Make each ask for something that only a written step can do, such as an answer: with `covers`, or in its check.',
+    );
+  });
+});
