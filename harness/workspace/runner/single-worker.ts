@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { timeLimit } from '../../attempt/time-limit.ts';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { checkedCompilation, checkedMessage } from './check-message.ts';
 import type { LoadResult } from './load-result.ts';
@@ -23,13 +24,26 @@ export interface Judged {
  * Judges guarantees in a process of its own.
  *
  * Code that runs away is stopped inside that process (engine/simulator/runaway.ts). `timeoutMs` is for the rest: a guarantee that takes
- * longer is stopped.
+ * longer is stopped. The machine may be to blame, so a new process tries again from that guarantee on.
  */
 export async function judgeInWorker(
   task: ToJudge,
   timeoutMs: number,
   signal: AbortSignal = new AbortController().signal,
+  [factor = 1, ...later] = TIMEOUT_FACTORS,
 ): Promise<Judged> {
+  const first = await judgeOnce(task, timeoutMs * factor, signal);
+  const factors = first.outcomes.length > 0 ? TIMEOUT_FACTORS.slice(1) : later;
+  if (first.cut !== 'endless' || factors.length === 0) return first;
+  const guarantees = task.guarantees.slice(first.outcomes.length);
+  const rest = await judgeInWorker({ ...task, guarantees }, timeoutMs, signal, factors);
+  if (rest.cut === 'odd' || !first.isLoaded) return rest;
+  const outcomes = [...first.outcomes, ...rest.outcomes];
+  const printed = [...first.printed, ...rest.printed].slice(-MAX_LINES);
+  return { ...first, outcomes, printed, rejected: first.rejected ?? rest.rejected, cut: rest.cut };
+}
+
+async function judgeOnce(task: ToJudge, timeoutMs: number, signal: AbortSignal): Promise<Judged> {
   const { foreign, attempt, guarantees, debugPort } = task;
   const child = await takeWorker(debugPort === undefined, foreign && (await sandbox()));
   const stop = killedOnAbort(child, signal);
@@ -38,10 +52,10 @@ export async function judgeInWorker(
   let printed = '';
   let isEndless = false;
   let isOdd = false;
-  const timeout = setTimeout(() => {
+  const timeout = timeLimit(timeoutMs, () => {
     isEndless = true;
     stop();
-  }, timeoutMs);
+  });
   let current = 'The loading of the tests';
   const news = setTimeout(() => {
     if (process.stderr.isTTY) process.stderr.write(` ${current} is still running …\n`);
@@ -73,7 +87,7 @@ export async function judgeInWorker(
     if (said.kind === 'judging') current = said.id;
     if (said.kind === 'judged') outcomes.push(said.outcome);
     if (said.kind === 'rejected') rejected = said.sentence;
-    if (said.kind === 'debugging') alarms.forEach(clearTimeout);
+    if (said.kind === 'debugging') for (const alarm of alarms) alarm.close();
     if (said.kind === 'debugged') setTimeout(stop, FAREWELL_MS).unref();
   });
   for (const stream of [child.stdout, child.stderr]) {
@@ -84,7 +98,7 @@ export async function judgeInWorker(
   child.send(task, () => {});
   await new Promise((resolve) => child.once('close', resolve));
   closed.abort();
-  alarms.forEach(clearTimeout);
+  for (const alarm of alarms) alarm.close();
   signal.removeEventListener('abort', stop);
   const isOver = isLoaded && guarantees.length === outcomes.length;
   const isFull = /heap out of memory|invalid size error/.test(printed);
@@ -129,6 +143,8 @@ process.once('SIGINT', () => {
 });
 process.once('SIGTERM', () => process.exit(143));
 
+/** One for each try of a guarantee. A new process helps if one was suspended, and more time if the machine is busy. */
+const TIMEOUT_FACTORS: readonly number[] = [1, 1, 4];
 /** The time that a debugger has to get the last lines, and to disconnect. */
 const FAREWELL_MS = 500;
 /** After this time people want to know what they're waiting for. */

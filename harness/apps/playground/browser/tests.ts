@@ -1,3 +1,4 @@
+import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element, type Thread } from '../../../web/dom.ts';
 import type { Job, Path, ThreadMessage } from './worker.ts';
 
@@ -8,7 +9,7 @@ export class Tests {
   #number = 0;
   /** The number of jobs that the worker hasn't finished. */
   #open = 0;
-  #timeout: ReturnType<typeof setTimeout> | undefined;
+  #timeout: ReturnType<typeof timeLimit> | undefined;
   #timeoutMs = 0;
   readonly #heard: (report: ThreadMessage) => void;
 
@@ -53,7 +54,7 @@ export class Tests {
     thread.onmessage = ({ data }) => {
       if (LAST.has(data.kind)) this.#open--;
       if (this.#open > 0) this.#waitFor(data.kind === 'judging' ? data.id : '');
-      else clearTimeout(this.#timeout);
+      else this.#timeout?.close();
       if (data.number === this.#number) this.#heard(data);
     };
     return thread;
@@ -73,8 +74,8 @@ export class Tests {
   }
 
   #wait(ms: number, act: () => void): void {
-    clearTimeout(this.#timeout);
-    this.#timeout = setTimeout(act, ms);
+    this.#timeout?.close();
+    this.#timeout = timeLimit(ms, act);
   }
 }
 

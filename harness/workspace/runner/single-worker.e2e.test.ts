@@ -1,0 +1,80 @@
+import type { ChildProcess } from 'node:child_process';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { findExercise } from '../exercises/catalog.ts';
+import { ROOT } from '../system/paths.js';
+import type { WorkerMessage } from './judge-worker.ts';
+import type * as prefork from './prefork.ts';
+import { type ExerciseResult, run } from './run.ts';
+
+const MINUTE_MS = 60_000;
+const ID = 'own-events';
+
+/** How long the machine holds a worker up after a message, in minutes. */
+let delayAfter: (said: WorkerMessage) => number;
+
+// The workers are real. What one says after it was killed is dropped, as if it had never got that far.
+vi.mock('./prefork.ts', async (original) => {
+  const real = await original<typeof prefork>();
+  const delayed = (child: ChildProcess) => {
+    const emit = child.emit.bind(child);
+    const kill = vi.spyOn(child, 'kill');
+    const hear = (event: string, said: WorkerMessage) => {
+      if (event !== 'message') return emit(event, said);
+      if (kill.mock.calls.length > 0) return false;
+      emit(event, said);
+      vi.advanceTimersByTime(delayAfter(said) * MINUTE_MS);
+      return true;
+    };
+    return Object.assign(child, { emit: hear });
+  };
+  return { ...real, takeWorker: async () => delayed(await real.takeWorker(true)) };
+});
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
+});
+afterEach(() => vi.useRealTimers());
+
+async function judged(): Promise<ExerciseResult> {
+  const options = { from: join(ROOT, 'solutions'), isOneOfMany: true };
+  return (await run([findExercise('01')], options))[0] as ExerciseResult;
+}
+
+test('a worker that is suspended twice in each guarantee costs no points', async () => {
+  const tried: string[] = [];
+  delayAfter = (said) => {
+    if (said.kind !== 'judging') return 0;
+    tried.push(said.id);
+    return tried.filter((id) => id === said.id).length <= 2 ? 10 : 0;
+  };
+  const { points, guarantees } = await judged();
+  expect(points).toBe(100);
+  expect(tried).toEqual(guarantees.flatMap(({ id }) => [id, id, id]));
+});
+
+test('a machine so busy that each guarantee takes three minutes costs no points', async () => {
+  delayAfter = ({ kind }) => (kind === 'judging' ? 3 : 0);
+  expect((await judged()).points).toBe(100);
+});
+
+test('a laptop that sleeps for an hour after each message costs no points', async () => {
+  delayAfter = () => {
+    vi.setSystemTime(Date.now() + 60 * MINUTE_MS);
+    vi.advanceTimersToNextTimer();
+    return 0;
+  };
+  expect((await judged()).points).toBe(100);
+});
+
+test('a guarantee that never ends is given up after three tries, and the others are judged', async () => {
+  let tries = 0;
+  delayAfter = (said) => {
+    if (said.kind !== 'judging' || said.id !== ID) return 0;
+    tries++;
+    return 4;
+  };
+  const failed = (await judged()).guarantees.filter(({ verdict }) => verdict !== 'holds');
+  expect(failed).toMatchObject([{ id: ID, story: expect.stringContaining('never finished') }]);
+  expect(tries).toBe(3);
+});
