@@ -1,7 +1,4 @@
-/**
- * A timeout that counts the ticks of a timer instead of reading a clock. Timers don't catch up, so a laptop's sleep
- * or Ctrl-Z costs one tick, however long it lasts.
- */
+/** A timeout that counts a timer's ticks. Timers don't catch up, so a laptop's sleep or Ctrl-Z costs only one tick. */
 export function timeLimit(ms: number, act: () => void) {
   let leftMs = ms;
   const tick = () => {

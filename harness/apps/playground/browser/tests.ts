@@ -11,6 +11,8 @@ export class Tests {
   #open = 0;
   #timeout: ReturnType<typeof timeLimit> | undefined;
   #timeoutMs = 0;
+  /** Gives the latest job a second, longer try, because the machine may be busy. */
+  #retry: (() => void) | undefined;
   readonly #heard: (report: ThreadMessage) => void;
 
   constructor(heard: (report: ThreadMessage) => void) {
@@ -19,7 +21,8 @@ export class Tests {
   }
 
   /** Judges an attempt, and abandons earlier ones. Loops are counted, so the timeout is only for code that can't be. */
-  run(attempt: Omit<Job, 'number'>, timeoutMs: number): void {
+  run(attempt: Omit<Job, 'number'>, timeoutMs: number, isRetry = false): void {
+    this.#retry = isRetry ? undefined : () => this.run(attempt, 4 * timeoutMs, true);
     this.#timeoutMs = timeoutMs;
     const job = { ...attempt, number: ++this.#number };
     // A thread that has judged something is several times faster than a new one, so it gets a moment to finish.
@@ -41,6 +44,7 @@ export class Tests {
   /** Abandons the latest job, because the user goes on writing. */
   stop(): void {
     this.#number++;
+    this.#retry = undefined;
     this.#thread.postMessage(undefined);
   }
 
@@ -69,6 +73,7 @@ export class Tests {
   #waitFor(id: string): void {
     this.#wait(this.#timeoutMs, () => {
       this.#replace();
+      if (this.#retry !== undefined) return this.#retry();
       this.#heard({ kind: 'stuck', id, number: this.#number });
     });
   }
