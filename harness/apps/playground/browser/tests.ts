@@ -1,3 +1,4 @@
+import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element, type Thread } from '../../../web/dom.ts';
 import type { Job, Path, ThreadMessage } from './worker.ts';
 
@@ -8,8 +9,10 @@ export class Tests {
   #number = 0;
   /** The number of jobs that the worker hasn't finished. */
   #open = 0;
-  #timeout: ReturnType<typeof setTimeout> | undefined;
+  #timeout: ReturnType<typeof timeLimit> | undefined;
   #timeoutMs = 0;
+  /** Gives the latest job a second, longer try, because the machine may be busy. */
+  #retry: (() => void) | undefined;
   readonly #heard: (report: ThreadMessage) => void;
 
   constructor(heard: (report: ThreadMessage) => void) {
@@ -18,7 +21,8 @@ export class Tests {
   }
 
   /** Judges an attempt, and abandons earlier ones. Loops are counted, so the timeout is only for code that can't be. */
-  run(attempt: Omit<Job, 'number'>, timeoutMs: number): void {
+  run(attempt: Omit<Job, 'number'>, timeoutMs: number, isRetry = false): void {
+    this.#retry = isRetry ? undefined : () => this.run(attempt, 4 * timeoutMs, true);
     this.#timeoutMs = timeoutMs;
     const job = { ...attempt, number: ++this.#number };
     // A thread that has judged something is several times faster than a new one, so it gets a moment to finish.
@@ -40,6 +44,7 @@ export class Tests {
   /** Abandons the latest job, because the user goes on writing. */
   stop(): void {
     this.#number++;
+    this.#retry = undefined;
     this.#thread.postMessage(undefined);
   }
 
@@ -53,7 +58,7 @@ export class Tests {
     thread.onmessage = ({ data }) => {
       if (LAST.has(data.kind)) this.#open--;
       if (this.#open > 0) this.#waitFor(data.kind === 'judging' ? data.id : '');
-      else clearTimeout(this.#timeout);
+      else this.#timeout?.close();
       if (data.number === this.#number) this.#heard(data);
     };
     return thread;
@@ -68,13 +73,14 @@ export class Tests {
   #waitFor(id: string): void {
     this.#wait(this.#timeoutMs, () => {
       this.#replace();
+      if (this.#retry !== undefined) return this.#retry();
       this.#heard({ kind: 'stuck', id, number: this.#number });
     });
   }
 
   #wait(ms: number, act: () => void): void {
-    clearTimeout(this.#timeout);
-    this.#timeout = setTimeout(act, ms);
+    this.#timeout?.close();
+    this.#timeout = timeLimit(ms, act);
   }
 }
 
