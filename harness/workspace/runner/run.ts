@@ -238,7 +238,7 @@ function worst(verdicts: readonly Verdict[]): Verdict {
   return found ?? (verdicts.length === 0 ? 'not decided' : 'holds');
 }
 
-/** Longer than any guarantee takes on any machine. */
+/** For the first try of a guarantee. single-worker.ts tries again. */
 const TIMEOUT_MS = 60_000;
 /** The pool times out so many times sooner. Nothing is lost, because a single worker then tries again. */
 const POOL_TIMEOUT_DIVISOR = 4;
