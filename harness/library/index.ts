@@ -2,6 +2,7 @@
 export { Process, type ProcessId } from '../engine/simulator/process.ts';
 export type { FaultName, System } from '../engine/guarantee/system.ts';
 export { fuzz, type FuzzOptions } from './fuzz.ts';
+export type { KeptRun } from './kept-run.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';
 export type { Operation } from '../engine/linearizability/history.ts';

@@ -4,6 +4,7 @@ import {
   type AnySystem,
   checkSystem,
   demand,
+  demandSeen,
   invoke,
   kindsOf,
   labelOf,
@@ -12,12 +13,13 @@ import {
   namesOf,
   refuse,
   type System,
+  tickOff,
 } from '../engine/guarantee/system.ts';
 import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
 import { count } from '../engine/simulator/show.ts';
-import { checkCounts, judged, passed, test } from './outcome.ts';
+import { checkCounts, outcomeOf, passed, storyOf, test } from './outcome.ts';
 
 export interface ModelCheckOptions {
   /** How often each kind of fault may happen in one run. Default: 1. */
@@ -40,14 +42,26 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
     const system = typed as unknown as AnySystem;
     checkCounts(options, { faults: 1, timeouts: 0, states: 1 });
     checkSystem(system);
-    const { processes, clients = {}, mayCrash = Object.keys(processes), eventually } = system;
+    const {
+      processes,
+      clients = {},
+      mayCrash = Object.keys(processes),
+      eventually,
+      sometimes = {},
+    } = system;
     const { faults = 1, timeouts = 2, states: most = 500_000 } = options;
     const kinds = kindsOf(system);
+    if (system.mayReject) refuse('Only fuzz has mayReject.');
     if (kinds.includes('clock-step')) refuse("Only fuzz has the fault 'clock'.");
-    if ([system.invariant, eventually].some((each) => each !== undefined && each.length > 1))
+    if (
+      [system.invariant, eventually, ...Object.values(sometimes)].some(
+        (each) => each !== undefined && each.length > 1,
+      )
+    )
       refuse('Only fuzz records a history. Here, an invariant only gets the processes.');
     const budget = (...some: FaultKind[]) =>
       some.some((kind) => kinds.includes(kind)) ? faults : 0;
+    const unseen = new Set(Object.keys(sometimes));
     let hasEnded = false;
     const model: Exploration = {
       processes,
@@ -66,16 +80,19 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         ...(eventually && { end: () => {} }),
         state(all, moment) {
           demand(system, 'invariant', [all, []]);
+          tickOff(system, unseen, [all, []]);
           if (moment !== 'any') demand(system, 'eventually', [all, []]);
           hasEnded ||= moment === 'last';
         },
       },
     };
     cleanUp(refusePromises());
-    const { explored, tried = '' } = judged({
+    const outcome = outcomeOf({
       kind: 'explored',
       explorations: () => [model as never],
     });
+    if (outcome.verdict !== 'holds') throw new Error(storyOf(outcome));
+    const { explored, tried = '' } = outcome;
     if (explored?.all !== true)
       refuse(
         `There are more than ${count(most)} states, so make fewer calls, raise { states }, or use fuzz.`,
@@ -86,6 +103,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
       refuse(
         'Every run ends with a timer running, so eventually was never judged. Raise { timeouts }, or use fuzz.',
       );
+    demandSeen(unseen);
     return { states: explored.states, tried: passed('modelCheck', tried) };
   });
 }

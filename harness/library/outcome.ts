@@ -22,7 +22,9 @@ export function test<T>(
   const undoAll = () => undos.splice(0).forEach((undo) => undo());
   const result = queue
     .then(() => stoppingLoops(async () => run((...more) => undos.push(...more)), undoAll))
-    .catch(({ message }: Error) => {
+    .catch(({ message, run: value }: Error & { run?: object }) => {
+      // Not enumerable, or test runners would print it below the story.
+      Object.defineProperty(failure, 'run', { value });
       throw Object.assign(failure, { message, stack: `Error: ${message}${frames}` });
     })
     .finally(undoAll);
@@ -33,20 +35,22 @@ export function test<T>(
 
 let queue: Promise<unknown> = Promise.resolve();
 
-/** @throws Error with the story, and the path of its picture, unless the check holds */
-export function judged(check: Check, options?: JudgeOptions): Outcome {
+export function outcomeOf(check: Check, options?: JudgeOptions): Outcome {
   const guarantee = { id: 'test', promise: '', points: 0, runs: 1, covers: {}, check };
-  const outcome = withSettings({ awaits: false }, () =>
+  return withSettings({ awaits: false }, () =>
     judge({ ...guarantee, kind: 'safety' }, { ...options, trace: true }),
   );
-  if (outcome.verdict === 'holds') return outcome;
+}
+
+/** The story of a failure, and the path of its picture. */
+export function storyOf(outcome: Outcome): string {
   // Without its heading, because the test has a name of its own.
   const story = outcome.story
     .slice(outcome.story.indexOf('\n\n'))
     .replaceAll(/^ {1,2}/gm, '')
     .trim();
   const file = outcome.picture && savePicture(outcome.picture, story);
-  throw new Error(file === undefined ? `${story}\n` : `${story}\n\n For the browser: ${file}\n`);
+  return file === undefined ? `${story}\n` : `${story}\n\n For the browser: ${file}\n`;
 }
 
 /** Prints what was tried, so that nobody takes a pass for more than it is. */

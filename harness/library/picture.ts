@@ -1,32 +1,39 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tracePage } from '../apps/trace/trace-page.ts';
 import type { Outcome } from '../engine/guarantee/judge.ts';
 
-/**
- * Writes a counterexample as one self-contained page. The same page always gets the same file.
- *
- * @returns its path. Undefined if it can't be written, and from source: only the package has the viewer.
- */
+/** Writes a counterexample as one self-contained page, and returns what `saveInCache` does. */
 export function savePicture(
   picture: NonNullable<Outcome['picture']>,
   story: string,
 ): string | undefined {
+  const about = { title: 'Counterexample', promise: '', sentence: picture.sentence, story };
+  return saveInCache(
+    () => tracePage(picture.trace, about, readFileSync(join(HERE, VIEWER), 'utf8')),
+    'html',
+  );
+}
+
+/**
+ * The same text always gets the same file.
+ *
+ * @returns its path. Undefined if it can't be written, and from source: only the package has the viewer.
+ */
+export function saveInCache(makeText: () => string, extension: string): string | undefined {
+  if (!existsSync(join(HERE, VIEWER))) return undefined;
   try {
-    const here = dirname(fileURLToPath(import.meta.url));
-    const viewer = readFileSync(join(here, VIEWER), 'utf8');
-    const about = { title: 'Counterexample', promise: '', sentence: picture.sentence, story };
-    const page = tracePage(picture.trace, about, viewer);
-    const hash = createHash('sha256').update(page).digest('hex').slice(0, 8);
-    const file = join(cacheFor(here), 'kata', `${hash}.html`);
+    const text = makeText();
+    const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
+    const file = join(cacheFor(HERE), 'kata', `${hash}.${extension}`);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, page);
+    writeFileSync(file, text);
     return file;
   } catch {
-    // The counterexample matters more than its picture.
+    // The counterexample matters more than its files.
     return undefined;
   }
 }
@@ -37,5 +44,6 @@ function cacheFor(folder: string): string {
   return inside === undefined ? tmpdir() : join(project, 'node_modules', '.cache');
 }
 
+const HERE = dirname(fileURLToPath(import.meta.url));
 /** The script of the trace viewer. The build puts it next to the bundle. */
 export const VIEWER = 'viewer.js';

@@ -1,5 +1,5 @@
-import type { Run } from '../engine/guarantee/random-runs.ts';
-import { type FaultName, refuse } from '../engine/guarantee/system.ts';
+import type { Run } from '../engine/guarantee/system-run.ts';
+import { type AnySystem, type FaultName, refuse } from '../engine/guarantee/system.ts';
 import { list } from '../engine/scripted/wording.ts';
 import { count } from '../engine/simulator/show.ts';
 import { CODES, type TraceKind } from '../engine/simulator/trace.ts';
@@ -7,9 +7,14 @@ import { CODES, type TraceKind } from '../engine/simulator/trace.ts';
 /** Counts what happened in random runs, so that a pass can say what it's worth. */
 export class Tally {
   readonly #entries = Object.values(CODES).map(() => 0);
+  readonly #noun: 'run' | 'storm';
   #runs = 0;
   #returned = 0;
   #cutOff = 0;
+
+  constructor(noun: 'run' | 'storm') {
+    this.#noun = noun;
+  }
 
   add({ world: { trace }, history, isCutOff }: Run): void {
     for (let at = 0; at < trace.length; at++) (this.#entries[trace.codeAt(at)] as number)++;
@@ -19,26 +24,36 @@ export class Tally {
   }
 
   /** @throws RuleBroken if the runs tested nothing */
-  tell(faults: readonly FaultName[], readsHistory: boolean): string {
-    const times = (kind: TraceKind) => this.#entries[CODES[kind]] as number;
-    const some = (kind: TraceKind, noun: string) => `${count(times(kind))} ${noun}`;
-    if (times('step') + times('deliver') + times('timeout') === 0)
+  static refuseEmpty(all: readonly Tally[], { invariant, eventually, clients }: AnySystem): void {
+    const happened = (kind: TraceKind) => all.some((each) => each.#times(kind) > 0);
+    if (!happened('step') && !happened('deliver') && !happened('timeout'))
       refuse(
         'Nothing happened in any run, so nothing was tested. Add calls, or send from start().',
       );
-    if (readsHistory && this.#returned === 0)
-      refuse('No call ever returned, so the history had nothing to judge.');
-    const open = times('step') - this.#returned;
+    const readsHistory = clients && [invariant, eventually].some((each) => each?.length === 2);
+    if ((happened('step') || readsHistory) && all.every((each) => each.#returned === 0))
+      refuse(
+        'No call ever returned, so there was nothing to judge. If calls are just slow, raise { durationMs }.',
+      );
+  }
+
+  #times(kind: TraceKind): number {
+    return this.#entries[CODES[kind]] as number;
+  }
+
+  tell({ faults = [] }: AnySystem): string {
+    const some = (kind: TraceKind, noun: string) => `${count(this.#times(kind))} ${noun}`;
+    const open = this.#times('step') - this.#returned;
     const calls = some('step', open > 0 ? `calls (${count(open)} never returned)` : 'calls');
     const steps = list([calls, some('send', 'messages'), some('timeout', 'timeouts')]);
     const hits = [...new Set(faults)].map((name) =>
       name === 'delay' ? 'delays' : some(...SHOWN[name]),
     );
     const late =
-      this.#cutOff > 0
+      this.#cutOff > 0 && this.#noun === 'run'
         ? ` In ${count(this.#cutOff)} runs, durationMs ended while a timer was running.`
         : '';
-    return `${count(this.#runs)} runs, with ${steps}. Faults: ${hits.length > 0 ? list(hits) : 'none'}.${late}`;
+    return `${count(this.#runs)} ${this.#noun}s, with ${steps}. Faults: ${hits.length > 0 ? list(hits) : 'none'}.${late}`;
   }
 }
 

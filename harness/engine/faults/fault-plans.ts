@@ -101,7 +101,7 @@ function drawFault(kind: FaultKind, options: FaultPlanOptions, draw: Draw): Faul
  * Draws two groups, one around each end of a link. One time in three, some processes are in neither group and
  * reach both: a partial partition.
  */
-function drawGroups(
+export function drawGroups(
   processes: readonly ProcessId[],
   { from, to }: { readonly from: ProcessId; readonly to: ProcessId },
   draw: Draw,

@@ -91,7 +91,7 @@ export function inflict(plan: FaultPlan, world: Simulation<never>): void {
   }
 }
 
-function namedIn(fault: Fault): readonly ProcessId[] {
+export function namedIn(fault: Fault): readonly ProcessId[] {
   if ('process' in fault) return [fault.process];
   return 'groups' in fault ? fault.groups.flat() : [fault.from, fault.to];
 }
@@ -231,6 +231,25 @@ const LOSSES = {
   'torn-tail': 'half of the last append that was not flushed',
   everything: 'everything',
 } as const satisfies Partial<Record<DiskLoss, string>>;
+
+/** How long a fault lasts, or how far it moves a clock, in ms. */
+export function lengthOf(fault: Fault): number {
+  return Math.max(
+    0,
+    ...Object.entries(fault).map(([key, ms]) => (LENGTHS.has(key) ? Math.abs(ms) : 0)),
+  );
+}
+
+/** The same fault, with a length of at most `maxMs`. */
+export function shortened(fault: Fault, maxMs: number): Fault {
+  const fields = Object.entries(fault).map(([key, value]) => [
+    key,
+    LENGTHS.has(key) ? Math.min(maxMs, Math.max(-maxMs, value)) : value,
+  ]);
+  return Object.fromEntries(fields) as Fault;
+}
+
+const LENGTHS = new Set(['forMs', 'downMs', 'byMs', 'afterMs']);
 
 /** The faults that only concern these processes. So one generated plan works for clusters of several sizes. */
 export function within(ids: readonly ProcessId[], plan: FaultPlan): FaultPlan {

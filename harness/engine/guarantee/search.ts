@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { type Explored, explore } from '../model-checker/explore.ts';
 import type { Thrown } from '../model-checker/walk.ts';
 import { leadingTo } from '../story/culprit.ts';
@@ -10,6 +9,7 @@ import type { Trace } from '../simulator/trace.ts';
 import { restoreBuiltIns } from './built-ins.ts';
 import type { Check } from './given.ts';
 import type { Guarantee } from './guarantee.ts';
+import { RandomSearch, type Values } from './random-search.ts';
 import { beginCovering, covered as cover } from './situations.ts';
 import { noteTimer, type Timers, whatWasTried } from './tried.ts';
 import { type Trouble, troubleFrom, troubleIn, withoutRun } from './trouble.ts';
@@ -74,7 +74,6 @@ export interface Failing {
 }
 
 type Given = Extract<Check, { kind: 'given' }>;
-type Values = readonly (readonly object[])[];
 
 interface Result {
   readonly trouble: Trouble | undefined;
@@ -252,47 +251,33 @@ function tryGenerated(
     Object.keys(covers).map((name) => [name, 0]),
   );
   let runs = 0;
-  let shrinks = 0;
-  let maxShrinks = MAX_SHRINKS;
   let over: Trouble | undefined;
-  let before: readonly number[] = [];
-  let last: { values: Values; runSeed: number; trouble: Trouble } | undefined;
+  const searching = new RandomSearch(options.shrinks);
 
-  const holdsFor = (values: Values, runSeed: number): boolean => {
-    if (over !== undefined || shrinks > maxShrinks) return true;
+  const play = (values: Values, runSeed: number): Trouble | undefined => {
+    if (over !== undefined) return undefined;
     const coveredNow = beginCovering();
     const trouble = troubleIn(id, () => check.run(values), runSeed);
-    if (last !== undefined) {
-      shrinks = trouble?.ranAway === true ? Infinity : shrinks + 1;
-      // A shorter schedule that fails in another way is another bug.
-      if (trouble?.how !== last.trouble.how) return true;
-      last = { values, runSeed, trouble };
-      return false;
-    }
+    if (searching.found !== undefined) return trouble;
     runs++;
     over = undeclared(id, covers, coveredNow);
     for (const name of coveredNow) if (Object.hasOwn(counts, name)) (counts[name] as number)++;
     if (trouble?.how === 'to do') over = trouble;
-    if (trouble === undefined || over !== undefined) return true;
-    before = values.map(({ length }) => length);
-    last = { values, runSeed, trouble };
-    if (trouble.how === 'error') maxShrinks = MAX_ERROR_SHRINKS;
-    if (trouble.ranAway === true || options.shrinks === false) shrinks = Infinity;
-    return false;
+    return over === undefined ? trouble : undefined;
   };
   try {
-    const runSeeds = fc.noShrink(fc.integer());
-    fc.check(fc.property(check.values, runSeeds, holdsFor), { seed, numRuns });
+    searching.run(check.values, { seed, numRuns }, play);
   } catch (error) {
-    // The check's own errors are in `last`. This one comes from a generator.
+    // The check's own errors are in `found`. This one comes from a generator.
     over = troubleFrom(error);
   }
 
   // The same bug tells the same story, no matter which run found it.
-  if (last !== undefined) holdsFor(last.values, USUAL_SEED);
+  if (searching.found) searching.passes(searching.found.values, USUAL_SEED, play);
+  const last = searching.found;
   const failing =
     over === undefined && last !== undefined
-      ? { values: last.values, runSeed: last.runSeed, before }
+      ? { values: last.values, runSeed: last.runSeed, before: last.before }
       : undefined;
   const again = () => troubleIn(id, () => check.run(last?.values ?? []), last?.runSeed);
   const found = lookCloser(last?.trouble, again);
@@ -357,7 +342,3 @@ function notCovered(
 /** For a quick look: random runs, and states of each system. */
 const QUICK_RUNS = 10;
 const QUICK_STATES = 500;
-/** After so many attempts, the shortest schedule so far is good enough. */
-export const MAX_SHRINKS = 1_000;
-/** An error's line says more than its schedule. Code that runs away isn't even tried a second time. */
-const MAX_ERROR_SHRINKS = 100;

@@ -7,7 +7,7 @@ import { thawed } from '../simulator/plain-data.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { inCheck } from '../simulator/running.ts';
-import { messageOf, show } from '../simulator/show.ts';
+import { isLiteral, messageOf, show } from '../simulator/show.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
@@ -29,6 +29,12 @@ export interface System<P extends Makers = Makers, C extends Makers = {}> {
   readonly invariant?: Predicate<NoInfer<P & C>>;
   /** Liveness: must be true in the end, when the faults are over. */
   readonly eventually?: Predicate<NoInfer<P & C>>;
+  /** Coverage: each must be true after some step of some run. `{ 'a second term': ({ a }) => a.term > 1 }` */
+  readonly sometimes?: Readonly<
+    Record<string, (...seen: Parameters<Predicate<NoInfer<P & C>>>) => boolean | undefined>
+  >;
+  /** The errors with which a call may fail. Its outcome is then unknown, like that of one that never returns. */
+  readonly mayReject?: (error: Error) => boolean;
 }
 
 export type Makers = Readonly<Record<ProcessId, Maker<Process<never>>>>;
@@ -72,6 +78,14 @@ export function checkSystem(system: AnySystem): void {
   checkKnown('process', [...Object.keys(calls), ...mayCrash], namesOf(system));
   if (system.mayCrash !== undefined && faults.includes('crash') !== mayCrash.length > 0)
     refuse("mayCrash needs a name, and 'crash' among the faults. Otherwise nothing crashes.");
+  const { sometimes = {}, mayReject = () => false } = system;
+  if (
+    !isLiteral(Object(sometimes)) ||
+    Object.values(sometimes).some((each) => typeof each !== 'function')
+  )
+    refuse("sometimes needs a function for each name, as in { 'a leader': ({ a }) => a.leads }.");
+  if (typeof mayReject !== 'function')
+    refuse("mayReject needs a function, such as (error) => error.name === 'TimeoutError'.");
   const predicates = [system.invariant, system.eventually].filter((each) => each !== undefined);
   if (predicates.length === 0 || predicates.some((each) => typeof each !== 'function'))
     refuse("A test needs a function as its invariant or its eventually. Otherwise it can't fail.");
@@ -152,6 +166,31 @@ export function demand(
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
 }
 
+/** Removes the names whose `sometimes` is true of these processes. */
+export function tickOff(
+  { sometimes }: AnySystem,
+  unseen: Set<string>,
+  [processes, history]: Parameters<typeof demand>[2],
+): void {
+  for (const name of unseen) {
+    const answer: unknown = inCheck('', () => sometimes?.[name]?.(processes as never, history));
+    if (answer === true) unseen.delete(name);
+    else if (answer) refuse(`sometimes ${show(name)} has to return true or false.`);
+  }
+}
+
+/** @throws RuleBroken if a `sometimes` was never true */
+export function demandSeen(unseen: ReadonlySet<string>): void {
+  if (unseen.size > 0)
+    refuse(`sometimes failed: ${[...unseen].map(show).join(' and ')} never happened, in any run.`);
+}
+
+/** Whether a call may fail with this error. A mistake in the code, or a failed assertion, is never excused. */
+export function isExcused({ mayReject }: AnySystem, error: unknown): boolean {
+  const isBug = error instanceof Error && [...MISTAKES, 'AssertionError'].includes(error.name);
+  return !isBug && Boolean(mayReject?.(error as Error));
+}
+
 function objectionIn(answer: unknown, name: string): string | undefined {
   if (answer === undefined || answer === true) return undefined;
   if (answer === false) return 'it returned false.';
@@ -172,7 +211,17 @@ function objectionIn(answer: unknown, name: string): string | undefined {
   return explainHistory(found).sentence.replaceAll(/ \(\d+–[\d?]+\)| that was invoked by \d+/g, '');
 }
 
-const OPTIONS = ['processes', 'clients', 'calls', 'faults', 'mayCrash', 'invariant', 'eventually'];
+const OPTIONS = [
+  'processes',
+  'clients',
+  'calls',
+  'faults',
+  'mayCrash',
+  'invariant',
+  'eventually',
+  'sometimes',
+  'mayReject',
+];
 const MISTAKES = ['TypeError', 'ReferenceError', 'BadHistory', 'RuleBroken', 'ToDo'];
 const KINDS = {
   lose: ['lose'],

@@ -28,6 +28,8 @@ export interface SimulationOptions<P extends Process<never>> {
    * The latency of a message in ms: one number, or a range to draw from for each message. Default: 10.
    */
   readonly latencyMs?: number | readonly [min: number, max: number];
+  /** Whether simultaneous messages and timers race. Each link still keeps its order. Default: first come, first served. */
+  readonly races?: boolean;
   /** Stops a run with more events than this. A timer that only ticks isn't counted. Default: 50,000. */
   readonly maxEvents?: number;
   /** One message of each type. A message of the same type must have the same fields, and may have more. */
@@ -96,6 +98,7 @@ export class EventLoop<P extends Process<never>> {
       return new Machine(this.#world, id, index, everyone, maker, seed);
     });
     this.network = new Network(this.trace, this.#queue, options.latencyMs ?? CALM_LATENCY_MS);
+    if (options.races) this.network.race(seed);
     this.#maxEvents = options.maxEvents ?? MAX_EVENTS;
     this.messages = options.messages ?? [];
   }
@@ -197,6 +200,15 @@ export class EventLoop<P extends Process<never>> {
     this.#planned.push(planned);
     this.#queue.push(ms, -this.#planned.length);
     return this;
+  }
+
+  /** Handles the events that waited for the end of a pause, before any that arrive now. */
+  protected catchUp(events: readonly number[]): void {
+    for (const event of events) {
+      // The code behind an `await` has to run between them, so then each is a step of its own.
+      if (settings.awaits) this.#queue.push(this.#nowMs, event, -1);
+      else this.dispatch(event);
+    }
   }
 
   protected dispatch(event: number): void {
@@ -376,7 +388,8 @@ export class EventLoop<P extends Process<never>> {
       const { index, step } = machine;
       const timer = machine.timers.named(name);
       timer.setBy = this.trace.record(CODES['timer-set'], this.#nowMs, index, step, ms, timer);
-      this.#queue.push(this.#nowMs + machine.virtual(ms), timer.setBy);
+      const atMs = this.#nowMs + machine.virtual(ms);
+      this.#queue.push(atMs, timer.setBy, this.network.rank(this.network.link(index, index), atMs));
     },
     cancelTimer: (machine: Machine, name) => {
       const timer = machine.timers.named(name);

@@ -1,5 +1,5 @@
 /**
- * A queue of events, sorted by virtual time. Events at the same time keep the order in which they were added.
+ * A queue of events, sorted by virtual time. Events at the same time go by their rank, and then in the order in which they were added.
  * An event is just a number, its index in the trace. So this binary heap never allocates an object.
  */
 export class EventQueue {
@@ -18,7 +18,8 @@ export class EventQueue {
     return this.#size === 0 ? Infinity : (this.#times[0] as number);
   }
 
-  push(at: number, event: number): void {
+  push(at: number, event: number, rank = 0): void {
+    const order = rank * ORDERS_PER_RANK + this.#inserted++;
     if (this.#size === this.#times.length) this.#grow();
     const times = this.#times;
     const orders = this.#orders;
@@ -26,15 +27,14 @@ export class EventQueue {
     let hole = this.#size++;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      // An equal time stays above: it was inserted earlier.
-      if ((times[parent] as number) <= at) break;
+      if (this.#before(parent, at, order)) break;
       times[hole] = times[parent] as number;
       orders[hole] = orders[parent] as number;
       events[hole] = events[parent] as number;
       hole = parent;
     }
     times[hole] = at;
-    orders[hole] = this.#inserted++;
+    orders[hole] = order;
     events[hole] = event;
   }
 
@@ -89,4 +89,6 @@ export function doubled<T extends Int32Array | Float64Array>(numbers: T): T {
   return larger;
 }
 
+/** That leaves 20 bits of a safe integer for the rank. */
+const ORDERS_PER_RANK = 2 ** 32;
 const INITIAL_CAPACITY = 64;

@@ -32,7 +32,12 @@ function mix(seed: number, concern: string): number {
   for (let i = 0; i < concern.length; i++) {
     hash = Math.imul(hash ^ concern.charCodeAt(i), 0x01000193);
   }
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return scramble(hash);
+}
+
+/** Makes each bit of a 32-bit number depend on all others. */
+export function scramble(bits: number): number {
+  let hash = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);
 }

@@ -6,6 +6,7 @@ import { Causes } from './causes.ts';
 import { culpritOf } from './culprit.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
 import { LIFE_AFTER } from './life.ts';
+import { pollsIn } from './polls.ts';
 import { plural } from '../text/plural.ts';
 
 /** What a story is about. */
@@ -14,6 +15,8 @@ export interface Focus {
   readonly marks: readonly number[];
   /** With a cycle, only its last round is told. */
   readonly cycle?: Cycle;
+  /** Whether idle polling is left out, unless the run is short. */
+  readonly foldsPolls?: boolean;
 }
 
 export interface Folded {
@@ -27,6 +30,8 @@ export interface Folded {
   readonly earlier: number;
   /** The number of entries that aren't involved. */
   readonly aside: number;
+  /** The number of involved entries that were left out as idle polling. */
+  readonly polls: number;
 }
 
 /** An entry, as it's told. */
@@ -44,13 +49,17 @@ export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean
 }
 
 /** Chooses the entries for a story of at most `height` lines. */
-export function fold(trace: Trace, { marks, cycle }: Focus, height: number): Folded {
+export function fold(trace: Trace, { marks, cycle, foldsPolls }: Focus, height: number): Folded {
   const ends = marks.length > 0 ? [...marks, ...aftermath(trace, Math.max(...marks))] : [];
   const shown = trace.events
     .slice(0, ends.length > 0 ? Math.max(...ends) + 1 : trace.length)
     .filter((event) => marks.includes(event.index) || isShown(event, trace));
   const isAll = ends.length === 0 || trace.isAllNeeded;
-  const all = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
+  const past = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
+  const idle = foldsPolls && past.length > height / 2 ? pollsIn(trace) : undefined;
+  const all = past.filter(
+    ({ index }, i) => !idle?.has(index) || marks.includes(index) || i >= past.length - LAST_POLLS,
+  );
   const { from = 0, until = Infinity } = cycle ?? {};
   const involved = all.filter(({ index }) => index >= from && index < until);
   const triggers = marks.flatMap((mark) => trace.at(mark).cause ?? []);
@@ -59,7 +68,14 @@ export function fold(trace: Trace, { marks, cycle }: Focus, height: number): Fol
     involved.filter(({ index }, i) => i >= involved.length - height || kept.has(index)),
   );
   const earlier = all.filter(({ index }) => index < until).length - told.size;
-  return { involved, told, kept, earlier, aside: shown.length - all.length };
+  return {
+    involved,
+    told,
+    kept,
+    earlier,
+    aside: shown.length - past.length,
+    polls: past.length - all.length,
+  };
 }
 
 /**
@@ -68,11 +84,14 @@ export function fold(trace: Trace, { marks, cycle }: Focus, height: number): Fol
  */
 export function fit(
   rows: readonly Row[],
-  { kept, earlier, aside }: Folded,
+  { kept, earlier, aside, polls }: Folded,
   room: number,
   margin = '',
 ): readonly string[] {
-  const foot = counted(margin, aside, 'event', ' not involved');
+  const foot = [
+    ...counted(margin, polls, 'event', ' of idle polling'),
+    ...counted(margin, aside, 'event', ' not involved'),
+  ];
   let excess = rows.reduce((sum, { lines }) => sum + lines.length, foot.length) - room;
   if (earlier > 0 || excess > 0) excess++;
   const dropped = new Set<Row>();
@@ -185,6 +204,8 @@ function isIdle({ index, kind, process }: TraceEvent, { events }: Trace): boolea
   return false;
 }
 
+/** The last entries stay, whatever they are. */
+const LAST_POLLS = 6;
 /** Entries without a line in the diagram. A message is drawn when it arrives, and a timer when it runs out. */
 const HIDDEN = new Set<TraceEvent['kind']>([
   'start',

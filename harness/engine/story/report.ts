@@ -2,7 +2,7 @@ import type { Trace } from '../simulator/trace.ts';
 import { changed } from './changed.ts';
 import type { Cycle } from './cycle.ts';
 import { diagram } from './diagram.ts';
-import { focusOn } from './folding.ts';
+import { type Focus, focusOn } from './folding.ts';
 import { plural } from '../text/plural.ts';
 import { sentences } from './sentences.ts';
 import { bulleted, wrap, wrapInto } from '../text/wrap.ts';
@@ -36,12 +36,14 @@ export interface Telling {
   readonly plain?: boolean | undefined;
   /** Characters in a line. Default: 80. With fewer there's no room for a picture, so it's told in sentences. */
   readonly width?: number | undefined;
+  /** For a long run in a log, which can scroll: lists all its faults and calls, and folds idle polling away. */
+  readonly isLong?: boolean | undefined;
 }
 
 /** The failure report (its *story*) as plain text: at most 80 columns wide and 40 lines long. */
 export function report(finding: Finding, telling: Telling = {}): string {
   const { id, promise, how, where, trace, marks, schedule } = finding;
-  const { plain = false, width = WIDTH } = telling;
+  const { plain = false, width = WIDTH, isLong = false } = telling;
   const paragraphs: (readonly string[])[] = [
     wrap(`${MARKS[how] ?? '✗'} ${id}   ${promise}`, width - 3).map((line, i) =>
       i === 0 ? ` ${line}` : `   ${line}`,
@@ -53,16 +55,19 @@ export function report(finding: Finding, telling: Telling = {}): string {
   ];
   // A check may add faults and actions of its own, so an empty list doesn't mean that the run has none.
   const needed = joined(schedule).filter(({ after }) => after.length > 0);
-  if (needed.length > 0) paragraphs.push(scheduleLines(needed, width).map(indent));
+  if (needed.length > 0) paragraphs.push(scheduleLines(needed, width, isLong).map(indent));
   // A trace of nothing but the start has nothing to show.
   if (trace?.events.some((event) => event.kind !== 'start')) {
-    const focus = focusOn(trace, marks, how === 'stuck');
+    // What led to a cycle of polls says more than the cycle.
+    const focus: Focus = isLong
+      ? { marks: how === 'stuck' ? [] : marks, foldsPolls: true }
+      : focusOn(trace, marks, how === 'stuck');
     const { cycle } = focus;
     const before =
       cycle === undefined ? changed(trace, marks, width - 3) : wrap(repeating(cycle), width - 3);
     if (before.length > 0) paragraphs.push(before.map(indent));
     const lines = paragraphs.reduce((sum, { length }) => sum + length + 1, 0);
-    const height = Math.min(MAX_DIAGRAM, HEIGHT - lines);
+    const height = isLong ? HEIGHT : Math.min(MAX_DIAGRAM, HEIGHT - lines);
     paragraphs.push(
       plain || width < WIDTH
         ? sentences(trace, { ...focus, width: width - 3, height }).map(indent)
@@ -103,12 +108,16 @@ function joined(schedule: readonly ScheduleList[]): readonly ScheduleList[] {
   });
 }
 
-function scheduleLines(schedule: readonly ScheduleList[], width: number): readonly string[] {
+function scheduleLines(
+  schedule: readonly ScheduleList[],
+  width: number,
+  isWhole: boolean,
+): readonly string[] {
   const left = schedule.map(
     ({ noun, before, after }) => `${after.length} of ${plural(before, noun)}`,
   );
   const total = schedule.reduce((sum, list) => sum + list.after.length, 0);
-  const most = total <= MAX_ITEMS ? total : Math.floor(MAX_ITEMS / schedule.length);
+  const most = isWhole || total <= MAX_ITEMS ? total : Math.floor(MAX_ITEMS / schedule.length);
   return [
     ...wrap(`Counterexample, shrunk to ${left.join(' and ')}:`, width - 3),
     ...schedule.flatMap(({ noun, after: items }) => {

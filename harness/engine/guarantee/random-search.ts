@@ -1,0 +1,90 @@
+import fc from 'fast-check';
+import type { Trouble } from './trouble.ts';
+
+/** The generated lists of a run: a fault plan, clients' steps. */
+export type Values = readonly (readonly object[])[];
+type Play<Result> = (values: Values, runSeed: number) => Result;
+
+/** Random testing: plays generated runs until one fails, and shrinks that one. */
+export class RandomSearch {
+  /** The shortest failing run so far, and the number of items that its lists had at first. */
+  found:
+    | {
+        readonly values: Values;
+        readonly runSeed: number;
+        readonly before: readonly number[];
+        readonly trouble: Trouble;
+      }
+    | undefined;
+  #shrinksLeft: number;
+
+  constructor(shrinks = true) {
+    this.#shrinksLeft = shrinks ? MAX_SHRINKS : -1;
+  }
+
+  /** @throws what the generator throws */
+  run(
+    runs: fc.Arbitrary<Values>,
+    options: { seed: number; numRuns: number },
+    play: Play<Trouble | undefined>,
+  ): void {
+    fc.check(
+      fc.property(runs, RUN_SEEDS, (values, runSeed) => this.passes(values, runSeed, play)),
+      options,
+    );
+  }
+
+  /** The same for code that awaits. */
+  async runAsync(
+    runs: fc.Arbitrary<Values>,
+    options: { seed: number; numRuns: number },
+    play: Play<Promise<Trouble | undefined>>,
+  ): Promise<void> {
+    await fc.check(
+      fc.asyncProperty(runs, RUN_SEEDS, (values, runSeed) =>
+        this.passesAsync(values, runSeed, play),
+      ),
+      options,
+    );
+  }
+
+  /** Tries one run, and keeps it if it fails. */
+  passes(values: Values, runSeed: number, play: Play<Trouble | undefined>): boolean {
+    return this.#isOver() || !this.#keeps(values, runSeed, play(values, runSeed));
+  }
+
+  async passesAsync(
+    values: Values,
+    runSeed: number,
+    play: Play<Promise<Trouble | undefined>>,
+  ): Promise<boolean> {
+    return this.#isOver() || !this.#keeps(values, runSeed, await play(values, runSeed));
+  }
+
+  #isOver(): boolean {
+    return this.found !== undefined && this.#shrinksLeft < 0;
+  }
+
+  #keeps(values: Values, runSeed: number, trouble: Trouble | undefined): boolean {
+    const { found } = this;
+    if (found !== undefined) this.#shrinksLeft--;
+    else if (trouble?.how === 'error')
+      this.#shrinksLeft = Math.min(this.#shrinksLeft, MAX_ERROR_SHRINKS);
+    if (trouble?.ranAway === true) this.#shrinksLeft = -1;
+    // A shorter run that fails in another way is another bug.
+    if (trouble === undefined || (found && trouble.how !== found.trouble.how)) return false;
+    this.found = {
+      values,
+      runSeed,
+      before: found?.before ?? values.map(({ length }) => length),
+      trouble,
+    };
+    return true;
+  }
+}
+
+const RUN_SEEDS = fc.noShrink(fc.integer());
+/** After so many attempts, the shortest schedule so far is good enough. */
+const MAX_SHRINKS = 1_000;
+/** An error's line says more than its schedule. Code that runs away isn't even tried a second time. */
+const MAX_ERROR_SHRINKS = 100;

@@ -1,0 +1,173 @@
+import fc from 'fast-check';
+import { type Draw, drawWith } from '../faults/lists.ts';
+import { Nemesis } from '../faults/nemesis.ts';
+import { type Fault, type FaultPlan, lengthOf, shortened } from '../faults/plan.ts';
+import { Storm } from '../faults/storm.ts';
+import { RandomStream } from '../simulator/random.ts';
+import { Simulation } from '../simulator/simulation.ts';
+import { DURATION_MS, maxEventsIn, PATIENCE, type RunOptions, workloads } from './random-runs.ts';
+import type { Values } from './random-search.ts';
+import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
+import { type AnySystem, kindsOf } from './system.ts';
+import { play, type Run, type TimedCall } from './system-run.ts';
+
+type Calls = readonly TimedCall[];
+/** Yields smaller runs, and is told of each whether it still fails. */
+type Shrinking<Result = void> = Generator<Values, Result, boolean>;
+
+/** Generates the calls and faults of storms. A new one has no faults yet: its first run writes them into its plan. */
+export class StormRuns extends fc.Arbitrary<Values> {
+  readonly #system: AnySystem;
+  readonly #durationMs: number;
+  readonly #maxFaultMs: number;
+  readonly #needsAllCalls: () => boolean;
+  readonly #workloads: fc.Arbitrary<Calls>;
+  /** The storm that hasn't run yet, and how many steps it may spend on one wait. */
+  #fresh: { readonly draw: Draw; readonly steps: number } | undefined;
+  /** Of all storms so far. It says how much virtual time a number of steps buys. */
+  readonly #total = { ms: 1_000, steps: 100 };
+
+  constructor(
+    system: AnySystem,
+    { durationMs = DURATION_MS, maxFaultMs = Infinity }: RunOptions,
+    needsAllCalls: () => boolean,
+  ) {
+    super();
+    this.#system = system;
+    this.#durationMs = durationMs;
+    this.#maxFaultMs = maxFaultMs;
+    this.#needsAllCalls = needsAllCalls;
+    this.#workloads = workloads(system, durationMs / 20);
+  }
+
+  override generate(random: fc.Random): fc.Value<Values> {
+    const stream = new RandomStream(random.nextInt(), 'storm');
+    const draw = drawWith((min, max) => stream.integer(min, max));
+    const steps = draw.chance(16) ? MANY_STEPS : FEW_STEPS;
+    this.#fresh = { draw, steps };
+    const widest = Math.ceil(
+      Math.min(MAX_STRETCH, (5 * this.#affordableMs(steps)) / this.#durationMs),
+    );
+    const stretch = draw.pick([1, 3, 6, 12, draw.integer(1, widest)]);
+    const stretched = this.#workloads.map((all) =>
+      all.map((call) => ({ ...call, atMs: call.atMs * stretch })),
+    );
+    const calls = stretched.generate(random, undefined);
+    const faults: FaultPlan = [];
+    return new fc.Value([calls.value, faults], this.#smaller(stretched, calls, faults));
+  }
+
+  /** Plays a storm as `RandomRuns` plays a run. */
+  *events(values: Values, unseen?: Set<string>): Iterable<Run> {
+    const [calls, faults] = values as [Calls, Fault[]];
+    const { processes, clients = {}, mayCrash = Object.keys(processes) } = this.#system;
+    const maxEvents = 2 * (maxEventsIn(this.#durationMs) + PATIENCE * MANY_STEPS);
+    const world = new Simulation({ processes, clients, maxEvents, races: true });
+    const lastCallMs = Math.max(0, ...calls.map(({ atMs }) => atMs));
+    const { draw, steps = MANY_STEPS } = this.#fresh ?? {};
+    this.#fresh = undefined;
+    const nemesis =
+      draw &&
+      new Nemesis(world, {
+        draw,
+        kinds: kindsOf(this.#system),
+        mayCrash,
+        fromMs: draw.chance(5) ? draw.integer(0, Math.max(this.#durationMs, lastCallMs)) : 0,
+        steps: 2 * steps,
+        affordableMs: this.#affordableMs(steps),
+        maxFaultMs: this.#maxFaultMs,
+      });
+    const storm = new Storm(world, faults, nemesis);
+    storm.lastsUntil(lastCallMs);
+    const pacer = new StormPacer(world, storm, this.#durationMs, steps);
+    yield* play(this.#system, calls, pacer, unseen);
+    this.#total.ms += world.nowMs;
+    this.#total.steps += pacer.steps;
+  }
+
+  #affordableMs(steps: number): number {
+    return (steps * this.#total.ms) / this.#total.steps;
+  }
+
+  override canShrinkWithoutContext(_: unknown): _ is Values {
+    return false;
+  }
+
+  /** fast-check calls this for each value that fails, and asks for the next candidate if one passes. */
+  override shrink(_: Values, shrinking: Shrinking): fc.Stream<fc.Value<Values>> {
+    function* candidates() {
+      for (let next = shrinking.next(true); !next.done; next = shrinking.next(false))
+        yield new fc.Value(next.value, shrinking);
+    }
+    return fc.stream(candidates());
+  }
+
+  *#smaller(
+    workloads: fc.Arbitrary<Calls>,
+    generated: fc.Value<Calls>,
+    plan: FaultPlan,
+  ): Shrinking {
+    let faults = yield* fewer(plan, (rest) => [generated.value, rest]);
+    let calls = yield* simpler(workloads, generated, faults);
+    for (let size = Infinity; size > calls.length + faults.length;) {
+      size = calls.length + faults.length;
+      if (!this.#needsAllCalls()) calls = yield* fewer(calls, (rest) => [rest, faults]);
+      faults = yield* shorter(calls, faults);
+      faults = yield* fewer(faults, (rest) => [calls, rest]);
+    }
+  }
+}
+
+/** Delta debugging from the end, because a fault depends on those before it. */
+function* fewer<Item>(
+  all: readonly Item[],
+  runWith: (rest: readonly Item[]) => Values,
+): Shrinking<readonly Item[]> {
+  let list = all;
+  for (let size = list.length; size > 0; size >>= 1) {
+    for (let end = list.length; end > 0; end -= size) {
+      const rest = list.filter((_, i) => i < end - size || i >= end);
+      if (yield runWith(rest)) list = rest;
+    }
+  }
+  return list;
+}
+
+/** Shrinks calls as their own arbitraries do. */
+function* simpler(
+  workloads: fc.Arbitrary<Calls>,
+  generated: fc.Value<Calls>,
+  faults: FaultPlan,
+): Shrinking<Calls> {
+  let best = generated;
+  let candidates = workloads.shrink(best.value, best.context);
+  for (let tries = 0; tries < MAX_CALL_SHRINKS; tries++) {
+    const next = candidates.next();
+    if (next.done) break;
+    if (!(yield [next.value.value, faults])) continue;
+    best = next.value;
+    candidates = workloads.shrink(best.value, best.context);
+  }
+  return best.value;
+}
+
+/** Bisects the length of each fault, to within an eighth. */
+function* shorter(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
+  let faults = plan;
+  for (const [i, fault] of plan.entries()) {
+    let [low, high] = [0, lengthOf(fault)];
+    for (let ms = 1; low < ms && ms < (high * 7) / 8; ms = Math.floor((low + high) / 2)) {
+      const candidate = faults.with(i, shortened(fault, ms));
+      if (yield [calls, candidate]) [faults, high] = [candidate, ms];
+      else low = ms;
+    }
+  }
+  return faults;
+}
+
+/** Most storms are short, so that there can be many. */
+const FEW_STEPS = 200;
+/** The pauses between calls may be so many times those of a plain run. */
+const MAX_STRETCH = 2_000;
+/** That leaves most of the tries to the faults. */
+const MAX_CALL_SHRINKS = 150;

@@ -1,0 +1,74 @@
+import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
+import type { Values } from '../engine/guarantee/random-search.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
+import type { Run } from '../engine/guarantee/system-run.ts';
+import { type Trouble, troubleFrom } from '../engine/guarantee/trouble.ts';
+import { withSettings } from '../engine/simulator/run-settings.ts';
+import type { Simulation } from '../engine/simulator/simulation.ts';
+import { Awaits } from './awaits.ts';
+import type { Tally } from './tally.ts';
+
+/** Plays the runs of a system, and lets the code behind each `await` run between their events. */
+export class Player {
+  /** The names in `sometimes` that no run has made true. */
+  readonly unseen: Set<string>;
+  /** That of the latest run, if it got as far as having one. */
+  world: Simulation | undefined;
+  /** What the latest failing run threw. */
+  error: unknown;
+  readonly #awaits = new Awaits();
+
+  constructor({ sometimes = {} }: AnySystem) {
+    this.unseen = new Set(Object.keys(sometimes));
+  }
+
+  /** Returns the function that stops watching promises. */
+  watch(): () => void {
+    return this.#awaits.watch();
+  }
+
+  /** From the entry `remembersFrom` on, the run's trace says how each step changed its process. */
+  async play(
+    runs: Pick<RandomRuns, 'events'>,
+    values: Values,
+    seed: number,
+    tally: Tally,
+    remembersFrom?: number,
+  ): Promise<Trouble | undefined> {
+    const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
+    const settings = {
+      seed,
+      awaits: true,
+      traces: undefined,
+      remembers: remembersFrom !== undefined,
+      remembersOnly,
+    };
+    const awaits = this.#awaits;
+    let events: Iterator<Run> | undefined;
+    let run: Run | undefined;
+    let from = 0;
+    /** Returns false at the run's end. */
+    const untilAwait = () => {
+      events ??= runs.events(values, this.unseen)[Symbol.iterator]();
+      if (run !== undefined) awaits.endSteps(run.world);
+      do {
+        from = run?.world.trace.length ?? 0;
+        const { done, value } = events.next();
+        if (done) return false;
+        run = value;
+      } while (!awaits.isPending);
+      return true;
+    };
+    try {
+      while (withSettings(settings, untilAwait)) await awaits.drain(run?.world, from);
+      tally.add(run as Run);
+      return undefined;
+    } catch (error) {
+      this.error = error;
+      return troubleFrom(error);
+    } finally {
+      this.world = run?.world;
+      await awaits.abandon();
+    }
+  }
+}
