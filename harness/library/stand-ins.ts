@@ -21,7 +21,8 @@ let isOn = false;
 const isSimulated = (): boolean => isOn && running.handler !== '';
 const host = (): Host => running.host as Host;
 /** Not from 0, which much code takes for "never". */
-const now = (): number => Date.UTC(2024, 0) + Math.floor(host().now());
+const EPOCH_MS = Date.UTC(2024, 0);
+const now = (): number => EPOCH_MS + Math.floor(host().now());
 const below = (n: number): number => Math.floor(host().random() * n);
 
 type Callback = (...args: unknown[]) => unknown;
@@ -59,8 +60,13 @@ class Timer {
     this.#host.cancelTimer(this.#name);
   }
 
-  ref = (): this => this;
-  unref = (): this => this;
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
 }
 
 /** Node rounds a delay like this. */
@@ -76,8 +82,21 @@ function fill<T extends ArrayBufferView>(array: T): T {
   return array;
 }
 
+const uuid = Buffer.from('xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx');
+const RANDOM_DIGITS = [...uuid.keys()].filter((at) => uuid[at] === 'x'.charCodeAt(0));
+
 function randomUUID(): string {
-  return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => below(16).toString(16));
+  for (const at of RANDOM_DIGITS) uuid[at] = '0123456789abcdef'.charCodeAt(below(16));
+  return uuid.toString('latin1');
+}
+
+/** Without a stack, which is most of the cost and would only have our own lines. */
+function timeoutError(): DOMException {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  const error = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
 }
 
 /** For good, because a package may keep what it finds when it loads. Outside handlers, nothing changes. */
@@ -113,8 +132,7 @@ replace(timers, {
 replace(AbortSignal, {
   timeout(ms: unknown) {
     const controller = new AbortController();
-    const abort = () =>
-      controller.abort(new DOMException('The operation timed out.', 'TimeoutError'));
+    const abort = () => controller.abort(timeoutError());
     void new Timer(abort, [], delay(ms));
     return controller.signal;
   },
