@@ -1,10 +1,12 @@
 import nodeCrypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
-import timers from 'node:timers/promises';
+import timers from 'node:timers';
+import promises from 'node:timers/promises';
 import { refuse } from '../engine/guarantee/system.ts';
 import '../engine/simulator/forbid-clock-and-random.ts';
-import type { Host } from '../engine/simulator/host.ts';
+import type { Machine } from '../engine/simulator/machine.ts';
 import { running } from '../engine/simulator/running.ts';
+import { type Callback, callbackTimers, promiseTimers, timeoutSignal } from './stand-in-timers.ts';
 
 /**
  * Gives code that was written for Node the clock, the timers and the random numbers of the process that calls it. Returns
@@ -19,67 +21,49 @@ export function standIn(): () => void {
 
 let isOn = false;
 const isSimulated = (): boolean => isOn && running.handler !== '';
-const host = (): Host => running.host as Host;
+const host = (): Machine => running.host as Machine;
 /** Not from 0, which much code takes for "never". */
 const EPOCH_MS = Date.UTC(2024, 0);
 const now = (): number => EPOCH_MS + Math.floor(host().now());
+const monotonicMs = (): number => host().now() - host().clock.offsetMs;
 const below = (n: number): number => Math.floor(host().random() * n);
-
-type Callback = (...args: unknown[]) => unknown;
-
-class Timer {
-  readonly #host = host();
-  readonly #callbacks = (this.#host.callbacks ??= new Map());
-  readonly #name: string;
-  readonly #ms: number;
-  readonly #run: () => unknown;
-
-  constructor(call: Callback, args: readonly unknown[], ms: number, repeats = false) {
-    // The same names again and again, so that a story can tell when a run goes round in circles.
-    const stem = call.name || (repeats ? 'setInterval' : 'setTimeout');
-    this.#name = stem;
-    for (let nth = 2; this.#callbacks.has(this.#name); nth++) this.#name = `${stem} ${nth}`;
-    this.#ms = ms;
-    this.#run = () => {
-      if (repeats) this.refresh();
-      else this.#callbacks.delete(this.#name);
-      return call(...args);
-    };
-    this.refresh();
-  }
-
-  refresh(): this {
-    this.#callbacks.set(this.#name, this.#run);
-    this.#host.setTimer(this.#name, this.#ms);
-    return this;
-  }
-
-  close(): void {
-    if (this.#host.callbacks?.get(this.#name) !== this.#run) return;
-    this.#callbacks.delete(this.#name);
-    this.#host.cancelTimer(this.#name);
-  }
-
-  ref(): this {
-    return this;
-  }
-
-  unref(): this {
-    return this;
-  }
-}
-
-/** Node rounds a delay like this. */
-const delay = (ms: unknown): number => Math.max(1, Math.floor(Number(ms)) || 1);
 
 function soon(call: Callback, ...args: unknown[]): void {
   void Promise.resolve().then(() => call(...args));
 }
 
-function fill<T extends ArrayBufferView>(array: T): T {
-  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-  bytes.set(bytes.map(() => below(256)));
-  return array;
+function hrtime([seconds, ns] = [0, 0]): [number, number] {
+  const passedNs = (monotonicMs() - seconds * 1e3) * 1e6 - ns;
+  return [Math.floor(passedNs / 1e9), passedNs % 1e9];
+}
+
+/** `offset` and `size` count elements. */
+function fill<T extends ArrayBufferView | ArrayBuffer>(target: T, offset = 0, size?: number): T {
+  const view = ArrayBuffer.isView(target) ? target : new DataView(target);
+  const width = (view as Uint8Array).BYTES_PER_ELEMENT ?? 1;
+  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  const drawn = new Uint8Array(size === undefined ? bytes.length - offset * width : size * width);
+  for (let at = 0; at < drawn.length; at++) drawn[at] = below(256);
+  bytes.set(drawn, offset * width);
+  return target;
+}
+
+const realRandomInt = nodeCrypto.randomInt;
+
+function randomInt(min: number, max?: number): number {
+  if (max === undefined) return randomInt(0, min ?? NaN);
+  const isRange = Number.isSafeInteger(min) && Number.isSafeInteger(max) && min < max;
+  // Otherwise, Node throws its own error.
+  return isRange ? min + below(max - min) : realRandomInt(min, max);
+}
+
+/** If the last argument is a callback, that gets the result in a later step. */
+function withCallback(draw: (...args: never[]) => unknown): Callback {
+  return (...args) => {
+    const callback = typeof args.at(-1) === 'function' && (args.pop() as Callback);
+    const result = draw(...(args as never[]));
+    return callback ? void callbackTimers.setImmediate(callback, null, result) : result;
+  };
 }
 
 const uuid = Buffer.from('xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx');
@@ -90,71 +74,54 @@ function randomUUID(): string {
   return uuid.toString('latin1');
 }
 
-/** Without a stack, which is most of the cost and would only have our own lines. */
-function timeoutError(): DOMException {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  const error = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-  Error.stackTraceLimit = stackTraceLimit;
-  return error;
-}
-
 /** For good, because a package may keep what it finds when it loads. Outside handlers, nothing changes. */
 function replace(owner: object, standIns: Record<string, (...args: never[]) => unknown>): void {
   for (const [key, simulated] of Object.entries(standIns)) {
     const value = new Proxy(Reflect.get(owner, key) as Callback, {
       apply: (real, self, args) => Reflect.apply(isSimulated() ? simulated : real, self, args),
     });
-    Object.defineProperty(owner, key, { value, configurable: true, writable: true });
+    Reflect.set(owner, key, value);
   }
 }
 
-const clear = (timer?: Timer): void => timer?.close?.();
-replace(globalThis, {
-  setTimeout: (call: Callback, ms: unknown, ...args: unknown[]) => new Timer(call, args, delay(ms)),
-  setInterval: (call: Callback, ms: unknown, ...args: unknown[]) =>
-    new Timer(call, args, delay(ms), true),
-  setImmediate: (call: Callback, ...args: unknown[]) => new Timer(call, args, 0),
-  clearTimeout: clear,
-  clearInterval: clear,
-  clearImmediate: clear,
-  queueMicrotask: soon,
+replace(globalThis, { ...callbackTimers, queueMicrotask: soon });
+replace(timers, callbackTimers);
+replace(promises, promiseTimers);
+replace(promises.scheduler, {
+  wait: (ms: number, options?: object) => promiseTimers.setTimeout(ms, undefined, options),
+  yield: () => promiseTimers.setImmediate(undefined),
 });
-replace(timers, {
-  setTimeout: (ms: unknown, value: unknown, { signal }: { signal?: AbortSignal } = {}) =>
-    new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
-      const sleep = () => resolve(value);
-      const timer = new Timer(sleep, [], delay(ms));
-      signal?.addEventListener('abort', () => (timer.close(), reject(signal.reason)));
-    }),
-});
-replace(AbortSignal, {
-  timeout(ms: unknown) {
-    const controller = new AbortController();
-    const abort = () => controller.abort(timeoutError());
-    void new Timer(abort, [], delay(ms));
-    return controller.signal;
-  },
-});
+replace(AbortSignal, { timeout: timeoutSignal });
 replace(Date, { now });
-replace(performance, { now: () => host().now() });
+replace(performance, { now: monotonicMs });
+replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) });
+replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick: soon });
 replace(Math, { random: () => host().random() });
-replace(Object.getPrototypeOf(crypto) as object, { getRandomValues: fill, randomUUID });
+replace(Object.getPrototypeOf(crypto) as object, {
+  getRandomValues: (array) => fill(array),
+  randomUUID,
+});
 replace(nodeCrypto, {
   randomUUID,
-  randomBytes: (size: number) => fill(Buffer.alloc(size)),
-  randomInt: (min: number, max?: number) =>
-    max === undefined ? below(min) : min + below(max - min),
+  randomBytes: withCallback((size: number) => fill(Buffer.alloc(size))),
+  randomInt: withCallback(randomInt),
+  randomFill: withCallback(fill),
+  randomFillSync: fill,
 });
 syncBuiltinESMExports();
 
-const RealDate = Date.prototype.constructor;
-globalThis.Date = new Proxy(Date, {
+const GuardedDate = Date;
+globalThis.Date = new Proxy(Date.prototype.constructor as DateConstructor, {
   construct: (real, args, target) =>
     isSimulated()
-      ? Reflect.construct(RealDate, args.length > 0 ? args : [now()], target)
-      : Reflect.construct(real, args, target),
+      ? Reflect.construct(real, args.length > 0 ? args : [now()], target)
+      : Reflect.construct(GuardedDate, args, target),
+  apply: () => (isSimulated() ? new Date().toString() : GuardedDate()),
+});
+const { timeOrigin } = performance;
+Object.defineProperty(performance, 'timeOrigin', {
+  configurable: true,
+  get: () => (isSimulated() ? EPOCH_MS : timeOrigin),
 });
 const tick = Object.getOwnPropertyDescriptor(process, 'nextTick') as Required<PropertyDescriptor>;
 Object.defineProperty(process, 'nextTick', {

@@ -16,6 +16,11 @@ export class Clock {
     return this.#driftPpm === 0 ? ms : Math.ceil((ms * 1e6) / (1e6 + this.#driftPpm));
   }
 
+  /** The sum of its jumps, which a monotonic clock leaves out. */
+  get offsetMs(): number {
+    return this.#offsetMs;
+  }
+
   /** Makes the clock jump by some ms, forward or back. */
   step(byMs: number): void {
     this.#offsetMs += byMs;
