@@ -1,7 +1,7 @@
 import { url as debuggerUrl } from 'node:inspector';
+import { promiseHooks } from 'node:v8';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { troubleFrom } from '../engine/guarantee/trouble.ts';
-import { microtasks } from './awaits.ts';
 import { Runaway } from '../engine/simulator/runaway.ts';
 import {
   culprit,
@@ -42,8 +42,8 @@ export async function stoppingLoops<T>(run: () => Promise<T>, onStop: () => void
   });
   Atomics.store(isWatched, 0, 1);
   try {
-    // The callers' microtasks go first, because they would end with a loop.
-    return await Promise.race([microtasks().then(run), stopped]);
+    // All microtasks end with a loop. So those of others go first, such as the test runner's reporter.
+    return await Promise.race([new Promise((resolve) => setImmediate(resolve)).then(run), stopped]);
   } finally {
     Atomics.store(isWatched, 0, 0);
   }
@@ -52,7 +52,12 @@ export async function stoppingLoops<T>(run: () => Promise<T>, onStop: () => void
 /** Node aborts if code ends without unwinding that stack. It only clears it after an uncaught exception that was handled. */
 function forgetAsyncStack(): void {
   process.setUncaughtExceptionCaptureCallback(() => {});
-  Reflect.apply(Reflect.get(process, '_fatalException'), process, [new Error('an infinite loop')]);
+  // What a promise hook throws is uncaught at once, while the loop is still on the stack.
+  const stop = promiseHooks.onInit(() => {
+    throw new Error('an infinite loop');
+  });
+  void new Promise(() => {});
+  stop();
   process.setUncaughtExceptionCaptureCallback(null);
 }
 
@@ -81,6 +86,8 @@ function startThread(): Worker {
   return worker;
 }
 
+/** Taken now, because a test may install fake timers. */
+const { setImmediate } = globalThis;
 let thread: Worker | undefined;
 const isWatched = new Int32Array(new SharedArrayBuffer(4));
 const LOOK = 'kata.look';
