@@ -2,6 +2,7 @@
 // The script `prepare`. It's the only one that npm runs both for npm pack and for a project that installs from git.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
+import { otherInstaller } from './packages.js';
 import { UserError, reportError } from './user-error.js';
 import { isSamePath } from './platform/real-path.js';
 
@@ -12,6 +13,8 @@ try {
     await bundleHistory();
     buildLibrary();
   }
+  // To install from git, pnpm and yarn only run an ordinary install in their clone.
+  else if (otherInstaller() !== undefined) buildLibrary();
   // npm also runs this for npx, and after it has installed the kata's own packages. Neither needs the library.
   else if (command !== 'exec' && !isSamePath(project, '.')) buildLibrary();
 } catch (error) {

@@ -1,4 +1,5 @@
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -37,8 +38,8 @@ export const typo = () => fuzz({ processes, invariant: ({ ben }) => ben.paymnets
 
 const TESTS = `import { test } from 'node:test';
 import { endless, green, red } from './bank.js';
-test('green', green);
 test('endless', endless);
+test('green', green);
 test('red', red);
 `;
 
@@ -66,7 +67,9 @@ test('a project that installs the packed kata gets a library with types and a vi
   expect(project.run(process.execPath, [...tsc, 'nodenext'])).toBe('');
 
   const said = project.run(process.execPath, ['--test', '--test-reporter=tap', 'bank.test.js']);
-  expect(said).toMatch(/(?<!not) ok 1 - green .* not ok 3 - red .*paid twice.*bank\.js:\d+/);
+  expect(said).toMatch(
+    /not ok 1 - endless .*(?<!not) ok 2 - green .* not ok 3 - red .*paid twice.*bank\.js:\d+/,
+  );
   const line = project.read('bank.js')?.split('await null')[0]?.split('\n').length;
   expect(said).toContain(`ben is stuck in an infinite loop in receive(). at bank.js:${line}:`);
   const cache = join(project.root, 'node_modules/.cache/kata');
@@ -74,4 +77,20 @@ test('a project that installs the packed kata gets a library with types and a vi
   expect(more).toEqual([]);
   expect(said).toContain(picture);
   expect(readFileSync(join(cache, picture), 'utf8')).toMatch(/paid twice.*customElements\.define/s);
+});
+
+test.each([
+  ['npm', false],
+  ['pnpm', true],
+])('whether an install that %s starts in a clone builds the library: %s', (installer, builds) => {
+  const { root } = copyCheckout({ git: true });
+  onTestFinished(() => remove(root));
+  const env = {
+    ...process.env,
+    npm_command: 'install',
+    npm_config_local_prefix: root,
+    npm_config_user_agent: `${installer}/12.0.0`,
+  };
+  execFileSync(process.execPath, ['harness/updater/pack.js'], { cwd: root, env });
+  expect(existsSync(join(root, '.kata/library/index.js'))).toBe(builds);
 });

@@ -48,7 +48,10 @@ function writeTypes(): void {
     rootDir: join(ROOT, 'harness'),
     outDir: all,
   };
-  const settings = { extends: join(ROOT, 'tsconfig.json'), compilerOptions, include: [ENTRY] };
+  // bun builds below node_modules, where tsc only declares the files that are named.
+  const include = ['library', 'engine'].map((folder) => join(ROOT, 'harness', folder));
+  const exclude = [join(ROOT, '**/*.test.ts')];
+  const settings = { extends: join(ROOT, 'tsconfig.json'), compilerOptions, include, exclude };
   writeFileSync(config, JSON.stringify(settings));
   const tsc = join(ROOT, 'node_modules/typescript/bin/tsc');
   const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', config], { encoding: 'utf8' });
