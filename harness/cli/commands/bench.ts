@@ -1,22 +1,32 @@
 import { Argument, Command } from 'commander';
 import { bench } from '../../dev/bench/index.ts';
+import { plantedBugs } from '../../dev/bench/planted/index.ts';
 import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
+import { UserError } from '../../updater/user-error.js';
 import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 
 export const command = new Command()
   .description('Measures how fast the harness is, in ratios that any machine can compare.')
   .addArgument(
     new Argument(
-      '[wait]',
-      'measures instead how long people wait: for a whole run, or from a save to a counterexample',
-    ).choices(['tests', 'saves']),
+      '[what]',
+      'measures instead the wait for a whole run, the wait from a save to a counterexample, or how many planted bugs fuzz finds',
+    ).choices(['tests', 'saves', 'bugs']),
   )
-  .argument('[exercise]', 'only for this one')
-  .action(async (wait?: 'tests' | 'saves', query?: string) => {
-    if (wait === undefined) return bench(print);
+  .argument('[which]', 'for tests and saves: only this exercise. For bugs: a seed')
+  .action(async (what?: 'tests' | 'saves' | 'bugs', query?: string) => {
+    if (what === undefined) return bench(print);
+    if (what === 'bugs') return findBugs(query);
     const chosen = query === undefined ? exercises() : [findExercise(query)];
-    await (wait === 'tests' ? wholeTests : firstReds)(print, chosen);
+    await (what === 'tests' ? wholeTests : firstReds)(print, chosen);
   });
+
+async function findBugs(seed: string | undefined): Promise<void> {
+  if (seed !== undefined && !/^-?\d+$/.test(seed))
+    throw new UserError(`A seed is a whole number, and "${seed}" isn't.`, 'npm run bench bugs 2');
+  const isSound = await plantedBugs(print, seed === undefined ? {} : { seed: Number(seed) });
+  if (!isSound) process.exitCode = 1;
+}
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);

@@ -1,0 +1,81 @@
+import type { FuzzOptions } from '../../../library/index.ts';
+import { NODE, row } from '../bench.ts';
+import { cache } from './cache.ts';
+import { failover } from './failover.ts';
+import type { Protocol } from './protocol.ts';
+import { queue } from './queue.ts';
+import { raft } from './raft.ts';
+
+export const PROTOCOLS: readonly Protocol[] = [raft, queue, cache, failover];
+
+/**
+ * Measures how many planted bugs `fuzz` finds. Returns false if a right version fails, or if any version ends with an
+ * error that's no counterexample.
+ */
+export async function plantedBugs(
+  print: (line: string) => void,
+  options: FuzzOptions = {},
+  protocols = PROTOCOLS,
+): Promise<boolean> {
+  const seed = options.seed === undefined ? 'its default seed' : `seed ${options.seed}`;
+  print(`The library: planted bugs that fuzz finds with ${seed} (${NODE})`);
+  print('');
+  print(line('version', ['result', 'CPU s', 'faults']));
+  const faultCounts: number[] = [];
+  let isSound = true;
+  for (const protocol of protocols) {
+    for (const bug of [undefined, ...protocol.bugs]) {
+      const { failure, seconds } = await measure(() => protocol.test(bug, options));
+      const verdict = verdictOf(bug, failure);
+      const cells = [verdict, seconds.toFixed(1)];
+      if (verdict === 'found') {
+        // A counterexample that never had a fault doesn't count them.
+        const faults = /shrunk to[^:]*?(\d+) of [\d,]+ fault/.exec(failure ?? '')?.[1] ?? '0';
+        faultCounts.push(Number(faults));
+        cells.push(faults);
+      }
+      print(line(`${protocol.name}/${bug ?? 'right'}`, cells));
+      if (verdict === 'FAILS') {
+        print(`\n${failure}`);
+        isSound = false;
+      }
+    }
+  }
+  print('');
+  print(`Found ${faultCounts.length} of ${protocols.flatMap(({ bugs }) => bugs).length} bugs.`);
+  if (faultCounts.length > 0) print(`Faults in the median counterexample: ${median(faultCounts)}.`);
+  return isSound;
+}
+
+async function measure(test: () => Promise<unknown>) {
+  const { log } = console;
+  // A pass prints its tally, which would break up the table.
+  console.log = () => {};
+  const before = process.cpuUsage();
+  const failure = await test().then(
+    () => undefined,
+    (error: Error) => error.message,
+  );
+  const { user, system } = process.cpuUsage(before);
+  console.log = log;
+  return { failure, seconds: (user + system) / 1e6 };
+}
+
+function verdictOf(bug: string | undefined, failure: string | undefined) {
+  if (bug === undefined) return failure === undefined ? 'passes' : 'FAILS';
+  if (failure === undefined) return 'missed';
+  return /(invariant|eventually) failed/.test(failure) ? 'found' : 'FAILS';
+}
+
+function median(numbers: readonly number[]): number {
+  const sorted = numbers.toSorted((x, y) => x - y);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+}
+
+function line(version: string, cells: readonly string[]): string {
+  return version.padEnd(VERSION_COLUMN) + row(COLUMN, cells);
+}
+
+const VERSION_COLUMN = 32;
+const COLUMN = 9;
