@@ -1,6 +1,7 @@
 import { Process } from '../simulator/process.ts';
 import { constants } from '../simulator/forbid-shared-variables.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
+import { allowsRich, copyRich, isRich } from '../simulator/plain-data.ts';
 import { isLiteral } from '../simulator/show.ts';
 
 /**
@@ -155,10 +156,13 @@ class Copier {
       for (const item of value) copy.add(this.step(A_MEMBER, item));
       return copy;
     }
-    if (ArrayBuffer.isView(value) && !(value instanceof DataView)) {
-      return (value as Uint8Array).slice();
-    }
     if (prototype !== Object.prototype) {
+      const isTypedArray = ArrayBuffer.isView(value) && !(value instanceof DataView);
+      if (isTypedArray || (allowsRich && isRich(value))) {
+        const copy = copyRich(value, (part) => this.step(A_MEMBER, part));
+        this.know(value, copy);
+        return copy;
+      }
       if (Object.prototype.toString.call(value) !== '[object Object]') {
         throw this.#refuse(`is a ${value.constructor?.name || 'thing of its own kind'}`);
       }

@@ -1,5 +1,5 @@
 import { doubled } from '../simulator/event-queue.ts';
-import { isLiteral } from '../simulator/show.ts';
+import { detailsOf, isLiteral } from '../simulator/show.ts';
 import { isFixed, isMethod, isPlain, Kept } from './fields.ts';
 import { InternedLists } from './lists.ts';
 
@@ -117,7 +117,9 @@ export class Identities {
     } else {
       this.#push(OF_A_CLASS);
       this.#push(this.#primitive((value instanceof Kept ? value.host : value).constructor?.name));
-      if (ArrayBuffer.isView(value)) this.#push(this.#primitive(String(value)));
+      if (ArrayBuffer.isView(value)) this.#push(this.#primitive((value as Uint8Array).join()));
+      else if (value instanceof Date) this.#push(this.#primitive(value.getTime()));
+      else if (value instanceof Error) this.#items([value.name, value.message, detailsOf(value)]);
       else this.#fields(value instanceof Kept ? value.fields : value);
     }
   }

@@ -1,3 +1,4 @@
+import { copyRich, isRich } from './plain-data.ts';
 import { isLiteral, show } from './show.ts';
 
 /** The fields of a process before and after one step. */
@@ -46,7 +47,7 @@ function isTool(value: unknown): boolean {
 }
 
 function copyOf(value: unknown, above: unknown[]): unknown {
-  if (typeof value !== 'object' || value === null || value instanceof Error) return value;
+  if (typeof value !== 'object' || value === null) return value;
   if (above.includes(value)) return '[cycle]';
   above.push(value);
   const copy = copyParts(value, (item) => copyOf(item, above));
@@ -56,9 +57,7 @@ function copyOf(value: unknown, above: unknown[]): unknown {
 
 function copyParts(value: object, inner: (item: unknown) => unknown): unknown {
   if (Array.isArray(value)) return value.map(inner);
-  if (value instanceof Set) return new Set([...value].map(inner));
-  if (value instanceof Map)
-    return new Map([...value].map(([key, item]) => [inner(key), inner(item)]));
+  if (value instanceof Map || value instanceof Set || isRich(value)) return copyRich(value, inner);
   const copy: Record<string, unknown> = { ...value };
   for (const key in copy) if (typeof copy[key] === 'object') copy[key] = inner(copy[key]);
   return copy;
@@ -67,7 +66,7 @@ function copyParts(value: object, inner: (item: unknown) => unknown): unknown {
 function isOfAClass(value: unknown): value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   if (value instanceof Map || value instanceof Set || ArrayBuffer.isView(value)) return false;
-  return !isLiteral(value);
+  return !isLiteral(value) && !isRich(value);
 }
 
 /** `#count` of a second class that has one: harness/attempt/instrument.ts opens private names. */

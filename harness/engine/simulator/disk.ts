@@ -42,7 +42,7 @@ export class FlushFailed extends Error {
 export interface Disk {
   /** Returns a copy of the last value written under the key, or undefined. Changing it doesn't change the disk. */
   read<T>(key: string): T | undefined;
-  /** Replaces the value under the key. @throws RuleBroken if it isn't plain data */
+  /** Replaces the value under the key. @throws RuleBroken if it couldn't be a message */
   write(key: string, value: unknown): void;
   /** Adds text to the end of the text under the key. @throws RuleBroken if the value there isn't text */
   append(key: string, text: string): void;

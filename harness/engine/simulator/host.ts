@@ -1,6 +1,6 @@
 import { type Disk, DiskContents } from './disk.ts';
 import { withHiddenMethod } from './hidden-method.ts';
-import { copyPlain, thawed } from './plain-data.ts';
+import { copyPlain, thawed, toDeliver } from './plain-data.ts';
 import { construct, type Process, type ProcessId, type Surroundings } from './process.ts';
 import {
   continueHandler,
@@ -62,6 +62,8 @@ export class Host implements Surroundings {
   handler = '';
   /** The timers that call a function instead of `timeout()`, by their names. */
   callbacks: Map<string, () => unknown> | undefined;
+  /** Gets the messages instead of `receive()`. */
+  receiver: Pick<Process, 'receive'> | undefined;
   readonly #world: World;
   readonly everyone: readonly ProcessId[];
   readonly id: ProcessId;
@@ -86,7 +88,7 @@ export class Host implements Surroundings {
 
   /** Builds a fresh instance and starts it. @throws as `run` does */
   build(): void {
-    this.callbacks = undefined;
+    this.callbacks = this.receiver = undefined;
     this.run('the constructor', () => {
       this.instance = construct(() => makeProcess(this.#maker), this) as Process;
       this.handler = 'start()';
@@ -135,7 +137,7 @@ export class Host implements Surroundings {
   receive(message: unknown, from: ProcessId): void {
     this.#enter('receive()');
     try {
-      this.#leave((this.instance as Process).receive(message, from));
+      this.#leave((this.receiver ?? (this.instance as Process)).receive(toDeliver(message), from));
     } catch (error) {
       this.#fail(error);
     }

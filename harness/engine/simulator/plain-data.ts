@@ -1,29 +1,83 @@
 import { culprit } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
-import { isLiteral } from './show.ts';
+import { detailsOf, isLiteral } from './show.ts';
+
+/** Whether rich values may travel. Not in exercises, whose messages also go over real sockets. */
+export let allowsRich = false;
+
+/** Unlike a run's settings, this lasts across an `await`. Returns the function that ends it. */
+export function allowRich(): () => void {
+  allowsRich = true;
+  return () => (allowsRich = false);
+}
 
 /**
  * Copies plain data (null, booleans, numbers, strings, bigints, arrays, object literals) and freezes the copy.
- * So neither the sender nor the receiver can change it later.
+ * So neither the sender nor the receiver can change it later. Where rich values are allowed, it copies them, too.
  *
  * @throws RuleBroken naming the path, e.g. `message.items[2].callback is a function`
  */
 export function copyPlain<T>(value: T, name: string): T {
+  const before = richCopies;
   const copy = tryCopy(value, 0);
+  if (copy !== NOT_PLAIN && richCopies > before) changeable.add(copy as object);
   if (copy !== NOT_PLAIN) return copy as T;
   const fault = findFault(value, name, []) ?? `${name} is nested too deeply`;
   const cannot = name.startsWith('disk ') ? "can't save" : "can't send";
-  throw new RuleBroken(`${culprit()} ${cannot} this: ${fault}. ${PLAIN_DATA}`);
+  throw new RuleBroken(
+    `${culprit()} ${cannot} this: ${fault}. ${allowsRich ? RICH_DATA : PLAIN_DATA}`,
+  );
 }
 
-/** A copy of plain data that can be changed. Anything else stays as it is. */
+/** Rich values can't be frozen, so each receiver of one gets a copy of its own. */
+export function toDeliver(message: unknown): unknown {
+  return richCopies > 0 && changeable.has(message as object) ? tryCopy(message, 0) : message;
+}
+
+let richCopies = 0;
+/** The results of `copyPlain` that have a rich value inside. */
+const changeable = new WeakSet<object>();
+
+/** A copy that can be changed, of what can travel. Anything else stays as it is. */
 export function thawed(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(thawed);
-  if (!isLiteral(value)) return value;
+  if (!isLiteral(value)) return tryCopy(value, 0) === NOT_PLAIN ? value : copyRich(value, thawed);
   const copy: Record<string, unknown> = {};
   for (const key in value) copy[key] = thawed((value as typeof copy)[key]);
   return copy;
+}
+
+/** Whether it's a Map, Set, Date, Uint8Array, Buffer or error. Other subclasses may have state that a copy would lose. */
+export function isRich(value: object): boolean {
+  return value instanceof Error || RICH.includes(Object.getPrototypeOf(value));
+}
+
+const RICH = [Map, Set, Date, Uint8Array, globalThis.Buffer].map((kind) => kind?.prototype);
+
+/** Copies a rich value. `inner` copies each of its parts. */
+export function copyRich(value: object, inner: (part: unknown) => unknown): object {
+  if (value instanceof Set) return new Set([...value].map(inner));
+  if (value instanceof Map)
+    return new Map([...value].map(([key, item]) => [inner(key), inner(item)]));
+  // A Buffer's own slice() shares its memory.
+  if (ArrayBuffer.isView(value)) return Uint8Array.prototype.slice.call(value);
+  // `new Date` may be forbidden here.
+  if (!(value instanceof Error)) return structuredClone(value);
+  const copy = value instanceof DOMException ? new DOMException('', value.name) : new Error();
+  // Otherwise V8 formats this stack before it's replaced, which is slow.
+  delete copy.stack;
+  for (const key of new Set(['name', 'message', ...Object.getOwnPropertyNames(value)])) {
+    const enumerable = Object.prototype.propertyIsEnumerable.call(value, key);
+    const part = inner(Reflect.get(value, key));
+    Object.defineProperty(copy, key, {
+      value: part,
+      enumerable,
+      writable: true,
+      configurable: true,
+    });
+  }
+  return Object.setPrototypeOf(copy, Object.getPrototypeOf(value)) as Error;
 }
 
 const NOT_PLAIN = Symbol('not plain');
@@ -45,7 +99,7 @@ function tryCopy(value: unknown, depth: number): unknown {
     }
     return Object.freeze(copy);
   }
-  if (!isLiteral(value)) return NOT_PLAIN;
+  if (!isLiteral(value)) return allowsRich && isRich(value) ? tryCopyRich(value, depth) : NOT_PLAIN;
   const source = value as Record<string, unknown>;
   const copy: Record<string, unknown> = {};
   for (const key in source) {
@@ -62,12 +116,24 @@ function tryCopy(value: unknown, depth: number): unknown {
   return Object.freeze(copy);
 }
 
+function tryCopyRich(value: object, depth: number): unknown {
+  richCopies++;
+  let last: unknown;
+  const copy = copyRich(value, (part) => last !== NOT_PLAIN && (last = tryCopy(part, depth + 1)));
+  return last === NOT_PLAIN ? NOT_PLAIN : copy;
+}
+
 function findFault(value: unknown, path: string, above: readonly unknown[]): string | undefined {
   if (typeof value === 'function') return `${path} is a function`;
   if (typeof value === 'symbol') return `${path} is a symbol`;
   if (typeof value !== 'object' || value === null) return undefined;
   if (above.includes(value)) return `${path} contains itself (a cycle)`;
   if (above.length > MAX_DEPTH) return `${path.slice(0, 40)}… is nested too deeply`;
+  if (allowsRich && isRich(value)) {
+    if (value instanceof Error) return findFault(detailsOf(value), path, [...above, value]);
+    const parts = value instanceof Map || value instanceof Set ? [...value] : [];
+    return findFault(parts, `[...${path}]`, [...above, value]);
+  }
   if (!Array.isArray(value) && !isLiteral(value)) {
     const kind = value.constructor?.name ?? 'an object of its own kind';
     return value instanceof Map || value instanceof Set
@@ -83,5 +149,7 @@ function findFault(value: unknown, path: string, above: readonly unknown[]): str
   return undefined;
 }
 
+const RICH_DATA =
+  'Messages and stored values are made of plain data, Map, Set, Date, Uint8Array, Buffer and errors.';
 const PLAIN_DATA =
   'Messages and stored values are plain data: numbers, strings, booleans, null, arrays and object literals.';

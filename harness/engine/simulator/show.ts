@@ -1,6 +1,6 @@
 /**
  * Writes plain data as one line of text, the same on every machine: `{ time: 3, process: 'athens' }`.
- * Map and Set are shown too, because processes may keep them in fields and log them.
+ * Maps, sets, dates, bytes and errors are shown in full, too, because values are compared by this text.
  */
 export function show(value: unknown): string {
   return write(value, []);
@@ -20,6 +20,14 @@ export function messageOf(error: unknown): string {
 export function isLiteral(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
+}
+
+/** What an error carries beside its name, message and stack, such as `cause` and `code`. */
+export function detailsOf(error: Error): Record<string, unknown> {
+  const keys = Object.getOwnPropertyNames(error).filter(
+    (key) => !/^(name|message|stack)$/.test(key),
+  );
+  return Object.fromEntries(keys.map((key) => [key, Reflect.get(error, key)]));
 }
 
 function write(value: unknown, above: readonly unknown[]): string {
@@ -43,7 +51,12 @@ function write(value: unknown, above: readonly unknown[]): string {
   if (value instanceof Map) {
     return `Map{${[...value].map(([key, item]) => `${inner(key)} => ${inner(item)}`).join(', ')}}`;
   }
-  if (value instanceof Error) return `${value.name}: ${value.message}`;
+  if (value instanceof Date) return value.toJSON() ?? 'Invalid Date';
+  if (value instanceof Uint8Array) return `${value.constructor.name}[${value.join(', ')}]`;
+  if (value instanceof Error) {
+    const details = inner(detailsOf(value));
+    return `${value.name}: ${value.message}${details === '{}' ? '' : ` ${details}`}`;
+  }
   const fields = Object.entries(value).map(([key, item]) => `${key}: ${inner(item)}`);
   const text = fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
   return isLiteral(value) ? text : `${value.constructor?.name ?? ''} ${text}`;

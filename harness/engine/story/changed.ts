@@ -1,5 +1,5 @@
 import { changedFields, type FieldChange } from '../simulator/changes.ts';
-import { show } from '../simulator/show.ts';
+import { isLiteral, show } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { culpritOf } from './culprit.ts';
 import { bulleted, shorten, wrapInto } from '../text/wrap.ts';
@@ -101,7 +101,7 @@ function isList(value: unknown): value is Iterable<unknown> {
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !isList(value) && !(value instanceof Map);
+  return typeof value === 'object' && value !== null && isLiteral(value);
 }
 
 /** Lines at the most, not counting the first. */

@@ -1,3 +1,5 @@
+import { isRich } from '../simulator/plain-data.ts';
+import { show } from '../simulator/show.ts';
 import type { Sentences } from '../simulator/trace.ts';
 import { oneLine } from '../text/wrap.ts';
 
@@ -10,7 +12,7 @@ import { oneLine } from '../text/wrap.ts';
  * ```
  */
 export function label(message: unknown, says: Sentences = {}): string {
-  if (typeof message !== 'object' || message === null) return text(message);
+  if (typeof message !== 'object' || message === null || isRich(message)) return joined(message);
   if (Array.isArray(message)) return message.map(joined).join(' ');
   const { type, ...rest } = message as Record<string, unknown>;
   const said = sentence(message, says[String(type)]);
@@ -32,10 +34,13 @@ function sentence(message: object, say: Sentences[string] | undefined): string |
 function joined(value: unknown): string {
   if (typeof value !== 'object' || value === null) return text(value);
   if (Array.isArray(value)) return `[${value.map(joined).join(',')}]`;
+  if (isRich(value)) return text(show(value));
   const values = Object.values(value);
   return values.length === 0 ? '{}' : values.map(joined).join('.');
 }
 
 function text(value: unknown): string {
-  return oneLine(String(value)) || "''";
+  return oneLine(String(value)).replaceAll(UUID, '$1…') || "''";
 }
+
+const UUID = /([\da-f]{4})[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
