@@ -1,6 +1,7 @@
 import type { Check } from '../engine/guarantee/given.ts';
 import { judge, type JudgeOptions, type Outcome } from '../engine/guarantee/judge.ts';
 import { checkKnown, refuse } from '../engine/guarantee/system.ts';
+import { allowRich } from '../engine/simulator/plain-data.ts';
 import { withSettings } from '../engine/simulator/run-settings.ts';
 import { show } from '../engine/simulator/show.ts';
 import { wrap } from '../engine/text/wrap.ts';
@@ -21,6 +22,7 @@ export function test<T>(
   const undos: (() => void)[] = [];
   const undoAll = () => undos.splice(0).forEach((undo) => undo());
   const result = queue
+    .then(() => undos.push(allowRich()))
     .then(() => stoppingLoops(async () => run((...more) => undos.push(...more)), undoAll))
     .catch(({ message }: Error) => {
       throw Object.assign(failure, { message, stack: `Error: ${message}${frames}` });
