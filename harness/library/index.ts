@@ -1,5 +1,6 @@
 /** Everything that another project gets when it installs the kata as a package. */
 export { Process, type ProcessId } from '../engine/simulator/process.ts';
+export { type RequestOptions, Service } from './service.ts';
 export type { FaultName, System } from '../engine/guarantee/system.ts';
 export { fuzz, type FuzzOptions } from './fuzz.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
