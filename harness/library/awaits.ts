@@ -5,6 +5,7 @@ import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { Runaway } from '../engine/simulator/runaway.ts';
 import { culprit, forgetBroken, inHandler, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
+import { ticks } from './stand-ins.ts';
 
 /** A promise that a process has made. */
 interface Owned {
@@ -17,6 +18,8 @@ interface Owned {
   isHandled: boolean;
 }
 
+type Marked = Promise<unknown> & { [owner: symbol]: Owned | undefined };
+
 /**
  * Lets handlers use `await`. Each promise belongs to the process that made it, and the code behind it runs as that
  * process. Between two events, all of that code runs until it waits again. Node's event loop never turns in the
@@ -27,9 +30,10 @@ export class Awaits {
   isPending = false;
   /** An infinite loop has ended the test, or it has ended by itself. */
   isOver = false;
-  readonly #owners = new WeakMap<object, Owned>();
+  /** The key of a promise's `Owned`. A WeakMap would take a tenth of a run's time. */
+  readonly #owner = Symbol('owner');
   readonly #open = new Set<Promise<unknown>>();
-  readonly #settled = new Map<Promise<unknown>, Owned>();
+  readonly #settled: [Promise<unknown>, Owned][] = [];
   /** Promises that wait for one from outside, each with the error for the case that it isn't settled. */
   readonly #strangers = new Map<object, { readonly machine: Machine; readonly error: Error }>();
   /** The machines whose code has gone on, each with its first failure. */
@@ -42,11 +46,11 @@ export class Awaits {
     const stop = promiseHooks.createHook({
       init: (promise, parent) => this.#made(promise, parent),
       settled: (promise) => {
-        const owner = this.#owners.get(promise);
+        const owner = this.#ownerOf(promise);
         if (owner === undefined) return;
         this.isPending = true;
         this.#open.delete(promise);
-        this.#settled.set(promise, owner);
+        this.#settled.push([promise, owner]);
       },
       before: (promise) => this.#enter(promise),
       after: () => this.#leave?.(),
@@ -62,14 +66,21 @@ export class Awaits {
   /** Waits until each process waits again. `from` is the first entry of this event in the trace. */
   async drain(world: Simulation | undefined, from: number): Promise<void> {
     this.#isInStep = (machine) => machine.step >= from && world?.machine(machine.id) === machine;
-    await microtasks(this);
+    // As in Node: all ticks, then all microtasks, until neither is left.
+    do {
+      for (let tick = ticks.shift(); tick !== undefined; tick = ticks.shift()) {
+        this.#enter(tick.promise);
+        tick.run();
+        this.#leave?.();
+      }
+      await microtasks(this);
+    } while (ticks.length > 0);
     // Node would only report an unhandled rejection when the test is over.
-    for (const [promise, { machine, life, isHandled }] of this.#settled) {
-      if (isHandled) continue;
+    const unhandled = this.#settled.splice(0).filter(([, { isHandled }]) => !isHandled);
+    for (const [promise, { machine, life }] of unhandled)
       promise.catch((error: unknown) => life !== undefined && this.#fail(machine, error));
-    }
-    this.#settled.clear();
-    await microtasks(this);
+    // They're settled, so one turn of the microtasks is enough.
+    if (unhandled.length > 0) await Promise.resolve();
     for (const { machine, error } of this.#strangers.values()) this.#fail(machine, error);
     this.#strangers.clear();
     this.isPending = false;
@@ -92,12 +103,16 @@ export class Awaits {
     this.#woken.clear();
   }
 
+  #ownerOf(promise: Promise<unknown>): Owned | undefined {
+    return (promise as Marked)[this.#owner];
+  }
+
   #made(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
     if (running.handler === '') return;
     const machine = running.host as Machine;
-    const waitsFor = parent && this.#owners.get(parent);
+    const waitsFor = parent && this.#ownerOf(parent);
     const life = machine.up && !machine.hasCrashed ? machine.crashes : undefined;
-    this.#owners.set(promise, { machine, life, parent: waitsFor, isHandled: false });
+    (promise as Marked)[this.#owner] = { machine, life, parent: waitsFor, isHandled: false };
     this.#open.add(promise);
     this.isPending = true;
     if (parent === undefined || waitsFor !== undefined || running.broken !== undefined) return;
@@ -108,7 +123,7 @@ export class Awaits {
   }
 
   #enter(promise: Promise<unknown>): void {
-    const owner = this.#owners.get(promise);
+    const owner = this.#ownerOf(promise);
     if (owner === undefined) return;
     this.#strangers.delete(promise);
     const { machine, life, parent } = owner;
@@ -151,8 +166,8 @@ function leaves(what: string): Runaway {
 }
 
 /** Called from a microtask, it resolves when no others are left, because only then Node runs its next tick. */
-export function microtasks(test?: { readonly isOver: boolean }): Promise<void> {
-  return new Promise((resolve) => nextTick(() => test?.isOver || resolve()));
+function microtasks(test: { readonly isOver: boolean }): Promise<void> {
+  return new Promise((resolve) => nextTick(() => test.isOver || resolve()));
 }
 
 /** Taken now, because a test may install fake timers. */

@@ -3,7 +3,7 @@ import type { Values } from '../engine/guarantee/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
 import type { Run } from '../engine/guarantee/system-run.ts';
 import { type Trouble, troubleFrom } from '../engine/guarantee/trouble.ts';
-import { withSettings } from '../engine/simulator/run-settings.ts';
+import { settings, withAllSettings } from '../engine/simulator/run-settings.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { Awaits } from './awaits.ts';
 import type { Tally } from './tally.ts';
@@ -36,7 +36,8 @@ export class Player {
     remembersFrom?: number,
   ): Promise<Trouble | undefined> {
     const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
-    const settings = {
+    const ours = {
+      ...settings,
       seed,
       awaits: true,
       traces: undefined,
@@ -60,7 +61,7 @@ export class Player {
       return true;
     };
     try {
-      while (withSettings(settings, untilAwait)) await awaits.drain(run?.world, from);
+      while (withAllSettings(ours, untilAwait)) await awaits.drain(run?.world, from);
       tally.add(run as Run);
       return undefined;
     } catch (error) {

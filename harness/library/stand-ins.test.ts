@@ -91,6 +91,13 @@ const SNIPPETS: Record<string, Snippet> = {
     queueMicrotask(() => log('microtask'));
     await promises.setImmediate().then(promises.setImmediate);
   },
+  async 'ticks before microtasks, unless those are running'(log) {
+    for (const place of ['handler', 'after await']) {
+      queueMicrotask(() => queueMicrotask(() => log(place, 'microtask')));
+      process.nextTick(() => nextTick(log, place, 'tick'));
+      await turn();
+    }
+  },
   async 'AsyncLocalStorage in a timer'(log) {
     const storage = new AsyncLocalStorage();
     storage.run('request', () => setTimeout(() => log(storage.getStore())));

@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import nodeCrypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
@@ -16,6 +17,7 @@ export function standIn(): () => void {
   if ('clock' in setTimeout)
     refuse('fuzz has virtual time of its own, so call vi.useRealTimers() first.');
   isOn = true;
+  ticks.length = 0;
   return () => (isOn = false);
 }
 
@@ -30,6 +32,14 @@ const below = (n: number): number => Math.floor(host().random() * n);
 
 function soon(call: Callback, ...args: unknown[]): void {
   void Promise.resolve().then(() => call(...args));
+}
+
+/** The queue of `process.nextTick`. The promise tells whose callback it is. */
+export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
+
+function nextTick(call: Callback, ...args: unknown[]): void {
+  const run = () => void new Promise((resolve) => resolve(call(...args)));
+  ticks.push({ promise: Promise.resolve(), run: AsyncResource.bind(run) });
 }
 
 function hrtime([seconds, ns] = [0, 0]): [number, number] {
@@ -95,7 +105,7 @@ replace(AbortSignal, { timeout: timeoutSignal });
 replace(Date, { now });
 replace(performance, { now: monotonicMs });
 replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) });
-replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick: soon });
+replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick });
 replace(Math, { random: () => host().random() });
 replace(Object.getPrototypeOf(crypto) as object, {
   getRandomValues: (array) => fill(array),
@@ -125,6 +135,6 @@ Object.defineProperty(performance, 'timeOrigin', {
 });
 const tick = Object.getOwnPropertyDescriptor(process, 'nextTick') as Required<PropertyDescriptor>;
 Object.defineProperty(process, 'nextTick', {
-  get: (): unknown => (isSimulated() ? soon : tick.get()),
+  get: (): unknown => (isSimulated() ? nextTick : tick.get()),
   set: tick.set,
 });

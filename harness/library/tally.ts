@@ -26,7 +26,7 @@ export class Tally {
   /** @throws RuleBroken if the runs tested nothing */
   static refuseEmpty(all: readonly Tally[], { invariant, eventually, clients }: AnySystem): void {
     const happened = (kind: TraceKind) => all.some((each) => each.#times(kind) > 0);
-    if (!happened('step') && !happened('deliver') && !happened('timeout'))
+    if (!happened('step') && !happened('deliver') && !happened('timer-set'))
       refuse(
         'Nothing happened in any run, so nothing was tested. Add calls, or send from start().',
       );

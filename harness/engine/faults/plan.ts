@@ -240,11 +240,11 @@ export function lengthOf(fault: Fault): number {
   );
 }
 
-/** The same fault, with a length of at most `maxMs`. */
-export function shortened(fault: Fault, maxMs: number): Fault {
+/** The same fault, with another length. */
+export function withLength(fault: Fault, ms: number): Fault {
   const fields = Object.entries(fault).map(([key, value]) => [
     key,
-    LENGTHS.has(key) ? Math.min(maxMs, Math.max(-maxMs, value)) : value,
+    LENGTHS.has(key) ? (value < 0 ? -ms : ms) : value,
   ]);
   return Object.fromEntries(fields) as Fault;
 }

@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { type Draw, drawWith } from '../faults/lists.ts';
 import { Nemesis } from '../faults/nemesis.ts';
-import { type Fault, type FaultPlan, lengthOf, shortened } from '../faults/plan.ts';
+import { type Fault, type FaultPlan, lengthOf, withLength } from '../faults/plan.ts';
 import { Storm } from '../faults/storm.ts';
-import { RandomStream } from '../simulator/random.ts';
 import { Simulation } from '../simulator/simulation.ts';
 import { DURATION_MS, maxEventsIn, PATIENCE, type RunOptions, workloads } from './random-runs.ts';
 import type { Values } from './random-search.ts';
@@ -25,7 +24,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
   /** The storm that hasn't run yet, and how many steps it may spend on one wait. */
   #fresh: { readonly draw: Draw; readonly steps: number } | undefined;
   /** Of all storms so far. It says how much virtual time a number of steps buys. */
-  readonly #total = { ms: 1_000, steps: 100 };
+  readonly #total = { ms: 1_000, steps: 100, storms: 1 };
 
   constructor(
     system: AnySystem,
@@ -41,8 +40,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
   }
 
   override generate(random: fc.Random): fc.Value<Values> {
-    const stream = new RandomStream(random.nextInt(), 'storm');
-    const draw = drawWith((min, max) => stream.integer(min, max));
+    const draw = drawWith((min, max) => random.nextInt(min, max));
     const steps = draw.chance(16) ? MANY_STEPS : FEW_STEPS;
     this.#fresh = { draw, steps };
     const widest = Math.ceil(
@@ -66,13 +64,14 @@ export class StormRuns extends fc.Arbitrary<Values> {
     const lastCallMs = Math.max(0, ...calls.map(({ atMs }) => atMs));
     const { draw, steps = MANY_STEPS } = this.#fresh ?? {};
     this.#fresh = undefined;
+    const usualMs = this.#total.ms / this.#total.storms;
     const nemesis =
       draw &&
       new Nemesis(world, {
         draw,
         kinds: kindsOf(this.#system),
         mayCrash,
-        fromMs: draw.chance(5) ? draw.integer(0, Math.max(this.#durationMs, lastCallMs)) : 0,
+        fromMs: draw.chance(5) ? draw.integer(0, Math.ceil(Math.max(usualMs, lastCallMs))) : 0,
         steps: 2 * steps,
         affordableMs: this.#affordableMs(steps),
         maxFaultMs: this.#maxFaultMs,
@@ -81,6 +80,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
     storm.lastsUntil(lastCallMs);
     const pacer = new StormPacer(world, storm, this.#durationMs, steps);
     yield* play(this.#system, calls, pacer, unseen);
+    this.#total.storms++;
     this.#total.ms += world.nowMs;
     this.#total.steps += pacer.steps;
   }
@@ -112,6 +112,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
     for (let size = Infinity; size > calls.length + faults.length;) {
       size = calls.length + faults.length;
       if (!this.#needsAllCalls()) calls = yield* fewer(calls, (rest) => [rest, faults]);
+      faults = yield* merged(calls, faults, this.#maxFaultMs);
       faults = yield* shorter(calls, faults);
       faults = yield* fewer(faults, (rest) => [calls, rest]);
     }
@@ -151,13 +152,29 @@ function* simpler(
   return best.value;
 }
 
+/** Several outages in a row often do what one long one does. */
+function* merged(calls: Calls, plan: FaultPlan, maxFaultMs: number): Shrinking<FaultPlan> {
+  let faults = plan;
+  for (let i = 0; i < faults.length; i++) {
+    for (let size = faults.length - i; size > 1; size--) {
+      const group = faults.slice(i, i + size);
+      const ms = Math.min(maxFaultMs, 2 * group.reduce((sum, each) => sum + lengthOf(each), 0));
+      const candidate = faults.toSpliced(i, size, withLength(group[0] as Fault, ms));
+      if (!(yield [calls, candidate])) continue;
+      faults = candidate;
+      break;
+    }
+  }
+  return faults;
+}
+
 /** Bisects the length of each fault, to within an eighth. */
 function* shorter(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
   let faults = plan;
   for (const [i, fault] of plan.entries()) {
     let [low, high] = [0, lengthOf(fault)];
     for (let ms = 1; low < ms && ms < (high * 7) / 8; ms = Math.floor((low + high) / 2)) {
-      const candidate = faults.with(i, shortened(fault, ms));
+      const candidate = faults.with(i, withLength(fault, ms));
       if (yield [calls, candidate]) [faults, high] = [candidate, ms];
       else low = ms;
     }

@@ -35,8 +35,13 @@ export let settings: RunSettings = { seed: USUAL_SEED, walkSeed: USUAL_SEED };
 export const worlds = { made: 0, places: new WeakMap<Trace, number>() };
 
 export function withSettings<T>(changes: Partial<RunSettings>, run: () => T): T {
+  return withAllSettings({ ...settings, ...changes }, run);
+}
+
+/** For a loop, where copying them each time would take a sixth of the time. */
+export function withAllSettings<T>(all: RunSettings, run: () => T): T {
   const before = settings;
-  settings = { ...before, ...changes };
+  settings = all;
   try {
     return run();
   } finally {
