@@ -20,6 +20,8 @@ export interface NemesisOptions {
   readonly maxFaultMs: number;
 }
 
+type Target = 'message' | 'step' | 'effect';
+
 /** What happens to events of one shape. */
 interface Habit {
   readonly kind: FaultKind;
@@ -38,7 +40,7 @@ export class Nemesis {
   readonly #world: Simulation;
   readonly #options: NemesisOptions;
   /** The kinds of faults for each kind of target. A run has only some (swarm testing). */
-  readonly #kinds: Readonly<Record<'message' | 'step' | 'effect', readonly FaultKind[]>>;
+  readonly #kinds: Readonly<Record<Target, readonly FaultKind[]>>;
   readonly #rarity: number;
   readonly #scales: readonly number[];
   readonly #habits = new Map<number, Habit | undefined>();
@@ -50,16 +52,16 @@ export class Nemesis {
 
   constructor(world: Simulation, options: NemesisOptions) {
     const { draw, kinds } = options;
-    const some = (...all: FaultKind[]) =>
-      all.filter((kind) => kinds.includes(kind) && !draw.chance(3));
+    const allowed = Object.values(KINDS)
+      .flat()
+      .filter((kind) => kinds.includes(kind));
+    const length = allowed.length === 0 ? 0 : draw.pick([1, 2, 2, 3, 6]);
+    const chosen = Array.from({ length }, () => draw.pick(allowed));
+    const some = (target: Target) => chosen.filter((kind) => KINDS[target].includes(kind));
     this.#world = world;
     this.#options = options;
-    this.#kinds = {
-      message: some('lose', 'delay', 'duplicate'),
-      step: some('crash', 'partition', 'cut', 'pause', 'clock-step'),
-      effect: draw.chance(3) ? some('crash-mid-step') : [],
-    };
-    this.#rarity = draw.pick([1, 2, 4, 8]);
+    this.#kinds = { message: some('message'), step: some('step'), effect: some('effect') };
+    this.#rarity = draw.pick([1, 2, 2, 4]);
     this.#scales = SCALES.slice(0, draw.integer(3, SCALES.length));
   }
 
@@ -126,10 +128,7 @@ export class Nemesis {
   }
 
   /** Decides about the target that begins with this entry of the trace. */
-  #strike(
-    target: 'message' | 'step' | 'effect',
-    first: number,
-  ): { kind: FaultKind; ms: number } | undefined {
+  #strike(target: Target, first: number): { kind: FaultKind; ms: number } | undefined {
     const { draw, fromMs, affordableMs } = this.#options;
     const kinds = this.#kinds[target];
     if (kinds.length === 0 || this.isOver || this.#world.nowMs < fromMs) return undefined;
@@ -142,8 +141,8 @@ export class Nemesis {
     if (leftMs <= 0) return undefined;
     habit.timesLeft--;
     this.#faults++;
-    const timers = this.#timers.size > 0 ? [...this.#timers.values()] : [USUAL_TIMER_MS];
-    const timerMs = draw.chance(4) ? draw.pick(timers) : Math.max(...timers);
+    const timers = [USUAL_TIMER_MS, ...this.#timers.values()];
+    const timerMs = draw.chance(3) ? draw.pick(timers) : Math.max(...timers);
     const most = Math.min(timerMs * habit.scale, Math.max(LONG_MS, 4 * timerMs), affordableMs);
     return {
       kind: habit.kind,
@@ -157,7 +156,7 @@ export class Nemesis {
       kind: draw.pick(kinds),
       oneIn: draw.pick([1, 1, 2, 4, 16]),
       scale: draw.pick(this.#scales),
-      timesLeft: draw.pick([1, 3, 6, 12]),
+      timesLeft: draw.pick([1, 2, 3, 3, 6, 10]),
     };
   }
 
@@ -202,12 +201,18 @@ function mixed(hash: number, more: number): number {
   return (Math.imul(hash, 31) + more + 1) | 0;
 }
 
+/** Delays count thrice, because they alone reorder messages. */
+const KINDS: Readonly<Record<Target, readonly FaultKind[]>> = {
+  message: ['lose', 'duplicate', 'delay', 'delay', 'delay'],
+  step: ['crash', 'partition', 'cut', 'pause', 'clock-step'],
+  effect: ['crash-mid-step'],
+};
 const NONE: FaultPlan = [];
 /** The last is for deadlines that the code compares with its clock. No timer shows those. */
-const SCALES = [0.02, 0.3, 2, 2, 8, 32, 1_000];
+const SCALES = [0.1, 2, 2, 4, 0.02, 0.3, 8, 32, 1_000];
 /** Only a timer of that order makes a fault longer. */
 const LONG_MS = 120_000;
 /** A shorter one is no timeout, because a round trip takes that long. */
 const MIN_TIMER_MS = 20;
 const USUAL_TIMER_MS = 50;
-const MAX_FAULTS = 40;
+const MAX_FAULTS = 50;

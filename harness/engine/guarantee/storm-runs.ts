@@ -46,7 +46,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
     const widest = Math.ceil(
       Math.min(MAX_STRETCH, (5 * this.#affordableMs(steps)) / this.#durationMs),
     );
-    const stretch = draw.pick([1, 3, 6, 12, draw.integer(1, widest)]);
+    const stretch = draw.pick([1, 4, 8, 12, 16, draw.integer(1, widest)]);
     const stretched = this.#workloads.map((all) =>
       all.map((call) => ({ ...call, atMs: call.atMs * stretch })),
     );
@@ -72,7 +72,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
         kinds: kindsOf(this.#system),
         mayCrash,
         fromMs: draw.chance(5) ? draw.integer(0, Math.ceil(Math.max(usualMs, lastCallMs))) : 0,
-        steps: 2 * steps,
+        steps: 3 * steps,
         affordableMs: this.#affordableMs(steps),
         maxFaultMs: this.#maxFaultMs,
       });

@@ -202,13 +202,9 @@ export class EventLoop<P extends Process<never>> {
     return this;
   }
 
-  /** Handles the events that waited for the end of a pause, before any that arrive now. */
-  protected catchUp(events: readonly number[]): void {
-    for (const event of events) {
-      // The code behind an `await` has to run between them, so then each is a step of its own.
-      if (settings.awaits) this.#queue.push(this.#nowMs, event, -1);
-      else this.dispatch(event);
-    }
+  /** Puts an event before all others of this moment. */
+  protected queueFirst(event: number): void {
+    this.#queue.push(this.#nowMs, event, -1);
   }
 
   protected dispatch(event: number): void {
@@ -388,8 +384,7 @@ export class EventLoop<P extends Process<never>> {
       const { index, step } = machine;
       const timer = machine.timers.named(name);
       timer.setBy = this.trace.record(CODES['timer-set'], this.#nowMs, index, step, ms, timer);
-      const atMs = this.#nowMs + machine.virtual(ms);
-      this.#queue.push(atMs, timer.setBy, this.network.rank(this.network.link(index, index), atMs));
+      this.network.queue(this.#nowMs + machine.virtual(ms), timer.setBy, index, index);
     },
     cancelTimer: (machine: Machine, name) => {
       const timer = machine.timers.named(name);
