@@ -1,3 +1,4 @@
+import type { FaultPlan } from '../engine/faults/plan.ts';
 import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
@@ -62,7 +63,7 @@ export class Player {
     };
     try {
       while (withAllSettings(ours, untilAwait)) await awaits.drain(run?.world, from);
-      tally.add(run as Run);
+      tally.add(run as Run, values[1] as FaultPlan);
       return undefined;
     } catch (error) {
       this.error = error;

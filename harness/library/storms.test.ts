@@ -42,6 +42,19 @@ test.each([100, 60_000])(
   },
 );
 
+test('a fault outlasts a deadline of a minute that no timer shows', async () => {
+  class Expiring extends Process<number> {
+    isLate = false;
+    override start = () => this.broadcast(Date.now());
+    receive = (sentAt: number) => void (this.isLate ||= Date.now() - sentAt > 60_000);
+  }
+  const result = fuzz(
+    { processes: { a: Expiring, b: Expiring }, faults: ['delay'], invariant: ({ a }) => !a.isLate },
+    { runs: 100 },
+  );
+  expect(await told(result)).toMatch(/This takes a fault of 6\d,\d+ ms/);
+});
+
 test('a long counterexample lists every fault, and folds idle polls', async () => {
   class Fragile extends Process {
     boots = (this.disk.read<number>('boots') ?? 0) + 1;

@@ -1,3 +1,4 @@
+import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
 import type { Run } from '../engine/guarantee/system-run.ts';
 import { type AnySystem, type FaultName, refuse } from '../engine/guarantee/system.ts';
 import { list } from '../engine/scripted/wording.ts';
@@ -11,12 +12,14 @@ export class Tally {
   #runs = 0;
   #returned = 0;
   #cutOff = 0;
+  #longestFaultMs = 0;
 
   constructor(noun: 'run' | 'storm') {
     this.#noun = noun;
   }
 
-  add({ world: { trace }, history, isCutOff }: Run): void {
+  add({ world: { trace }, history, isCutOff }: Run, faults: FaultPlan): void {
+    this.#longestFaultMs = Math.max(this.#longestFaultMs, ...faults.map(lengthOf));
     for (let at = 0; at < trace.length; at++) (this.#entries[trace.codeAt(at)] as number)++;
     this.#runs++;
     this.#returned += history.filter(({ respondedAt }) => respondedAt !== undefined).length;
@@ -50,10 +53,11 @@ export class Tally {
       name === 'delay' ? 'delays' : some(...SHOWN[name]),
     );
     const late =
-      this.#cutOff > 0 && this.#noun === 'run'
+      this.#cutOff > 0
         ? ` In ${count(this.#cutOff)} runs, durationMs ended while a timer was running.`
         : '';
-    return `${count(this.#runs)} ${this.#noun}s, with ${steps}. Faults: ${hits.length > 0 ? list(hits) : 'none'}.${late}`;
+    const longest = hits.length > 0 ? ` The longest took ${count(this.#longestFaultMs)} ms.` : '';
+    return `${count(this.#runs)} ${this.#noun}s, with ${steps}. Faults: ${hits.length > 0 ? list(hits) : 'none'}.${this.#noun === 'run' ? late : longest}`;
   }
 }
 

@@ -14,6 +14,8 @@ export interface NemesisOptions {
   readonly fromMs: number;
   /** And for so many steps. */
   readonly steps: number;
+  /** Whether half of its faults are as long as they may be. That's for deadlines which the code compares with its clock, so no timer shows them. */
+  readonly isDeep: boolean;
   /** A longer fault would take too many steps to simulate. */
   readonly affordableMs: number;
   /** The longest outage. Faults that overlap count as one, and as much calm time follows. */
@@ -62,7 +64,7 @@ export class Nemesis {
     this.#options = options;
     this.#kinds = { message: some('message'), step: some('step'), effect: some('effect') };
     this.#rarity = draw.pick([1, 2, 2, 4]);
-    this.#scales = SCALES.slice(0, draw.integer(3, SCALES.length));
+    this.#scales = options.isDeep ? [2, Infinity] : SCALES.slice(0, draw.integer(3, SCALES.length));
   }
 
   get isOver(): boolean {
@@ -129,7 +131,7 @@ export class Nemesis {
 
   /** Decides about the target that begins with this entry of the trace. */
   #strike(target: Target, first: number): { kind: FaultKind; ms: number } | undefined {
-    const { draw, fromMs, affordableMs } = this.#options;
+    const { draw, fromMs, affordableMs, maxFaultMs } = this.#options;
     const kinds = this.#kinds[target];
     if (kinds.length === 0 || this.isOver || this.#world.nowMs < fromMs) return undefined;
     const shape = mixed(shapeOf(target), shapeOfEntries(this.#world.trace, first));
@@ -143,7 +145,8 @@ export class Nemesis {
     this.#faults++;
     const timers = [USUAL_TIMER_MS, ...this.#timers.values()];
     const timerMs = draw.chance(3) ? draw.pick(timers) : Math.max(...timers);
-    const most = Math.min(timerMs * habit.scale, Math.max(LONG_MS, 4 * timerMs), affordableMs);
+    const longestMs = maxFaultMs < Infinity ? maxFaultMs : Math.max(LONG_MS, 4 * timerMs);
+    const most = Math.min(timerMs * habit.scale, longestMs, affordableMs);
     return {
       kind: habit.kind,
       ms: Math.min(leftMs, draw.integer(Math.floor(most / 4), Math.ceil(most))),
@@ -208,9 +211,8 @@ const KINDS: Readonly<Record<Target, readonly FaultKind[]>> = {
   effect: ['crash-mid-step'],
 };
 const NONE: FaultPlan = [];
-/** The last is for deadlines that the code compares with its clock. No timer shows those. */
-const SCALES = [0.1, 2, 2, 4, 0.02, 0.3, 8, 32, 1_000];
-/** Only a timer of that order makes a fault longer. */
+const SCALES = [0.1, 2, 2, 4, 0.02, 0.3, 8, 32, 128];
+/** Only `maxFaultMs`, or a timer of that order, makes a fault longer. */
 const LONG_MS = 120_000;
 /** A shorter one is no timeout, because a round trip takes that long. */
 const MIN_TIMER_MS = 20;

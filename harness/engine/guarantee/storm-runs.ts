@@ -41,7 +41,8 @@ export class StormRuns extends fc.Arbitrary<Values> {
 
   override generate(random: fc.Random): fc.Value<Values> {
     const draw = drawWith((min, max) => random.nextInt(min, max));
-    const steps = draw.chance(16) ? MANY_STEPS : FEW_STEPS;
+    const isCheap = this.#total.steps < CHEAP_STEPS * this.#total.storms;
+    const steps = draw.chance(isCheap ? 3 : 24) ? MANY_STEPS : FEW_STEPS;
     this.#fresh = { draw, steps };
     const widest = Math.ceil(
       Math.min(MAX_STRETCH, (5 * this.#affordableMs(steps)) / this.#durationMs),
@@ -72,7 +73,8 @@ export class StormRuns extends fc.Arbitrary<Values> {
         kinds: kindsOf(this.#system),
         mayCrash,
         fromMs: draw.chance(5) ? draw.integer(0, Math.ceil(Math.max(usualMs, lastCallMs))) : 0,
-        steps: 3 * steps,
+        steps: 3 * FEW_STEPS,
+        isDeep: steps === MANY_STEPS,
         affordableMs: this.#affordableMs(steps),
         maxFaultMs: this.#maxFaultMs,
       });
@@ -184,6 +186,8 @@ function* shorter(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
 
 /** Most storms are short, so that there can be many. */
 const FEW_STEPS = 200;
+/** While the average storm takes fewer, there's time for more long ones. */
+const CHEAP_STEPS = 60;
 /** The pauses between calls may be so many times those of a plain run. */
 const MAX_STRETCH = 2_000;
 /** That leaves most of the tries to the faults. */

@@ -188,7 +188,7 @@ export function demandSeen(unseen: ReadonlySet<string>): void {
 /** Whether a call may fail with this error. A mistake in the code, or a failed assertion, is never excused. */
 export function isExcused({ mayReject }: AnySystem, error: unknown): boolean {
   const isBug = error instanceof Error && [...MISTAKES, 'AssertionError'].includes(error.name);
-  return !isBug && Boolean(mayReject?.(error as Error));
+  return !isBug && mayReject?.(error as Error) === true;
 }
 
 function objectionIn(answer: unknown, name: string): string | undefined {

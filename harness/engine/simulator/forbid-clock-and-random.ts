@@ -1,3 +1,4 @@
+import { allowsRich } from './plain-data.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { culprit, inHandler, isUnderTest, offer, running } from './running.ts';
 
@@ -6,7 +7,7 @@ function guardGlobals(): void {
   refuse(Date, 'now', 'Date.now()', USE_NOW);
   globalThis.Date = new Proxy(Date, {
     construct(target, args, newTarget) {
-      if (isUnderTest()) throw refusal('new Date()', USE_NOW);
+      if (isUnderTest() && !(allowsRich && args.length > 0)) throw refusal('new Date()', USE_NOW);
       return Reflect.construct(target, args, newTarget) as object;
     },
     apply(target, self, args) {

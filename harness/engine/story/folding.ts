@@ -15,7 +15,7 @@ export interface Focus {
   readonly marks: readonly number[];
   /** With a cycle, only its last round is told. */
   readonly cycle?: Cycle;
-  /** Whether idle polling is left out, unless the run is short. */
+  /** For an invariant over all processes, in which any event may matter: only idle polling is left out. */
   readonly foldsPolls?: boolean;
 }
 
@@ -54,7 +54,7 @@ export function fold(trace: Trace, { marks, cycle, foldsPolls }: Focus, height: 
   const shown = trace.events
     .slice(0, ends.length > 0 ? Math.max(...ends) + 1 : trace.length)
     .filter((event) => marks.includes(event.index) || isShown(event, trace));
-  const isAll = ends.length === 0 || trace.isAllNeeded;
+  const isAll = ends.length === 0 || trace.isAllNeeded || foldsPolls;
   const past = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
   const idle = foldsPolls && past.length > height / 2 ? pollsIn(trace) : undefined;
   const all = past.filter(
