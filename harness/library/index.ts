@@ -2,8 +2,8 @@
 export { Process, type ProcessId } from '../engine/simulator/process.ts';
 export { type RequestOptions, Service } from './service.ts';
 export type { FaultName, System } from '../engine/guarantee/system.ts';
-export { fuzz, type FuzzOptions } from './fuzz.ts';
-export type { KeptRun } from './kept-run.ts';
+export { fuzz } from './fuzz.ts';
+export type { FuzzOptions, KeptRun } from './fuzz-options.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';
 export type { Operation } from '../engine/linearizability/history.ts';

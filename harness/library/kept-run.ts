@@ -6,15 +6,7 @@ import { type AnySystem, kindsOf, namesOf, refuse } from '../engine/guarantee/sy
 import type { TimedCall } from '../engine/guarantee/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
-
-/** A run of `fuzz`, as JSON can store it. */
-export interface KeptRun {
-  readonly seed: number;
-  readonly isStorm: boolean;
-  readonly durationMs: number;
-  readonly calls: readonly object[];
-  readonly faults: readonly object[];
-}
+import type { KeptRun } from './fuzz-options.ts';
 
 /** An argument that JSON would change is `serialized` instead. */
 type KeptCall = Omit<TimedCall, 'argument'> & {

@@ -1,0 +1,25 @@
+// These types are published, so they import nothing: a project needn't have fast-check.
+
+export interface FuzzOptions {
+  /** The number of plain runs, whose calls and faults all come early. Default: 1,000. */
+  readonly runs?: number;
+  /** After those, so many runs with races, and with long and repeated faults throughout. Default: as many as `runs`. */
+  readonly storms?: number;
+  /** Another seed gives other runs. Default: always the same one. */
+  readonly seed?: number;
+  /** The virtual time of a plain run, and of the calm after a storm. Default: 6,000. */
+  readonly durationMs?: number;
+  /** The longest outage that the code has to survive. Default: two minutes, or four times its longest timer. */
+  readonly maxFaultMs?: number;
+  /** Plays only this run: the `run` of an earlier failure's error. */
+  readonly replay?: KeptRun;
+}
+
+/** A run of `fuzz`, as JSON can store it. */
+export interface KeptRun {
+  readonly seed: number;
+  readonly isStorm: boolean;
+  readonly durationMs: number;
+  readonly calls: readonly object[];
+  readonly faults: readonly object[];
+}
