@@ -73,9 +73,10 @@ test('a project that installs the packed kata gets a library with types and a vi
   const line = project.read('bank.js')?.split('await null')[0]?.split('\n').length;
   expect(said).toContain(`ben is stuck in an infinite loop in receive(). at bank.js:${line}:`);
   const cache = join(project.root, 'node_modules/.cache/kata');
-  const [picture = '', ...more] = readdirSync(cache);
-  expect(more).toEqual([]);
-  expect(said).toContain(picture);
+  const files = readdirSync(cache);
+  expect(files.map((file) => file.split('.')[1]).toSorted()).toEqual(['html', 'json']);
+  for (const file of files) expect(said).toContain(file);
+  const picture = files.find((file) => file.endsWith('.html')) ?? '';
   expect(readFileSync(join(cache, picture), 'utf8')).toMatch(/paid twice.*customElements\.define/s);
 });
 
