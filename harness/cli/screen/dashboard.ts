@@ -28,7 +28,7 @@ export function dashboard(shown: Dashboard, room: Room): readonly string[] {
     texts.flatMap((text) => wrap(text, columns - 2)).map((line) => ` ${line}`);
   const footer = paragraphs(shown.footer).map((line) => line.replaceAll('\u00a0', ' '));
   const rows = room.rows - footer.length;
-  const title = heading(exercise, result, columns);
+  const title = heading(exercise, result, columns).split('\n');
   const troubles = paragraphs(result?.troubles ?? []);
   const body = (left: number) => {
     if (focus !== undefined) return explanation(focus, shown, { columns, rows: left });
@@ -38,11 +38,11 @@ export function dashboard(shown: Dashboard, room: Room): readonly string[] {
 
   const all = result === undefined ? [] : [...list(result.guarantees).split('\n'), ''];
   const printed = paragraphs(result?.printed ?? []);
-  const whole = [title, '', ...all, ...paragraphs(result?.why ?? []), ...troubles, ...printed];
+  const whole = [...title, '', ...all, ...paragraphs(result?.why ?? []), ...troubles, ...printed];
   whole.push(...(whole.at(-1) === '' ? [] : ['']), ...body(Infinity), '');
   if (whole.length <= rows) return [...whole, ...footer];
 
-  const top = [title, ...summary(result?.guarantees ?? [], columns), ...troubles];
+  const top = [...title, ...summary(result?.guarantees ?? [], columns), ...troubles];
   top.push(...printed.slice(-MAX_PRINTED), '');
   const lines = [...top, ...body(rows - top.length), ''];
   return [...lines.slice(0, Math.max(0, rows)), ...footer].slice(0, room.rows);
