@@ -87,7 +87,7 @@ test.each([
   ['lab 07 --runs 1', /to do/],
   ['live 02 --kills 1', /haven't written step \d/],
   ['doctor', /Node/],
-  ['grade --only 01', /here \d+ \d+\/100/],
+  ['grade --only 01', /here 0 unsafe 0\/100/],
   ['playground', /playground\.html/],
   ['reset 01', /is the stub again/],
   ['restore 01', /01-lamport-clock/],

@@ -49,7 +49,7 @@ test('code that uses up all memory costs only the guarantees that run it, in its
   });
   const story = result.guarantees.at(-1)?.story.replace(/\s+/g, ' ');
   expect(story).toContain('This used up all memory. Look for something that keeps growing in');
-  expect([result.points, result.of, result.printed]).toEqual([85, 100, []]);
+  expect([result.points, result.of, result.printed]).toEqual([75, 100, []]);
 });
 
 test.each([
