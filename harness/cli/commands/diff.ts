@@ -138,9 +138,13 @@ async function compared(
 
 /** Whether to show the solution of steps that aren't written yet. */
 async function mayReveal(attempt: string, next: string, unified = false): Promise<boolean> {
-  const steps = new Set([...attempt.matchAll(/\btodo\(\s*['"](\d+)['"]/g)].map(([, step]) => step));
-  if (steps.size === 0) return true;
-  const sentence = `This shows the solution of step ${[...steps].join(', ')}, which you haven't written yet.`;
+  // A stub's placeholders have the number of a step, and a blank class's the name of a function.
+  const todos = [...attempt.matchAll(/\btodo\(\s*['"]([\w.]+)['"]/g)].map(([, name]) => name);
+  const parts = [...new Set(todos)].join(', ');
+  if (parts === '') return true;
+  const sentence = paragraph(
+    `This shows the solution of ${/^\d/.test(parts) ? 'step ' : ''}${parts}, which you haven't written yet.`,
+  ).trimStart();
   if (!process.stdin.isTTY) {
     process.stdout.write(
       `\n ${sentence}\n Next: ${next} -- --reveal${unified ? ' --unified' : ''}\n`,

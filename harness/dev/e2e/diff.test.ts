@@ -214,3 +214,12 @@ test('code with other names gets the function that decided its counterexample, a
   expect(said).toMatch(/\+ if \(.* term !== this.currentTerm.*✗ stale-grant.* 70 of 100/);
   expect(said).not.toMatch(/\bsteps?\b/i);
 });
+
+test("asks before it shows the solution of a blank class that isn't written yet", () => {
+  const folder = 'exercises/06-raft-leader-election';
+  const blank = checkout.read(folder, 'checks/blank.ts');
+  writeFileSync(join(checkout.root, folder, 'raft-leader-election.ts'), blank);
+  const { said } = checkout.told('diff', '06');
+  expect(said).toMatch(/solution of RaftServer.start, .* haven't written yet.*Next: .* --reveal/);
+  expect(said).not.toContain('votedFor');
+});
