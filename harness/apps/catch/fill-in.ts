@@ -11,24 +11,25 @@ import {
 } from '../../engine/contracts/game.ts';
 import type { Schedule, Row } from '../../engine/scripted/schedule.ts';
 import { rightRow } from './mismatch.ts';
-import { firstToObject, type Mutants, type Slip } from './mutants.ts';
+import { firstToObject, type Mutants, type Deviation } from './mutants.ts';
 
 // A player chooses who acts and who is reached. The solution fills in what comes of that.
 
 /** The schedule with the solution's answers, down to the first row that can't happen. */
 export function filledIn(schedule: Schedule, mutants: Mutants, from = 0): Schedule {
-  const slip = firstToObject(schedule, mutants.right.slice(0, 1));
-  const right = slip && slip.row >= from ? mended(schedule, slip, mutants) : undefined;
-  if (!slip || !right) return schedule;
+  const deviation = firstToObject(schedule, mutants.right.slice(0, 1));
+  const right =
+    deviation && deviation.row >= from ? mended(schedule, deviation, mutants) : undefined;
+  if (!deviation || !right) return schedule;
   return filledIn(
-    { ...schedule, rows: schedule.rows.with(slip.row, right) },
+    { ...schedule, rows: schedule.rows.with(deviation.row, right) },
     mutants,
-    slip.row + 1,
+    deviation.row + 1,
   );
 }
 
 /** An impossible row isn't mended by emptying it, because that would hide the reason. */
-function mended(schedule: Schedule, { row, how }: Slip, mutants: Mutants): Row | undefined {
+function mended(schedule: Schedule, { row, how }: Deviation, mutants: Mutants): Row | undefined {
   const right = rightRow(schedule, row, mutants);
   return how === 'impossible' && right?.answers.size === 0 ? undefined : right;
 }
@@ -43,8 +44,8 @@ export function nextRow(move: GameMove, schedule: Schedule, mutants: Mutants): R
     if (moveIn(each, columns, mutants.game)?.move !== move) continue;
     const row = reachingAll(each, columns, mutants.game);
     const tried = { columns, rows: move.isFirst ? [row] : [...rows, row] };
-    const slip = firstToObject(tried, mutants.right.slice(0, 1));
-    const right = slip ? mended(tried, slip, mutants) : row;
+    const deviation = firstToObject(tried, mutants.right.slice(0, 1));
+    const right = deviation ? mended(tried, deviation, mutants) : row;
     if (right !== undefined) return right;
   }
   return undefined;

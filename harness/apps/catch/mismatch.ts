@@ -3,43 +3,44 @@ import { answersIn, EMPTY, isAnswering, moveIn, spellings } from '../../engine/c
 import {
   firstToObject,
   type Mutants,
-  type Slip,
-  slipOf,
+  type Deviation,
+  deviationOf,
   SOLUTION,
   type Suspect,
 } from './mutants.ts';
 
 /** The row in which a right answer does something else than the schedule says. So the schedule is wrong. */
-export interface Mismatch extends Slip {
+export interface Mismatch extends Deviation {
   /** The row as the solution plays it. Undefined if there's none, or if only another right answer differs. */
   readonly right: Row | undefined;
   /** Mutants that do what the row says. The sentence says why that's wrong. */
-  readonly fans: readonly Slip[];
+  readonly fans: readonly Deviation[];
 }
 
 /** Validates a schedule against the right answers, the solution first. */
 export function findMismatch(schedule: Schedule, mutants: Mutants): Mismatch | undefined {
-  const slip = firstToObject(schedule, mutants.right);
-  if (slip === undefined) return undefined;
-  const row = schedule.rows[slip.row] as Row;
-  const right = slip.title === SOLUTION ? rightRow(schedule, slip.row, mutants) : undefined;
-  if (right === undefined || slip.how === 'impossible') {
+  const deviation = firstToObject(schedule, mutants.right);
+  if (deviation === undefined) return undefined;
+  const row = schedule.rows[deviation.row] as Row;
+  const right =
+    deviation.title === SOLUTION ? rightRow(schedule, deviation.row, mutants) : undefined;
+  if (right === undefined || deviation.how === 'impossible') {
     // A row in which nothing happens any more isn't worth suggesting.
     const isEmptied = right?.answers.size === 0 && row.answers.size > 0;
-    return { ...slip, right: isEmptied ? undefined : right, fans: [] };
+    return { ...deviation, right: isEmptied ? undefined : right, fans: [] };
   }
   const accused = accusation(row, right);
   const fans = mutants.wrong.flatMap((each) => {
-    const why = slipOf(each, endingWith(schedule, slip.row, right));
-    if (why?.row !== slip.row || why.how !== 'differs') return [];
-    const own = slipOf(each, endingWith(schedule, slip.row, row));
+    const why = deviationOf(each, endingWith(schedule, deviation.row, right));
+    if (why?.row !== deviation.row || why.how !== 'differs') return [];
+    const own = deviationOf(each, endingWith(schedule, deviation.row, row));
     const isAccused =
       own?.how === 'differs' &&
       accused?.test(own.sentence) &&
-      withoutNames(own) !== withoutNames(slip);
+      withoutNames(own) !== withoutNames(deviation);
     return own === undefined || isAccused ? [own ?? why] : [];
   });
-  return { ...slip, right, fans };
+  return { ...deviation, right, fans };
 }
 
 function endingWith(schedule: Schedule, at: number, last: Row): Schedule {
@@ -58,7 +59,7 @@ export function rightRow(
   const { columns } = schedule;
   const row = schedule.rows[at] as Row;
   const isRight = (other: Row) =>
-    slipOf(right[0] as Suspect, endingWith(schedule, at, other)) === undefined;
+    deviationOf(right[0] as Suspect, endingWith(schedule, at, other)) === undefined;
   const { parts = [] } = moveIn(row.deed, columns, game) ?? {};
   /** All that a cell may say, beginning with what it does. */
   const optionsIn = (id: string) => {
@@ -122,7 +123,7 @@ function accusation(wrong: Row, right: Row): RegExp | undefined {
 }
 
 /** The first sentence. Programs may number their ballots in their own way. */
-function withoutNames({ sentence }: Slip): string {
+function withoutNames({ sentence }: Deviation): string {
   return sentence
     .split(/(?<=\.) /, 1)
     .join()

@@ -76,7 +76,7 @@ export function loadMutants(data: Case, evaluate: Evaluate): Mutants {
 }
 
 /** Where a program deviated from a schedule. */
-export interface Slip {
+export interface Deviation {
   readonly title: string;
   /** The row, from 0. */
   readonly row: number;
@@ -86,7 +86,10 @@ export interface Slip {
 }
 
 /** Plays a schedule on a program. Returns nothing if that program gets to its end. */
-export function slipOf({ title, drawing }: Suspect, schedule: Schedule): Slip | undefined {
+export function deviationOf(
+  { title, drawing }: Suspect,
+  schedule: Schedule,
+): Deviation | undefined {
   let thrown: unknown;
   const trouble = failureIn('catch', () => {
     try {
@@ -110,16 +113,19 @@ export function slipOf({ title, drawing }: Suspect, schedule: Schedule): Slip | 
 }
 
 /** How a schedule kills a mutant. It only counts if there's a sentence about what it did. */
-export function confessionOf(suspect: Suspect, schedule: Schedule): Slip | undefined {
-  const slip = schedule.rows.length === 0 ? undefined : slipOf(suspect, schedule);
-  return slip?.how === 'differs' ? slip : undefined;
+export function confessionOf(suspect: Suspect, schedule: Schedule): Deviation | undefined {
+  const deviation = schedule.rows.length === 0 ? undefined : deviationOf(suspect, schedule);
+  return deviation?.how === 'differs' ? deviation : undefined;
 }
 
 /** The first right answer that deviates from a schedule. If there's one, the schedule is wrong. */
-export function firstToObject(schedule: Schedule, right: readonly Suspect[]): Slip | undefined {
+export function firstToObject(
+  schedule: Schedule,
+  right: readonly Suspect[],
+): Deviation | undefined {
   for (const suspect of schedule.rows.length === 0 ? [] : right) {
-    const slip = slipOf(suspect, schedule);
-    if (slip !== undefined) return slip;
+    const deviation = deviationOf(suspect, schedule);
+    if (deviation !== undefined) return deviation;
   }
   return undefined;
 }

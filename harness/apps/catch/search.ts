@@ -12,14 +12,14 @@ import {
   runIn,
   sizesOf,
 } from '../../engine/contracts/game.ts';
-import { confessionOf, firstToObject, type Mutants, type Slip } from './mutants.ts';
+import { confessionOf, firstToObject, type Mutants, type Deviation } from './mutants.ts';
 import { rightRow } from './mismatch.ts';
 import { anyOf, anyRow } from './random-rows.ts';
 
 /** A run that the solution plays, and the mutants that it kills. */
 interface Tried {
   readonly figure: Schedule;
-  readonly slips: readonly Slip[];
+  readonly deviations: readonly Deviation[];
 }
 
 /**
@@ -68,9 +68,9 @@ class Found {
     const records = LEVELS.map((rows) => {
       const own = this.#trimmed(this.#records.get(rows) as Tried);
       // The checks at the end of a short run may catch more than a longer one does.
-      if (best === undefined || own.slips.length > best.slips.length) best = own;
-      const { figure: schedule, slips } = best;
-      return { rows, bugs: slips.length, run: drawn(schedule) };
+      if (best === undefined || own.deviations.length > best.deviations.length) best = own;
+      const { figure: schedule, deviations } = best;
+      return { rows, bugs: deviations.length, run: drawn(schedule) };
     });
     const shortest = this.#mutants.wrong.flatMap(({ title }) => {
       const schedule = this.#shortest.get(title);
@@ -82,39 +82,42 @@ class Found {
   anyGood(random: RandomStream): Tried {
     return random.fraction() < FROM_RECORDS || this.#shortest.size === 0
       ? anyOf([...this.#records.values()], random)
-      : { figure: anyOf([...this.#shortest.values()], random), slips: [] };
+      : { figure: anyOf([...this.#shortest.values()], random), deviations: [] };
   }
 
   consider(schedule: Schedule, parent?: Tried): void {
     const text = drawn(schedule);
     if (this.#seen.has(text)) return;
     this.#seen.add(text);
-    const slips = this.#slipsIn(schedule, parent);
+    const deviations = this.#deviationsIn(schedule, parent);
     const upTo = (rows: number) => ({ ...schedule, rows: schedule.rows.slice(0, rows) });
     for (const level of LEVELS) {
-      const most = this.#records.get(level)?.slips.length ?? -1;
-      if (slips.filter(({ row }) => row < level).length < most) continue;
+      const most = this.#records.get(level)?.deviations.length ?? -1;
+      if (deviations.filter(({ row }) => row < level).length < most) continue;
       const begun = upTo(level);
       const own =
-        schedule.rows.length > level ? this.#slipsIn(begun, { figure: schedule, slips }) : slips;
+        schedule.rows.length > level
+          ? this.#deviationsIn(begun, { figure: schedule, deviations })
+          : deviations;
       // One that's only as good may lead to a better one. A first one must not push out a proven record.
       const isBetter = own.length > most || (own.length === most && parent !== undefined);
-      if (isBetter && this.#isRight(begun)) this.#records.set(level, { figure: begun, slips: own });
+      if (isBetter && this.#isRight(begun))
+        this.#records.set(level, { figure: begun, deviations: own });
     }
-    for (const { title, row } of slips) {
+    for (const { title, row } of deviations) {
       const isShorter = row + 1 < (this.#shortest.get(title)?.rows.length ?? Infinity);
       if (isShorter) this.shorten(title, upTo(row + 1));
     }
   }
 
   /** Mutants killed before the two runs diverge needn't play again. */
-  #slipsIn(schedule: Schedule, parent: Tried | undefined): readonly Slip[] {
+  #deviationsIn(schedule: Schedule, parent: Tried | undefined): readonly Deviation[] {
     const lines = (of: Schedule) => of.rows.map((row) => drawn({ ...of, rows: [row] }));
     const [own, others] = [lines(schedule), parent ? lines(parent.figure).slice(0, -1) : []];
     const same = [...own, ''].findIndex((line, i) => line !== others[i]);
     return this.#mutants.wrong.flatMap(
       (suspect) =>
-        parent?.slips.find(({ title, row }) => title === suspect.title && row < same) ??
+        parent?.deviations.find(({ title, row }) => title === suspect.title && row < same) ??
         confessionOf(suspect, schedule) ??
         [],
     );
@@ -124,8 +127,9 @@ class Found {
   #trimmed(tried: Tried): Tried {
     for (const at of [...tried.figure.rows.keys()].toReversed()) {
       const schedule = { ...tried.figure, rows: tried.figure.rows.toSpliced(at, 1) };
-      const slips = this.#isRight(schedule) ? this.#slipsIn(schedule, tried) : [];
-      if (slips.length >= tried.slips.length) return this.#trimmed({ figure: schedule, slips });
+      const deviations = this.#isRight(schedule) ? this.#deviationsIn(schedule, tried) : [];
+      if (deviations.length >= tried.deviations.length)
+        return this.#trimmed({ figure: schedule, deviations });
     }
     return tried;
   }
@@ -187,11 +191,11 @@ function repaired(schedule: Schedule, mutants: Mutants): Schedule {
   let rows = schedule.rows.filter((row) => !isOpen(row));
   for (let last = -1; ;) {
     const now = { ...schedule, rows: rows.slice(0, MAX_ROWS) };
-    const slip = firstToObject(now, mutants.right.slice(0, 1));
-    if (slip === undefined) return now;
-    const right = slip.row > last ? rightRow(now, slip.row, mutants) : undefined;
-    rows = right === undefined ? rows.toSpliced(slip.row, 1) : rows.with(slip.row, right);
-    last = right === undefined ? slip.row - 1 : slip.row;
+    const deviation = firstToObject(now, mutants.right.slice(0, 1));
+    if (deviation === undefined) return now;
+    const right = deviation.row > last ? rightRow(now, deviation.row, mutants) : undefined;
+    rows = right === undefined ? rows.toSpliced(deviation.row, 1) : rows.with(deviation.row, right);
+    last = right === undefined ? deviation.row - 1 : deviation.row;
   }
 }
 

@@ -3,7 +3,7 @@ import { type Schedule, readSchedule } from '../../../engine/scripted/schedule.t
 import { plural } from '../../../engine/text/plural.ts';
 import { type Html, html } from '../../../web/html.ts';
 import type { Mismatch } from '../mismatch.ts';
-import { type Bug, type Slip, SOLUTION } from '../mutants.ts';
+import { type Bug, type Deviation, SOLUTION } from '../mutants.ts';
 import { catchable, exercise } from './case.ts';
 import { control } from './run-view.ts';
 import { collection } from './trophies.ts';
@@ -46,8 +46,9 @@ export function refusal({ columns, rows }: Schedule, mismatch: Mismatch): Html {
 }
 
 /** Announces one newly caught bug: a wanted one, or else the one that needed most rows. */
-export function news(fresh: readonly Slip[]): Html | '' {
-  const worth = ({ title, row }: Slip) => row + 100 * Number(wanted.some((b) => b.title === title));
+export function news(fresh: readonly Deviation[]): Html | '' {
+  const worth = ({ title, row }: Deviation) =>
+    row + 100 * Number(wanted.some((b) => b.title === title));
   const [first] = fresh.toSorted((a, b) => worth(b) - worth(a));
   if (first === undefined) return '';
   return html`<b>Row ${first.row + 1} caught the bug that ${first.title}.</b> With that bug:
@@ -68,25 +69,27 @@ export function hint(bug: Bug): Html {
 }
 
 /** Each bug unfolds: what it did if it's caught, or else the guarantee that it breaks. */
-export function list(some: readonly Bug[], caught: readonly Slip[]): readonly Html[] {
+export function list(some: readonly Bug[], caught: readonly Deviation[]): readonly Html[] {
   const known = collection();
   return some.map((bug) => {
-    const slip = caught.find(({ title }) => title === bug.title);
-    const when = slip ? `✓ row ${slip.row + 1}` : known.has(bug.title) ? '✓ earlier' : '';
+    const deviation = caught.find(({ title }) => title === bug.title);
+    const when = deviation ? `✓ row ${deviation.row + 1}` : known.has(bug.title) ? '✓ earlier' : '';
     const help = catchable.includes(bug)
       ? html`It takes ${plural(rowsFor(bug), 'row')}.
           <button ${control('hint', { index: bugs.indexOf(bug) })}>Give me a hint</button>`
       : `We know no run for it. It takes ${bug.needs ?? 'more than these moves'}.`;
     return html`<details name="bug" class="bug ${when && 'caught'}">
       <summary><b>Bug:</b> ${bug.title} <b>${when}</b></summary>
-      <p>${slip ? slip.sentence : `It breaks this guarantee: ${promises[bug.breaks] ?? ''}`}</p>
-      <p>${slip ? bug.lesson : help}</p>
+      <p>
+        ${deviation ? deviation.sentence : `It breaks this guarantee: ${promises[bug.breaks] ?? ''}`}
+      </p>
+      <p>${deviation ? bug.lesson : help}</p>
     </details>`;
   });
 }
 
 /** The commands that show a run as a test. */
-export function commands(caught: readonly Slip[]): readonly Html[] {
+export function commands(caught: readonly Deviation[]): readonly Html[] {
   const [last] = caught.toSorted((a, b) => b.row - a.row);
   const bug = bugs.find(({ title }) => title === last?.title);
   const test = `npm test ${exercise.number} ${YOUR_RUNS}`;

@@ -8,7 +8,7 @@ import type { Trace } from '../../../engine/simulator/trace.ts';
 import { type TraceData, traceData } from '../../../engine/story/trace-data.ts';
 import { filledIn, nextRow } from '../fill-in.ts';
 import { type Mismatch, findMismatch } from '../mismatch.ts';
-import { type Case, confessionOf, type Mutants, loadMutants, type Slip } from '../mutants.ts';
+import { type Case, confessionOf, type Mutants, loadMutants, type Deviation } from '../mutants.ts';
 
 /** A schedule, and the cell in which the player has just chosen an answer. */
 export interface Asked {
@@ -23,7 +23,7 @@ export interface Played {
   readonly mismatch: Mismatch | undefined;
   /** Why the chosen answer was replaced. */
   readonly overruled: Mismatch | undefined;
-  readonly caught: readonly Slip[];
+  readonly caught: readonly Deviation[];
   readonly trace: TraceData | undefined;
   /** For each move, a row that can come next. */
   readonly next: readonly (Row | undefined)[];
