@@ -81,7 +81,7 @@ function testIn(id: string): TestFile | undefined {
   return folder === undefined || name === undefined ? undefined : { folder: ROOT + folder, name };
 }
 
-const JUDGES = /^(exercises\/(?:\d\d-|outages\/)([^/]+))\/(?:\2\.test|checks\/[^/]+)\.ts$/;
+const JUDGES = /^(exercises\/(?:\d\d-|outages\/)([^/]+))\/(?:\2\.test|checks\/.+)\.ts$/;
 
 /** With forward slashes, as the bundler names files. */
 function normalizePath(path: string): string {
@@ -94,7 +94,7 @@ function normalizePath(path: string): string {
 function importLazily(text: MagicString, node: Node, file: string): void {
   if (node.type !== 'ImportDeclaration') return;
   const source = (node.source as Node).value as string;
-  if (source !== `./${file}` && source !== `../${file}`) return;
+  if (source.replace(/^(\.\.?\/)+/, '') !== file) return;
   const specifiers = node.specifiers as { imported: { name: string }; local: { name: string } }[];
   const names = specifiers.map(({ imported }) => JSON.stringify(imported.name));
   const locals = specifiers.map(({ imported, local }) => `${imported.name}: ${local.name}`);

@@ -150,7 +150,7 @@ export function placeOf(path: string): Place | undefined {
     );
     // Below an exercise's folder, checks/ has code that's no attempt.
     const isNamed = name.includes(basename(exercise.file, '.ts'));
-    const isBelow = !isOurs && basename(dirname(path)) !== 'checks';
+    const isBelow = !isOurs && !path.slice(at.length).split(/[\\/]/).includes('checks');
     const isOther = dirname(path) === at ? name !== exercise.file : isNamed || isBelow;
     const isLoose = isCode && (isOther || basename(at) !== exercise.id);
     return { path, exercise, folder: isLoose ? undefined : dirname(at), isOurs };

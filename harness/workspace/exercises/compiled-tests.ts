@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { CompiledTests } from '../../attempt/load.ts';
@@ -7,6 +7,7 @@ import type { CompiledTests } from '../../attempt/load.ts';
 import { withTests } from '../../compat/with-tests.ts';
 import { ensureCompiled } from '../build/compiled.js';
 import { type Exercise } from './catalog.ts';
+import { checkFiles } from './check-files.ts';
 import { ROOT } from '../system/paths.js';
 
 /**
@@ -42,10 +43,7 @@ export async function cachedWithTests<Value>(
 
 function fingerprint({ id, test }: Exercise, input: string): string {
   const hash = createHash('sha256');
-  const checks = join(dirname(test), 'checks');
-  // An outage has none.
-  const names = existsSync(checks) ? readdirSync(checks) : [];
-  for (const file of [input, test, ...names.map((name) => join(checks, name))]) {
+  for (const file of [input, ...checkFiles({ test })]) {
     const { size, mtimeMs } = statSync(file);
     hash.update(`${basename(file)} ${size} ${mtimeMs}\n`);
   }

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import type { Failing } from '../../engine/guarantee/search.ts';
 import type { Exercise } from '../exercises/catalog.ts';
+import { checkFiles } from '../exercises/check-files.ts';
 import { UserError } from '../../base/user-error.js';
 import { focusOf } from '../runner/focus.ts';
 import { forget, remember, remembered } from './state-dir.ts';
@@ -101,9 +101,7 @@ export function failureFrom(token: string): Failure {
 
 /** A digest of an exercise's tests and checks. Line endings don't count. */
 export function versionOf({ test }: Pick<Exercise, 'test'>): string {
-  const checks = join(dirname(test), 'checks');
-  const files = existsSync(checks) ? readdirSync(checks).toSorted() : [];
-  const source = [test, ...files.map((file) => join(checks, file))]
+  const source = checkFiles({ test })
     .map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n'))
     .join('');
   return createHash('sha256').update(source).digest('hex').slice(0, 8);

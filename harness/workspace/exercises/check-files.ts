@@ -1,0 +1,16 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Exercise } from './catalog.ts';
+
+/** An exercise's test file, and then all files in its `checks/` and below, in the same order on every system. */
+export function checkFiles({ test }: Pick<Exercise, 'test'>): readonly string[] {
+  return [test, ...filesAt(join(dirname(test), 'checks'))];
+}
+
+function filesAt(path: string): readonly string[] {
+  if (!existsSync(path)) return [];
+  if (!statSync(path).isDirectory()) return [path];
+  return readdirSync(path)
+    .toSorted()
+    .flatMap((name) => filesAt(join(path, name)));
+}
