@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {
+  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -31,6 +32,7 @@ import { longLife, walks } from './checks/walks.ts';
 import { quorumReads } from './checks/formatter.ts';
 import { operationTimeoutMs, sloppyRead } from './quorum-reads.ts';
 
+declareRules({ rules: ['asks first', 'spread'] });
 drawnAs(quorumReads);
 
 // The central invariant is written below. All invariants judge the examples and the game, too.

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {
+  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -24,6 +25,10 @@ import { longLife, walks } from './checks/walks.ts';
 import { oneRegister } from './checks/formatter.ts';
 import { operationTimeoutMs } from './linearizable-register.ts';
 
+declareRules({
+  invariants: ['linearizable', 'spread'],
+  rules: ['asks first', 'compares', 'newest', 'waits'],
+});
 drawnAs(oneRegister);
 
 // An example shows one run, from top to bottom. Each replica has a column:

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {
+  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -20,6 +21,7 @@ import { allWorkIsDone, covers, inOffice, inWords, TROUBLE_MS } from './checks/r
 import { smallSystems } from './checks/small-systems.ts';
 import { office } from './checks/formatter.ts';
 
+declareRules({ rules: ['reuse'] });
 drawnAs(office);
 
 // The central invariant is written below. All invariants judge the examples and the game, too.

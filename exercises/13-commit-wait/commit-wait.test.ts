@@ -1,5 +1,14 @@
 import fc from 'fast-check';
-import { drawnAs, example, listOf, liveness, property, safety, yourRuns } from '#harness';
+import {
+  declareRules,
+  drawnAs,
+  example,
+  listOf,
+  liveness,
+  property,
+  safety,
+  yourRuns,
+} from '#harness';
 import { drawingWith } from './checks/drawing.ts';
 import {
   type Action,
@@ -21,6 +30,7 @@ import {
 import { scheduleWith } from './checks/verbs.ts';
 import { commitWait } from './checks/formatter.ts';
 
+declareRules({ rules: ['a reply'] });
 drawnAs(commitWait);
 
 // The central invariant is written below. All invariants judge the examples and the game, too.

@@ -1,4 +1,5 @@
 import {
+  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -28,6 +29,7 @@ import { variants } from './checks/variants.ts';
 import { verbs } from './checks/verbs.ts';
 import { stillTheLeader } from './checks/formatter.ts';
 
+declareRules({ rules: ['a value'] });
 drawnAs(stillTheLeader);
 
 /**

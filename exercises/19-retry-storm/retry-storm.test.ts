@@ -1,4 +1,4 @@
-import { drawnAs, example, given, liveness } from '#harness';
+import { declareRules, drawnAs, example, given, liveness } from '#harness';
 import { backsOff, spreadsOut } from './checks/delays.ts';
 import { tries } from './checks/formatter.ts';
 import {
@@ -14,6 +14,7 @@ import {
 import { showsRecovery } from './checks/recovery.ts';
 import { play, type Run, scenario, troubles } from './checks/runs.ts';
 
+declareRules({ rules: ['delay', 'next'] });
 drawnAs(tries);
 
 // A scenario is simulated load, row by row. Unless a row says otherwise, the client makes 80 requests a second, and

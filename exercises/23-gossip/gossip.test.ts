@@ -2,6 +2,7 @@ import {
   achieves,
   count,
   drawFor,
+  declareRules,
   drawnAs,
   example,
   list,
@@ -24,6 +25,7 @@ import { death, eventsWith, losses, partition, play, restarts, SIZES } from './c
 import { measure } from './checks/scorecard.ts';
 import { Server } from './gossip.ts';
 
+declareRules({ invariants: ['No creation'] });
 drawnAs(formatter);
 
 // ── Three or four servers, and generated faults ──────────────────────────────────────────────────

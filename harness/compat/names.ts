@@ -178,3 +178,6 @@ declare module '../engine/simulator/trace.ts' {
     places: Map<number, string> | undefined;
   }
 }
+
+export type { Definition } from './definition.ts';
+export { commonVerbs, type Verbs } from './undeclared-verbs.ts';

@@ -77,7 +77,7 @@ export const verbs: Verbs<Message, State> = {
   },
 
   // `all catch up`: the faults end. Each server has to apply all entries, and then one more.
-  catch(run) {
+  all(run) {
     for (const isLast of [false, true]) {
       for (let round = 0; round === 0 || behind(run).length > 0; round++) {
         if (round === MAX_ROUNDS) neverCaughtUp(run);

@@ -87,8 +87,10 @@ async function printRuns(only: Exercise | undefined): Promise<void> {
   for await (const matrix of killMatrices(only)) console.log(`${shown(matrix)}\n`);
 }
 
-/** Prints those that failed. */
+/** Prints the warnings, and the checks that failed. */
 function tell(checks: readonly Check[]): readonly Check[] {
+  for (const warning of checks.flatMap(({ warnings = [] }) => warnings))
+    console.log(`${wrap(`Warning: ${warning}`, 78).join('\n  ')}\n`);
   for (const { name, why = '' } of checks.filter(({ state }) => state === 'failed')) {
     // Stories and diffs keep their lines.
     const lines = stripVTControlCharacters(why).split('\n');

@@ -7,6 +7,10 @@ import { hasGame } from '../../workspace/exercises/game.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { fixCommand } from '../verify/fix-command.ts';
 import {
+  answersIn,
+  EMPTY,
+  partsOf,
+  spellings,
   columnsOf,
   drawn,
   isOpen,
@@ -24,6 +28,7 @@ import {
 import { findMismatch, rightRow } from '../../apps/catch/mismatch.ts';
 import { anyRow } from '../../apps/catch/random-rows.ts';
 import { type Schedule, readSchedule } from '../../engine/scripted/schedule.ts';
+import { withSlips } from '../../engine/slips/slips.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 import { askedExercises, isAsked, records } from './asked.ts';
 
@@ -96,19 +101,37 @@ describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async 
       let rows: Schedule['rows'] = [];
       for (let j = 0; j < RANDOM_ROWS; j++) {
         const figure = { columns, rows: [...rows, anyRow(columns, game, random)] };
-        const slip = firstToObject(figure, [solution]);
-        const right = slip ? rightRow(figure, rows.length, mutants) : figure.rows.at(-1);
+        const deviation = firstToObject(figure, [solution]);
+        const right = deviation ? rightRow(figure, rows.length, mutants) : figure.rows.at(-1);
         const { rule } = moveIn(figure.rows.at(-1)?.deed ?? '', columns, game)?.move ?? {};
-        const isClear = slip?.how === 'impossible' || (slip?.how === 'differs' && right && rule);
-        const kind = slip?.sentence.replaceAll(/\d+/g, '#') ?? '';
-        if (slip && !isClear && !unexplained.has(kind))
-          unexplained.set(kind, `${drawn(figure)}\n${slip.sentence}`);
+        const isClear =
+          deviation?.how === 'impossible' || (deviation?.how === 'differs' && right && rule);
+        const kind = deviation?.sentence.replaceAll(/\d+/g, '#') ?? '';
+        if (deviation && !isClear && !unexplained.has(kind))
+          unexplained.set(kind, `${drawn(figure)}\n${deviation.sentence}`);
         if (right !== undefined) rows = [...rows, right];
       }
     }
     const advice =
       "If the last row can't happen, throw a BadSchedule that says why. If it's a wrong prediction, its move needs a rule, and the right answer among its options:";
     assert(unexplained.size === 0, [advice, ...unexplained.values()].join('\n\n'));
+  });
+
+  test('the protocol has a verb for each move, and allows each of its answers', () => {
+    const columns = columnsOf(game, sizesOf(game)[1]);
+    const rowsOf = (deed: string) => [
+      { deed, answers: new Map() },
+      ...columns.flatMap((id) =>
+        answersIn(id, deed, columns, game)
+          .filter((cell) => cell !== EMPTY)
+          .map((cell) => ({ deed, answers: new Map([[id, cell]]) })),
+      ),
+    ];
+    const [, slips] = withSlips(() => {
+      for (const deed of game.moves.flatMap((move) => spellings(partsOf(move, columns))))
+        firstToObject({ columns, rows: rowsOf(deed) }, mutants.right.slice(0, 1));
+    });
+    expect(slips.map(({ sentence }) => sentence)).toEqual([]);
   });
 
   test('its test file has a place for the runs of attendees', () => {

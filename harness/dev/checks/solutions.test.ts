@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
+import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { run } from '../../workspace/runner/run.ts';
 import { filesOf } from '../verify/files.ts';
+import { slipsWithPlaces } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { askedExercises } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
@@ -25,6 +27,14 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
       assert(outcome.verdict === 'holds', `Its verdict is "${outcome.verdict}":\n${outcome.story}`);
       // Only states are worth counting twice.
       await sameInBrowser(exercise, code, [outcome], outcome.explored === undefined);
+    });
+
+    test('has no slip in its checks', async ({ annotate }) => {
+      const slips = slipsWithPlaces(exercise, outcomes);
+      // An instructor's exercise for an older release has no declared verbs, and must stay green.
+      const isStrict = isOurs(exercise) || unwritten[0]?.names?.isStrict;
+      assert(!isStrict || slips.length === 0, slips.join('\n'));
+      for (const slip of slips) await annotate(slip, 'warning');
     });
 
     test('is worth 100 points', () => {

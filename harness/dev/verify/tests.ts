@@ -14,6 +14,8 @@ export interface Check {
   readonly state: 'passed' | 'failed' | 'skipped';
   /** What's wrong, if it failed. */
   readonly why?: string;
+  /** What looks wrong, but fails nothing. */
+  readonly warnings?: readonly string[];
 }
 
 export interface TestOptions {
@@ -114,7 +116,10 @@ function checksIn(module: TestModule, isAll: boolean): readonly Check[] {
       if (result.state === 'skipped' && result.note) process.stderr.write(`${result.note}\n\n`);
       const name = isAll ? `${file} > ${test.fullName}` : test.fullName;
       if (errors.length > 0) return failure(name, errors, isAll);
-      return [{ name, state: state === 'pending' ? 'failed' : state }];
+      const warnings = test
+        .annotations()
+        .flatMap((it) => (it.type === 'warning' ? it.message : []));
+      return [{ name, state: state === 'pending' ? 'failed' : state, warnings }];
     }),
   ];
 }

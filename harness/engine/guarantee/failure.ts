@@ -12,6 +12,7 @@ import { RunStopped } from '../simulator/event-loop.ts';
 import { blamed, whereIn } from '../simulator/stack.ts';
 import { STEPS, type Trace } from '../simulator/trace.ts';
 import { CannotLoad } from './attempted.ts';
+import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './todo.ts';
 import { BadSchedule, Broken, BrokenRule, Falsified } from './verdict.ts';
 
@@ -86,6 +87,8 @@ export function failureFrom(error: unknown): RunFailure {
       chart: cause.chart,
     };
   }
+  if (cause instanceof SlipError)
+    return withoutRun('error', `There's a mistake in the tests. ${cause.message}`);
   if (cause instanceof BadSchedule) {
     if (cause.trace) return { how: 'stuck', sentence: cause.message, trace: cause.trace, marks };
     return withoutRun('error', `There's a mistake in a table of the tests. ${cause.message}`);

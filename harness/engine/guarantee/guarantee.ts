@@ -4,6 +4,8 @@ import type { Process } from '../simulator/process.ts';
 import type { Check } from './given.ts';
 import type { Topic } from './heading.ts';
 import { type Proof, proofIn } from './proof.ts';
+import { beginRuleNames, type RuleNames } from '../slips/rule-names.ts';
+import type { Slip } from '../slips/slips.ts';
 
 export type GuaranteeKind = 'example' | 'safety' | 'liveness' | 'exhaustive';
 
@@ -39,6 +41,9 @@ export interface Guarantee extends Topic {
   readonly restsOn?: readonly string[] | undefined;
   /** The same for all guarantees of a file. */
   readonly proof?: Proof<Guarantee> | undefined;
+  /** What its file has declared, and the names in its options that aren't among that. */
+  readonly names?: RuleNames;
+  readonly slips?: readonly Slip[];
   readonly runs: number;
   readonly covers: Readonly<Record<string, number>>;
   readonly check: Check;
@@ -129,6 +134,7 @@ export function registerWith(take: (guarantee: Guarantee) => void): void {
 export async function collect(load: () => Promise<unknown>): Promise<readonly Guarantee[]> {
   const collected: Guarantee[] = [];
   formatter = undefined;
+  const names = beginRuleNames();
   receiver = (guarantee) => collected.push(guarantee);
   try {
     await load();
@@ -136,7 +142,14 @@ export async function collect(load: () => Promise<unknown>): Promise<readonly Gu
     receiver = undefined;
   }
   const proof = proofIn(collected);
-  return collected.map((each) => ({ ...each, proof, topics: collected }));
+  const ids = collected.map(({ id }) => id);
+  return collected.map((each) => ({
+    ...each,
+    proof,
+    topics: collected,
+    names,
+    slips: names.slipsIn(each, ids),
+  }));
 }
 
 function register(

@@ -1,3 +1,4 @@
+import { declareRules } from '../slips/rule-names.ts';
 import { breaksRule, violates } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { show } from '../simulator/show.ts';
@@ -92,6 +93,7 @@ export class Invariants<D extends Action, Past, Name extends string> {
     this.specification = specification;
     this.nothing = specification.nothing;
     this.#all = Object.keys(specification.invariants) as Name[];
+    declareRules({ invariants: this.#all });
   }
 
   /** The `invariant` for a `property`: some of the invariants, or all. */

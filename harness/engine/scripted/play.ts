@@ -1,6 +1,6 @@
-import { Broken } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { BadSchedule, type Row } from './schedule.ts';
+import { playSideBySide, type RowPlayer } from './side-by-side.ts';
 
 /** A line of a schedule: an action, and the answers of all processes that it reaches. */
 export interface Line {
@@ -24,9 +24,7 @@ export interface Fixture {
 }
 
 /**
- * Plays a schedule on several fixtures at once, line by line. Each fixture has its own world, with other values or
- * another order of answers, and must not notice the others. That catches state outside the classes that `Shared`
- * (engine/simulator/forbid-shared-variables.ts) missed. You can pass the same fixture twice.
+ * Plays a schedule on several fixtures side by side. Nothing checks its words or its cells, as a `Protocol` would.
  *
  * ```ts
  * const waving = (): Fixture => ({ verbs: { waves: ({ who }) => who === 'anna' } });
@@ -36,38 +34,19 @@ export interface Fixture {
  * @throws Broken if the attempt doesn't do what the schedule says; BadSchedule if there is no such verb
  */
 export function play(rows: readonly Row[], fixtures: readonly (() => Fixture)[]): void {
-  const playing = fixtures.map((build) => ({ build, fixture: build(), isOver: false }));
-  for (const [at, row] of [...rows, undefined].entries()) {
-    for (const each of playing) {
-      if (each.isOver) continue;
-      try {
-        each.isOver = !playRow(each.fixture, row);
-      } catch (error) {
-        if (!(error instanceof Broken) || fixtures.length === 1) throw inRow(at, error);
-        // If the same fixture has just passed this line, the attempt got it right once, but not twice.
-        const twin = playing.find(({ build }) => build === each.build);
-        if (twin === each) play(rows, [each.build]);
-        throw inRow(at, new Broken(`${SHARED} ${error.message}`, error.evidence, false));
-      }
-    }
-  }
+  const playerOf = (fixture: Fixture): RowPlayer => ({
+    play: (row) => playRow(fixture, row),
+    end: () => fixture.end?.(),
+  });
+  // A fixture that's passed twice has to stay the same function, because that makes the two twins.
+  const builders = fixtures.map((build) => () => playerOf(build()));
+  playSideBySide(
+    rows,
+    fixtures.map((build) => builders[fixtures.indexOf(build)]!),
+  );
 }
 
-/** Gives an error its `failedRow`, counted from 0. After the last row come the final checks. */
-function inRow(value: number, error: unknown): unknown {
-  Reflect.defineProperty(Object(error), 'failedRow', { value, configurable: true });
-  return error;
-}
-
-const SHARED =
-  'Your processes share something outside their fields, such as a variable outside the class. Real ones run on different machines. Next to another cluster in the same program, this went wrong:';
-
-/** Plays a line. Without one, it runs the final checks. */
-function playRow(fixture: Fixture, row: Row | undefined): boolean {
-  if (row === undefined) {
-    fixture.end?.();
-    return false;
-  }
+function playRow(fixture: Fixture, row: Row): boolean {
   const words = row.deed.split(' ');
   const at = Object.hasOwn(fixture.verbs, words[0] ?? '') ? 0 : 1;
   const verb = fixture.verbs[words[at] ?? ''];

@@ -1,3 +1,4 @@
+import { noteSlip } from '../slips/slips.ts';
 import { BadSchedule } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../simulator/process.ts';
 
@@ -30,30 +31,44 @@ export interface Schedule {
  * @throws BadSchedule if an answer doesn't begin where its column does
  */
 export function readSchedule(text: string): Schedule {
+  const { columns, rows } = readTable(text, noteSlip);
+  return { columns, rows };
+}
+
+/** Reads a schedule with its remarks. `slip` hears of each remark that looks like a shifted cell of the last column. */
+export function readTable(text: string, slip: typeof noteSlip) {
   const [head = [], ...lines] = text.split('\n').flatMap((line) => {
     // A single space separates words, and several separate cells.
     const cells = [...line.matchAll(/\S+(?: \S+)*/g)];
     return cells.length === 0 ? [] : [cells.map(({ 0: words, index }) => ({ words, index }))];
   });
   const columns = head.map(({ words }) => words);
-  const remarks = (head.at(-1)?.index ?? 0) + 1;
-  const rows = lines.map(([deed, ...cells]) => {
+  const lastColumn = head.at(-1)?.index ?? 0;
+  const remarks: { readonly deed: string; readonly words: string }[] = [];
+  const rows = lines.map(([first, ...cells]): Row => {
+    const deed = first?.words ?? '';
     const answers = new Map<ProcessId, string>();
     for (const { words, index } of cells) {
       const column = head.find((name) => name.index === index);
-      if (column === undefined && index >= remarks) continue;
-      if (column === undefined) {
-        const why = `'${words}' doesn't start below any column (${columns.join(', ')})`;
-        throw new BadSchedule(deed?.words ?? '', why);
+      if (column !== undefined) {
+        if (words !== '·') answers.set(column.words, words);
+        continue;
       }
-      if (words !== '·') answers.set(column.words, words);
+      const why = `'${words}' doesn't start below any column (${columns.join(', ')})`;
+      if (index < lastColumn) throw new BadSchedule(deed, why);
+      if (index < lastColumn + MIN_REMARK_INDENT)
+        slip(`In the row '${deed}', ${why}. If it's a remark, move it to the right.`, words, deed);
+      remarks.push({ deed, words });
     }
-    return { deed: deed?.words ?? '', answers };
+    return { deed, answers };
   });
-  return { columns, rows };
+  return { columns, rows, remarks };
 }
 
-/** The same line with the answers in the opposite order. */
+/** A remark begins at least so many characters to the right of where the last column does. */
+const MIN_REMARK_INDENT = 4;
+
+/** A row with its answers in the opposite order. */
 export function backwards({ deed, answers }: Row): Row {
   return { deed, answers: new Map([...answers].toReversed()) };
 }

@@ -12,23 +12,25 @@ export interface CrashPoint {
 
 /**
  * Every point at which a process could have crashed, from entry `from` of a trace on: after each send, write and flush.
- * While the process has unflushed data, a point comes twice: the crash loses that data, or keeps it.
+ * While the process has unflushed data, a point comes twice: the crash loses that data, or keeps it. If some of it
+ * was appended, a third crash tears that.
  */
 export function crashPoints({ events }: Trace, id: ProcessId, from: number): CrashPoint[] {
   const points: CrashPoint[] = [];
   let afterEffect = 0;
   let nthCrash = 1;
-  let hasUnflushed = false;
+  const unflushed = new Set<string>();
   for (const { process, kind, index } of events) {
     if (process !== id) continue;
-    if (kind === 'write' || kind === 'append') hasUnflushed = true;
-    if (kind === 'flush' || kind === 'crash') hasUnflushed = false;
+    if (kind === 'write' || kind === 'append') unflushed.add(kind);
+    if (kind === 'flush' || kind === 'crash') unflushed.clear();
     if (kind === 'crash') nthCrash += 1;
     if (!EFFECTS.has(kind)) continue;
     afterEffect += 1;
     if (index < from) continue;
     points.push({ afterEffect, nthCrash, loss: 'unflushed' });
-    if (hasUnflushed) points.push({ afterEffect, nthCrash, loss: 'nothing' });
+    if (unflushed.size > 0) points.push({ afterEffect, nthCrash, loss: 'nothing' });
+    if (unflushed.has('append')) points.push({ afterEffect, nthCrash, loss: 'torn-tail' });
   }
   return points;
 }

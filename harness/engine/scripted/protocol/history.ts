@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../simulator/process.ts';
+import type { Trace } from '../../simulator/trace.ts';
 import type { Happened } from '../invariants.ts';
 import { same } from '../same.ts';
 
@@ -54,6 +55,13 @@ export type Rule<M extends Typed, S = unknown> = (
   /** The state with this fact, like the primed variables of TLA+. */
   next: S,
 ) => readonly [sentence: string, ...shownBy: Pick<Stamp, 'by' | 'index'>[]] | undefined;
+
+/** Judges a fact by some invariants, and returns the state with that fact. @throws Broken */
+export type FactJudge<M extends Typed, S> = (
+  fact: Fact<M>,
+  history: History<M, S>,
+  trace?: Trace,
+) => S;
 
 interface Store<S> {
   readonly byType: Map<string, Stamp[]>;
@@ -152,8 +160,13 @@ const PLAIN = new Set([
 ]);
 
 /** The fact that an entry of a trace shows, if any. */
-export function factIn<M extends Typed>(event: Happened, messages: readonly M[]) {
+export function factIn<M extends Typed>(
+  event: Happened,
+  messages: readonly M[],
+  observes?: readonly string[],
+) {
   const { kind } = event;
+  if (observes?.includes(kind) === false) return undefined;
   if (kind === 'step') return stamped<M>('call', event, event);
   if (kind !== 'send' && kind !== 'deliver')
     return PLAIN.has(kind) ? stamped<M>(kind, event, event) : undefined;

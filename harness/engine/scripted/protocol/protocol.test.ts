@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { failureIn } from '../../guarantee/failure.ts';
 import { Process, type ProcessId } from '../../simulator/process.ts';
 import { Protocol } from './protocol.ts';
-import { impossible, row } from './verbs.ts';
+import { row } from './generated-rows.ts';
+import { impossible } from './verbs.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'vote' };
 

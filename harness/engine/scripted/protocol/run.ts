@@ -5,35 +5,46 @@ import type { Process, ProcessId } from '../../simulator/process.ts';
 import { show } from '../../simulator/show.ts';
 import { Simulation } from '../../simulator/simulation.ts';
 import type { Timer } from '../../simulator/timers.ts';
-import type { Trace } from '../../simulator/trace.ts';
 import { fails } from '../blame.ts';
 import { tell } from '../invariants.ts';
 import { leap } from '../leap.ts';
 import { inValues, VALUES } from '../values.ts';
-import { type Fact, factIn, type History, type Rule, type Stamp, type Typed } from './history.ts';
+import {
+  type Fact,
+  type FactJudge,
+  factIn,
+  type History,
+  type Rule,
+  type Stamp,
+  type Typed,
+} from './history.ts';
 
 /** A cell that any answer satisfies. */
 export const ANY = 'any answer';
 /** The time for an answer, which may wait for a disk. Timers as short as this always run. */
 export const GRACE_MS = 50;
 
-interface Rules<M extends Typed, S> {
+interface Rules<M extends Typed, S, C> {
   readonly history: History<M, S>;
   readonly scriptedTimers: readonly string[] | undefined;
-  /** Returns the state with this fact. @throws Broken if a fact breaks an invariant */
-  readonly judge: (fact: Fact<M>, history: History<M, S>, trace: Trace) => S;
+  readonly observes: readonly string[] | undefined;
+  readonly context: (run: Run<M, S>) => C;
+  readonly onSettle: (() => void) | undefined;
+  readonly judge: FactJudge<M, S>;
   readonly rules: readonly Rule<M, S>[];
   readonly obligations: readonly Rule<M, S>[];
 }
 
 /** A simulation in which no message arrives and no timer runs out unless the schedule says so. It's judged as it goes. */
-export class Run<M extends Typed, S = unknown> extends Simulation {
+export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
+  /** What the definition's `context` has made for this run. */
+  readonly context: C;
   /** The values behind x, y and z. */
   readonly values = { ...VALUES[0] };
   readonly latencyMs: SimulationOptions<never>['latencyMs'];
   /** The rows `crashes anywhere` so far: the process, and the entry of the trace at which the row came. */
   readonly crashesAnywhere: { readonly id: ProcessId; readonly from: number }[] = [];
-  readonly #rules: Rules<M, S>;
+  readonly #rules: Rules<M, S, C>;
   /** The facts whose obligations haven't been checked yet. */
   readonly #unsettled: Fact<M>[] = [];
   /** Timers that are due, by the entry that set them. */
@@ -43,17 +54,27 @@ export class Run<M extends Typed, S = unknown> extends Simulation {
   #awake: readonly ProcessId[] = [];
   #judged = 0;
 
-  constructor(options: SimulationOptions<Process<never>>, rules: Rules<M, S>) {
+  constructor(options: SimulationOptions<Process<never>>, rules: Rules<M, S, C>) {
     super(options);
     this.latencyMs = options.latencyMs;
     this.#rules = rules;
     this.hold().boot();
+    this.context = rules.context(this);
   }
 
   /** All that has happened so far. @throws Broken if the latest of it breaks an invariant or a rule */
   get history(): History<M, S> {
     if (this.#judged < this.trace.length) this.#judgeNews();
     return this.#rules.history;
+  }
+
+  /** Lets a process do something now. `act` says which class it expects. */
+  override call<P extends Process<never>>(
+    id: ProcessId,
+    label: string,
+    act: (process: P) => void,
+  ): this {
+    return super.call(id, label, (process) => act(process as P));
   }
 
   isUp(id: ProcessId): boolean {
@@ -107,7 +128,7 @@ export class Run<M extends Typed, S = unknown> extends Simulation {
     return found || find();
   }
 
-  /** The same on a calm network: all messages arrive, also those held so far, and all timers run. */
+  /** Lets time pass on a calm network, until `find` finds something: all messages arrive, also those held so far, and all timers run. */
   calmUntil<T>(find: () => T, withinMs: number): T {
     const found = this.release().until(find, withinMs, ...this.ids);
     this.hold();
@@ -117,6 +138,7 @@ export class Run<M extends Typed, S = unknown> extends Simulation {
   /** @throws Broken if a process owes something, unless it has crashed since */
   settle(): this {
     this.#catchUp();
+    this.#rules.onSettle?.();
     for (const fact of this.#unsettled.splice(0)) {
       for (const obligation of this.#rules.obligations) {
         if (!obligation(fact, this.history, this.history.state)) continue;
@@ -169,7 +191,11 @@ export class Run<M extends Typed, S = unknown> extends Simulation {
     let objection: [{ rule: string }, NonNullable<ReturnType<Rule<M, S>>>, Fact<M>] | undefined;
     const { events } = this.trace;
     while (this.#judged < events.length) {
-      const fact = factIn(events[this.#judged++]!, this.messages as readonly M[]);
+      const fact = factIn(
+        events[this.#judged++]!,
+        this.messages as readonly M[],
+        this.#rules.observes,
+      );
       if (fact === undefined) continue;
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {

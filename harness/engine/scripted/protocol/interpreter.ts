@@ -1,0 +1,155 @@
+// oxlint-disable-next-line no-restricted-imports -- the verbs of released exercises enter here
+import { undeclaredGrammar, type Verbs } from '../../../compat/undeclared-verbs.ts';
+import { currentTally } from '../../slips/row-tally.ts';
+import { noteSlip, refuseSlip } from '../../slips/slips.ts';
+import { BadSchedule, Broken } from '../../guarantee/verdict.ts';
+import type { ProcessId } from '../../simulator/process.ts';
+import { readTable, type Row, type Schedule } from '../schedule.ts';
+import { list } from '../wording.ts';
+import type { ProtocolDefinition } from './definition.ts';
+import type { AnyRow } from './generated-rows.ts';
+import { type Grammar, grammarOf, type ParsedRow } from './grammar.ts';
+import type { Typed } from './history.ts';
+import type { Run } from './run.ts';
+import { Impossible, type PlayedRow } from './verbs.ts';
+
+/** Checks the words of rows, drawn or generated, and plays each with its verb. */
+export class Interpreter<M extends Typed, S, C> {
+  readonly #definition: ProtocolDefinition<M, never, S, C>;
+  readonly #grammar: Grammar<Run<M, S, C>>;
+  readonly #slip: typeof noteSlip;
+  #idsOfAllSizes: readonly ProcessId[] | undefined;
+
+  constructor(definition: ProtocolDefinition<M, never, S, C>) {
+    const { verbs } = definition;
+    this.#definition = definition;
+    this.#grammar = Array.isArray(verbs)
+      ? grammarOf(verbs)
+      : undeclaredGrammar(verbs as Verbs<M, S>);
+    this.#slip = this.isStrict ? refuseSlip : noteSlip;
+  }
+
+  get isStrict(): boolean {
+    return this.#grammar.isStrict;
+  }
+
+  /** Reads a table, and checks all of it at once, because right code may end it early. @throws SlipError */
+  read(text: string): Schedule {
+    const { columns, rows, remarks } = readTable(text, this.#slip);
+    if (!this.isStrict) return { columns, rows };
+    const ids = this.#idsIn(columns.length, rows, columns);
+    for (const column of columns)
+      if (!ids.includes(column) && !this.#grammar.columns.includes(column))
+        refuseSlip(`The column ${column} is no process. Known: ${ids.join(', ')}.`, column);
+    for (const { deed, answers } of rows) {
+      this.#absentActor(this.#grammar.parse(deed), deed, ids);
+      for (const [column, cell] of answers) this.#grammar.checkCell(deed, column, cell);
+    }
+    for (const { deed, words } of remarks)
+      if (this.#grammar.isCell(deed, words))
+        refuseSlip(
+          `In the row '${deed}', the cell '${words}' stands to the right of all columns.`,
+          words,
+          deed,
+        );
+    return { columns, rows };
+  }
+
+  /** Plays a row of a table. Returns false if the table ends here. @throws BadSchedule if the row can't happen */
+  playDrawn(run: Run<M, S, C>, { deed, answers }: Row): boolean {
+    const parsed = this.#grammar.parse(deed);
+    const absent = this.#absentActor(parsed, deed, run.ids, run.values);
+    // An undeclared verb may take any first word that doesn't look like a server's name.
+    if (absent && (this.isStrict || /^[a-z]+\d+$/.test(absent)))
+      throw new BadSchedule(deed, `there's no ${absent}, only ${list(run.ids)}`);
+    try {
+      // What a row sets off is judged in the next one, which is where a table draws it.
+      run.settle();
+      return parsed.play(run, this.#rowFor(run, parsed, answers, this.isStrict)) !== false;
+    } catch (error) {
+      if (!(error instanceof Impossible)) throw error;
+      if (this.#definition.isExcused?.(run)) return false;
+      throw new BadSchedule(deed, error.why, run.trace);
+    }
+  }
+
+  /** Plays a generated row. Returns false if it can't happen, or with `skipsStuck`, if the attempt makes no progress in it. */
+  playGenerated(run: Run<M, S, C>, { text, reaches, cell }: AnyRow, skipsStuck = false): boolean {
+    const parsed = this.#grammar.parse(text);
+    const answers = new Map<ProcessId, string>();
+    for (const id of reaches) {
+      this.#grammar.checkCell(text, id, cell);
+      if (run.ids.includes(id) || this.#grammar.columns.includes(id)) answers.set(id, cell);
+      else this.#checkAbsent(id, text, run.ids);
+    }
+    // One schedule serves clusters of several sizes.
+    let isPlayed = this.#absentActor(parsed, text, run.ids, run.values) === undefined;
+    if (isPlayed) {
+      try {
+        parsed.play(run.settle(), this.#rowFor(run, parsed, answers, true));
+      } catch (error) {
+        const isStuck = error instanceof Broken && error.stuck;
+        if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;
+        isPlayed = false;
+      }
+      run.settle();
+    }
+    currentTally()?.countRow(parsed.verb, text, isPlayed);
+    return isPlayed;
+  }
+
+  /** What a verb gets. With `fillsRoles`, each role is replaced by the process that has it now. */
+  #rowFor(
+    run: Run<M, S, C>,
+    parsed: ParsedRow<never>,
+    answers: Row['answers'],
+    fillsRoles: boolean,
+  ): PlayedRow {
+    const row: Record<string, unknown> = { answers, ...parsed.arguments };
+    for (const name of fillsRoles ? parsed.actors : []) {
+      const role = this.#role(row[name]);
+      if (role) row[name] = role(run);
+    }
+    return row as unknown as PlayedRow;
+  }
+
+  #role(name: unknown) {
+    const { roles } = this.#definition;
+    return roles && Object.hasOwn(roles, name as string) ? roles[name as string] : undefined;
+  }
+
+  /** A process in a row's words that this cluster lacks. An undeclared verb may begin with a letter of `values`, too. */
+  #absentActor(parsed: ParsedRow<never>, row: string, ids: readonly ProcessId[], values = {}) {
+    let absent: ProcessId | undefined;
+    for (const name of parsed.actors) {
+      const id = parsed.arguments[name] as ProcessId | undefined;
+      if (!id || ids.includes(id) || this.#role(id) || (!this.isStrict && id in values)) continue;
+      this.#checkAbsent((absent = id), row, ids);
+    }
+    return absent;
+  }
+
+  /** A process that one cluster lacks has to be in a cluster of another size. */
+  #checkAbsent(id: ProcessId, row: string, ids: readonly ProcessId[]): void {
+    const { sizes, roles = {} } = this.#definition;
+    this.#idsOfAllSizes ??= sizes.flatMap((size) => {
+      try {
+        return this.#idsIn(size, [], []);
+      } catch {
+        return []; // This cluster can't be built without its rows.
+      }
+    });
+    if (this.#idsOfAllSizes.includes(id)) return;
+    const known = new Set([...this.#idsOfAllSizes, ...ids, ...Object.keys(roles)]);
+    this.#slip(
+      `A row names '${id}', which is no process and no role. Known: ${[...known].join(', ')}.`,
+      id,
+      row,
+    );
+  }
+
+  #idsIn(size: number, rows: readonly Row[], columns: readonly string[]): readonly ProcessId[] {
+    const { processes, clients } = this.#definition.cluster(size, rows, columns);
+    return Object.keys({ ...processes, ...clients });
+  }
+}

@@ -1,0 +1,35 @@
+// A slip is a mistake in the checks, not in the attempt, that would leave something untested: a misspelt name, or a
+// cell that's taken for a remark. `npm run verify` reports slips with their place.
+
+export interface Slip {
+  readonly sentence: string;
+  /** Texts that stand in the line with the slip, the most telling one first. Compiled checks have no line numbers. */
+  readonly quotes: readonly string[];
+}
+
+/** Ends a check that has a slip. Its verdict is *error*. */
+export class SlipError extends Error {}
+
+/** Records a slip, and lets the check go on. Checks that were written for an older release keep their verdicts that way. */
+export function noteSlip(sentence: string, ...quotes: readonly string[]): void {
+  noted?.set(sentence, { sentence, quotes });
+}
+
+/** Records a slip, and ends the check. @throws SlipError always */
+export function refuseSlip(sentence: string, ...quotes: readonly string[]): never {
+  noteSlip(sentence, ...quotes);
+  throw new SlipError(sentence);
+}
+
+/** Runs a check, and returns its result with the slips that it recorded. */
+export function withSlips<T>(check: () => T): readonly [result: T, slips: readonly Slip[]] {
+  const outer = noted;
+  const own = (noted = new Map());
+  try {
+    return [check(), [...own.values()]];
+  } finally {
+    noted = outer;
+  }
+}
+
+let noted: Map<string, Slip> | undefined;
