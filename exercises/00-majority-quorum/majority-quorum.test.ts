@@ -12,17 +12,56 @@ import {
 } from '#harness';
 import { closeVotes, largeVote } from './checks/close-votes.ts';
 import { replicas } from './checks/cluster.ts';
-import { keptBy, type Step, wrongOutcome } from './checks/invariants.ts';
+import { inEachStep } from './checks/invariants.ts';
+import { majorities } from './checks/majorities.ts';
+import { protocolsWith } from './checks/protocol.ts';
 import { annaAsks, bothAsk, CLUSTERS, covers, hasOneOutcome, inWords } from './checks/runs.ts';
 import { rivalries } from './checks/small-systems.ts';
-import { drawingWith, scheduleWith, majorities } from './checks/verbs.ts';
+import type { Step } from './checks/state.ts';
+import { wrongOutcome } from './checks/wording.ts';
 import { votes } from './checks/formatter.ts';
 
 drawnAs(votes);
 
-// The invariant is written below. It judges the examples and the game, too.
-const schedule = scheduleWith(trueOutcome);
-export const drawing = drawingWith(trueOutcome);
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Invariant: at each answer, and when the time is up, anna notes the outcome of the votes so far, if they have one. */
+function trueOutcome(step: Step) {
+  const right = outcomeOf(step);
+  return step.noted === right ? undefined : wrongOutcome(step, right);
+}
+
+function outcomeOf({ n, yes, no, isTimeUp }: Step) {
+  if (yes > n / 2) return 'reached';
+  if (no >= n / 2) return 'failed';
+  return isTimeUp ? 'timed out' : undefined;
+}
+
+/** Generated: at some time, a replica says yes or no. Maybe it wasn't asked, or has answered before. */
+const answer = {
+  waitMs: fc.nat(22).map((n) => n * 10),
+  replica: fc.constantFrom(...replicas),
+  answer: fc.constantFrom('yes', 'no'),
+};
+
+const generate = {
+  faults: faultPlans({ processes: ['anna', ...replicas], messagesPerLink: 3 }), // of every kind
+  answers: listOf(24, answer, inWords),
+};
+
+/** anna asks 1 to 6 replicas, and gets the generated answers over a faulty network. The invariant has to hold. */
+const outcomeIsAlwaysTrue = property({
+  generate,
+  sizes: CLUSTERS,
+  run: annaAsks,
+  invariant: inEachStep(trueOutcome),
+});
+
+// ── Examples ─────────────────────────────────────────────────────────────────────────────────────
+
+// The invariant judges the examples and the game, too.
+const { examples, game } = protocolsWith(trueOutcome);
+export const drawing = (table: string) => game.drawing(table);
 
 example(
   'majority',
@@ -41,7 +80,7 @@ example(
   'reached-at-once',
   'A request succeeds as soon as a majority has said yes, without waiting for the rest.',
   { points: 15 },
-  schedule(`
+  examples.schedule(`
                    r1      r2      r3      r4      anna
     anna asks      yes     ·       ·       ·       ·
     anna hears     ·       yes     ·       ·       ·           half isn't a majority
@@ -53,7 +92,7 @@ example(
   'failed-at-once',
   "A request fails as soon as a majority can't say yes anymore, and never earlier.",
   { points: 15 },
-  schedule(`
+  examples.schedule(`
                    r1      r2      r3      r4      anna
     anna asks      yes     ·       ·       ·       ·
     anna hears     ·       no      ·       ·       ·           r3 and r4 could still say yes
@@ -65,14 +104,14 @@ example(
   'one-voice-each',
   'Only the replicas that were asked have a vote, and only their first answer counts.',
   { points: 15 },
-  schedule(`
+  examples.schedule(`
                    r1      r2      r3      anna
     anna asks      yes     ·       ·       ·
     anna hears     yes     ·       ·       ·           r1 repeats itself
     anna hears     no      ·       ·       ·           r1 changes its mind
     anna hears     ·       no      ·       ·
     anna hears     ·       ·       yes     reached`),
-  schedule(`
+  examples.schedule(`
                              r1      r2      r3      r4      r5      anna
     anna asks r1, r2, r3     ·       ·       ·       yes     yes     ·
     anna hears               yes     yes     ·       ·       ·       reached`),
@@ -82,38 +121,13 @@ example(
   largeVote('no'),
 );
 
-// ── The property ─────────────────────────────────────────────────────────────────────────────────
-
-/** Generated: at some time, a replica says yes or no. Maybe it wasn't asked, or has answered before. */
-const answer = {
-  waitMs: fc.nat(22).map((n) => n * 10),
-  replica: fc.constantFrom(...replicas),
-  answer: fc.constantFrom('yes', 'no'),
-};
-
-const generate = {
-  faults: faultPlans({ processes: ['anna', ...replicas], messagesPerLink: 3 }), // of every kind
-  answers: listOf(24, answer, inWords),
-};
-
-/** Invariant: at each answer, and when the time is up, anna notes the outcome of the votes so far, if they have one. */
-function trueOutcome(step: Step) {
-  const right = outcomeOf(step);
-  return step.noted === right ? undefined : wrongOutcome(step, right);
-}
-
-function outcomeOf({ n, yes, no, isTimeUp }: Step) {
-  if (yes > n / 2) return 'reached';
-  if (no >= n / 2) return 'failed';
-  return isTimeUp ? 'timed out' : undefined;
-}
+// ── Generated runs, and model checking ───────────────────────────────────────────────────────────
 
 safety(
   'true-outcome',
   "The outcome is always correct, and returned as soon as it's certain.",
   { points: 15, runs: 80, covers },
-  // Each run is played in clusters of 1 to 6 replicas.
-  property({ generate, sizes: CLUSTERS, run: annaAsks, invariant: keptBy(['anna'], trueOutcome) }),
+  outcomeIsAlwaysTrue,
 );
 
 liveness(
@@ -140,7 +154,7 @@ liveness(
     },
     sizes: CLUSTERS,
     run: bothAsk,
-    invariant: keptBy(['anna', 'ben'], trueOutcome),
+    invariant: inEachStep(trueOutcome),
   }),
 );
 

@@ -1,3 +1,4 @@
+// How diagrams show this exercise: the words on each arrow, and each coordinator's answers and outcome.
 import type { Formatter } from '#harness';
 import type { Message } from '../majority-quorum.ts';
 

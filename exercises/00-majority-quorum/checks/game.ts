@@ -1,8 +1,9 @@
+// The moves of the game in which attendees draw runs that catch bugs. verbs.ts plays them.
 import type { Game } from '#harness';
 
 const VOTES = ['·', 'yes', 'no'];
 const OUTCOMES = ['·', 'reached', 'failed'];
-const SOME = '{r1, r2, r3|r3, r2, r1|r1, r2|r2, r1|r1, r2, r11|r1}';
+const SOME_REPLICAS = '{r1, r2, r3|r3, r2, r1|r1, r2|r2, r1|r1, r2, r11|r1}';
 const rule =
   'Only the first answer of each replica that was asked counts. More than half say yes: reached. At least half say no: failed. A request has only one outcome.';
 
@@ -18,12 +19,12 @@ export default {
   // prettier-ignore
   moves: [
     { deed: 'anna asks', means: 'anna asks all', answers: VOTES, own: OUTCOMES, rule },
-    { deed: `anna asks ${SOME}`, means: 'anna asks some', answers: VOTES, own: OUTCOMES, rule },
+    { deed: `anna asks ${SOME_REPLICAS}`, means: 'anna asks some', answers: VOTES, own: OUTCOMES, rule },
     { deed: 'anna hears', means: 'more answers arrive', answers: VOTES, own: OUTCOMES, rule },
     { deed: '{r11|constructor} says {yes|no}', means: 'a stranger answers', in: { anna: OUTCOMES }, rule },
     { deed: 'anna waits', means: 'time runs out', own: ['·', 'timed out'],
       rule: 'A request times out unless it already has an outcome.' },
-    { deed: `ben asks ${SOME.replace('}', "|anna's list}")}`, means: 'ben asks, too' },
+    { deed: `ben asks ${SOME_REPLICAS.replace('}', "|anna's list}")}`, means: 'ben asks, too' },
     { deed: 'ben notes [nothing|reached|failed]', means: 'ben gets answers', answers: VOTES, rule },
   ],
 } satisfies Game;

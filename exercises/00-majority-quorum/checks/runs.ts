@@ -1,3 +1,4 @@
+// Plays what the test file's properties generate, and says which situations those runs have to cover.
 import {
   cover,
   type FaultPlan,
@@ -11,10 +12,10 @@ import {
   when,
 } from '#harness';
 import type { Answer } from '../majority-quorum.ts';
-import { asks, cluster, Replica, replicas } from './cluster.ts';
-import { outcomesOf } from './invariants.ts';
+import { askingCall, cluster, Replica, replicas } from './cluster.ts';
+import { outcomesOf } from './state.ts';
 
-/** In the last one, names begin and end alike, and like that of r1, which nobody asked. */
+/** The sets of replicas that get asked. The names in the last set look like each other, and like r1, which isn't in it. */
 export const CLUSTERS = [
   ...[3, 4, 5, 2, 1, 6].map((n) => replicas.slice(0, n)),
   ['r2', 'r11', 'r21'],
@@ -22,21 +23,22 @@ export const CLUSTERS = [
 
 // ── Any answers, over any network ────────────────────────────────────────────────────────────────
 
-interface Said {
+interface TimedAnswer {
   readonly waitMs: number;
   readonly replica: ProcessId;
   readonly answer: Answer;
 }
 
-/** The question has arrived by then. */
+/** anna's question has reached the replicas by this time. An answer's `waitMs` counts from here. */
 const ASKED_MS = 20;
 
-export const inWords = ({ waitMs, replica, answer }: Said) =>
+export const inWords = ({ waitMs, replica, answer }: TimedAnswer) =>
   `${replica} answers ${answer} at ${ASKED_MS + waitMs} ms`;
 
 const endsAs = (outcome: string) => (trace: Trace) =>
   outcomesOf(trace, 'anna')[0]?.text === outcome;
 
+/** Coverage: each situation, with the percentage of runs that must have it. */
 const situations: Situations<Trace> = {
   'a request was reached': [15, endsAs('reached')],
   'a request failed': [15, endsAs('failed')],
@@ -52,12 +54,12 @@ const situations: Situations<Trace> = {
 
 export const covers = percentsOf(situations);
 
-/** Anna asks some of the replicas. Any of the seven may answer. */
+/** anna asks some of the replicas. Any of the seven may answer. */
 export function annaAsks(
-  { faults, answers }: { readonly faults: FaultPlan; readonly answers: readonly Said[] },
+  { faults, answers }: { readonly faults: FaultPlan; readonly answers: readonly TimedAnswer[] },
   asked: readonly ProcessId[],
 ) {
-  const world = cluster(StubPeer, faults).call('anna', ...asks(asked));
+  const world = cluster(StubPeer, faults).call('anna', ...askingCall(asked));
   for (const { waitMs, replica, answer } of answers.toSorted((a, b) => a.waitMs - b.waitMs)) {
     world.runFor(ASKED_MS + waitMs - world.nowMs);
     says(world, replica, 'anna', { type: 'answer', answer });
@@ -66,6 +68,7 @@ export function annaAsks(
   return world;
 }
 
+/** Objects to a finished run in which anna noted no outcome, or several. */
 export function hasOneOutcome({ trace }: { readonly trace: Trace }): Violation {
   const outcomes = outcomesOf(trace, 'anna');
   if (outcomes.length === 1) return undefined;
@@ -86,6 +89,6 @@ export function bothAsk(
 ) {
   const world = cluster(Replica);
   for (const { id } of down) world.crash(id);
-  for (const id of ['anna', 'ben']) world.call(id, ...asks(asked)).runFor(ROUND_TRIP_MS);
+  for (const id of ['anna', 'ben']) world.call(id, ...askingCall(asked)).runFor(ROUND_TRIP_MS);
   return world;
 }

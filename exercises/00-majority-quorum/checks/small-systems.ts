@@ -1,3 +1,4 @@
+// The systems for the model checker: two coordinators compete for the same replicas, and at most one may win.
 import {
   covered,
   type Exploration,
@@ -8,8 +9,9 @@ import {
   when,
 } from '#harness';
 import { Coordinator } from '../majority-quorum.ts';
-import { asks, Replica, replicas } from './cluster.ts';
-import { outcomeIn, stepsOf, whatMajoritySays } from './invariants.ts';
+import { askingCall, Replica, replicas } from './cluster.ts';
+import { outcomeIn, stepsOf } from './state.ts';
+import { comparisonHint } from './wording.ts';
 
 type Rivalry = Exploration<Coordinator | Replica, ProcessId | undefined, 'note'>;
 
@@ -19,9 +21,9 @@ export const rivalries = (): readonly Rivalry[] => [
   rivalry(replicas.slice(0, 4)),
 ];
 
-/** Anna and ben ask the same replicas. */
+/** anna and ben ask the same replicas. The monitor in `watch` remembers the first winner, and fails at a second one. */
 function rivalry(asked: readonly ProcessId[]): Rivalry {
-  const [label, act] = asks(asked);
+  const [label, act] = askingCall(asked);
   return {
     processes: Object.fromEntries(asked.map((id) => [id, Replica])),
     clients: { anna: Coordinator, ben: Coordinator },
@@ -43,6 +45,7 @@ function rivalry(asked: readonly ProcessId[]): Rivalry {
   };
 }
 
+/** The sentence about two winners: which of them counted too few votes as a majority. */
 function whyBothWon(winners: readonly TraceEvent[], trace: Trace): string {
   const wrong = winners.flatMap((event) => {
     const { yes = 0, n = 0 } = stepsOf(trace, event.process).find(({ noted }) => noted) ?? {};
@@ -53,5 +56,5 @@ function whyBothWon(winners: readonly TraceEvent[], trace: Trace): string {
     one?.votes === other?.votes
       ? `anna and ben each counted ${one?.votes} as a majority`
       : wrong.map(({ id, votes }) => `${id} counted ${votes} as a majority`).join(', and ');
-  return `${why}. So both of them won,${winners.map(when).join(' and')}.${one ? whatMajoritySays(one.n) : ''}`;
+  return `${why}. So both of them won,${winners.map(when).join(' and')}.${one ? comparisonHint(one.n) : ''}`;
 }

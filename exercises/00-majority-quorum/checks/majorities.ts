@@ -1,0 +1,19 @@
+// Checks the function `majority` on its own, without a cluster.
+import { readSchedule, violated } from '#harness';
+import { majority } from '../majority-quorum.ts';
+
+/** For an `example`: checks 1 to 1,000 replicas. The table has a column for each of the first few sizes. */
+export const majorities = (table: string) => (): void => {
+  const sizes = readSchedule(table).rows[0]?.answers;
+  for (let n = 1; n <= 1000; n++) {
+    const right = Number(sizes?.get(String(n)) ?? Math.floor(n / 2) + 1);
+    const size = majority(n);
+    if (size === right) continue;
+    const why = !Number.isInteger(size)
+      ? "That isn't a whole number"
+      : size < right
+        ? `That's too few, because two groups of ${size} may have nobody in common`
+        : `That's more than you need, because any two groups of ${right} already share a replica`;
+    violated(`majority(${n}) is ${size}. ${why}.`);
+  }
+};
