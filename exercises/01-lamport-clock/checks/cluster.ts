@@ -1,3 +1,4 @@
+// The processes of the tests: cities that work, write letters and read them. Each notes the timestamps of its clock.
 import { Process, type ProcessId, show, violated } from '#harness';
 import { LamportClock, type Timestamp } from '../lamport-clock.ts';
 
@@ -7,11 +8,11 @@ export const cities = ['athens', 'byzantium', 'corinth', 'argos', 'delphi'] as c
 export interface Stamped {
   readonly does: 'works' | 'writes' | 'reads';
   readonly stamp: Timestamp;
-  /** The timestamp in the letter that it reads. */
+  /** The timestamp in the letter that the city reads. */
   readonly letter?: Timestamp | undefined;
 }
 
-export const PAST = { works: 'worked', writes: 'wrote a letter', reads: 'read a letter' };
+export const PAST_TENSE = { works: 'worked', writes: 'wrote a letter', reads: 'read a letter' };
 
 export interface Letter {
   readonly type: 'letter';
@@ -27,23 +28,24 @@ export class City extends Process<Letter> {
   readonly #returned = new Map<Timestamp, number>();
 
   work(): void {
-    this.#stamp('works', this.clock.tick());
+    this.#noteEvent('works', this.clock.tick());
   }
 
   write(...readers: readonly ProcessId[]): void {
-    const stamp = this.#stamp('writes', this.clock.send());
+    const stamp = this.#noteEvent('writes', this.clock.send());
     for (const to of readers) this.send(to, { type: 'letter', stamp });
   }
 
   override receive({ stamp }: Letter): void {
-    this.#stamp('reads', this.clock.receive(stamp), stamp);
+    this.#noteEvent('reads', this.clock.receive(stamp), stamp);
   }
 
-  #stamp(does: Stamped['does'], returned: Timestamp, letter?: Timestamp): Timestamp {
-    const stamp = timeAndPlace(returned);
+  /** Notes an event. Fails if its timestamp is malformed, or if the clock has changed an earlier timestamp. */
+  #noteEvent(does: Stamped['does'], returned: Timestamp, letter?: Timestamp): Timestamp {
+    const stamp = copyOf(returned);
     if (typeof stamp.time !== 'number' || Number.isNaN(stamp.time) || stamp.process !== this.id) {
       violated(
-        `${this.id}'s clock returned ${show(returned)} when ${this.id} ${PAST[does]}. It should return { time, process }, where time is a number and process is '${this.id}'.`,
+        `${this.id}'s clock returned ${show(returned)} when ${this.id} ${PAST_TENSE[does]}. It should return { time, process }, where time is a number and process is '${this.id}'.`,
       );
     }
     for (const [old, time] of this.#returned) {
@@ -57,13 +59,13 @@ export class City extends Process<Letter> {
       );
     }
     this.#returned.set(returned, stamp.time);
-    const about: Stamped = { does, stamp, letter: letter && timeAndPlace(letter) };
+    const about: Stamped = { does, stamp, letter: letter && copyOf(letter) };
     this.note(`${does}, C = ${stamp.time}`, about);
     return returned;
   }
 }
 
-/** Has a clock of ours, which is right, but takes odd steps. */
+/** A city whose clock isn't the attempt's. That clock is correct, but advances by fractions and by large steps. */
 export class ForeignCity extends City {
   #time = 0;
   #events = 0;
@@ -80,14 +82,16 @@ export class ForeignCity extends City {
   }
 }
 
+/** How far a foreign clock advances in its first events. After those, it counts by one. */
 const STEPS = [0.5, 0.25, 8, 90, 1_000, 100_000];
 
-function timeAndPlace(stamp: Timestamp | undefined): Timestamp {
+/** Copies a timestamp's two fields. An attempt may have returned more, or nothing. */
+function copyOf(stamp: Timestamp | undefined): Timestamp {
   const { time, process } = (stamp ?? {}) as Timestamp;
   return { time, process };
 }
 
-/** Reads `2.athens`. */
+/** Parses a timestamp such as `2.athens`: time 2, in athens. */
 export function stampIn(text: string): Timestamp {
   const [time, process = ''] = text.split('.');
   return { time: Number(time), process };

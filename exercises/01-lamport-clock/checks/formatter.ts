@@ -1,3 +1,4 @@
+// How diagrams show this exercise: each city with the time of its clock.
 import type { Formatter } from '#harness';
 
 export const clocks: Formatter<never> = {

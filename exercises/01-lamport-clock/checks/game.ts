@@ -1,7 +1,9 @@
+// The moves of the game in which attendees draw runs that catch bugs. verbs.ts and game-verbs.ts play them.
 import type { Game } from '#harness';
 
 const CITY = '{athens|byzantium}';
 const STAMP = '{1|2|10|11}.{athens|byzantium|Athens|athos|n1|n11}';
+/** What a cell can say. `other` stands for any time that isn't listed. */
 export const TIMES = '1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 255 256 257 258 other'.split(' ');
 const COUNTING = "Each event adds one to the city's clock, which begins at 0.";
 const READING = "Take the later of the city's last time and the letter's time, and add one.";

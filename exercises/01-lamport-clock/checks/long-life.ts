@@ -1,17 +1,18 @@
+// One very long run of a single clock, to catch times that overflow and timestamp objects that are reused.
 import { drawFor, hasLooped, violated } from '#harness';
 import { LamportClock, type Timestamp } from '../lamport-clock.ts';
-import { PAST } from './cluster.ts';
+import { PAST_TENSE } from './cluster.ts';
 
 /** How far a letter is ahead of its reader. The brief allows a million. */
 const AHEAD = [-1_000, -0.5, 0, 0.5, 1, 1_000, 1_000_000, 1_000_000, 1_000_000];
 
-/** One clock, with no cluster around it, until its time has more than 32 bits. */
+/** For an `example`: calls a clock with random events, without a cluster, until its time has more than 32 bits. */
 export function longLife(): void {
   const draw = drawFor('long life');
   const clock = new LamportClock('athens');
   const returned: (readonly [stamp: Timestamp, firstTime: number])[] = [];
   let last = clock.tick().time;
-  // A clock may count up to a letter in a loop, and that one would never get there.
+  // A right clock may count up to a letter's time in a loop. That would take too long here, so a loop ends the run.
   while (last < 2 ** 32 && returned.length < (hasLooped() ? 0 : 50_000)) {
     const does = draw.pick(['works', 'writes', 'reads', 'reads', 'reads', 'reads'] as const);
     const letter = does === 'reads' ? Math.max(0, last + draw.pick(AHEAD)) : -Infinity;
@@ -19,7 +20,7 @@ export function longLife(): void {
       does === 'reads'
         ? clock.receive({ time: letter, process: draw.pick(['argos', 'delphi']) })
         : clock[does === 'works' ? 'tick' : 'send']();
-    const did = `At time ${last}, athens ${PAST[does]}${does === 'reads' ? ` from time ${letter}` : ''}, and that got time ${stamp.time}`;
+    const did = `At time ${last}, athens ${PAST_TENSE[does]}${does === 'reads' ? ` from time ${letter}` : ''}, and that got time ${stamp.time}`;
     if (!(stamp.time > last)) violated(`${did}. Every event needs a later time.`);
     if (!(stamp.time > letter)) violated(`${did}. Reading has to be later than writing.`);
     returned.push([stamp, (last = stamp.time)]);

@@ -1,45 +1,55 @@
-import { readSchedule, violated } from '#harness';
+// Checks that the attempt's `compare` is a total order of timestamps.
+import { violated } from '#harness';
 import { compare, type Timestamp } from '../lamport-clock.ts';
-import { stampIn } from './cluster.ts';
-import { wrongOrder } from './invariants.ts';
 
-/** Checks `compare` with a table of timestamps. */
-export function compared(table: string): void {
-  for (const { deed, answers } of readSchedule(table).rows) {
-    const [a, b] = [deed, answers.get('b') ?? ''].map(stampIn);
-    const wrong = wrongOrder(a!, b!, answers.get('compare(a, b)') ?? '');
-    if (wrong !== undefined) violated(wrong);
+/** Calls `compare` both ways round, and returns a sentence if it's wrong. `answer` is `below 0`, `not 0` or `0`, for a against b. */
+export function wrongOrder(a: Timestamp, b: Timestamp, answer: string): string | undefined {
+  const [forth, back] = [compare(a, b), compare(b, a)];
+  const isRight = answer === '0' ? forth === 0 && back === 0 : forth * back < 0;
+  if (isRight && (answer !== 'below 0' || forth < 0)) return undefined;
+  const [one, other] = [a, b].map(({ time, process }) => `${time}.${process}`);
+  const said = `compare(${one}, ${other}) returned ${forth}`;
+  if (answer === '0') return `${said}, but that's one and the same event. It should return 0.`;
+  if (answer === 'below 0') {
+    const why = a.time < b.time ? 'has the lower time' : 'happened before the other event';
+    return forth < 0
+      ? `compare(${other}, ${one}) returned ${back}, but ${one} ${why}. It should return a positive number.`
+      : `${said}, but ${one} ${why}. It should return a negative number. The other way round, it returned ${back}.`;
   }
+  return forth === 0 && back === 0
+    ? `compare found no order between ${one} and ${other}: it returned 0. One of them has to come first.`
+    : `compare contradicts itself: ${said}, and compare(${other}, ${one}) returned ${back}.`;
 }
 
-/** They share a beginning, an end, a length or a number. */
+/** Names that share a beginning, an end, a length or a number. */
 const NAMES = 'n n1 n2 n10 n11 n01 m1 N1 alexandria-1 alexandria-2'.split(' ');
-/** In order, but not as text, when rounded, or in 32 bits. */
+/** Ascending times that lose their order as text, when rounded, or in 32 bits. */
 const TIMES = [-10, -2, 0, 0.5, 1, 9, 10, 11, 2 ** 31, 2 ** 32 + 1, 1e15];
 
-export function sortsLookalikes(): void {
+/** Checks `compare` with names and times that are easy to mix up. */
+export function checkLookalikes(): void {
   for (const time of [1, 1e15]) checkOrder(NAMES.map((process) => ({ time, process })));
   checkOrder(TIMES.flatMap((time) => ['n11', 'n1'].map((process) => ({ time, process }))));
 }
 
-/** Lines the timestamps up one by one. None has a lower time than the one before it. */
+/** Sorts timestamps by insertion, and checks each pair and transitivity on the way. Pass them in the order of their times. */
 function checkOrder(stamps: readonly Timestamp[]): void {
-  const line: Timestamp[] = [];
+  const sorted: Timestamp[] = [];
   for (const stamp of stamps) {
     let wrong = wrongOrder(stamp, { ...stamp }, '0');
-    for (const other of line)
+    for (const other of sorted)
       wrong ??= wrongOrder(other, stamp, other.time < stamp.time ? 'below 0' : 'not 0');
     if (wrong !== undefined) violated(wrong);
-    const place = line.findLastIndex((other) => compare(other, stamp) < 0) + 1;
-    const later = line.slice(0, place).find((other) => compare(stamp, other) < 0);
+    const place = sorted.findLastIndex((other) => compare(other, stamp) < 0) + 1;
+    const later = sorted.slice(0, place).find((other) => compare(stamp, other) < 0);
     if (later !== undefined) {
-      const [a, b, c] = [stamp, later, line[place - 1]].map(
+      const [a, b, c] = [stamp, later, sorted[place - 1]].map(
         (each) => `${each?.time}.${each?.process}`,
       );
       violated(
         `compare goes in a circle: it puts ${a} before ${b}, that before ${c}, and that before ${a}.`,
       );
     }
-    line.splice(place, 0, stamp);
+    sorted.splice(place, 0, stamp);
   }
 }

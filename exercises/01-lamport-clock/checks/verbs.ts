@@ -1,92 +1,83 @@
-import {
-  BadSchedule,
-  type Line,
-  play,
-  type ProcessId,
-  readSchedule,
-  simulate,
-  type Trace,
-  violated,
-} from '#harness';
-import { LamportClock } from '../lamport-clock.ts';
-import { City, type Stamped } from './cluster.ts';
-import type { AllInvariants } from './invariants.ts';
+// What the rows of a table mean. A city's cell is the time of its event, by a clock that counts by one. An attempt may
+// count otherwise, so the cells only check the table, and the invariants check the attempt.
+import { ANY, fails, type PlayedRow, type ProcessId, type Run, verbsFor, violated } from '#harness';
+import { type City, type Letter, PAST_TENSE, stampIn } from './cluster.ts';
+import { TIMES } from './game.ts';
+import { checkIsolation } from './isolation.ts';
+import { wrongOrder } from './order.ts';
+import type { Past } from './state.ts';
 
-/** Plays the lines. A letter arrives if the schedule has a time for reading it. Then the same once more with old clocks. */
-export const scheduleWith = (invariants: AllInvariants) => (text: string) => (): void => {
-  for (const before of AGES) playAfter(invariants, before, text);
-};
+/** The context of a run, by city. */
+export const newContext = () => ({
+  /** The table's time for the city's latest event. */
+  times: new Map<ProcessId, number>(),
+  /** The table's time for the city's latest letter. */
+  letters: new Map<ProcessId, number>(),
+  /** How often the city's clock ticked before the table began. */
+  earlierTicks: new Map<ProcessId, number>(),
+});
+export type ClockRun = Run<Letter, Past, ReturnType<typeof newContext>>;
 
-/** The clocks have counted so many events before the schedule begins. */
-function playAfter(invariants: AllInvariants, before: number, text: string): void {
-  const { columns, rows } = readSchedule(text);
-  // Where no process runs, Date.now() and the like get the advice that is right for a clock.
-  new LamportClock('athens').tick();
-  class OldCity extends City {
-    override start(): void {
-      for (let i = 0; i < before; i++) this.clock.tick();
-    }
-  }
-  // A very old city may write to a new one.
-  const Other = before > 1_000 ? City : OldCity;
-  const world = simulate({ processes: { athens: OldCity, byzantium: Other } }).hold();
-  // The schedule shows a clock that begins at 1 and counts by one. An attempt may do otherwise.
-  const times = new Map<ProcessId, number>();
-  const draw = (id: ProcessId, { answers }: Line, letter = 0): number => {
-    const time = Math.max(times.get(id) ?? 0, letter) + 1;
-    if (answers.get(id) !== String(time)) throw new BadSchedule(id, `its time is ${time}`);
-    times.set(id, time);
-    return time;
-  };
-  const works = (line: Line): void => {
-    draw(line.who, line);
-    world.call(line.who, 'works', (city) => city.work()).runFor(10);
-  };
-  const writes = (line: Line): void => {
-    const to = line.who === 'athens' ? 'byzantium' : 'athens';
-    const letter = draw(line.who, line);
-    world.call(line.who, `writes to ${to}`, (city) => city.write(to)).runFor(10);
-    if (!line.answers.has(to)) return;
-    draw(to, line, letter);
-    world.deliver(line.who, to);
-  };
-  play(rows, [() => ({ verbs: { works, writes } })]);
-  // A letter to itself is one like any other.
-  const hasLetters = rows.some(({ answers }) => answers.size > 1);
-  if (hasLetters) {
-    world
-      .call('athens', 'writes to itself', (city) => city.write('athens'))
-      .release()
-      .runFor(20);
-  }
-  invariants.check(world.trace, 'clock');
-  if (columns.length > 1)
-    for (const id of columns) {
-      checkAlone(world.trace, id, id === 'athens' || Other === OldCity ? before : 0);
-    }
+// The stamp `2.athens` is time 2, in athens.
+export const verb = verbsFor<ClockRun>({ stamp: /\d+\.\w+/ });
+/** The time between two rows in a diagram. */
+const ROW_MS = 10;
+const COMPARE = 'compare(a, b)';
+
+export const verbs = [
+  verb('{who} works', { own: TIMES }, (run, { who, answers }) => {
+    run.call(who, 'works', (city: City) => city.work()).runFor(ROW_MS);
+    expectTime(run, who, answers);
+  }),
+
+  // The letter goes to the other city, which reads it at once if it has a cell.
+  verb('{who:athens|byzantium} writes', { own: TIMES, cells: TIMES }, (run, { who, answers }) => {
+    const to = who === 'athens' ? 'byzantium' : 'athens';
+    run.call(who, `writes to ${to}`, (city: City) => city.write(to)).runFor(ROW_MS);
+    const letterTime = expectTime(run, who, answers);
+    run.context.letters.set(who, letterTime);
+    if (answers.has(to)) expectTime(run.deliver(who, to), to, answers, letterTime);
+  }),
+
+  // `2.byzantium and 10.athens` are the a and b of compare(a, b).
+  verb(
+    '{a:stamp} and {b:stamp}',
+    { in: { [COMPARE]: ['below 0', 'not 0', '0'] } },
+    (_run, { a, b, answers }) => {
+      const wrong = wrongOrder(stampIn(a), stampIn(b), answers.get(COMPARE) ?? 'not 0');
+      if (wrong !== undefined) violated(wrong);
+    },
+  ),
+
+  // The verbs below have no cells. variants.ts adds their rows before and after an example.
+
+  verb('{who} has ticked {ticks:number} times', (run, { who, ticks }) => {
+    run.context.earlierTicks.set(who, ticks);
+    run.call(who, `ticks ${ticks} times`, ({ clock }: City) => {
+      for (let i = 0; i < ticks; i++) clock.tick();
+    });
+  }),
+
+  verb('{who} writes to itself', (run, { who }) => {
+    run.call(who, 'writes to itself', (city: City) => city.write(who)).runFor(2 * ROW_MS);
+  }),
+
+  verb('{who} gets the same times alone', (run, { who }) =>
+    checkIsolation(run.trace, who, run.context.earlierTicks.get(who) ?? 0),
+  ),
+];
+
+/** Checks a city's cell for the event that it just had, and returns the time that a clock which counts by one gives it. */
+export function expectTime(
+  run: ClockRun,
+  id: ProcessId,
+  answers: PlayedRow['answers'],
+  letterTime = 0,
+): number {
+  const { does } = run.history.state.at(-1)!;
+  const time = Math.max(run.context.times.get(id) ?? 0, letterTime) + 1;
+  run.context.times.set(id, time);
+  const right = TIMES.includes(String(time)) ? String(time) : 'other';
+  if (answers.get(id) === right || answers.get(id) === ANY) return time;
+  fails(run, id, `A clock that counts by one says ${time} after ${id} ${PAST_TENSE[does]}.`);
 }
-
-/** The same events must give a clock the same times, no matter what other clocks there are. */
-function checkAlone(trace: Trace, id: ProcessId, before: number): void {
-  const clock = new LamportClock(id);
-  for (let i = 0; i < before; i++) clock.tick();
-  for (const note of trace.all('note')) {
-    if (note.process !== id) continue;
-    const { does, stamp, letter } = note.about as Stamped;
-    const { time } =
-      letter !== undefined
-        ? clock.receive(letter)
-        : does === 'writes'
-          ? clock.send()
-          : clock.tick();
-    if (time === stamp.time) continue;
-    violated(
-      `${id}'s clock shares a variable with other clocks: the same events gave it time ${stamp.time} here, and time ${time} elsewhere. Keep everything in fields.`,
-      trace,
-      note,
-    );
-  }
-}
-
-/** Next comes 1, then a number with two digits, then one that a byte has no room for. */
-const AGES = [0, 8, 1_022];

@@ -1,0 +1,25 @@
+// Puts the cluster, the state and the verbs together into a protocol, which plays tables and judges runs.
+import { Protocol } from '#harness';
+import { City } from './cluster.ts';
+import { gameVerbs } from './game-verbs.ts';
+import { type ClockRule, initial, next } from './state.ts';
+import { variants } from './variants.ts';
+import { newContext, verbs } from './verbs.ts';
+
+export function protocolWith(invariants: Readonly<Record<string, ClockRule>>) {
+  return new Protocol({
+    // Only athens and byzantium have columns. The other cities write the game's letters from far away.
+    cluster: () => ({
+      processes: { athens: City, byzantium: City, n1: City, n11: City, argos: City },
+    }),
+    sizes: [],
+    messages: [],
+    observes: ['note'],
+    state: { initial, next },
+    invariants,
+    obligations: [],
+    verbs: [...verbs, ...gameVerbs],
+    context: newContext,
+    variants,
+  });
+}

@@ -1,0 +1,21 @@
+// The variants in which each example is played: with new clocks, and with clocks that have ticked before.
+import type { Row, Schedule } from '#harness';
+
+const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
+
+export function variants({ columns, rows }: Schedule): readonly (readonly Row[])[] {
+  const beginnings = [
+    [],
+    // The times are about to get two digits.
+    columns.map((id) => `${id} has ticked 8 times`),
+    // A time that's kept in 8 or 10 bits is about to overflow, and an old clock may write to a new one.
+    ['athens has ticked 1022 times'],
+  ];
+  // An example in which no letter is read has to pass before `receive` is written.
+  const readsLetters = rows.some(({ answers }) => answers.size > 1);
+  const ending = [
+    ...(readsLetters ? ['athens writes to itself'] : []),
+    ...(columns.length > 1 ? columns.map((id) => `${id} gets the same times alone`) : []),
+  ];
+  return beginnings.map((beginning) => [...beginning.map(rowOf), ...rows, ...ending.map(rowOf)]);
+}
