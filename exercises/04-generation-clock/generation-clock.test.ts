@@ -21,19 +21,11 @@ import {
   replicaAnswers,
   stepsDown,
 } from './checks/obligations.ts';
-import {
-  anyCampaigns,
-  anyRequests,
-  common,
-  oldCoordinator,
-  oldReplica,
-  replica,
-  slower,
-} from './checks/runs.ts';
-import { smallSystems, WATCHED } from './checks/small-systems.ts';
+import { anyCampaigns, anyRequests, oldCoordinator, oldReplica } from './checks/runs.ts';
+import { smallSystems } from './checks/small-systems.ts';
 import { isMajority, ongoing, promisesFor } from './checks/state.ts';
 import { covers, eastLeads, inCluster, inWords, thenEastAlone } from './checks/timed-runs.ts';
-import { hasOwnWay } from './checks/verbs.ts';
+import { common, replica, slower } from './checks/stages.ts';
 import { formatter } from './checks/formatter.ts';
 import { wrongLeader } from './checks/wording.ts';
 
@@ -58,7 +50,7 @@ export const generationClock = new Protocol({
   rules: [rejectIsTrue, answerFits, stepsDown, jumpsAhead],
   obligations: [replicaAnswers, ...coordinatorGoesOn],
   variants: (table) => [table.rows, slower(table)],
-  isExcused: hasOwnWay,
+  isExcused: (run) => run.context.hasOwnWay,
 });
 
 /** Your coordinator alone. The replicas are stubs. */
@@ -119,7 +111,7 @@ example(
     west writes y with 2  accepts
     east writes x with 4  accepts       east must have a majority without r1
     west asks with 3      rejects       because 4 is newer`),
-  // The same schedules, with values from each generation's leader.
+  // Generated requests, with values from each generation's leader.
   anyRequests(25, 'values'),
 );
 
@@ -155,7 +147,7 @@ example(
     west asks with 2      any answer    east's 2 or west's 3, but no mix of the two
     west asks with 3      any answer
     east asks with 3      any answer`),
-  // The same schedules, with crashes between any two writes. And a restart after 300 generations.
+  // Generated requests, with crashes between any two writes. And a restart after 300 generations.
   anyRequests(60, 'values', 'crashes'),
   oldReplica,
 );
@@ -197,7 +189,7 @@ example(
     east writes x         accepts       ·             ·             it can't know yet
     east writes x         ·             rejects       ·             now it does
     east writes nothing`),
-  // The same schedules, with rejects. Only one that reports a higher generation ends a campaign.
+  // Generated campaigns, with rejects. Only one that reports a higher generation ends a campaign.
   coordinator.random(60, anyCampaigns('rejects')),
 );
 
@@ -213,7 +205,7 @@ example(
     east runs with 13     promises      ·             ·
     east restarts
     east runs with 14     promises      ·             ·`),
-  // The same schedules, with crashes between any two lines. And one life with 300 campaigns.
+  // Generated campaigns, with crashes between any two lines. And one life with 300 campaigns.
   coordinator.random(45, anyCampaigns('rejects', 'crashes')),
   oldCoordinator(coordinator),
 );
@@ -273,7 +265,7 @@ liveness(
 exhaustive(
   'every-order',
   'In every order of events, replicas do what they promised, and no generation has two leaders.',
-  { points: 10, invariants: WATCHED, covers: ['a generation had a leader'] },
+  { points: 10, invariants: generationClock.modelChecked, covers: ['a generation had a leader'] },
   () => smallSystems(generationClock),
 );
 

@@ -1,13 +1,20 @@
 // Safety. The central invariant, `oneLeader`, is in the test file.
-import { type Fact, type Rule, when } from '#harness';
+import { type Fact, needsHistory, type Rule, when } from '#harness';
 import type { Message } from '../generation-clock.ts';
-import { answersTo, ongoing, own, type Past, type State, thisCampaign } from './state.ts';
+import {
+  answersTo,
+  ongoing,
+  own,
+  type GenerationHistory,
+  type State,
+  thisCampaign,
+} from './state.ts';
 import { agreed } from './wording.ts';
 
 export type Invariant = Rule<Message, State>;
 
 export const ofReplicas = {
-  /** No yes goes back behind a generation that the replica has promised or accepted. */
+  /** A replica neither promises nor accepts a generation below one that it has promised or accepted. */
   keepsPromises(fact, { state }) {
     const { type, by } = fact;
     if (type !== 'promise' && type !== 'accepted') return;
@@ -39,14 +46,14 @@ export const ofReplicas = {
 
 export const ofCoordinators = {
   /** A coordinator only hands out values in a generation that it has won. */
-  onlyLeadersWrite(fact, history) {
+  onlyLeadersWrite: needsHistory<Invariant>((fact, history) => {
     if (fact.type !== 'accept' || isFromStub(fact, history)) return;
     const sent = `${fact.by} handed out a value in generation ${fact.generation}`;
     if (!ongoing(history.state.leaders, fact)) return [`${sent}, but it doesn't lead that one.`];
-  },
+  }),
 
   /** Each campaign has a generation above all that the coordinator has used. */
-  generationsRise(fact, history) {
+  generationsRise: needsHistory<Invariant>((fact, history) => {
     if (fact.type !== 'prepare' || isFromStub(fact, history)) return;
     const { by, generation } = fact;
     const begun = thisCampaign(by, history).last('prepare', { by });
@@ -57,9 +64,9 @@ export const ofCoordinators = {
       return [`${asked} for the second time. Every run needs a new one.`, used];
     if (used)
       return [`${asked}, although it had already used generation ${used.generation}.`, used];
-  },
+  }),
 } satisfies Record<string, Invariant>;
 
-/** A table may let east's rivals ask for any generation. */
-export const isFromStub = (fact: Fact<Message>, history: Past) =>
+/** Whether a stub sent this message. Stubs aren't judged, because a table may let them ask for any generation. */
+export const isFromStub = (fact: Fact<Message>, history: GenerationHistory) =>
   history.causeOf(fact, 'call')?.label.startsWith('sends');

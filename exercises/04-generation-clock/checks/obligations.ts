@@ -4,7 +4,7 @@ import type { Message } from '../generation-clock.ts';
 import { labels } from './cluster.ts';
 import { isFromStub } from './invariants.ts';
 import { answersTo, heardBy, highestIn, isMajority, ongoing, thisCampaign } from './state.ts';
-import type { Past, State } from './state.ts';
+import type { GenerationHistory, State } from './state.ts';
 import { agreed, distraction, named, told } from './wording.ts';
 
 type Obligation = Rule<Message, State>;
@@ -74,8 +74,8 @@ export const answerFits: Obligation = (fact, history) => {
     return [answered(`with ${show(fact.value)} instead`)];
 };
 
-/** Requests count here, and not answers, because a crash may have cut off a yes that was saved. */
-function highestBefore({ by, index }: Request, history: Past): number {
+/** The highest generation that a replica got before this request. Its answers could lack one that a crash cut off. */
+function highestBefore({ by, index }: Request, history: GenerationHistory): number {
   let top = 0;
   for (const type of ['got prepare', 'got accept'] as const)
     for (const each of history.all(type))
@@ -86,7 +86,7 @@ function highestBefore({ by, index }: Request, history: Past): number {
 const isNewest = ({ type, generation }: Request, top: number) =>
   type === 'got accept' ? generation >= top : generation > top;
 
-const expected = (request: Request, history: Past) =>
+const expected = (request: Request, history: GenerationHistory) =>
   isNewest(request, highestBefore(request, history)) ? AGREED[request.type] : 'rejected';
 
 const AGREED = { 'got prepare': 'promised', 'got accept': 'accepted' };
@@ -117,6 +117,7 @@ export const jumpsAhead: Obligation = (fact, history) => {
     return [`${asked}, although nobody had called run() again.`];
 };
 
+/** A call of `run` sends a prepare to every replica. */
 const asksEveryReplica: Obligation = (fact, history) => {
   if (fact.type !== 'call' || fact.label !== 'runs') return;
   const sent = history.since(fact).all('prepare', { by: fact.by });
@@ -130,6 +131,7 @@ const asksEveryReplica: Obligation = (fact, history) => {
   ];
 };
 
+/** A coordinator leads in the moment in which the promise that completes a majority arrives. */
 const leadsAtOnce: Obligation = (fact, history) => {
   const won = fact.type === 'got promise' && victoryOf(fact.by, history);
   if (!won) return;
@@ -140,6 +142,7 @@ const leadsAtOnce: Obligation = (fact, history) => {
   return [`${sentence} That's a majority.${distraction(fact, history)}`];
 };
 
+/** A leader hands out each value that it's given. */
 const leaderWrites: Obligation = (fact, history) => {
   const won = fact.type === 'call' && fact.label === labels.writes && victoryOf(fact.by, history);
   if (!won || history.since(fact).last('accept', { by: fact.by, at: fact.at })) return;
@@ -150,7 +153,7 @@ const leaderWrites: Obligation = (fact, history) => {
 export const coordinatorGoesOn = [asksEveryReplica, leadsAtOnce, leaderWrites];
 
 /** A coordinator's campaign, if it has heard from a majority, and of nothing higher. */
-function victoryOf(by: ProcessId, history: Past) {
+function victoryOf(by: ProcessId, history: GenerationHistory) {
   if (!history.last('call', { by, label: 'runs' })) return; // A stub owes nothing.
   const campaign = thisCampaign(by, history);
   const generation = campaign.last('prepare', { by })?.generation;

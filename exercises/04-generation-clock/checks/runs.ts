@@ -1,50 +1,10 @@
 // Generated schedules for one process among stubs. They have the rows of the tables, with `any answer` in each cell.
 import { anyCrash, anyRow, checkSmallest, crashRow, LARGE, Protocol, row, walks } from '#harness';
-import type { AnyRow, Crash, Draw, Schedule, ProcessId } from '#harness';
+import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
-import { cluster, coordinators, messages, replicas } from './cluster.ts';
-import { ofReplicas } from './invariants.ts';
-import { answerFits, rejectIsTrue, replicaAnswers } from './obligations.ts';
-import { initial, next, type State } from './state.ts';
-import { verbs } from './verbs.ts';
-
-/** The protocol needs no timers, so those of an attempt run whenever they're due. */
-export const common = {
-  messages,
-  state: { initial, next },
-  verbs,
-  scriptedTimers: [],
-  sizes: [3, 4, 5],
-};
-
-/** One replica, so it can be tested before the coordinator is written. Whoever asks it is a stub. */
-export const replica = new Protocol({
-  ...common,
-  cluster(_, rows) {
-    const askers = rows
-      .filter(({ answers }) => answers.size)
-      .map(({ deed }) => deed.split(' ')[0]!);
-    const stubs = [...new Set(['east', 'west', ...askers])];
-    return cluster(1, stubs, stubs);
-  },
-  invariants: ofReplicas,
-  rules: [rejectIsTrue, answerFits],
-  obligations: [replicaAnswers],
-  variants: (table) => [table.rows, harder(table), slower(table)],
-});
-
-/** The same table with a falsy value, generations around 10, and two restarts in a row. */
-function harder({ rows }: Schedule) {
-  const changed = rows.flatMap((each) => {
-    const deed = each.deed.replace(/\d+$/, (generation) => `${Number(generation) + 8}`);
-    return deed.endsWith('restarts') ? [each, each] : { ...each, deed };
-  });
-  return [{ deed: 'y is 0', answers: new Map() }, ...changed];
-}
-
-/** The same table with a long absence after each row, because nothing may expire. */
-export const slower = ({ rows }: Schedule) =>
-  rows.flatMap((each) => [each, { deed: '2 days later', answers: new Map() }]);
+import { coordinators, replicas } from './cluster.ts';
+import { type State } from './state.ts';
+import { replica } from './stages.ts';
 
 const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));
@@ -52,13 +12,13 @@ const toR1 = (text: string) => row(text, ['r1']);
 const SILENCE = row(`silence ${LARGE.quietMs} ms`);
 const anyWait = (draw: Draw) => (draw.chance(3) ? anyRow.longAbsence(draw) : SILENCE);
 
-/** Torn appends are the subject of exercise 10. */
+/** Any crash that tears no append. Torn appends are the subject of exercise 10. */
 function cleanCrash(draw: Draw): Crash {
   const crash = anyCrash(draw);
   return crash.loss === 'nothing' ? crash : { ...crash, loss: 'unflushed' };
 }
 
-/** Where generations begin, and who asks. They soon get another digit, and names look alike. */
+/** The first generation of a schedule, and its coordinators. Numbers soon get another digit, and names look alike. */
 const SETTINGS: readonly [number, ProcessId[]][] = [
   [0, coordinators],
   [0, coordinators],
@@ -67,7 +27,7 @@ const SETTINGS: readonly [number, ProcessId[]][] = [
   [997, ['c1', 'c11', 'c21']],
   [LARGE.clockMs, coordinators],
 ];
-/** From the highest generation so far to that of the next request. */
+/** How far the next request's generation may be above the highest so far. */
 const STEPS = [-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12];
 
 /** So many schedules of requests around a replica's promise: new ones, late ones and repeated ones. */
@@ -77,11 +37,13 @@ export function anyRequests(count: number, ...also: ('values' | 'crashes')[]) {
   return () => walks(count, rowsOf, (rows) => replica.play(rows, 1));
 }
 
+/** One schedule for the replica r1. Its generations count up from `base`. */
 function requests(draw: Draw, base: number, names: ProcessId[], also: string[]): AnyRow[] {
   const rows = anyRow.oddValues(draw);
   const leaders: Record<number, ProcessId> = {};
   const asked: AnyRow[] = [];
   let top = 0;
+  /** Adds a request for the nth generation, and returns its sender. */
   const ask = (nth: number, rival = draw.pick(names)) => {
     const isValue = also.includes('values') && draw.chance(2);
     // A generation has one leader, but this replica may have promised it to a rival.
@@ -94,7 +56,7 @@ function requests(draw: Draw, base: number, names: ProcessId[], also: string[]):
     return who;
   };
   const crash = () => rows.push(crashRow('r1', cleanCrash(draw)));
-  // Half of a record would give the new generation to the old owner, or the old one to the new.
+  // A crash between two writes could give the new generation to the old owner, or the old one to the new.
   const crashInHandover = () => {
     const oldOwner = ask(top + 1);
     crash();
@@ -128,8 +90,9 @@ export function anyCampaigns(...also: ('rejects' | 'crashes')[]) {
     times(draw.pick([3, 3, 12]), () => campaign(draw, replicas.slice(0, size), also)).flat();
 }
 
+/** East runs once, gets some answers from stub replicas, and is asked to write. */
 function campaign(draw: Draw, ids: ProcessId[], also: string[]): AnyRow[] {
-  // Rejects without news only matter while no other one ends the campaign.
+  // How far ahead rejects are. A gap of 0 must not end a campaign, which only shows if it has no larger gap.
   const gaps = draw.pick([[0], [0, 0, 1], [0, 1, 2, 8, 95], [0, 1, 2_000]]);
   const ages = draw.pick([[0], [0, 0, 0, 1], [0, 1, 2, 10]]);
   const rows = times(draw.pick([1, 4, 8, 12]), () => {
@@ -144,7 +107,7 @@ function campaign(draw: Draw, ids: ProcessId[], also: string[]): AnyRow[] {
   return [RUNS, ...rows, WRITES];
 }
 
-/** In generations: more than a ring of 256 holds. */
+/** The generations in a long run: more than a fixed buffer of 256 holds. */
 const LONG_LIFE = 300;
 
 /** After a long life, a restart and a long absence, a replica hears of its last generation and of its first. */

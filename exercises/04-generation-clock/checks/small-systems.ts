@@ -3,20 +3,15 @@ import { covered, numbered } from '#harness';
 import type { Exploration, Happened, Process, Protocol, Trace } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster, labels, replicas } from './cluster.ts';
-import { ofReplicas } from './invariants.ts';
 import { initial, type State } from './state.ts';
 
-type Name = keyof typeof ofReplicas | 'oneLeader';
-type Judge = Pick<Protocol<Message, Name, State>, 'stateMonitor' | 'check'>;
+type Judge = Pick<Protocol<Message, string, State>, 'modelChecked' | 'stateMonitor' | 'check'>;
 type Small = Exploration<Process<Message>, number, 'note' | 'send' | 'crash'>;
-
-/** The others ask which messages have arrived, and that would multiply the states. */
-export const WATCHED = [...Object.keys(ofReplicas), 'oneLeader'] as Name[];
 
 const runs = { label: 'runs', act: calls.runs };
 const writes = { label: labels.writes, act: calls.writes };
 
-/** There's room for more states than our solution has. */
+/** Each search may visit `firstStates` states, which is more than our solution has. */
 export const smallSystems = (judge: Judge): readonly Small[] => [
   small(judge, 3, { calls: { east: [runs, writes], west: [runs] }, firstStates: 50_000 }),
   small(judge, 3, { calls: { east: [runs], west: [runs] }, crashes: 1, firstStates: 40_000 }),
@@ -25,11 +20,11 @@ export const smallSystems = (judge: Judge): readonly Small[] => [
 
 function small(judge: Judge, size: number, budgets: Partial<Small>): Small {
   const members = replicas.slice(0, size);
-  const monitor = judge.stateMonitor(members, WATCHED);
+  const monitor = judge.stateMonitor(members);
   const next = (state: State, event: Happened, trace?: Trace) => {
     if (event.kind === 'note') covered('a generation had a leader');
     // A counterexample has a whole history, which says what a leader has miscounted.
-    if (trace) judge.check(trace, members, WATCHED);
+    if (trace) judge.check(trace, members, judge.modelChecked);
     return monitor(state, event, trace);
   };
   return {

@@ -2,7 +2,8 @@
 import type { Fact, History, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
 
-export type Past = History<Message, State>;
+export type GenerationHistory = History<Message, State>;
+/** A replica's promise, or its word that it has accepted a value. */
 export type Yes = Fact<Message, 'promise' | 'accepted'>;
 
 /** A coordinator asked for a generation, or began to lead it. */
@@ -12,15 +13,15 @@ export interface Claim extends Pick<Yes, 'by' | 'generation' | 'at' | 'index'> {
 
 export interface State {
   readonly yeses: readonly Yes[];
-  /** A crash ends them. */
+  /** A campaign is over when its coordinator crashes. */
   readonly campaigns: readonly Claim[];
-  /** A crash or a call of `run` ends them. */
+  /** A leadership is over when its coordinator crashes, or runs again. */
   readonly leaders: readonly Claim[];
 }
 
 export const initial = (): State => ({ yeses: [], campaigns: [], leaders: [] });
 
-/** A repeated message or note changes nothing. */
+/** The state after a fact. A repeated message or note changes nothing. */
 export function next(state: State, fact: Fact<Message>): State {
   const { yeses, campaigns, leaders } = state;
   const { type, by, peer } = fact;
@@ -36,6 +37,7 @@ export function next(state: State, fact: Fact<Message>): State {
   return isKnown ? state : { ...state, yeses: insert(yeses, fact) };
 }
 
+/** Adds a campaign or a leadership, unless it's going on already. */
 function claim(
   state: State,
   key: 'campaigns' | 'leaders',
@@ -55,34 +57,35 @@ type Owner = Pick<Claim, 'by' | 'generation'>;
 const insert = <T extends Owner>(all: readonly T[], added: T) =>
   all.toSpliced(all.findLastIndex(({ by }) => by <= added.by) + 1, 0, added);
 
-/** Those of one process in one generation. */
+/** The claims or yeses of one process in one generation. */
 export const own = <T extends Owner>(all: readonly T[], { by, generation }: Owner) =>
   all.filter((each) => each.generation === generation && each.by === by);
 
+/** A process's claim on a generation, unless that's over. */
 export const ongoing = (claims: readonly Claim[], { by, generation }: Owner) =>
   claims.findLast((each) => each.generation === generation && each.by === by && !each.isOver);
 
-export const promisesFor = ({ by, generation }: Owner, { state }: Past) =>
+export const promisesFor = ({ by, generation }: Owner, { state }: GenerationHistory) =>
   state.yeses.filter(
     (yes) => yes.generation === generation && yes.type === 'promise' && yes.peer === by,
   );
 
-export const isMajority = (voters: readonly unknown[], { members }: Past) =>
+export const isMajority = (voters: readonly unknown[], { members }: GenerationHistory) =>
   voters.length > members.length / 2;
 
 /** What happened since a coordinator's last call of `run`, or its crash. */
-export const thisCampaign = (by: ProcessId, history: Past) =>
+export const thisCampaign = (by: ProcessId, history: GenerationHistory) =>
   history.sinceCrashOf(by).since(history.last('call', { by, label: 'runs' }));
 
-/** The rejects that a coordinator has to remember. */
-export const heardBy = (by: ProcessId, history: Past) =>
+/** The rejects that a coordinator has got since its last crash. */
+export const heardBy = (by: ProcessId, history: GenerationHistory) =>
   history.sinceCrashOf(by).all('got reject', { by });
 
 export const highestIn = (rejects: readonly { readonly promised: number }[]) =>
   Math.max(0, ...rejects.map(({ promised }) => promised));
 
 /** What a replica sent back while it handled a request. */
-export function answersTo(request: Fact<Message>, history: Past) {
+export function answersTo(request: Fact<Message>, history: GenerationHistory) {
   const later = history.since(request);
   const where = { cause: request.index, peer: request.peer };
   return [

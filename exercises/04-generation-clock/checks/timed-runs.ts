@@ -3,7 +3,7 @@ import { cover, percentsOf, simulate, within } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, Violation } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster, coordinators, labels, messages, replicas } from './cluster.ts';
-import type { Past } from './state.ts';
+import type { GenerationHistory } from './state.ts';
 
 interface Step {
   readonly atMs: number;
@@ -27,7 +27,7 @@ export function inCluster({ faults, steps }: Generated, n: number): Simulation {
   return world;
 }
 
-/** After that, a minority goes down for good, and east runs twice. */
+/** Plays the generated run. Then a minority goes down for good, and east runs twice. */
 export function thenEastAlone(generated: Generated, n: number): Simulation {
   const world = inCluster(generated, n);
   for (const id of replicas.slice(Math.floor(n / 2) + 1, n)) world.crash(id);
@@ -35,7 +35,8 @@ export function thenEastAlone(generated: Generated, n: number): Simulation {
   return world;
 }
 
-export function eastLeads(trace: Trace, { state }: Past): Violation {
+/** Liveness: east leads at the end of the run. */
+export function eastLeads(trace: Trace, { state }: GenerationHistory): Violation {
   if (state.leaders.some(({ by, isOver }) => by === 'east' && !isOver)) return undefined;
   return [
     "east ran twice and still doesn't lead, although a majority is up and nobody else runs.",
@@ -43,6 +44,7 @@ export function eastLeads(trace: Trace, { state }: Past): Violation {
   ];
 }
 
+/** Coverage: what has to happen, in at least so many percent of the runs. */
 const racing: Situations<Trace> = {
   'a generation had a leader': [60, (trace) => trace.all('note').length > 0],
   'a replica restarted after it had promised': [10, restartedAfterPromise],

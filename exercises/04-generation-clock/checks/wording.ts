@@ -10,7 +10,7 @@ import {
   promisesFor,
   thisCampaign,
 } from './state.ts';
-import type { Claim, Past, Yes } from './state.ts';
+import type { Claim, GenerationHistory, Yes } from './state.ts';
 
 export const agreed = (yes: Yes) =>
   yes.type === 'promise'
@@ -26,7 +26,7 @@ export const named = (request: Fact<Message, 'got prepare' | 'got accept'>) =>
     : `${request.peer}'s request for generation ${request.generation}`;
 
 /** Says why a coordinator mustn't lead the generation that it leads. */
-export function wrongLeader(leader: Claim, history: Past): ReturnType<Rule<Message>> {
+export function wrongLeader(leader: Claim, history: GenerationHistory): ReturnType<Rule<Message>> {
   const { by, generation } = leader;
   const { campaigns, leaders } = history.state;
   const became = `${by} became leader of generation ${generation}`;
@@ -57,7 +57,7 @@ export function wrongLeader(leader: Claim, history: Past): ReturnType<Rule<Messa
 }
 
 /** The last answer of a replica that a coordinator may have taken for one more promise. */
-function miscounted({ by, generation }: Claim, peer: ProcessId, life: Past) {
+function miscounted({ by, generation }: Claim, peer: ProcessId, life: GenerationHistory) {
   const [vote, copy] = life.all('got promise', { by, peer, generation }).slice(-2);
   if (vote) return copy ? { ...copy, what: `${peer}'s promise twice` } : [];
   const [last] = (['got promise', 'got reject', 'got accepted'] as const)
@@ -71,7 +71,7 @@ function miscounted({ by, generation }: Claim, peer: ProcessId, life: Past) {
 }
 
 /** Something that may have kept a coordinator from leading, but shouldn't have. */
-export function distraction({ by, index }: Fact<Message>, history: Past): string {
+export function distraction({ by, index }: Fact<Message>, history: GenerationHistory): string {
   const timeouts = thisCampaign(by, history).all('timeout', { by });
   const last = timeouts.findLast((each) => each.index < index);
   if (last) return ` Its timer '${last.timer}' had run out before that.`;

@@ -3,7 +3,7 @@ import type { Message } from '../single-value-paxos.ts';
 import { STORES } from './cluster.ts';
 import { name } from './wording.ts';
 
-/** How the diagrams show a message. */
+/** How the diagrams show a message, a timer, and the state of a process. */
 export const formatter: Formatter<Message> = {
   says: {
     prepare: ({ ballot }) => `prepare ${name(ballot)}`,
@@ -13,7 +13,7 @@ export const formatter: Formatter<Message> = {
     accepted: ({ ballot, value }) => `accepted ${show(value)} in ${name(ballot)}`,
   },
   timeouts: (timer) => (timer.startsWith(STORES) ? 'gets to the accept' : undefined),
-  // By what they've said, because people choose their own fields.
+  // A process's state is drawn from what it has sent and noted, because people choose their own fields.
   stands({ sent, noted, fields, before }) {
     const also = fields['wanted'] ? `its client wants ${show(fields['wanted'])}` : '';
     if ('learned' in noted)

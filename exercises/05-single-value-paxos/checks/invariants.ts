@@ -1,6 +1,6 @@
 // Safety. Each function gets what a process does now, all that happened before, and the state that follows.
 // `agreement` is in the test file.
-import { list, type Rule, same, show, when } from '#harness';
+import { list, needsHistory, type Rule, same, show, when } from '#harness';
 import type { Message } from '../single-value-paxos.ts';
 import { request } from './cluster.ts';
 import {
@@ -9,7 +9,7 @@ import {
   isMajority,
   isSame,
   learnedIn,
-  type Past,
+  type PaxosHistory,
   peers,
   reportIn,
   type Signed,
@@ -31,6 +31,7 @@ import {
 export type Invariant = Rule<Message, State>;
 
 export const ofAcceptors = {
+  /** An acceptor neither promises nor accepts a ballot below its promise. */
   keepsPromises(answer, { state }, next) {
     // It may say again what it has accepted before.
     if (answer.type !== 'promise' && (answer.type !== 'accepted' || next === state)) return;
@@ -43,6 +44,7 @@ export const ofAcceptors = {
     return [`${sentence} It must ignore everything below its promise.`, promise];
   },
 
+  /** A promise reports the highest proposal below its ballot that the acceptor has accepted. */
   reportsHighestVote(promise, history) {
     if (promise.type !== 'promise') return;
     const vote = history.state.votes.findLast(
@@ -52,6 +54,7 @@ export const ofAcceptors = {
     if (vote && (!report || isAbove(vote, report))) return hiddenVote(promise, vote, history);
   },
 
+  /** An acceptor only accepts and reports what a proposer has proposed. */
   inventsNoVote(answer, { state }) {
     if (answer.type !== 'promise' && answer.type !== 'accepted') return;
     const vote = answer.type === 'promise' ? reportIn(answer) : answer;
@@ -64,6 +67,7 @@ export const ofAcceptors = {
 } satisfies Record<string, Invariant>;
 
 export const ofProposers = {
+  /** A ballot has one proposer and one value. */
   oneValuePerBallot(proposal, { state }, next) {
     if (proposal.type !== 'accept' || next === state) return;
     const { by, ballot, value } = proposal;
@@ -76,13 +80,15 @@ export const ofProposers = {
     return [sentence, other];
   },
 
-  waitsForMajority(proposal, history, next) {
+  /** A proposer only proposes once promises from a majority have arrived. */
+  waitsForMajority: needsHistory<Invariant>((proposal, history, next) => {
     if (proposal.type !== 'accept' || next === history.state) return;
     const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
     if (!isMajority(peers(heard).length, history)) return tooFewPromises(proposal, history);
-  },
+  }),
 } satisfies Record<string, Invariant>;
 
+/** Only a value that a client has asked for is proposed. */
 const validity: Invariant = (proposal, { state }, next) => {
   if (proposal.type !== 'accept' || next === state) return;
   if (state.wanted.includes(request(proposal.value).label)) return;
@@ -100,7 +106,7 @@ export const ofKnowledge = {
     return isReported ? undefined : validity(proposal, history, next);
   },
 
-  /** Any proposal from the highest report up is safe, wherever it heard of it. */
+  /** A proposer takes the value of the highest report, or of any proposal above that which it has heard of. */
   picksHighestReport(proposal, history, next) {
     if (proposal.type !== 'accept' || next === history.state) return;
     const { by, ballot, value } = proposal;
@@ -114,6 +120,7 @@ export const ofKnowledge = {
     return ignoredReport(proposal, top, history);
   },
 
+  /** A proposer only learns a value if it has heard of a majority of votes in one ballot. */
   learnsFromMajority(note, history) {
     if (note.type !== 'note' || learnedIn(note) === undefined) return;
     const votes = votesKnownTo(note.by, history).filter(({ value }) => value === learnedIn(note));
@@ -127,12 +134,12 @@ export const ofKnowledge = {
   },
 } satisfies Record<string, Invariant>;
 
-/** Those of a whole cluster. */
+/** The invariants of a whole cluster. */
 export const invariants = {
   ...ofAcceptors,
   ...ofProposers,
 
-  /** For a new proposal, and for older ones when something below them is accepted. */
+  /** Each proposal keeps P2c (see `againstP2c`): when it's sent, and whenever an acceptor accepts a lower one later. */
   p2c(fact, history, next) {
     if (next === history.state) return;
     if (fact.type === 'accept') {
@@ -157,6 +164,7 @@ export const invariants = {
 
   validity,
 
+  /** A learned value has a majority of votes in one ballot. */
   learnedIsChosen(note, history) {
     if (note.type !== 'note' || learnedIn(note) === undefined) return;
     const votes = history.state.votes.filter(({ value }) => same(value, learnedIn(note)));
@@ -168,7 +176,7 @@ export const invariants = {
  * P2c of a proposal (n, v): there is a majority S of acceptors such that either none in S has accepted anything below
  * n, or v is the value of the highest proposal below n that S has accepted. If not, this says what would be safe.
  */
-function againstP2c(proposal: Signed, history: Past, state: State) {
+function againstP2c(proposal: Signed, history: PaxosHistory, state: State) {
   const votes = history.members
     .map((id) => state.votes.findLast((vote) => vote.by === id && isAbove(proposal, vote)))
     .filter((vote) => vote !== undefined);

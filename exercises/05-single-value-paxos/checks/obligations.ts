@@ -7,7 +7,7 @@ import {
   isAbove,
   isMajority,
   learningOf,
-  type Past,
+  type PaxosHistory,
   peers,
   type State,
   winning,
@@ -17,7 +17,7 @@ import { askedTo, name } from './wording.ts';
 type Request = Fact<Message, 'got prepare' | 'got accept'>;
 
 /** Whether a request is ahead of all others that its acceptor has got, and still has no yes. */
-function isOwed(request: Request, history: Past): boolean {
+function isOwed(request: Request, history: PaxosHistory): boolean {
   const { type, by, peer, ballot } = request;
   // What it has accepted is news for any process. A promise is only for the proposer that asked.
   if (type === 'got prepare' && history.last('promise', { by, peer, ballot })) return false;
@@ -31,6 +31,7 @@ function isOwed(request: Request, history: Past): boolean {
   );
 }
 
+/** An acceptor says yes to a request unless it has got a higher one. */
 export const acceptorAnswers: Rule<Message, State> = (request, history) => {
   if (request.type !== 'got prepare' && request.type !== 'got accept') return;
   if (!isOwed(request, history)) return;
@@ -44,7 +45,7 @@ export const acceptorAnswers: Rule<Message, State> = (request, history) => {
 };
 
 /** Objects if an acceptor has had its time to answer, and sent its yes elsewhere or for another ballot. */
-export function misdirected(request: Request, history: Past): string | undefined {
+export function misdirected(request: Request, history: PaxosHistory): string | undefined {
   const { type, by, peer, ballot } = request;
   const [answer] = history
     .since(request)
@@ -60,7 +61,7 @@ export function misdirected(request: Request, history: Past): string | undefined
 /** The majority that has answered a proposer's ballot, if it has to go on. After a rejection or a timeout, it may give the ballot up. */
 function majorityAwaiting(
   { type, by, ballot }: Fact<Message, 'got promise' | 'got accepted'>,
-  history: Past,
+  history: PaxosHistory,
 ) {
   const ids = peers(history.all(type, { by, ballot }));
   if (!isMajority(ids.length, history)) return undefined;
@@ -73,6 +74,7 @@ function majorityAwaiting(
     : ids;
 }
 
+/** A proposer learns the value once a majority has accepted its ballot. */
 export const proposerLearns: Rule<Message, State> = (vote, history) => {
   if (vote.type !== 'got accepted') return;
   const ids = majorityAwaiting(vote, history);
@@ -82,6 +84,7 @@ export const proposerLearns: Rule<Message, State> = (vote, history) => {
   ];
 };
 
+/** A proposer sends its accept once a majority has promised its ballot. */
 export const proposerProposes: Rule<Message, State> = (promise, history) => {
   if (promise.type !== 'got promise') return;
   const { by, ballot } = promise;
@@ -98,6 +101,7 @@ export const proposerProposes: Rule<Message, State> = (promise, history) => {
   ];
 };
 
+/** A proposer that has learned a value starts no more ballots for that client. */
 export const stopsWhenDone: Rule<Message, State> = (prepare, history) => {
   if (prepare.type !== 'prepare' || !history.last('note')) return;
   const { by, ballot } = prepare;
@@ -107,7 +111,7 @@ export const stopsWhenDone: Rule<Message, State> = (prepare, history) => {
   return [`${sentence} There's nothing left to do, so it should have stopped.`, note];
 };
 
-/** It may ask for a ballot again, but not after a restart. */
+/** Each new ballot of a proposer is higher than its last. It may repeat a prepare, but not after a restart. */
 export const ballotsRise: Rule<Message, State> = (prepare, history) => {
   if (prepare.type !== 'prepare') return;
   const { by, ballot } = prepare;

@@ -1,51 +1,17 @@
 // Generated schedules have the rows of the tables, with `any answer` in each cell.
-import { ANY, type AnyRow, anyRow, type Draw, LARGE, Protocol, row, shuffled } from '#harness';
-import { acceptors, cluster, messages, proposers, ranked } from './cluster.ts';
-import { ofAcceptors, ofKnowledge, ofProposers } from './invariants.ts';
-import {
-  acceptorAnswers,
-  ballotsRise,
-  proposerLearns,
-  proposerProposes,
-  stopsWhenDone,
-} from './obligations.ts';
-import { initial, next } from './state.ts';
-import { LATE, verbs } from './verbs.ts';
-
-const common = { messages, state: { initial, next }, verbs };
-
-/** One acceptor among stubs, so it can be tested before the proposer is written. */
-export const acceptor = new Protocol({
-  ...common,
-  cluster: () => cluster(1, { stubs: proposers }),
-  sizes: [1],
-  invariants: ofAcceptors,
-  obligations: [acceptorAnswers],
-});
-
-/** Only proposers are judged, so a mistake in the acceptor doesn't cost their points, too. */
-const judgingProposers = (stubs: string[], obligations = [proposerProposes, proposerLearns]) =>
-  new Protocol({
-    ...common,
-    cluster: (size) => ({ ...cluster(size, { stubs }), latencyMs: 1 }),
-    sizes: [3, 5, 4, 5],
-    invariants: { ...ofProposers, ...ofKnowledge },
-    rules: [ballotsRise, stopsWhenDone],
-    obligations,
-  });
-
-export const proposer = judgingProposers([]);
-/** A proposer that only has to choose its values, and needn't learn one. */
-export const chooser = judgingProposers([], [proposerProposes]);
+import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled } from '#harness';
+import { acceptors, ranked } from './cluster.ts';
+import { acceptor, judgingProposers, proposer } from './stages.ts';
+import { LATE } from './verbs.ts';
 
 const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));
 const anyLetter = (draw: Draw) => draw.pick(['x', 'y', 'z']);
 const toA1 = (text: string) => row(text, ['a1']);
 
-/** From the highest ballot so far to that of the next request. A round has three ballots. */
+/** How many ballots the next request may be above the highest so far. A round has three ballots, one for each proposer. */
 const STEPS = [-9, -3, -2, -1, -1, 0, 0, 1, 1, 1, 2, 3, 3, 40];
-/** Ballots: more than a ring of 256 holds, and enough for a back-off that grows slowly to pass ten seconds. */
+/** The ballots in a long run: more than a fixed buffer of 256 holds, and enough for a back-off that grows slowly to pass ten seconds. */
 const LONG_LIFE = 600;
 
 /** Requests for one acceptor around its promise: new ones, late ones and repeated ones. */
@@ -81,7 +47,10 @@ export function anyRequests(...also: ('accepts' | 'late accepts' | 'crashes')[])
   };
 }
 
-/** Proposers take turns. Often, the first round leaves one vote each for up to three values, and later ones hear of all. */
+/**
+ * Ballots of proposers that take turns. Often the first round splits the vote: it leaves one vote each for up to three
+ * values, and later ballots hear of all of them. The arguments add more kinds of rows.
+ */
 export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | 'crashes')[]) {
   return (draw: Draw, size: number, isEarly: boolean): AnyRow[] => {
     const rivals = ranked().filter((id) => id !== 'p3' || !also.includes('rejections'));
@@ -90,10 +59,12 @@ export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | '
     const rows = isEarly ? [] : anyRow.oddValues(draw);
     const voted = new Set<string>();
     const anyOrder = () => shuffled(acceptors.slice(0, size), draw);
+    /** The acceptors in any order, but those that haven't voted come first. */
     const blankFirst = () =>
       anyOrder().toSorted((a, b) => Number(voted.has(a)) - Number(voted.has(b)));
     const begins = (id: string) => row(`${id} begins ${anyLetter(draw)}`);
 
+    /** Adds a proposer's row, maybe with a crash before it and old answers after it. */
     const add = (id: string, move: AnyRow) => {
       if (also.includes('crashes') && draw.chance(10)) rows.push(anyRow.crash(draw, id));
       rows.push(move);
@@ -101,6 +72,7 @@ export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | '
       const back = draw.pick([1, 1, 2, 3, 5, 8, 13]);
       rows.push(...times(draw.pick([1, 1, 3]), (nth) => row(`${id} receives ${back + nth} back`)));
     };
+    /** Adds the rows in which a prepare or an accept reaches these acceptors. */
     const phase = (id: string, verb: string, reached: readonly string[]) => {
       if (also.includes('rejections') && draw.chance(4)) {
         const some = anyOrder().slice(0, draw.pick([1, 2, 5]));
@@ -146,7 +118,7 @@ export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | '
   };
 }
 
-/** If the attempt's acceptors say no, its proposers hear of a rival that's far ahead. */
+/** Only for an attempt whose acceptors send rejections: schedules in which a rejection names a ballot that's far ahead. */
 export function rejectedProposer(): void {
   const { history } = acceptor.play(['prepare 2', 'prepare 1', 'accept 1 x'].map(toA1), 1, []);
   if (!history.last('other')) return;
@@ -163,7 +135,7 @@ export const oldAcceptor = acceptor.longLife(
   ['prepare 2', `prepare ${LONG_LIFE + 2}`].map(toA1),
 );
 
-/** No acceptor answers for hundreds of ballots. After a restart, it has to go on above all of them. */
+/** No acceptor answers for hundreds of ballots. After a restart, the proposer has to go on above all of them. */
 export const oldProposer = proposer.longLife(
   'p2',
   times(LONG_LIFE, () => row('p2 begins x')),

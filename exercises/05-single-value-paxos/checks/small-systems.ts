@@ -11,14 +11,13 @@ import {
 } from '#harness';
 import { Acceptor, type Message, Proposer, type Value } from '../single-value-paxos.ts';
 import { proposers, request } from './cluster.ts';
-import { invariants } from './invariants.ts';
 import { initial, learnedIn, type State } from './state.ts';
 
 /** Ballots rise from p1 to p3, but the values don't, and one of them is falsy. */
 const WANTED: Record<ProcessId, Value> = { p1: 'y', p2: 0, p3: 'x' };
 
 type Small = Exploration<Acceptor | Proposer, number, 'send' | 'note'>;
-type Paxos = Protocol<Message, keyof typeof invariants | 'agreement', State>;
+type Paxos = Protocol<Message, string, State>;
 
 /** Systems of three acceptors, with the events that may happen in each. With our solution, the search ends. */
 export const smallSystems = (paxos: Paxos): readonly Small[] => [
@@ -39,7 +38,7 @@ export const smallSystems = (paxos: Paxos): readonly Small[] => [
 /** One, two or three proposers are each asked once, at any moment. */
 function small(paxos: Paxos, n: 1 | 2 | 3, budgets: Partial<Small> = {}): Small {
   const ids = proposers.slice(0, n);
-  const monitor = paxos.stateMonitor(['a1', 'a2', 'a3'], [...WATCHED, 'agreement']);
+  const monitor = paxos.stateMonitor(['a1', 'a2', 'a3']);
   // No invariant depends on when a client asked, and it would multiply the states.
   const start: State = { ...initial(), wanted: ids.map((id) => request(WANTED[id]!).label) };
   const next = (state: State, event: Happened, trace?: Trace) => {
@@ -72,11 +71,6 @@ function small(paxos: Paxos, n: 1 | 2 | 3, budgets: Partial<Small> = {}): Small 
   };
 }
 
-/** Which promises have arrived isn't watched. */
-const WATCHED = (Object.keys(invariants) as (keyof typeof invariants)[]).filter(
-  (name) => name !== 'waitsForMajority',
-);
-
 /**
  * A proposer that never hears what was accepted, as if these messages were still on their way. For the
  * acceptors it makes no difference, and it divides the number of states by ten.
@@ -94,7 +88,7 @@ class NoGossipAcceptor extends Acceptor {
   }
 }
 
-/** It never tries again, so p1 does: above 1.p1 and 1.p2 comes 2.p1. That leaves half of the states. */
+/** A proposer that never retries, which halves the states. It's enough that p1 retries: its ballot 2.p1 is above all first ones. */
 class SingleBallotProposer extends NonLearningProposer {
   override setTimer(): void {}
 }

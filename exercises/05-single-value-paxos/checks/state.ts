@@ -1,17 +1,18 @@
 // The variables of Paxos, as its messages show them, and the brief's terms for them.
-import { type Fact, type History, type ProcessId, same } from '#harness';
+import { type Fact, type History, type ProcessId, type Run, same } from '#harness';
 import { compare, lowest } from '../single-value-paxos.ts';
 import type { Ballot, Message, Proposal, Value } from '../single-value-paxos.ts';
 
 /** A proposal that a process has sent out, or has accepted. */
 export type Signed = Proposal & Pick<Fact<Message>, 'by' | 'at' | 'index'>;
-export type Past = History<Message, State>;
+export type PaxosHistory = History<Message, State>;
+export type PaxosRun = Run<Message, State>;
 type Balloted = { readonly ballot: Ballot };
 
 export interface State {
   /** The labels of the clients' calls. */
   readonly wanted: readonly string[];
-  /** The highest of each acceptor. */
+  /** The highest promise of each acceptor. */
   readonly promises: readonly Omit<Signed, 'value'>[];
   readonly proposals: readonly Signed[];
   readonly votes: readonly Signed[];
@@ -19,7 +20,7 @@ export interface State {
 
 export const initial = (): State => ({ wanted: [], promises: [], proposals: [], votes: [] });
 
-/** A message that's only a repeat leaves the same object. */
+/** The state after a fact. If a message only repeats an earlier one, it's the same object, so invariants can skip that fact. */
 export function next(state: State, fact: Fact<Message>): State {
   switch (fact.type) {
     case 'call':
@@ -30,7 +31,8 @@ export function next(state: State, fact: Fact<Message>): State {
     case 'accepted':
       return adding(state, 'votes', signed(fact, fact));
     case 'promise': {
-      // A crash may have kept it from saying that it accepted this. No proposer can count a report from above.
+      // A crash may have kept the acceptor from sending `accepted`, so a report counts as a vote. The exception is a report
+      // above the promised ballot, which no proposer can count.
       const report = reportIn(fact);
       const isVote = report && !isAbove(report, fact);
       return promising(isVote ? adding(state, 'votes', signed(report, fact)) : state, fact);
@@ -55,7 +57,7 @@ function promising(state: State, { by, ballot, at, index }: Fact<Message, 'promi
   return { ...state, promises: inserted(others, { by, ballot, at, index }) };
 }
 
-/** By ballot and name. The order of arrival would multiply the model checker's states. */
+/** Inserts in the order of ballots, and then of names. The order of arrival would multiply the model checker's states. */
 function inserted<T extends Omit<Signed, 'value'>>(all: readonly T[], added: T): T[] {
   const isBefore = (each: T) =>
     (compare(each.ballot, added.ballot) || (each.by > added.by ? 1 : -1)) < 0;
@@ -69,7 +71,7 @@ export const isSame = (a: Proposal, b: Proposal) =>
 export const highest = <T extends Balloted>(all: readonly T[]): T | undefined =>
   all.reduce((top, each) => (top && isAbove(each, top) ? each : top), all[0]);
 
-export const isMajority = (count: number, { members }: Past) => count > members.length / 2;
+export const isMajority = (count: number, { members }: PaxosHistory) => count > members.length / 2;
 export const peers = (facts: readonly Fact<Message>[]) => [
   ...new Set(facts.map(({ peer }) => peer)),
 ];
@@ -78,7 +80,7 @@ export const votesFor = (proposal: Proposal, votes: readonly Signed[]) =>
   votes.filter((vote) => isSame(vote, proposal));
 
 /** The votes that are part of a majority in one ballot. */
-export const winning = (votes: readonly Signed[], history: Past) =>
+export const winning = (votes: readonly Signed[], history: PaxosHistory) =>
   votes.filter((vote) => isMajority(votesFor(vote, votes).length, history));
 
 /** The proposal that a promise reports. One in the ballot `lowest` is none. */
@@ -86,7 +88,7 @@ export const reportIn = ({ accepted }: { readonly accepted: Proposal | undefined
   accepted && compare(accepted.ballot, lowest) > 0 ? accepted : undefined;
 
 /** The votes that a proposer has heard of. A message of the attempt's own may have told it of any. */
-export function votesKnownTo(by: ProcessId, history: Past): readonly Signed[] {
+export function votesKnownTo(by: ProcessId, history: PaxosHistory): readonly Signed[] {
   const known = history.last('got other', { by }) ? [...history.state.votes] : [];
   for (const answer of [
     ...history.all('got promise', { by }),
@@ -107,13 +109,13 @@ export function learnedIn({ text, about }: { text?: string; about?: unknown }): 
 }
 
 /** The note in which a proposer has learned a value, since its last crash. */
-export function learningOf(by: ProcessId, history: Past) {
+export function learningOf(by: ProcessId, history: PaxosHistory) {
   const notes = history.sinceCrashOf(by).all('note', { by });
   return notes.find((note) => learnedIn(note) !== undefined);
 }
 
 /** The first prepare of each attempt of a proposer. */
-export function attemptsOf(by: ProcessId, history: Past) {
+export function attemptsOf(by: ProcessId, history: PaxosHistory) {
   const asked = history.all('prepare', { by });
   return asked.filter(({ ballot }, i) => !same(ballot, asked[i - 1]?.ballot));
 }

@@ -2,116 +2,122 @@
 import {
   ANY,
   fails,
-  GRACE_MS,
   hangs,
   impossible,
   same,
   says,
   show,
   simulate,
+  verbsFor,
   waitUntil,
 } from '#harness';
-import type { Fact, Line, ProcessId, Run, Verbs } from '#harness';
+import type { Fact, PlayedRow, ProcessId } from '#harness';
 import { type Ballot, lowest, type Message, nextBallot } from '../single-value-paxos.ts';
-import { cluster, lastBallot, PATIENCE_MS, ranked, request } from './cluster.ts';
+import { cluster, lastBallot, PATIENCE_MS, proposers, ranked, request } from './cluster.ts';
 import { misdirected } from './obligations.ts';
-import {
-  attemptsOf,
-  highest,
-  isAbove,
-  learnedIn,
-  learningOf,
-  reportIn,
-  type State,
-} from './state.ts';
-import { gaveUp, name } from './wording.ts';
+import { attemptsOf, highest, learnedIn, learningOf, reportIn, type PaxosRun } from './state.ts';
+import { acceptorsLearn, leftTheTable } from './other-designs.ts';
+import { failGaveUp, name } from './wording.ts';
 
-type Paxos = Run<Message, State>;
 type Phase = 'prepare' | 'accept';
 
-export const verbs: Verbs<Message, State> = {
-  // `prepare 2` and `accept 4 x`: a stub asks a1 in that round. p1 and p2 take turns, unless the row names one.
-  prepare: (run, row) => stubAsks(run, row, 'prepare'),
-  accept: (run, row) => stubAsks(run, row, 'accept'),
+const verb = verbsFor<PaxosRun>({
+  proposer: proposers,
+  // A `?` stands for whatever the proposer chooses. The invariants judge that choice.
+  outcome: ['x', 'y', 'z', 'nothing', '?'],
+});
 
-  // `p3 overtakes 12 rounds`: a stub gets promises so far above all other ballots.
-  overtakes(run, { who, what, answers }) {
-    const top = highest(run.history.all('prepare'))?.ballot ?? lowest;
-    const ballot = roundsAbove(top, parseInt(what), who);
-    for (const id of answers.keys()) {
-      says(run, who, id, { type: 'prepare', ballot });
-      run.arrive(run.history.last('prepare', { by: who })!);
-    }
-  },
+/** `accepts late`: the answer stays on its way. */
+export const LATE = ' late';
+const PHASE_1 = { cells: ['promises', 'reports {value}', 'refuses', ANY + LATE] };
+const PHASE_2 = { cells: ['accepts', `accepts${LATE}`, 'refuses', ANY + LATE] };
 
-  // `p1 wants z`
-  wants(run, { who, what }) {
+export const verbs = [
+  // A stub proposer asks a1 in that round. p1 and p2 take turns, unless the row names one.
+  verb('[{who:proposer} ]prepare {round:number}', PHASE_1, (run, row) =>
+    askAsStub(run, row, 'prepare'),
+  ),
+  verb('[{who:proposer} ]accept {round:number} {value}', PHASE_2, (run, row) =>
+    askAsStub(run, row, 'accept'),
+  ),
+
+  // A stub proposer gets promises for a ballot that's so far above all others.
+  verb(
+    '{who:proposer} overtakes {rounds:number} rounds',
+    { cells: [ANY] },
+    (run, { who, rounds, answers }) => {
+      const top = highest(run.history.all('prepare'))?.ballot ?? lowest;
+      const ballot = roundsAbove(top, rounds, who);
+      for (const id of answers.keys()) {
+        says(run, who, id, { type: 'prepare', ballot });
+        run.arrive(run.history.last('prepare', { by: who })!);
+      }
+    },
+  ),
+
+  // A client asks the proposer for a value.
+  verb('{who:proposer} wants {value}', (run, { who, value }) => {
     if (hasClient(run, who)) impossible(`${who} has a client`);
-    wants(run, who, what);
-  },
+    requestValue(run, who, value);
+  }),
 
-  // `p1 begins z`: its next ballot, in any case. If it has no client, one wants z.
-  begins(run, { who, what }) {
+  // The proposer begins its next ballot. If it has no client, one asks for this value.
+  verb('{who:proposer} begins {value}', (run, { who, value }) => {
     if (!run.isUp(who)) impossible(`${who} is down`);
-    if (!hasClient(run, who)) return wants(run, who, what);
+    if (!hasClient(run, who)) return requestValue(run, who, value);
     if (learningOf(who, run.history)) return void run.until(() => false, QUIET_MS, who);
-    if (startsBallot(run, who)) return;
+    if (awaitNextBallot(run, who)) return;
     // If it also stops without any answers, the cause isn't in this schedule, and `alone` reports it.
     if (stopsInSilence(attemptsOf(who, run.history).length + 1)) run.crash(who);
-    else gaveUp(run.trace, run.history, who);
-  },
+    else failGaveUp(run.trace, run.history, who);
+  }),
 
-  // `p1 prepares`. At first, p1 wants x, p2 y and p3 z.
-  prepares(run, row) {
-    const { who } = row;
-    if (!run.history.last('call', { by: who }))
-      wants(run, who, 'xyz'.charAt(ranked().indexOf(who)));
-    const last = lastPrepare(run, who);
-    if (roundTrip(run, row, 'prepare', last.ballot)) return true;
-    if (run.history.since(last).last('crash', { by: who })) return false;
-    const sentence = `${who} started ballot ${name(last.ballot)} without asking every acceptor for a promise.`;
-    fails(run, who, `${sentence} Any of them may be down.`);
-  },
+  verb('{who:proposer} prepares', PHASE_1, deliverPrepare),
 
-  // `p1 tries again`, in a new ballot.
-  tries(run, row) {
+  // The proposer times out, and prepares a new ballot.
+  verb('{who:proposer} tries again', PHASE_1, (run, row) => {
     const { who } = row;
     if (!run.history.last('call', { by: who })) impossible(`${who} has to prepare first`);
     if (!hasClient(run, who)) impossible(`${who} has no client any more`);
     if (learningOf(who, run.history)) impossible(`${who} has learned the value, so it's done`);
-    if (!startsBallot(run, who)) gaveUp(run.trace, run.history, who);
-    return verbs['prepares']!(run, row);
-  },
+    if (!awaitNextBallot(run, who)) failGaveUp(run.trace, run.history, who);
+    return deliverPrepare(run, row);
+  }),
 
-  // `p1 proposes x`. It may ask only those that promised, and then the table ends.
-  proposes(run, row) {
-    const { who: by, what } = row;
+  // A proposer may send its accept only to those that promised. If the row needs another acceptor, the table ends.
+  verb('{who:proposer} proposes {outcome}', PHASE_2, (run, row) => {
+    const { who: by, outcome } = row;
     const { ballot } = lastPrepare(run, by);
     // Until an acceptor hears of its new ballot, the row is about the proposal that's still on its way.
-    const isCurrent = what === 'nothing' || run.history.last('got prepare', { peer: by, ballot });
+    const isCurrent =
+      outcome === 'nothing' || run.history.last('got prepare', { peer: by, ballot });
     const find = () => run.history.last('accept', isCurrent ? { by, ballot } : { by });
-    const sent = what in run.values ? run.until(find) : find();
-    expect(run, by, `proposes ${what}`, `proposes ${sent ? show(sent.value) : 'nothing'}`);
+    const sent = outcome in run.values ? run.until(find) : find();
+    expect(run, by, `proposes ${outcome}`, `proposes ${sent ? show(sent.value) : 'nothing'}`);
     if (!sent && row.answers.size > 0) impossible('without a proposal, there is nothing to answer');
     return !sent || roundTrip(run, row, 'accept', sent.ballot);
-  },
+  }),
 
-  // `p1 hears again` the oldest answer that fits a cell.
-  hears(run, { who: peer, answers }) {
-    for (const [by, cell] of answers) {
-      const past = run.history.all(cell === 'accepts' ? 'accepted' : 'promise', { by, peer });
-      const answer = past.find((each) => run.fits(cell, asCell(each)));
-      if (answer) run.arrive(answer);
-      else if (!acceptorsLearn(run)) impossible(`${by} has never sent ${peer} such an answer`);
-    }
-  },
+  // From each acceptor, the oldest answer that fits its cell arrives.
+  verb(
+    '{who:proposer} hears again',
+    { cells: ['promises', 'reports {value}', 'accepts'] },
+    (run, { who: peer, answers }) => {
+      for (const [by, cell] of answers) {
+        const past = run.history.all(cell === 'accepts' ? 'accepted' : 'promise', { by, peer });
+        const answer = past.find((each) => run.fits(cell, asCell(each)));
+        if (answer) run.arrive(answer);
+        else if (!acceptorsLearn(run)) impossible(`${by} has never sent ${peer} such an answer`);
+      }
+    },
+  ),
 
-  // `p1 learns x`, and starts no more ballots.
-  learns(run, { who, what }) {
+  // The proposer has learned this by now. If that's a value, it starts no more ballots.
+  verb('{who:proposer} learns {outcome}', (run, { who, outcome }) => {
     const note = learningOf(who, run.history);
     const isCalm = run.held().length === 0;
     if (acceptorsLearn(run) && !isCalm) return;
-    if (!note && what !== 'nothing' && isCalm) {
+    if (!note && outcome !== 'nothing' && isCalm) {
       const why = run.history.last('got accepted', { by: who })
         ? ''
         : " No acceptor told it what's accepted.";
@@ -121,13 +127,30 @@ export const verbs: Verbs<Message, State> = {
         `${who} hasn't learned a value, although every message had arrived by ${run.nowMs} ms.${why}`,
       );
     }
-    expect(run, who, `learns ${what}`, `learns ${note ? show(learnedIn(note)) : 'nothing'}`);
+    expect(run, who, `learns ${outcome}`, `learns ${note ? show(learnedIn(note)) : 'nothing'}`);
     if (note) run.until(() => false, QUIET_MS, who);
-  },
-};
+  }),
+];
+
+/** Plays phase 1 of a proposer's current ballot. If it never had a client, p1 gets one that wants x, p2 y and p3 z. */
+function deliverPrepare(run: PaxosRun, row: PlayedRow): boolean {
+  const { who } = row;
+  if (!run.history.last('call', { by: who }))
+    requestValue(run, who, 'xyz'.charAt(ranked().indexOf(who)));
+  const last = lastPrepare(run, who);
+  if (roundTrip(run, row, 'prepare', last.ballot)) return true;
+  if (run.history.since(last).last('crash', { by: who })) return false;
+  const sentence = `${who} started ballot ${name(last.ballot)} without asking every acceptor for a promise.`;
+  fails(run, who, `${sentence} Any of them may be down.`);
+}
 
 /** The request reaches each acceptor that has a cell, and then their answers come back. False if one wasn't sent. */
-function roundTrip(run: Paxos, { who, answers }: Line, type: Phase, ballot: Ballot): boolean {
+function roundTrip(
+  run: PaxosRun,
+  { who, answers }: PlayedRow,
+  type: Phase,
+  ballot: Ballot,
+): boolean {
   const replies: Fact<Message>[] = [];
   for (const [by, cell] of answers) {
     const sent = run.until(() => run.history.last(type, { by: who, peer: by, ballot }));
@@ -155,15 +178,20 @@ function roundTrip(run: Paxos, { who, answers }: Line, type: Phase, ballot: Ball
   return true;
 }
 
+/** An acceptor's answer in the words of a table. */
 function asCell(answer: Fact<Message> | undefined): string {
   if (answer?.type !== 'promise') return answer ? 'accepts' : 'refuses';
   return reportIn(answer) ? `reports ${show(answer.accepted?.value)}` : 'promises';
 }
 
-function stubAsks(run: Paxos, row: Line, type: Phase): boolean {
-  const [round, letter] = row.what.split(' ');
-  const who = row.who || (Number(round) % 2 === 1 ? 'p1' : 'p2');
-  const ballot = roundsAbove(lowest, Number(round), who);
+function askAsStub(
+  run: PaxosRun,
+  row: PlayedRow & { round: number; value?: string },
+  type: Phase,
+): boolean {
+  const { round, value: letter } = row;
+  const who = row.who || (round % 2 === 1 ? 'p1' : 'p2');
+  const ballot = roundsAbove(lowest, round, who);
   says(run, who, 'a1', letter ? { type, ballot, value: run.values[letter] } : { type, ballot });
   return roundTrip(run, { ...row, who }, type, ballot);
 }
@@ -174,14 +202,14 @@ function roundsAbove(ballot: Ballot, rounds: number, who: ProcessId): Ballot {
   return above;
 }
 
-function wants(run: Paxos, who: ProcessId, letter: string): void {
+function requestValue(run: PaxosRun, who: ProcessId, letter: string): void {
   const { label, act } = request(run.values[letter] ?? null);
   run.call(who, label, act);
-  if (!startsBallot(run, who, lowest)) gaveUp(run.trace, run.history, who);
+  if (!awaitNextBallot(run, who, lowest)) failGaveUp(run.trace, run.history, who);
 }
 
-/** Lets a proposer's timers run. Whether it leaves its ballot for a new one, learns or crashes. */
-function startsBallot(run: Paxos, by: ProcessId, old = currentBallot(run, by)): boolean {
+/** Lets a proposer's timers run. Returns whether it leaves its ballot for a new one, learns or crashes. */
+function awaitNextBallot(run: PaxosRun, by: ProcessId, old = currentBallot(run, by)): boolean {
   const isOver = () =>
     !same(currentBallot(run, by), old) || !hasClient(run, by) || learningOf(by, run.history);
   return Boolean(run.until(isOver, PATIENCE_MS, by));
@@ -201,54 +229,22 @@ function stopsInSilence(ballots: number): boolean {
   return false;
 }
 
-function expect(run: Paxos, id: ProcessId, drawn: string, observed: string): void {
+/** Compares a table's words with what happened, unless the table no longer applies to this design. */
+function expect(run: PaxosRun, id: ProcessId, drawn: string, observed: string): void {
   if (!run.fits(drawn, observed) && leftTheTable(run)) impossible('a proposer is in a later round');
   run.expect(id, drawn, observed);
 }
 
-/** Whether a proposer is in a higher ballot than a table assumes, in a way that the brief allows. */
-export function leftTheTable(run: Paxos): boolean {
-  return skipsRounds(run) || retriedEarly(run);
-}
-
-/** Short timers don't wait for a row. A random back-off that begins at 0 sometimes sets one. */
-function retriedEarly({ history, trace }: Paxos): boolean {
-  const retries = ranked().flatMap((id) => attemptsOf(id, history).slice(1));
-  return retries.some(({ index }) => {
-    const trigger = trace.at(trace.at(index).cause ?? 0);
-    const timer = trace.at(trigger.cause ?? 0);
-    return timer.kind === 'timer-set' && timer.ms <= GRACE_MS;
-  });
-}
-
-/** A table takes each attempt to be one round higher. It doesn't apply if a proposer has jumped over a rival. */
-function skipsRounds({ history }: Paxos): boolean {
-  if (history.members.length === 1) return false; // Stubs ask in any order.
-  const attempts = ranked().flatMap((id) =>
-    attemptsOf(id, history).map((each, nth) => ({ ...each, nth })),
-  );
-  const asDrawn = attempts.toSorted((a, b) => a.nth - b.nth);
-  return asDrawn.some((each, i) =>
-    asDrawn.slice(i).some((later) => later.by !== each.by && isAbove(each, later)),
-  );
-}
-
-const lastPrepare = ({ history }: Paxos, by: ProcessId) =>
+const lastPrepare = ({ history }: PaxosRun, by: ProcessId) =>
   history.last('prepare', { by }) ?? impossible(`${by} has to prepare first`);
 
-const currentBallot = ({ history }: Paxos, by: ProcessId) =>
+const currentBallot = ({ history }: PaxosRun, by: ProcessId) =>
   history.sinceCrashOf(by).last('prepare', { by })?.ballot ?? lowest;
 
-const hasClient = ({ history }: Paxos, by: ProcessId) =>
+const hasClient = ({ history }: PaxosRun, by: ProcessId) =>
   history.sinceCrashOf(by).last('call', { by });
 
-/** Acceptors may count their votes among themselves. Then no table can say what a proposer hears. */
-const acceptorsLearn = ({ history }: Paxos) =>
-  history.all('accepted').some(({ peer }) => history.members.includes(peer));
-
-/** `accepts late`: the answer stays on its way. */
-export const LATE = ' late';
-/** In the guarantee `alone`, in ballots. */
+/** The longest outage in the guarantee `alone`, in ballots. */
 const LONGEST_OUTAGE = 120;
 /** Long enough for a timer that a proposer has left running. */
 const QUIET_MS = 5_000;

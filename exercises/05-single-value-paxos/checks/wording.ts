@@ -1,5 +1,6 @@
-// Sentences that take some work. Nothing here decides whether an attempt is right.
+// The longer sentences with which invariants and verbs explain a failure. Nothing here decides whether an attempt is right.
 import {
+  declareRules,
   type Fact,
   isRunning,
   list,
@@ -16,13 +17,16 @@ import {
   attemptsOf,
   isMajority,
   isSame,
-  type Past,
+  type PaxosHistory,
   peers,
   reportIn,
   type Signed,
   votesFor,
 } from './state.ts';
 
+declareRules({ rules: ['retries'] });
+
+/** A sentence, and the facts that the diagram marks. */
 type Objection = ReturnType<Rule<Message>>;
 
 /** `1.p2`, or the number if ballots are numbers. */
@@ -41,7 +45,7 @@ export const askedTo = (request: Fact<Message, 'got prepare' | 'got accept'>) =>
     : `promise ballot ${name(request.ballot)}`;
 
 const voters = (votes: readonly Signed[]) => list(votes.map(({ by }) => by).toSorted());
-const quorum = ({ members }: Past) => Math.floor(members.length / 2) + 1;
+const quorum = ({ members }: PaxosHistory) => Math.floor(members.length / 2) + 1;
 
 /** `a1 and a2 accepted 'x' in ballot 1.p1, and a3 accepted 'y' in ballot 1.p2` */
 export function tally(votes: readonly Signed[], verb = 'had accepted'): string {
@@ -49,10 +53,11 @@ export function tally(votes: readonly Signed[], verb = 'had accepted'): string {
   return [...new Set(parts)].join(', and ');
 }
 
+/** A promise didn't report this vote. Says what replaced the vote, if anything did. */
 export function hiddenVote(
   promise: Fact<Message, 'promise'>,
   vote: Signed,
-  history: Past,
+  history: PaxosHistory,
 ): Objection {
   const { by, ballot } = promise;
   const report = reportIn(promise);
@@ -68,7 +73,8 @@ export function hiddenVote(
   return [`${hid} In between, the older accept had arrived again${when(again)}.`, vote, again];
 }
 
-export function tooFewPromises(proposal: Signed, history: Past): Objection {
+/** A proposal lacked a majority of promises. Names the answers that the proposer may have miscounted. */
+export function tooFewPromises(proposal: Signed, history: PaxosHistory): Objection {
   const { by, ballot, value } = proposal;
   const heard = history.all('got promise', { by, ballot });
   if (heard.length === 0) return [`${proposed(proposal)} without a single promise.`];
@@ -86,10 +92,11 @@ export function tooFewPromises(proposal: Signed, history: Past): Objection {
   return [`${sentence} It can't count ${list(miscounted.map(({ what }) => what))}.`, ...miscounted];
 }
 
+/** A proposal has neither the value of the highest report, `top`, nor that of a client. */
 export function ignoredReport(
   proposal: Signed,
   top: Proposal | undefined,
-  history: Past,
+  history: PaxosHistory,
 ): Objection {
   const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
   const reports = new Set(heard.map((each) => `${each.peer} reported ${title(reportIn(each))}`));
@@ -102,7 +109,8 @@ export function ignoredReport(
   ];
 }
 
-export function twoValues(chosen: readonly Signed[], history: Past): Objection {
+/** Two values each have a majority of these votes. Names a proposal with too few promises, if one led there. */
+export function twoValues(chosen: readonly Signed[], history: PaxosHistory): Objection {
   const sentence = `Two values were chosen: ${tally(chosen, 'accepted')}.`;
   const promised = ({ by, ballot, index }: Signed) =>
     peers(history.all('got promise', { by, ballot }).filter((each) => each.index < index)).length;
@@ -114,11 +122,11 @@ export function twoValues(chosen: readonly Signed[], history: Past): Objection {
   return [`${sentence} ${why}`, hasty, ...chosen];
 }
 
-/** `votes` are those for the value that was learned. */
+/** A proposer learned a value that isn't chosen. `votes` are the votes for that value. */
 export function notChosen(
   note: Fact<Message, 'note'>,
   votes: readonly Signed[],
-  history: Past,
+  history: PaxosHistory,
 ): Objection {
   const but = `${note.by} ${note.text}${when(note)}, but`;
   const size = history.members.length;
@@ -134,7 +142,7 @@ export function notChosen(
 }
 
 /** Ends a check: a proposer should have started a ballot by now. What did it do instead? */
-export function gaveUp(trace: Trace, history: Past, by: ProcessId, why = ''): never {
+export function failGaveUp(trace: Trace, history: PaxosHistory, by: ProcessId, why = ''): never {
   const marks = (...facts: (Fact<Message> | undefined)[]) =>
     facts.map((each) => each && trace.at(each.index));
   const call = history.last('call', { by });

@@ -20,7 +20,7 @@ export const invariants = {
     return servedByOther(reply, shardOf(request.key), history);
   },
 
-  /** A counter that may be 0 needs no place on a disk. */
+  /** A shard's owner never removes one of its counters from the disk, unless that counter may be 0. */
   ownerKeepsData(change, history, next) {
     const { state } = history;
     if (next.disks === state.disks) return;

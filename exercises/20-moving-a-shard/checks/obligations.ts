@@ -5,7 +5,7 @@ import { CONFIRMATION, type StepName } from './cluster.ts';
 import { mayServe, nameOf, type State } from './state.ts';
 import { refused } from './wording.ts';
 
-/** A refusal loses no data, so this is a rule of the brief, and no invariant. */
+/** An owner refuses no request while it serves. A refusal loses no data, so this is a rule of the brief, and no invariant. */
 export const ownerServes: Rule<Message, State> = (refusal, history) => {
   if (refusal.type !== 'wrong-server') return;
   const request = history.state.requests[nameOf(refusal)];
@@ -14,6 +14,7 @@ export const ownerServes: Rule<Message, State> = (refusal, history) => {
   if (owner === refusal.by && phase === 'serving') return refused(refusal, request.key, history);
 };
 
+/** Each request gets a reply or a refusal. */
 export const answersRequests: Rule<Message, State> = (request, history) => {
   if (request.type !== 'got request') return;
   const { by, peer, seq, key } = request;

@@ -4,11 +4,12 @@ import { type ShardId, shardIds, shardOf } from '../moving-a-shard.ts';
 import { FIRST_OWNERS, KEYS, type Move, SERVERS, type StepName } from './cluster.ts';
 
 type Ingredient = StepName | 'retries' | 'crashes' | 'late copies' | 'other shards';
+/** The text of a request or a step that can be repeated, and its shard. */
 type Asked = { readonly text: string; readonly shard: ShardId };
 
-/** Equal amounts are common, and so is a sum of 0. */
+/** What a request adds. Equal amounts are common, and so is a sum of 0. */
 const AMOUNTS = [5, 5, 5, -5, -5, 1, -20, 0, 0.5];
-/** Soon, numbers have one more digit, or one more bit than 32. */
+/** Where the numbers of requests and moves begin. They soon get another digit, or outgrow 32 bits. */
 const FIRST_NUMBERS = [0, 0, 7, 97, 2 ** 32 - 3];
 
 /** Requests of two clients, mixed with these kinds of rows. It tracks the moves, so that most rows can happen. */
@@ -23,6 +24,7 @@ export const anyRows =
     const requests = new Map<string, Asked>();
     const moves: (Move & { step: StepName | 'done' })[] = [];
     const steps: Asked[] = [];
+    /** True once in so many times, if the schedule has this ingredient. */
     const once = (kind: Ingredient, oneIn: number) => has.includes(kind) && draw.chance(oneIn);
 
     /** A client with an old map may ask each server. */
@@ -54,6 +56,7 @@ export const anyRows =
       rows.push(row(`move ${move} takes ${shard} to ${to}`));
     }
 
+    /** Adds the next step of one of the shard's open moves, or begins a new move. */
     function addStep(shard: ShardId) {
       const open = moves.filter((each) => each.shard === shard && each.step !== 'done');
       const mayMove = open.every(({ step }) => step === 'drop');

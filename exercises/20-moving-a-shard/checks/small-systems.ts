@@ -11,18 +11,15 @@ import {
 } from '#harness';
 import { controller, type Message, Server } from '../moving-a-shard.ts';
 import { Controller } from './cluster.ts';
-import type { invariants } from './invariants.ts';
 import { initial, type State } from './state.ts';
 import { request } from './verbs.ts';
 
 const KINDS = ['send', 'deliver', 'write', 'append', 'forgot'] as const;
 type Small = Exploration<Server, number, (typeof KINDS)[number]>;
-type Name = keyof typeof invariants | 'countsOnce';
-type Shards = Protocol<Message, Name, State>;
+type Shards = Protocol<Message, string, State>;
 
 const first = (server: string) => request(server, 1, 'apples', 5);
 const second = (server: string) => request(server, 2, 'apples', -2);
-const SAFETY = ['oneOwner', 'ownerKeepsData', 'countsOnce'] as const;
 
 /** Shard A moves along a route. Alice sends her requests in order, at any moment. */
 export const smallSystems = (shards: Shards): readonly Small[] => [
@@ -40,10 +37,10 @@ function small(
   budgets: Partial<Small> = {},
 ): Small {
   const servers = ['red', 'blue'];
-  const monitor = shards.stateMonitor(servers, SAFETY);
+  const monitor = shards.stateMonitor(servers);
   const next = (state: State, event: Happened, trace?: Trace) => {
     // A monitor has no history, and the wording of a counterexample needs one.
-    if (trace) shards.check(trace, servers, SAFETY);
+    if (trace) shards.check(trace, servers);
     const { type } = (event.message ?? {}) as Partial<Message>;
     if (type === 'reply' && event.process === 'blue') covered('the new owner replied');
     if (type === 'dropped' && state.shards.A.move === 2)

@@ -3,7 +3,7 @@ import { type Fact, type History, type ProcessId, same } from '#harness';
 import { type Message, type Request, type ShardId, shardOf } from '../moving-a-shard.ts';
 import { FIRST_OWNERS, KEYS } from './cluster.ts';
 
-export type Past = History<Message, State>;
+export type ShardHistory = History<Message, State>;
 
 /** An owner may serve from when it gets the install until it confirms the freeze. It has to while it's `serving`. */
 export interface Ownership {
@@ -64,6 +64,7 @@ export function next(state: State, fact: Fact<Message>): State {
   }
 }
 
+/** A request that arrives at the owner may count from now on, so each outcome gets a twin in which it has. */
 function afterRequest(state: State, fact: Fact<Message, 'got request'>): State {
   const { by, seq, key, amount } = fact;
   const name = nameOf(fact);
@@ -82,6 +83,7 @@ function afterRequest(state: State, fact: Fact<Message, 'got request'>): State {
   return { ...state, requests, outcomes: { ...state.outcomes, [key]: [...before, ...counted] } };
 }
 
+/** Keeps the outcomes that fit a reply. */
 function afterReply(state: State, reply: Fact<Message, 'reply'>): State {
   const name = nameOf(reply);
   const key = state.requests[name]?.key;
@@ -92,6 +94,7 @@ function afterReply(state: State, reply: Fact<Message, 'reply'>): State {
 
 type StepFact = Fact<Message, 'got freeze' | 'frozen' | 'got install' | 'installed'>;
 
+/** The phase of a shard before and after each message of a move. */
 const PHASES = {
   'got freeze': ['serving', 'freezing'],
   frozen: ['freezing', 'frozen'],
@@ -115,6 +118,7 @@ function withDisk(state: State, id: ProcessId, changed: State['disks'][string]):
   return same(disk, state.disks[id]) ? state : { ...state, disks: { ...state.disks, [id]: disk } };
 }
 
+/** The counters whose names occur in a key of a disk or in its value. That works for any format on the disk. */
 function namedIn(diskKey: string, value: unknown): string[] {
   if (value === undefined || value === null) return [];
   const text = diskKey + JSON.stringify(value);

@@ -2,58 +2,66 @@
 import {
   hangs,
   impossible,
-  type Line,
   type ProcessId,
   restarts,
   type Run,
   type StubPeer,
-  type Verbs,
+  verbsFor,
 } from '#harness';
-import { controller, type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
-import { CONFIRMATION, type Controller, type StepName } from './cluster.ts';
+import { controller, type Message, type ShardId, shardIds, shardOf } from '../moving-a-shard.ts';
+import { CONFIRMATION, type Controller, KEYS, type StepName } from './cluster.ts';
 import { countersOnDisk, type State } from './state.ts';
 
 type Shards = Run<Message, State>;
 
-export const verbs: Verbs<Message, State> = {
-  // `alice requests 1: add 5 to apples`. The same row again is a retry.
-  requests(run, { who, what, answers }) {
-    const [seq = 0, amount = 0] = what.match(/-?[\d.]+/g)!.map(Number);
-    const key = what.split(' ').at(-1)!;
-    for (const [server, cell] of answers) {
-      if (run.history.state.outcomes[key]!.length > MAX_OUTCOMES)
-        impossible('too much is in doubt');
-      const { label, act } = request(server, seq, key, amount);
-      run.call(who, label, act);
-      const news = run.arrive(run.history.last('request', { by: who })!);
-      const find = () =>
-        news.last('reply', { peer: who, seq }) ?? news.last('wrong-server', { peer: who, seq });
-      run.until(() => find() ?? news.last('crash'));
-      const answer = find();
-      const observed = answer?.type === 'reply' ? `replies ${answer.value}` : 'refuses';
-      run.expect(server, cell, answer ? observed : 'is silent');
-      if (answer) run.arrive(answer);
-    }
-  },
+const verb = verbsFor<Shards>({ key: KEYS, shard: shardIds });
 
-  // `move 1 takes A to blue`
-  move(run, { what }) {
-    const [move, , shard, , to] = what.split(' ') as [string, string, ShardId, string, string];
-    if (!run.ids.includes(to) || !controllerOf(run).mayMove(shard, to))
+export const verbs = [
+  // The request reaches each server that has a cell. The same row again is a retry.
+  verb(
+    '{who} requests {seq:number}: add {amount:number} to {key}',
+    { cells: ['replies {number}', 'refuses'] },
+    (run, { who, seq, amount, key, answers }) => {
+      for (const [server, cell] of answers) {
+        if (run.history.state.outcomes[key]!.length > MAX_OUTCOMES)
+          impossible('too much is in doubt');
+        const { label, act } = request(server, seq, key, amount);
+        run.call(who, label, act);
+        const news = run.arrive(run.history.last('request', { by: who })!);
+        const find = () =>
+          news.last('reply', { peer: who, seq }) ?? news.last('wrong-server', { peer: who, seq });
+        run.until(() => find() ?? news.last('crash'));
+        const answer = find();
+        const observed = answer?.type === 'reply' ? `replies ${answer.value}` : 'refuses';
+        run.expect(server, cell, answer ? observed : 'is silent');
+        if (answer) run.arrive(answer);
+      }
+    },
+  ),
+
+  // The controller begins a move, and sends its freeze.
+  verb('move {move:number} takes {shard} to {to:process}', (run, { move, shard, to }) => {
+    if (!controllerOf(run).mayMove(shard as ShardId, to))
       impossible(`shard ${shard} can't move to ${to} now`);
-    run.call(controller, `moves ${shard} to ${to}`, (it) =>
-      (it as Controller).begin(Number(move), shard, to),
+    run.call(controller, `moves ${shard} to ${to}`, (it: Controller) =>
+      it.begin(move, shard as ShardId, to),
     );
-  },
+  }),
 
-  // `freeze 1`: that step of move 1 arrives, for the first time or again. `freeze 1, answer lost` says what it means.
-  freeze: (run, row) => playStep(run, 'freeze', row),
-  install: (run, row) => playStep(run, 'install', row),
-  drop: (run, row) => playStep(run, 'drop', row),
+  // `freeze 1`: that step of move 1 arrives, for the first time or again, and so does its confirmation.
+  verb('{step:freeze|install|drop} {move:number}', (run, { step, move }) => {
+    // If a crash gets in the way, the controller repeats the step.
+    const crashes = () => run.history.all('crash').length;
+    const before = crashes();
+    if (!deliver(run, step, move) && crashes() > before) deliver(run, step, move);
+  }),
 
-  // `red cleans up`
-  cleans: (run, { who }) => cleanUp(run, who),
-};
+  verb('{step:freeze|install|drop} {move:number}, answer lost', (run, { step, move }) => {
+    deliver(run, step, move, false);
+  }),
+
+  verb('{who} cleans up', (run, { who }) => cleanUp(run, who)),
+];
 
 /** No more faults: the controller gets through all steps that are left, and the old copies go. @throws Broken */
 export function finish(run: Shards): void {
@@ -102,22 +110,13 @@ export const request = (server: string, seq: number, key: string, amount: number
 
 const controllerOf = (run: Shards) => run.machine(controller).instance as Controller;
 
-function playStep(run: Shards, step: StepName, { what }: Line): void {
-  const move = parseInt(what);
-  if (what.endsWith(LOST)) return void deliver(run, step, move, false);
-  // If a crash gets in the way, the controller repeats the step.
-  const crashes = () => run.history.all('crash').length;
-  const before = crashes();
-  if (!deliver(run, step, move) && crashes() > before) deliver(run, step, move);
-}
-
-/** A step reaches its server. Whether the controller waited for it, and now has its confirmation. */
+/** A step reaches its server. Returns whether the controller waited for it, and now has its confirmation. */
 function deliver(run: Shards, step: StepName, move: number, isAnswerHeard = true): boolean {
   const isOpen = () =>
     controllerOf(run).open.some((each) => each.move === move && each.step === step);
   const wasOpen = isOpen();
   if (wasOpen && run.history.last(`got ${step}`, { move }))
-    run.call(controller, 'repeats', (it) => (it as Controller).sendStep(move));
+    run.call(controller, 'repeats', (it: Controller) => it.sendStep(move));
   const sent =
     run.history.last(step, { move }) ?? impossible(`the controller hasn't sent ${step} ${move}`);
   const news = run.arrive(sent);
@@ -128,7 +127,6 @@ function deliver(run: Shards, step: StepName, move: number, isAnswerHeard = true
   return wasOpen && !isOpen();
 }
 
-const LOST = ', answer lost';
 /** Each request without a reply doubles the outcomes of its counter. */
 const MAX_OUTCOMES = 16;
 /** More than the crashes that a schedule can still have planned. */

@@ -1,7 +1,7 @@
 // The sentences of violations. Each names the event that probably caused it.
 import { type Fact, type ProcessId, type Rule, when } from '#harness';
 import { type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
-import { countersOnDisk, nameOf, type Past } from './state.ts';
+import { countersOnDisk, nameOf, type ShardHistory } from './state.ts';
 
 type Violation = ReturnType<Rule<Message>>;
 type Event = Fact<Message>;
@@ -10,8 +10,8 @@ const STEPS = ['got freeze', 'got install', 'got drop'] as const;
 const newest = (facts: readonly (Event | undefined)[]) =>
   facts.filter((each) => each !== undefined).toSorted((a, b) => b.index - a.index)[0];
 
-/** `the drop of move 1 arrived late`. Undefined for a step of this shard that's due. */
-function surprise(fact: Event | undefined, shard: ShardId, history: Past) {
+/** Words for an event that may have confused a server: `the drop of move 1 arrived late`. Undefined for a step that's due. */
+function surprise(fact: Event | undefined, shard: ShardId, history: ShardHistory) {
   if (fact?.type === 'crash') return 'a restart';
   if (fact?.type === 'timeout') return `its timer '${fact.timer}' ran out`;
   if (!fact || !('move' in fact)) return undefined;
@@ -22,8 +22,8 @@ function surprise(fact: Event | undefined, shard: ShardId, history: Past) {
   return history.all(type, { by, move })[0] === fact ? undefined : `${step} arrived again`;
 }
 
-/** The last surprise for the server of an answer, since all was well: its words, and the facts to mark. */
-function causeOf(answer: Event, shard: ShardId, wasWell: Event | undefined, history: Past) {
+/** The last confusing event before a wrong answer, and after the fact `wasWell`: its words, and the facts to mark. */
+function causeOf(answer: Event, shard: ShardId, wasWell: Event | undefined, history: ShardHistory) {
   const types = [...STEPS, 'crash', 'timeout'] as const;
   const news = types.flatMap((type): Event[] =>
     history.since(wasWell).all(type, { by: answer.by }),
@@ -34,10 +34,10 @@ function causeOf(answer: Event, shard: ShardId, wasWell: Event | undefined, hist
   return { after, marks: [answer, wasWell, cause].filter((each) => each !== undefined) };
 }
 
-const lastReply = (key: string, history: Past) =>
+const lastReply = (key: string, history: ShardHistory) =>
   history.all('reply').findLast((each) => history.state.requests[nameOf(each)]?.key === key);
 
-function whyOwner(by: ProcessId, shard: ShardId, history: Past): string {
+function whyOwner(by: ProcessId, shard: ShardId, history: ShardHistory): string {
   const { move, phase } = history.state.shards[shard];
   if (phase !== 'serving') return `no server had installed move ${move} yet`;
   if (move === 0) return `shard ${shard} had never moved`;
@@ -45,10 +45,11 @@ function whyOwner(by: ProcessId, shard: ShardId, history: Past): string {
   return `move ${move} had brought shard ${shard} ${where}`;
 }
 
+/** A server carried out a request for a shard that it doesn't own. */
 export function servedByOther(
   reply: Fact<Message, 'reply'>,
   shard: ShardId,
-  history: Past,
+  history: ShardHistory,
 ): Violation {
   const { by } = reply;
   const did = `${by} carried out ${nameOf(reply)} for shard ${shard}`;
@@ -59,10 +60,11 @@ export function servedByOther(
   return [`${sentence} The new owner won't know of this write.`, ...marks];
 }
 
+/** An owner refused a request. */
 export function refused(
   refusal: Fact<Message, 'wrong-server'>,
   key: string,
-  history: Past,
+  history: ShardHistory,
 ): Violation {
   const shard = shardOf(key);
   const { by } = refusal;
@@ -77,7 +79,8 @@ export function refused(
   return [`${sentence} No other server can serve it.`, ...marks];
 }
 
-export function erased(change: Event, key: string, history: Past): Violation {
+/** An owner's disk lost a counter. */
+export function erased(change: Event, key: string, history: ShardHistory): Violation {
   const shard = shardOf(key);
   const { by } = change;
   if (change.type === 'forgot')
@@ -91,7 +94,8 @@ export function erased(change: Event, key: string, history: Past): Violation {
   return [`${sentence} That was ${only}.`, ...(cause ? [cause] : [])];
 }
 
-export function wrongReply(reply: Fact<Message, 'reply'>, history: Past): Violation {
+/** A reply has a value that no order of the requests explains. */
+export function wrongReply(reply: Fact<Message, 'reply'>, history: ShardHistory): Violation {
   const { by, peer, seq, value } = reply;
   const name = nameOf(reply);
   const { key, amount } = history.state.requests[name]!;

@@ -44,6 +44,10 @@ export class Safety<M extends Typed, Name extends string, S> {
     this.#names = Object.keys(definition.invariants) as Name[];
   }
 
+  get modelChecked(): readonly Name[] {
+    return this.#names.filter((name) => !needingHistory.has(this.#definition.invariants[name]));
+  }
+
   emptyHistory(members: readonly ProcessId[]): History<M, S> {
     return new History(members, this.#definition.state?.initial(members));
   }
@@ -83,11 +87,10 @@ export class Safety<M extends Typed, Name extends string, S> {
     };
   }
 
-  stateMonitor(members: readonly ProcessId[], only?: readonly Name[]) {
-    const { invariants, messages, observes } = this.#definition;
+  stateMonitor(members: readonly ProcessId[], names = this.modelChecked) {
+    const { messages, observes } = this.#definition;
     const store = { byType: new NoFacts(), before: [], state: undefined as S };
     const history = new History<M, S>(members, undefined, store);
-    const names = only ?? this.#names.filter((name) => !needingHistory.has(invariants[name]));
     const judge = this.judgeBy(names, (name, invariant) => (fact, _, next) => {
       store.byType.wasRead = false;
       const violation = invariant(fact, history, next);

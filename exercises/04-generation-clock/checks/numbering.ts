@@ -1,0 +1,40 @@
+// Tables show our solution's generations, but a right answer may take other numbers. This is the context that relates the two.
+import { type ProcessId, type Run, simulate, StubPeer } from '#harness';
+import type { Message } from '../generation-clock.ts';
+import { calls, cluster } from './cluster.ts';
+import type { State } from './state.ts';
+
+export interface Numbering {
+  /** A right answer may count 10, 20, 30. Then all numbers of the table are ten times as high. */
+  readonly step: number;
+  /** The generation of east's last campaign, as the table has it. */
+  drawn: number;
+  /** The generation that east really took in that campaign. */
+  generation: number;
+  /** The attempt skipped numbers or repeated a promise, so later rows may not apply. */
+  hasOwnWay: boolean;
+}
+
+export type GenerationRun = Run<Message, State, Numbering>;
+
+export const isStub = (run: Run<Message, State>, id: ProcessId) =>
+  run.machine(id).instance instanceof StubPeer;
+
+/** Numbers only have to be related if the attempt plays both east and the replicas. */
+export function firstNumbering(run: Run<Message, State>): Numbering {
+  const step = isStub(run, 'east') || isStub(run, 'r1') ? 1 : firstGeneration();
+  return { step, drawn: 0, generation: 0, hasOwnWay: false };
+}
+
+/** The generation that the attempt's coordinator asks for in its first campaign. */
+function firstGeneration(): number {
+  try {
+    const [first] = simulate(cluster(3, ['east']))
+      .hold()
+      .call('east', 'runs', calls.runs)
+      .held('east');
+    return Math.max(1, (first as Message | undefined)?.generation ?? 1);
+  } catch {
+    return 1; // It will fail again when the table lets it run.
+  }
+}

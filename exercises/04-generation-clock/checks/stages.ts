@@ -1,0 +1,48 @@
+// What the protocols of this exercise share, and the protocol that judges a replica alone.
+import { Protocol } from '#harness';
+import type { Schedule } from '#harness';
+import { cluster, messages } from './cluster.ts';
+import { ofReplicas } from './invariants.ts';
+import { answerFits, rejectIsTrue, replicaAnswers } from './obligations.ts';
+import { initial, next } from './state.ts';
+import { verbs } from './verbs.ts';
+import { firstNumbering } from './numbering.ts';
+
+/** The protocol needs no timers, so those of an attempt run whenever they're due. */
+export const common = {
+  messages,
+  state: { initial, next },
+  verbs,
+  context: firstNumbering,
+  scriptedTimers: [],
+  sizes: [3, 4, 5],
+};
+
+/** One replica, so it can be tested before the coordinator is written. Whoever asks it is a stub. */
+export const replica = new Protocol({
+  ...common,
+  cluster(_, rows) {
+    const askers = rows
+      .filter(({ answers }) => answers.size)
+      .map(({ deed }) => deed.split(' ')[0]!);
+    const stubs = [...new Set(['east', 'west', ...askers])];
+    return cluster(1, stubs, stubs);
+  },
+  invariants: ofReplicas,
+  rules: [rejectIsTrue, answerFits],
+  obligations: [replicaAnswers],
+  variants: (table) => [table.rows, harder(table), slower(table)],
+});
+
+/** A variant of a table with a falsy value, generations around 10, and two restarts in a row. */
+function harder({ rows }: Schedule) {
+  const changed = rows.flatMap((each) => {
+    const deed = each.deed.replace(/\d+$/, (generation) => `${Number(generation) + 8}`);
+    return deed.endsWith('restarts') ? [each, each] : { ...each, deed };
+  });
+  return [{ deed: 'y is 0', answers: new Map() }, ...changed];
+}
+
+/** A variant of a table with a long absence after each row, because nothing may expire. */
+export const slower = ({ rows }: Schedule) =>
+  rows.flatMap((each) => [each, { deed: '2 days later', answers: new Map() }]);
