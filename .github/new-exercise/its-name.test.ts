@@ -8,9 +8,10 @@ import {
   StubPeer,
   row,
   type Rule,
+  type Run,
   safety,
   schedules,
-  type Verbs,
+  verbsFor,
 } from '#harness';
 import { type Message, Shop } from './its-name.ts';
 
@@ -27,17 +28,21 @@ const showsWhatArrives: Rule<Message> = (fact, history) => {
   return [`shop got version ${fact.version}, and never showed it.`];
 };
 
-/** What the rows of a schedule mean. No message arrives unless a row says so. */
-const verbs: Verbs<Message> = {
-  sends(run, { who, what }) {
-    const price = { type: 'price', version: Number(what) };
-    run.call(who, `sets price ${what}`, (office) => (office as StubPeer).say('shop', price));
-  },
-  gets(run, { what }) {
-    const price = run.history.last('price', { version: Number(what) });
-    run.arrive(price ?? impossible(`version ${what} was never sent`));
-  },
-};
+const verb = verbsFor<Run<Message>>();
+
+/** The rows that a schedule may have, and their cells. No message arrives unless a row says so. */
+const verbs = [
+  verb('{who} sends {version:number}', (run, { who, version }) => {
+    const price = { type: 'price', version };
+    run.call(who, `sets price ${version}`, (office: StubPeer) => office.say('shop', price));
+  }),
+  verb('{who} gets {version:number}', { own: ['shows {number}'] }, (run, { version, answers }) => {
+    const price = run.history.last('price', { version });
+    run.arrive(price ?? impossible(`version ${version} was never sent`));
+    const shown = run.settle().history.last('note')?.about;
+    for (const [id, cell] of answers) run.expect(id, cell, `shows ${shown}`);
+  }),
+];
 
 export const prices = new Protocol({
   cluster: () => ({ processes: { shop: Shop }, clients: { office: StubPeer } }),
@@ -58,9 +63,9 @@ example(
     office sends 1
     office sends 2
     office sends 3
-    shop gets 2
-    shop gets 1               it was overtaken
-    shop gets 3`),
+    shop gets 2       shows 2
+    shop gets 1       shows 2    it was overtaken
+    shop gets 3       shows 3`),
 );
 
 const rows = schedules((draw) =>

@@ -2,7 +2,6 @@ import {
   achieves,
   count,
   drawFor,
-  declareRules,
   drawnAs,
   example,
   list,
@@ -25,7 +24,6 @@ import { death, eventsWith, losses, partition, play, restarts, SIZES } from './c
 import { measure } from './checks/scorecard.ts';
 import { Server } from './gossip.ts';
 
-declareRules({ invariants: ['No creation'] });
 drawnAs(formatter);
 
 // ── Three or four servers, and generated faults ──────────────────────────────────────────────────

@@ -3,7 +3,7 @@ import { BadSchedule } from '../engine/guarantee/verdict.ts';
 import { LEAP_MS } from '../engine/scripted/leap.ts';
 import type { Line } from '../engine/scripted/play.ts';
 import { COMMON_VERBS } from '../engine/scripted/protocol/common-verbs.ts';
-import type { Grammar } from '../engine/scripted/protocol/grammar.ts';
+import type { Grammar, ParsedRow } from '../engine/scripted/protocol/grammar.ts';
 import type { Typed } from '../engine/scripted/protocol/history.ts';
 import type { Run } from '../engine/scripted/protocol/run.ts';
 
@@ -41,24 +41,30 @@ export function commonVerbs<M extends Typed, S>(): Verbs<M, S> {
 /** The verb is a row's first or second word, and any cell is allowed. */
 export function undeclaredGrammar<M extends Typed, S>(own: Verbs<M, S>): Grammar<Run<M, S>> {
   const verbs = { ...commonVerbs<M, S>(), ...own };
+  const known = new Map<string, ParsedRow<Run<M, S>>>();
+  const parse = (row: string) => {
+    const words = row.split(' ');
+    const [who = '', verb = '', ...rest] = Object.hasOwn(verbs, words[0]!) ? ['', ...words] : words;
+    if (verbs[verb] === undefined)
+      throw new BadSchedule(
+        row,
+        `there's no verb '${verb}' here, only ${Object.keys(verbs).join(', ')}`,
+      );
+    const actors = /^\D/.test(who) ? ['who'] : [];
+    const parsed = {
+      verb,
+      arguments: { who, what: rest.join(' ') },
+      actors,
+      play: verbs[verb] as never,
+    };
+    known.set(row, parsed);
+    return parsed;
+  };
   return {
     isStrict: false,
     columns: [],
     checkCell() {},
     isCell: () => false,
-    parse(row) {
-      const words = row.split(' ');
-      const [who = '', verb = '', ...rest] = Object.hasOwn(verbs, words[0]!)
-        ? ['', ...words]
-        : words;
-      const play = verbs[verb];
-      if (play === undefined)
-        throw new BadSchedule(
-          row,
-          `there's no verb '${verb}' here, only ${Object.keys(verbs).join(', ')}`,
-        );
-      const actors = /^\D/.test(who) ? ['who'] : [];
-      return { verb, arguments: { who, what: rest.join(' ') }, actors, play: play as never };
-    },
+    parse: (row) => known.get(row) ?? parse(row),
   };
 }

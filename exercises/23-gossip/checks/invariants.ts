@@ -1,7 +1,17 @@
-import { breaksRule, list, type ProcessId, show, violates, type Violation } from '#harness';
+import {
+  breaksRule,
+  declareRules,
+  list,
+  type ProcessId,
+  show,
+  violates,
+  type Violation,
+} from '#harness';
 import { type Cluster, type News, REPAIR_MS } from './cluster.ts';
 
 export const NO_CREATION = 'No creation';
+
+declareRules({ invariants: [NO_CREATION] });
 
 /** No creation: a server only knows numbers that a client has told. Only a small cluster has a diagram. */
 export function noCreation({ invented, trace }: Cluster, isDrawn = true): void {

@@ -50,6 +50,32 @@ test('the example passes, the sums are right, and an attempt in the stub is kept
   expect(checkout.read('exercises/99-prices/README.md')).toMatch(/\| 50 \| all \|\n\n<\/details>/);
 });
 
+const TEST = 'exercises/99-prices/prices.test.ts';
+const ROWS = 'exercises/99-prices/checks/more/rows.ts';
+const SLIP = `${ROWS}:3, in newest-price: A row names 'sho', which is no process`;
+
+test('a slip in a subfolder of checks/ fails, with its place', () => {
+  mkdirSync(join(checkout.root, ROWS, '..'), { recursive: true });
+  const rows = "export const someRows = () => [row('office sends 1'), row('shop gets 1')];\n";
+  writeFileSync(join(checkout.root, ROWS), `import { row } from '#harness';\n\n${rows}`);
+  edit(TEST, "'./prices.ts';", "'./prices.ts';\nimport { someRows } from './checks/more/rows.ts';");
+  edit(TEST, '3`),', '3`),\n  prices.random(2, someRows),');
+  expect(checkout.told('test', '99', '--from', 'solutions').exitCode).toBe(0);
+  edit(ROWS, 'shop', 'sho');
+  const { said, exitCode } = checkout.told('verify', '99');
+  expect(said).toContain(SLIP);
+  expect(exitCode).toBe(1);
+});
+
+test('with the plain verbs of an older release, that slip is a warning', () => {
+  const plain = (nth: number) =>
+    `(run, line) => verbs[${nth}]!.play(run, { ...line, version: Number(line.what) } as never)`;
+  edit(TEST, '  verbs,', `  verbs: {\n    sends: ${plain(0)},\n    gets: ${plain(1)},\n  },`);
+  const { said, exitCode } = checkout.told('verify', '99');
+  expect(said).toContain(`Warning: ${SLIP}`);
+  expect(exitCode, said).toBe(0);
+});
+
 test('a change to a written part is noticed, and the message says where the fact lives', () => {
   edit('exercises/99-prices/README.md', '| 50 |', '| 90 |');
   edit('WORKSHOP.md', '| 2 votes to 2. Who wins? |', '| Who wins? |');

@@ -1,6 +1,7 @@
 import { example } from '../guarantee/guarantee.ts';
 import { violated } from '../guarantee/verdict.ts';
 import { BadSchedule, readSchedule } from '../scripted/schedule.ts';
+import { SlipError } from '../slips/slips.ts';
 import { YOUR_RUNS } from './game.ts';
 
 /**
@@ -20,7 +21,9 @@ export function yourRuns(drawing: (text: string) => void, pasted: string): void 
         );
       drawing(text);
     } catch (error) {
-      if (!(error instanceof BadSchedule) || error.trace) throw error;
+      const isMiscopied =
+        error instanceof SlipError || (error instanceof BadSchedule && !error.trace);
+      if (!isMiscopied) throw error;
       violated(`${error.message} Copy run ${i + 1} from the game again, with its first line.`);
     }
   };

@@ -8,6 +8,8 @@ export function show(value: unknown): string {
 
 /** A number for a sentence: 20,000. */
 export function count(n: number): string {
+  // The first use of a locale takes about 20 ms.
+  if (Number.isSafeInteger(n)) return String(n).replaceAll(/\B(?=(\d{3})+$)/g, ',');
   return n.toLocaleString('en');
 }
 

@@ -3,7 +3,8 @@ import { failureIn } from '../../guarantee/failure.ts';
 import { Process, type ProcessId } from '../../simulator/process.ts';
 import { Protocol } from './protocol.ts';
 import { row } from './generated-rows.ts';
-import { impossible } from './verbs.ts';
+import type { Run } from './run.ts';
+import { impossible, verbsFor } from './verbs.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'vote' };
 
@@ -41,10 +42,15 @@ class Noisy extends Voter {
   override save = () => this.note('saves');
 }
 
+const verb = verbsFor<Run<Message>>();
+
 const voting = (kind: typeof Voter) =>
   new Protocol<Message, 'oneVote'>({
-    cluster: () => ({ processes: { v: kind }, clients: { a: Voter, b: Voter } }),
-    sizes: [1],
+    cluster: (size) => ({
+      processes: { v: kind },
+      clients: { a: Voter, b: Voter, ...(size > 1 && { c: Voter }) },
+    }),
+    sizes: [1, 2],
     messages: [{ type: 'ask' }, { type: 'vote' }],
     invariants: {
       oneVote({ type, peer }, history) {
@@ -59,18 +65,18 @@ const voting = (kind: typeof Voter) =>
           ? ['v never voted.']
           : undefined,
     ],
-    verbs: {
-      asks(run, { who, answers }) {
-        run.call(who, 'asks', (process) => (process as Voter).ask('v')).deliver(who, 'v');
+    verbs: [
+      verb('{who} asks', { cells: ['votes', 'refuses'] }, (run, { who, answers }) => {
+        run.call(who, 'asks', (voter: Voter) => voter.ask('v')).deliver(who, 'v');
         const vote = run.history.last('vote', { peer: who });
         for (const [id, cell] of answers) run.expect(id, cell, vote ? 'votes' : 'refuses');
-      },
-      wins(run, { who }) {
+      }),
+      verb('{who} wins', (run, { who }) => {
         run.arrive(
           run.history.last('vote', { peer: who }) ?? impossible(`v didn't vote for ${who}`),
         );
-      },
-    },
+      }),
+    ],
   });
 
 const drawn = (kind: typeof Voter, ...rows: string[]) =>
@@ -97,8 +103,8 @@ test.each([
   [Silent, ['a asks  votes'], 'stuck', undefined, 'v never voted.'],
   [Voter, ['a asks  refuses'], 'violated', undefined, 'v refuses, but'],
   [Voter, ['a asks', 'b wins'], 'stuck', undefined, "v didn't vote for b"],
-  [Voter, ['s9 asks'], 'error', undefined, "there's no s9"],
-  [Voter, ['a dances'], 'error', undefined, 'a mistake in a table'],
+  [Voter, ['c asks'], 'error', undefined, "there's no c"],
+  [Voter, ['a dances'], 'error', undefined, 'a mistake in the tests'],
 ])(
   'a failure says what went wrong, and only an invariant has a name: %#',
   (kind, rows, how, invariant, words) => {
@@ -160,7 +166,19 @@ class FlushesLast extends Unflushed {
   }
 }
 
+/** Takes whatever its journal ends with for its choice, so only a torn append changes that. */
+class TrustsItsJournal extends Voter {
+  override choice = this.disk.read<string>('journal')?.endsWith('chose a') ? 'a' : undefined;
+
+  override save(): void {
+    this.disk.append('journal', `chose ${this.choice}`);
+    this.disk.flush();
+  }
+}
+
 test.each([
+  [TrustsItsJournal, ['a asks', 'v restarts', 'b asks'], undefined],
+  [TrustsItsJournal, ['a asks', 'v crashes anywhere', 'a asks', 'b asks'], 'oneVote'],
   [Voter, ['v crashes anywhere', 'a asks', 'a asks', 'b asks'], undefined],
   [ClearsFirst, ['a asks', 'v crashes anywhere', 'a asks', 'b asks'], 'oneVote'],
   [ClearsFirst, ['a asks', 'a asks', 'v crashes anywhere', 'b asks'], undefined],
