@@ -161,7 +161,7 @@ export function tell(
   [sentence, ...actions]: NonNullable<ViolationBy<Action>>,
   action: Action,
   trace?: Trace,
-  showDisk?: Specification<Action, unknown, never>['showDisk'],
+  showDisk?: ShowDisk,
 ) {
   const marks = [...actions, action].map(({ index = -1 }) => trace?.events[index]);
   const end: (text: string) => never = (text) =>
@@ -181,12 +181,12 @@ export function tell(
   if (ignored !== undefined) {
     const [rest, missing] = ignored;
     const instead = missing.length === 0 ? '' : `: it looked for ${list(missing)} instead`;
-    const what = `${action.by} restarted, but never read ${(showDisk ?? show)(rest)} from its disk`;
+    const what = `${action.by} restarted, but never read ${showDisk?.(rest) ?? show(rest)} from its disk`;
     end(`${what}${instead}. ${sentence}`);
   }
   const kept = Object.keys(disk).length === 0 ? 'nothing' : showDisk?.(disk);
-  const found = showDisk && `, and found ${kept} on its disk`;
-  end(`${sentence} ${action.by} restarted in between${found ?? ''}.`);
+  const found = showDisk && kept !== undefined ? `, and found ${kept} on its disk` : '';
+  end(`${sentence} ${action.by} restarted in between${found}.`);
 }
 
 /** The keys that a process wrote after its first start. What it began with may since have moved to other keys. */
@@ -210,6 +210,7 @@ function ignoredOn(
   return [Object.fromEntries(rest), [...keysRead].filter((key) => !(key in disk))];
 }
 
+export type ShowDisk = (disk: DiskShown) => string | undefined;
 type DiskShown = Readonly<Record<string, unknown>>;
 
 /** The contents of a process's disk when it restarts. */

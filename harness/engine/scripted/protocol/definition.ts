@@ -3,6 +3,7 @@ import type { Verbs } from '../../../compat/undeclared-verbs.ts';
 import type { SimulationOptions } from '../../simulator/event-loop.ts';
 import type { Process, ProcessId } from '../../simulator/process.ts';
 import type { TraceKind } from '../../simulator/trace.ts';
+import type { ShowDisk } from '../invariants.ts';
 import type { Row, Schedule } from '../schedule.ts';
 import type { Fact, Rule, Typed } from './history.ts';
 import type { Run } from './run.ts';
@@ -44,6 +45,8 @@ export interface ProtocolDefinition<
   };
   /** Safety: may this fact happen, after this history? */
   readonly invariants: Readonly<Record<Name, Rule<M, S>>>;
+  /** Words the disk that a process found at a restart, or returns undefined to leave it out. Default: all its keys. */
+  readonly showDisk?: ShowDisk;
   /** What the brief forbids, although it's not unsafe by itself. Code that breaks such a rule isn't called unsafe. */
   readonly rules?: readonly Rule<M, S>[];
   /** Progress: what does its process still owe, because of this fact? */

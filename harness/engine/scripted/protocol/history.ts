@@ -7,7 +7,7 @@ export interface Typed {
   readonly type: string;
 }
 
-/** A fact has these in place of a message's fields of the same name. */
+/** A fact has these in place of a message's fields of the same name. A message's own `at` becomes `ownAt`. */
 export interface Stamp {
   readonly by: ProcessId;
   /** The other end of a message. */
@@ -17,6 +17,7 @@ export interface Stamp {
   readonly index: number;
   /** The `index` of what its process was handling. For a message that arrives, that of its sending. */
   readonly cause: number;
+  readonly ownAt?: unknown;
 }
 
 type Got<M> = M extends Typed ? Omit<M, 'type'> & { readonly type: `got ${M['type']}` } : never;
@@ -54,6 +55,8 @@ export type Rule<M extends Typed, S = unknown> = (
   history: History<M, S>,
   /** The state with this fact, like the primed variables of TLA+. */
   next: S,
+  /** Invariants and rules get the trace, only to word a sentence. The model checker has none until it replays a counterexample. */
+  trace?: Trace,
 ) => readonly [sentence: string, ...shownBy: Pick<Stamp, 'by' | 'index'>[]] | undefined;
 
 /** Judges a fact by some invariants, and returns the state with that fact. @throws Broken */
@@ -189,5 +192,6 @@ function stamped<M extends Typed>(
   const { process: by, at, index, cause } = event;
   const fact: Record<string, unknown> = { type, by, peer, at, index, cause };
   for (const key in fields) if (!(key in fact)) fact[key] = fields[key as never];
+  if (peer !== undefined && fields && 'at' in fields) fact['ownAt'] = fields.at;
   return fact as unknown as Fact<M>;
 }

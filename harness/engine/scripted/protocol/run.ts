@@ -6,7 +6,7 @@ import { show } from '../../simulator/show.ts';
 import { Simulation } from '../../simulator/simulation.ts';
 import type { Timer } from '../../simulator/timers.ts';
 import { fails } from '../blame.ts';
-import { tell } from '../invariants.ts';
+import { type ShowDisk, tell } from '../invariants.ts';
 import { leap } from '../leap.ts';
 import { inValues, VALUES } from '../values.ts';
 import {
@@ -30,6 +30,7 @@ interface Rules<M extends Typed, S, C> {
   readonly observes: readonly string[] | undefined;
   readonly context: (run: Run<M, S>) => C;
   readonly onSettle: (() => void) | undefined;
+  readonly showDisk: ShowDisk | undefined;
   readonly judge: FactJudge<M, S>;
   readonly rules: readonly Rule<M, S>[];
   readonly obligations: readonly Rule<M, S>[];
@@ -199,12 +200,12 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
       if (fact === undefined) continue;
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {
-        const found = rule(fact, history, next);
+        const found = rule(fact, history, next, this.trace);
         objection ??= found && [{ rule: rule.name }, found, fact];
       }
       history.add(fact, next);
       if (this.#rules.obligations.length > 0) this.#unsettled.push(fact);
     }
-    if (objection) tell(...objection, this.trace, show);
+    if (objection) tell(...objection, this.trace, this.#rules.showDisk ?? show);
   }
 }

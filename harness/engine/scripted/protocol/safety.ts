@@ -26,20 +26,17 @@ export function needsHistory<R extends (...args: never[]) => unknown>(invariant:
 
 const needingHistory = new WeakSet<object>();
 
+type SafetyDefinition<M extends Typed, Name extends string, S> = Pick<
+  ProtocolDefinition<M, Name, S>,
+  'invariants' | 'messages' | 'observes' | 'state' | 'showDisk'
+>;
+
 /** Applies a protocol's invariants: to single facts, to a growing trace, and to the model checker's events. */
 export class Safety<M extends Typed, Name extends string, S> {
-  readonly #definition: Pick<
-    ProtocolDefinition<M, Name, S>,
-    'invariants' | 'messages' | 'observes' | 'state'
-  >;
+  readonly #definition: SafetyDefinition<M, Name, S>;
   readonly #names: readonly Name[];
 
-  constructor(
-    definition: Pick<
-      ProtocolDefinition<M, Name, S>,
-      'invariants' | 'messages' | 'observes' | 'state'
-    >,
-  ) {
+  constructor(definition: SafetyDefinition<M, Name, S>) {
     this.#definition = definition;
     this.#names = Object.keys(definition.invariants) as Name[];
   }
@@ -56,7 +53,7 @@ export class Safety<M extends Typed, Name extends string, S> {
     names = this.#names,
     wrap?: (name: Name, invariant: Rule<M, S>) => Rule<M, S>,
   ): FactJudge<M, S> {
-    const { state, invariants } = this.#definition;
+    const { state, invariants, showDisk = show } = this.#definition;
     const chosen = names.map((name) => {
       if (!invariants[name]) noteSlip(`The protocol has no invariant '${name}'.`, `'${name}'`);
       return { name, invariant: wrap?.(name, invariants[name]) ?? invariants[name] };
@@ -66,8 +63,8 @@ export class Safety<M extends Typed, Name extends string, S> {
       const { onlyInvariant } = settings;
       for (const { name, invariant } of chosen) {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
-        const violation = invariant(fact, history, next);
-        if (violation) tell(name, violation, fact, trace, show);
+        const violation = invariant(fact, history, next, trace);
+        if (violation) tell(name, violation, fact, trace, showDisk);
       }
       return next;
     };
@@ -91,9 +88,9 @@ export class Safety<M extends Typed, Name extends string, S> {
     const { messages, observes } = this.#definition;
     const store = { byType: new NoFacts(), before: [], state: undefined as S };
     const history = new History<M, S>(members, undefined, store);
-    const judge = this.judgeBy(names, (name, invariant) => (fact, _, next) => {
+    const judge = this.judgeBy(names, (name, invariant) => (fact, _, next, trace) => {
       store.byType.wasRead = false;
-      const violation = invariant(fact, history, next);
+      const violation = invariant(fact, history, next, trace);
       if (!violation && store.byType.wasRead)
         noteSlip(
           `The invariant ${name} reads the history, which is empty in model checking. Let it read the state, or wrap it in needsHistory().`,
