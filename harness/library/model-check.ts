@@ -122,7 +122,7 @@ function callsOf(system: AnySystem): NonNullable<Exploration['calls']> {
   return Object.fromEntries(namesOf(system).map((id) => [id, of(id)]));
 }
 
-/** Returns the function that ends it. A broken rule is thrown when its handler ends. */
+/** Fails any handler that creates a promise, when that handler ends. Returns a function that removes the hook. */
 function refusePromises(): () => void {
   const made: Promise<unknown>[] = [];
   const stop = promiseHooks.onInit((promise) => {

@@ -1,4 +1,5 @@
-// The protocol under test. It's right.
+// In this exercise, attendees write a test. This is the right bank, which their test has to pass. It repeats each transfer
+// until a receipt arrives, and recognizes copies by their ids.
 import { Process } from '#harness';
 
 export interface Payment {

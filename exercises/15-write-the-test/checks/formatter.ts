@@ -1,3 +1,4 @@
+// How the diagrams show the banks' messages, and each bank's balance.
 import type { Formatter } from '#harness';
 import type { Bank, Message } from './bank.ts';
 

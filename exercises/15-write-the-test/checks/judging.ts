@@ -1,4 +1,5 @@
-// Runs the attendee's test against a kind of bank.
+// In this exercise, attendees write a test, and mutation testing judges it: the test has to pass all right banks, and fail
+// on each wrong one. Its four steps are `calls`, `invariant`, `eventually` and `faults`.
 import {
   count,
   covered,
@@ -17,7 +18,7 @@ import type { Bank } from './bank.ts';
 import { rightBanks } from './right-banks.ts';
 import type { WrongBank } from './wrong-banks.ts';
 
-/** For each kind of bank. Right and wrong ones get the same runs, so a false alarm never counts as a catch. */
+/** The number of runs for each bank. Right and wrong ones get the same runs, so a false alarm never counts as a catch. */
 export const RUNS = 100;
 export const IS_ASKED = 'a bank is asked to pay';
 
@@ -29,7 +30,7 @@ export const passesRightBanks = passesAll(() => {
   return Object.fromEntries(all);
 });
 
-/** The script that a wrong bank must not survive. It's to do until the first `steps` steps are written. */
+/** A script that fails if the attendee's test misses this bank. Its verdict is *to do* until so many `steps` are written. */
 export function catches(wrong: WrongBank, steps: number): () => void {
   return () => {
     for (const step of STEPS.slice(0, steps)) if (isToDo(step)) step();
@@ -61,6 +62,7 @@ function testOf(Kind: typeof Bank, onEnd: (history: readonly Call[]) => void): S
   const [hasInvariant, hasEventually, hasFaults] = STEPS.slice(1).map((step) => !isToDo(step));
   /** The balance of a call's bank right after it, by its place in the history. */
   const hadAt = new Map<number, number>();
+  /** Calls one of the attendee's predicates with the balances. A plain `false` becomes a sentence. */
   const ask = (predicate: typeof invariant, processes: object, history: readonly object[]) => {
     const { bern, oslo, rome } = processes as Record<keyof Banks, Bank>;
     const [b, o, r] = [bern.state.balance, oslo.state.balance, rome.state.balance];
@@ -95,7 +97,7 @@ function testOf(Kind: typeof Bank, onEnd: (history: readonly Call[]) => void): S
   };
 }
 
-/** The banks' other methods differ, and no customer can call them. */
+/** Refuses calls of any method but `pay`. The banks' other methods differ, and no customer can call them. */
 function onlyPay(all: ReturnType<typeof calls> | undefined): NonNullable<System['calls']> {
   for (const [bank, methods] of Object.entries(all ?? {})) {
     if (Object.keys(methods ?? {}).join() === 'pay') continue;
@@ -105,6 +107,7 @@ function onlyPay(all: ReturnType<typeof calls> | undefined): NonNullable<System[
 }
 
 const OPENING = { bern: { balance: 100 }, oslo: { balance: 100 }, rome: { balance: 100 } };
+/** A sample call of each step, to find out whether it's written. */
 const STEPS: readonly (() => unknown)[] = [
   () => calls(),
   () => invariant(structuredClone(OPENING), []),
@@ -112,7 +115,7 @@ const STEPS: readonly (() => unknown)[] = [
   () => faults(),
 ];
 
-/** If a step throws anything else, the runs will show that. */
+/** Whether a step still has its `todo`. If it throws anything else, the runs will show that. */
 function isToDo(step: () => unknown): boolean {
   try {
     return !isWritten(step);
@@ -121,6 +124,7 @@ function isToDo(step: () => unknown): boolean {
   }
 }
 
+/** The calls and faults that show a bank's bug, in the form of a generated run. */
 function runOf({ payments, faults = [] }: WrongBank): readonly (readonly object[])[] {
   const made = payments.map(({ atMs, ...argument }) => ({
     id: 'bern',

@@ -9,7 +9,7 @@ export interface WrongBank {
   /** What bern is asked to pay, and when. */
   readonly payments: readonly (Payment & { readonly atMs: number })[];
   readonly faults?: readonly Fault[];
-  /** The last events of these kinds there show the harm. */
+  /** What the diagram marks: a process, and the kinds of its last events. */
   readonly shownBy: readonly [where: string, ...kinds: TraceEvent['kind'][]];
 }
 

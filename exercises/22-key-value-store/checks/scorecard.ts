@@ -1,12 +1,13 @@
+// Measures what a right design costs in time, messages, flushes and disk space. The figures change no mark.
 import { achieves, type Figures, quantile, scorecard, type Simulation } from '#harness';
 import { diskBytes, type ServerClass } from './invariants.ts';
 import { OUR_FIGURES } from './our-figures.ts';
 import { ask, started } from './runs.ts';
 
 const CLUSTER = ['s1', 's2', 's3'];
-/** They're fixed, so that `--seed` changes no figure. */
+/** The seeds are fixed, so that `--seed` changes no figure. */
 const SEEDS = [1, 2, 3];
-/** Of each kind: enough for a log to be compacted. */
+/** So many appends are measured, and as many gets. That's enough for a log to be compacted. */
 const REQUESTS = 50;
 /** The longest timeout that the brief allows, so that each periodic message is seen. */
 const IDLE_MS = 2_000;

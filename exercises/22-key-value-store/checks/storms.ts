@@ -1,3 +1,5 @@
+// A storm is a generated run with real timers and many faults, which are aimed at what the servers are doing. The library's
+// `fuzz` has the same ones. This file adds the store's requests, and judges their answers.
 import fc from 'fast-check';
 import {
   type FaultName,
@@ -17,7 +19,7 @@ import {
   unanswered,
 } from './invariants.ts';
 
-/** Ends a stuck run. The library would wait longer. */
+/** Returns a check that fails once a request has waited `PATIENCE_MS` without a fault. The library would wait longer. */
 function progressCheck(): (world: Simulation) => void {
   let lookedMs = 0;
   return (world) => {
@@ -27,6 +29,7 @@ function progressCheck(): (world: Simulation) => void {
     const open = clientsOf(world).all.find(({ answer }) => !answer);
     if (open === undefined || Math.max(open.atMs, clientsOf(world).lastAnswerMs) > sinceMs) return;
     const { trace } = world;
+    /** A message takes 10 ms, so a slower one was delayed. */
     const isFault = ({ kind, at, cause = 0 }: TraceEvent) =>
       FAULTS.includes(kind) || (kind === 'deliver' && at - trace.at(cause).at > 11);
     if ((trace.events.findLast(isFault)?.at ?? 0) < sinceMs) unanswered(world);
@@ -35,7 +38,7 @@ function progressCheck(): (world: Simulation) => void {
 
 const FAULTS = ['lose', 'crash', 'restart', 'cut', 'heal', 'pause', 'resume'];
 
-/** The library's storms, as a check. */
+/** The check for a guarantee: storms with these kinds of faults, on so many servers. */
 export function storms(Server: ServerClass, size: number, faults: readonly FaultName[]) {
   const request = fc.record(
     {
@@ -66,7 +69,8 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
       checkAnswers(world);
     }
   };
-  // Every fault of a storm ends, so a store without failover would only have to wait.
+  // Every fault of a storm ends, so a store without failover would only have to wait. These first runs kill each
+  // server for good.
   const call = {
     id: 'clients',
     method: 'ask',
@@ -80,8 +84,10 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
   return {
     ...plain,
     examples,
+    // A counterexample lists the calls in the store's own words.
     lists: plain.lists.with(0, new Lists('request', describe, () => [])),
     values,
+    // The average number of events that a run may take. A chatty design gets fewer runs.
     workPerRun: 8_000,
     run,
   };

@@ -1,3 +1,5 @@
+// Clients tell numbers to servers, which gossip them. These checks compare a run under load with the brief's budgets for
+// messages, latency and bytes. A failure shows a chart.
 import { count, failsWithChart, quantile } from '#harness';
 import { chartOf } from './formatter.ts';
 import { noCreation, whoLacks } from './invariants.ts';

@@ -1,3 +1,4 @@
+// Clients tell numbers to servers, which gossip until each of them has each number in its set `known`.
 import { costsOf, type FaultPlan, type ProcessId, simulate, type Simulation } from '#harness';
 import type { Server } from '../gossip.ts';
 import { Meter } from './meter.ts';

@@ -1,3 +1,4 @@
+// How failures are drawn: a small cluster as a diagram, and a run under load as a chart.
 import { byFieldNames, type Chart, chart, count, type Formatter, show } from '#harness';
 import { type Load, SERVERS } from './load.ts';
 

@@ -1,3 +1,4 @@
+// The two properties of gossip: no server knows a number that no client told, and in the end all servers know all numbers.
 import {
   breaksRule,
   declareRules,

@@ -1,3 +1,4 @@
+// The large runs, in which the costs and the latency of gossiping a number are measured.
 import { type Draw, type ProcessId, quantile } from '#harness';
 import { Cluster } from './cluster.ts';
 import type { Usage } from './meter.ts';

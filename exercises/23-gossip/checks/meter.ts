@@ -10,9 +10,9 @@ export interface Usage {
   toItself: number;
 }
 
-/** Of one server in one second: its messages, and its timeouts. The budgets leave it 75 messages on average. */
+/** A server floods if it has more messages than this in one second, or more timeouts. The budgets leave it 75 messages. */
 const MAX_PER_SECOND = 500;
-/** Of one server in one second, for each server in the cluster. It stops messages that grow without end. */
+/** What a server may send in one second, times the size of the cluster. This stops messages that grow without end. */
 const MAX_BYTES_PER_SECOND = 25_000;
 
 /** Counts what each server uses in each second. It never sees the contents of a message. */

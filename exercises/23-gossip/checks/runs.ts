@@ -1,3 +1,4 @@
+// Generated runs for three or four servers: clients tell numbers, while messages get lost and servers crash.
 import {
   describeFault,
   type Draw,
@@ -33,7 +34,7 @@ type Trouble = (draw: Draw, fresh: () => number) => readonly Event[];
 
 export const SIZES = [3, 4];
 const IDS = serverIds(Math.max(...SIZES));
-/** Short enough for a diagram. No two sets of them have the same sum or XOR, so a simple checksum will do. */
+/** The numbers that clients tell. They're short, and no two sets of them have the same sum or XOR, so a simple checksum will do. */
 const NUMBERS = [41, 7, 300, 18, 650, 90, 1_234];
 
 const some = <T>(draw: Draw, most: number, make: () => T) =>

@@ -1,3 +1,4 @@
+// Observes when a server of any design learns a number: after each handler, it looks at the set `known`.
 import { Process, type ProcessId, RuleBroken, show } from '#harness';
 import type { Server } from '../gossip.ts';
 

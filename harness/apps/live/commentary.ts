@@ -118,7 +118,7 @@ export class Commentary {
     if (!known) this.#say(machineMs(), `${id} stopped. ${sentence}`, 'bad');
   }
 
-  /** Why each process stopped that did. */
+  /** The error of each stopped process. */
   get reasons(): ReadonlyMap<ProcessId, string> {
     return this.#reasons;
   }

@@ -10,7 +10,7 @@ export interface Mistake {
   readonly breaks: string;
   /** The brief promises that all others hold. */
   readonly breaksNoOther?: true;
-  /** The same for only these, because everybody's code is like this at some step of the brief. */
+  /** The guarantees that still have to hold, because everybody's code is like this at some step of the brief. */
   readonly keeps?: readonly string[];
   /** The lesson for the attendee, in a sentence or two. */
   readonly lesson: string;

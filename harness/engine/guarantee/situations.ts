@@ -22,7 +22,7 @@ export type Situations<Run> = Readonly<
   Record<string, readonly [percent: number, isIn: (run: Run) => boolean]>
 >;
 
-/** The same for the `covers` of a guarantee. */
+/** The percentage of each situation, for the `covers` of a guarantee. */
 export function percentsOf(situations: Situations<never>): Readonly<Record<string, number>> {
   return Object.fromEntries(Object.entries(situations).map(([name, [percent]]) => [name, percent]));
 }

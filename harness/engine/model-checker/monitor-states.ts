@@ -5,7 +5,7 @@ import type { Identities } from './identities.ts';
 import { PairMap } from './pair-map.ts';
 import { Interned } from './interned.ts';
 
-/** The states of the monitor (`Watch`), interned. Its transitions are memoized. */
+/** The states of a `StateMonitor`, interned. Its transitions are memoized. */
 export class MonitorStates {
   readonly #seen = new Interned<unknown>();
   readonly #watch: StateMonitor<unknown>;

@@ -3,7 +3,7 @@ import type { ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { Runaway } from '../simulator/runaway.ts';
 import { count, show } from '../simulator/show.ts';
-import { CloseLook } from './close-look.ts';
+import { SourceLineRecorder } from './source-line-recorder.ts';
 import type { Call, Exploration, Moment, UntimedEvent, StateMonitor } from './exploration.ts';
 import { saveFields, TooLarge } from './fields.ts';
 import { Identities } from './identities.ts';
@@ -128,7 +128,7 @@ export class Steps {
 
   /** Runs a step again, and records which line does what. @throws what the handler throws */
   runClosely(local: number, stimulus: Stimulus) {
-    const look = new CloseLook();
+    const look = new SourceLineRecorder();
     const { sandbox } = this.#do(local, stimulus, look);
     return { look, happened: sandbox.happened, fields: sandbox.fields };
   }

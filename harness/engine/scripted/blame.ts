@@ -13,12 +13,12 @@ export function fails(world: World, id: ProcessId, sentence: string): never {
   violated(`${sentence}${unknownType(world, id)}`, world.trace, lastOf(world, id));
 }
 
-/** The same for a run without progress: the process never does what it should. */
+/** Ends a check as stuck: a process never does what it should. The last thing it did is marked. */
 export function hangs(world: World, id: ProcessId, sentence: string): never {
   stuck(`${sentence}${unknownType(world, id)}`, world.trace, lastOf(world, id));
 }
 
-/** The same for a process that got this message, and sent nothing back. Its reply may have gone to others. */
+/** Ends a check as stuck: a process got this message, and sent nothing back. Its reply may have gone to others. */
 export function neverReplied(world: World, asked: Extract<TraceEvent, { kind: 'deliver' }>): never {
   const { process: id, from, message, index } = asked;
   const astray = world.trace

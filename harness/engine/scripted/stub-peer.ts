@@ -22,7 +22,7 @@ export function says<P extends Process<never>>(
   });
 }
 
-/** The same on a network that holds back all messages, except that this one arrives now. */
+/** Makes a stub peer send a message, and delivers it at once. For a network that holds back all messages. */
 export function tells<P extends Process<never>>(
   world: Simulation<P>,
   from: ProcessId,

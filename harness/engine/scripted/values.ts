@@ -19,7 +19,7 @@ export const VALUES: readonly Values[] = [
   { x: null, y: false, z: 'x' },
 ];
 
-/** The same for words other than x, y and z. In the first set, each word stands for itself. */
+/** The sets of `VALUES`, for words other than x, y and z. In the first set, each word stands for itself. */
 export function valuesFor(...words: readonly string[]): readonly Values[] {
   return VALUES.map((values, i) =>
     Object.fromEntries(

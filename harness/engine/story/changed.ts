@@ -17,7 +17,7 @@ export function changed(trace: Trace, marks: readonly number[], width: number): 
   const byField = changedFields(changes).map((change) => differences(change));
   const different = byField.flat();
   if (different.length === 0) {
-    // One of them decided it. So each is there, even if a long one before it isn't whole.
+    // Nothing changed, so list every field. Shorten the values so that all fit.
     const fields = [...changes.after].map(
       ([name, value]) => `${name} ${shorten(brief(value), SHORT)}`,
     );

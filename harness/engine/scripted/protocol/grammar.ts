@@ -6,7 +6,7 @@ import type { Play, Verb } from './verbs.ts';
 
 /** The words of a row, parsed. */
 export interface ParsedRow<R> {
-  /** The same for all rows of a verb. */
+  /** Identifies the row's verb. */
   readonly verb: string;
   readonly arguments: Readonly<Record<string, string | number>>;
   /** The names of the arguments that are processes or roles. */

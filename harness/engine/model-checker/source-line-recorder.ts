@@ -2,7 +2,7 @@ import { here } from '../simulator/stack.ts';
 import type { Observer } from './sandbox.ts';
 
 /** Records which line of the code under test does what, while a step runs again. */
-export class CloseLook implements Observer {
+export class SourceLineRecorder implements Observer {
   /** For each event: the line that caused it. */
   readonly places: (string | undefined)[] = [];
   /** For each field: the line that used it last. */
