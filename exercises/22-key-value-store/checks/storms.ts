@@ -87,7 +87,7 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
     // A counterexample lists the calls in the store's own words.
     lists: plain.lists.with(0, new Lists('request', describe, () => [])),
     values,
-    // The average number of events that a run may take. A chatty design gets fewer runs.
+    // The simulator's work that an average run may take. A chatty design gets fewer runs.
     workPerRun: 8_000,
     run,
   };

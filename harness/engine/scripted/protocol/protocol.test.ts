@@ -4,6 +4,7 @@ import { Process, type ProcessId } from '../../simulator/process.ts';
 import { Protocol } from './protocol.ts';
 import { row } from './generated-rows.ts';
 import type { Run } from './run.ts';
+import { asRule } from './safety.ts';
 import { impossible, verbsFor } from './verbs.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'vote' };
@@ -140,6 +141,20 @@ test('a failing schedule is shrunk, and its recorded run breaks the same invaria
   const trace = failureIn('test', search)?.trace;
   expect(trace?.all('deliver')).toHaveLength(2);
   expect(() => protocol.check(trace!, ['v'])).toThrow('v voted twice.');
+});
+
+test('an invariant that is marked as a rule judges a recorded run, and calls nothing unsafe', () => {
+  const { trace } = voting(Voter).play([row('a asks')], 1);
+  const protocol = new Protocol({
+    cluster: () => ({ processes: { v: Voter } }),
+    sizes: [1],
+    messages: [],
+    invariants: { silence: asRule(() => ['Something happened.'] as const) },
+    obligations: [],
+    verbs: [],
+  });
+  const failure = failureIn('test', () => void protocol.check(trace, ['v']));
+  expect(failure).toMatchObject({ rule: 'silence', invariant: undefined, isViolation: false });
 });
 
 test('a generator learns whether its row could happen', () => {

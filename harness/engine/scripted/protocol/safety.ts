@@ -26,6 +26,17 @@ export function needsHistory<R extends (...args: never[]) => unknown>(invariant:
 
 const needingHistory = new WeakSet<object>();
 
+/**
+ * Marks an entry of `invariants` as a rule of the brief: code that breaks it isn't called unsafe. Unlike the definition's
+ * `rules`, it also judges recorded runs and the model checker's.
+ */
+export function asRule<R extends (...args: never[]) => unknown>(invariant: R): R {
+  onlyRules.add(invariant);
+  return invariant;
+}
+
+const onlyRules = new WeakSet<object>();
+
 type SafetyDefinition<M extends Typed, Name extends string, S> = Pick<
   ProtocolDefinition<M, Name, S>,
   'invariants' | 'messages' | 'observes' | 'state' | 'showDisk'
@@ -64,7 +75,9 @@ export class Safety<M extends Typed, Name extends string, S> {
       for (const { name, invariant } of chosen) {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
         const violation = invariant(fact, history, next, trace);
-        if (violation) tell(name, violation, fact, trace, showDisk);
+        if (!violation) continue;
+        const broken = onlyRules.has(invariants[name]) ? { rule: name } : name;
+        tell(broken, violation, fact, trace, showDisk);
       }
       return next;
     };
