@@ -1,3 +1,5 @@
+// The client of the runs with real timers, and of `npm run live`. Its notes tell the checks when a write begins and
+// ends.
 import type { ProcessId } from '#harness';
 import { RaftClient } from '../../shared/raft-log/client.ts';
 import type { Message, WriteReply } from '../replicated-log.ts';
@@ -7,37 +9,38 @@ import type { Message, WriteReply } from '../replicated-log.ts';
  * know whether a write was done, it says so: trying again might write it twice.
  */
 export class Client extends RaftClient<Message> {
+  /** The command that it waits for. */
   command: string | undefined = undefined;
 
-  /** It asks the server that it knows as the leader, or the one that it's told to. */
+  /** Begins a write, by default at the last known leader. Does nothing while another write is open. */
   writes(command: string, target = this.target): void {
     if (this.command !== undefined) return;
     this.target = target;
-    this.begins(command, `writes ${command}`, { op: 'write', value: command });
+    this.begin(command, `writes ${command}`, { op: 'write', value: command });
   }
 
-  protected begins(command: string, text: string, operation: object): void {
+  protected begin(command: string, text: string, operation: object): void {
     if (this.command !== undefined) return;
     this.countsRequest();
     this.command = command;
     this.note(text, { invoked: { ...operation, request: this.number } });
     this.setTimer('operation', OPERATION_MS);
-    this.asks();
+    this.sendWrite();
   }
 
   receive(message: Message, from: ProcessId): void {
     if (message.type !== 'WriteReply' || message.id !== this.number) return;
-    if (this.command !== undefined) this.hears(message, from);
+    if (this.command !== undefined) this.handleReply(message, from);
   }
 
-  protected succeeds(_: WriteReply): void {
-    this.ends('done', { responded: true });
+  protected succeed(_: WriteReply): void {
+    this.finish('done', { responded: true });
   }
 
-  private hears(reply: WriteReply, from: ProcessId): void {
+  private handleReply(reply: WriteReply, from: ProcessId): void {
     const { outcome, leaderId } = reply;
-    if (outcome === 'done') return this.succeeds(reply);
-    if (outcome === 'unknown') return this.givesUp();
+    if (outcome === 'done') return this.succeed(reply);
+    if (outcome === 'unknown') return this.giveUp();
     if (from !== this.target) return;
     this.turnsTo(leaderId);
     this.setTimer('retry', leaderId === null ? RETRY_MS : 0);
@@ -45,20 +48,20 @@ export class Client extends RaftClient<Message> {
 
   override timeout(timer: string): void {
     if (this.command === undefined) return;
-    if (timer === 'retry') this.asks();
-    else this.givesUp();
+    if (timer === 'retry') this.sendWrite();
+    else this.giveUp();
   }
 
-  private asks(): void {
+  private sendWrite(): void {
     this.send(this.target, { type: 'Write', id: this.number, command: this.command ?? '' });
   }
 
-  private givesUp(): void {
+  private giveUp(): void {
     this.turnsTo();
-    this.ends("gives up: nobody knows whether it's done", { gaveUp: true, outcome: 'pending' });
+    this.finish("gives up: nobody knows whether it's done", { gaveUp: true, outcome: 'pending' });
   }
 
-  protected ends(text: string, about: object): void {
+  protected finish(text: string, about: object): void {
     this.command = undefined;
     this.cancelTimer('operation');
     this.cancelTimer('retry');

@@ -1,13 +1,14 @@
+// Who takes part in a run: the attendee's Raft servers, the logs that they begin with, and two clients.
 import { StubPeer, type Row, simulate } from '#harness';
 import { type Message, RaftServer } from '../replicated-log.ts';
-import { partners, Scripted } from './partners.ts';
+import { LEADER_STYLES, ScriptedServer } from './leader-styles.ts';
 import type { Log, PerServer } from './state.ts';
 
 export const servers = ['s1', 's2', 's3', 's4', 's5'];
 export const clients = ['alice', 'bob'];
 /** The term in which servers begin, unless their logs are empty or have later entries. */
 export const FIRST_TERM = 3;
-/** A right leader may need a million messages for a flood. After so many events, no server has to catch up. */
+/** A right leader may need a million messages for a thousand writes. After so many events, no server has to catch up. */
 export const MAX_EVENTS = 60_000;
 
 /** One of each type, with the fields that the brief declares. */
@@ -28,7 +29,7 @@ export const messages: readonly Message[] = [
   { type: 'RequestVoteReply', term: 4, voteGranted: true },
 ];
 
-/** `1a 2b 3''` */
+/** Parses a log like `1a 2b 3''`: each word is a term and a command, which may be empty. */
 export function logOf(text: string): Log {
   const words = [...text.matchAll(/(\d+)([a-z]*)/g)];
   return words.map(([, term, command = '']) => ({ term: Number(term), command }));
@@ -37,7 +38,7 @@ export function logOf(text: string): Log {
 export const logsOf = (texts: readonly string[]): PerServer<Log> =>
   Object.fromEntries(texts.map((text, i) => [servers[i], logOf(text)]));
 
-/** Servers that have lived before, unless all logs are empty. */
+/** One server for each log, with that log and a fitting term on its disk. */
 export function serversWith(texts: readonly string[], Server = RaftServer) {
   const terms = texts.flatMap(logOf).map(({ term }) => term);
   const currentTerm = terms.length === 0 ? 0 : Math.max(FIRST_TERM, ...terms);
@@ -45,21 +46,24 @@ export function serversWith(texts: readonly string[], Server = RaftServer) {
   return Object.fromEntries(logs.map(([id, log]) => [id, () => new Server({ currentTerm, log })]));
 }
 
-/** The cluster that the rows `logs` and `leaders` describe. */
+/** The cluster for a schedule. A row `logs` gives the first logs, and a row `leaders …` the style of all leaders. */
 export function cluster(size: number, rows: readonly Row[]) {
   const cells = new Map(rows.flatMap(({ deed, answers }) => (deed === 'logs' ? [...answers] : [])));
   const logs = servers.slice(0, size).map((id) => cells.get(id) ?? '1a');
-  const partner = rows.map(({ deed }) => partners[deed]).find(Boolean);
+  const style = rows.find(({ deed }) => deed.startsWith('leaders '))?.deed.replace('leaders ', '');
   return {
-    processes: serversWith(logs, partner ?? Scripted),
+    processes: serversWith(logs, style ? LEADER_STYLES[style] : ScriptedServer),
     clients: { alice: StubPeer, bob: StubPeer },
     latencyMs: 0,
     maxEvents: 2 * MAX_EVENTS,
   };
 }
 
-/** Nobody calls steps 5 and 6 until they're written. Without them, an attempt is unfinished, not wrong. @throws ToDo */
-export function needsAllSteps(): void {
+/**
+ * Calls steps 5 and 6, which only the attendee's own code would call. So an attempt without them counts as
+ * unfinished, not as wrong. @throws ToDo
+ */
+export function requireAllSteps(): void {
   simulate({ processes: { s1: RaftServer } }).call('s1', 'commits', (server) => {
     server.advanceCommitIndex?.();
     server.applyCommitted?.();
@@ -67,6 +71,6 @@ export function needsAllSteps(): void {
 }
 
 export function clusterWithAllSteps(size: number, rows: readonly Row[]) {
-  needsAllSteps();
+  requireAllSteps();
   return cluster(size, rows);
 }

@@ -1,25 +1,36 @@
-// How the verbs move messages.
-import { hangs, impossible, isRunning, type Line, type ProcessId, show, stuck } from '#harness';
+// The steps that verbs are made of. In a schedule, the network holds every message until one of these delivers it.
+import {
+  hangs,
+  impossible,
+  isRunning,
+  type PlayedRow,
+  type ProcessId,
+  show,
+  stuck,
+} from '#harness';
 import { heartbeatMs, type RaftServer } from '../replicated-log.ts';
 import { MAX_EVENTS } from './cluster.ts';
-import { common, lastIndexIn, type RaftRun } from './state.ts';
-import { lastMessage, showLog, whyGivenUp } from './wording.ts';
+import { lastIndexIn, type RaftRun, sharedPrefixLength } from './state.ts';
+import { describeLastMessage, showLog, whyGivenUp } from './wording.ts';
 
-type Sent = readonly { readonly index: number }[];
+/** Messages, by the trace entries of their sending. */
+export type Sent = readonly { readonly index: number }[];
 
 /** Heartbeats without any progress, until a run counts as stuck. */
-export const SPARE_BEATS = 20;
+export const MAX_IDLE_HEARTBEATS = 20;
 
-/** A leader's disk may lag behind. So its memory tells when a row is over. No invariant looks there. */
+/** A leader's disk may lag behind, so its memory tells when a row is over. No invariant looks there. */
 export const logInMemory = (run: RaftRun, id: ProcessId) =>
   (run.machine(id).instance as RaftServer).log;
 export const others = (run: RaftRun, id: ProcessId) =>
   run.history.members.filter((it) => it !== id);
 
 /** The other servers that have a cell in a row. */
-export const reached = ({ who, answers }: Line) => [...answers.keys()].filter((id) => id !== who);
+export const reached = ({ who, answers }: PlayedRow) =>
+  [...answers.keys()].filter((id) => id !== who);
 
-export function mustLead(run: RaftRun, id: ProcessId): void {
+/** Ends the row as impossible unless this server believes that it leads. */
+export function requireLeader(run: RaftRun, id: ProcessId): void {
   if (!run.history.state.leads[id]) impossible(`${id} doesn't lead`);
   if (run.trace.length > MAX_EVENTS) impossible('the run is too long');
 }
@@ -27,8 +38,10 @@ export function mustLead(run: RaftRun, id: ProcessId): void {
 export const knowsLaterTerm = (run: RaftRun, peer: ProcessId, than: ProcessId) =>
   run.history.state.maxTerms[peer]! > run.history.state.terms[than]!;
 
-export const beat = (run: RaftRun) => run.runFor(heartbeatMs).settle();
+/** Lets the time of one heartbeat pass. */
+export const awaitHeartbeat = (run: RaftRun) => run.runFor(heartbeatMs).settle();
 
+/** The messages arrive one by one, and the run is judged after each. */
 export function deliver(run: RaftRun, messages: Sent): void {
   for (const each of messages) {
     run.arrive(each);
@@ -41,10 +54,13 @@ export function campaign(run: RaftRun, id: ProcessId): void {
   run.fire(id, 'election').settle();
 }
 
-/** A server's newest messages reach a peer, and each answer comes back, except for the last. Returns that one. */
-export function ask(run: RaftRun, id: ProcessId, peer: ProcessId): Sent {
+/**
+ * A server's newest messages, or else its next heartbeat, reach a peer. Each reply comes back, except for the last
+ * one, which is returned.
+ */
+export function deliverNewest(run: RaftRun, id: ProcessId, peer: ProcessId): Sent {
   let requests = run.newest(id, peer);
-  if (requests.length === 0) requests = beat(run).newest(id, peer);
+  if (requests.length === 0) requests = awaitHeartbeat(run).newest(id, peer);
   let answer: Sent = [];
   for (const request of requests) {
     deliver(run, [...answer, request]);
@@ -53,34 +69,38 @@ export function ask(run: RaftRun, id: ProcessId, peer: ProcessId): Sent {
   return answer;
 }
 
-/** The same again and again, until the follower confirms the leader's whole log, or knows a later term. */
-export function replicate(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent {
+/**
+ * Plays round trips until the follower confirms the leader's whole log, or knows a later term. Returns its last
+ * reply, undelivered. Fails the test if the two make no progress.
+ */
+export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent {
   const { history } = run;
   const rounds: string[] = [];
-  for (let idle = 0; idle < SPARE_BEATS; idle++) {
-    mustLead(run, leader);
+  for (let idle = 0; idle < MAX_IDLE_HEARTBEATS; idle++) {
+    requireLeader(run, leader);
     const news = history.since({ index: run.trace.length - 1 });
-    const answer = ask(run, leader, peer);
+    const answer = deliverNewest(run, leader, peer);
     const reply = news.last('AppendEntriesReply', { by: peer });
     const lastLogIndex = logInMemory(run, leader).length;
     const hasAll = reply?.success && reply.matchIndex >= lastLogIndex;
     if (hasAll || knowsLaterTerm(run, peer, leader)) return answer;
     deliver(run, answer);
-    // Going back or forward through the log is progress. The same again may need a heartbeat.
+    // Going back or forward through the log is progress. A round that only repeats the last one may need a heartbeat.
     const place = Math.min(news.last('got AppendEntries')?.prevLogIndex ?? 0, lastLogIndex);
     const round = `${place} ${reply?.success} ${history.all('crash').length}`;
-    if (reply && round === rounds.at(-1)) beat(run);
+    if (reply && round === rounds.at(-1)) awaitHeartbeat(run);
     if (!rounds.includes(round)) idle = 0;
     rounds.push(round);
   }
-  mustLead(run, leader);
-  return neverCatchesUp(run, leader, peer);
+  requireLeader(run, leader);
+  return failNeverCaughtUp(run, leader, peer);
 }
 
-function neverCatchesUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never {
+/** Fails the test, and says where replication is stuck: no message, no heartbeat, a missing entry, or no yes. */
+function failNeverCaughtUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never {
   const { history } = run;
   const [own, its] = [logInMemory(run, leader), history.state.logs[peer]!];
-  const lacks = common(own, its) + 1;
+  const lacks = sharedPrefixLength(own, its) + 1;
   const last = history.last('AppendEntries', { by: leader, peer });
   if (!last) {
     const due = history.last('timeout', { by: leader, timer: 'heartbeat' });
@@ -91,7 +111,7 @@ function neverCatchesUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never
     const sentence = `${leader} leads, but never sent ${peer} an AppendEntries.${instead}`;
     stuck(sentence, run.trace, run.trace.events[(other ?? due)?.index ?? -1]);
   }
-  if (run.nowMs - last.at >= SPARE_BEATS * heartbeatMs)
+  if (run.nowMs - last.at >= MAX_IDLE_HEARTBEATS * heartbeatMs)
     hangs(
       run,
       leader,
@@ -100,5 +120,9 @@ function neverCatchesUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never
   const isSent = lacks > own.length || (last.prevLogIndex < lacks && lacks <= lastIndexIn(last));
   const what = isSent ? `it never gets a yes from` : `it doesn't send entry ${lacks} to`;
   const sentence = `${leader} leads, and its log is ${showLog(own)}. But ${what} ${peer}, whose log is ${showLog(its)}.`;
-  stuck(`${sentence} ${lastMessage(leader, peer, history)}`, run.trace, run.trace.at(last.index));
+  stuck(
+    `${sentence} ${describeLastMessage(leader, peer, history)}`,
+    run.trace,
+    run.trace.at(last.index),
+  );
 }

@@ -1,47 +1,31 @@
-// What a row expects to see when it's over.
-import { ANY, fails, hangs, type Line, list, type ProcessId, violated } from '#harness';
+// Compares what a row of a table expects (a log, applied commands, a client's reply) with what the servers have done.
+// Each `expect…` fails the test with a sentence if they differ.
+import { ANY, fails, hangs, impossible, type PlayedRow, type ProcessId, violated } from '#harness';
 import { patienceMs } from '../replicated-log.ts';
-import { FIRST_TERM, logOf } from './cluster.ts';
-import { knowsLaterTerm, others, reached } from './exchange.ts';
-import {
-  common,
-  isLate,
-  isMajority,
-  lastIndexIn,
-  noted,
-  type RaftFact,
-  type RaftRun,
-  resigns,
-  withoutNoOps,
-} from './state.ts';
+import { logOf } from './cluster.ts';
+import { deviatesFromTables, hasNoOps, hasResigned } from './deviations.ts';
+import { isLate, type RaftRun, sharedPrefixLength, withoutNoOps } from './state.ts';
 import { showCommand, showLog, whyUninformed } from './wording.ts';
 
-/** A row such as `x is 0` puts another command behind a letter. */
-export const commandOf = ({ values }: RaftRun, word: string) => String(values[word] ?? word);
+/** The command for a word of a row, without its quotes. A row such as `x is 0` puts another command behind a letter. */
+export const commandOf = ({ values }: RaftRun, word: string) =>
+  String(values[word] ?? word.replaceAll("'", ''));
 
-/** A table's cell is a log, apart from empty entries. In the game, it's `applied 2` or `refuses`. */
-export function expectCell(run: RaftRun, id: ProcessId, { who, answers }: Line): void {
-  const { logs, applied, maxTerms } = run.history.state;
+/** If a server's cell is a log, its disk has that log, apart from empty entries. */
+export function expectLog(run: RaftRun, id: ProcessId, { who: sender, answers }: PlayedRow): void {
   const cell = answers.get(id) ?? ANY;
-  if (/^\d/.test(cell)) return expectLog(run, id, cell, who);
-  if (!/^(applied|refuses)/.test(cell)) return;
-  if (knowsLaterTerm(run, id, who))
-    return predict(run, id, answers, 'refuses', `refused, because it's in term ${maxTerms[id]}`);
-  const why = id === who ? `It's in term ${maxTerms[id]}` : `${who} had applied ${applied[who]}`;
-  const did = `has applied ${applied[id]} of the entries ${showLog(logs[id])}. ${why}`;
-  predict(run, id, answers, `applied ${applied[id]}`, did);
-}
-
-function expectLog(run: RaftRun, id: ProcessId, cell: string, sender: ProcessId): void {
+  if (!/^\d/.test(cell)) return;
   const { logs } = run.history.state;
   const drawn = logOf(cell).map(({ term, command }) => ({
     term,
     command: commandOf(run, command),
   }));
   const own = withoutNoOps(logs[id]!);
-  if (common(own, drawn) === Math.max(own.length, drawn.length) || hasResigned(run)) return;
+  if (sharedPrefixLength(own, drawn) === Math.max(own.length, drawn.length) || hasResigned(run))
+    return;
   const blamed =
-    common(withoutNoOps(logs[sender]!), drawn) < drawn.length && run.history.state.leads[sender]
+    sharedPrefixLength(withoutNoOps(logs[sender]!), drawn) < drawn.length &&
+    run.history.state.leads[sender]
       ? sender
       : id;
   fails(
@@ -52,8 +36,9 @@ function expectLog(run: RaftRun, id: ProcessId, cell: string, sender: ProcessId)
 }
 
 /**
- * With an empty entry, a leader commits more than a table says. Whether it may commit further entries of old terms is
- * left to `leaderCompleteness` and `countsOnlyOwnTerm`, which can say what's wrong with that.
+ * A server has applied the commands in its cell. With an empty entry, a leader may commit more than that. Whether it
+ * may commit further entries of old terms is left to `leaderCompleteness` and `countsOnlyOwnTerm`, which can say
+ * what's wrong with that.
  */
 export function expectApplied(run: RaftRun, id: ProcessId, cell: string): void {
   const { committed, applied, maxTerms } = run.history.state;
@@ -70,33 +55,21 @@ export function expectApplied(run: RaftRun, id: ProcessId, cell: string): void {
   hangs(run, id, sentence + (leader ? whyUninformed(leader, run.history) : ''));
 }
 
-/** The game's cells only hold for an attempt that does things our way. */
-export function predict(
+/** A server's cell says what was `observed`, unless the attempt deviates in an allowed way. `did` words the failure. */
+export function expectPrediction(
   run: RaftRun,
   id: ProcessId,
-  cells: Line['answers'],
+  cells: PlayedRow['answers'],
   observed: string,
   did: string,
 ): void {
   const cell = cells.get(id) ?? ANY;
-  if (cell !== ANY && cell !== observed && !takesLiberties(run)) fails(run, id, `${id} ${did}.`);
+  if (cell !== ANY && cell !== observed && !deviatesFromTables(run))
+    fails(run, id, `${id} ${did}.`);
 }
 
-/** A follower that has confirmed everything must get no entries. */
-export function expectOnlyNews(run: RaftRun, by: ProcessId, peer: ProcessId): void {
-  const request = run.history.last('AppendEntries', { by, peer });
-  const reply = run.history.last('got AppendEntriesReply', { by, peer });
-  if (!request?.entries.length || !reply?.success || reply.term !== request.term) return;
-  if (reply.matchIndex < lastIndexIn(request) || isLate(reply, run.history) || takesLiberties(run))
-    return;
-  violated(
-    `${by} sent ${showLog(request.entries)} again, although ${peer} had confirmed it.`,
-    run.trace,
-    run.trace.at(request.index),
-  );
-}
-
-function writesInOffice({ history }: RaftRun, by: ProcessId) {
+/** The writes that a leader has got in its current term. */
+export function writesInOffice({ history }: RaftRun, by: ProcessId) {
   const term = history.state.leads[by];
   return history
     .all('got Write', { by })
@@ -128,93 +101,13 @@ export function expectWrites(run: RaftRun, who: ProcessId, follower = who): void
   fails(run, who, `${what}. That's more than its clients' writes and one empty entry.`);
 }
 
-// ── Complaints that a few more heartbeats may settle ─────────────────────────────────────────────
-
-/** A sentence, and the facts to mark in the diagram, the decisive one last. */
-export type Complaint = readonly [string, ...(RaftFact | undefined)[]] | undefined;
-
-export function stillSent({ history }: RaftRun, line: Line): Complaint {
-  const last = reached(line).map((peer) => history.last('AppendEntries', { by: line.who, peer }));
-  const request = last.find((each) => each?.entries.length);
-  if (!request) return;
-  const { by, peer, term, entries } = request;
-  // The diagram marks the first needless message, because all later ones look the same.
-  const sent = history.all('AppendEntries', { by, peer, term });
-  const yes = history
-    .since(sent.findLast((each) => each.entries.length !== entries.length))
-    .all('got AppendEntriesReply', { by, peer, term, success: true })
-    .find(({ matchIndex }) => matchIndex >= lastIndexIn(request));
-  return [
-    `${by} keeps sending ${showLog(entries)} to ${peer}, although ${peer} has confirmed its whole log.`,
-    yes,
-    sent.find(({ index }) => yes && index > yes.index) ?? request,
-  ];
-}
-
-export function unapplied({ history }: RaftRun, line: Line): Complaint {
-  const { logs, applied, leads } = history.state;
-  const { who } = line;
-  const group = [who, ...reached(line)];
-  const hasWrites = withoutNoOps(logs[who]!).at(-1)?.term === leads[who];
-  const due = hasWrites && isMajority(group, history.state) ? logs[who]!.length : applied[who]!;
-  const late = group.find((id) => applied[id]! < due);
-  if (!late) return;
-  return [
-    `${late} has only applied ${applied[late]} of ${due} entries, although ${list(group)} have them, and all their messages arrive.${whyUninformed(who, history)}`,
-    late === who
-      ? history.last('got AppendEntriesReply', { by: who })
-      : history.last('AppendEntries', { by: who, peer: late }),
-  ];
-}
-
-export function unanswered(run: RaftRun, line: Line): Complaint {
-  const { history } = run;
-  if (!isMajority([line.who, ...reached(line)], history.state)) return;
-  const open = writesInOffice(run, line.who).find((write) => {
-    const { id, peer, at } = write;
-    if (history.last('WriteReply', { id, peer, outcome: 'done' }) || isLate(write, history))
-      return false;
-    const reply = history.last('WriteReply', { id, peer });
-    return !reply || reply.at - at < patienceMs;
-  });
-  if (!open) return;
-  return [
-    `${line.who} has applied ${open.peer}'s write ${showCommand(open.command)}, but didn't answer 'done'.`,
-    open,
-  ];
-}
-
-// ── What the brief allows, but no table shows ────────────────────────────────────────────────────
-
-export const takesLiberties = (run: RaftRun) =>
-  hasNoOps(run) || hasResigned(run) || isOutOfStep(run) || commitsWhatAllConfirmed(run);
-
-const hasNoOps = ({ history }: RaftRun) =>
-  Object.values(history.state.logs).some((log) =>
-    log.some(({ term, command }) => term > FIRST_TERM && command === ''),
-  );
-
-export const hasResigned = ({ history }: RaftRun) =>
-  history.all('timer-set').some((fact) => resigns(fact, history.stateBefore(fact)));
-
-/** It has sent less than its whole log, or more than it had saved. */
-const isOutOfStep = ({ history }: RaftRun) =>
-  history
-    .all('AppendEntries')
-    .filter((request) => !history.causeOf(request, 'call'))
-    .some((it) => lastIndexIn(it) !== history.stateBefore(it).logs[it.by]!.length);
-
-/** A leader has committed up to an old term's entry. That's safe once all servers have confirmed it. */
-function commitsWhatAllConfirmed(run: RaftRun): boolean {
-  const { history } = run;
-  return history.all('note').some((note) => {
-    const { by, cause } = note;
-    const { applies = 0, entry } = noted(note);
-    const term = history.stateBefore(note).leads[by]!;
-    if (!entry || entry.term >= term || history.last('note', { cause }) !== note) return false;
-    const yeses = history.all('got AppendEntriesReply', { by, term, success: true });
-    return others(run, by).every((id) =>
-      yeses.some(({ peer, matchIndex }) => peer === id && matchIndex >= applies),
-    );
-  });
+/** A client's last write has got this reply: `done`, `unknown`, or `ask s1` from a server that doesn't lead. */
+export function expectReply(run: RaftRun, who: ProcessId, drawn: string): void {
+  if (hasResigned(run)) impossible('a leader has stepped down');
+  if (drawn === 'unknown') run.runFor(2 * patienceMs).settle();
+  const { id, peer, command } = run.history.last('Write', { by: who })!;
+  const { outcome, leaderId } = run.history.last('WriteReply', { peer: who, id }) ?? {};
+  const heard = outcome === 'not leader' ? `ask ${leaderId ?? 'nobody'}` : outcome;
+  const asked = `${who} asked ${peer} to write ${showCommand(command)}, and heard ${heard ? `'${heard}'` : 'nothing'}`;
+  if (heard !== drawn) fails(run, peer, `${asked}. She should have heard '${drawn}'.`);
 }

@@ -1,3 +1,4 @@
+// How diagrams word Raft's messages (`says`), and what they show of a server's state (`stands`).
 import type { Formatter } from '#harness';
 import { ENTRIES, raftLog, raftRole } from '../../shared/formatters.ts';
 import type { Entry, Message } from '../replicated-log.ts';

@@ -1,3 +1,5 @@
+// The moves of the game in which players draw a run that catches wrong servers. `{*}` is any server and `{a|b}` a
+// choice. `own` has the cells of the server that acts, and `answers` those of the others.
 import type { Game } from '#harness';
 
 const APPLIED = 'applied {0|1|2|3|4|5|6|7|8|9|10|11|12}';

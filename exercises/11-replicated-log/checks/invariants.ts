@@ -1,18 +1,20 @@
-// Safety. Each function gets what a server does now, the history before that, and the state after it.
-import { list, when } from '#harness';
+// Raft's safety properties. Each function gets what a server does now, the history before that, and the state after
+// it. For a violation, it returns a sentence, and the earlier facts that show it.
+import { list, needsHistory, when } from '#harness';
 import {
   canWin,
-  common,
   firstRemoved,
   firstToApply,
   holders,
   isMajority,
-  isSame,
+  isSameEntry,
+  type Log,
   noted,
   type RaftRule,
+  sharedPrefixLength,
   votersFor,
 } from './state.ts';
-import { entryAt, named, showLog, whyApplied, whyConfirmed } from './wording.ts';
+import { showEntry, showEntryAt, showLog, whyApplied, whyConfirmed } from './wording.ts';
 
 // ── The Raft paper's Figure 3 ────────────────────────────────────────────────────────────────────
 
@@ -29,7 +31,7 @@ const leaderAppendOnly: RaftRule = (fact, { state }, next) => {
   const index = firstRemoved(fact, state, next);
   if (!index || !state.leads[fact.by]) return;
   return [
-    `${fact.by} leads, but removed its own ${entryAt(index, state.logs[fact.by])}${when(fact)}.`,
+    `${fact.by} leads, but removed its own ${showEntryAt(index, state.logs[fact.by])}${when(fact)}.`,
   ];
 };
 
@@ -40,11 +42,12 @@ const logMatching: RaftRule = (fact, { state }, { logs }) => {
   const own = logs[by]!;
   // Its own old log counts, too: another server could have a copy of that.
   for (const [id, its] of Object.entries(state.logs)) {
+    const at = sharedPrefixLength(own, its);
+    if (at === Math.min(own.length, its.length)) continue;
     const last = own.findLastIndex(({ term }, i) => term === its[i]?.term);
-    const at = common(own, its);
     if (at > last) continue;
     if (id === by) {
-      const what = `${by} replaced ${entryAt(at + 1, its)}, with ${named(own[at])}${when(fact)}`;
+      const what = `${by} replaced ${showEntryAt(at + 1, its)}, with ${showEntry(own[at])}${when(fact)}`;
       if (at === last)
         return [`${what}. An index and a term must always stand for the same entry.`];
       return [
@@ -52,7 +55,7 @@ const logMatching: RaftRule = (fact, { state }, { logs }) => {
       ];
     }
     const both = `Both have an entry of term ${own[last]?.term} at ${last + 1}`;
-    const differ = `at ${at + 1}, ${by} has ${named(own[at])} and ${id} has ${named(its[at])}`;
+    const differ = `at ${at + 1}, ${by} has ${showEntry(own[at])} and ${id} has ${showEntry(its[at])}`;
     return [`The logs of ${by} and ${id} don't match${when(fact)}. ${both}, but ${differ}.`];
   }
 };
@@ -65,7 +68,7 @@ const leaderCompleteness: RaftRule = (fact, { state, members }, next) => {
   const have = holders(committed.length, committed.at(-1), next);
   const rival = members.find((id) => !have.includes(id) && canWin(id, next));
   if (!rival) return;
-  const entry = entryAt(committed.length, committed);
+  const entry = showEntryAt(committed.length, committed);
   if (type === 'forgot')
     return [
       `${by} lost the applied ${entry}, in a crash${when(fact)}. Now ${rival} can win without it.`,
@@ -80,11 +83,11 @@ const leaderCompleteness: RaftRule = (fact, { state, members }, next) => {
 const stateMachineSafety: RaftRule = (fact, history) => {
   const { applies: index = 0, entry } = noted(fact);
   const known = entry && history.state.committed[index - 1];
-  if (!known || isSame(known, entry)) return;
+  if (!known || isSameEntry(known, entry)) return;
   const first = firstToApply(index, history);
-  const what = `${fact.by} applied ${named(entry)} as entry ${index}${when(fact)}`;
+  const what = `${fact.by} applied ${showEntry(entry)} as entry ${index}${when(fact)}`;
   const why = whyApplied(fact, index, history);
-  const other = `${first?.by ?? 'another server'} had applied ${named(known)} there${when(first ?? {})}`;
+  const other = `${first?.by ?? 'another server'} had applied ${showEntry(known)} there${when(first ?? {})}`;
   return [`${what}, but ${other}.${why}`, ...(first ? [first] : [])];
 };
 
@@ -98,7 +101,7 @@ const appliesInOrder: RaftRule = (fact, history) => {
   const what = `${fact.by} applied entry ${index}${when(fact)}`;
   if (index < 1) return [`${what}, but entries are numbered from 1.`];
   if (!entry) return [`${what}, but its log has no such entry.${whyApplied(fact, index, history)}`];
-  if (index < due) return [`${what} for the second time. It's ${named(entry)}.`];
+  if (index < due) return [`${what} for the second time. It's ${showEntry(entry)}.`];
   if (index > due) return [`${what}, but it left out entry ${due}.`];
 };
 
@@ -108,7 +111,7 @@ const commitNeedsMajority: RaftRule = (fact, history, next) => {
   if (committed === history.state.committed) return;
   const have = holders(committed.length, committed.at(-1), next);
   if (isMajority(have, next)) return;
-  const what = `${fact.by} applied ${entryAt(committed.length, committed)}${when(fact)}`;
+  const what = `${fact.by} applied ${showEntryAt(committed.length, committed)}${when(fact)}`;
   const few = `${have.length > 0 ? 'only ' : ''}${list(have)} had it on disk`;
   const why = whyApplied(fact, committed.length, history);
   return [`${what}, when ${few}. That's no majority of ${history.members.length}.${why}`];
@@ -120,8 +123,8 @@ const removesOnlyConflicts: RaftRule = (fact, history, next) => {
   const index = firstRemoved(fact, history.state, next);
   const request = index && history.causeOf(fact, 'got AppendEntries');
   if (!request || leads[request.peer] !== request.term) return;
-  if (common(logs[fact.by]!, logs[request.peer]!) < index) return;
-  const what = `${fact.by} had ${entryAt(index, logs[fact.by])}, and removed it from its log${when(fact)}`;
+  if (sharedPrefixLength(logs[fact.by]!, logs[request.peer]!) < index) return;
+  const what = `${fact.by} had ${showEntryAt(index, logs[fact.by])}, and removed it from its log${when(fact)}`;
   return [`${what}, although ${request.peer} leads, and has the same one. It may be committed.`];
 };
 
@@ -135,9 +138,9 @@ const confirmsOnlySaved: RaftRule = (reply, history, { logs, leads }) => {
     const why = whyConfirmed(reply, matchIndex, history);
     return [`${what}, but its own log on disk ends at entry ${own.length}.${why}`];
   }
-  const at = common(own, its);
+  const at = sharedPrefixLength(own, its);
   if (leads[peer] !== term || at >= Math.min(matchIndex, its.length)) return;
-  const differ = `${by} has ${named(own[at])} on disk, and ${peer} has ${named(its[at])}`;
+  const differ = `${by} has ${showEntry(own[at])} on disk, and ${peer} has ${showEntry(its[at])}`;
   return [`${what}. But as entry ${at + 1}, ${differ}.${whyConfirmed(reply, at + 1, history)}`];
 };
 
@@ -148,30 +151,35 @@ const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) 
   const copies = history.all('got Write', { id, by, peer });
   const write = copies.at(-1);
   if (!write) return [`${by} answered ${peer}'s write number ${id}, which it never got.`];
-  const indexFor = (copy: typeof write, log = committed) => {
+  /** Whether a log has the entry that the server would have added for this copy of the write. */
+  const hasEntryFor = (copy: typeof write, log: Log, upTo = log.length) => {
     const before = history.stateBefore(copy);
     const entry = { term: before.leads[by]!, command: copy.command };
-    return log.findIndex((each, i) => i >= before.logs[by]!.length && isSame(each, entry)) + 1;
+    return log.slice(before.logs[by]!.length, upTo).some((each) => isSameEntry(each, entry));
   };
-  if (outcome === 'done' && !copies.some((copy) => indexFor(copy, committed.slice(0, applied[by]))))
+  if (outcome === 'done' && !copies.some((copy) => hasEntryFor(copy, committed, applied[by])))
     return [
       `${by} told ${peer}${when(reply)} that '${write.command}' is done, but hadn't applied it.`,
       write,
     ];
-  if (outcome !== 'not leader' || !indexFor(write, logs[by])) return;
+  if (outcome !== 'not leader' || !hasEntryFor(write, logs[by]!)) return;
   return [
     `${by} took '${write.command}' into its log in term ${history.stateBefore(write).leads[by]}, but told ${peer}${when(reply)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,
     write,
   ];
 };
 
-// Each group adds to the one before. The test file adds `staysDone`.
+// The invariants of each stage of the test file, which adds `staysDone`. A new one usually goes into `all`.
 export const ofLogs = {
-  electionSafety,
+  electionSafety: needsHistory(electionSafety),
   leaderAppendOnly,
   logMatching,
   confirmsOnlySaved,
-  removesOnlyConflicts,
+  removesOnlyConflicts: needsHistory(removesOnlyConflicts),
 };
 export const ofCommits = { ...ofLogs, appliesInOrder, stateMachineSafety, commitNeedsMajority };
-export const all = { ...ofCommits, leaderCompleteness, answersAreTrue };
+export const all = {
+  ...ofCommits,
+  leaderCompleteness,
+  answersAreTrue: needsHistory(answersAreTrue),
+};

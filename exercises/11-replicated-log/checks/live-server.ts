@@ -1,3 +1,4 @@
+// Adapts the attendee's server to `npm run live`, where messages have a size limit and logs grow to megabytes.
 import type { ProcessId } from '#harness';
 import { type Entry, heartbeatMs, type Message, RaftServer } from '../replicated-log.ts';
 
@@ -8,21 +9,24 @@ export class LiveServer extends RaftServer {
   /** The last large message to each peer, which it hasn't answered yet. */
   readonly #large = new Map<ProcessId, { readonly after: number; readonly untilMs: number }>();
 
-  /** A message has its limits. The reply says how far it went, and the next one has the rest. */
+  /**
+   * Cuts an AppendEntries down to one batch. The follower's reply says how far it got, and the next message goes on
+   * there.
+   */
   protected override send(to: ProcessId, message: Message): void {
     if (message.type !== 'AppendEntries') return super.send(to, message);
-    const entries = thatFit(message.entries);
+    const entries = firstBatchOf(message.entries);
     const last = this.#large.get(to);
     const size = entries.reduce((sum, { command }) => sum + command.length, 0);
     // A megabyte with each heartbeat would keep the peer from answering the first one.
     const isAgain = last?.after === message.prevLogIndex && this.now() < last.untilMs;
-    if (size > SMALL && isAgain) return super.send(to, { ...message, entries: [] });
+    if (size > DATAGRAM_CHARACTERS && isAgain) return super.send(to, { ...message, entries: [] });
     const untilMs = this.now() + heartbeatMs + size / CHARACTERS_PER_MS;
-    if (size > SMALL) this.#large.set(to, { after: message.prevLogIndex, untilMs });
+    if (size > DATAGRAM_CHARACTERS) this.#large.set(to, { after: message.prevLogIndex, untilMs });
     super.send(to, { ...message, entries });
   }
 
-  /** The given one compares the whole log with the disk. That's too slow for megabytes. */
+  /** Appends only the new entries. The given `saveLog` compares the whole log with the disk, which is too slow here. */
   override saveLog(): void {
     const fresh = this.log.slice(this.#saved.length);
     const hasOnlyGrown = this.#saved.every((entry, i) => entry === this.log[i]);
@@ -32,31 +36,31 @@ export class LiveServer extends RaftServer {
     this.disk.flush();
   }
 
-  /** Tells everybody at once what is committed. With the next heartbeat, people at a follower would wait for it. */
+  /** Tells the followers at once what is committed, so that their clients needn't wait for the next heartbeat. */
   override applyCommitted(): void {
     const before = this.lastApplied;
     super.applyCommitted();
     if (this.state === 'leader' && this.lastApplied > before) this.sendToAll();
   }
 
-  /** Nobody wants to read hundreds of commands. */
+  /** Gives all notes about applied entries the same text, so that the screen doesn't list hundreds of commands. */
   protected override note(text: string, about?: unknown): void {
     super.note(text.startsWith('applies') ? 'applies what is committed' : text, about);
   }
 }
 
 /** The first entries, as many as a message has room for. */
-function thatFit(entries: readonly Entry[]): readonly Entry[] {
-  let room = ROOM;
-  const end = entries.findIndex(({ command }) => (room -= command.length + OVERHEAD) < 0);
+function firstBatchOf(entries: readonly Entry[]): readonly Entry[] {
+  let room = MAX_BATCH_CHARACTERS;
+  const end = entries.findIndex(({ command }) => (room -= command.length + ENTRY_OVERHEAD) < 0);
   return end < 0 ? entries : entries.slice(0, Math.max(1, end));
 }
 
-/** In characters. More would hold up the heartbeats. */
-const ROOM = 200_000;
-/** In characters: what fits into a datagram. */
-const SMALL = 8_000;
+/** A larger message would hold up the heartbeats. */
+const MAX_BATCH_CHARACTERS = 200_000;
+/** A message of up to this size fits into a datagram, and is cheap to repeat. */
+const DATAGRAM_CHARACTERS = 8_000;
 /** What a busy peer takes in and saves. */
 const CHARACTERS_PER_MS = 5_000;
-/** Of an entry without its command. */
-const OVERHEAD = 30;
+/** The characters that an entry takes in a message, without its command. */
+const ENTRY_OVERHEAD = 30;

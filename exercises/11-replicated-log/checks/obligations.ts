@@ -1,4 +1,5 @@
-// What the paper's Figure 2 and the brief tell a server to do. Breaking these isn't unsafe by itself.
+// What the Raft paper's Figure 2 and the brief tell a server to do. Breaking these isn't unsafe by itself. Each
+// function gets a fact, the history and the state, and returns a sentence if it objects.
 import { list, when } from '#harness';
 import { electionTimeoutMs } from '../replicated-log.ts';
 import {
@@ -6,15 +7,15 @@ import {
   holders,
   isLate,
   isMajority,
-  isSame,
+  isSameEntry,
   lastIndexIn,
   type RaftFact,
   type RaftRule,
   resigns,
 } from './state.ts';
-import { contents, entryAt, message, showLog } from './wording.ts';
+import { showContents, showEntryAt, showLog, showRequest } from './wording.ts';
 
-// ── What it must not do ──────────────────────────────────────────────────────────────────────────
+// ── Rules: what a server must not do ─────────────────────────────────────────────────────────────
 
 const onlyLeadersSendEntries: RaftRule = (request, history, { leads }) => {
   if (request.type !== 'AppendEntries') return;
@@ -30,26 +31,28 @@ const sendsFromItsLog: RaftRule = (request, history, { logs }) => {
   if (request.type !== 'AppendEntries') return;
   const { by, peer, prevLogIndex, entries } = request;
   const [first] = entries;
-  if (!first || isSame(first, logs[by]![prevLogIndex])) return;
+  if (!first || isSameEntry(first, logs[by]![prevLogIndex])) return;
   // A server may not have saved yet what it has added as a leader, or got from one.
   if (history.last('note', { by, about: { leads: first.term } })) return;
   const got = history.all('got AppendEntries', { by });
-  if (got.some((it) => isSame(first, it.entries[prevLogIndex - it.prevLogIndex]))) return;
+  if (got.some((it) => isSameEntry(first, it.entries[prevLogIndex - it.prevLogIndex]))) return;
   return [
-    `${by} sent ${peer} ${contents(request)}. But that isn't what follows entry ${prevLogIndex} in its own log, ${showLog(logs[by])}.`,
+    `${by} sent ${peer} ${showContents(request)}. But that isn't what follows entry ${prevLogIndex} in its own log, ${showLog(logs[by])}.`,
   ];
 };
 
+/** A request from an earlier term gets no yes, and removes no entry. */
 const refusesOldTerms: RaftRule = (fact, history, next) => {
   const isYes = fact.type === 'AppendEntriesReply' && fact.success;
   if (!isYes && !firstRemoved(fact, history.state, next)) return;
   const request = history.causeOf(fact, 'got AppendEntries');
   const term = next.terms[fact.by]!;
   if (!request || request.term >= term) return;
-  const what = `${fact.by} ${isYes ? 'said yes to' : 'removed entries for'} ${message(request)}`;
+  const what = `${fact.by} ${isYes ? 'said yes to' : 'removed entries for'} ${showRequest(request)}`;
   return [`${what}. That's from term ${request.term}, and ${fact.by} is in term ${term}.`];
 };
 
+/** A follower confirms all of a current request whose previous entry it has. */
 const confirmsWhatFits: RaftRule = (reply, history) => {
   if (reply.type !== 'AppendEntriesReply') return;
   const { by, term, success, matchIndex } = reply;
@@ -61,8 +64,8 @@ const confirmsWhatFits: RaftRule = (reply, history) => {
   if (!fits || isLate(request, history)) return;
   return [
     success
-      ? `${by} only confirmed up to entry ${matchIndex}, although ${message(request)} goes up to entry ${lastIndexIn(request)}.`
-      : `${by} said no to ${message(request)}, although that fits onto its log, ${showLog(log)}.`,
+      ? `${by} only confirmed up to entry ${matchIndex}, although ${showRequest(request)} goes up to entry ${lastIndexIn(request)}.`
+      : `${by} said no to ${showRequest(request)}, although that fits onto its log, ${showLog(log)}.`,
   ];
 };
 
@@ -90,10 +93,11 @@ const countsOnlyOwnTerm: RaftRule = ({ by }, { state, members }, next) => {
   const current = members.filter((id) => (logs[id]!.at(-1)?.term ?? 0) >= leads[by]!);
   const have = holders(committed.length, committed.at(-1), next);
   if (isMajority(current, next) || have.length === members.length) return;
-  const what = `${by} leads term ${leads[by]}, and committed ${entryAt(committed.length, committed)}`;
+  const what = `${by} leads term ${leads[by]}, and committed ${showEntryAt(committed.length, committed)}`;
   return [`${what}, although no majority has an entry of that term yet.`];
 };
 
+/** Only a server that doesn't lead says 'not leader', and it names the leader that it has heard from in its term. */
 const namesTheLeader: RaftRule = (reply, history, { terms, leads }) => {
   if (reply.type !== 'WriteReply' || reply.outcome !== 'not leader') return;
   const { by, peer, leaderId } = reply;
@@ -113,23 +117,24 @@ const namesTheLeader: RaftRule = (reply, history, { terms, leads }) => {
   return [`${what}, although ${known ?? 'no leader'} has reached it in its term.`];
 };
 
-// ── What it owes ─────────────────────────────────────────────────────────────────────────────────
+// ── Obligations: what a server owes ──────────────────────────────────────────────────────────────
 
 const answersItsLeader: RaftRule = (request, history, { maxTerms }) => {
   if (request.type !== 'got AppendEntries' || request.term < maxTerms[request.by]!) return;
   const { by, peer } = request;
   if (history.since(request).last('AppendEntriesReply', { by, peer })) return;
   if (isLate(request, history)) return;
-  return [`${by} didn't answer ${message(request)}, although ${peer} leads its term.`];
+  return [`${by} didn't answer ${showRequest(request)}, although ${peer} leads its term.`];
 };
 
+/** A follower that says yes applies what the request covers and calls committed. */
 const followerApplies: RaftRule = (reply, history, { logs, applied }) => {
   if (reply.type !== 'AppendEntriesReply' || !reply.success) return;
   const { by, peer } = reply;
   const request = history.causeOf(reply, 'got AppendEntries');
   if (!request || applied[by]! >= Math.min(request.leaderCommit, lastIndexIn(request))) return;
   if (isLate(request, history)) return;
-  const what = `${by} didn't apply ${entryAt(applied[by]! + 1, logs[by])}`;
+  const what = `${by} didn't apply ${showEntryAt(applied[by]! + 1, logs[by])}`;
   const match = `their logs are the same up to entry ${lastIndexIn(request)}`;
   return [`${what}, although ${peer} said that it's committed, and ${match}.`];
 };
@@ -147,7 +152,7 @@ const leaderCommits: RaftRule = (fact, history, state) => {
   });
   if (!isMajority([by, ...have], state)) return;
   return [
-    `${by} leads term ${term}, but hasn't applied ${entryAt(done + 1, log)}, although ${list(have)} confirmed entry ${index}, which is from that term. With itself, that's ${have.length + 1} of ${history.members.length}.`,
+    `${by} leads term ${term}, but hasn't applied ${showEntryAt(done + 1, log)}, although ${list(have)} confirmed entry ${index}, which is from that term. With itself, that's ${have.length + 1} of ${history.members.length}.`,
   ];
 };
 
@@ -159,7 +164,7 @@ const redirectsClients: RaftRule = (write, history) => {
   return [`${by} doesn't lead, but it didn't answer ${peer}'s write with 'not leader'.`];
 };
 
-// Each group adds to the one before.
+// The rules and obligations of each stage of the test file. A new one usually goes into `all`.
 export const ofLogs = {
   rules: [
     onlyLeadersSendEntries,

@@ -11,23 +11,23 @@ import {
 import { lastLeaderIn, winsIn } from '../../shared/raft-log/elections.ts';
 import { electionTimeoutMs, type RaftServer } from '../replicated-log.ts';
 import { Client } from './client.ts';
-import { clients, messages, needsAllSteps, servers, serversWith } from './cluster.ts';
+import { clients, messages, requireAllSteps, servers, serversWith } from './cluster.ts';
 import type { RaftProtocol } from './state.ts';
-import { lastMessage, showLog, whyUninformed } from './wording.ts';
+import { describeLastMessage, showLog, whyUninformed } from './wording.ts';
 
 /** s5 led term 1, s1 led term 2, and s2 led term 3. Each of them reached only a few others. */
-const FIVE = ['1a 1b 2c', '1a 3d', '1a', '1a 3d', '1a 1b'];
+const OLD_LOGS = ['1a 1b 2c', '1a 3d', '1a', '1a 3d', '1a 1b'];
 /** When the faults of a liveness run end. */
 export const CALM_MS = 500;
 
-/** Both clients write every 40 ms, unless they still wait. */
+/** A cluster with these logs and faults, in which both clients write every 40 ms, unless they still wait. */
 function underLoad(
   logs: string[],
   faults: FaultPlan,
   untilMs: number,
   latencyMs: [number, number],
 ) {
-  needsAllSteps();
+  requireAllSteps();
   const world = simulate<RaftServer | Client>({
     processes: serversWith(logs),
     clients: { alice: Client, bob: Client },
@@ -41,15 +41,16 @@ function underLoad(
   return world;
 }
 
+/** The label and the action of a call that lets a client write. */
 const wants = (command: string) =>
   [`wants ${command}`, (client: unknown) => (client as Client).writes(command)] as const;
 
-/** In so many percent of the runs, at least. Otherwise a green result wouldn't mean much. */
+/** The least percentage of runs in which each situation must occur. Otherwise a green result wouldn't mean much. */
 export const covers = { 'a client wrote something': 25, 'two servers led': 10 };
 
 /** The trace of five servers with old logs and two busy clients. */
 export function busyCluster(faults: FaultPlan) {
-  const { trace } = underLoad(FIVE, faults, 1_200, [1, 40]).runFor(1_300);
+  const { trace } = underLoad(OLD_LOGS, faults, 1_200, [1, 40]).runFor(1_300);
   if (trace.all('note').some(({ text }) => text === 'done')) covered('a client wrote something');
   if (winsIn(trace).length > 1) covered('two servers led');
   return trace;
@@ -58,12 +59,12 @@ export function busyCluster(faults: FaultPlan) {
 /** Three new servers, or five with old logs. Well after the faults, alice writes z. The run ends a second later. */
 export function writeInTheEnd({ faults }: { faults: FaultPlan }, size: number) {
   const settledMs = CALM_MS + 10 * electionTimeoutMs.max;
-  const world = underLoad(size === 3 ? ['', '', ''] : FIVE, faults, CALM_MS, [5, 15]);
+  const world = underLoad(size === 3 ? ['', '', ''] : OLD_LOGS, faults, CALM_MS, [5, 15]);
   return world.callAt(settledMs, 'alice', ...wants('z')).runFor(settledMs + 1_000);
 }
 
 /** All servers have applied the same log, and z is in it. */
-export function allHaveApplied(
+export function expectAllApplied(
   raft: RaftProtocol,
   world: Pick<Simulation, 'ids' | 'trace' | 'messages'>,
 ): void {
@@ -77,6 +78,6 @@ export function allHaveApplied(
   const late = ids.find((id) => applied[id] !== committed.length);
   if (!late) return;
   const what = `${late} has applied ${applied[late]} of ${committed.length} entries, and it isn't catching up`;
-  const why = whyUninformed(leader, history) || ` ${lastMessage(leader, late, history)}`;
+  const why = whyUninformed(leader, history) || ` ${describeLastMessage(leader, late, history)}`;
   hangs(world, late, `${what}. ${log(late)}${why}`);
 }

@@ -1,16 +1,21 @@
-// Generated schedules have the rows of the tables. Leaders change often, and reach few followers.
+// Generates schedules from the rows of verbs.ts. `row(text, ids)` is a row whose messages reach these servers. Leaders
+// change often, and reach few followers, so that logs diverge.
 import { type AnyRow, anyRow, type Draw, drawFor, LARGE, row, shuffled } from '#harness';
 import { electionTimeoutMs, heartbeatMs } from '../replicated-log.ts';
 import { clients, servers } from './cluster.ts';
-import type { RaftProtocol } from './state.ts';
 
 const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));
 
-/** Few, so that different writes look the same. */
-const COMMANDS = [['x'], ['x', 'y'], ['x', 'y', 'z'], ['x', ' x ', 'X', '0', 'a:b|c=1, 🦉']];
+/** A schedule takes its commands from one of these sets. They're small, so that different writes look the same. */
+const COMMANDS = [
+  ['x'],
+  ['x', 'y'],
+  ['x', 'y', 'z'],
+  ['x', "' x '", "'X'", "'0'", "'a:b|c=1, 🦉'"],
+];
 
-/** Each move makes a few rows. */
+/** The moves that schedules are made of, by name. Each returns a few random rows. */
 function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[]) {
   const any = () => draw.pick(ids);
   const some = (min: number, max = ids.length) =>
@@ -22,9 +27,8 @@ function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[
     return row(`${id} gets ${all} from ${draw.pick(clients)}`);
   };
   const elect = () => row(`${any()} leads`, most());
-  const talk = () =>
-    row(`${leader()} ${draw.pick(['talks', 'talks', 'tells', 'syncs', 'syncs'])}`, some(1, 2));
-  const commit = () => row(`${leader()} commits`, most());
+  const talk = () => row(`${leader()} sends ${draw.pick(AMOUNTS)}`, some(1, 2));
+  const commit = () => row(`${leader()} replicates until applied`, most());
   const repeat = (id: string) => row(`${id} repeats`, some(1, 2));
   return {
     'another server is elected': () => [elect()],
@@ -32,12 +36,12 @@ function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[
     'a server campaigns in vain': () => [row(`${any()} campaigns`, [any()]), write(any())],
     'a leader gets writes': () => [write(leader(), draw.pick([1, 1, 2, 3, 6]))],
     'a leader talks to a follower': () => [talk()],
-    'a follower gets a message': () => [row(`${leader()} asks`, some(1, 2))],
+    'a follower gets a message': () => [row(`${leader()} sends one message, no ack`, some(1, 2))],
     'a follower gets one entry': () => [
       row(`${leader()} offers entry ${draw.pick([1, 2, 3, 4, 9, 10])}`, some(1)),
     ],
     'a heartbeat is due': () => [row(`wait ${heartbeatMs} ms`)],
-    'a leader comes to rest': () => [row(`${leader()} beats`, most())],
+    'a leader comes to rest': () => [row(`${leader()} replicates until idle`, most())],
     'old messages arrive': () =>
       times(3, () => anyRow.oldMessage(draw, draw.pick([any(), any(), 'leader']))),
     'a server repeats everything': () => [repeat(draw.pick([any(), leader()]))],
@@ -53,15 +57,16 @@ function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[
     'a client retries': () => [
       row(`${draw.pick(clients)} retries ${draw.pick([1, 1, 2, 4])} back`),
     ],
-    'clients are served': () => [row(`${leader()} serves`, most())],
+    'clients are served': () => [row(`${leader()} replicates until answered`, most())],
   };
 }
 
+const AMOUNTS = ['one message', 'one message', 'its log, no ack', 'its log', 'its log'];
 const LOSSES = ['unflushed', 'nothing', 'torn-tail'];
 
 type Move = keyof ReturnType<typeof movesFor>;
 
-/** A move that's listed twice is twice as likely. */
+/** Groups of moves that a guarantee can add to the usual ones. A move that's listed twice is twice as likely. */
 // prettier-ignore
 const MIXES = {
   usual: [
@@ -86,7 +91,7 @@ export const movesWith = (...also: Mix[]): Move[] => [
   ...also.flatMap((mix) => MIXES[mix]),
 ];
 
-/** Any logs and any kind of leader, and then so many moves. */
+/** A generator of schedules: any style of leader, any logs, an election, and then `length` moves. */
 export function anyRows(length: number, ...also: Mix[]) {
   const names: Move[] = [...movesWith(...also), 'a leader comes to rest'];
   return (draw: Draw, size: number): AnyRow[] => {
@@ -132,20 +137,23 @@ function anyLogs(draw: Draw, ids: readonly string[]): AnyRow[] {
     ]);
   }
   const logOf = (nth: number) => (draw.chance(10) ? [] : part(led.at(-1 - (nth % 4))!));
-  return shuffled(ids, draw).map((id, nth) => row('logs', [id], logOf(nth).join(' ')));
+  return shuffled(ids, draw).map((id, nth) => row('logs', [id], logOf(nth).join(' ') || 'empty'));
 }
 
 /** A follower with a wrong entry catches up, and crashes after each send, write and flush in turn. */
-export function crashPoints(raft: RaftProtocol): void {
-  const before = [row('logs', ['s1'], '1a 2c'), row('logs', ['s2', 's3'], '1a 1b')];
-  const write = (id: string) => [row('leader gets x'), row('leader commits', [id])];
-  for (const loss of LOSSES) {
-    for (let nth = 1; nth <= 12; nth++) {
-      const crash = row(`s3 crashes after ${nth} more effects, and loses ${loss}`);
-      const rows = [...before, ...write('s2'), crash, ...write('s3'), ...write('s3')];
-      if (!raft.play(rows, 3).history.last('crash', { by: 's3' })) break;
-    }
-  }
+export function crashWhileCatchingUp(): AnyRow[] {
+  const write = (id: string) => [
+    row('leader gets x'),
+    row('leader replicates until applied', [id]),
+  ];
+  return [
+    row('logs', ['s1'], '1a 2c'),
+    row('logs', ['s2', 's3'], '1a 1b'),
+    ...write('s2'),
+    row('s3 crashes anywhere'),
+    ...write('s3'),
+    ...write('s3'),
+  ];
 }
 
 /** More writes than fit into any batch. One follower gets them, and has to pass them on as the next leader. */
@@ -153,21 +161,21 @@ export const flood = (): AnyRow[] => [
   row('leaders wait for the heartbeat'),
   ...times(LARGE.many, (nth) => row(`leader gets w${nth} from ${clients[nth % 2]}`)),
   row(`alice retries ${LARGE.many / 2} back`),
-  row('s1 serves', ['s2']),
+  row('s1 replicates until answered', ['s2']),
   row('s1 repeats its first message', ['s2']),
   row('s2 leads', servers),
   row(`s2 gets ${'long'.padEnd(LARGE.characters, 'g')}`),
-  row('s2 serves', servers),
+  row('s2 replicates until answered', servers),
 ];
 
 /** s3 is silent for a thousand heartbeats, and then for 40 days. Both times, its leader has to keep trying. */
 export function silence(): AnyRow[] {
-  const talk = row('s1 talks', ['s2']);
+  const talk = row('s1 sends one message', ['s2']);
   const back = [
     row('lose all'),
-    row('s1 syncs', servers),
+    row('s1 sends its log', servers),
     row('s1 gets x'),
-    row('s1 serves', servers),
+    row('s1 replicates until answered', servers),
   ];
   // A leap looks like silence to the leader. After this wait, the rules allow it to step down for that.
   const day = [row(`wait ${electionTimeoutMs.min} ms`), row('1 days later'), talk];

@@ -1,45 +1,38 @@
+// Model checking: every order of events, in three Raft clusters that are small enough for that.
 import { covered, type Exploration, numbered, StubPeer } from '#harness';
 import { RaftServer } from '../replicated-log.ts';
-import { FIRST_TERM, logsOf, needsAllSteps, serversWith } from './cluster.ts';
+import { FIRST_TERM, logsOf, requireAllSteps, serversWith } from './cluster.ts';
 import { initial, type RaftProtocol } from './state.ts';
 
 export const smallSystems = (raft: RaftProtocol) => [
-  // Raft's Figure 8: s1 led term 2, and s3 led term 3. Their entries never got to anybody else.
-  small(raft, ['1a 2b', '1a', '1a 3c'], WithoutHeartbeats, { timeouts: 2 }),
-  small(raft, ['1a', '1a', '1a'], WithOneWrite, { timeouts: 1, crashes: 1 }),
-  small(raft, ['1a 2b', '1a', '1a 3c'], WithOneWrite, { timeouts: 1, copies: 1 }),
+  // Raft's Figure 8: s1 led term 2, and s3 led term 3. Their entries never got to another server.
+  threeServers(raft, ['1a 2b', '1a', '1a 3c'], WithoutHeartbeats, { timeouts: 2 }),
+  threeServers(raft, ['1a', '1a', '1a'], WithOneWrite, { timeouts: 1, crashes: 1 }),
+  threeServers(raft, ['1a 2b', '1a', '1a 3c'], WithOneWrite, { timeouts: 1, copies: 1 }),
 ];
 
+/** The kinds of trace entries that the invariants need here. */
 const KINDS = ['write', 'append', 'forgot', 'note', 'crash', 'send', 'timer-set'] as const;
-/** The invariants that only need the state. Keeping a history for the others would multiply the states. */
-const OF_STATE = [
-  'staysDone',
-  'leaderAppendOnly',
-  'logMatching',
-  'confirmsOnlySaved',
-  'appliesInOrder',
-  'stateMachineSafety',
-  'commitNeedsMajority',
-  'leaderCompleteness',
-];
 
+/** How many duplicated messages, crashes and election timeouts one run may have. */
 type Budgets = Pick<Exploration, 'copies' | 'crashes' | 'timeouts'>;
 
-function small(
+/** Three servers with these logs, judged by all invariants that need no history. */
+function threeServers(
   raft: RaftProtocol,
   logs: readonly string[],
   Server: typeof RaftServer,
   budgets: Budgets,
 ) {
-  needsAllSteps();
+  requireAllSteps();
   const ids = ['s1', 's2', 's3'];
-  const judge = raft.stateMonitor(ids, OF_STATE);
+  const judge = raft.stateMonitor(ids);
   const next: typeof judge = (before, event, trace) => {
     const state = judge(before, event, trace);
     if (state === before) return state;
     const isNew = state.committed.some(({ term }) => term > FIRST_TERM);
     if (isNew) covered('a new leader committed a write');
-    // Only a leader's term matters to the invariants.
+    // Only a leader's term matters to the invariants. Forgetting the others leaves fewer states.
     return { ...state, terms: state.leads, maxTerms: before.maxTerms };
   };
   return {

@@ -14,17 +14,17 @@ export type RaftRule = Rule<Message, State>;
 export interface State {
   /** The log on each disk. */
   readonly logs: PerServer<Log>;
-  /** The part of a line that a crash has left behind it. */
+  /** The incomplete last line that a crash has left in each log file. */
   readonly torn: PerServer<string>;
   /** Everything that any server has applied, in order. */
   readonly committed: Log;
-  /** The highest term that it may be in. A crash can hide whether it has saved that. */
+  /** The highest term that each server may be in. A crash can hide whether it has saved that. */
   readonly maxTerms: PerServer<number>;
-  // A crash sets the rest to 0.
+  /** How many entries each server has applied since its last crash. */
   readonly applied: PerServer<number>;
-  /** The highest term that it has sent or received. */
+  /** The highest term that each server has sent or received since its last crash. */
   readonly terms: PerServer<number>;
-  /** The term that it believes it leads, or 0. */
+  /** The term that each server believes it leads, or 0. */
   readonly leads: PerServer<number>;
 }
 
@@ -41,40 +41,70 @@ export function initial(members: readonly ProcessId[]): State {
   };
 }
 
+/** The kinds of trace entries that the state and the rules look at. */
+// prettier-ignore
+export const OBSERVED = [
+  'send', 'deliver', 'step', 'note', 'timer-set', 'timeout', 'write', 'append', 'forgot', 'crash',
+] as const;
+
+/** The state after a fact. What doesn't change stays the same object, so rules can compare with `===`. */
 export function next(state: State, fact: RaftFact): State {
-  const { logs, torn, committed, maxTerms, applied, terms, leads } = state;
+  const { logs, torn, maxTerms, applied, terms, leads } = state;
   const { by } = fact;
-  const set = <T>(all: PerServer<T>, value: T) => ({ ...all, [by]: value });
-  if (!(by in logs)) return state;
-  const text = savedBy(fact);
-  if (text !== undefined) {
-    const log =
-      fact.type === 'append' ? [...logs[by]!, ...entriesIn(torn[by] + text)] : entriesIn(text);
-    return { ...state, logs: set(logs, log), torn: set(torn, text.split('\n').at(-1)!) };
+  if (logs[by] === undefined) return state;
+  switch (fact.type) {
+    case 'append':
+      if (fact.key !== 'log' || !fact.text) return state;
+      return afterSaving(state, by, logs[by], torn[by] + fact.text);
+    case 'write':
+      if (fact.key === 'log') return afterSaving(state, by, [], String(fact.value));
+      if (fact.key !== 'currentTerm' || maxTerms[by] !== 0) return state;
+      return { ...state, maxTerms: updated(maxTerms, by, Number(fact.value)) };
+    case 'forgot': {
+      const left = fact.left.find(([key]) => key === 'log');
+      return left ? afterSaving(state, by, [], String(left[1])) : state;
+    }
+    case 'crash':
+      return {
+        ...state,
+        applied: updated(applied, by, 0),
+        terms: updated(terms, by, 0),
+        leads: updated(leads, by, 0),
+      };
+    case 'timeout':
+      if (fact.timer !== 'election') return state;
+      return { ...state, maxTerms: updated(maxTerms, by, maxTerms[by]! + 1) };
+    case 'timer-set':
+      return resigns(fact, state) ? { ...state, leads: updated(leads, by, 0) } : state;
+    case 'note':
+      return afterNote(state, fact);
+    default:
+      if (!('term' in fact && fact.term > terms[by]!)) return state;
+      return {
+        ...state,
+        maxTerms: updated(maxTerms, by, Math.max(maxTerms[by]!, fact.term)),
+        terms: updated(terms, by, fact.term),
+        leads: updated(leads, by, 0),
+      };
   }
-  if (fact.type === 'crash')
-    return { ...state, applied: set(applied, 0), terms: set(terms, 0), leads: set(leads, 0) };
-  if ('term' in fact && fact.term > terms[by]!) {
-    const raised = set(maxTerms, Math.max(maxTerms[by]!, fact.term));
-    return { ...state, maxTerms: raised, terms: set(terms, fact.term), leads: set(leads, 0) };
-  }
-  if (fact.type === 'write' && fact.key === 'currentTerm' && maxTerms[by] === 0)
-    return { ...state, maxTerms: set(maxTerms, Number(fact.value)) };
-  if (fact.type === 'timeout' && fact.timer === 'election')
-    return { ...state, maxTerms: set(maxTerms, maxTerms[by]! + 1) };
-  if (resigns(fact, state)) return { ...state, leads: set(leads, 0) };
-  const { leads: won, applies, entry } = noted(fact);
-  if (won) return { ...state, leads: set(leads, won) };
-  if (applies === undefined) return state;
-  const more = entry && applies === committed.length + 1 ? [...committed, entry] : committed;
-  return { ...state, applied: set(applied, applies), committed: more };
 }
 
-function savedBy(fact: RaftFact): string | undefined {
-  if (fact.type === 'write' && fact.key === 'log') return String(fact.value);
-  if (fact.type === 'append' && fact.key === 'log') return fact.text || undefined;
-  const left = fact.type === 'forgot' ? fact.left.find(([key]) => key === 'log') : undefined;
-  return left && String(left[1]);
+const updated = <T>(all: PerServer<T>, id: ProcessId, value: T) =>
+  all[id] === value ? all : { ...all, [id]: value };
+
+/** A server's disk now has the `kept` entries, followed by this text. */
+function afterSaving(state: State, id: ProcessId, kept: Log, text: string): State {
+  const logs = updated(state.logs, id, kept.concat(entriesIn(text)));
+  return { ...state, logs, torn: updated(state.torn, id, text.slice(text.lastIndexOf('\n') + 1)) };
+}
+
+function afterNote(state: State, note: RaftFact): State {
+  const { committed } = state;
+  const { leads, applies, entry } = noted(note);
+  if (leads) return { ...state, leads: updated(state.leads, note.by, leads) };
+  if (applies === undefined) return state;
+  const more = entry && applies === committed.length + 1 ? [...committed, entry] : committed;
+  return { ...state, applied: updated(state.applied, note.by, applies), committed: more };
 }
 
 /** On disk, an entry is a line: `4 x`. A torn line is none. */
@@ -87,16 +117,19 @@ function entriesIn(text: string): Log {
 export const noted = (fact: RaftFact): { leads?: number; applies?: number; entry?: Entry } =>
   (fact.type === 'note' && fact.about) || {};
 
-/** A leader starts to wait for a leader, although it knows no higher term. */
+/** Whether a leader steps down with this fact: it starts its election timer, although it knows no higher term. */
 export const resigns = (fact: RaftFact, { leads }: State) =>
   fact.type === 'timer-set' && fact.timer === 'election' && leads[fact.by]! > 0;
 
-export const isSame = (a?: Entry, b?: Entry) => a?.term === b?.term && a?.command === b?.command;
+export const isSameEntry = (a?: Entry, b?: Entry) =>
+  a?.term === b?.term && a?.command === b?.command;
 
 /** The length of the prefix that two logs share. */
-export function common(a: Log, b: Log): number {
-  const at = a.findIndex((entry, i) => !isSame(entry, b[i]));
-  return at < 0 ? a.length : at;
+export function sharedPrefixLength(a: Log, b: Log): number {
+  let length = 0;
+  while (length < a.length && (a[length] === b[length] || isSameEntry(a[length], b[length])))
+    length++;
+  return length;
 }
 
 export const withoutNoOps = (log: Log) => log.filter(({ command }) => command !== '');
@@ -107,8 +140,9 @@ export const lastIndexIn = (request: Omit<AppendEntries, 'type'>) =>
 export const isMajority = (ids: readonly ProcessId[], { logs }: State) =>
   2 * ids.length > Object.keys(logs).length;
 
+/** The servers whose disks have this entry at this index. */
 export const holders = (index: number, entry: Entry | undefined, { logs }: State) =>
-  Object.keys(logs).filter((id) => isSame(logs[id]![index - 1], entry));
+  Object.keys(logs).filter((id) => isSameEntry(logs[id]![index - 1], entry));
 
 export const votersFor = (id: ProcessId, { logs }: State) =>
   willingVoters(id, logs, Object.keys(logs));
@@ -118,7 +152,7 @@ export const canWin = (id: ProcessId, state: State) => isMajority(votersFor(id, 
 /** The index of the first entry that a server deletes or overwrites with this fact, or 0. */
 export function firstRemoved({ type, by }: RaftFact, before: State, after: State): number {
   if (type !== 'write' || after.logs === before.logs) return 0;
-  const kept = common(before.logs[by]!, after.logs[by]!);
+  const kept = sharedPrefixLength(before.logs[by]!, after.logs[by]!);
   return kept < before.logs[by]!.length ? kept + 1 : 0;
 }
 
@@ -126,7 +160,7 @@ export function firstRemoved({ type, by }: RaftFact, before: State, after: State
 export const firstToApply = (index: number, history: RaftHistory) =>
   history.all('note').find((note) => noted(note).applies === index);
 
-/** A server may ignore a message that it has had before, or that a newer one has overtaken. */
+/** Whether a message that arrives is a duplicate, or was overtaken by a newer one. A server may ignore those. */
 export function isLate({ type, by, peer, index, cause }: RaftFact, history: RaftHistory): boolean {
   const sinceSent = history.since({ index: cause }).all(type, { by, peer });
   return sinceSent.some((each) => each.index < index && each.cause >= cause);

@@ -1,22 +1,27 @@
-// What people draw is benign. So each table is played in two more variants, and has to come out the same.
+// The tables have small numbers, plain commands, and s1 as the leader. So each is played in two more variants, with
+// other roles, larger numbers, odd commands and another style of leader, and has to come out the same.
 import { backwards, type Schedule, type ProcessId, type Row } from '#harness';
 
 export function variants({ columns, rows }: Schedule): (readonly Row[])[] {
   const firstLogs = { deed: 'logs', answers: new Map(columns.map((id) => [id, '1a'])) };
-  const large = [firstLogs, ...rows].map(later).map(backwards).flatMap(restartingTwice);
+  const large = [firstLogs, ...rows].map(withLargerNumbers).map(backwards).flatMap(restartingTwice);
   // A leader that probes always repeats some entries.
-  const probed = rows.filter(({ deed }) => !deed.endsWith('beats'));
+  const probed = rows.filter(({ deed }) => !deed.endsWith('until idle'));
   return [
     // A moment for each row, so that a sentence's times show what came first.
-    rows.flatMap((row) => [row, ...plain('wait 1 ms')]),
-    [...plain('x is punctuation', 'y is 0'), ...rotated(large, columns, 1)],
-    [...plain('x is 0', 'y is " "', 'leaders probe first'), ...rotated(probed, columns, 2)],
+    rows.flatMap((row) => [row, ...rowsWithoutCells('wait 1 ms')]),
+    [...rowsWithoutCells('x is punctuation', 'y is 0'), ...rotated(large, columns, 1)],
+    [
+      ...rowsWithoutCells('x is 0', 'y is " "', 'leaders probe first'),
+      ...rotated(probed, columns, 2),
+    ],
   ];
 }
 
-const plain = (...actions: string[]): Row[] =>
+const rowsWithoutCells = (...actions: string[]): Row[] =>
   actions.map((deed) => ({ deed, answers: new Map() }));
 
+/** Doubles a restart, because some code survives only its first one. */
 const restartingTwice = (row: Row) => (row.deed.endsWith('restarts') ? [row, row] : [row]);
 
 /** Each server's part is played by one further to the right. */
@@ -29,10 +34,11 @@ function rotated(rows: readonly Row[], ids: readonly ProcessId[], by: number): R
   }));
 }
 
+/** The commands that `withLargerNumbers` puts at the start of each log. */
 const EARLIER = ['k', 'l', 'm', 'n', 'o', 'p', 'q', 'r'];
 
-/** The same row, eight terms and eight entries later: 9 and 10 are in order, but not as text. */
-function later({ deed, answers }: Row): Row {
+/** Moves a row eight terms and eight entries on. That catches numbers that are sorted as text, with 10 before 9. */
+function withLargerNumbers({ deed, answers }: Row): Row {
   const raise = (term: string) => String(Number(term) + EARLIER.length);
   const extend = (cell: string) => {
     if (deed === 'applied' && cell !== 'nothing') return [...EARLIER, cell].join(' ');

@@ -1,17 +1,18 @@
-// How sentences name entries, and what they add about the cause. No verdict depends on this file.
+// How failure messages name entries and logs. Each `why…` returns a further sentence about the likely cause, or ''. No
+// verdict depends on this file.
 import { list, type ProcessId, show, when } from '#harness';
 import { type Entry, heartbeatMs } from '../replicated-log.ts';
 import {
-  common,
+  sharedPrefixLength,
   firstToApply,
-  isSame,
+  isSameEntry,
   lastIndexIn,
   type Log,
   type RaftFact,
   type RaftHistory,
 } from './state.ts';
 
-/** A word stands for itself. Anything else gets quotes, or `4'0'` would look like term 40. */
+/** A command that's a plain word stays as it is. Any other gets quotes, or `4'0'` would look like term 40. */
 export function showCommand(command: string): string {
   if (typeof command !== 'string') return `(${show(command)})`;
   if (command.length > 40) return `'${command.slice(0, 8)}…' (${command.length} characters)`;
@@ -27,31 +28,32 @@ export function showEntries(log: Log): string {
 export const showLog = (log: Log = []) => `[${showEntries(log)}]`;
 
 /** `x of term 4` */
-export function named(entry: Entry | undefined): string {
+export function showEntry(entry: Entry | undefined): string {
   if (!entry) return 'nothing';
   return `${entry.command ? showCommand(entry.command) : 'an empty entry'} of term ${entry.term}`;
 }
 
-export const entryAt = (index: number, log: Log = []) => `entry ${index}, ${named(log[index - 1])}`;
+export const showEntryAt = (index: number, log: Log = []) =>
+  `entry ${index}, ${showEntry(log[index - 1])}`;
 
-export function contents(request: RaftFact<'AppendEntries' | 'got AppendEntries'>): string {
+export function showContents(request: RaftFact<'AppendEntries' | 'got AppendEntries'>): string {
   const news = request.entries.length === 0 ? 'nothing new' : showLog(request.entries);
   return `${news} after entry ${request.prevLogIndex} of term ${request.prevLogTerm}`;
 }
 
-export const message = (request: RaftFact<'got AppendEntries'>) =>
-  `${request.peer}'s message with ${contents(request)}`;
+export const showRequest = (request: RaftFact<'got AppendEntries'>) =>
+  `${request.peer}'s message with ${showContents(request)}`;
 
-export function lastMessage(by: ProcessId, peer: ProcessId, history: RaftHistory): string {
+export function describeLastMessage(by: ProcessId, peer: ProcessId, history: RaftHistory): string {
   const last = history.last('AppendEntries', { by, peer });
   if (!last) return `${by} never sent ${peer} an AppendEntries.`;
-  return `The last message from ${by} to ${peer} had ${contents(last)}.`;
+  return `The last message from ${by} to ${peer} had ${showContents(last)}.`;
 }
 
-/** A server has removed an entry that's applied. */
+/** The sentence and its evidence for a server that has removed an applied entry. */
 export function removedApplied(fact: RaftFact, index: number, history: RaftHistory) {
   const first = firstToApply(index, history);
-  const what = `${fact.by} had ${entryAt(index, history.state.committed)}, and removed it from its log${when(fact)}`;
+  const what = `${fact.by} had ${showEntryAt(index, history.state.committed)}, and removed it from its log${when(fact)}`;
   if (!first) return [`${what}, although a server had already applied it.`] as const;
   return [`${what}, although ${first.by} had already applied it${when(first)}.`, first] as const;
 }
@@ -63,7 +65,7 @@ export function whyApplied(fact: RaftFact, index: number, history: RaftHistory):
   if (request && lastIndexIn(request) < index)
     return ` ${request.peer}'s message only covers the log up to entry ${lastIndexIn(request)}.`;
   if (!leads[fact.by]) return '';
-  const match = (id: ProcessId) => common(logs[fact.by]!, logs[id]!);
+  const match = (id: ProcessId) => sharedPrefixLength(logs[fact.by]!, logs[id]!);
   const stale = history
     .all('got AppendEntriesReply', { by: fact.by, success: true })
     .filter(({ term }) => term < leads[fact.by]!)
@@ -82,11 +84,12 @@ export function whyConfirmed(reply: RaftFact, index: number, history: RaftHistor
   const got = entries[index - prevLogIndex - 1];
   if (!got) return '';
   const { logs } = history.state;
-  if (!isSame(got, logs[peer]![index - 1])) return ` ${peer}'s message had ${contents(request)}.`;
+  if (!isSameEntry(got, logs[peer]![index - 1]))
+    return ` ${peer}'s message had ${showContents(request)}.`;
   const [before, after] = [history.stateBefore(request).logs[by]!, logs[by]!];
-  if (common(before, after) === Math.max(before.length, after.length))
+  if (sharedPrefixLength(before, after) === Math.max(before.length, after.length))
     return ` ${by} had just got that entry, and answered with the same log on disk as before.`;
-  return ` ${by} had ${showLog(before)}, got ${contents(request)}, and saved ${showLog(after)}.`;
+  return ` ${by} had ${showLog(before)}, got ${showContents(request)}, and saved ${showLog(after)}.`;
 }
 
 /** Why a leader may have sent a follower nothing after this message. */

@@ -1,9 +1,11 @@
+// Stops the attendee's server at the line where it sends, saves or applies an index or entry that can't be right.
+// Without that, the run would fail later, and blame the server that received it.
 import { FieldMissing, type ProcessId, RuleBroken, show } from '#harness';
 import { type Entry, type Message, RaftServer } from '../replicated-log.ts';
 
-/** The attempt, stopped at the line that passes on a bad index or entry. Later, another server would get the blame. */
+/** The attendee's server, with checks around the given methods that it calls. */
 export class IndexCheckingServer extends RaftServer {
-  /** A lower commitIndex only does harm later, so the moment is noted for that story. */
+  /** Notes when commitIndex goes down. That only does harm later, and the failure message then refers to this note. */
   override receive(message: Message, from: ProcessId): void {
     const { commitIndex } = this;
     super.receive(message, from);
@@ -17,8 +19,9 @@ export class IndexCheckingServer extends RaftServer {
     try {
       super.send(to, message);
     } catch (error) {
-      // The world names the line that called it, which is this one. An infinite loop keeps its own line.
-      const isHere = error instanceof RuleBroken && (error.where?.includes('guarded.ts') ?? true);
+      // The simulator blames the caller of `send`, which is this wrapper. An infinite loop keeps its own line.
+      const isHere =
+        error instanceof RuleBroken && (error.where?.includes('index-checks.ts') ?? true);
       throw isHere ? Object.assign(error, { where: ownLine() }) : error;
     }
     if (message.type === 'AppendEntriesReply' && message.success) {
@@ -31,9 +34,9 @@ export class IndexCheckingServer extends RaftServer {
 
   override apply(index: number): void {
     if (!(index >= 1))
-      stop(`${this.id} applied entry ${show(index)}, but entries are numbered from 1.`);
+      failAtOwnLine(`${this.id} applied entry ${show(index)}, but entries are numbered from 1.`);
     // The step that applies is right. The one that moved commitIndex there is to blame.
-    if (index > this.lastLogIndex && this.commitIndex >= index) beyondTheLog(this);
+    if (index > this.lastLogIndex && this.commitIndex >= index) failBeyondTheLog(this);
     checkIndex(this, 'applied entry', index);
     super.apply(index);
   }
@@ -46,12 +49,12 @@ export class IndexCheckingServer extends RaftServer {
 
 function checkIndex({ id, lastLogIndex }: RaftServer, did: string, index: number): void {
   if (index <= lastLogIndex) return;
-  stop(
+  failAtOwnLine(
     `${id} ${did} ${index}, but its log ${lastLogIndex === 0 ? 'is empty' : `ends at entry ${lastLogIndex}`}.`,
   );
 }
 
-function beyondTheLog({ id, commitIndex, lastLogIndex }: RaftServer): never {
+function failBeyondTheLog({ id, commitIndex, lastLogIndex }: RaftServer): never {
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
   const sentence = `${id} set commitIndex to ${commitIndex}, but its log has ${entries}.`;
   throw new FieldMissing(sentence, 'nowhere');
@@ -62,13 +65,17 @@ function checkEntries(
   did: string,
   entries: readonly (Entry | undefined)[],
 ): void {
-  if (!Array.isArray(entries)) stop(`${id} ${did} ${show(entries)} instead of a list of entries.`);
+  if (!Array.isArray(entries))
+    failAtOwnLine(`${id} ${did} ${show(entries)} instead of a list of entries.`);
   const at = entries.findIndex((entry) => entry?.term === undefined || entry.command === undefined);
   if (at >= 0)
-    stop(`${id} ${did} ${show(entries[at])} as an entry, but an entry needs a term and a command.`);
+    failAtOwnLine(
+      `${id} ${did} ${show(entries[at])} as an entry, but an entry needs a term and a command.`,
+    );
 }
 
-function stop(sentence: string): never {
+/** Stops the server with an error that points at the attendee's line. */
+function failAtOwnLine(sentence: string): never {
   const at = ownLine();
   throw new FieldMissing(sentence, at === undefined ? 'nowhere' : { at });
 }

@@ -1,10 +1,9 @@
+// One register on top of the log, so that `npm run live` can check linearizability. A log has no message for reads, so
+// they're entries like any other: the command `a1` writes 'a1', and `a2?` reads.
 import { type ProcessId, show } from '#harness';
 import type { Entry, Message, WriteReply } from '../replicated-log.ts';
 import { Client } from './client.ts';
 import { LiveServer } from './live-server.ts';
-
-// One register on top of the log, for `npm run live`. A log has no message for reads, so they're entries like any
-// other: `a1` writes 'a1', and `a2?` reads.
 
 /** `value` is what the register had when the server answered. */
 type Reply = WriteReply & { readonly value?: string | null };
@@ -15,7 +14,7 @@ export class RegisterServer extends LiveServer {
 
   protected override note(text: string, about?: unknown): void {
     const { command = '' } = (about as { readonly entry?: Entry } | undefined)?.entry ?? {};
-    if (command.length <= LONGEST && WRITE.test(command)) this.#value = command;
+    if (command.length <= MAX_WRITE_CHARACTERS && WRITE.test(command)) this.#value = command;
     super.note(text, about);
   }
 
@@ -29,15 +28,15 @@ export class RegisterServer extends LiveServer {
 export class RegisterClient extends Client {
   /** `name` makes its entry unlike any other, so that the invariants can find it in a log. */
   reads(name: string): void {
-    this.begins(`${name}?`, 'reads', { op: 'read' });
+    this.begin(`${name}?`, 'reads', { op: 'read' });
   }
 
-  protected override succeeds(reply: Reply): void {
-    if (!this.command?.endsWith('?')) return super.succeeds(reply);
-    this.ends(`gets ${show(reply.value)}`, { responded: true, value: reply.value });
+  protected override succeed(reply: Reply): void {
+    if (!this.command?.endsWith('?')) return super.succeed(reply);
+    this.finish(`gets ${show(reply.value)}`, { responded: true, value: reply.value });
   }
 }
 
-/** Entries from the door look different, and are much longer. */
+/** A write to the register. The entries of outside clients look different, and are much longer. */
 const WRITE = /^[a-z]\d+$/;
-const LONGEST = 20;
+const MAX_WRITE_CHARACTERS = 20;

@@ -1,3 +1,5 @@
+// Random walks of Raft servers with real timers. The moves are the partitions and restarts that students of MIT 6.5840
+// know from their third lab. Writes have to succeed in between, and in the end all servers have to agree.
 import {
   type Draw,
   hangs,
@@ -11,12 +13,9 @@ import {
 import { lastLeaderIn } from '../../shared/raft-log/elections.ts';
 import { linksBetween } from '../../shared/raft-log/links.ts';
 import type { Message, RaftServer, WriteReply } from '../replicated-log.ts';
-import { messages, needsAllSteps, servers, serversWith } from './cluster.ts';
-import { allHaveApplied } from './real-time.ts';
+import { messages, requireAllSteps, servers, serversWith } from './cluster.ts';
+import { expectAllApplied } from './real-time.ts';
 import type { RaftProtocol } from './state.ts';
-
-// Random walks of servers with real timers. The moves are the failures that students of MIT 6.5840 know from their
-// third lab.
 
 const MIX = [
   'writes are done',
@@ -29,19 +28,20 @@ const MIX = [
 const END = 'all are back, and agree';
 
 export function famousFailures(raft: RaftProtocol): void {
-  needsAllSteps();
-  walksOfMoves<Name>({
+  requireAllSteps();
+  walksOfMoves<MoveName>({
     count: 6,
     length: 12,
     mix: MIX,
     last: END,
-    begin: (draw) => begin(raft, draw),
+    begin: (draw) => startWalk(raft, draw),
   });
 }
 
-type Name = (typeof MIX)[number] | typeof END;
+type MoveName = (typeof MIX)[number] | typeof END;
 
-function begin(raft: RaftProtocol, first: Draw): Record<Name, (draw: Draw) => void> {
+/** Starts a cluster of three or five, and returns the moves that act on it. */
+function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Draw) => void> {
   const ids = servers.slice(0, first.pick([3, 5]));
   const world = simulate<RaftServer | StubPeer<Message>>({
     processes: serversWith(ids.map(() => '1a')),
@@ -51,26 +51,28 @@ function begin(raft: RaftProtocol, first: Draw): Record<Name, (draw: Draw) => vo
     latencyMs: [1, first.pick([15, 40])],
     maxEvents: 100_000,
   });
-  /** The oldest first. */
-  const gone: ProcessId[] = [];
+  /** The servers that are cut off, the earliest first. */
+  const isolated: ProcessId[] = [];
   const links = (id: ProcessId) => [linksBetween(id, ids), `${id} is cut off`] as const;
-  const back = () => gone.length > 0 && world.heal(...links(gone.shift() as ProcessId));
-  /** A majority stays. */
-  const cut = (id: ProcessId) => {
-    if (2 * (gone.length + 1) > ids.length) back();
-    gone.push(id);
+  const reconnectOne = () =>
+    isolated.length > 0 && world.heal(...links(isolated.shift() as ProcessId));
+  /** Cuts a server off. If that would leave no majority, another one is reconnected first. */
+  const isolate = (id: ProcessId) => {
+    if (2 * (isolated.length + 1) > ids.length) reconnectOne();
+    isolated.push(id);
     world.cut(...links(id));
   };
   /** Waits until a server leads that isn't cut off. */
-  const leader = () => {
+  const awaitLeader = () => {
     const last = () => lastLeaderIn(world.trace) ?? '';
-    if (waitUntil(world, () => last() !== '' && !gone.includes(last()), ELECTED_MS)) return last();
+    if (waitUntil(world, () => last() !== '' && !isolated.includes(last()), ELECTED_MS))
+      return last();
     return hangs(world, 's1', `No server leads after ${ELECTED_MS} ms.`);
   };
   let asked = 0;
-  const ask = (id: ProcessId, command = `w${asked + 1}`) =>
+  const sendWrite = (id: ProcessId, command = `w${asked + 1}`) =>
     says(world, 'bob', id, { type: 'Write', id: ++asked, command });
-  const write = (command = `w${asked + 1}`) => {
+  const writeUntilDone = (command = `w${asked + 1}`) => {
     // An earlier write may be done only now.
     const [before, { length }] = [asked, world.trace];
     const isDone = () =>
@@ -79,53 +81,55 @@ function begin(raft: RaftProtocol, first: Draw): Record<Name, (draw: Draw) => vo
         return reply?.outcome === 'done' && reply.id > before;
       });
     for (let tries = 0; tries < TRIES; tries++) {
-      ask(leader(), command);
+      sendWrite(awaitLeader(), command);
       if (waitUntil(world, isDone, TRY_MS)) return;
     }
     hangs(
       world,
-      leader(),
-      `${leader()} leads, but ${command} isn't done after ${TRIES * TRY_MS} ms.`,
+      awaitLeader(),
+      `${awaitLeader()} leads, but ${command} isn't done after ${TRIES * TRY_MS} ms.`,
     );
   };
   return {
     'writes are done': (draw) => {
-      for (let n = draw.pick([1, 3]); n > 0; n--) write();
+      for (let n = draw.pick([1, 3]); n > 0; n--) writeUntilDone();
     },
     'a follower is cut off': (draw) => {
-      const id = leader();
-      cut(draw.pick(ids.filter((each) => each !== id && !gone.includes(each))));
+      const id = awaitLeader();
+      isolate(draw.pick(ids.filter((each) => each !== id && !isolated.includes(each))));
     },
     'the leader is cut off, and gets writes': (draw) => {
-      const id = leader();
-      cut(id);
-      for (let n = draw.pick([3, 12]); n > 0; n--) ask(id);
-      write();
+      const id = awaitLeader();
+      isolate(id);
+      for (let n = draw.pick([3, 12]); n > 0; n--) sendWrite(id);
+      writeUntilDone();
     },
     // Raft's Figure 8
     'the leader is cut off right after a write': (draw) => {
-      const id = leader();
-      ask(id);
+      const id = awaitLeader();
+      sendWrite(id);
       world.runFor(draw.pick([20, 60]));
-      cut(id);
+      isolate(id);
     },
-    'a server is back': back,
+    'a server is back': reconnectOne,
     'all servers restart': () => {
       // Some code survives its first restart, but not its second.
       for (const id of [...ids, ...ids]) world.crash(id).restart(id);
     },
     [END]: () => {
-      while (back());
+      while (reconnectOne());
       // A server that's back may depose the leader, and the next one can't commit z without a write of its own.
       world.runFor(REJOINED_MS);
-      write('z');
-      allHaveApplied(raft, world.runFor(SETTLED_MS));
+      writeUntilDone('z');
+      expectAllApplied(raft, world.runFor(SETTLED_MS));
     },
   };
 }
 
+/** Enough for many split votes. */
 const ELECTED_MS = 5_000;
 const REJOINED_MS = 1_500;
+/** A write is sent so many times, every `TRY_MS`, because its leader may be replaced. */
 const TRIES = 12;
 const TRY_MS = 500;
 /** Enough for a leader that goes back by one entry in each heartbeat. */

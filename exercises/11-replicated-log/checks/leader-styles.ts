@@ -1,11 +1,11 @@
+// A follower has to cope with any right leader, not only with its own code. These subclasses of the attendee's server
+// change how it sends entries while it leads, in ways that Raft allows.
 import type { ProcessId } from '#harness';
 import type { Message } from '../replicated-log.ts';
-import { IndexCheckingServer } from './guarded.ts';
+import { IndexCheckingServer } from './index-checks.ts';
 
-// The attempt, with the habits of other right leaders.
-
-/** As a leader, it can be told to send only one entry, whatever a follower lacks. */
-export class Scripted extends IndexCheckingServer {
+/** The usual server of a schedule. A row can make it send only one entry, whatever a follower lacks. */
+export class ScriptedServer extends IndexCheckingServer {
   #only: number | undefined;
 
   offerOnly(index: number): void {
@@ -23,10 +23,10 @@ export class Scripted extends IndexCheckingServer {
 }
 
 /**
- * As a leader with several entries, it first asks whether the follower has the one before them. Then it goes back further than it
- * has to, and sends one entry at a time. A follower has to cope with any right leader.
+ * Before it sends several entries, this leader asks whether the follower has the one before them. Then it goes back
+ * further than it has to, and sends one entry at a time.
  */
-class ProbingLeader extends Scripted {
+class ProbingLeader extends ScriptedServer {
   readonly #asked = new Set<string>();
 
   protected override send(to: ProcessId, message: Message): void {
@@ -47,7 +47,7 @@ class ProbingLeader extends Scripted {
 }
 
 /** As a new leader, it adds an empty entry, unless the attempt does that itself. */
-class NoOpLeader extends Scripted {
+class NoOpLeader extends ScriptedServer {
   override becomeLeader(): void {
     super.becomeLeader();
     if (this.lastLogTerm === this.currentTerm) return;
@@ -57,7 +57,7 @@ class NoOpLeader extends Scripted {
 }
 
 /** As a leader, it sends only one or two new entries. It repeats the one before them, in the same message or in its own. */
-class SmallBatchLeader extends Scripted {
+class SmallBatchLeader extends ScriptedServer {
   protected override send(to: ProcessId, message: Message): void {
     if (message.type !== 'AppendEntries' || message.entries.length === 0)
       return super.send(to, message);
@@ -72,8 +72,8 @@ class SmallBatchLeader extends Scripted {
   }
 }
 
-/** The messages that it sends for a write get lost. In a flood, each of them would repeat all writes before it. */
-class HeartbeatOnlyLeader extends Scripted {
+/** Sends new entries only with heartbeats. Otherwise each of a thousand writes would resend all before it. */
+class HeartbeatOnlyLeader extends ScriptedServer {
   #isWrite = false;
 
   override receive(message: Message, from: ProcessId): void {
@@ -87,10 +87,10 @@ class HeartbeatOnlyLeader extends Scripted {
   }
 }
 
-/** By the row that asks for them. */
-export const partners: Record<string, typeof Scripted> = {
-  'leaders probe first': ProbingLeader,
-  'leaders add a no-op': NoOpLeader,
-  'leaders send small batches': SmallBatchLeader,
-  'leaders wait for the heartbeat': HeartbeatOnlyLeader,
+/** A row such as `leaders probe first` chooses the class of all servers in its run. */
+export const LEADER_STYLES: Record<string, typeof ScriptedServer> = {
+  'probe first': ProbingLeader,
+  'add a no-op': NoOpLeader,
+  'send small batches': SmallBatchLeader,
+  'wait for the heartbeat': HeartbeatOnlyLeader,
 };
