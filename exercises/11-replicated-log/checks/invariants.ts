@@ -148,8 +148,7 @@ const confirmsOnlySaved: RaftRule = (reply, history, { logs, leads }) => {
 const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) => {
   if (reply.type !== 'WriteReply' || reply.outcome === 'unknown') return;
   const { by, peer, id, outcome } = reply;
-  const copies = history.all('got Write', { id, by, peer });
-  const write = copies.at(-1);
+  const write = history.last('got Write', { id, by, peer });
   if (!write) return [`${by} answered ${peer}'s write number ${id}, which it never got.`];
   /** Whether a log has the entry that the server would have added for this copy of the write. */
   const hasEntryFor = (copy: typeof write, log: Log, upTo = log.length) => {
@@ -157,7 +156,9 @@ const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) 
     const entry = { term: before.leads[by]!, command: copy.command };
     return log.slice(before.logs[by]!.length, upTo).some((each) => isSameEntry(each, entry));
   };
-  if (outcome === 'done' && !copies.some((copy) => hasEntryFor(copy, committed, applied[by])))
+  const isApplied = (copy: typeof write) => hasEntryFor(copy, committed, applied[by]);
+  const copies = () => history.all('got Write', { id, by, peer });
+  if (outcome === 'done' && !isApplied(write) && !copies().some(isApplied))
     return [
       `${by} told ${peer}${when(reply)} that '${write.command}' is done, but hadn't applied it.`,
       write,
