@@ -188,6 +188,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
 
   /** A rule's objection waits for the end of the step, which may go on to break an invariant. */
   #judgeNews(): void {
+    // Reading `trace.events` builds an object for each entry, and a run under load has 100,000.
+    if (this.#rules.observes?.length === 0) return;
     const { history } = this.#rules;
     let objection: [{ rule: string }, NonNullable<ReturnType<Rule<M, S>>>, Fact<M>] | undefined;
     const { events } = this.trace;
