@@ -32,6 +32,8 @@ export {
   type Election,
   ELECTORS,
   ELECTION_CLUSTERS,
+  MAX_ELECTION_EVENTS,
+  electionServers,
   electionWorld,
   refereed,
   faultsBeforeTheCalm,
@@ -61,6 +63,31 @@ export {
   ElectionMonitor,
 } from './election/monitor.ts';
 export { type RivalsSetting, ElectionRivals } from './election/rivals.ts';
+export { earlierLeadHint, type ObservedServer } from './election/observed-server.ts';
+export { type ElectionRuleScope, ElectionRules, type ElectionStep } from './election/rules.ts';
+export {
+  type StampedAction,
+  actionAt,
+  voteIn,
+  winIn,
+  heartbeatIn,
+  messageTermIn,
+  withVoteOrWin,
+} from './election/facts.ts';
+export {
+  ELECTION_DEFINITION,
+  ELECTION_VERBS,
+  monitorsFor,
+  monitorOf,
+  otherServers,
+  expectElectionTimer,
+  fireElectionTimer,
+  deliverLatest,
+  deliverReplies,
+  sentByServer,
+  hasTouchedElectionTimer,
+} from './election/tables.ts';
+export { LOG_CELL, drawnCluster, electionVariants } from './election/variants.ts';
 export { type ElectionStaging, ElectionFixture, ANY_ANSWER } from './election/fixture.ts';
 export { SAMPLE_LOGS, anySeat, firstSeatOf, walkInPhases } from './election/walks.ts';
 export { historyOf, historyAfter, checkHistory, notLinearizable } from './linearizable-history.ts';

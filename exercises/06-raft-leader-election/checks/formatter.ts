@@ -1,8 +1,9 @@
+// How diagrams show the election's messages, and each server's role and vote.
 import type { Formatter } from '#harness';
 import { raftVoter, VOTES } from '../../shared/formatters.ts';
 import type { Message } from '../raft-leader-election.ts';
 
-/** Short, because four servers have to fit into 80 columns. */
+/** The labels are short, because four servers have to fit into 80 columns. */
 export const election: Formatter<Message> = {
   says: {
     RequestVote: ({ term, lastLogIndex, lastLogTerm }) =>

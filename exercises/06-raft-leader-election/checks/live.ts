@@ -1,5 +1,6 @@
+// Runs the attempt as real processes. The test file's invariants judge what they do.
 import type { Live } from '#harness';
-import { invariants } from '../raft-leader-election.test.ts';
+import { raft } from '../raft-leader-election.test.ts';
 import { RaftServer } from '../raft-leader-election.ts';
 import { messages } from './cluster.ts';
 
@@ -8,5 +9,5 @@ export const live: Live<RaftServer> = {
   processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer },
   messages,
   hasLeader: true,
-  judge: (trace) => void invariants.check(trace),
+  judge: (trace) => void raft.check(trace, ['s1', 's2', 's3']),
 };

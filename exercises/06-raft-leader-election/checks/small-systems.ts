@@ -1,8 +1,10 @@
+// Model checking: every order of events, in clusters that are small enough for that.
 import { smallElection } from '../../shared/election/cluster.ts';
 import { RaftServer } from '../raft-leader-election.ts';
-import type { AllInvariants } from './invariants.ts';
+import type { Raft } from './protocol.ts';
+import { initial } from './state.ts';
 
-/** Only elections take time here: one more heartbeat brings nothing new, and would use up the budget. */
+/** Has no timer but 'election'. Further heartbeats bring nothing new, and would use up the budget of timeouts. */
 class ElectionOnlyServer extends RaftServer {
   protected override setTimer(timer: string, ms: number): void {
     if (timer === 'election') super.setTimer(timer, ms);
@@ -10,10 +12,8 @@ class ElectionOnlyServer extends RaftServer {
 }
 
 /** A cluster with these logs, for model checking. */
-export function small(
-  invariants: AllInvariants,
-  logs: Readonly<Record<string, readonly number[]>>,
-) {
+export function small(raft: Raft, logs: Readonly<Record<string, readonly number[]>>) {
+  const invariants = { nothing: initial(), after: raft.stateMonitor(Object.keys(logs)) };
   return {
     ...smallElection(ElectionOnlyServer, logs, invariants, { lastTerm: 5 }),
     deepEnough: 4,

@@ -1,3 +1,5 @@
+// Random walks of one server. Stub peers play the rest of its cluster, and a monitor judges each step. A walk only has
+// moves that the exercise's steps up to its guarantee can handle.
 import { listOfMoves, type ProcessId, walksOfMoves } from '#harness';
 import {
   ELECTION_OBLIGATIONS,
@@ -7,12 +9,11 @@ import {
 import type { ElectionMessage } from '../../shared/election/protocol.ts';
 import { ElectionRivals } from '../../shared/election/rivals.ts';
 import { anySeat, firstSeatOf, SAMPLE_LOGS, walkInPhases } from '../../shared/election/walks.ts';
-import { raft } from './cluster.ts';
-
-// Random walks of one server among stub peers. Each needs only the steps that its guarantee needs.
+import { attempt } from './cluster.ts';
 
 export type Move = keyof ElectionRivals['moves'];
 
+// A move that's listed twice comes twice as often.
 const VOTING: readonly Move[] = [
   'a candidate asks',
   'a candidate asks',
@@ -50,13 +51,13 @@ const LEADING: readonly Move[] = [
 ];
 const ANYTHING = [...VOTING, ...CRASHING, ...COUNTING, ...FOLLOWING, ...LEADING];
 
-/** Patience and old votes have guarantees of their own. */
+/** What the monitor judges in most walks. The obligations 'patience' and 'old votes' have guarantees of their own. */
 const JUDGED = ELECTION_OBLIGATIONS.filter(
   (obligation) => obligation !== 'patience' && obligation !== 'old votes',
 );
 const PROGRESS = JUDGED.filter((each) => !ELECTION_SAFETY.some((safety) => safety === each));
 
-/** A leader restarts before it hears of a higher term, because a later guarantee teaches stepping down. */
+/** Stub peers that restart a leader before it hears of a higher term, because a later guarantee teaches stepping down. */
 class NoStepDownRivals extends ElectionRivals {
   protected override tells(from: ProcessId, message: ElectionMessage): void {
     const { role, term } = this.referee;
@@ -65,6 +66,7 @@ class NoStepDownRivals extends ElectionRivals {
   }
 }
 
+/** For an `example`: `count` walks of `length` moves from the mix. `others` says which logs the stub peers have. */
 function walksOf(
   count: number,
   length: number,
@@ -80,7 +82,7 @@ function walksOf(
       count,
       length,
       mix,
-      begin: (draw) => new Rivals(raft, { ...anySeat(draw, others), duties: obligations }).moves,
+      begin: (draw) => new Rivals(attempt, { ...anySeat(draw, others), duties: obligations }).moves,
     });
 }
 
@@ -107,20 +109,21 @@ export const withOldCampaigns = walksOf(
 export const inEveryRole = walksOf(20, 45, ANYTHING, 'it can win', { duties: PROGRESS });
 export const safeInEveryRole = walksOf(20, 45, ANYTHING, 'it can win', { duties: ELECTION_SAFETY });
 
-/** For the properties. */
+/** Generates the moves of one walk, for a `property`. */
 export const anyMoves = listOfMoves<Move>(50, [
   ...ANYTHING,
   ...FOLLOWING,
   'no message arrives for a while',
 ]);
 
+/** A voter with each sample log is asked by a candidate with each sample log, four candidates at a time. */
 export function withAllLogs(): void {
   for (const own of SAMPLE_LOGS) {
     for (let at = 0; at < SAMPLE_LOGS.length; at += 4) {
       const all = [own, ...SAMPLE_LOGS.slice(at, at + 4)];
       const logs = Object.fromEntries(all.map((log, i) => [`s${i + 1}`, log]));
       const firstTerm = Math.max(...all.map((log) => log.at(-1) ?? 0));
-      const { moves } = new ElectionRivals(raft, { id: 's1', logs, firstTerm, duties: JUDGED });
+      const { moves } = new ElectionRivals(attempt, { id: 's1', logs, firstTerm, duties: JUDGED });
       moves['each candidate asks in a new term']();
     }
   }
@@ -131,7 +134,7 @@ const surplusVotes =
   (duties: readonly ElectionObligation[], ...afterwards: readonly Move[]) =>
   (): void => {
     for (const size of [3, 4, 5]) {
-      const { moves } = new ElectionRivals(raft, { ...firstSeatOf(size), duties });
+      const { moves } = new ElectionRivals(attempt, { ...firstSeatOf(size), duties });
       walkInPhases(moves, [
         [1, 'the server wins an election', 'all votes trickle in, twice', ...afterwards],
       ]);
@@ -145,8 +148,9 @@ export const withSurplusVotesTwice = surplusVotes(
   'the server wins an election',
 );
 
+/** One very long walk, to catch fixed-size buffers and counters. Each phase repeats its moves so many times. */
 export function inALongLife(): void {
-  walkInPhases(new ElectionRivals(raft, { ...firstSeatOf(3), duties: JUDGED }).moves, [
+  walkInPhases(new ElectionRivals(attempt, { ...firstSeatOf(3), duties: JUDGED }).moves, [
     [270, 'a timer runs out'],
     [270, 'the server wins an election', 'each candidate asks in a new term'],
     [100, 'the leader of this term is heard for a while'],

@@ -1,3 +1,4 @@
+// Whole clusters that elect a leader: for runs with faults, for liveness, and for model checking.
 import { faultPlans } from '../../../harness/engine/faults/fault-plans.ts';
 import { type FaultKind, type FaultPlan, within } from '../../../harness/engine/faults/plan.ts';
 import { simulate } from '../../../harness/engine/faults/simulate.ts';
@@ -20,6 +21,7 @@ export interface Election<Monitor extends ElectionMonitor = ElectionMonitor> {
   readonly Server: new (stored: { currentTerm: number; log: LogTerms }) => Process<never>;
   /** One of each type, with the fields that the brief declares. */
   readonly messages: readonly ExampleMessage[];
+  /** Makes the monitor of one server. */
   readonly refereeOf: (setting: MonitorSetting) => Monitor;
 }
 
@@ -36,6 +38,9 @@ export const ELECTION_CLUSTERS = {
   five: { logs: { ...FOUR_LOGS, s5: [1, 1, 1] }, firstTerm: 8 },
 } satisfies Record<string, ElectionCluster>;
 
+/** Several times what a run needs, so servers that answer each other without end are told soon. */
+export const MAX_ELECTION_EVENTS = 15_000;
+
 type Options = Partial<SimulationOptions<Process<never>>> & { readonly faults?: FaultPlan };
 
 export function electionWorld(
@@ -44,16 +49,19 @@ export function electionWorld(
   { faults = [], ...options }: Options = {},
 ): Simulation {
   return simulate({
-    processes: serversOf(Server, cluster),
+    processes: electionServers(Server, cluster),
     faults: within(Object.keys(cluster.logs), faults),
-    // Several times what a run needs, so servers that answer each other without end are told soon.
-    maxEvents: 15_000,
+    maxEvents: MAX_ELECTION_EVENTS,
     messages,
     ...options,
   });
 }
 
-function serversOf(Server: Election['Server'], { logs, firstTerm: currentTerm }: ElectionCluster) {
+/** The `processes` of a simulation of this cluster. */
+export function electionServers(
+  Server: Election['Server'],
+  { logs, firstTerm: currentTerm }: ElectionCluster,
+) {
   return Object.fromEntries(
     Object.entries(logs).map(([id, log]) => [id, () => new Server({ currentTerm, log })]),
   );
@@ -123,7 +131,7 @@ type Past = Elections<ServerAction>;
 export function smallElection<Name extends string>(
   Server: Election['Server'],
   logs: ElectionCluster['logs'],
-  invariants: Invariants<ServerAction, Past, Name>,
+  invariants: Pick<Invariants<ServerAction, Past, Name>, 'nothing' | 'after'>,
   { lastTerm, names = [] }: { readonly lastTerm: number; readonly names?: readonly Name[] },
 ): Exploration<Process<never>, Past, 'send' | 'note'> {
   const firstTerm = FIRST_ELECTION_TERM;
@@ -134,7 +142,7 @@ export function smallElection<Name extends string>(
     { kind: 'write', process, key: 'log', value: logs[process] },
   ]);
   return {
-    processes: serversOf(Server, { logs, firstTerm }),
+    processes: electionServers(Server, { logs, firstTerm }),
     watch: {
       kinds: ['send', 'note'],
       start: writes.reduce((past, write) => invariants.after(past, write), invariants.nothing),

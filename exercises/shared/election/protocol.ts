@@ -1,3 +1,4 @@
+// The messages, logs and times of Raft's election, as the checks read them.
 import type { Posted } from '../../../harness/engine/scripted/walks/steps.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 

@@ -22,6 +22,7 @@ export type RivalsSetting = Omit<MonitorSetting, 'trace'>;
 /** One server among stub peers, which do anything that right servers and their network may do. A monitor judges each step. */
 export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   protected readonly world: Simulation;
+  /** The server's monitor. */
   protected readonly referee: Monitor;
   protected readonly logs: ElectionCluster['logs'];
   protected readonly peers: readonly ProcessId[];

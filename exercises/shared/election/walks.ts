@@ -1,3 +1,4 @@
+// Where a random walk of one server begins: its cluster, the logs and the first term.
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import { LARGE } from '../../../harness/engine/scripted/variants.ts';
 import { walk, type WalkMoves } from '../../../harness/engine/scripted/walks/moves.ts';

@@ -1,0 +1,58 @@
+// Puts the cluster, the invariants and the verbs together: one protocol for the examples, and one for the game.
+import { Protocol, type Row, type Verb } from '#harness';
+import { electionServers, MAX_ELECTION_EVENTS } from '../../shared/election/cluster.ts';
+import type { ElectionObligation } from '../../shared/election/monitor.ts';
+import { ELECTION_DEFINITION, monitorsFor } from '../../shared/election/tables.ts';
+import { drawnCluster, electionVariants } from '../../shared/election/variants.ts';
+import type { Message } from '../raft-leader-election.ts';
+import {
+  attempt,
+  type Context,
+  LATENCY_MS,
+  ManualElectionServer,
+  messages,
+  type RaftRun,
+} from './cluster.ts';
+import { hasSkippedATerm } from './expectations.ts';
+import { gameVerbs } from './game-verbs.ts';
+import { supporting } from './invariants.ts';
+import { initial, next, type RaftRule, type State } from './state.ts';
+import { verbs } from './verbs.ts';
+
+export type InvariantName = keyof typeof supporting | 'leaders';
+export type Raft = Protocol<Message, InvariantName, State, Context>;
+
+/** The test file states the central invariant, `leaders`. */
+export function protocolsWith(leaders: RaftRule): { readonly raft: Raft; readonly game: Raft } {
+  const protocolOf = (own: readonly Verb<RaftRun>[], duties: readonly ElectionObligation[]): Raft =>
+    new Protocol<Message, InvariantName, State, Context>({
+      ...ELECTION_DEFINITION,
+      cluster: (size, rows) => ({
+        processes: electionServers(ManualElectionServer, clusterIn(size, rows)),
+        latencyMs: LATENCY_MS,
+        maxEvents: MAX_ELECTION_EVENTS,
+      }),
+      messages,
+      state: { initial, next },
+      invariants: { ...supporting, leaders },
+      verbs: own,
+      context: ({ ids, trace }, rows) => ({
+        monitors: monitorsFor(attempt, { ...clusterIn(ids.length, rows), trace, duties }),
+        rows,
+        rowStarts: [],
+      }),
+      variants: electionVariants,
+      isExcused: hasSkippedATerm,
+    });
+  return {
+    raft: protocolOf(verbs, ['asking', 'granting', 'leading', 'waiting', 'following']),
+    // The game's monitors ignore timers, because players check those with a row.
+    game: protocolOf(gameVerbs, ['asking', 'granting', 'leading']),
+  };
+}
+
+/** The logs and the first term of a table. Servers whose logs are all empty are new, and begin in term 0. */
+function clusterIn(size: number, rows: readonly Row[]) {
+  const { logs, firstTerm } = drawnCluster(size, rows);
+  return { logs, firstTerm: Object.values(logs).flat().length === 0 ? 0 : firstTerm };
+}

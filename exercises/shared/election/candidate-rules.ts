@@ -1,0 +1,62 @@
+// The monitor's rules for a candidate: it asks all peers, and becomes leader exactly when a majority has voted for it.
+import { list } from '../../../harness/engine/scripted/wording.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { show } from '../../../harness/engine/simulator/show.ts';
+import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { earlierLeadHint } from './observed-server.ts';
+import { type ElectionMessage, type ElectionPost as Post, grantsVote } from './protocol.ts';
+import { ElectionRules, type ElectionStep } from './rules.ts';
+
+export class CandidateRules extends ElectionRules {
+  /** Every answer to the server's requests for votes. */
+  readonly answers: Post[] = [];
+
+  /** The peers whose vote in a term has arrived. */
+  votersIn(term: number): readonly ProcessId[] {
+    const yeses = this.answers.filter((each) => each.message.term === term && grantsVote(each));
+    return this.peers.filter((id) => yeses.some(({ from }) => from === id));
+  }
+
+  /** In this step, each peer has to get a request with the `wanted` fields. `more` is added to the sentence. */
+  checkAsksAll({ trigger, sent }: ElectionStep, wanted: ElectionMessage, more: string): void {
+    const isRight = ({ message }: Post) =>
+      Object.entries(wanted).every(([name, value]) => message[name as 'type'] === value);
+    const missed = this.peers.filter((id) => !sent.some((each) => each.to === id && isRight(each)));
+    if (missed.length === 0) return;
+    const wrong = sent.find(({ to, message }) => to === missed[0] && message.type === wanted.type);
+    const instead = more || (wrong ? ` It sent ${show(wrong.message)}.` : '');
+    const what = `heard from no leader, but didn't send ${list(missed)} ${show(wanted)}.`;
+    this.report('asking', what + instead, wrong ?? trigger);
+  }
+
+  /** A server that's still a candidate after an answer has arrived must lack a majority. */
+  checkLacksMajority(trigger: TraceEvent): void {
+    const { term } = this.server;
+    const voters = this.server.votersIn(term);
+    if (!this.server.isMajority(voters.length)) return;
+    const noes = this.answers.filter((each) => each.message.term === term && !grantsVote(each));
+    const both = noes.find(({ from }) => voters.includes(from));
+    const why = both
+      ? ` ${both.from}'s no was its answer to a request from an earlier term.`
+      : earlierLeadHint(this.server);
+    const votes = `${voters.length + 1} of ${this.peers.length + 1} votes, from ${list([this.server.id, ...voters])}`;
+    this.report(
+      'leading',
+      `didn't become leader of term ${term}, although it had a majority: ${votes}.${why}`,
+      trigger,
+    );
+  }
+
+  /** A server that announces a win with this note must have a majority of that term's votes. */
+  checkHasMajority(note: TraceEvent, term: number): void {
+    const voters = this.server.votersIn(term);
+    if (this.server.isMajority(voters.length)) return;
+    const yeses = this.answers.filter(grantsVote);
+    const old = yeses.findLast(({ from }) => !voters.includes(from));
+    const isRepeated = yeses.filter(({ message }) => message.term === term).length > voters.length;
+    const why = `${isRepeated ? ' A vote arrived twice.' : ''}${old ? ` ${old.from}'s vote was for term ${old.message.term}.` : ''}`;
+    const who = `${voters.length === 0 ? 'none' : `only ${list(voters)}`} of its ${this.peers.length} peers`;
+    const what = `became leader of term ${term}, although ${who} had voted for it in that term.`;
+    this.report(old ? 'old votes' : 'leaders', what + why, note);
+  }
+}

@@ -1,0 +1,36 @@
+// The monitor's rules for heartbeats: only a term's winner sends them, at once, and until it has a reason to step down.
+import { list } from '../../../harness/engine/scripted/wording.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { earlierLeadHint, hasWon } from './observed-server.ts';
+import { type ElectionPost as Post, LEADER_SILENCE_MS } from './protocol.ts';
+import { ElectionRules } from './rules.ts';
+
+export class LeaderRules extends ElectionRules {
+  /** `sent` are the messages of the step in which the server won. */
+  checkFirstHeartbeats(win: TraceEvent, sent: readonly Post[]): void {
+    const missed = this.peers.filter((id) => !sent.some(({ to }) => to === id));
+    if (missed.length === 0) return;
+    const what = `didn't send ${list(missed)} a heartbeat when it won term ${this.server.term}.`;
+    this.report('leading', what + earlierLeadHint(this.server), win);
+  }
+
+  checkHeartbeat(sent: Post): void {
+    const { term, leaderId } = sent.message;
+    if (!hasWon(this.server, this.server.term))
+      this.report('leaders', `sent a heartbeat of term ${term}, which it never won.`, sent);
+    if (leaderId !== this.server.id)
+      this.report('leading', `sent a heartbeat that names ${leaderId} as the leader.`, sent);
+  }
+
+  /** The `missed` peers got no heartbeat for too long. A leader that has lost its quorum may stop, but only for all peers. */
+  checkSilence(missed: readonly ProcessId[], hasLostQuorum: boolean, last: TraceEvent): void {
+    if (hasLostQuorum && missed.length === this.peers.length) return;
+    const what = `won term ${this.server.term}, but then sent ${list(missed)} no heartbeat for more than ${LEADER_SILENCE_MS} ms`;
+    this.report(
+      'leading',
+      `${what}, although it had no reason to step down.${earlierLeadHint(this.server)}`,
+      last,
+    );
+  }
+}

@@ -1,0 +1,49 @@
+// The base of the classes that each hold one group of `ElectionMonitor`'s rules.
+import { diskAt } from '../../../harness/engine/scripted/invariants.ts';
+import type { Step } from '../../../harness/engine/scripted/walks/steps.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { show } from '../../../harness/engine/simulator/show.ts';
+import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import type { ElectionObligation } from './obligations.ts';
+import type { ObservedServer } from './observed-server.ts';
+import type { ElectionMessage } from './protocol.ts';
+
+/** One call of a server's handler, with its effects. */
+export type ElectionStep = Step<ElectionMessage>;
+
+/** Ends the check with a sentence that follows the server's name. Returns if the guarantee doesn't judge that obligation. */
+type Report = (
+  obligation: ElectionObligation,
+  what: string,
+  ...marks: readonly (TraceEvent | undefined)[]
+) => void;
+
+/** What a monitor hands to its rules. */
+export interface ElectionRuleScope {
+  readonly server: ObservedServer;
+  readonly peers: readonly ProcessId[];
+  readonly trace: Trace;
+  readonly report: Report;
+}
+
+export abstract class ElectionRules {
+  protected readonly server: ObservedServer;
+  protected readonly peers: readonly ProcessId[];
+  protected readonly trace: Trace;
+  protected readonly report: Report;
+
+  constructor({ server, peers, trace, report }: ElectionRuleScope) {
+    this.server = server;
+    this.peers = peers;
+    this.trace = trace;
+    this.report = report;
+  }
+
+  /** ` At its last restart, it found { votedFor: 's2' } on its disk.`, if that came after an event. */
+  protected diskHint(since?: TraceEvent): string {
+    const restart = this.trace.all('restart').findLast(({ process }) => process === this.server.id);
+    if (restart === undefined || restart.index < (since?.index ?? 0)) return '';
+    const { log: _, ...kept } = diskAt(this.trace, restart);
+    return ` At its last restart, it found ${show(kept)} on its disk.`;
+  }
+}
