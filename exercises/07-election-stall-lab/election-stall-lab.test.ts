@@ -6,10 +6,8 @@ import {
   liveness,
   property,
   safety,
-  type Trace,
   yourRuns,
 } from '#harness';
-import { isCampaign } from '../shared/election-invariants.ts';
 import {
   ELECTION_CLUSTERS,
   ELECTORS,
@@ -17,34 +15,41 @@ import {
   intoTheCalm,
   LEADERLESS,
 } from '../shared/election/cluster.ts';
-import { type ServerAction, serversIn } from '../shared/election/actions.ts';
-import { only, raft } from './checks/cluster.ts';
-import { drawingWith } from './checks/drawing.ts';
-import {
-  falseTransfer,
-  joinedFromNowhere,
-  invariantsWith,
-  type Past,
-  preVotesFor,
-  termKnownTo,
-  tooFewPreVotes,
-  wasToldToTakeOver,
-} from './checks/invariants.ts';
-import { covers, runOf, settles } from './checks/runs.ts';
-import { small } from './checks/small-systems.ts';
-import { inTheLab } from './checks/topologies.ts';
-import { scheduleWith } from './checks/verbs.ts';
-import * as walks from './checks/walks.ts';
+import { messageTermIn } from '../shared/election/facts.ts';
+import { attempt, only } from './checks/cluster.ts';
 import { election } from './checks/formatter.ts';
+import { falseTransfer, joinedFromNowhere, tooFewPreVotes } from './checks/invariants.ts';
+import { gameWith, protocolWith } from './checks/protocol.ts';
+import { checkLeaderStays, covers, holding, runOf } from './checks/runs.ts';
+import { small } from './checks/small-systems.ts';
+import { preVotesFor, type RaftRule, termKnownTo, wasToldToTakeOver } from './checks/state.ts';
+import { inTheLab } from './checks/topologies.ts';
+import * as walks from './checks/walks.ts';
+import { allRemedies } from './election-stall-lab.ts';
 
 drawnAs(election);
 
-// The central invariant is written below. All invariants judge the examples and the game, too.
-export const invariants = invariantsWith(noTermForNothing);
-export const drawing = drawingWith(invariants);
-const withStickiness = scheduleWith(invariants, only('stickiness'));
-const withPreVote = scheduleWith(invariants, only('preVote'));
-const withCheckQuorum = scheduleWith(invariants, only('checkQuorum'));
+/** Invariant: a term only begins with a campaign, and that takes a majority of pre-votes or the leader's word. */
+const noTermForNothing: RaftRule = (fact, history, _next, trace) => {
+  const { state, members } = history;
+  if (fact.type !== 'RequestVote') {
+    const message = messageTermIn(fact);
+    const isFromNowhere = message?.does === 'says' && message.term > termKnownTo(fact.by, state);
+    return isFromNowhere ? joinedFromNowhere(message) : undefined;
+  }
+  if (wasToldToTakeOver(fact, state)) return undefined;
+  if (fact.isTransfer) return falseTransfer(fact);
+  const yeses = preVotesFor(fact, state).filter(({ term }) => term === fact.term);
+  return yeses.length > members.length / 2 ? undefined : tooFewPreVotes(fact, history, trace);
+};
+
+// The invariant gets the name 'terms'. It also judges the game, and the examples with PreVote.
+export const raft = protocolWith(noTermForNothing, allRemedies);
+const withStickiness = protocolWith(noTermForNothing, only('stickiness'));
+const withPreVote = protocolWith(noTermForNothing, only('preVote'));
+const withCheckQuorum = protocolWith(noTermForNothing, only('checkQuorum'));
+const game = gameWith(noTermForNothing);
+export const drawing = (text: string) => game.drawing(text);
 
 // The examples work as in exercise 06. In each of them, only one remedy is on.
 //
@@ -66,7 +71,7 @@ example(
   'leader-alive',
   'A server that leads, or has heard its leader within 150 ms, ignores requests for votes.',
   { points: 10 },
-  withStickiness(`
+  withStickiness.schedule(`
                               s1         s2         s3
     s2 asks for votes in 4    yes                   ·            there is no leader yet
     s3 leads 5                follows    ·
@@ -75,7 +80,7 @@ example(
     s3 leads 5                follows    ·                       both are still in term 5
     160 ms later
     s2 asks for votes in 6    yes                   ignores      s1 hears nobody any more`),
-  withStickiness(`
+  withStickiness.schedule(`
                               s1         s2         s3         s4         s5
     s2 asks for votes in 4    ·                     yes        ·          ·
     s1 leads 4                           follows    follows    ·          ·          s3 voted for s2, but s1 has won
@@ -88,13 +93,13 @@ example(
   'transfer',
   'A server that the leader picks as its successor gets votes, even from servers that hear the leader.',
   { points: 5 },
-  withStickiness(`
+  withStickiness.schedule(`
                               s1         s2         s3
     s3 leads 4                follows    follows
     s3 wants s2 to lead
     s2 asks for votes in 5    yes                   yes
     s2 leads 5                follows               follows`),
-  // The same, with leaders that hand over: a successor is never ignored.
+  // Heartbeats, requests, and leaders that hand over: a successor is never ignored.
   walks.withSuccessors,
 );
 
@@ -104,13 +109,13 @@ example(
   'ask-first',
   'A server without a leader asks all others whether it would win, before it starts a term.',
   { points: 10, explains: ['terms'] },
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3
     s2 asks for votes in 4    yes                   ·
     s1 asks about 5                      ·          ·            nobody hears it
     s1 asks about 5                      ·          ·            so it asks again, still in term 4
     s3 asks for votes in 4    no         ·                       where it has voted for s2`),
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3
     logs                      1 1 2      1 1 2      1 1
     s3 asks for votes in 5    no         ·                       its log is behind
@@ -124,13 +129,13 @@ example(
   'would-vote',
   'A server says yes to a PreVote if an election would help, and being asked changes nothing.',
   { points: 10, explains: ['terms'] },
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3
     logs                      1 1 2      1 3        1 1          the term of each entry
     s1 asks about 4                      no         yes          s2's log is more up to date
     s2 asks about 4           yes                   yes          s3 may say yes to both
     s3 asks about 4           no         no`),
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3
     s3 leads 4                follows    ·
     140 ms later
@@ -149,13 +154,13 @@ example(
   'pre-majority',
   'A server campaigns as soon as a majority would vote for it, and not before.',
   { points: 10, explains: ['terms'] },
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3         s4
     s1 asks about 4                      yes        ·          ·
     s1 doesn't run                                                          2 of 4 isn't a majority
     s1 asks about 4                      yes        yes        ·
     s1 runs for 4                        yes        yes        ·`),
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3         s4
     s3 leads 4                follows    ·                     ·
     200 ms later
@@ -168,7 +173,7 @@ example(
     s1 asks about 5                      yes        ·          yes
     s3 leads 4                follows    ·                     ·            it's back again
     s1 doesn't run`),
-  withPreVote(`
+  withPreVote.schedule(`
                               s1         s2         s3
     s1 asks about 4                      yes        yes
     s1 restarts
@@ -187,7 +192,7 @@ example(
   'check-quorum',
   'A leader steps down when no majority has answered it for 600 ms. Otherwise it goes on leading.',
   { points: 15 },
-  withCheckQuorum(`
+  withCheckQuorum.schedule(`
                               s1         s2         s3         s4
     s1 leads 4
     s1 leads for 2000 ms                 answers    answers    ·
@@ -229,18 +234,6 @@ const generate = {
 /** Clusters of three, four and five servers. */
 const sizes = Object.values(ELECTION_CLUSTERS);
 
-/** Invariant: a term only begins with a campaign, and that takes a majority of pre-votes or the leader's word. */
-function noTermForNothing(action: ServerAction, past: Past, _: Past, trace?: Trace) {
-  if (action.does === 'says' && action.term > termKnownTo(action.by, past))
-    return joinedFromNowhere(action);
-  if (!isCampaign(action) || wasToldToTakeOver(action, past)) return undefined;
-  if (action.isTransfer) return falseTransfer(action);
-  const yeses = preVotesFor(action, past).filter(({ term }) => term === action.term);
-  return yeses.length > serversIn(past).length / 2
-    ? undefined
-    : tooFewPreVotes(action, past, trace);
-}
-
 safety(
   'no-term-for-nothing',
   'A term starts only if a majority would vote for the candidate. Asking changes no term and no vote.',
@@ -249,7 +242,7 @@ safety(
     generate,
     sizes,
     run: runOf('terms', 'votes'),
-    invariant: invariants.holding('terms', 'votes'),
+    invariant: holding(raft, 'terms', 'votes'),
   }),
 );
 
@@ -261,7 +254,7 @@ safety(
     generate,
     sizes,
     run: runOf('votes'),
-    invariant: invariants.holding('votes', 'leaders'),
+    invariant: holding(raft, 'votes', 'leaders'),
   }),
 );
 
@@ -282,8 +275,8 @@ liveness(
       ]),
     },
     sizes,
-    run: ({ faults }, cluster) => intoTheCalm(raft, cluster, faults),
-    eventually: settles,
+    run: ({ faults }, cluster) => intoTheCalm(attempt, cluster, faults),
+    eventually: checkLeaderStays,
   }),
 );
 
@@ -293,23 +286,23 @@ example(
   'stable',
   'The leader changes at most twice a minute wherever a server with an up-to-date log can win.',
   { points: 10 },
-  inTheLab(`
-                              new leaders    longest stall
-    chain 1-2-3               at most 2      1800 ms         s1 and s3 lose each other
-    {1,2,3} 4-2 5-3           at most 2      1800 ms         s4 reaches only s2, and s5 only s3
-    {1,2,3} 4-2, 5 dead       at most 2      1800 ms         the leader s4 reaches only s2
-    quorum loss               at most 2      1800 ms         everybody reaches only s1
-    deaf leader               at most 2      1800 ms         s3 is heard, but hears nobody
-    flapping 1-3              at most 2      1800 ms         a link goes down and up`),
+  inTheLab({ newLeaders: 2, stallMs: 1_800 }, [
+    'chain 1-2-3', // s1 and s3 lose each other
+    '{1,2,3} 4-2 5-3', // s4 reaches only s2, and s5 only s3
+    '{1,2,3} 4-2, 5 dead', // the leader s4 reaches only s2
+    'quorum loss', // everybody reaches only s1
+    'deaf leader', // s3 is heard, but hears nobody
+    'flapping 1-3', // a link goes down and up
+  ]),
 );
 
 example(
   'expected-stall',
   'If only a server with an old log reaches a majority, no server leads.',
   { points: 5 },
-  inTheLab(`
-                              new leaders    longest stall
-    constrained               0              60000 ms        everybody reaches only s1, and its log is old`),
+  inTheLab({ newLeaders: 0, stallMs: 60_000 }, [
+    'constrained', // everybody reaches only s1, and its log is old
+  ]),
 );
 
 // ── All three remedies: every order of events ────────────────────────────────────────────────────
@@ -323,8 +316,8 @@ exhaustive(
     covers: ['a term had two candidates', 'a server won term 4'],
   },
   () => [
-    { ...small(invariants, { s1: [1, 1], s2: [1, 1], s3: [1] }), timeouts: 2 },
-    { ...small(invariants, { s1: [1], s2: [1], s3: [1] }), timeouts: 1, crashes: 1 },
+    { ...small(raft, { s1: [1, 1], s2: [1, 1], s3: [1] }), timeouts: 2 },
+    { ...small(raft, { s1: [1], s2: [1], s3: [1] }), timeouts: 1, crashes: 1 },
   ],
 );
 

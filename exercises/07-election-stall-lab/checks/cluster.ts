@@ -1,14 +1,17 @@
+// Who runs: the attempt's servers with some remedies on, their messages, and the monitor that judges each step of a server.
+import type { ProcessId, Run } from '#harness';
 import type { Election } from '../../shared/election/cluster.ts';
 import { POSTPONED_MS } from '../../shared/election/protocol.ts';
 import { allRemedies, type Message, RaftServer, type Settings } from '../election-stall-lab.ts';
-import { Monitor } from './monitor.ts';
+import { Monitor } from './monitor/monitor.ts';
+import type { State } from './state.ts';
 
 /** The settings with one remedy alone. */
 export function only(remedy: 'stickiness' | 'preVote' | 'checkQuorum'): Settings {
   return { ...allRemedies, stickiness: false, preVote: false, checkQuorum: false, [remedy]: true };
 }
 
-/** One of each type, with the fields that the brief declares. */
+/** One message of each type, with the fields that the brief declares. */
 export const messages: readonly Message[] = [
   {
     type: 'RequestVote',
@@ -26,9 +29,9 @@ export const messages: readonly Message[] = [
   { type: 'TimeoutNow', term: 4 },
 ];
 
-/** The attempt with these settings. A patient server campaigns only when a row says so. */
-export function raftWith(settings: Settings, isPatient = false): Election<Monitor> {
-  const key = JSON.stringify([Object.entries(settings), isPatient]);
+/** The attempt with these settings, and its monitor. A manual server only times out when a table's row says so. */
+export function attemptWith(settings: Settings, { isManual = false } = {}): Election<Monitor> {
+  const key = JSON.stringify([Object.entries(settings), isManual]);
   const Server =
     classes.get(key) ??
     class extends RaftServer {
@@ -37,7 +40,7 @@ export function raftWith(settings: Settings, isPatient = false): Election<Monito
       }
 
       protected override setTimer(timer: string, ms: number): void {
-        super.setTimer(timer, isPatient && timer === 'election' ? POSTPONED_MS + ms : ms);
+        super.setTimer(timer, isManual && timer === 'election' ? POSTPONED_MS + ms : ms);
       }
     };
   classes.set(key, Server);
@@ -47,4 +50,18 @@ export function raftWith(settings: Settings, isPatient = false): Election<Monito
 /** A new class for each run would keep V8 from optimising its methods. */
 const classes = new Map<string, typeof RaftServer>();
 
-export const raft = raftWith(allRemedies);
+/** The attempt with all three remedies. */
+export const attempt = attemptWith(allRemedies);
+
+/** A client that orders the campaigns which a table needs while PreVote is on. */
+export const OPERATOR = 'operator';
+
+/** What the run of a table keeps from row to row. */
+export interface Context {
+  readonly monitors: ReadonlyMap<ProcessId, Monitor>;
+  readonly settings: Settings;
+  /** For the game: the first word of each row that the cluster was built from, until that row is played. */
+  readonly unplayedSetUp: Set<string>;
+}
+
+export type RaftRun = Run<Message, State, Context>;

@@ -1,11 +1,13 @@
+// How diagrams show the election's messages, and each server's role, vote and leader.
 import type { Formatter } from '#harness';
 import { raftVoter, VOTES } from '../../shared/formatters.ts';
 import type { Message, PreVote, RequestVote } from '../election-stall-lab.ts';
 
+/** `log 3/2`: the candidate's last entry has index 3 and term 2. */
 const log = ({ lastLogIndex, lastLogTerm }: RequestVote | PreVote) =>
   `log ${lastLogIndex === 0 ? 'empty' : `${lastLogIndex}/${lastLogTerm}`}`;
 
-/** Short, because four servers have to fit into 80 columns. */
+/** The labels are short, because four servers have to fit into 80 columns. */
 export const election: Formatter<Message> = {
   says: {
     RequestVote: (request) =>

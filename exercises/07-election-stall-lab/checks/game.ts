@@ -1,3 +1,4 @@
+// The menus of the game, in which players draw runs that catch known mistakes. game-verbs.ts plays the rows.
 import type { Game } from '#harness';
 
 /** What attendees can draw: `npm run catch 07`. */

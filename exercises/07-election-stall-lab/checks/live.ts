@@ -1,5 +1,7 @@
+// Runs the attempt as real processes. The test file's invariants judge what they do.
 import type { Live } from '#harness';
-import { invariants } from '../election-stall-lab.test.ts';
+import { ELECTORS } from '../../shared/election/cluster.ts';
+import { raft } from '../election-stall-lab.test.ts';
 import { RaftServer } from '../election-stall-lab.ts';
 import { messages } from './cluster.ts';
 
@@ -10,5 +12,5 @@ export const live: Live<RaftServer> = {
   processes: { s1: server, s2: server, s3: server, s4: server, s5: server },
   messages,
   hasLeader: true,
-  judge: (trace) => void invariants.check(trace),
+  judge: (trace) => void raft.check(trace, ELECTORS),
 };

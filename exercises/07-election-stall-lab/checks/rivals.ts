@@ -1,27 +1,33 @@
+// The moves of a random walk. One server is under test, and stub peers, its rivals, do what right servers may do.
+// `ElectionRivals` has the moves of plain Raft. This adds those that test stickiness, PreVote and CheckQuorum.
 import type { Draw, ProcessId } from '#harness';
 import { isLogBehind, logEnd } from '../../shared/election/protocol.ts';
 import { ElectionRivals, type RivalsSetting } from '../../shared/election/rivals.ts';
 import type { Settings } from '../election-stall-lab.ts';
-import { raftWith } from './cluster.ts';
-import { PATIENCE_MS, type Monitor, SHORT_SILENCE_MS } from './monitor.ts';
+import { attemptWith } from './cluster.ts';
+import { PATIENCE_MS, SHORT_SILENCE_MS } from './monitor/check-quorum-rules.ts';
+import type { Monitor } from './monitor/monitor.ts';
 
 export type Move = keyof Rivals['allMoves'];
 
-/** Adds the moves that put the remedies to the test. */
 export class Rivals extends ElectionRivals<Monitor> {
+  /** The longest gap between a majority's answers at which the leader has to stay. */
   protected override readonly rarelyMs = SHORT_SILENCE_MS - 1;
   readonly #settings: Settings;
+  /** What the monitor knows about the server under test. */
+  readonly #server = this.referee;
 
   constructor(setting: RivalsSetting, settings: Settings) {
-    super(raftWith(settings), setting);
+    super(attemptWith(settings), setting);
     this.#settings = settings;
   }
 
+  /** A move draws its details when it's played, and does nothing if it's impossible then. */
   readonly allMoves = {
     ...this.moves,
     'the leader is silent for about the shortest timeout': (draw: Draw) => {
       const ms = this.#settings.electionTimeoutMs.min + draw.pick([-2, 1]);
-      this.passes(Math.max(0, (this.referee.heartbeat?.at ?? 0) + ms - this.world.nowMs));
+      this.passes(Math.max(0, (this.#server.heartbeat?.at ?? 0) + ms - this.world.nowMs));
     },
     'a successor asks': (draw: Draw) =>
       this.asks(draw.pick(this.peers), this.someTerm(draw), { isTransfer: true }),
@@ -31,9 +37,9 @@ export class Rivals extends ElectionRivals<Monitor> {
       if (from) this.tells(from, { type: 'TimeoutNow', term });
     },
     'a PreVote arrives': (draw: Draw) =>
-      this.#asksAbout(
+      this.#sendPreVote(
         draw.pick(this.peers),
-        draw.chance(2) ? this.referee.term + 1 : this.someTerm(draw),
+        draw.chance(2) ? this.#server.term + 1 : this.someTerm(draw),
       ),
     'a PreVote is answered': (draw: Draw) => {
       const from = draw.pick(this.peers);
@@ -43,9 +49,9 @@ export class Rivals extends ElectionRivals<Monitor> {
         0,
         nextTerm + draw.pick([-3, -2, -1, -1, -1, -1, -1, draw.pick([0, 1])]),
       );
-      this.#predicts(from, term, nextTerm, term < nextTerm && !draw.chance(3));
+      this.#answerPreVote(from, term, nextTerm, term < nextTerm && !draw.chance(3));
     },
-    // Right after a check, the silence is hardest to notice.
+    // Then only a minority answers. A silence that begins right after a check is the hardest to notice in time.
     'a majority answers until the next check': () => {
       const check = this.world.trace
         .all('timer-set')
@@ -55,48 +61,52 @@ export class Rivals extends ElectionRivals<Monitor> {
       this.#answerUntil(this.world.nowMs + PATIENCE_MS + 1, this.inReach.slice(1));
     },
     'followers answer one by one, with long gaps': (draw: Draw) => {
-      for (const from of this.referee.role === 'leader' ? this.inReach : []) {
+      for (const from of this.#server.role === 'leader' ? this.inReach : []) {
         this.answers([from]);
         this.passes(draw.integer(250, 550));
       }
     },
     'the leader only gets requests and old answers': (draw: Draw) => {
-      const old = this.referee.wins.at(-2);
-      for (let left = 7; left > 0 && this.referee.role === 'leader'; left--) {
+      const old = this.#server.wins.at(-2);
+      for (let left = 7; left > 0 && this.#server.role === 'leader'; left--) {
         this.passes(100);
         if (old) this.answers(this.peers, old.term);
         for (const from of this.peers) {
           if (this.#settings.preVote && draw.chance(2))
-            this.#asksAbout(from, this.referee.term + 1);
-          else this.asks(from, this.referee.term);
+            this.#sendPreVote(from, this.#server.term + 1);
+          else this.asks(from, this.#server.term);
         }
       }
     },
   };
 
+  /** A stub peer asks for a vote. In this exercise, each request says whether it's a transfer. */
   protected override asks(from: ProcessId, term: number, more = { isTransfer: false }): void {
     super.asks(from, term, more);
   }
 
+  /** Makes a candidate of the server: it times out, and gets the pre-votes that it needs. */
   protected override campaigns(): void {
     super.campaigns();
-    const { term } = this.referee;
+    const { term } = this.#server;
     for (const from of this.peers)
-      if (this.referee.role === 'pre-candidate') this.#predicts(from, term, term + 1, true);
+      if (this.#server.role === 'pre-candidate') this.#answerPreVote(from, term, term + 1, true);
   }
 
-  #asksAbout(from: ProcessId, nextTerm: number): void {
+  #sendPreVote(from: ProcessId, nextTerm: number): void {
     const question = { type: 'PreVote', nextTerm, candidateId: from, ...logEnd(this.logs[from]) };
     this.tells(from, question);
   }
 
-  #predicts(from: ProcessId, term: number, nextTerm: number, isWilling: boolean): void {
-    const voteGranted = isWilling && !isLogBehind(this.logs[this.referee.id], this.logs[from]);
+  /** A stub peer in `term` answers about `nextTerm`. Even a willing one refuses a log that's behind. */
+  #answerPreVote(from: ProcessId, term: number, nextTerm: number, isWilling: boolean): void {
+    const voteGranted = isWilling && !isLogBehind(this.logs[this.#server.id], this.logs[from]);
     this.tells(from, { type: 'PreVoteReply', term, nextTerm, voteGranted });
   }
 
+  /** These peers answer heartbeats, as rarely as they may, until that time or until the leader steps down. */
   #answerUntil(untilMs: number, peers: readonly ProcessId[]): void {
-    while (this.referee.role === 'leader' && this.world.nowMs < untilMs) {
+    while (this.#server.role === 'leader' && this.world.nowMs < untilMs) {
       this.answers(peers);
       this.passes(Math.min(this.rarelyMs, Math.ceil(untilMs - this.world.nowMs)));
     }

@@ -1,10 +1,12 @@
+// Model checking: every order of events, in clusters that are small enough for that.
 import { smallElection } from '../../shared/election/cluster.ts';
 import { RaftServer } from '../election-stall-lab.ts';
-import type { AllInvariants } from './invariants.ts';
+import type { Raft } from './protocol.ts';
+import { initial } from './state.ts';
 
 /**
  * Only the election timer runs here, because further heartbeats bring nothing new and use up the budget. The clock
- * stands still, so a server that has heard its leader stays loyal.
+ * stands still, so a server that has heard its leader goes on ignoring candidates.
  */
 class ElectionOnlyServer extends RaftServer {
   protected override now(): number {
@@ -17,13 +19,8 @@ class ElectionOnlyServer extends RaftServer {
 }
 
 /** A cluster with these logs, for model checking. */
-export function small(
-  invariants: AllInvariants,
-  logs: Readonly<Record<string, readonly number[]>>,
-) {
-  const system = smallElection(ElectionOnlyServer, logs, invariants, {
-    lastTerm: 4,
-    names: ['votes', 'leaders'],
-  });
+export function small(raft: Raft, logs: Readonly<Record<string, readonly number[]>>) {
+  const invariants = { nothing: initial(), after: raft.stateMonitor(Object.keys(logs)) };
+  const system = smallElection(ElectionOnlyServer, logs, invariants, { lastTerm: 4 });
   return { ...system, deepEnough: 8, firstStates: 700_000 };
 }

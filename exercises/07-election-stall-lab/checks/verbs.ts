@@ -1,207 +1,121 @@
+// What the rows of the examples mean. A server only times out, and a message only arrives, when a row says so. The
+// monitors judge whether a server runs, leads or steps down, so such a row only has to bring the situation about.
+import { ANY, type PlayedRow, type ProcessId, tells, verbsFor } from '#harness';
 import {
-  fails,
-  type Schedule,
-  type Line,
-  play,
-  type ProcessId,
-  readSchedule,
-  restarts,
-  type Fixture,
-  tells,
-} from '#harness';
-import { isElectionTimer } from '../../shared/election/protocol.ts';
-import { ELECTION_OBLIGATIONS, type ElectionObligation } from '../../shared/election/monitor.ts';
-import { ANY_ANSWER, ElectionFixture } from '../../shared/election/fixture.ts';
-import { TURNS } from '../../shared/raft-fixture.ts';
-import { heartbeatMs, type RaftServer, type Settings } from '../election-stall-lab.ts';
-import { raftWith } from './cluster.ts';
-import type { AllInvariants } from './invariants.ts';
-import { PATIENCE_MS, type Monitor } from './monitor.ts';
+  deliverLatest,
+  deliverReplies,
+  ELECTION_VERBS,
+  fireElectionTimer,
+  monitorOf,
+  otherServers,
+} from '../../shared/election/tables.ts';
+import { heartbeatMs, type RaftServer } from '../election-stall-lab.ts';
+import { OPERATOR, type RaftRun } from './cluster.ts';
+import { expectFollower, expectPreVote, expectVote } from './expectations.ts';
+import { PATIENCE_MS } from './monitor/check-quorum-rules.ts';
 
-/** What the rows of the examples and of the game are made of. */
-export class Cluster extends ElectionFixture<Monitor> {
-  constructor(
-    invariants: AllInvariants,
-    drawn: Schedule,
-    turn: number,
-    settings: Settings,
-    latencyMs: number,
-    obligations: readonly ElectionObligation[],
-  ) {
-    const names = settings.preVote ? [] : (['votes', 'leaders'] as const);
-    const election = raftWith(settings, true);
-    super(drawn, turn, {
-      election,
-      judgeOf: (trace) => invariants.following(trace, ...names),
-      duties: obligations,
-      latencyMs,
-      clients: [OPERATOR],
-    });
-  }
+const verb = verbsFor<RaftRun>();
 
-  /** A server's last question arrives. The cell says `yes`, `no` or `is in 7`. Returns whether there's an answer. */
-  protected answersQuestion(voter: ProcessId, id: ProcessId, cell: string): boolean {
-    const { world } = this;
-    const nextTerm = this.server(id).term + 1;
-    const [since, facts] = [world.trace.length, this.#facts(voter, id, nextTerm - 1)];
-    const reply = this.arrives(id, voter, { type: 'PreVote', nextTerm });
-    const { term = 0, voteGranted } = reply ?? {};
-    const isYes = voteGranted && reply?.nextTerm === nextTerm;
-    const words = isYes ? 'yes' : term >= nextTerm ? `is in ${term - this.manner.before}` : 'no';
-    const asked = `when ${id} asked whether it would win term ${nextTerm}`;
-    if (words !== cell && !(cell === 'is ahead' && words.startsWith('is'))) {
-      const said = words.startsWith('is') ? `said that it is in term ${term}` : `said ${words}`;
-      fails(world, voter, `${voter} ${reply ? said : 'stayed silent'} ${asked}. ${facts}`);
+export const VOTE_CELLS = { cells: ['yes', 'no', 'ignores'] };
+const PRE_VOTE_CELLS = { cells: ['yes', 'no', 'is in {term:number}'] };
+/** A server that `is ahead` answers a heartbeat with a later term. */
+export const HEARTBEAT_CELLS = { cells: ['follows', 'is ahead'] };
+/** A server that `answers` gets each heartbeat, and its replies arrive. */
+export const QUORUM_CELLS = { cells: ['answers'] };
+
+/** The cluster is built with this row in mind, so playing it does nothing. */
+export const NO_LATENCY = 'messages take no time';
+
+export const verbs = [
+  ...ELECTION_VERBS,
+  verb(NO_LATENCY, () => {}),
+
+  // The server times out, and asks whether it would win that term. The answers are held.
+  verb('{who} asks about {term:number}', PRE_VOTE_CELLS, (run, { who, term, answers }) => {
+    campaignUpTo(run, who, term - 1);
+    fireElectionTimer(run, who);
+    for (const [voter, cell] of answers) expectPreVote(run, voter, who, cell);
+  }),
+
+  // In these two rows, the answers to the server's PreVotes arrive, each twice.
+  verb('{who} runs for {term:number}', VOTE_CELLS, (run, row) => {
+    deliverReplies(run, row.who, 'PreVoteReply', 'twice');
+    askForVotes(run, row);
+  }),
+  verb("{who} doesn't run", (run, { who }) => {
+    deliverReplies(run, who, 'PreVoteReply', 'twice');
+    run.runFor(2 * heartbeatMs).settle();
+  }),
+
+  verb('{who} asks for votes in {term:number}', VOTE_CELLS, askForVotes),
+
+  // The server wins the term, unless it leads already. Each server with a cell gets its last heartbeat.
+  verb('{who} leads {term:number}', HEARTBEAT_CELLS, (run, { who, term, answers }) => {
+    if (monitorOf(run, who).role !== 'leader') {
+      campaignUpTo(run, who, term);
+      for (const voter of otherServers(run, who)) expectVote(run, voter, who, term, ANY);
+      deliverReplies(run, who, 'RequestVoteReply');
     }
-    if (
-      world.trace.events
-        .slice(since)
-        .some((event) => event.process === voter && isElectionTimer(event))
-    )
-      fails(
-        world,
-        voter,
-        `${voter} restarted its timer 'election' ${asked}. A question is no reason to wait longer.`,
-      );
-    return reply !== undefined;
-  }
+    for (const [follower, cell] of answers) expectFollower(run, follower, who, term, cell);
+  }),
 
-  /** A request for a vote arrives. The cell says `yes`, `no` or `ignores`. */
-  protected answersRequest(voter: ProcessId, id: ProcessId, term: number, cell: string): void {
-    const facts = this.#facts(voter, id, term);
-    const reply = this.arrives(id, voter, { type: 'RequestVote', term });
-    const did = reply === undefined ? 'ignores' : reply.voteGranted ? 'yes' : 'no';
-    if (did === cell || cell === ANY_ANSWER) return;
-    const picked = this.said(id, 'RequestVote').at(-1)?.message.isTransfer
-      ? ` The leader had picked ${id}.`
-      : '';
-    const what = `${reply ? `said ${did} to` : 'ignored'} ${id}'s request for a vote in term ${term}`;
-    fails(this.world, voter, `${voter} ${what}.${picked} ${facts}`);
-  }
+  // All votes that the server was ever sent arrive again.
+  verb("{who} doesn't lead", (run, { who }) => {
+    deliverReplies(run, who, 'RequestVoteReply');
+    run.runFor(2 * heartbeatMs).settle();
+  }),
 
-  /** What decides a server's answer to a candidate: its leader, its vote in that term, and the logs. */
-  #facts(id: ProcessId, candidate: ProcessId, term: number): string {
-    const server = this.server(id);
-    const { whom } = server.votes.get(term) ?? {};
-    const vote = whom ? ` It had voted for ${whom === id ? 'itself' : whom} in term ${term}.` : '';
-    const asks =
-      server.role === 'pre-candidate'
-        ? ` It had asked for pre-votes for term ${server.term + 1}.`
-        : '';
-    const { why } = server.leaderAt(this.world.nowMs);
-    return `It was in term ${server.term}, ${server.bothLogs(candidate)}, and ${why}.${vote}${asks}`;
-  }
+  verb('{who} leads for {ms:number} ms', QUORUM_CELLS, (run, row) => leadFor(run, row, row.ms)),
+  verb('{who} steps down', QUORUM_CELLS, (run, row) =>
+    leadFor(run, row, PATIENCE_MS + heartbeatMs),
+  ),
 
-  /** A leader's last heartbeat arrives. The cell says `follows` or `is ahead`. */
-  protected hearsLeader(id: ProcessId, leader: ProcessId, term: number, cell: string): void {
-    const { term: its = term } = this.arrives(leader, id, { type: 'AppendEntries', term }) ?? {};
-    if (cell !== (its > term ? 'is ahead' : 'follows'))
-      fails(
-        this.world,
-        id,
-        `${id} was in term ${its} when it got ${leader}'s heartbeat of term ${term}.`,
-      );
-  }
+  verb('{who} wants {successor:process} to lead', (run, { who, successor }) =>
+    transferLead(run, who, successor),
+  ),
+];
 
-  /** A leader's last heartbeat reaches these servers, and their answers come back. */
-  protected talks(id: ProcessId, followers: readonly ProcessId[]): void {
-    for (const follower of followers) this.arrives(id, follower, { type: 'AppendEntries' });
-    for (const follower of followers) this.arrives(follower, id, { type: 'AppendEntriesReply' });
-  }
-
-  protected handsOver(id: ProcessId, successor: ProcessId): void {
-    this.world.call(id, `wants ${successor} to lead`, (server) =>
-      (server as RaftServer).transferTo(successor),
-    );
-    this.arrives(id, successor, { type: 'TimeoutNow' });
+/** Makes a server start terms up to this one. With PreVote, a timeout starts none, so the operator orders each. */
+function campaignUpTo(run: RaftRun, id: ProcessId, term: number): void {
+  const server = monitorOf(run, id);
+  while (server.term < term) {
+    if (run.context.settings.preVote)
+      tells(run, OPERATOR, id, { type: 'TimeoutNow', term: server.term });
+    else fireElectionTimer(run, id);
+    run.settle();
   }
 }
 
-/** The rows of the examples. The monitors judge every obligation, so a row only has to make things happen. */
-class Example extends Cluster implements Fixture {
-  readonly #settings: Settings;
+/** The server campaigns in this term, and its request reaches each server with a cell. The answers are held. */
+function askForVotes(
+  run: RaftRun,
+  { who, term, answers }: PlayedRow & { readonly term: number },
+): void {
+  campaignUpTo(run, who, term);
+  for (const [voter, cell] of answers) expectVote(run, voter, who, term, cell);
+}
 
-  constructor(invariants: AllInvariants, drawn: Schedule, turn: number, settings: Settings) {
-    // In one turn everything happens at 0 ms, which is a time like any other.
-    super(invariants, drawn, turn, settings, turn === 1 ? 0 : 1, ELECTION_OBLIGATIONS);
-    this.#settings = settings;
-  }
-
-  readonly verbs: Fixture['verbs'] = {
-    logs: () => {},
-    // 140 ms later
-    ms: ({ who }) => void this.after(Number(who)),
-    restarts: ({ who }) => {
-      restarts(this.world, this.id(who), this.manner);
-      this.after(0);
-    },
-    asks: ({ who, what, answers }) => {
-      const [id, term] = [this.id(who), this.term(what)];
-      if (what.startsWith('for votes')) return this.#asksForVotes(id, term, answers);
-      this.#campaigns(id, term - 1);
-      this.timesOut(id);
-      for (const [voter, cell] of this.cells(answers)) this.answersQuestion(voter, id, cell);
-    },
-    runs: ({ who, what, answers }) => {
-      this.hearsAll(this.id(who), 'PreVoteReply', 'twice');
-      this.#asksForVotes(this.id(who), this.term(what), answers);
-    },
-    wants: ({ who, what }) => this.handsOver(this.id(who), this.id(what.slice(0, 2))),
-    leads: ({ who, what, answers }) => {
-      // for 2000 ms
-      if (what.startsWith('for'))
-        this.#goesOn(this.id(who), Number.parseInt(what.slice(4)), answers);
-      else this.#leads(this.id(who), this.term(what), answers);
-    },
-    steps: ({ who, answers }) => this.#goesOn(this.id(who), PATIENCE_MS + heartbeatMs, answers),
-    "doesn't": ({ who, what }) => {
-      const id = this.id(who);
-      if (what === 'run') this.hearsAll(id, 'PreVoteReply', 'twice');
-      else this.hearsAll(id, 'RequestVoteReply');
-      this.after(2 * heartbeatMs);
-    },
-  };
-
-  /** It starts terms up to this one: because it hears no leader, or because the operator tells it to. */
-  #campaigns(id: ProcessId, term: number): void {
-    for (const server = this.server(id); server.term < term; this.after(0)) {
-      if (!this.#settings.preVote) this.timesOut(id);
-      else tells(this.world, OPERATOR, id, { type: 'TimeoutNow', term: server.term });
-    }
-  }
-
-  #asksForVotes(id: ProcessId, term: number, answers: Line['answers']): void {
-    this.#campaigns(id, term);
-    for (const [voter, cell] of this.cells(answers)) this.answersRequest(voter, id, term, cell);
-  }
-
-  /** It wins the term, if it hasn't done so before. Some servers hear its last heartbeat. */
-  #leads(id: ProcessId, term: number, answers: Line['answers']): void {
-    if (this.server(id).role !== 'leader') {
-      this.#campaigns(id, term);
-      for (const voter of this.others(id)) this.answersRequest(voter, id, term, ANY_ANSWER);
-      this.hearsAll(id, 'RequestVoteReply');
-    }
-    for (const [follower, cell] of this.cells(answers)) this.hearsLeader(follower, id, term, cell);
-  }
-
-  #goesOn(id: ProcessId, ms: number, answers: Line['answers']): void {
-    const followers = this.cells(answers).map(([follower]) => follower);
-    for (let left = ms; left > 0; left -= heartbeatMs) {
-      this.after(Math.min(left, heartbeatMs));
-      this.talks(id, followers);
-    }
+/** Lets time pass, while only the servers with a cell answer the leader. */
+function leadFor(run: RaftRun, { who, answers }: PlayedRow, ms: number): void {
+  for (let left = ms; left > 0; left -= heartbeatMs) {
+    run.runFor(Math.min(left, heartbeatMs)).settle();
+    exchangeHeartbeat(run, who, [...answers.keys()]);
   }
 }
 
-/** Starts the terms that a schedule needs when PreVote is on. */
-const OPERATOR = 'operator';
+/** A leader's last heartbeat reaches these servers, and their answers come back. */
+export function exchangeHeartbeat(
+  run: RaftRun,
+  id: ProcessId,
+  followers: readonly ProcessId[],
+): void {
+  for (const follower of followers) deliverLatest(run, id, follower, { type: 'AppendEntries' });
+  for (const follower of followers)
+    deliverLatest(run, follower, id, { type: 'AppendEntriesReply' });
+}
 
-/** Plays a schedule as it's drawn, and fails where an attempt does something else. */
-export function scheduleWith(invariants: AllInvariants, settings: Settings) {
-  return (text: string) => () => {
-    const drawn = readSchedule(text);
-    const fixtures = TURNS.map((turn) => () => new Example(invariants, drawn, turn, settings));
-    play(drawn.rows, fixtures);
-  };
+/** A leader picks a successor, and its TimeoutNow arrives there. */
+export function transferLead(run: RaftRun, id: ProcessId, successor: ProcessId): void {
+  run.call(id, `wants ${successor} to lead`, (server: RaftServer) => server.transferTo(successor));
+  deliverLatest(run, id, successor, { type: 'TimeoutNow' });
 }

@@ -1,3 +1,5 @@
+// Random walks of one server. Stub peers play the rest of its cluster, and a monitor judges each step. A walk only has
+// moves that the exercise's steps up to its guarantee can handle.
 import { type Draw, listOfMoves, walksOfMoves } from '#harness';
 import { ELECTION_OBLIGATIONS as obligations } from '../../shared/election/monitor.ts';
 import { anySeat, firstSeatOf, walkInPhases } from '../../shared/election/walks.ts';
@@ -5,8 +7,7 @@ import { allRemedies, type Settings } from '../election-stall-lab.ts';
 import { only } from './cluster.ts';
 import { type Move, Rivals } from './rivals.ts';
 
-// Random walks of one server among stub peers. Each needs only the steps that its guarantee needs.
-
+/** A move that's listed n times comes n times as often. */
 const times = (n: number, move: Move) => Array<Move>(n).fill(move);
 
 const FOLLOWING: readonly Move[] = [
@@ -49,7 +50,7 @@ const LEADING: readonly Move[] = [
 ];
 const ANYTHING = [...ASKING, ...LEADING, ...COUNTING, ...times(1, 'a PreVote arrives')];
 
-/** The lab changes the timeouts. The brief's times for CheckQuorum only hold for the usual ones. */
+/** The settings with usual, short and long election timeouts. Not for CheckQuorum, whose limits assume the usual ones. */
 const withAnyTimeouts = (settings: Settings): readonly Settings[] =>
   [allRemedies.electionTimeoutMs, { min: 100, max: 200 }, { min: 400, max: 500 }].map(
     (electionTimeoutMs) => ({ ...settings, electionTimeoutMs }),
@@ -57,6 +58,7 @@ const withAnyTimeouts = (settings: Settings): readonly Settings[] =>
 const STICKINESS = withAnyTimeouts(only('stickiness'));
 const PRE_VOTE = withAnyTimeouts(only('preVote'));
 
+/** For an `example`: `count` walks of `length` moves from the mix. `others` says which logs the stub peers have. */
 function walksOf(
   count: number,
   length: number,
@@ -96,9 +98,10 @@ export const withAnswers = walksOf(60, 45, PRE_VOTE, [
 export const asALeader = walksOf(35, 25, [only('checkQuorum')], LEADING);
 export const inEveryRole = walksOf(30, 50, [allRemedies], ANYTHING);
 
-/** For the properties. */
+/** Generates the moves of one walk, for a `property`. */
 export const anyMoves = listOfMoves(50, [...ANYTHING, ...times(2, 'a candidate asks')]);
 
+/** One very long walk, to catch fixed-size buffers and counters. Each phase repeats its moves so many times. */
 export function inALongLife(): void {
   walkInPhases(new Rivals({ ...firstSeatOf(5), duties: obligations }, allRemedies).allMoves, [
     [270, 'a timer runs out'],

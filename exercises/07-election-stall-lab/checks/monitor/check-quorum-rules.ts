@@ -1,0 +1,95 @@
+// The monitor's rules for CheckQuorum: a leader steps down when no majority answers its heartbeats, in time but not early.
+import { isRunning, list, newsFor, type ProcessId, type TraceEvent } from '#harness';
+import { earlierLeadHint } from '../../../shared/election/observed-server.ts';
+import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
+import { type ElectionRuleScope, ElectionRules } from '../../../shared/election/rules.ts';
+
+/** A leader has to step down when no majority has answered it for so long. */
+export const PATIENCE_MS = 600;
+/** A leader has to stay while a majority has answered it within this time. */
+export const SHORT_SILENCE_MS = 120;
+/** After so long, a leader may have given up on a peer, so a sentence mentions that peer. */
+const LONG_MS = 5_000;
+
+export class CheckQuorumRules extends ElectionRules {
+  /** When each peer last answered the leader, in ms. The monitor keeps this up to date. */
+  readonly #answerAt: ReadonlyMap<ProcessId, number>;
+
+  constructor(scope: ElectionRuleScope, answerAt: ReadonlyMap<ProcessId, number>) {
+    super(scope);
+    this.#answerAt = answerAt;
+  }
+
+  mayStepDown(nowMs: number): boolean {
+    return !this.server.isMajority(this.#answeringSince(nowMs - SHORT_SILENCE_MS).length);
+  }
+
+  /** Judges a server that still leads at `nowMs`. `last` is the run's latest event. */
+  checkMayLead(last: TraceEvent, nowMs: number): void {
+    if (this.server.isMajority(this.#answeringSince(nowMs - PATIENCE_MS).length)) return;
+    // A majority is as old as its oldest answer.
+    const needed = Math.floor((this.peers.length + 1) / 2);
+    const lastMs = [...this.#answerAt.values()].toSorted((a, b) => b - a)[needed - 1] ?? 0;
+    const later = this.peers.filter((id) => (this.#answerAt.get(id) ?? 0) > lastMs);
+    const answers = (this.trace.all('deliver') as readonly Post[]).filter(
+      ({ process, message, at }) =>
+        process === this.server.id && message.type === 'AppendEntriesReply' && at >= lastMs,
+    );
+    const gone = this.peers.filter((id) => nowMs - (this.#answerAt.get(id) ?? 0) > LONG_MS);
+    const isWatching = isRunning(this.trace, this.server.id, 'check-quorum');
+    const why =
+      isWatching && answers.some(({ message }) => message.term !== this.server.term)
+        ? ' Answers from an earlier term arrived late.'
+        : gone.length > 0
+          ? ` ${list(gone)} had been silent for over ${LONG_MS} ms.`
+          : this.#timerHint(last) + earlierLeadHint(this.server);
+    const what = `should have stepped down by ${lastMs + PATIENCE_MS} ms, because no majority had answered it in term ${this.server.term} for ${PATIENCE_MS} ms`;
+    const who = `It needs ${needed} of its ${this.peers.length} peers, and ${later.length === 0 ? 'none' : `only ${list(later)}`} had answered after ${lastMs} ms`;
+    this.report(
+      'leading',
+      `${what}. ${who}.${why}`,
+      answers.findLast(({ at }) => at === lastMs),
+      last,
+    );
+  }
+
+  /** Says what the leader last did with its timer 'check-quorum', which may explain why it hasn't stepped down. */
+  #timerHint({ index }: TraceEvent): string {
+    const last = this.trace.events
+      .slice(0, index)
+      .findLast(
+        (each) =>
+          each.process === this.server.id && 'timer' in each && each.timer === 'check-quorum',
+      );
+    if (last?.kind !== 'timer-set') return " Its timer 'check-quorum' wasn't running.";
+    const cause = this.trace.at(last.cause ?? 0);
+    const isAnswer =
+      cause.kind === 'deliver' && (cause as Post).message.type === 'AppendEntriesReply';
+    const why = isAnswer
+      ? `, when ${cause.from}'s answer arrived. But a majority is as old as its oldest answer`
+      : '';
+    return ` It last set its timer 'check-quorum' at ${last.at} ms, to ${last.ms} ms${why}.`;
+  }
+
+  /** Judges a leader that steps down within its term. `aloneAt` is the last time at which it had a reason to, in ms. */
+  checkStepDown(trigger: TraceEvent, aloneAt: number): void {
+    const { at } = trigger;
+    const wonAt = this.server.wins.at(-1)?.at ?? 0;
+    // A leader may notice a silence only at its next check.
+    if (aloneAt > Math.max(wonAt, at - PATIENCE_MS)) return;
+    const answering = this.#answeringSince(at - SHORT_SILENCE_MS);
+    if (trigger.kind === 'deliver' && 'candidateId' in (trigger as Post).message) {
+      const news = `when ${list(newsFor(this.server.id, [trigger]))}, which should have changed nothing, not even its term`;
+      this.report('leading', `stopped leading term ${this.server.term} ${news}.`, trigger);
+    }
+    const why =
+      at - wonAt <= SHORT_SILENCE_MS
+        ? `only ${at - wonAt} ms after it won term ${this.server.term}. A silence of ${SHORT_SILENCE_MS} ms is no reason to`
+        : `at ${at} ms, although ${list(answering)} had answered it within the last ${SHORT_SILENCE_MS} ms. With itself, that's ${answering.length + 1} of ${this.peers.length + 1}`;
+    this.report('leading', `stepped down ${why}.${earlierLeadHint(this.server)}`, trigger);
+  }
+
+  #answeringSince(ms: number): readonly ProcessId[] {
+    return this.peers.filter((id) => (this.#answerAt.get(id) ?? 0) >= ms);
+  }
+}

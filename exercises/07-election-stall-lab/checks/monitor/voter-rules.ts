@@ -1,0 +1,80 @@
+// The monitor's rules for a voter: when stickiness makes it ignore a request for a vote, and how it answers a PreVote.
+import { type ElectionPost as Post, senderTerm } from '../../../shared/election/protocol.ts';
+import { type ElectionRuleScope, ElectionRules } from '../../../shared/election/rules.ts';
+import type { Settings } from '../../election-stall-lab.ts';
+
+export class VoterRules extends ElectionRules {
+  readonly #settings: Settings;
+
+  constructor(scope: ElectionRuleScope, settings: Settings) {
+    super(scope);
+    this.#settings = settings;
+  }
+
+  /** Whether the server has a live leader, and why. In the last ms of the shortest timeout, either view is right. */
+  leaderAt(nowMs: number): { readonly is: 'alive' | 'gone' | 'either'; readonly why: string } {
+    if (this.server.role === 'leader') return { is: 'alive', why: 'it was the leader itself' };
+    if (this.server.wins.at(-1)?.term === this.server.term)
+      return { is: 'gone', why: 'it had stopped leading' };
+    const { heartbeat } = this.server;
+    if (heartbeat?.message.term !== this.server.term)
+      return { is: 'gone', why: `it had no leader in term ${this.server.term}` };
+    const { min } = this.#settings.electionTimeoutMs;
+    const ms = nowMs - heartbeat.at;
+    const limit = min === 150 ? '' : ` (settings.electionTimeoutMs.min is ${min})`;
+    if (ms > min) return { is: 'gone', why: `it hadn't heard its leader for ${ms} ms${limit}` };
+    const zero = heartbeat.at === 0 ? '. That was at 0 ms, which is a time like any other' : '';
+    return {
+      is: ms < min - 1 ? 'alive' : 'either',
+      why: `it had heard its leader only ${ms} ms before${limit}${zero}`,
+    };
+  }
+
+  /** Judges whether the server answers a RequestVote. Returns false if stickiness lets it ignore the request, and it did. */
+  checkRequestVote(got: Post, reply: Post | undefined): boolean {
+    const { message, from, at } = got;
+    const leader = this.leaderAt(at);
+    const isSticky = this.#settings.stickiness && !message.isTransfer;
+    const request = `${from}'s request for a vote in term ${message.term}`;
+    // Without a higher term, a no is as good as silence.
+    const matters = senderTerm(message) > this.server.term || reply?.message.voteGranted;
+    if (reply && matters && isSticky && leader.is === 'alive')
+      this.report('granting', `answered ${request}, although ${leader.why}.`, reply);
+    if (!reply && isSticky && leader.is !== 'gone') return false;
+    const why = message.isTransfer ? `the leader itself had told ${from} to take over` : leader.why;
+    if (!reply && matters) this.report('granting', `ignored ${request}, although ${why}.`, got);
+    return true;
+  }
+
+  /** The server has to say yes to a PreVote exactly if it has no leader, and could vote for the sender in that term. */
+  checkPreVote(got: Post, reply: Post | undefined): void {
+    const { from, at } = got;
+    const { nextTerm = 0 } = got.message;
+    const leader = this.leaderAt(at);
+    const asked = `when ${from} asked whether it would win term ${nextTerm}`;
+    const breaks = (what: string) => this.report('granting', what, reply ?? got);
+    if (reply && reply.message.nextTerm !== nextTerm)
+      breaks(`answered about term ${reply.message.nextTerm} ${asked}.`);
+    if (!reply && nextTerm <= this.server.term)
+      breaks(`didn't tell ${from} that term ${this.server.term} has begun, ${asked}.`);
+    if (reply?.message.voteGranted) {
+      const { whom = from } = this.server.votes.get(nextTerm) ?? {};
+      if (leader.is === 'alive') breaks(`said yes ${asked}, although ${leader.why}.`);
+      if (this.server.isBehind(from))
+        breaks(`said yes ${asked}, although ${this.server.bothLogs(from)}.`);
+      if (nextTerm < this.server.term)
+        breaks(`said yes ${asked}, although term ${this.server.term} had begun.`);
+      if (whom !== from)
+        breaks(`said yes ${asked}, although it had voted for ${whom} in that term.`);
+    } else if (nextTerm > this.server.term && leader.is === 'gone' && !this.server.isBehind(from)) {
+      const vote =
+        this.server.votes.has(this.server.term) &&
+        this.server.wins.at(-1)?.term !== this.server.term
+          ? ` It had voted in term ${this.server.term}, but not in term ${nextTerm}.`
+          : '';
+      breaks(
+        `didn't say yes ${asked}, although ${leader.why}, and ${this.server.bothLogs(from)}.${vote}`,
+      );
+    }
+  }
+}
