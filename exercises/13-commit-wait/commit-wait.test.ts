@@ -1,47 +1,51 @@
 import fc from 'fast-check';
-import {
-  declareRules,
-  drawnAs,
-  example,
-  listOf,
-  liveness,
-  property,
-  safety,
-  yourRuns,
-} from '#harness';
-import { drawingWith } from './checks/drawing.ts';
-import {
-  type Action,
-  isBefore,
-  invariantsWith,
-  outOfOrder,
-  type Past,
-} from './checks/invariants.ts';
-import { longLife, VALUES } from './checks/long-life.ts';
+import { drawnAs, example, listOf, liveness, property, safety, yourRuns } from '#harness';
+import { describeEnding } from './checks/endings.ts';
+import { storeFormatter } from './checks/formatter.ts';
+import { commitWait, hiddenUntilPast, snapshotReads } from './checks/invariants.ts';
+import { playLongLife, VALUES } from './checks/long-life.ts';
+import { expectReplies } from './checks/moves.ts';
+import { gameWith, protocolWith, scheduleWith } from './checks/protocol.ts';
 import {
   covers,
+  describeStep,
   DISTANT_MS,
   inTwoStores,
   settings,
-  inWords,
-  toldEnding,
   withEndings,
 } from './checks/runs.ts';
-import { scheduleWith } from './checks/verbs.ts';
-import { commitWait } from './checks/formatter.ts';
+import { isBefore, type StoreRule, writeCommittedIn } from './checks/state.ts';
+import { outOfOrder } from './checks/wording.ts';
 
-declareRules({ rules: ['a reply'] });
-drawnAs(commitWait);
+drawnAs(storeFormatter);
 
-// The central invariant is written below. All invariants judge the examples and the game, too.
-export const invariants = invariantsWith(realTimeOrder);
-export const drawing = drawingWith(invariants);
-const checkWait = scheduleWith(invariants, ['waits']);
-const checkOrder = scheduleWith(invariants, ['order']);
-const checkReads = scheduleWith(invariants, ['history', 'hides']);
+/** Invariant: a write that was committed before another one began has the lower timestamp. */
+const realTimeOrder: StoreRule = (fact, _history, state) => {
+  const second = writeCommittedIn(fact, state);
+  if (second === undefined) return undefined;
+  const before = state.writes.filter(({ replied }) => isBefore(replied, second.asked));
+  const first = before.find(({ timestamp }) => timestamp >= second.timestamp);
+  return first && outOfOrder(first, second);
+};
 
-// An example shows what TrueTime says in each store. Time runs down, and messages take no time. Alice and Carol get the
-// timestamps of their writes, and Bob gets the values he reads. Your timestamps may be higher.
+// The others: a timestamp has passed before a client sees the write, and a read sees the last write up to its time.
+const invariants = {
+  waits: commitWait,
+  hides: hiddenUntilPast,
+  order: realTimeOrder,
+  history: snapshotReads,
+};
+const protocol = protocolWith(invariants);
+const game = gameWith(invariants);
+export const drawing = (text: string) => game.drawing(text);
+
+// An example is only judged by the invariants that it's about.
+const checkWait = scheduleWith({ waits: commitWait });
+const checkOrder = scheduleWith({ order: realTimeOrder });
+const checkReads = scheduleWith({ history: snapshotReads, hides: hiddenUntilPast });
+
+// An example shows what TrueTime says in each store. Time runs down, and messages take no time. The remarks give a
+// right store's replies, and what its TrueTime says then. Your timestamps may be higher, and your replies later.
 //
 // No store knows the true time. So each example is played for several times that it can be, and once more in stores that
 // are already in use.
@@ -55,7 +59,7 @@ example(
     alice commits x             100 to 108      it's 108 at most, so x gets 108
     alice waits                 104 to 112
     alice waits                 108 to 116      it may still be 108
-    alice gets 108              109 to 117      now it can't be`),
+    alice gets a reply                          108, at 109 to 117: now it can't be`),
 );
 
 example(
@@ -65,9 +69,9 @@ example(
   checkOrder(`
                                 paris           tokyo
     alice commits x in paris    100 to 108      92 to 100       it's 100, and x gets 108
-    alice gets 108              109 to 117      101 to 109      it's 109
+    alice gets a reply                                          at 109, when tokyo says 101 to 109
     alice commits y in tokyo                                    right away, so y gets 109
-    alice gets 109              118 to 126      110 to 118`),
+    alice gets a reply                                          when tokyo says 110 to 118`),
 );
 
 example(
@@ -77,29 +81,29 @@ example(
   checkReads(`
                                 paris
     alice commits x             100 to 108      x gets 108
-    alice gets 108              109 to 117
+    alice gets a reply                          108, at 109 to 117
     alice commits y             109 to 117      y gets 117
     bob reads 117               112 to 120      y is waiting
     carol reads 117             114 to 122      the clock shows 118, but it may be ahead
     bob reads 117                               he asks again, and gets two answers
-    bob gets y                  118 to 126
+    bob gets a reply                            y, at 118 to 126
     bob reads 116               118 to 126
-    bob gets x                  118 to 126
+    bob gets a reply                            x, at 118 to 126
     bob reads 107               118 to 126
-    bob gets nothing            118 to 126
+    bob gets a reply                            nothing, at 118 to 126
     carol reads -1              118 to 126
     bob reads 0                 118 to 126      that's a time like any other
-    bob gets nothing            118 to 126`),
+    bob gets a reply                            nothing, at 118 to 126`),
   // A later write may get a lower timestamp, and both waits end at once.
   checkReads(`
                                 paris
     alice commits x             100 to 108
-    paris's clock jumps by -8   92 to 100
+    paris's clock jumps by -8                   it says 92 to 100
     carol commits y                             y may get 100, which is lower than 108
     carol waits                 100 to 108
-    paris's clock jumps by 8    108 to 116
+    paris's clock jumps by 8                    it says 108 to 116
     bob reads 115               109 to 117
-    bob gets x                  116 to 124`),
+    bob gets a reply                            x, at 116 to 124`),
   // A value that comes back is a new version.
   checkReads(`
                                 paris
@@ -107,9 +111,9 @@ example(
     alice commits y             110 to 118
     alice commits x             120 to 128
     bob reads 150
-    bob gets x                  151 to 159`),
+    bob gets a reply                            x, at 151 to 159`),
   // One store gets all kinds of values, hundreds of requests at once, and weeks of silence. Then each version is read.
-  () => longLife(invariants),
+  playLongLife,
 );
 
 example(
@@ -121,7 +125,7 @@ example(
     bob reads 110               100 to 108      a write can still get 110
     alice commits x             101 to 109      x gets 109
     carol commits y                             y can't have the same, so it gets 110
-    bob gets y                  111 to 119      now 110 has passed
+    bob gets a reply                            y, at 111 to 119: now 110 has passed
     alice commits x
     alice commits x                             the same again is another write, with its own timestamp
     alice commits x             113 to 121`),
@@ -129,33 +133,33 @@ example(
                                 paris
     bob reads 107               100 to 108      the next write would get 108, so why wait?
     carol reads 50                              an answer about 50 takes nothing back
-    carol gets nothing          100 to 108
-    bob gets nothing            108 to 116
-    paris's clock jumps by -8   100 to 108
+    carol gets a reply                          nothing, at 100 to 108
+    bob gets a reply                            nothing, at 108 to 116
+    paris's clock jumps by -8                   it says 100 to 108
     alice commits x                             x gets 108, but could have got 100`),
   checkReads(`
                                 paris
     bob reads 104               100 to 108      that's what the clock shows, and the store is empty
     carol reads 100                             it may still be 100
-    paris's clock jumps by -8   92 to 100
+    paris's clock jumps by -8                   it says 92 to 100
     alice commits x                             x gets 100
-    bob gets x                  105 to 113`),
+    bob gets a reply                            x, at 105 to 113`),
   checkReads(`
                                 paris
     alice commits x             100 to 108
     bob reads 112               104 to 112
-    alice gets 108              109 to 117      no write is waiting now, but bob still has to
-    paris's clock jumps by -8   101 to 109
+    alice gets a reply                          108, at 109 to 117: no write is waiting now, but bob still has to
+    paris's clock jumps by -8                   it says 101 to 109
     alice commits y                             y gets 109
-    bob gets y                  113 to 121`),
+    bob gets a reply                            y, at 113 to 121`),
   // The wait of a write is over, but the store hasn't looked at its clock since.
   checkReads(`
                                 paris
     alice commits x             92 to 100       x gets 100
     alice waits                 95 to 103
-    paris's clock jumps by 8    103 to 111      now 100 is over
+    paris's clock jumps by 8                    it says 103 to 111: now 100 is over
     bob reads 100
-    bob gets x                  103 to 111`),
+    bob gets a reply                            x, at 103 to 111`),
 );
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
@@ -191,16 +195,7 @@ const step = {
   side: fc.constantFrom(-1, 1),
 };
 
-const steps = listOf(30, step, inWords);
-
-/** Invariant: a write that was committed before another one began has the lower timestamp. */
-function realTimeOrder(reply: Action, _: Past, { writes }: Past) {
-  const second = writes.find(({ replied }) => replied === reply);
-  if (second === undefined) return undefined;
-  const before = writes.filter(({ replied }) => isBefore(replied, second.asked));
-  const first = before.find(({ timestamp }) => timestamp >= second.timestamp);
-  return first && outOfOrder(first, second);
-}
+const steps = listOf(30, step, describeStep);
 
 safety(
   'any-clocks',
@@ -214,9 +209,9 @@ safety(
   },
   property({
     generate: { setting: settings('usual', 'usual', 'early', 'late', 'exact', 'vague'), steps },
-    run: (generated) => inTwoStores(invariants, generated),
-    // The others: a timestamp has passed before a client sees the write, and a read sees the last write up to its time.
-    invariant: invariants.holding('order', 'waits', 'hides', 'history'),
+    run: inTwoStores,
+    invariant: ({ trace }) =>
+      void protocol.check(trace, ['paris', 'tokyo'], ['order', 'waits', 'hides', 'history']),
   }),
 );
 
@@ -242,11 +237,11 @@ liveness(
     generate: {
       setting: settings('usual', 'usual', 'early', 'exact'),
       steps,
-      endings: listOf(2, ending, toldEnding),
+      endings: listOf(2, ending, describeEnding),
     },
-    run: (generated) => withEndings(invariants, generated),
-    // It fails as soon as a client has waited for too long.
-    eventually: (driver) => void driver.awaitsReplies(),
+    run: withEndings,
+    // The run fails as soon as a client has waited for too long.
+    eventually: (run) => expectReplies(run),
   }),
 );
 

@@ -1,10 +1,12 @@
-import { type Process, type ProcessId, StubPeer, simulate, type Simulation } from '#harness';
+// Who runs: the attempt's stores, each with the uncertainty of its clock, and stub clients.
+import { type ProcessId, StubPeer } from '#harness';
 import { type Message, Store } from '../commit-wait.ts';
 
-export type World = Simulation<Process<Message>>;
+/** How far a clock may be off in the examples. A counterexample mentions any other uncertainty. */
+export const USUAL_UNCERTAINTY_MS = 4;
 
-/** One of each type, with the fields that the brief declares. A read may ask for a time below 0. */
-const messages: readonly Message[] = [
+/** One message of each type, with the fields that the brief declares. A read may ask for a time below 0. */
+export const messages: readonly Message[] = [
   { type: 'commit', value: 'x' },
   { type: 'committed', value: 'x', timestamp: 1 },
   { type: 'read', at: -1 },
@@ -13,21 +15,21 @@ const messages: readonly Message[] = [
 
 /**
  * Stores, and clients that sit right next to them: a message takes no time. Otherwise the way to the next store
- * would hide that somebody didn't wait for long enough.
+ * would hide that a store didn't wait for long enough.
  */
-export function stores(uncertainties: Readonly<Record<ProcessId, number>>): World {
+export function stores(uncertainties: Readonly<Record<ProcessId, number>>) {
   const processes = Object.fromEntries(
-    Object.entries(uncertainties).map(([id, ms]) => [id, (kinds[ms] ??= storeWith(ms))]),
+    Object.entries(uncertainties).map(([id, ms]) => [id, (storeClasses[ms] ??= storeWith(ms))]),
   );
   const clients = { alice: StubPeer, bob: StubPeer, carol: StubPeer, dave: StubPeer };
-  return simulate<Process<Message>>({ processes, clients, messages, latencyMs: 0, maxEvents });
+  return { processes, clients, latencyMs: 0, maxEvents: MAX_EVENTS };
 }
 
 /** Enough for a store in which each of hundreds of requests looks at the clock in every ms. */
-const maxEvents = 250_000;
+const MAX_EVENTS = 250_000;
 
-/** By uncertainty. A new class for each run would keep the engine from optimising it. */
-const kinds: Record<number, typeof Store> = {};
+/** By uncertainty. A new class for each run would keep V8 from optimising it. */
+const storeClasses: Record<number, typeof Store> = {};
 
 /** A store that notes what TrueTime says whenever it gets a request or replies to one. */
 function storeWith(uncertaintyMs: number): typeof Store {
@@ -39,16 +41,16 @@ function storeWith(uncertaintyMs: number): typeof Store {
     }
 
     override receive(message: Message, from: ProcessId): void {
-      this.#look();
+      this.#noteTrueTime();
       super.receive(message, from);
     }
 
     protected override send(to: ProcessId, message: Message): void {
-      this.#look();
+      this.#noteTrueTime();
       super.send(to, message);
     }
 
-    #look(): void {
+    #noteTrueTime(): void {
       const { earliest, latest } = this.trueTime();
       const text = `it's ${earliest} to ${latest}`;
       if (text !== this.#noted) this.note(text, { earliest, latest, uncertaintyMs });

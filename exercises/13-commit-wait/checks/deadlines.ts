@@ -1,36 +1,46 @@
-import { isRunning, neverReplied, owes, same, when } from '#harness';
-import type { World } from './cluster.ts';
-import { isBefore, open, type Past, type Request } from './invariants.ts';
+// Progress: each request gets its reply in time. If one doesn't, the sentence hints at why.
+import { declareRules, isRunning, neverReplied, owes, same, when } from '#harness';
+import {
+  isBefore,
+  type Read,
+  type Request,
+  type State,
+  type StoreRun,
+  unanswered,
+  type Write,
+} from './state.ts';
 
-/** The brief's limit. */
+declareRules({ rules: ['a reply'] });
+
+/** The brief's limit for a client's wait. */
 export const MAX_WAIT_MS = 100;
 
 /** A store may commit its writes one by one. With more of them at once, the brief sets no limit. */
 const FEW_WRITES = 3;
 
-/** So many that a store may have dropped one to make room. */
+/** So many waiting requests that a store may have dropped one to make room. */
 const MANY_REQUESTS = 30;
 
-/** So many that a store didn't miss the moment for a reply by sleeping. */
+/** So many timeouts that a store didn't miss the moment for a reply by sleeping. */
 const MANY_TIMEOUTS = 50;
 
-/** Nobody waits for long: not after a write, and not after the time that a read is about. */
-export function checkWaits(world: World, judge: () => Past): void {
-  const past = judge();
-  const late = [...past.writes, ...past.reads].find((request) => {
-    const waitedMs = (request.replied?.at ?? world.nowMs) - dueMs(request);
+/** @throws Broken if a client has waited too long after its write, or after the time that its read is about */
+export function checkDeadlines(run: StoreRun): void {
+  const { state } = run.history;
+  const late = [...state.writes, ...state.reads].find((request) => {
+    const waitedMs = (request.replied?.at ?? run.nowMs) - dueMs(request);
     if (waitedMs <= MAX_WAIT_MS) return false;
-    const queue = queueOf(request, past);
+    const queue = writesAheadOf(request, state);
     return queue <= FEW_WRITES || waitedMs > queue * MAX_WAIT_MS;
   });
-  if (late !== undefined) tellLate(world, judge, late);
+  if (late !== undefined) failLate(run, late);
 }
 
-/** The run goes on for a while, to see whether the reply is late or never comes. */
-function tellLate(world: World, judge: () => Past, late: Request): never {
+/** Ends the check with the likeliest cause. First the run goes on for a while, to see whether the reply is late or never comes. */
+function failLate(run: StoreRun, late: Write | Read): never {
   const { store, client, asked } = late;
-  const { trace } = world.runFor(10 * MAX_WAIT_MS);
-  const { writes, reads } = judge();
+  const { trace } = run.runFor(10 * MAX_WAIT_MS);
+  const { writes, reads } = run.history.state;
   const requests = [...writes, ...reads].filter((each) => each.store === store);
   const reply = requests.find((each) => each.asked === asked)?.replied;
   const arrived = trace.all('deliver').find(({ cause }) => cause === asked.index);
@@ -41,7 +51,7 @@ function tellLate(world: World, judge: () => Past, late: Request): never {
       isBefore(each.asked, asked) &&
       each.at > dueMs(late) + MAX_WAIT_MS / 2,
   );
-  const behind = distant
+  const distantHint = distant
     ? ` ${distant.client} had asked it for a distant time, ${distant.at}.`
     : '';
   const timeouts = trace
@@ -49,46 +59,49 @@ function tellLate(world: World, judge: () => Past, late: Request): never {
     .filter(({ process, index }) => process === store && index < (reply?.index ?? Infinity));
   // A diagram folds these into one line, so it looks as if the store had slept.
   const { length } = timeouts.filter(({ at }) => at > dueMs(late));
-  const awake =
+  const awakeHint =
     length >= MANY_TIMEOUTS
       ? ` Its timers ran out ${length} times in the meantime, so it wasn't asleep.`
       : '';
   if (reply === undefined) {
-    const last = timeouts.findLast(({ index }) => index > (asked.index ?? 0));
+    const last = timeouts.findLast(({ index }) => index > asked.index);
     const isAsleep = last !== undefined && !isRunning(trace, store, last.timer);
-    const asleep = isAsleep
+    const asleepHint = isAsleep
       ? ` Its last timer ran out${when(last)}, and it didn't start it again.`
       : '';
-    const why = mixedUp(late, requests) || behind + awake || asleep;
-    if (why === '' && arrived !== undefined) neverReplied(world, arrived);
-    const marks = why === asleep ? [arrived, last] : [arrived];
+    const why = lostRequestHint(late, requests) || distantHint + awakeHint || asleepHint;
+    if (why === '' && arrived !== undefined) neverReplied(run, arrived);
+    const marks = why === asleepHint ? [arrived, last] : [arrived];
     owes('a reply', `${store} never replied to ${client}'s ${what}.${why}`, trace, ...marks);
   }
-  const waitedMs = Math.round((reply.at ?? 0) - dueMs(late));
+  const waitedMs = Math.round(reply.at - dueMs(late));
   const { timestamp = 0 } = writes.find((each) => each.asked === asked) ?? {};
   const aheadMs = Math.round(timestamp - dueMs(late));
   // With a timestamp that far ahead, it had to wait, awake or not.
   const why =
     aheadMs > MAX_WAIT_MS / 2
-      ? ` The timestamp was ${aheadMs} ms ahead.${FEW_MS}`
-      : behind + awake || FEW_MS;
+      ? ` The timestamp was ${aheadMs} ms ahead.${FEW_MS_HINT}`
+      : distantHint + awakeHint || FEW_MS_HINT;
   owes(
     'a reply',
     `${store} let ${client} wait for ${waitedMs} ms${'at' in late ? ` to ${what}` : ''}.${why}`,
     trace,
     arrived,
-    trace.events[reply.index ?? -1],
+    trace.events[reply.index],
   );
 }
 
-const FEW_MS = ' TrueTime is only off by a few ms, so a few ms are enough.';
+const FEW_MS_HINT = ' TrueTime is only off by a few ms, so a few ms are enough.';
 
 /** A request without a reply may have been dropped to make room, or taken for another one like it. */
-function mixedUp({ client, asked }: Request, requests: readonly Request[]): string {
+function lostRequestHint(lost: Write | Read, requests: readonly (Write | Read)[]): string {
+  const { client, asked } = lost;
+  const contentOf = (each: Write | Read) =>
+    'at' in each ? { at: each.at } : { value: each.value };
   const others = requests.filter((each) => each.asked !== asked && !isBefore(each.replied, asked));
   const { length } = others.filter((each) => isBefore(each.asked, asked));
   if (length >= MANY_REQUESTS) return ` It came while ${length} other requests had no reply yet.`;
-  const twin = others.find((each) => each.replied && same(each.asked.message, asked.message));
+  const twin = others.find((each) => each.replied && same(contentOf(each), contentOf(lost)));
   if (twin === undefined) return '';
   const what = 'at' in twin ? 'read of that time' : 'write of the same value';
   return ` It did reply to ${twin.client}'s ${twin.client === client ? 'other ' : ''}${what}.`;
@@ -98,20 +111,20 @@ function mixedUp({ client, asked }: Request, requests: readonly Request[]): stri
 const HORIZON_MS = 500;
 
 /** The requests whose replies will come soon, if the store is right. */
-export function awaited(world: World, past: Past): readonly Request[] {
-  return open(past).filter((each) => dueMs(each) <= world.nowMs + HORIZON_MS);
+export function dueSoon(run: StoreRun): readonly Request[] {
+  return unanswered(run.history.state).filter((each) => dueMs(each) <= run.nowMs + HORIZON_MS);
 }
 
 /** The number of writes that were waiting in its store when a request became due. */
-function queueOf(request: Request, { writes }: Past): number {
+function writesAheadOf(request: Request, { writes }: State): number {
   const ms = dueMs(request);
   return writes.filter(
     ({ store, asked, replied }) =>
-      store === request.store && (asked.at ?? 0) <= ms && ms < (replied?.at ?? Infinity),
+      store === request.store && asked.at <= ms && ms < (replied?.at ?? Infinity),
   ).length;
 }
 
 /** The moment from which on a client waits for nothing but the clocks. */
 function dueMs({ asked, at = 0 }: Request & { readonly at?: number }): number {
-  return Math.max(asked.at ?? 0, at);
+  return Math.max(asked.at, at);
 }

@@ -1,7 +1,8 @@
+// How diagrams show the messages, and each store's clock and committed versions.
 import { show, type Formatter } from '#harness';
 import type { Message } from '../commit-wait.ts';
 
-export const commitWait: Formatter<Message> = {
+export const storeFormatter: Formatter<Message> = {
   says: {
     commit: ({ value }) => `commit ${show(value)}`,
     committed: ({ value, timestamp }) => `committed ${show(value)} at ${timestamp}`,

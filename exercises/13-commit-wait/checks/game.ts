@@ -1,3 +1,4 @@
+// The menus of the game, in which players draw runs that catch known mistakes. game-verbs.ts plays the rows.
 import type { Game } from '#harness';
 
 const VALUES = '{x|y|z|0|null|a list|object a|object b}';

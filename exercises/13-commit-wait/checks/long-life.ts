@@ -1,39 +1,66 @@
+// One very long run of one store, to catch fixed-size buffers, lost precision, and values that are taken for each other.
 import { checkShortest } from '#harness';
-import type { AllInvariants } from './invariants.ts';
-import { Driver } from './driver.ts';
+import { stores } from './cluster.ts';
+import { snapshotReads } from './invariants.ts';
+import {
+  awaitReplies,
+  expectReplies,
+  idle,
+  pileUp,
+  read,
+  readAllVersions,
+  startClock,
+  wait,
+  write,
+  writeBurst,
+} from './moves.ts';
+import { protocolWith } from './protocol.ts';
+import type { StoreRun } from './state.ts';
 
-/** Each looks like the one before, or like a part of it. */
+/** Each value looks like the one before, or like a part of it. */
 export const VALUES = [
   [{ a: 1, b: { c: 2 } }, { b: { d: 3 } }, { b: null }, {}, [], [[]], ['x', 'y'], ['y', 'x']],
   [['x'], 'x', 'X', ' x ', 0.3, 0.1 + 0.2, '1', 1, true, 'null', null, '', 0, false],
 ].flat();
 
-/** More than fit into a buffer of 256. */
+/** More requests than fit into a buffer of 256. */
 const MANY = 260;
-/** Times get more digits. At a real date, a tiny fraction in a timestamp would get lost. */
+/** Silences after which times have more digits. At a real date, a tiny fraction in a timestamp would get lost. */
 const IDLE_MS = [2 ** 16, 2 ** 16, 2 ** 19, 2 ** 19, 2 ** 31];
 
-const LIFE: readonly ((driver: Driver) => Driver)[] = [
-  ...VALUES.map((value) => (driver: Driver) => driver.writes('alice', 'paris', value).settles()),
+/** The phases of the run. A counterexample has only those that it needs. */
+const PHASES: readonly ((run: StoreRun) => void)[] = [
+  ...VALUES.map((value) => (run: StoreRun) => {
+    write(run, 'alice', 'paris', value);
+    awaitReplies(run);
+  }),
   // A crowd of reads waits for a write.
-  (driver) => {
-    const { nowMs } = driver.writes('alice', 'paris', 'y').world;
-    for (let i = 0; i < MANY; i++) driver.reads('bob', 'paris', nowMs + (i % 20));
-    return driver.awaitsReplies();
+  (run) => {
+    write(run, 'alice', 'paris', 'y');
+    for (let i = 0; i < MANY; i++) read(run, 'bob', 'paris', run.nowMs + (i % 20));
+    expectReplies(run);
   },
-  (driver) => driver.pilesUp('alice', 'paris', MANY, 4).awaitsReplies(),
-  ...IDLE_MS.map(
-    (ms) => (driver: Driver) => driver.idles(ms).bursts('carol', 'paris', 2).awaitsReplies(),
-  ),
+  (run) => {
+    pileUp(run, 'alice', 'paris', MANY, 4);
+    expectReplies(run);
+  },
+  ...IDLE_MS.map((ms) => (run: StoreRun) => {
+    idle(run, ms);
+    writeBurst(run, 'carol', 'paris', 2);
+    expectReplies(run);
+  }),
 ];
 
-/** One store gets all kinds of values, hundreds of requests at once, and weeks of silence. It keeps every version. */
-export function longLife(invariants: AllInvariants): void {
-  checkShortest(LIFE, (moves) => {
-    const driver = new Driver(invariants, { paris: 4 }, 'replies', 'history')
-      .setsClock('paris', -4)
-      .waits(100);
-    for (const move of moves) move(driver);
-    driver.readsAllVersions().awaitsReplies();
+const protocol = protocolWith({ history: snapshotReads });
+
+/** Plays all phases, and then reads every version. @throws Broken */
+export function playLongLife(): void {
+  checkShortest(PHASES, (phases) => {
+    const run = protocol.start(stores({ paris: 4 }));
+    startClock(run, 'paris', -4);
+    wait(run, 100);
+    for (const playPhase of phases) playPhase(run);
+    readAllVersions(run);
+    expectReplies(run);
   });
 }

@@ -1,6 +1,24 @@
-import { cover, LARGE, listOf, percentsOf, type ProcessId, show, type Situations } from '#harness';
-import { type AllInvariants, isBefore, open, type Past } from './invariants.ts';
-import { Driver } from './driver.ts';
+// Plays what the test file's properties generate in two stores, and counts whether the runs reach the situations that matter.
+import { cover, listOf, percentsOf, type ProcessId, show, type Situations } from '#harness';
+import { stores } from './cluster.ts';
+import { type Ending, playEnding } from './endings.ts';
+import {
+  awaitCommit,
+  awaitReplies,
+  expectReplies,
+  idle,
+  pileUp,
+  read,
+  readAllVersions,
+  reread,
+  setClock,
+  startClock,
+  wait,
+  write,
+  writeBurst,
+} from './moves.ts';
+import { protocolWith } from './protocol.ts';
+import { isBefore, type State, type StoreRun } from './state.ts';
 
 type Place = 'paris' | 'tokyo';
 
@@ -16,6 +34,7 @@ const SETTINGS = {
   vague: { paris: 20, tokyo: 12, start: 50 },
 };
 
+/** Generates one of these settings. It shrinks to the usual one. */
 export const settings = (...names: readonly (keyof typeof SETTINGS)[]) =>
   listOf(
     1,
@@ -23,19 +42,22 @@ export const settings = (...names: readonly (keyof typeof SETTINGS)[]) =>
     ({ paris, tokyo }) => `TrueTime allows for ${paris} ms in paris, and ${tokyo} in tokyo`,
   );
 
-/** The test file says what the fields mean. */
+/** So many ms after the last step, a client sends a request to a store, or that store's clock jumps. */
 interface Step {
   readonly store: Place;
   readonly afterMs: number;
   readonly does: 'writes' | 'bursts' | 'piles up' | 'reads' | 'rereads' | 'jumps';
   readonly client: ProcessId;
   readonly value: unknown;
+  /** Whether the next step waits until this write is committed. */
   readonly waits: boolean;
+  /** The time that a read asks about, from now on. */
   readonly aheadMs: number;
+  /** Where a clock jumps: as far back (-1) or forward (1) as TrueTime allows. */
   readonly side: number;
 }
 
-export function inWords({ does, client, store, value, side }: Step): string {
+export function describeStep({ does, client, store, value, side }: Step): string {
   if (does === 'jumps') return `the clock in ${store} is set ${side < 0 ? 'back' : 'forward'}`;
   if (does === 'writes') return `${client} writes ${show(value)} in ${store}`;
   if (does === 'piles up')
@@ -55,133 +77,64 @@ interface Generated {
   readonly steps: readonly Step[];
 }
 
+/** A property applies its invariants when the run is over. */
+const unjudged = protocolWith({});
+
 /** No clock is ever off by more than TrueTime says. At first, they're as far apart as they can be. */
-function walk(
-  invariants: AllInvariants,
-  { setting: [{ start, ...most } = SETTINGS.usual], steps }: Generated,
-): Driver {
-  const driver = new Driver(invariants, { ...most }, 'replies');
-  const { world } = driver;
-  if (most.tokyo === SETTINGS.usual.tokyo) {
-    world.driftClock('tokyo', DRIFT.ppm);
-    most.tokyo -= DRIFT.roomMs;
+function playSteps({
+  setting: [{ start, ...maxOffMs } = SETTINGS.usual],
+  steps,
+}: Generated): StoreRun {
+  const run = unjudged.start(stores(maxOffMs));
+  if (maxOffMs.tokyo === SETTINGS.usual.tokyo) {
+    run.driftClock('tokyo', DRIFT.ppm);
+    maxOffMs.tokyo -= DRIFT.roomMs;
   }
-  driver.setsClock('paris', most.paris).setsClock('tokyo', -most.tokyo);
-  if (start === SETTINGS.late.start) driver.idles(start);
-  else driver.waits(start);
+  startClock(run, 'paris', maxOffMs.paris);
+  startClock(run, 'tokyo', -maxOffMs.tokyo);
+  if (start === SETTINGS.late.start) idle(run, start);
+  else wait(run, start);
   for (const { store, afterMs, does, client, value, waits, aheadMs, side } of steps) {
-    driver.waits(afterMs);
-    if (does === 'writes') driver.writes(client, store, value);
-    if (does === 'writes' && waits) driver.awaitsCommit();
-    if (does === 'bursts') driver.bursts(client, store, BURST);
-    if (does === 'piles up') driver.pilesUp(client, store, BURST, most[store]);
-    if (does === 'reads') driver.reads(client, store, world.nowMs + aheadMs);
-    if (does === 'rereads') driver.rereads(client, store);
-    if (does === 'jumps') driver.setsClock(store, side * most[store]);
+    wait(run, afterMs);
+    if (does === 'writes') write(run, client, store, value);
+    if (does === 'writes' && waits) awaitCommit(run);
+    if (does === 'bursts') writeBurst(run, client, store, BURST);
+    if (does === 'piles up') pileUp(run, client, store, BURST, maxOffMs[store]);
+    if (does === 'reads') read(run, client, store, run.nowMs + aheadMs);
+    if (does === 'rereads') reread(run, client, store);
+    if (does === 'jumps') setClock(run, store, side * maxOffMs[store]);
   }
-  return driver;
+  return run;
 }
 
 /** Plays the steps in two stores. In the end, bob reads every version. */
-export function inTwoStores(invariants: AllInvariants, generated: Generated): Driver {
-  const driver = walk(invariants, generated).settles();
-  cover(situations, driver.past());
-  return driver.readsAllVersions().settles();
-}
-
-// ── What may keep a client waiting ───────────────────────────────────────────────────────────────
-
-interface Ending {
-  readonly kind: 'writes' | 'reads' | 'rereads' | 'distant' | 'ahead' | 'vigil';
-  /** Both are in ms. They're no times that could shrink to 0. */
-  readonly pause: number;
-  readonly distance: number;
-}
-
-export function toldEnding({ kind, pause }: Ending): string {
-  if (kind === 'vigil' || kind === 'ahead')
-    return 'bob asks for times that are still to come, and alice writes';
-  if (kind === 'distant') return 'bob asks for a distant time, then alice writes and carol reads';
-  return `bob ${kind} every ${pause} ms, while others wait`;
-}
-
-/** Each kind of request: a write, and reads of an existing version, of the present, and of the near future. */
-const PROBES: readonly ((driver: Driver) => Driver)[] = [
-  (driver) => driver.writes('alice', 'tokyo', 'x'),
-  (driver) => driver.rereads('carol', 'tokyo'),
-  (driver) => driver.reads('carol', 'tokyo', driver.world.nowMs),
-  (driver) => driver.reads('carol', 'tokyo', driver.world.nowMs + 10),
-];
-
-/** Longer than a client may have to wait. */
-const STREAM_MS = 150;
-/** A store that looks at its clock in every ms gets through seconds of a long wait, and any other through all of it. */
-const VIGIL_EVENTS = 4_000;
-
-const ENDINGS: Readonly<Record<Ending['kind'], (driver: Driver, ending: Ending) => void>> = {
-  writes: (driver, { pause }) =>
-    amidAStream(driver, pause, (ms) => driver.writes('bob', 'tokyo', ms)),
-  rereads: (driver, { pause }) => amidAStream(driver, pause, () => driver.rereads('bob', 'tokyo')),
-  reads: (driver, { pause }) => {
-    // Two answers in also-right/ put off all reads by 3 ms with each new one. So at that rate, only a write waits.
-    const probes = pause > 3 ? PROBES : PROBES.slice(0, 1);
-    amidAStream(
-      driver,
-      pause,
-      () => driver.reads('bob', 'tokyo', driver.world.nowMs + pause),
-      probes,
-    );
-  },
-  // Only a distant read waits, so the store may sleep. Each kind of request has to wake it without help.
-  distant: (driver, { distance }) => {
-    driver.reads('bob', 'tokyo', driver.world.nowMs + distance);
-    for (const probe of PROBES) probe(driver.waits(2)).awaitsReplies();
-  },
-  // A store may answer these early, and give later writes higher timestamps. But those mustn't wait too long then.
-  ahead: (driver) => {
-    for (let ms = 50; ms < STREAM_MS; ms += 3)
-      driver.reads('bob', 'paris', driver.world.nowMs + ms);
-    driver.bursts('alice', 'paris', 3);
-  },
-  // Reads wait for minutes, and nothing wakes the store. A write comes between the last two.
-  vigil: (driver) => {
-    const { nowMs } = driver.world;
-    for (const ms of [0, 350, 1_000]) driver.reads('bob', 'paris', nowMs + LARGE.quietMs + ms);
-    driver.idles(LARGE.quietMs + 700, VIGIL_EVENTS).writes('alice', 'paris', 'x');
-  },
-};
-
-/** Bob's requests keep coming while the others wait, so a store can't wait for a pause. */
-function amidAStream(
-  driver: Driver,
-  pauseMs: number,
-  asks: (ms: number) => void,
-  probes = PROBES,
-): void {
-  const startMs = driver.writes('alice', 'tokyo', 'y').awaitsReplies().world.nowMs;
-  for (const probe of probes) probe(driver);
-  const isWaiting = () =>
-    open(driver.past()).some(({ client, asked }) => client !== 'bob' && asked.at === startMs);
-  for (let ms = 0; ms < STREAM_MS && isWaiting(); ms += pauseMs) {
-    driver.waits(pauseMs);
-    asks(ms);
-  }
+export function inTwoStores(generated: Generated): StoreRun {
+  const run = playSteps(generated);
+  awaitReplies(run);
+  cover(situations, run.history.state);
+  readAllVersions(run);
+  awaitReplies(run);
+  return run;
 }
 
 /** Plays the steps, and then the endings. Each begins when the requests before it have their replies. */
 export function withEndings(
-  invariants: AllInvariants,
   generated: Generated & { readonly endings: readonly Ending[] },
-): Driver {
-  const driver = walk(invariants, generated);
+): StoreRun {
+  const run = playSteps(generated);
   // Only shrinking gets here. If a lone write is late already, the ending isn't to blame, and drops out of the story.
-  if (generated.steps.length === 0) driver.writes('alice', 'tokyo', 'x');
-  cover(situations, driver.awaitsReplies().past());
-  for (const ending of generated.endings) ENDINGS[ending.kind](driver.awaitsReplies(), ending);
-  return driver;
+  if (generated.steps.length === 0) write(run, 'alice', 'tokyo', 'x');
+  expectReplies(run);
+  cover(situations, run.history.state);
+  for (const ending of generated.endings) {
+    expectReplies(run);
+    playEnding(run, ending);
+  }
+  return run;
 }
 
-const situations: Situations<Past> = {
+/** What has to happen in so many of 100 runs, for the guarantees to mean anything. */
+const situations: Situations<State> = {
   'a write began as soon as one elsewhere was committed': [
     1,
     ({ writes }) =>
