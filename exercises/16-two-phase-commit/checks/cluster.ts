@@ -1,3 +1,4 @@
+// Who runs: a travel agency as the coordinator, and the participants that each book one part of a trip.
 import type { Call, Process, ProcessId } from '#harness';
 import { Coordinator, type Message, Participant, type Tx } from '../two-phase-commit.ts';
 
@@ -22,6 +23,7 @@ export function cluster(ids: readonly ProcessId[]) {
   return { processes, clients: { [agency]: Coordinator as new () => Server } };
 }
 
+/** The call with which the coordinator begins a transaction. */
 export function begins(tx: Tx): Call<Server> {
   return {
     label: `begins ${tx}`,
@@ -29,6 +31,7 @@ export function begins(tx: Tx): Call<Server> {
   };
 }
 
+/** The call with which a participant fills up, or gets room again. A full one has to vote no. */
 export function room(hasRoom: boolean): Call<Server> {
   return {
     label: hasRoom ? 'has room' : 'is full',

@@ -1,7 +1,7 @@
+// How diagrams show the messages, and where each server stands in each transaction.
 import type { Formatter } from '#harness';
 import type { Message } from '../two-phase-commit.ts';
 
-/** How the diagrams show messages and servers. */
 export const twoPhaseCommit: Formatter<Message> = {
   says: {
     prepare: ({ tx }) => `prepare ${tx}`,
@@ -9,7 +9,8 @@ export const twoPhaseCommit: Formatter<Message> = {
     decision: ({ tx, outcome }) => `${outcome} ${tx}`,
     inquiry: ({ tx }) => `what about ${tx}?`,
   },
-  // By what they've said, because people choose their own fields.
+  // A server's state comes from its messages and notes, because people choose their own fields. It `has` a token for each
+  // transaction, which `isSure` once the outcome is known.
   stands({ sent, noted, before }) {
     const tx = sent?.tx ?? (noted['finished'] as string | undefined);
     if (tx === undefined || sent?.type === 'inquiry') return undefined;
@@ -21,7 +22,8 @@ export const twoPhaseCommit: Formatter<Message> = {
     const token = { value, small: tx, place: tx, isSure: outcome !== undefined };
     const has = [...others, token];
     const having = (word: string) => has.flatMap((each) => (each.value === word ? each.place : []));
-    const [doubts, open] = [having('yes').join(', '), having('asks').join(', ')];
+    const doubts = having('yes').join(', ');
+    const open = having('asks').join(', ');
     if (doubts !== '') return { is: `in doubt about ${doubts}`, has };
     return { is: open === '' ? 'waits for nothing' : `waits for votes on ${open}`, has };
   },

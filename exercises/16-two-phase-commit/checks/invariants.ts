@@ -1,135 +1,89 @@
-import {
-  type ViolationBy,
-  type Action,
-  type Happened,
-  type Invariant,
-  Invariants,
-  list,
-  type ProcessId,
-  RuleBroken,
-  show,
-  when,
-} from '#harness';
-import type { Message, Outcome, Tx, Vote } from '../two-phase-commit.ts';
+// The invariants that atomicity rests on. Each gets a vote, a decision or a call of `finish`, and returns a sentence if it
+// objects. The test file has atomicity itself.
+import { type History, list, when } from '#harness';
+import type { Message } from '../two-phase-commit.ts';
+import { type Action, actionIn, type CommitRule, earlier, type State } from './state.ts';
 
-/** What can be seen of a transaction: a vote or a decision is sent, or a participant calls `finish`. */
-export interface Act extends Action {
-  readonly does: 'votes' | 'decides' | 'finishes';
-  readonly tx: Tx;
-  readonly what: Vote | Outcome;
-}
+type Violation = ReturnType<CommitRule>;
 
-/** The first time of each act, by transaction. */
-export type Past = Readonly<Record<Tx, readonly Act[]>>;
-
-export function actsIn({ kind, process: by, message, about, at, index }: Happened): readonly Act[] {
-  const place = at === undefined ? { by } : { by, at, index };
-  const act = (does: Act['does'], tx: Tx, what: Act['what'], ...allowed: readonly string[]) => {
-    if (allowed.includes(what)) return [{ ...place, does, tx, what }];
-    throw new RuleBroken(
-      `${by} ${does} ${show(what)}, but only '${allowed.join("' or '")}' works.`,
-    );
+/** Makes an invariant that judges each action which changes the state. So a repeated message isn't judged again. */
+export function onNewAction(
+  judge: (action: Action, history: History<Message, State>) => Violation,
+): CommitRule {
+  return (fact, history, next) => {
+    const action = next === history.state ? undefined : actionIn(fact);
+    return action && judge(action, history);
   };
-  const sent = kind === 'send' ? (message as Message | null) : undefined;
-  if (sent?.type === 'vote') return act('votes', sent.tx, sent.vote, 'yes', 'no');
-  if (sent?.type === 'decision') return act('decides', sent.tx, sent.outcome, 'commit', 'abort');
-  const { finished, outcome } = (about ?? {}) as { finished?: Tx; outcome: Outcome };
-  return finished === undefined ? [] : act('finishes', finished, outcome, 'commit', 'abort');
-}
-
-/** The earlier acts of one kind in a transaction. */
-export function earlier(past: Past, tx: Tx, does: Act['does']): readonly Act[] {
-  return (past[tx] ?? []).filter((act) => act.does === does);
 }
 
 /** `hotel voted yes on T1 at 10 ms` */
-function did(act: Act): string {
-  const { by, does, tx, what } = act;
+function describe(action: Action): string {
+  const { by, does, tx, what } = action;
   const words = {
     votes: `voted ${what} on`,
     decides: `decided to ${what}`,
     finishes: what === 'commit' ? 'committed' : 'aborted',
   };
-  return `${by} ${words[does]} ${tx}${when(act)}`;
+  return `${by} ${words[does]} ${tx}${when(action)}`;
 }
 
-export function torn(first: Act, second: Act): ViolationBy<Act> {
-  return [`${did(first)}, but ${did(second)}.`, first];
+/** The sentence for two actions with opposite outcomes. */
+export function contradiction(first: Action, second: Action): Violation {
+  return [`${describe(first)}, but ${describe(second)}.`, first];
 }
 
-/** Once the decision is out, a vote changes nothing any more. */
-function voteIsFinal(act: Act, past: Past): ViolationBy<Act> {
-  if (act.does !== 'votes' || earlier(past, act.tx, 'decides').length > 0) return undefined;
-  const first = earlier(past, act.tx, 'votes').find(({ by }) => by === act.by);
-  return first && [`${did(first)}, and then ${act.what}${when(act)}.`, first];
-}
+/** A participant never changes its vote. After the decision that would do no harm, so it's allowed then. */
+const voteIsFinal = onNewAction((action, { state }) => {
+  if (action.does !== 'votes' || earlier(state, action.tx, 'decides').length > 0) return undefined;
+  const first = earlier(state, action.tx, 'votes').find(({ by }) => by === action.by);
+  return first && [`${describe(first)}, and then ${action.what}${when(action)}.`, first];
+});
 
-function neverAlone(act: Act, past: Past): ViolationBy<Act> {
-  if (act.does !== 'finishes') return undefined;
-  const acts = past[act.tx] ?? [];
-  const yes = acts.find(({ by, what }) => by === act.by && what === 'yes');
-  if (yes === undefined && act.what === 'abort') return undefined;
+/** A participant only finishes with an outcome that another server has settled. Before a yes, it may abort by itself. */
+const neverAlone = onNewAction((action, { state }) => {
+  if (action.does !== 'finishes') return undefined;
+  const actions = state[action.tx] ?? [];
+  const yes = actions.find(({ by, what }) => by === action.by && what === 'yes');
+  if (yes === undefined && action.what === 'abort') return undefined;
   // Participants may ask each other, and one no is enough to know the outcome.
-  const isKnown = acts.some(
-    ({ by, what }) => by !== act.by && act.what === (what === 'no' ? 'abort' : what),
+  const isKnown = actions.some(
+    ({ by, what }) => by !== action.by && action.what === (what === 'no' ? 'abort' : what),
   );
   if (isKnown) return undefined;
-  const other = act.what === 'abort' ? 'commit' : 'abort';
-  const decision = acts.find(({ does, what }) => does === 'decides' && what === other);
-  if (decision) return [`${did(act)}, although ${did(decision)}.`, decision];
-  const sentence = `${did(act)} on its own. It can't know that the decision won't be ${other}.`;
+  const other = action.what === 'abort' ? 'commit' : 'abort';
+  const decision = actions.find(({ does, what }) => does === 'decides' && what === other);
+  if (decision) return [`${describe(action)}, although ${describe(decision)}.`, decision];
+  const sentence = `${describe(action)} on its own. It can't know that the decision won't be ${other}.`;
   return yes ? [sentence, yes] : [sentence];
-}
+});
 
-function unanimous(act: Act, past: Past, ids: readonly ProcessId[]): ViolationBy<Act> {
-  if (act.what !== 'commit') return undefined;
-  const votes = earlier(past, act.tx, 'votes');
-  const missing = ids.filter((id) => !votes.some(({ by, what }) => by === id && what === 'yes'));
+/** A commit needs a yes from every participant. */
+const unanimous = onNewAction((action, { state, members }) => {
+  if (action.what !== 'commit') return undefined;
+  const votes = earlier(state, action.tx, 'votes');
+  const missing = members.filter(
+    (id) => !votes.some(({ by, what }) => by === id && what === 'yes'),
+  );
   if (missing.length === 0) return undefined;
   const no = votes.find(({ by }) => missing.includes(by));
-  if (no) return [`${did(act)}, although ${no.by} had voted no.`, no];
-  return [`${did(act)}, although ${list(missing)} hadn't voted on it.`];
-}
+  if (no) return [`${describe(action)}, although ${no.by} had voted no.`, no];
+  return [`${describe(action)}, although ${list(missing)} hadn't voted on it.`];
+});
 
-/** A coordinator may forget a transaction once all participants have finished it. */
-function decisionIsFinal(act: Act, past: Past, ids: readonly ProcessId[]): ViolationBy<Act> {
-  if (act.does !== 'decides') return undefined;
-  const finished = earlier(past, act.tx, 'finishes');
-  const isOver = ids.every((id) => finished.some(({ by }) => by === id));
-  if (isOver && act.what === 'abort') return undefined;
-  const first = earlier(past, act.tx, 'decides').find(({ what }) => what !== act.what);
-  if (first?.by !== act.by) return first && torn(first, act);
-  return [`${did(first)}, and then to ${act.what} it${when(act)}.`, first];
-}
+/** A decision never changes. But once all participants have finished, the coordinator may forget it, and presume abort. */
+const decisionIsFinal = onNewAction((action, { state, members }) => {
+  if (action.does !== 'decides') return undefined;
+  const finished = earlier(state, action.tx, 'finishes');
+  const isOver = members.every((id) => finished.some(({ by }) => by === id));
+  if (isOver && action.what === 'abort') return undefined;
+  const first = earlier(state, action.tx, 'decides').find(({ what }) => what !== action.what);
+  if (first?.by !== action.by) return first && contradiction(first, action);
+  return [`${describe(first)}, and then to ${action.what} it${when(action)}.`, first];
+});
 
-export type InvariantName = 'votes' | 'unanimous' | 'decision' | 'alone' | 'atomicity';
-
-/** The invariants for these participants. */
-export type AllInvariants = (ids: readonly ProcessId[]) => Invariants<Act, Past, InvariantName>;
-
-const nameOf = ({ does, by, what }: Act): string => `${does} ${by} ${what}`;
-
-/** The test file states the central invariant. */
-export function invariantsWith(atomicity: Invariant<Act, Past>): AllInvariants {
-  return (ids) =>
-    new Invariants<Act, Past, InvariantName>({
-      nothing: {},
-      actionsIn: actsIn,
-      isRepeat: (act, past) => (past[act.tx] ?? []).some((each) => nameOf(each) === nameOf(act)),
-      // Sorted, so that the model checker takes two orders of the same acts for one state.
-      remember: (past, act) => ({
-        ...past,
-        [act.tx]: [...(past[act.tx] ?? []), act].toSorted((a, b) =>
-          nameOf(a) < nameOf(b) ? -1 : 1,
-        ),
-      }),
-      invariants: {
-        votes: voteIsFinal,
-        unanimous: (act, past) => unanimous(act, past, ids),
-        decision: (act, past) => decisionIsFinal(act, past, ids),
-        alone: neverAlone,
-        atomicity,
-      },
-      showDisk: show,
-    });
-}
+export const supporting = {
+  votes: voteIsFinal,
+  unanimous,
+  decision: decisionIsFinal,
+  alone: neverAlone,
+};

@@ -1,12 +1,13 @@
+// Runs the attempt as real processes, to show how participants block. The test file's invariants judge what they do.
 import { type Live, Process, type ProcessId } from '#harness';
 import { Coordinator, type Message, Participant } from '../two-phase-commit.ts';
 import { agency, messages, participants } from './cluster.ts';
-import { invariants } from '../two-phase-commit.test.ts';
+import { protocol } from '../two-phase-commit.test.ts';
 
 /** A trip begins each second. With decisions this slow, most kills of the agency leave the participants in doubt. */
 const DECISION_MS = 800;
 
-/** A server of the cluster here, so that it can be killed. For its code, the cluster is still the participants. */
+/** A coordinator with slow decisions. It's a member of the cluster, so that it can be killed, but its code only sees the participants. */
 class LiveCoordinator extends Coordinator {
   readonly #slow = new Map<string, () => void>();
   #decisions = 0;
@@ -39,7 +40,7 @@ class LiveCoordinator extends Coordinator {
   }
 }
 
-/** Says when it's in doubt, and says only once that it has finished. */
+/** A participant that says when it's in doubt, and says only once that it has finished. */
 class LiveParticipant extends Participant {
   readonly #said = new Set<string>();
 
@@ -55,7 +56,7 @@ class LiveParticipant extends Participant {
   }
 }
 
-/** Counts its trips on disk, so that no name is used twice. */
+/** The client that books trips. It counts them on its disk, so that no name is used twice. */
 class Customer extends Process {
   receive(): void {}
 
@@ -79,5 +80,5 @@ export const live: Live<LiveCoordinator | LiveParticipant | Customer> = {
     label: 'books a trip',
     act: (client) => client instanceof Customer && client.book(),
   }),
-  judge: (trace) => void invariants(participants).check(trace),
+  judge: (trace) => void protocol.check(trace, participants),
 };

@@ -1,17 +1,18 @@
+// Model checking: every order of events, in a cluster that's small enough for that.
 import { covered, type Exploration } from '#harness';
 import { cluster, participants, type Server } from './cluster.ts';
-import { actsIn, type AllInvariants, type Past } from './invariants.ts';
+import { type CommitProtocol, initial, type State } from './state.ts';
 
-type Small = Exploration<Server, Past, 'send' | 'note'>;
+type Small = Exploration<Server, State, 'send' | 'note'>;
 
 /** A model with two participants. The calls happen at any moment, in their order. */
 export function small(
-  invariants: AllInvariants,
+  protocol: CommitProtocol,
   calls: Small['calls'],
   budgets: Partial<Small>,
 ): Small {
   const ids = participants.slice(0, 2);
-  const monitor = invariants(ids);
+  const judge = protocol.stateMonitor(ids);
   return {
     ...cluster(ids),
     calls: calls ?? {},
@@ -20,11 +21,13 @@ export function small(
     ...budgets,
     watch: {
       kinds: ['send', 'note'],
-      start: monitor.nothing,
-      next: (past, event, trace) => {
-        for (const { does, what } of actsIn(event))
+      start: initial(),
+      next: (state, event, trace) => {
+        const now = judge(state, event, trace);
+        // Only a note can show a call of `finish`.
+        for (const { does, what } of event.kind === 'note' ? Object.values(now).flat() : [])
           if (does === 'finishes') covered(`a participant ${what}s`);
-        return monitor.after(past, event, trace);
+        return now;
       },
     },
   };

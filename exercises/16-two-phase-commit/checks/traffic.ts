@@ -1,17 +1,20 @@
-import { type Disk, effortFromNow, type Simulation } from '#harness';
+// Plays the row `1100 more trips`: many transactions, to catch a server that forgets old ones to make room. For speed,
+// the server's handlers are called directly, without the network.
+import { type Disk, effortFromNow } from '#harness';
 import type { Message, Tx } from '../two-phase-commit.ts';
 import { agency, begins, participants, type Server } from './cluster.ts';
+import type { CommitRun } from './state.ts';
 
 /** The transactions of a table have lower numbers. */
 const FIRST_TRIP = 100;
-/** In turns of loops and calls. A step with much more would be taken for an infinite loop. */
+/** The work for one step, in turns of loops and calls. A step with much more would be taken for an infinite loop. */
 const MAX_EFFORT = 500_000;
 /** Code that gets slower with each trip sees only as many as fit into these steps. */
 const MAX_STEPS = 8;
 /** The time for code that flushes in batches. */
 const BATCH_MS = 50;
 
-/** Whether it's one of the trips below. Their messages are handed over unseen, so no invariant can judge them. */
+/** Whether a transaction is part of such traffic. The trace lacks the other side's messages, so no invariant can judge it. */
 export function isTraffic(tx: Tx): boolean {
   return numberOf(tx) >= FIRST_TRIP;
 }
@@ -20,18 +23,16 @@ function numberOf(tx: Tx): number {
   return Number(String(tx).slice(1));
 }
 
-/** Much traffic for a lone server: trips that all commit. */
-export function moreTrips(world: Simulation<Server>, count: number): void {
-  const id = participants.every((each) => world.ids.includes(each)) ? agency : 'hotel';
+/** Lets the one server under test, the coordinator or the hotel, commit so many transactions. */
+export function commitMoreTrips(run: CommitRun, count: number): void {
+  const id = participants.every((each) => run.ids.includes(each)) ? agency : 'hotel';
   const book = id === agency ? coordinate : participate;
-  const named = world.trace
-    .all('send')
-    .map(({ message }) => numberOf((message as Message).tx) || 0);
+  const named = run.trace.all('send').map(({ message }) => numberOf((message as Message).tx) || 0);
   let next = named.reduce((free, number) => Math.max(free, number + 1), FIRST_TRIP);
   const end = next + count;
   for (let step = 0; step < MAX_STEPS && next < end; step++) {
-    world
-      .call(id, step === 0 ? `${count} more trips commit` : 'they go on', (server) => {
+    run
+      .call(id, step === 0 ? `${count} more trips commit` : 'they go on', (server: Server) => {
         const effort = effortFromNow();
         withFewerWrites(server, () => {
           while (next < end - 1 && effort() < MAX_EFFORT) book(server, `T${next++}`);
@@ -40,14 +41,16 @@ export function moreTrips(world: Simulation<Server>, count: number): void {
       })
       .runFor(0);
   }
-  world.runFor(BATCH_MS);
+  run.runFor(BATCH_MS);
 }
 
+/** Takes the coordinator through a transaction on which all vote yes. */
 function coordinate(server: Server, tx: Tx): void {
   begins(tx).act(server);
   for (const id of participants) server.receive({ type: 'vote', tx, vote: 'yes' }, id);
 }
 
+/** Takes a participant through a transaction that commits. */
 function participate(server: Server, tx: Tx): void {
   server.receive({ type: 'prepare', tx }, agency);
   server.receive({ type: 'decision', tx, outcome: 'commit' }, agency);
