@@ -88,7 +88,6 @@ export {
   hasTouchedElectionTimer,
 } from './election/tables.ts';
 export { LOG_CELL, drawnCluster, electionVariants } from './election/variants.ts';
-export { type ElectionStaging, ElectionFixture, ANY_ANSWER } from './election/fixture.ts';
 export { SAMPLE_LOGS, anySeat, firstSeatOf, walkInPhases } from './election/walks.ts';
 export { historyOf, historyAfter, checkHistory, notLinearizable } from './linearizable-history.ts';
 export {
@@ -107,7 +106,6 @@ export { walkQuorums, walkLong } from './quorum-walk/walker.ts';
 export { RaftClient } from './raft-log/client.ts';
 export { willingVoters, winsIn, lastLeaderIn } from './raft-log/elections.ts';
 export { linksBetween } from './raft-log/links.ts';
-export { TURNS } from './raft-fixture.ts';
 export { RegisterGame } from './register-game.ts';
 export { Author, type RegisterSetting, Register, SETTINGS, playAgain } from './register-fixture.ts';
 export { isAbove, isSame, nameOf, versionOf, withVersion } from './versions.ts';

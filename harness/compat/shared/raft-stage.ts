@@ -1,5 +1,5 @@
-export * from '../../../exercises/shared/raft-fixture.ts';
+export * from './raft-fixture.ts';
 export {
   /** @deprecated Use `RaftFixture`. */
   RaftFixture as RaftStage,
-} from '../../../exercises/shared/raft-fixture.ts';
+} from './raft-fixture.ts';

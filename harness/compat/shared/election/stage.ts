@@ -1,5 +1,5 @@
-export * from '../../../../exercises/shared/election/fixture.ts';
+export * from './fixture.ts';
 export {
   /** @deprecated Use `ElectionFixture`. */
   ElectionFixture as ElectionStage,
-} from '../../../../exercises/shared/election/fixture.ts';
+} from './fixture.ts';

@@ -1,6 +1,6 @@
-import type { Schedule } from '../../harness/engine/scripted/schedule.ts';
-import { type Variant, VARIANTS } from '../../harness/engine/scripted/variants.ts';
-import type { ProcessId } from '../../harness/engine/simulator/process.ts';
+import type { Schedule } from '../../engine/scripted/schedule.ts';
+import { type Variant, VARIANTS } from '../../engine/scripted/variants.ts';
+import type { ProcessId } from '../../engine/simulator/process.ts';
 
 /** A schedule is played once for each turn: s1 is played by s1 itself, by s2 and by s3, each time in another variant. */
 export const TURNS = [0, 1, 2] as const;

@@ -1,18 +1,27 @@
-import { breaksRule } from '../../../harness/engine/guarantee/verdict.ts';
-import { arrives } from '../../../harness/engine/scripted/exchange.ts';
-import type { Schedule } from '../../../harness/engine/scripted/schedule.ts';
-import type { Invariants } from '../../../harness/engine/scripted/invariants.ts';
-import type { Line } from '../../../harness/engine/scripted/play.ts';
-import { StubPeer } from '../../../harness/engine/scripted/stub-peer.ts';
-import { isRunning } from '../../../harness/engine/scripted/wait.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
-import type { Elections } from '../election-invariants.ts';
+import { arrives } from '../../../engine/scripted/exchange.ts';
+import type { Schedule } from '../../../engine/scripted/schedule.ts';
+import type { Invariants } from '../../../engine/scripted/invariants.ts';
+import type { Line } from '../../../engine/scripted/play.ts';
+import { StubPeer } from '../../../engine/scripted/stub-peer.ts';
+import type { ProcessId } from '../../../engine/simulator/process.ts';
+import type { Simulation } from '../../../engine/simulator/simulation.ts';
+import type { Elections } from '../../../../exercises/shared/election-invariants.ts';
 import { RaftFixture } from '../raft-fixture.ts';
-import { type Election, electionWorld, FIRST_ELECTION_TERM } from './cluster.ts';
-import type { ServerAction } from './actions.ts';
-import type { ElectionMessage, ElectionPost } from './protocol.ts';
-import { type ElectionObligation, type ElectionMonitor, STOPPED_WAITING } from './monitor.ts';
+import {
+  type Election,
+  electionWorld,
+  FIRST_ELECTION_TERM,
+} from '../../../../exercises/shared/election/cluster.ts';
+import type { ServerAction } from '../../../../exercises/shared/election/actions.ts';
+import type {
+  ElectionMessage,
+  ElectionPost,
+} from '../../../../exercises/shared/election/protocol.ts';
+import type {
+  ElectionObligation,
+  ElectionMonitor,
+} from '../../../../exercises/shared/election/monitor.ts';
+import { expectElectionTimer, sentByServer } from '../../../../exercises/shared/election/tables.ts';
 
 type Past = Elections<ServerAction>;
 
@@ -89,10 +98,7 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
   }
 
   protected checkWaits(id: ProcessId): void {
-    const { trace } = this.world;
-    if (isRunning(trace, id, 'election')) return;
-    const last = trace.events.findLast(({ process }) => process === id);
-    breaksRule('waiting', `${id} ${STOPPED_WAITING}`, trace, last);
+    expectElectionTimer(this.world, id);
   }
 
   protected timesOut(id: ProcessId): void {
@@ -126,10 +132,7 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
 
   /** The messages of a type that a server has sent since some event. */
   protected said(id: ProcessId, type: string, since = 0): readonly ElectionPost[] {
-    const sent = this.world.trace.all('send') as readonly ElectionPost[];
-    return sent.filter(
-      ({ process, message, index }) => process === id && message.type === type && index >= since,
-    );
+    return sentByServer(this.world, id, type, since);
   }
 }
 
