@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import {
-  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -16,29 +15,77 @@ import { inWords } from '../shared/client-requests.ts';
 import {
   checkEnds,
   type QuorumAction,
+  quorumInvariants,
   type QuorumPast,
   readEndedBy,
   staleRead,
 } from '../shared/quorum-invariants.ts';
 import { isAbove } from '../shared/versions.ts';
-import { CLIENTS, REPLICAS } from './checks/cluster.ts';
-import { invariantsWith, quorumOf, replicas } from './checks/invariants.ts';
-import * as replica from './checks/replica.ts';
+import { CLIENTS, quorumOf, REPLICAS } from './checks/cluster.ts';
+import { keepsNewest } from './checks/replica/cluster.ts';
+import {
+  crashesWhileStoring,
+  longReplicaLife,
+  walksWithCrashes,
+} from './checks/replica/crash-recovery.ts';
+import { repliesToAll } from './checks/replica/obligations.ts';
+import { onOneReplica, replicaCovers } from './checks/replica/runs.ts';
+import { anySteps } from './checks/replica/steps.ts';
 import { anyQuorums, covers, inCluster } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { drawingWith, scheduleWith, predicts } from './checks/verbs.ts';
+import { withSubstitutes } from './checks/sloppy-quorum.ts';
+import { tablesJudgedBy } from './checks/tables.ts';
 import { oldestFirst } from './checks/versions.ts';
 import { longLife, walks } from './checks/walks.ts';
 import { quorumReads } from './checks/formatter.ts';
-import { operationTimeoutMs, sloppyRead } from './quorum-reads.ts';
+import { operationTimeoutMs } from './quorum-reads.ts';
 
-declareRules({ rules: ['asks first', 'spread'] });
 drawnAs(quorumReads);
 
-// The central invariant is written below. All invariants judge the examples and the game, too.
-export const clients = invariantsWith(readsAreFresh);
-export const drawing = drawingWith(clients);
-const schedule = scheduleWith(clients);
+// ── The property ─────────────────────────────────────────────────────────────────────────────────
+
+/** Invariant: the value of a read is no older than any write that was done before the read began. */
+function readsAreFresh(action: QuorumAction, past: QuorumPast, _now: QuorumPast, trace?: Trace) {
+  const read = readEndedBy(action, past);
+  if (read === undefined) return undefined;
+  const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
+  return isFresh ? undefined : staleRead(read, past, trace);
+}
+
+/** All invariants of clients, with the one above as `fresh`. They judge the examples and the game, too. */
+export const clients = quorumInvariants(quorumOf, { fresh: readsAreFresh });
+
+/** Generated: at some time, a client begins to read or write a key. */
+const request = {
+  atMs: fc.nat(30).map((n) => n * 20),
+  client: fc.constantFrom(...CLIENTS),
+  op: fc.constantFrom('write', 'read'),
+  key: fc.constantFrom('x', 'x', 'x', 'y'),
+};
+const untilMs = 600;
+
+const generate = {
+  quorums: anyQuorums, // 3 to 5 replicas, with R + W > N
+  network: faultPlans({
+    processes: [...CLIENTS, ...REPLICAS],
+    kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'clock-offset'],
+    messagesPerLink: 6,
+    untilMs,
+  }),
+  crashes: faultPlans({ processes: REPLICAS, kinds: ['crash', 'disk-loss'], crashes: 4, untilMs }),
+  requests: listOf(24, request, inWords),
+};
+
+/** Whatever is generated, every read is fresh, and no operation ends twice. The guarantee `fresh-reads` checks this. */
+const freshReads = property({
+  generate,
+  run: inCluster('fresh'),
+  invariant: clients.holding('fresh', 'once'),
+});
+
+// ── Examples ─────────────────────────────────────────────────────────────────────────────────────
+
+export const { schedule, drawing } = tablesJudgedBy(clients);
 
 // An example shows one run, from top to bottom. Each replica has a column:
 //
@@ -67,13 +114,13 @@ example(
 safety(
   'replica-keeps-newest',
   'A replica replies to every request, and never goes back to an older version.',
-  { points: 15, explains: ['keeps'], runs: 100, covers: replica.covers },
+  { points: 15, explains: ['keeps'], runs: 100, covers: replicaCovers },
   property({
     // Fetches and stores from two clients, in any order of versions, some at once or twice. And restarts.
-    generate: { steps: replica.anySteps },
-    run: replica.oneReplica,
-    invariant: replicas.holding('keeps'),
-    eventually: replica.repliesToAll,
+    generate: { steps: anySteps },
+    run: onOneReplica,
+    invariant: keepsNewest,
+    eventually: repliesToAll,
   }),
 );
 
@@ -122,7 +169,7 @@ example(
   // Half of the operations time out. Then all writes do, because their values reach too few replicas.
   walks(30, 'lossy', ['read', 'write', 'write']),
   walks(12, 'partitioned', ['read', 'write', 'write']),
-  // The same with hundreds of keys.
+  // Writes to hundreds of keys time out.
   longLife,
 );
 
@@ -151,41 +198,12 @@ example(
     r1 restarts                                                    and loses what it hasn't flushed
     bob reads new        new           ·             old`),
   // One replica crashes between any two lines of its code. It never goes back, or mixes up values and versions.
-  replica.crashesWhileStoring('first', 'second', null),
-  replica.walksWithCrashes(16),
-  replica.longLife,
+  crashesWhileStoring('first', 'second', null),
+  walksWithCrashes(16),
+  longReplicaLife,
 );
 
-// ── The property ─────────────────────────────────────────────────────────────────────────────────
-
-/** Generated: at some time, a client begins to read or write a key. */
-const request = {
-  atMs: fc.nat(30).map((n) => n * 20),
-  client: fc.constantFrom(...CLIENTS),
-  op: fc.constantFrom('write', 'read'),
-  key: fc.constantFrom('x', 'x', 'x', 'y'),
-};
-const untilMs = 600;
-
-const generate = {
-  quorums: anyQuorums, // 3 to 5 replicas, with R + W > N
-  network: faultPlans({
-    processes: [...CLIENTS, ...REPLICAS],
-    kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'clock-offset'],
-    messagesPerLink: 6,
-    untilMs,
-  }),
-  crashes: faultPlans({ processes: REPLICAS, kinds: ['crash', 'disk-loss'], crashes: 4, untilMs }),
-  requests: listOf(24, request, inWords),
-};
-
-/** Invariant: the value of a read is no older than any write that was done before the read began. */
-function readsAreFresh(action: QuorumAction, past: QuorumPast, _now: QuorumPast, trace?: Trace) {
-  const read = readEndedBy(action, past);
-  if (read === undefined) return undefined;
-  const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
-  return isFresh ? undefined : staleRead(read, past, trace);
-}
+// ── Generated runs of a whole cluster ────────────────────────────────────────────────────────────
 
 safety(
   'one-version-each',
@@ -209,11 +227,7 @@ safety(
     runs: 60,
     covers: covers.fresh,
   },
-  property({
-    generate,
-    run: inCluster('fresh'),
-    invariant: clients.holding('fresh', 'once'),
-  }),
+  freshReads,
 );
 
 // ── The same requests while replicas stay down, then every order in small clusters ───────────────
@@ -256,16 +270,12 @@ example(
   'sloppy-quorum',
   'You can predict what a read returns after a write that went to substitutes.',
   { points: 5 },
-  () => {
-    predicts(
-      sloppyRead(),
-      `
-                         r1        r2        r3        s1        s2        s3
-    at first             old       old       old       ·         ·         ·
-    alice writes new     ·         ·         ·         stored    stored    ·         instead of r1 to r3
-    bob reads ?          replies   replies   ·         ·         ·         ·         ? = sloppyRead()`,
-    );
-  },
+  withSubstitutes(`
+                         r1           r2           r3        s1        s2        s3
+    at first             old          old          old       ·         ·         ·
+    alice writes new     ·            ·            ·         stored    stored    ·         instead of r1 to r3
+    bob reads            any answer   any answer   ·         ·         ·         ·
+    bob got sloppyRead()`),
 );
 
 // Have you caught bugs with `npm run catch 02`? Paste your run between the backticks.

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import {
-  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -18,17 +17,13 @@ import { inWords } from '../shared/client-requests.ts';
 import { historyOf, notLinearizable } from '../shared/linearizable-history.ts';
 import { checkEnds, quorumInvariants } from '../shared/quorum-invariants.ts';
 import { CLIENTS, REPLICAS } from './checks/cluster.ts';
-import { covers, onFastNetwork, onSlowNetwork, type Run } from './checks/runs.ts';
+import { covers, onFastNetwork, onSlowNetwork, type ClusterRun } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { drawing, schedule } from './checks/verbs.ts';
+import { drawing, schedule } from './checks/tables.ts';
 import { longLife, walks } from './checks/walks.ts';
 import { oneRegister } from './checks/formatter.ts';
 import { operationTimeoutMs } from './linearizable-register.ts';
 
-declareRules({
-  invariants: ['linearizable', 'spread'],
-  rules: ['asks first', 'compares', 'newest', 'waits'],
-});
 drawnAs(oneRegister);
 
 // An example shows one run, from top to bottom. Each replica has a column:
@@ -142,7 +137,7 @@ const generate = {
 };
 
 /** Invariant: some order of all operations keeps their order in time, and lets each read return the last write. */
-function isLinearizable({ trace, quorum }: Run) {
+function isLinearizable({ trace, quorum }: ClusterRun) {
   // A write with a wrong version gets lost later. This invariant says so first, and names the cause.
   quorumInvariants(() => quorum).check(trace, 'versions');
   const answer = linearizable(historyOf(operations(trace)), register);

@@ -1,3 +1,4 @@
+// The reads and writes of a run, as the clients' notes show them, and the words for them.
 import { show } from '../../harness/engine/simulator/show.ts';
 import type { Trace, TraceEvent } from '../../harness/engine/simulator/trace.ts';
 import {

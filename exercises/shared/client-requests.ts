@@ -1,3 +1,4 @@
+// Generated reads and writes, each with the time at which its client begins it.
 import { faultPlans } from '../../harness/engine/faults/fault-plans.ts';
 import { type Draw, type Lists, listOf } from '../../harness/engine/faults/lists.ts';
 import type { Process, ProcessId } from '../../harness/engine/simulator/process.ts';

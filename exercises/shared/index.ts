@@ -101,13 +101,19 @@ export {
   checkEnds,
 } from './quorum-invariants.ts';
 export { type Task, type Network } from './quorum-walk/moves.ts';
-export { type Requirement } from './quorum-walk/monitor.ts';
+export { QUORUM_WALK_INVARIANTS, type Requirement } from './quorum-walk/monitor.ts';
 export { walkQuorums, walkLong } from './quorum-walk/walker.ts';
 export { RaftClient } from './raft-log/client.ts';
 export { willingVoters, winsIn, lastLeaderIn } from './raft-log/elections.ts';
 export { linksBetween } from './raft-log/links.ts';
-export { RegisterGame } from './register-game.ts';
-export { Author, type RegisterSetting, Register, SETTINGS, playAgain } from './register-fixture.ts';
+export { Author } from './register/author.ts';
+export { type RegisterRun } from './register/exercise.ts';
+export {
+  type RegisterDefinition,
+  type RegisterVariant,
+  registerDrawing,
+  registerExamples,
+} from './register/protocols.ts';
 export { isAbove, isSame, nameOf, versionOf, withVersion } from './versions.ts';
 export { raftRole, raftVoter, VOTES, raftLog, ENTRIES, replicaOf, VERSIONS } from './formatters.ts';
 

@@ -1,3 +1,4 @@
+// Checks that the history of a register is linearizable, and words the violation if it isn't.
 import type { Operation } from '../../harness/engine/linearizability/history.ts';
 import {
   type Linearizability,
@@ -98,14 +99,15 @@ export function notLinearizable(
       : `although ${other.client} had already ${other.op === 'read' ? 'read' : 'written'} ${show(valueOf(other))}`;
   // We leave out old writes, because they only show where a value came from.
   const shown = witness.filter((each) => each === other || each.op === 'read');
-  const times = trace === undefined ? [] : [`${list(shown.map((each) => lasted(each, trace)))}.`];
+  const times =
+    trace === undefined ? [] : [`${list(shown.map((each) => intervalInWords(each, trace)))}.`];
   const pending = witness.flatMap(({ client, argument, respondedAt }) => {
     return respondedAt === undefined
       ? [`${client}'s write of ${show(argument)} is still pending.`]
       : [];
   });
   const marks = shown.flatMap(({ invokedAt, respondedAt = invokedAt }) => [invokedAt, respondedAt]);
-  const sentences = (trace && replicas && tooEarly(shown, trace, replicas)) ?? [
+  const sentences = (trace && replicas && earlyReadInWords(shown, trace, replicas)) ?? [
     `${blocked.client} read ${show(blocked.result)}, ${why}.`,
     ...times,
     ...new Set(pending),
@@ -119,7 +121,7 @@ export function notLinearizable(
 }
 
 /** Finds the first read that returned a value before a majority had it, and the reads after it. */
-function tooEarly(
+function earlyReadInWords(
   operations: readonly Operation[],
   trace: Trace,
   replicas: readonly ProcessId[],
@@ -129,12 +131,12 @@ function tooEarly(
     .toSorted((a, b) => a.invokedAt - b.invokedAt);
   for (const read of reads) {
     const { client, respondedAt = Infinity } = read;
-    const { what, had } = having(read, trace, replicas);
+    const { what, had } = holdersOf(read, trace, replicas);
     const later = reads.filter(({ invokedAt }) => invokedAt > respondedAt);
     if (2 * had.length > replicas.length || later.length === 0) continue;
     return [
       `${client}'s read returned ${what} when only ${list(had)} had it.`,
-      writeBackOf(read, trace),
+      writeBackInWords(read, trace),
       `After that, ${list(later.map((each) => `${each.client} read ${show(each.result)}`))}.`,
     ];
   }
@@ -142,7 +144,7 @@ function tooEarly(
 }
 
 /** How far a read had got with passing its value on. */
-function writeBackOf({ client, invokedAt, respondedAt }: Operation, trace: Trace): string {
+function writeBackInWords({ client, invokedAt, respondedAt }: Operation, trace: Trace): string {
   const during = (kind: 'send' | 'deliver', type: string) =>
     trace.all(kind).filter(({ process, index, message }) => {
       const isIts = process === client && index > invokedAt && index < (respondedAt ?? 0);
@@ -156,7 +158,7 @@ function writeBackOf({ client, invokedAt, respondedAt }: Operation, trace: Trace
 }
 
 /** The value that a read returned, and the replicas that had it at that moment. */
-function having(
+function holdersOf(
   { client, result, invokedAt, respondedAt = invokedAt }: Operation,
   trace: Trace,
   replicas: readonly ProcessId[],
@@ -189,7 +191,7 @@ function valueOf({ op, argument, result }: Operation): unknown {
 }
 
 /** `alice read 'new' from 30 to 60 ms`. */
-function lasted(operation: Operation, trace: Trace): string {
+function intervalInWords(operation: Operation, trace: Trace): string {
   const { client, op, argument, result, invokedAt, respondedAt = invokedAt } = operation;
   const what = op === 'read' ? `read ${show(result)}` : `wrote ${show(argument)}`;
   const [from, to] = [invokedAt, respondedAt].map((index) => Math.round(trace.at(index).at));

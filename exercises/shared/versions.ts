@@ -1,3 +1,4 @@
+// The versions of a replicated register. The checks compare them here, and never with the attempt's code.
 import type { ProcessId } from '../../harness/engine/simulator/process.ts';
 import { show } from '../../harness/engine/simulator/show.ts';
 

@@ -88,7 +88,7 @@ export {
   /** @deprecated */ type RegisterOptions,
   /** @deprecated */ type RegisterSetting,
   /** @deprecated */ SETTINGS,
-} from '../../exercises/shared/register-fixture.ts';
+} from './shared/register-fixture.ts';
 export {
   /** @deprecated */ type ClientRequest,
   /** @deprecated */ clientRequests,

@@ -1,9 +1,11 @@
+// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, {*} any replica, and
+// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. shared/register/game-verbs.ts plays the rows.
 import type { Game } from '#harness';
 
 const REPLIES = ['·', 'has [null|x|y|0]', 'late'];
-const KEEPING =
+const VERSION_RULE =
   'A replica has the newest value that it got: the higher counter wins, then the name, and small letters beat capitals. A write counts on from its first R replies, or from its own last counter.';
-const ENDING =
+const QUORUM_RULE =
   'A read returns the newest of its first R replies, and a write is done with W acks. Only answers to this operation count, one for each replica. After 200 ms, the client gives up.';
 
 /** What attendees can draw: `npm run catch 02`. */
@@ -15,14 +17,14 @@ export default {
     bob reads → null       has null    ·           has null`,
   // prettier-ignore
   moves: [
-    { deed: '{alice|bob} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: KEEPING },
+    { deed: '{alice|bob} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: VERSION_RULE },
     { deed: '{alice|bob} sends → [waits|done|gave up]', means: 'send the value',
-      answers: ['·', 'acks', 'late', 'crashes'], rule: ENDING },
-    { deed: '{alice|bob} reads → [waits|null|x|y|0]', means: 'read', answers: REPLIES, rule: `${KEEPING} A read returns the newest of its first R replies.` },
+      answers: ['·', 'acks', 'late', 'crashes'], rule: QUORUM_RULE },
+    { deed: '{alice|bob} reads → [waits|null|x|y|0]', means: 'read', answers: REPLIES, rule: `${VERSION_RULE} A read returns the newest of its first R replies.` },
     { deed: '{alice|bob} repairs', means: 'repair after a read',
       answers: ['·', 'gets [x|y|0]'], rule: 'A repair has the value that the read returned.' },
     { deed: '{alice|bob} hears → [waits|done|gave up|null|x|y|0]', means: 'a late answer arrives',
-      answers: ['·', 'reply', 'ack'], rule: ENDING },
+      answers: ['·', 'reply', 'ack'], rule: QUORUM_RULE },
     { deed: 'wait {200|100} ms', means: 'time passes' },
     { deed: '{*} restarts', means: 'restart a replica' },
     { deed: 'use {R = 3|R = 2|W = 3|W = 2|key b|key a|key Aa|key BB}', means: 'change quorum or key' },

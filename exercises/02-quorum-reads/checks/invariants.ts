@@ -1,94 +1,54 @@
-import {
-  type ClientOperation,
-  type Action,
-  type Happened,
-  type Invariant,
-  Invariants,
-  type ProcessId,
-  type Trace,
-  when,
-} from '#harness';
-import {
-  type Quorum,
-  type QuorumAction,
-  quorumInvariants,
-  type QuorumPast,
-} from '../../shared/quorum-invariants.ts';
+// The invariant of replicas. The invariants of clients are in exercises/shared/quorum/, and in the test file.
+import { type Fact, type History, type Rule, show, when } from '#harness';
 import { isAbove, isSame, withVersion } from '../../shared/versions.ts';
-import type { Message, Store, Value, Version } from '../quorum-reads.ts';
+import type { Message } from '../quorum-reads.ts';
 
-export type AllInvariants = ReturnType<typeof invariantsWith>;
+type Reply = Fact<Message, 'fetched'>;
 
-/** The invariants of clients, with the one that the test file states. */
-export const invariantsWith = (fresh: Invariant<QuorumAction, QuorumPast>) =>
-  quorumInvariants(quorumOf, { fresh });
+/** The kinds of trace entries that the invariant reads. */
+export const OBSERVED = ['send', 'deliver', 'append', 'forgot'] as const;
 
-/** Each operation says which replicas it may ask, and what R and W are. */
-export function quorumOf({ quorum }: ClientOperation & { readonly quorum?: Quorum }): Quorum {
-  return quorum ?? { replicas: ['r1', 'r2', 'r3', 'r4', 'r5'], R: 1, W: 1 };
+/** A replica replies with a value that it got, and never goes back behind one that it has acknowledged or replied. */
+export const keeps: Rule<Message> = (reply, history) => {
+  if (reply.type !== 'fetched') return undefined;
+  const { by, key, version, value } = reply;
+  const stores = history.all('got store', { key, by });
+  const origin = stores.find((each) => isSame(each.version, version));
+  const isNeverWritten = version?.counter === 0 && value === null;
+  if (!isNeverWritten && origin?.value !== value) {
+    const similar = origin ?? history.last('got store', { by, value });
+    const but = similar ? `it got ${withVersion(similar)} for ${similar.key}` : 'it never got that';
+    return [`${by} replied ${withVersion(reply)} for ${key}, but ${but}.`, similar ?? reply];
+  }
+  if (!stores.some((each) => isAbove(each.version, version))) return undefined;
+  const newer = confirmedBefore(reply, history).find((each) => isAbove(each.version, version));
+  return (
+    newer && [
+      `${by} went back to an older value of ${key}: it replied ${withVersion(reply)}${when(reply)}. It had ${newer.how} ${withVersion(newer)}${when(newer)}.${tornAppendHint(reply, history)}`,
+      newer,
+      origin ?? newer,
+    ]
+  );
+};
+
+/** The values of a reply's key that its replica has acknowledged or replied before, oldest first. */
+function confirmedBefore({ by, key }: Reply, history: History<Message>) {
+  const replied = history.all('fetched', { by, key }).map((each) => ({ ...each, how: 'replied' }));
+  const acknowledged = history
+    .all('stored', { by, key })
+    .flatMap(({ peer, request, at, index }) =>
+      history
+        .all('got store', { request, by, key, peer })
+        .map((store) => ({ ...store, at, index, how: 'acknowledged' })),
+    );
+  return [...replied, ...acknowledged].toSorted((a, b) => a.index - b.index);
 }
 
-/** A replica got a value, acknowledged one, or replied with the one it has. */
-interface ReplicaAction extends Action {
-  readonly does: 'got' | 'acknowledged' | 'replied';
-  readonly client: ProcessId;
-  readonly request: number;
-  readonly key: string;
-  readonly version: Version;
-  readonly value: Value;
-}
-
-/** The invariant of replicas. */
-export const replicas = new Invariants<ReplicaAction, readonly ReplicaAction[], 'keeps'>({
-  nothing: [],
-  actionsIn: ({ kind, process: by, from = '', to = '', message, at, index }: Happened) => {
-    const does = ACTIONS[kind]?.[(message as Message | undefined)?.type ?? ''];
-    if (does === undefined) return [];
-    const { request, key, version, value } = message as Store;
-    return [{ does, by, client: from === by ? to : from, request, key, version, value, at, index }];
-  },
-  remember: (past, action) => [...past, action],
-  invariants: {
-    /** A replica replies with a value that it got, and never goes back to an older one. */
-    keeps: (reply, past, _, trace) => {
-      const { does, by, key, version, value } = reply;
-      if (does !== 'replied') return undefined;
-      const own = past.filter((each) => each.by === by && each.key === key);
-      const got = own.filter((each) => each.does === 'got');
-      const same = got.find((each) => isSame(each.version, version));
-      const isNothing = version?.counter === 0 && value === null;
-      if (!isNothing && same?.value !== value) {
-        const mine = past.filter((each) => each.by === by && each.does === 'got');
-        const its = same ?? mine.findLast((each) => each.value === value);
-        const but = its ? `it got ${withVersion(its)} for ${its.key}` : 'it never got that';
-        return [`${by} replied ${withVersion(reply)} for ${key}, but ${but}.`, its ?? reply];
-      }
-      if (!got.some((each) => isAbove(each.version, version))) return undefined;
-      const shown = own.flatMap((each) => {
-        if (each.does !== 'acknowledged') return each.does === 'replied' ? [each] : [];
-        const isIts = ({ client, request }: ReplicaAction) =>
-          client === each.client && request === each.request;
-        return got
-          .filter(isIts)
-          .map((its) => ({ ...its, ...each, version: its.version, value: its.value }));
-      });
-      const newer = shown.find((each) => isAbove(each.version, version));
-      if (newer === undefined) return undefined;
-      return [
-        `${by} went back to an older value of ${key}: it replied ${withVersion(reply)}${when(reply)}. It had ${newer.does} ${withVersion(newer)}${when(newer)}.${torn(reply, trace)}`,
-        newer,
-        same ?? newer, // where the older one came from
-      ];
-    },
-  },
-});
-
-/** One more sentence, if a crash has torn an append of this replica. */
-function torn({ by, index = 0 }: Action, trace?: Trace): string {
-  const appends = trace?.all('append').filter(({ process }) => process === by) ?? [];
-  for (const forgot of trace?.all('forgot') ?? []) {
-    const last = appends.findLast((each) => each.index < forgot.index);
-    if (forgot.process !== by || forgot.index > index || last === undefined) continue;
+/** One more sentence, if a crash has left only a part of something that the replica appended to its disk. */
+function tornAppendHint({ by }: Reply, history: History<Message>): string {
+  for (const forgot of history.all('forgot', { by })) {
+    const last = history.all('append', { by }).findLast(({ index }) => index < forgot.index);
+    if (last === undefined) continue;
     const left = String(Object.fromEntries(forgot.left)[last.key] ?? '');
     const parts = [last.text.slice(0, -1), last.text.slice(0, last.text.length / 2)];
     if (!left.endsWith(last.text) && parts.some((part) => part !== '' && left.endsWith(part)))
@@ -97,7 +57,10 @@ function torn({ by, index = 0 }: Action, trace?: Trace): string {
   return '';
 }
 
-const ACTIONS: Readonly<Record<string, Readonly<Record<string, ReplicaAction['does']>>>> = {
-  deliver: { store: 'got' },
-  send: { stored: 'acknowledged', fetched: 'replied' },
-};
+/** The disk that a replica found at a restart, for the end of a sentence. One that's longer than a line is left out. */
+export function showDisk(disk: object): string | undefined {
+  const text = show(disk);
+  return text.length <= MAX_DISK_CHARACTERS ? text : undefined;
+}
+
+const MAX_DISK_CHARACTERS = 80;

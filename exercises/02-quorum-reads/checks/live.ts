@@ -1,7 +1,8 @@
+// The exercise as real processes: who takes part, what each client does again and again, and how their trace is judged.
 import { type Live, type Trace, violated } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import { Client, Replica } from '../quorum-reads.ts';
-import { asks, messages, REPLICAS } from './cluster.ts';
+import { beginRequest, messages, REPLICAS } from './cluster.ts';
 
 const replicas = REPLICAS.slice(0, 3);
 const quorum = { replicas, R: 2, W: 2 };
@@ -13,8 +14,8 @@ export const live: Live<Client | Replica> = {
   messages,
   request: (id, nth) =>
     id === 'alice'
-      ? { label: 'writes', act: asks({ op: 'write', key: 'x', value: nth }, quorum) }
-      : { label: 'reads', act: asks({ op: 'read', key: 'x' }, quorum) },
+      ? { label: 'writes', act: beginRequest({ op: 'write', key: 'x', value: nth }, quorum) }
+      : { label: 'reads', act: beginRequest({ op: 'read', key: 'x' }, quorum) },
   judge: readsAreFresh,
 };
 

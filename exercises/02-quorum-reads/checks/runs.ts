@@ -1,3 +1,4 @@
+// Generated runs of a whole cluster: three clients read and write at random times, under a plan of faults.
 import {
   type ClientOperation,
   cover,
@@ -5,22 +6,23 @@ import {
   type FaultPlan,
   listOf,
   percentsOf,
+  type Process,
+  simulate,
   type Situations,
   type Trace,
 } from '#harness';
 import { anyTwo, isDone, operations, overlaps, precedes } from '../../shared/client-operations.ts';
 import { type ClientRequest, follow } from '../../shared/client-requests.ts';
 import { majorityOf, type Quorum } from '../../shared/quorum-invariants.ts';
-import { asks, cluster, quorumsOf, REPLICAS } from './cluster.ts';
-import { quorumOf } from './invariants.ts';
+import { beginRequest, cluster, quorumOf, quorumsOf, REPLICAS } from './cluster.ts';
 
-/** R and W may change in the middle of a run. Every later read meets every earlier write. */
+/** R and W may change in the middle of a run. Each later read quorum still overlaps each earlier write quorum. */
 interface Quorums {
   readonly first: Quorum;
   readonly later: Quorum;
 }
 
-/** Mostly no larger than needed: what's wrong shows there. */
+/** Generated: N, R and W. Mostly R + W = N + 1, because a larger overlap hides mistakes. */
 export const anyQuorums = listOf(
   1,
   (draw: Draw): Quorums => {
@@ -48,17 +50,21 @@ interface Generated {
   readonly requests: readonly ClientRequest[];
 }
 
-/** The clients make their requests, and a message takes 5 to 30 ms. It counts the situations of one guarantee. */
+/** The `run` of a property: plays the requests and the faults, and counts one group of `SITUATIONS`. */
 export function inCluster(counted: keyof typeof SITUATIONS) {
-  return ({ quorums: [quorums], network = [], crashes, requests }: Generated): Run => {
-    const world = cluster(REPLICAS, [...network, ...crashes], [5, 30]);
+  return ({ quorums: [quorums], network = [], crashes, requests }: Generated): ClusterRun => {
+    const world = simulate<Process<never>>({
+      ...cluster(),
+      faults: [...network, ...crashes],
+      latencyMs: [5, 30],
+    });
     follow(world, requests, (process, { op, key, atMs }, value) => {
       const quorum = atMs < CHANGE_MS ? quorums?.first : quorums?.later;
-      asks({ op, key, value }, quorum ?? majorityOf(REPLICAS.slice(0, 3)))(process);
+      beginRequest({ op, key, value }, quorum ?? majorityOf(REPLICAS.slice(0, 3)))(process);
     });
     const { trace } = world.runFor(END_MS);
     const run = { trace, all: operations(trace) };
-    cover<Run>(SITUATIONS[counted], run);
+    cover<ClusterRun>(SITUATIONS[counted], run);
     return run;
   };
 }
@@ -68,13 +74,13 @@ const END_MS = 2_000;
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
-interface Run {
+interface ClusterRun {
   readonly trace: Trace;
   readonly all: readonly (ClientOperation & { readonly quorum?: Quorum })[];
 }
 
 const isWrite = ({ op }: ClientOperation) => op === 'write';
-const twoWritesOverlap = ({ all }: Run) => anyTwo(all.filter(isWrite), overlaps);
+const twoWritesOverlap = ({ all }: ClusterRun) => anyTwo(all.filter(isWrite), overlaps);
 
 const SITUATIONS = {
   versions: {
@@ -121,10 +127,10 @@ const SITUATIONS = {
     ],
     'two writes overlapped': [15, twoWritesOverlap],
   },
-} satisfies Record<string, Situations<Run>>;
+} satisfies Record<string, Situations<ClusterRun>>;
 
 /** How many replicas of an operation crashed before it began, and how many meanwhile. */
-function crashesIn({ trace }: Run, one: ClientOperation) {
+function crashesIn({ trace }: ClusterRun, one: ClientOperation) {
   const { replicas: own } = quorumOf(one);
   const at = trace
     .all('crash')

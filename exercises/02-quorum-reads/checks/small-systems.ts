@@ -1,3 +1,4 @@
+// For model checking: clusters that are small enough to try every order of events.
 import {
   type Call,
   covered,
@@ -9,37 +10,41 @@ import {
 import { isDone } from '../../shared/client-operations.ts';
 import type { Quorum, QuorumPast } from '../../shared/quorum-invariants.ts';
 import { Client, Replica } from '../quorum-reads.ts';
-import { asks, quorumsOf } from './cluster.ts';
-import type { AllInvariants } from './invariants.ts';
+import { beginRequest, quorumsOf } from './cluster.ts';
+import type { ClientMonitor } from './tables.ts';
 
 type System = Exploration<Replica | Client, QuorumPast | undefined, 'note' | 'send' | 'crash'>;
 
-/** Systems small enough to try every order of events. `wr` is a write, and then a read. Links name one by its place. */
-export const smallSystems = (invariants: AllInvariants): readonly System[] => [
+/** Each client has a script: `wr` is a write, and then a read. A link to a counterexample has its system's place in this list. */
+export const smallSystems = (invariants: ClientMonitor): readonly System[] => [
   ...quorumsOf(3)
     .filter(({ R, W }) => R + W === 4)
-    .map((quorum) => small(invariants, quorum, { alice: 'w', bob: 'r' })),
-  ...quorumsOf(2).map((quorum) => small(invariants, quorum, { alice: 'w', bob: 'wr' })),
+    .map((quorum) => systemOf(invariants, quorum, { alice: 'w', bob: 'r' })),
+  ...quorumsOf(2).map((quorum) => systemOf(invariants, quorum, { alice: 'w', bob: 'wr' })),
   // Alice's time may be up at any moment.
   ...quorumsOf(2).map((quorum) =>
-    small(invariants, quorum, { alice: 'wwr' }, { timeouts: 1, firstStates: 30_000 }),
+    systemOf(invariants, quorum, { alice: 'wwr' }, { timeouts: 1, firstStates: 30_000 }),
   ),
+  // With W = 1, a single crash can take the only copy of a write.
   ...quorumsOf(2)
-    .filter(({ R }) => R === 2)
-    .map((quorum) => small(invariants, quorum, { alice: 'w', bob: 'r' }, { crashes: 1 })),
+    .filter(({ W }) => W === 1)
+    .map((quorum) => systemOf(invariants, quorum, { alice: 'w', bob: 'r' }, { crashes: 1 })),
 ];
 
-function small(
-  invariants: AllInvariants,
+/** The replicas of a quorum, clients with these scripts, and a monitor of versions and stale reads. */
+function systemOf(
+  invariants: ClientMonitor,
   quorum: Quorum,
-  does: Readonly<Record<string, string>>,
+  scripts: Readonly<Record<string, string>>,
   limits: Partial<System> = {},
 ): System {
-  const ids = Object.keys(does);
+  const ids = Object.keys(scripts);
   return {
     processes: Object.fromEntries(quorum.replicas.map((id) => [id, Replica])),
     clients: Object.fromEntries(ids.map((id) => [id, observedClient()])),
-    calls: Object.fromEntries(ids.map((id) => [id, [nextOf(id, does[id] ?? '', quorum)]])),
+    calls: Object.fromEntries(
+      ids.map((id) => [id, [nextOperationCall(id, scripts[id] ?? '', quorum)]]),
+    ),
     // An attempt that keeps or sends more has more states. Looking at the first ones is enough.
     deepEnough: 8,
     firstStates: 100_000,
@@ -49,7 +54,7 @@ function small(
       start: invariants.nothing,
       next: (past, event: Happened, trace) => {
         const isCrash = event.kind === 'crash';
-        // A client that crashes forgets its versions. Clients don't crash in this exercise.
+        // Clients don't crash in this exercise. If one does, the past becomes undefined, and the run isn't judged.
         if (past === undefined || (isCrash && ids.includes(event.process))) return undefined;
         if (isCrash) covered('a replica crashed');
         // The search leaves out the replies, because they multiply the states. The run that we show has them.
@@ -66,7 +71,7 @@ function small(
 
 /** The past with the replies that arrived since this process last did something that we watch. */
 function withReplies(
-  invariants: AllInvariants,
+  invariants: ClientMonitor,
   past: QuorumPast,
   { process, index = 0 }: Happened,
   trace: Trace,
@@ -92,18 +97,18 @@ function observedClient() {
 }
 
 /** Begins the next operation whenever the one before has ended. */
-function nextOf(id: string, does: string, quorum: Quorum): Call<Replica | Client> {
+function nextOperationCall(id: string, script: string, quorum: Quorum): Call<Replica | Client> {
   return {
     label: 'goes on',
     again: true,
     act: (process) => {
       const client = process as InstanceType<ReturnType<typeof observedClient>>;
-      const next = does[client['ghost begun']];
+      const next = script[client['ghost begun']];
       if (client['ghost isBusy'] || next === undefined) return;
       client['ghost begun'] += 1;
       client['ghost isBusy'] = true;
       const value = `${id[0]}${client['ghost begun']}`;
-      asks({ op: next === 'r' ? 'read' : 'write', key: 'x', value }, quorum)(process);
+      beginRequest({ op: next === 'r' ? 'read' : 'write', key: 'x', value }, quorum)(process);
     },
   };
 }

@@ -1,8 +1,9 @@
+// Unit tests of the attendee's `isNewer` and `newest`. A version is written as counter and writer: `2.alice`.
 import { show, violated } from '#harness';
 import { versionOf, withVersion } from '../../shared/versions.ts';
 import { isNewer, newest, type Value, type Version, type Versioned } from '../quorum-reads.ts';
 
-/** These versions must come in this order, whatever the values are, and in whatever order replies come. */
+/** For an `example`: both functions have to agree with this list of versions, which has the oldest first. */
 export const oldestFirst = (text: string) => (): void => {
   const names = text.split(' ');
   for (const [i, older] of names.entries()) {
@@ -12,8 +13,8 @@ export const oldestFirst = (text: string) => (): void => {
       checkNewer(older, newer, false);
     }
   }
-  const isSmallNewer = isNewer(versionOf('1.bob'), versionOf('1.Bob'));
-  if (isSmallNewer === isNewer(versionOf('1.Bob'), versionOf('1.bob')))
+  const isLowerCaseNewer = isNewer(versionOf('1.bob'), versionOf('1.Bob'));
+  if (isLowerCaseNewer === isNewer(versionOf('1.Bob'), versionOf('1.bob')))
     violated('bob and Bob are two clients, so exactly one of 1.bob and 1.Bob has to be newer.');
   checkAnyThree(names);
   // The order of capitals is the attempt's choice, but it has to be the same everywhere.
@@ -23,7 +24,7 @@ export const oldestFirst = (text: string) => (): void => {
   }
 };
 
-/** One, two or three replies, also with equal or falsy values, and with an older one in the majority. */
+/** Calls `newest` with every list of up to three replies, also with equal or falsy values, and with an older one in the majority. */
 function checkAnyThree(names: readonly string[]): void {
   const all = names.map((name, i) => reply(name, VALUES[i % VALUES.length] as Value));
   const longer = (lists: Versioned[][]) => lists.flatMap((some) => all.map((it) => [...some, it]));

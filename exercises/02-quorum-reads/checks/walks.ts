@@ -1,13 +1,18 @@
-import type { Draw, ProcessId } from '#harness';
+// Walks are model-based tests of one client, bob: random operations, while others write and messages get lost, come late
+// or come again. exercises/shared/quorum-walk/ plays and judges them. This file chooses their clusters and operations.
+import { declareRules, type Draw, type ProcessId } from '#harness';
 import { majorityOf, type Quorum } from '../../shared/quorum-invariants.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
-import type { Requirement } from '../../shared/quorum-walk/monitor.ts';
+import { QUORUM_WALK_INVARIANTS, type Requirement } from '../../shared/quorum-walk/monitor.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { Client, operationTimeoutMs, Replica, type Value } from '../quorum-reads.ts';
-import { asks, messages, quorumsOf, REPLICAS } from './cluster.ts';
+import { beginRequest, messages, quorumsOf, REPLICAS } from './cluster.ts';
+
+declareRules({ invariants: QUORUM_WALK_INVARIANTS });
 
 type KeyTask = Task & { readonly key: string };
 
+/** What all walks have in common. */
 const bob = {
   client: 'bob',
   writers: ['alice', 'carol'],
@@ -16,27 +21,27 @@ const bob = {
   messages,
   patienceMs: operationTimeoutMs,
   begins: (client: Client, { op, key, quorum }: KeyTask, value: Value) =>
-    asks({ op, key, value }, quorum)(client),
+    beginRequest({ op, key, value }, quorum)(client),
 };
 
-/** Names that begin alike or end alike. */
-const ALIKE = ['r11', 'r1', 'r10', 'r2', 'r12'];
+/** These catch a client that looks for a name in a text: r1 is a part of r10. */
+const SIMILAR_NAMES = ['r11', 'r1', 'r10', 'r2', 'r12'];
 
-/** Bob does these operations in a random order, each with its own key, replicas, R and W. */
+/** For an `example`: so many walks. Bob does these operations in a random order, each with its own key, replicas, R and W. */
 export function walks(count: number, network: Network, ops: Task['op'][], ...more: Requirement[]) {
   const demands: Requirement[] = ['no shortcuts', ...more];
   return (): void =>
     walkQuorums<Client, KeyTask>(count, (draw, nth) => {
-      // Small clusters first, because their stories are shorter.
+      // Small clusters first, because their counterexamples are shorter.
       const isPlain = nth < count / 2;
       const N = isPlain ? 3 : draw.pick([1, 2, 4, 4, 5, 5, 5]);
       const keys = draw.pick([['x'], ['x', 'y'], ['x', 'y'], ['x', 'X', 'x.1']]);
-      const replicas = !isPlain && nth % 2 === 0 ? ALIKE : REPLICAS;
+      const replicas = !isPlain && nth % 2 === 0 ? SIMILAR_NAMES : REPLICAS;
       // In the last walks, keys move between two groups of replicas.
       const isMoving = nth >= 0.8 * count;
       const elsewhere = draw.chance(3) || isMoving ? replicas.slice(-3) : replicas.slice(0, N);
-      const usual = quorums(replicas.slice(0, N), network, draw);
-      const others = quorums(elsewhere, network, draw);
+      const usual = anyQuorums(replicas.slice(0, N), network, draw);
+      const others = anyQuorums(elsewhere, network, draw);
       const task = () => {
         const key = draw.pick(keys);
         const isUsual = isMoving ? draw.chance(2) : key === 'x';
@@ -46,7 +51,7 @@ export function walks(count: number, network: Network, ops: Task['op'][], ...mor
     });
 }
 
-/** Bob writes many keys in turn, and then the first ones again. None of his values reaches a majority. */
+/** One long walk, to catch fixed-size caches. Bob writes many keys in turn, and then the first ones again. None of his values reaches a majority. */
 export function longLife(): void {
   const quorum = majorityOf(REPLICAS.slice(0, 3));
   walkLong<Client, KeyTask>((length) => ({
@@ -59,8 +64,13 @@ export function longLife(): void {
 }
 
 /** The quorums of one walk. Mostly, every R overlaps every W, and half of them are no larger than needed. */
-function quorums(replicas: readonly ProcessId[], network: Network, draw: Draw): readonly Quorum[] {
-  // A write needs a version of its own even if they don't overlap. That's the puzzle of time-outs, so it waits for them.
+function anyQuorums(
+  replicas: readonly ProcessId[],
+  network: Network,
+  draw: Draw,
+): readonly Quorum[] {
+  // A write needs a version of its own even if quorums don't overlap. The step about time-outs teaches that, so
+  // the mild walks of earlier steps leave it out.
   if (draw.chance(8) && network !== 'mild') return [{ replicas, R: 1, W: 1 }];
   const R = draw.integer(1, replicas.length);
   const W = replicas.length + 1 - R;

@@ -1,6 +1,7 @@
-import { type FaultPlan, type ProcessId, simulate, type Simulation } from '#harness';
+// The processes of a run, their messages, and their quorum.
+import type { Process, ProcessId } from '#harness';
 import { majorityOf, type Quorum } from '../../shared/quorum-invariants.ts';
-import { Author } from '../../shared/register-fixture.ts';
+import { Author } from '../../shared/register/author.ts';
 import {
   AbdRegister,
   type Message,
@@ -9,12 +10,10 @@ import {
   type Value,
 } from '../linearizable-register.ts';
 
-export type World = Simulation<Replica | AbdRegister | Author>;
-
 export const CLIENTS: readonly ProcessId[] = ['alice', 'bob', 'carol'];
 export const REPLICAS: readonly ProcessId[] = ['r1', 'r2', 'r3', 'r4', 'r5'];
 
-/** One of each type, with the fields that the brief declares. */
+/** One message of each type, with the fields that the brief declares. */
 export const messages: readonly Message[] = [
   { type: 'fetch', request: -1 },
   { type: 'fetched', request: -1, ...neverWritten },
@@ -23,24 +22,19 @@ export const messages: readonly Message[] = [
 ];
 
 /** `n` replicas, three clients, and dora, who writes the values that replicas have at first. */
-export function cluster(
-  n: number,
-  faults: FaultPlan = [],
-  latencyMs: number | readonly [least: number, most: number] = 10,
-): World {
-  return simulate<Replica | AbdRegister | Author>({
+export function cluster(n: number) {
+  return {
     processes: Object.fromEntries(REPLICAS.slice(0, n).map((id) => [id, Replica])),
     clients: { alice: AbdRegister, bob: AbdRegister, carol: AbdRegister, dora: Author },
-    faults,
-    latencyMs,
     messages,
     // Enough for timers that tick every few ms. A client that floods the network fails early.
     maxEvents: 10_000,
-  });
+  };
 }
 
-export function asks(op: 'read' | 'write', value: Value) {
-  return (process: Replica | AbdRegister | Author): void => {
+/** Returns the function that makes a client begin a read, or a write of this value. */
+export function beginRequest(op: 'read' | 'write', value: Value) {
+  return (process: Process<never>): void => {
     if (!(process instanceof AbdRegister)) return;
     if (op === 'read') process.read();
     else process.write(value);

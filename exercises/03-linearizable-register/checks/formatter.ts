@@ -1,9 +1,10 @@
+// How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
 import { replicaOf, VERSIONS } from '../../shared/formatters.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message } from '../linearizable-register.ts';
 
-/** The number is the client's request. */
+/** `#3` marks the messages of a client's third operation. */
 export const oneRegister: Formatter<Message> = {
   says: {
     fetch: ({ request }) => `#${request} fetch`,

@@ -1,9 +1,11 @@
+// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, and
+// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. shared/register/game-verbs.ts plays the rows.
 import type { Game } from '#harness';
 
 const REPLIES = ['·', 'has [null|x|y|0]', 'late'];
-const KEEPING =
+const VERSION_RULE =
   'A replica has the newest value that it got: the higher counter wins, then the name, and small letters beat capitals. A write counts on from the first majority of replies, or from its own last counter.';
-const ENDING =
+const QUORUM_RULE =
   'With acks from a majority, a write is done, and a read returns the newest value among the first majority of replies. Only answers to this operation count, one for each replica. After 200 ms, the client gives up.';
 const OUTCOME = '→ [waits|done|gave up|null|x|y|0]';
 
@@ -18,12 +20,12 @@ export default {
   sizes: [3, 5],
   // prettier-ignore
   moves: [
-    { deed: '{alice|bob|carol} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: KEEPING },
-    { deed: '{alice|bob|carol} reads', means: 'begin a read', answers: REPLIES, rule: KEEPING },
+    { deed: '{alice|bob|carol} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: VERSION_RULE },
+    { deed: '{alice|bob|carol} reads', means: 'begin a read', answers: REPLIES, rule: VERSION_RULE },
     { deed: `{alice|bob|carol} sends ${OUTCOME}`, means: 'send the value',
-      answers: ['·', 'acks', 'late'], rule: ENDING },
+      answers: ['·', 'acks', 'late'], rule: QUORUM_RULE },
     { deed: `{alice|bob|carol} hears ${OUTCOME}`, means: 'a late answer arrives',
-      answers: ['·', 'reply', 'ack'], rule: ENDING },
+      answers: ['·', 'reply', 'ack'], rule: QUORUM_RULE },
     { deed: 'wait {200|100|190} ms', means: 'time passes' },
     { deed: 'at first', isFirst: true, means: 'set first values',
       answers: ['·', 'x 1.Eve', 'y 1.dan', 'x 1.dora', 'x 9.dan', 'y 10.dan', 'x 9999.dan'] },

@@ -1,15 +1,27 @@
-import type { ClientEvent, Trace } from '#harness';
+// Safety in the examples and the game: clients keep the invariants of quorums, and their history is linearizable.
+import { type ClientEvent, declareRules, type Trace } from '#harness';
 import { historyAfter } from '../../shared/linearizable-history.ts';
 import { type Quorum, quorumInvariants } from '../../shared/quorum-invariants.ts';
 
-/** Each call judges the new events of a run: clients keep the invariants of quorums, and their history is linearizable. */
-export function judgeOf(trace: Trace, quorum: Quorum): () => void {
+/** The invariants of exercises/shared/quorum/ that apply to a register whose reads write back. */
+const QUORUM_INVARIANTS = [
+  'once', // An operation ends once.
+  'waits', // A read waits for a majority.
+  'compares', // A read returns nothing older than that majority's newest value.
+  'reaches', // A write is only done when a majority has it.
+  'versions', // Each write has a version of its own, above those of earlier writes.
+] as const;
+
+declareRules({ invariants: [...QUORUM_INVARIANTS, 'linearizable'] });
+
+/** Returns a function that judges the new events of a trace. It throws at a violation, as `historyAfter` does. */
+export function monitorClients(trace: Trace, quorum: Quorum): () => void {
   const invariants = quorumInvariants(() => quorum);
-  const judge = invariants.following(trace, 'once', 'waits', 'compares', 'reaches', 'versions');
+  const judgeQuorums = invariants.following(trace, ...QUORUM_INVARIANTS);
   let history: readonly ClientEvent[] = [];
   let seen = 0;
   return () => {
-    judge();
+    judgeQuorums();
     for (; seen < trace.length; seen++)
       history = historyAfter(history, trace.at(seen), trace, quorum.replicas);
   };

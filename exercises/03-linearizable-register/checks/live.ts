@@ -1,8 +1,9 @@
+// The exercise as real processes: who takes part, what each client does again and again, and how their trace is judged.
 import type { Live } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
 import { AbdRegister, Replica } from '../linearizable-register.ts';
-import { asks, messages, REPLICAS } from './cluster.ts';
+import { beginRequest, messages, REPLICAS } from './cluster.ts';
 
 const replicas = REPLICAS.slice(0, 3);
 
@@ -13,7 +14,7 @@ export const live: Live<AbdRegister | Replica> = {
   messages,
   request: (id, nth) =>
     nth % 2 === 0
-      ? { label: 'reads', act: asks('read', null) }
-      : { label: 'writes', act: asks('write', `${id} ${nth}`) },
+      ? { label: 'reads', act: beginRequest('read', null) }
+      : { label: 'writes', act: beginRequest('write', `${id} ${nth}`) },
   judge: (trace) => checkHistory(historyOf(operations(trace)), trace, replicas),
 };

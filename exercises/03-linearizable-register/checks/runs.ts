@@ -1,8 +1,11 @@
+// Generated runs of a whole cluster: three clients read and write at random times, under a plan of faults.
 import {
   type ClientOperation,
   cover,
   type FaultPlan,
   percentsOf,
+  type Process,
+  simulate,
   type Situations,
   type Trace,
   within,
@@ -10,7 +13,7 @@ import {
 import { anyTwo, isDone, operations, overlaps, precedes } from '../../shared/client-operations.ts';
 import { type ClientRequest, follow } from '../../shared/client-requests.ts';
 import type { Quorum } from '../../shared/quorum-invariants.ts';
-import { asks, CLIENTS, cluster, quorumOf } from './cluster.ts';
+import { beginRequest, CLIENTS, cluster, quorumOf } from './cluster.ts';
 
 interface Generated {
   readonly size: readonly { readonly n: number }[];
@@ -19,26 +22,29 @@ interface Generated {
   readonly requests: readonly ClientRequest[];
 }
 
-export interface Run {
+export interface ClusterRun {
   readonly quorum: Quorum;
   readonly trace: Trace;
   readonly all: readonly ClientOperation[];
 }
 
-/** A message takes 5 to 30 ms. */
-export const onSlowNetwork = (generated: Generated): Run => play(generated, 30, overlapping);
-/** The stub says that a round trip takes 20 ms, so a client may take several before its time is up. */
-export const onFastNetwork = (generated: Generated): Run => play(generated, 15, ending);
+/** For safety: a message takes 5 to 30 ms. */
+export const onSlowNetwork = (generated: Generated): ClusterRun =>
+  playRequests(generated, 30, overlapping);
+/** For liveness: a message takes 5 to 15 ms, so a client has time for several round trips, as the stub promises. */
+export const onFastNetwork = (generated: Generated): ClusterRun =>
+  playRequests(generated, 15, ending);
 
-function play(
+/** Plays the requests and the faults, and counts the situations that the run reaches. */
+function playRequests(
   { size: [{ n } = { n: 3 }], network = [], crashes, requests }: Generated,
   slowestMs: number,
-  situations: Situations<Run>,
-): Run {
+  situations: Situations<ClusterRun>,
+): ClusterRun {
   const quorum = quorumOf(n);
   const faults = within([...CLIENTS, ...quorum.replicas], [...network, ...crashes]);
-  const world = cluster(n, faults, [5, slowestMs]);
-  follow(world, requests, (process, { op }, value) => asks(op, value)(process));
+  const world = simulate<Process<never>>({ ...cluster(n), faults, latencyMs: [5, slowestMs] });
+  follow(world, requests, (process, { op }, value) => beginRequest(op, value)(process));
   const { trace } = world.runFor(END_MS);
   const run = { quorum, trace, all: operations(trace) };
   cover(situations, run);
@@ -50,7 +56,7 @@ const END_MS = 2_000;
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
-const overlapping: Situations<Run> = {
+const overlapping: Situations<ClusterRun> = {
   'two reads that overlapped a write came one after the other': [
     8,
     ({ all }) =>
@@ -76,25 +82,28 @@ const overlapping: Situations<Run> = {
   'there were five replicas': [12, ({ quorum }) => quorum.replicas.length === 5],
 };
 
-const ending: Situations<Run> = {
+const ending: Situations<ClusterRun> = {
   'an operation was done although a replica crashed meanwhile': [
     5,
     (run) =>
-      doneWith(run, (crash, { index = 0, end }) => crash > index && crash < (end?.index ?? 0)),
+      anyDoneWithCrash(
+        run,
+        (crash, { index = 0, end }) => crash > index && crash < (end?.index ?? 0),
+      ),
   ],
   'a read was done after a replica had crashed': [
     10,
-    (run) => doneWith(run, (crash, { op, index = 0 }) => op === 'read' && crash < index),
+    (run) => anyDoneWithCrash(run, (crash, { op, index = 0 }) => op === 'read' && crash < index),
   ],
   'a write was done after a replica had crashed': [
     10,
-    (run) => doneWith(run, (crash, { op, index = 0 }) => op === 'write' && crash < index),
+    (run) => anyDoneWithCrash(run, (crash, { op, index = 0 }) => op === 'write' && crash < index),
   ],
 };
 
-/** Whether any operation that was done fits a condition about a crash. */
-function doneWith(
-  { trace, all }: Run,
+/** Whether any operation that was done fits a condition about a crash, which is given by its index in the trace. */
+function anyDoneWithCrash(
+  { trace, all }: ClusterRun,
   isTrue: (crash: number, operation: ClientOperation) => boolean,
 ): boolean {
   const done = all.filter(({ end }) => end?.how === 'responded');

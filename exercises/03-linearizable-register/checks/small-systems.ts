@@ -1,3 +1,4 @@
+// For model checking: clusters that are small enough to try every order of events.
 import {
   type Call,
   type ClientEvent,
@@ -10,23 +11,24 @@ import {
 import { historyAfter } from '../../shared/linearizable-history.ts';
 import { versionOf } from '../../shared/versions.ts';
 import { AbdRegister, type Message, Replica } from '../linearizable-register.ts';
-import { asks } from './cluster.ts';
+import { beginRequest } from './cluster.ts';
 
-type Small = Exploration<Replica | AbdRegister, readonly ClientEvent[], 'note'>;
+type System = Exploration<Replica | AbdRegister, readonly ClientEvent[], 'note'>;
 
 /**
  * Carol's write has reached r1. Alice reads, or runs out of time, or writes. When she has ended, bob reads.
  * Every order of events is tried.
  */
-export const smallSystems = (): readonly Small[] => [
-  small([{ label: 'reads', act: asks('read', null) }, timeIsUp]),
-  small([{ label: "writes 'hers'", act: asks('write', 'hers') }]),
+export const smallSystems = (): readonly System[] => [
+  systemOf([{ label: 'reads', act: beginRequest('read', null) }, timeIsUp]),
+  systemOf([{ label: "writes 'hers'", act: beginRequest('write', 'hers') }]),
 ];
 
-function small(calls: readonly Call<Replica | AbdRegister>[]): Small {
+/** Three replicas, these calls of alice, and a monitor that throws when the history is no longer linearizable. */
+function systemOf(calls: readonly Call<Replica | AbdRegister>[]): System {
   return {
     processes: { r1: PreloadedReplica, r2: Replica, r3: Replica },
-    clients: { alice: Client, bob: Client, carol: Client },
+    clients: { alice: TurnTakingClient, bob: TurnTakingClient, carol: TurnTakingClient },
     calls: { alice: calls },
     deepEnough: 20,
     watch: {
@@ -42,7 +44,7 @@ function small(calls: readonly Call<Replica | AbdRegister>[]): Small {
   };
 }
 
-/** At any moment, whatever timers an attempt sets. */
+/** Ends a client's operation with a timeout. That can happen at any moment, whatever timers the attempt sets. */
 const timeIsUp: Call<Replica | AbdRegister> = {
   label: 'time is up',
   act: (process) => {
@@ -50,7 +52,7 @@ const timeIsUp: Call<Replica | AbdRegister> = {
   },
 };
 
-/** Has carol's value before anything else happens. She hears no more of it. */
+/** A replica that starts with the value of carol's write. That write stays pending. */
 class PreloadedReplica extends Replica {
   override start(): void {
     super.start();
@@ -61,8 +63,8 @@ class PreloadedReplica extends Replica {
   }
 }
 
-/** When alice has ended her last operation, bob reads. */
-class Client extends AbdRegister {
+/** The attempt's client, with one more message: when alice's operation ends, she tells bob to read. */
+class TurnTakingClient extends AbdRegister {
   override end(text: string, about: object): void {
     super.end(text, about);
     if (this.id === 'alice') this.send('bob', YOUR_TURN);

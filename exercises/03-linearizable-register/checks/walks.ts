@@ -1,25 +1,34 @@
+// Walks are model-based tests of one client, bob: random operations, while others write and messages get lost, come late
+// or come again. exercises/shared/quorum-walk/ plays and judges them. This file chooses their clusters and operations.
+import { declareRules } from '#harness';
 import { majorityOf } from '../../shared/quorum-invariants.ts';
+import { QUORUM_WALK_INVARIANTS } from '../../shared/quorum-walk/monitor.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { AbdRegister, operationTimeoutMs, Replica, type Value } from '../linearizable-register.ts';
-import { asks, messages } from './cluster.ts';
+import { beginRequest, messages } from './cluster.ts';
 
+declareRules({ invariants: QUORUM_WALK_INVARIANTS });
+
+/** Both kinds of read call the same code. Only an `atomic read` is checked for its write-back, which a later step adds. */
 type Kind = 'read' | 'atomic read' | 'write';
 
-/** With eleven, r1 is a part of the names r10 and r11. */
+/** The numbers of replicas, in turn. With eleven, r1 is a part of the names r10 and r11. */
 const SIZES = [5, 2, 5, 6, 4, 5, 1, 5, 4, 11, 5, 5, 3, 5, 4, 5, 5, 3, 5];
 
-/** Bob does these operations in a random order. */
+/** For an `example`: so many walks. Bob does these operations in a random order. */
 export const walks = (count: number, network: Network, kinds: readonly Kind[]) => (): void =>
   walkQuorums(count, (draw, nth) => {
-    // Three replicas first, because their stories are shorter.
+    // Three replicas first, because their counterexamples are shorter.
     const size = nth < count / 3 ? 3 : (SIZES[nth % SIZES.length] as number);
-    return bob(size, network, () => draw.pick(kinds));
+    return walkOptions(size, network, () => draw.pick(kinds));
   });
 
-export const longLife = (): void => walkLong(() => bob(3, 'partitioned', () => 'atomic read'));
+/** One long walk, to catch fixed-size caches: hundreds of reads, whose write-backs reach no majority. */
+export const longLife = (): void =>
+  walkLong(() => walkOptions(3, 'partitioned', () => 'atomic read'));
 
-function bob(size: number, network: Network, nextKind: () => Kind) {
+function walkOptions(size: number, network: Network, nextKind: () => Kind) {
   const quorum = majorityOf(Array.from({ length: size }, (_, i) => `r${i + 1}`));
   return {
     client: 'bob',
@@ -35,6 +44,6 @@ function bob(size: number, network: Network, nextKind: () => Kind) {
       const kind = nextKind();
       return { op: kind === 'write' ? 'write' : 'read', quorum, isAtomic: kind === 'atomic read' };
     },
-    begins: (client: AbdRegister, { op }: Task, value: Value) => asks(op, value)(client),
+    begins: (client: AbdRegister, { op }: Task, value: Value) => beginRequest(op, value)(client),
   };
 }

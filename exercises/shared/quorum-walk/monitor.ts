@@ -7,6 +7,7 @@ import { named } from '../client-operations.ts';
 import { tooFew } from '../quorum-invariants.ts';
 import { isAbove, nameOf, withVersion } from '../versions.ts';
 import { list, when } from '../../../harness/engine/scripted/wording.ts';
+import { inBetweenHint, leftOverHint, spreadHint } from './hints.ts';
 import {
   type KeyVersions,
   type TracedMessage,
@@ -15,6 +16,9 @@ import {
   shownBy,
   type TrackedOperation,
 } from './observations.ts';
+
+/** The names under which the monitor reports violations, for `declareRules`. */
+export const QUORUM_WALK_INVARIANTS = ['asks first', 'newest', 'spread', 'versions', 'waits'];
 
 /** Requirements that not every walk makes. */
 export type Requirement =
@@ -69,7 +73,7 @@ export class Monitor {
       : message.type === 'fetch' && earlier.some(({ requests }) => requests.has(message.request));
     if (earlier.length > 0 && isLeftOver) return;
     const moved = earlier.length > 0 ? ` An earlier operation on ${key} had used ${to}.` : '';
-    this.#fails(
+    this.#fail(
       `${from} sent '${message.type}' to ${to}, but this ${operation.op} of ${key} only uses ${list(quorum.replicas)}.${moved}`,
       event,
     );
@@ -91,7 +95,7 @@ export class Monitor {
         ? `that version has the value ${show(known.value)}`
         : 'no write made that version';
       const where = key === undefined ? '' : ` for ${key}`;
-      this.#fails(
+      this.#fail(
         `${by} sent out ${withVersion(message)}${where}, but ${why}.`,
         known?.event,
         event,
@@ -105,7 +109,7 @@ export class Monitor {
       const both = `for ${show(known.value)}${when(known.event ?? {})} and for ${show(value)}${when(event)}`;
       violates(
         'versions',
-        `${used} twice: ${both}. ${this.#between(known)}${OWN}`,
+        `${used} twice: ${both}. ${inBetweenHint(this.operations, known)}${OWN_VERSION_HINT}`,
         this.#trace,
         known.event,
         event,
@@ -113,7 +117,7 @@ export class Monitor {
     }
     if (operation.made !== undefined) {
       const both = `${withVersion(operation.made)} and ${withVersion(message)}`;
-      this.#fails(
+      this.#fail(
         `${by} sent out one write under two versions: ${both}. A write has only one version.`,
         operation.made.event,
         event,
@@ -121,7 +125,12 @@ export class Monitor {
     }
     operation.made = shownBy(event);
     keyVersions.written.push(operation.made);
-    this.#newEnough(operation, [operation.made], () => `chose version ${nameOf(version)}`, event);
+    this.#checkNewEnough(
+      operation,
+      [operation.made],
+      () => `chose version ${nameOf(version)}`,
+      event,
+    );
     this.#checkPending(operation);
   }
 
@@ -144,20 +153,20 @@ export class Monitor {
     ) {
       const sent = operation.stores.find(({ message }) => message.value === value);
       const why = sent
-        ? `it used the old version ${nameOf(sent.message.version)} again. ${OWN}`
+        ? `it used the old version ${nameOf(sent.message.version)} again. ${OWN_VERSION_HINT}`
         : `${operation.by} hadn't sent out the value.`;
-      this.#fails(`${named(operation)} was done, but ${why}`, sent, event);
+      this.#fail(`${named(operation)} was done, but ${why}`, sent, event);
     }
-    const fresh = this.#newEnough(operation, copies, did, event);
+    const fresh = this.#checkNewEnough(operation, copies, did, event);
     if (op === 'write' || task.isAtomic) this.#checkSpread(operation, fresh, event);
     if (op === 'read' && this.#demands.includes('repairs')) {
       const first = [...heard].slice(0, task.quorum.R);
       const copy = newestOf(first.map(([, reply]) => reply));
       for (const [to, { version }] of first)
-        if (isAbove(copy.version, version)) this.#owes(operation, to, copy);
+        if (isAbove(copy.version, version)) this.#addOwed(operation, to, copy);
     }
     if (op === 'write' && this.#demands.includes('tells all')) {
-      for (const to of task.quorum.replicas) this.#owes(operation, to, fresh[0] as Shown);
+      for (const to of task.quorum.replicas) this.#addOwed(operation, to, fresh[0] as Shown);
     }
   }
 
@@ -201,14 +210,14 @@ export class Monitor {
     return !requests.has(request) && this.operations.some((each) => each.requests.has(request));
   }
 
-  #owes(operation: TrackedOperation, to: ProcessId, copy: Shown): void {
+  #addOwed(operation: TrackedOperation, to: ProcessId, copy: Shown): void {
     const owed = { operation, to, copy };
     if (![...operation.stores, ...operation.repairs].some((each) => carries(each, owed)))
       this.#owedStores.push(owed);
   }
 
   /** Those of the copies that are as new as R replies. There has to be one. */
-  #newEnough(
+  #checkNewEnough(
     operation: TrackedOperation,
     copies: readonly Shown[],
     did: () => string,
@@ -226,7 +235,7 @@ export class Monitor {
       .map(([id]) => id);
     if (names.length < R) {
       const what = choice.index < event.index ? 'chose its value' : did();
-      const why = this.#leftOver(operation, 'R');
+      const why = leftOverHint(this.operations, operation, 'R');
       violates(
         operation.op === 'read' ? 'waits' : 'asks first',
         `${named(operation)} ${what}, ${tooFew(names, 'replied to it', R)}${why}`,
@@ -251,7 +260,7 @@ export class Monitor {
 
   /** Enough replicas have one of these copies. */
   #checkSpread(operation: TrackedOperation, copies: readonly Shown[], event: TraceEvent): void {
-    const { by, op, task, heard, stores } = operation;
+    const { by, op, task, stores } = operation;
     const { replicas, R } = task.quorum;
     // Two of four aren't a majority, but no read can miss both.
     const W = op === 'read' ? replicas.length - R + 1 : task.quorum.W;
@@ -272,32 +281,7 @@ export class Monitor {
         event,
       );
     }
-    const replies = list([...heard].map(([id, its]) => `${id} had ${withVersion(its)}`));
-    const isAlike = [...heard.values()].every(
-      ({ value, version }) => value === copy.value && version.counter > 0,
-    );
-    const versions = [...heard.values()].map(({ version }) => version);
-    const isTie =
-      versions.every(({ counter }) => counter === copy.version.counter) &&
-      versions.some(({ writer }) => writer !== copy.version.writer);
-    const tie = isTie ? ' Equal counters can come from different writers.' : '';
-    const alike = isAlike ? ' Equal values can come from different writes.' : '';
-    const skipped =
-      sent === undefined
-        ? ` ${by} didn't send it out, although ${replies}.${alike}${tie}${this.#earlier(operation)}`
-        : '';
-    const other =
-      sent && isAbove(copy.version, sent.version)
-        ? ` ${by} had sent out ${withVersion(sent)} instead.`
-        : '';
-    const hasty =
-      stores[0]?.cause === event.cause ? ` ${by} sent it out, but didn't wait for replies.` : '';
-    const why =
-      this.#mixedUp(operation, copy, event) ||
-      skipped ||
-      other ||
-      hasty ||
-      this.#leftOver(operation, 'W');
+    const why = spreadHint(this.operations, operation, copy, event, this.#trace);
     const risk =
       op === 'read' ? ', so a later read can miss it' : `. It needs ${W} of ${replicas.length}`;
     violates(
@@ -311,67 +295,19 @@ export class Monitor {
 
   #checkPending({ by, value, end, made }: TrackedOperation): void {
     if (end?.how !== 'failed' || made === undefined) return;
-    this.#fails(
+    this.#fail(
       `${by} said that the write of ${show(value)} had failed, but it was sent out. So it's pending.`,
       made.event,
       this.#trace.at(end.index ?? 0),
     );
   }
 
-  // ── Facts that point to the cause ──────────────────────────────────────────────────────────────
-
-  /** The reply that caused this event, if it's for an older value that had the same request number. */
-  #mixedUp({ by, stores }: TrackedOperation, copy: Shown, { cause = 0 }: TraceEvent): string {
-    const reply = this.#trace.at(cause) as TracedMessage;
-    if (reply.kind !== 'deliver' || reply.message.type !== 'stored') return '';
-    const own = stores.filter(({ message }) => message.request === reply.message.request);
-    const older = own.find(({ message }) => isAbove(copy.version, message.version));
-    if (!older || own.every(({ message }) => isAbove(copy.version, message.version))) return '';
-    return ` ${by} had also sent out ${withVersion(older.message)} with this operation's request number.`;
-  }
-
-  /** Something from an earlier operation that the client may still go by. */
-  #leftOver(operation: TrackedOperation, size: 'R' | 'W'): string {
-    // An operation that never finished is the likelier cause, and two leads would confuse.
-    if (this.operations[this.operations.indexOf(operation) - 1]?.end?.how !== 'responded')
-      return this.#earlier(operation);
-    const other = this.operations.find(
-      ({ task }) => task.quorum[size] < operation.task.quorum[size],
-    );
-    const smaller = other ? ` An earlier operation had ${size} = ${other.task.quorum[size]}.` : '';
-    return `${this.#earlier(operation)}${smaller}`;
-  }
-
-  #earlier(operation: TrackedOperation): string {
-    const before = this.operations[this.operations.indexOf(operation) - 1];
-    if (before === undefined) return '';
-    const sent = before.stores[0]
-      ? `sent out ${withVersion(before.stores[0].message)}`
-      : `heard from ${list([...before.heard.keys()])}`;
-    return ` The ${before.op} before it had ${sent}${before.end?.how === 'responded' ? '' : ', and never finished'}.`;
-  }
-
-  #between({ event }: Shown): string {
-    const operations = this.operations
-      .slice(0, -1)
-      .filter(({ index }) => index > (event?.index ?? Infinity));
-    const names = operations.map(({ op, task: { key } }) =>
-      key ? `a ${op} of ${key}` : `a ${op}`,
-    );
-    if (names.length === 0) return '';
-    const keys = new Set(operations.map(({ task }) => task.key)).size;
-    const many = `${names.length} operations${keys > 1 ? ` on ${keys} keys` : ''}`;
-    return `In between came ${names.length > MAX_NAMED ? many : list([...new Set(names)])}. `;
-  }
-
-  #fails(sentence: string, ...at: readonly (TraceEvent | undefined)[]): never {
+  #fail(sentence: string, ...at: readonly (TraceEvent | undefined)[]): never {
     violated(sentence, this.#trace, ...at);
   }
 }
 
-/** With more operations than this, their number says more than their names. */
-const MAX_NAMED = 6;
-const OWN = 'Every write needs its own version.';
+const OWN_VERSION_HINT = 'Every write needs its own version.';
 
 /** Whether R replicas replied with nothing newer. */
 function isFresh({ version }: Shown, { heard, task }: TrackedOperation): boolean {
@@ -380,6 +316,7 @@ function isFresh({ version }: Shown, { heard, task }: TrackedOperation): boolean
   );
 }
 
+/** Whether a message brings a replica the value that it is owed, or a newer one. */
 function carries({ to, message }: TracedMessage, owed: OwedStore): boolean {
   return (
     to === owed.to &&

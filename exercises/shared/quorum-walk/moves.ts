@@ -1,3 +1,4 @@
+// The generator of quorum walks: random lists of moves for one client, its replicas, other writers and the network.
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { Quorum } from '../quorum-invariants.ts';

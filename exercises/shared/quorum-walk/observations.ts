@@ -1,3 +1,4 @@
+// What a quorum walk has seen in its trace: the client's operations, and the versions that each replica has.
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
 import type { ClientOperation, Ending } from '../../../harness/engine/scripted/client-notes.ts';

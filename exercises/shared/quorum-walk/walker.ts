@@ -1,3 +1,4 @@
+// Plays quorum walks, which are model-based tests of one client. moves.ts generates them, and monitor.ts judges them.
 import { checkClearest } from '../../../harness/engine/scripted/clearest.ts';
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import { violated } from '../../../harness/engine/guarantee/verdict.ts';

@@ -1,1 +1,1 @@
-export * from '../../../exercises/shared/register-fixture.ts';
+export * from './register-fixture.ts';

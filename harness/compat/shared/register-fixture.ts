@@ -1,31 +1,28 @@
-import { violated } from '../../harness/engine/guarantee/verdict.ts';
-import type { Process, ProcessId } from '../../harness/engine/simulator/process.ts';
-import { show } from '../../harness/engine/simulator/show.ts';
-import type { Simulation } from '../../harness/engine/simulator/simulation.ts';
-import { fails, hangs, neverReplied } from '../../harness/engine/scripted/blame.ts';
-import { restarts } from '../../harness/engine/scripted/crashes.ts';
-import type { Row } from '../../harness/engine/scripted/schedule.ts';
-import type { ClientOperation } from '../../harness/engine/scripted/client-notes.ts';
-import { lastOf, named, overdue } from './client-operations.ts';
-import { type Line, play, type Fixture } from '../../harness/engine/scripted/play.ts';
-import { StubPeer } from '../../harness/engine/scripted/stub-peer.ts';
-import { checkClearest } from '../../harness/engine/scripted/clearest.ts';
-import { type Values, valuesFor } from '../../harness/engine/scripted/values.ts';
-import { type Version, versionOf } from './versions.ts';
-import { waitUntil } from '../../harness/engine/scripted/wait.ts';
-import { list } from '../../harness/engine/scripted/wording.ts';
+// Only for exercises of older releases. Use exercises/shared/register/protocols.ts.
+import { violated } from '../../engine/guarantee/verdict.ts';
+import type { Process, ProcessId } from '../../engine/simulator/process.ts';
+import { show } from '../../engine/simulator/show.ts';
+import type { Simulation } from '../../engine/simulator/simulation.ts';
+import { fails, hangs, neverReplied } from '../../engine/scripted/blame.ts';
+import { restarts } from '../../engine/scripted/crashes.ts';
+import type { Row } from '../../engine/scripted/schedule.ts';
+import type { ClientOperation } from '../../engine/scripted/client-notes.ts';
+import { lastOf, named, overdue } from '../../../exercises/shared/client-operations.ts';
+import { type Line, play, type Fixture } from '../../engine/scripted/play.ts';
+import { checkClearest } from '../../engine/scripted/clearest.ts';
+import { type Values, valuesFor } from '../../engine/scripted/values.ts';
+import { type Version, versionOf } from '../../../exercises/shared/versions.ts';
+import { waitUntil } from '../../engine/scripted/wait.ts';
+import { list } from '../../engine/scripted/wording.ts';
+import { Author } from '../../../exercises/shared/register/author.ts';
+import {
+  DISK_MS,
+  SILENCE_MS,
+  SOON_MS,
+  TRY_ALL_HINT as ALL,
+} from '../../../exercises/shared/register/exercise.ts';
 
-/** Gives the replicas their first values in a schedule. */
-export class Author extends StubPeer<object> {
-  gives(value: unknown, copy: object, replicas: readonly ProcessId[]): void {
-    this.note(`writes ${show(value)}`, { invoked: { op: 'write', value, ...copy } });
-    for (const id of replicas) this.say(id, { type: 'store', value, ...copy });
-  }
-
-  isDone(): void {
-    this.note('done', { responded: true });
-  }
-}
+export { ALL, Author, DISK_MS, SILENCE_MS, SOON_MS };
 
 /** The settings that change each time a schedule is played. */
 export interface RegisterSetting {
@@ -341,13 +338,6 @@ function isStore({ type }: Message): boolean {
 
 const any = (_: Message): boolean => true;
 const REQUESTS: ReadonlySet<string> = new Set(['fetch', 'store']);
-export const ALL = 'Any replica can be down, so a client has to try all of them.';
-/** The time that an answer may take because of a slow disk. */
-export const DISK_MS = 50;
-/** The longest time that a client may wait for some replicas before it asks the others. */
-export const SILENCE_MS = 100;
-/** Long enough for every message to arrive. */
-export const SOON_MS = 1_000;
 
 // ── Schedules, and how they are played ─────────────────────────────────────────────────────────────
 

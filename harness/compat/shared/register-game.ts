@@ -1,18 +1,19 @@
-import { violated } from '../../harness/engine/guarantee/verdict.ts';
-import { fails, hangs, neverReplied } from '../../harness/engine/scripted/blame.ts';
-import type { ClientOperation } from '../../harness/engine/scripted/client-notes.ts';
-import { crashesAtOnce, crashesOf, restarts } from '../../harness/engine/scripted/crashes.ts';
-import { BadSchedule } from '../../harness/engine/scripted/schedule.ts';
-import type { Line, Fixture } from '../../harness/engine/scripted/play.ts';
-import { waitUntil } from '../../harness/engine/scripted/wait.ts';
-import { list } from '../../harness/engine/scripted/wording.ts';
-import type { Process, ProcessId } from '../../harness/engine/simulator/process.ts';
-import { show } from '../../harness/engine/simulator/show.ts';
-import type { Simulation } from '../../harness/engine/simulator/simulation.ts';
-import { came, lastOf, named, overdue } from './client-operations.ts';
-import type { Copy, Quorum } from './quorum-invariants.ts';
+// Only for exercises of older releases. Use exercises/shared/register/protocols.ts.
+import { violated } from '../../engine/guarantee/verdict.ts';
+import { fails, hangs, neverReplied } from '../../engine/scripted/blame.ts';
+import type { ClientOperation } from '../../engine/scripted/client-notes.ts';
+import { crashesAtOnce, crashesOf, restarts } from '../../engine/scripted/crashes.ts';
+import { BadSchedule } from '../../engine/scripted/schedule.ts';
+import type { Line, Fixture } from '../../engine/scripted/play.ts';
+import { waitUntil } from '../../engine/scripted/wait.ts';
+import { list } from '../../engine/scripted/wording.ts';
+import type { Process, ProcessId } from '../../engine/simulator/process.ts';
+import { show } from '../../engine/simulator/show.ts';
+import type { Simulation } from '../../engine/simulator/simulation.ts';
+import { came, lastOf, named, overdue } from '../../../exercises/shared/client-operations.ts';
+import type { Copy, Quorum } from '../../../exercises/shared/quorum-invariants.ts';
 import { ALL, DISK_MS, Register, SILENCE_MS, SOON_MS } from './register-fixture.ts';
-import { isAbove, versionOf } from './versions.ts';
+import { isAbove, versionOf } from '../../../exercises/shared/versions.ts';
 
 export interface RegisterGameOptions<P extends Process<never>> {
   /** Its client `dora` is an `Author`. Messages must take no time, or operations would time out unseen. */

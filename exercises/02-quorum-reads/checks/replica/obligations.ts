@@ -1,0 +1,53 @@
+// Progress of one replica, r1: it has to reply to each fetch and each store.
+import { neverReplied, show, stuck, type Trace, violated } from '#harness';
+import { isAbove, nameOf } from '../../../shared/versions.ts';
+import type { Message, Store } from '../../quorum-reads.ts';
+import type { ReplicaRun } from './cluster.ts';
+import { DISK_MS } from './steps.ts';
+
+/** Each request gets a reply with its number and its key, unless the replica crashes first. */
+export function repliesToAll(run: ReplicaRun): void {
+  const { trace } = run;
+  const sent = trace.all('send').filter(({ process }) => process === 'r1');
+  const allCrashes = trace.all('crash');
+  for (const asked of trace.all('deliver')) {
+    const { type, request, key } = asked.message as Message;
+    if (asked.process !== 'r1' || (type !== 'fetch' && type !== 'store')) continue;
+    // A replica may also refuse to store something old, with a message of its own.
+    const isReply = ({ to, message, index }: (typeof sent)[number]) =>
+      index > asked.index &&
+      to === asked.from &&
+      ((message as Message).type === 'fetched') === (type === 'fetch');
+    const namesRequest = (reply: Partial<Message>) =>
+      (reply.request ?? request) === request && (reply.key ?? key) === key;
+    if (sent.some((each) => isReply(each) && namesRequest(each.message as Message))) continue;
+    if (allCrashes.some(({ index, at }) => index > asked.index && at <= asked.at + DISK_MS))
+      continue;
+    const wrong = sent.find((each) => isReply(each) && each.cause === asked.index);
+    if (wrong !== undefined) {
+      const its = wrong.message as Message;
+      violated(
+        `r1 got request ${request} for ${show(key)}, but its reply says request ${its.request} for ${show(its.key)}.`,
+        trace,
+        asked,
+        wrong,
+      );
+    }
+    const store = asked.message as Store;
+    const before = storesTo(trace, asked.index).find(
+      (each) => type === 'store' && each.key === key && !isAbove(store.version, each.version),
+    );
+    if (before === undefined) neverReplied(run, asked);
+    stuck(
+      `r1 never replied to the 'store' of ${nameOf(store.version)} from ${asked.from}. It had got ${nameOf(before.version)} before, but the client waits for a reply in any case.`,
+      trace,
+      asked,
+    );
+  }
+}
+
+/** The `store` messages that have arrived, in the whole trace or `before` one of its entries. */
+export function storesTo(trace: Trace, before = Infinity): readonly Store[] {
+  const all = trace.all('deliver').filter(({ index }) => index < before);
+  return all.map(({ message }) => message as Message).filter((message) => message.type === 'store');
+}

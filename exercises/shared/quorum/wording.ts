@@ -1,0 +1,24 @@
+// Parts of the sentences about an operation that ended without a quorum.
+import type { ClientOperation, Ending } from '../../../harness/engine/scripted/client-notes.ts';
+import { list } from '../../../harness/engine/scripted/wording.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import type { Copy } from './past.ts';
+
+/** `but only r1 had replied to it. It needs 2 different replicas.` */
+export function tooFew(names: readonly ProcessId[], did: string, needed: number): string {
+  const only = names.length === 0 ? 'nobody' : `only ${list(names)}`;
+  const replicas = needed === 1 ? '1 replica' : `${needed} different replicas`;
+  return `but ${only} had ${did}. It needs ${replicas}.`;
+}
+
+/** One more sentence, if a reply to another operation has ended this one. */
+export function oldReplyHint(
+  { request }: ClientOperation,
+  { index = 0 }: Ending,
+  trace?: Trace,
+): string {
+  const reply = trace?.events[trace.at(index).cause ?? -1];
+  if (reply?.kind !== 'deliver' || (reply.message as Copy).request === request) return '';
+  return ` ${reply.from}'s last reply was for an earlier operation.`;
+}

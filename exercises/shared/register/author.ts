@@ -1,0 +1,43 @@
+// The row `at first`. A scripted client, dora, writes the first values, so the checks needn't know how a replica keeps them.
+import { StubPeer } from '../../../harness/engine/scripted/stub-peer.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { show } from '../../../harness/engine/simulator/show.ts';
+import type { Versioned } from '../versions.ts';
+import { DISK_MS, type RegisterRun, withKey } from './exercise.ts';
+
+/** Gives the replicas their first values in a schedule. */
+export class Author extends StubPeer<object> {
+  gives(value: unknown, copy: object, replicas: readonly ProcessId[]): void {
+    this.note(`writes ${show(value)}`, { invoked: { op: 'write', value, ...copy } });
+    for (const id of replicas) this.say(id, { type: 'store', value, ...copy });
+  }
+
+  isDone(): void {
+    this.note('done', { responded: true });
+  }
+}
+
+/**
+ * Dora sends each of the `writes`, oldest first, to the replicas whose cell names it. If the run has versions already,
+ * her counters go on above those. `deliverTo` lets her message arrive.
+ */
+export function writeFirstValues(
+  run: RegisterRun,
+  cells: ReadonlyMap<ProcessId, string>,
+  writes: readonly (Versioned & { readonly cell: string })[],
+  deliverTo: (replica: ProcessId) => unknown,
+): void {
+  const sent = run.trace.all('send').map(({ message }) => message as Partial<Versioned>);
+  const highest = Math.max(0, ...sent.map(({ version }) => version?.counter ?? 0));
+  for (const [nth, { cell, value, version }] of writes.entries()) {
+    const replicas = [...cells.keys()].filter((id) => cells.get(id) === cell);
+    if (replicas.length === 0) continue;
+    const counter = highest + version.counter;
+    const fields = withKey(run, { request: highest + nth, version: { ...version, counter } });
+    run.call('dora', cell, (dora) => (dora as Author).gives(value, fields, replicas));
+    for (const id of replicas) deliverTo(id);
+    run.runFor(DISK_MS);
+    if (replicas.length >= run.context.quorum.W)
+      run.call('dora', cell, (dora) => (dora as Author).isDone());
+  }
+}

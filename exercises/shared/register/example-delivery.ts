@@ -1,0 +1,88 @@
+// How held messages arrive in the examples of a replicated register: once, or in some variants again and again.
+import { neverReplied } from '../../../harness/engine/scripted/blame.ts';
+import { waitUntil } from '../../../harness/engine/scripted/wait.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { ExampleRun } from './example-state.ts';
+import { DISK_MS, type RegisterMessage } from './exercise.ts';
+
+type Filter = (message: RegisterMessage) => boolean;
+
+/** These replicas get a client's new messages, and their replies arrive. Returns the replicas that got any. */
+export function exchange(
+  run: ExampleRun,
+  client: ProcessId,
+  replicas: readonly ProcessId[],
+  only?: Filter,
+): readonly ProcessId[] {
+  repeatOldReplies(run, client);
+  const reached = replicas.filter((to) => deliverNew(run, client, to, only));
+  deliverReplies(run, client, reached);
+  return reached;
+}
+
+/** Delivers the replies of these replicas, once each has had time to send one. @throws Broken if one stays silent */
+export function deliverReplies(
+  run: ExampleRun,
+  client: ProcessId,
+  replicas: readonly ProcessId[],
+): void {
+  const findSilent = () => replicas.find((from) => nextMessage(run, from, client) === undefined);
+  waitUntil(run, () => findSilent() === undefined, DISK_MS);
+  run.settle();
+  const silent = findSilent();
+  if (silent !== undefined) {
+    const asked = run.trace
+      .all('deliver')
+      .findLast(({ from, to }) => from === client && to === silent);
+    if (asked !== undefined) neverReplied(run, asked);
+  }
+  for (const from of replicas) deliverNew(run, from, client);
+  run.settle();
+}
+
+/** Delivers the new messages on a link. Returns whether there were any. */
+export function deliverNew(
+  run: ExampleRun,
+  from: ProcessId,
+  to: ProcessId,
+  only?: Filter,
+): boolean {
+  const { oldMessages, repeatsReplies } = run.context;
+  const first = nextMessage(run, from, to, only);
+  for (let message = first; message !== undefined; message = nextMessage(run, from, to, only)) {
+    oldMessages.add(message);
+    const isReply = message.type !== 'fetch' && message.type !== 'store';
+    if (repeatsReplies) run.deliverCopy(from, to, exactly(message));
+    else run.deliver(from, to, exactly(message));
+    if (repeatsReplies && isReply) run.deliverCopy(from, to, exactly(message));
+  }
+  return first !== undefined;
+}
+
+/** The first held message on a link that hasn't arrived, and doesn't belong to an earlier operation. */
+export function nextMessage(
+  run: ExampleRun,
+  from: ProcessId,
+  to: ProcessId,
+  only: Filter = () => true,
+): RegisterMessage | undefined {
+  const held = run.held(from, to) as readonly RegisterMessage[];
+  return held.find((each) => !run.context.oldMessages.has(each) && only(each));
+}
+
+/** If the variant repeats replies, a client's old ones arrive again. The network drops each after two such calls. */
+export function repeatOldReplies(run: ExampleRun, client: ProcessId): void {
+  const { repeatsReplies, oldMessages, repeatedReplies } = run.context;
+  if (!repeatsReplies) return;
+  for (const from of run.ids) {
+    for (const reply of run.held(from, client)) {
+      const isLastTime = repeatedReplies.has(reply);
+      repeatedReplies.add(reply);
+      if (!oldMessages.has(reply)) continue;
+      if (isLastTime) run.deliver(from, client, exactly(reply));
+      else run.deliverCopy(from, client, exactly(reply));
+    }
+  }
+}
+
+const exactly = (message: unknown) => (other: unknown) => other === message;

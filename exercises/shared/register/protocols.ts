@@ -1,0 +1,96 @@
+// The two protocols of a replicated register. In an example, a row is a whole operation. In the game, it's one phase.
+import { checkClearest } from '../../../harness/engine/scripted/clearest.ts';
+import type {
+  Cluster,
+  ProtocolDefinition,
+} from '../../../harness/engine/scripted/protocol/definition.ts';
+import type { Typed } from '../../../harness/engine/scripted/protocol/history.ts';
+import { Protocol } from '../../../harness/engine/scripted/protocol/protocol.ts';
+import type { Verb } from '../../../harness/engine/scripted/protocol/verbs.ts';
+import { backwards, type Row } from '../../../harness/engine/scripted/schedule.ts';
+import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { exampleContext } from './example-state.ts';
+import { exampleVerbs } from './example-verbs.ts';
+import type { RegisterContext, RegisterExercise, RegisterRun } from './exercise.ts';
+import { gameContext } from './game-state.ts';
+import { gameVerbs } from './game-verbs.ts';
+
+export interface RegisterDefinition<M extends Typed>
+  extends
+    RegisterExercise,
+    Pick<
+      ProtocolDefinition<M, string>,
+      'sizes' | 'messages' | 'observes' | 'invariants' | 'showDisk'
+    > {
+  /** The processes for a table with these columns. The client `dora` has to be an `Author`. */
+  readonly cluster: (columns: readonly ProcessId[]) => Cluster;
+  /** The key of all operations, until a row says `use key …`. */
+  readonly key?: string;
+}
+
+/** One way to play an example. */
+export interface RegisterVariant {
+  /** The table is played once for each of these lists of rows, after those rows, and all in the same cluster. */
+  readonly rounds: readonly (readonly string[])[];
+  /** Which of the harness's `VALUES` stand behind old, new and newer. Default: the words themselves. */
+  readonly valueSet?: number;
+  /** Whether the cells of a row happen from right to left. */
+  readonly isBackwards?: boolean;
+}
+
+/** Returns the function that makes an `example`'s check of a table. A failure is told with plain values if it can be. */
+export function registerExamples<M extends Typed>(
+  definition: RegisterDefinition<M>,
+  variants: readonly RegisterVariant[],
+  ownVerbs: readonly Verb<RegisterRun>[] = [],
+): (table: string) => () => void {
+  const protocolWith = (changes: Partial<RegisterVariant>) =>
+    new Protocol({
+      ...protocolParts(definition, EXAMPLE_LATENCY_MS, exampleContext),
+      verbs: [...ownVerbs, ...exampleVerbs],
+      variants: ({ rows }) => variants.map((each) => rowsIn({ ...each, ...changes }, rows)),
+    });
+  const anyValues = protocolWith({});
+  const plainValues = protocolWith({ valueSet: 0 });
+  return (table) => () => checkClearest(anyValues.schedule(table), plainValues.schedule(table));
+}
+
+/** Returns the function that plays a run of the game. Messages take no time, or operations would time out unseen. */
+export function registerDrawing<M extends Typed>(
+  definition: RegisterDefinition<M>,
+): (table: string) => void {
+  const game = new Protocol({ ...protocolParts(definition, 0, gameContext), verbs: gameVerbs });
+  return (table) => game.drawing(table);
+}
+
+const EXAMPLE_LATENCY_MS = 10;
+
+/** All of a protocol but its verbs and variants. */
+function protocolParts<M extends Typed, C extends RegisterContext>(
+  exercise: RegisterDefinition<M>,
+  latencyMs: number,
+  extendContext: (common: RegisterContext) => C,
+): Omit<ProtocolDefinition<M, string, unknown, C>, 'verbs'> {
+  return {
+    ...exercise,
+    cluster: (_size, _rows, columns) => ({ ...exercise.cluster(columns), latencyMs }),
+    scriptedTimers: [],
+    obligations: [],
+    context: ({ trace, history: { members: replicas } }) => {
+      const quorum = exercise.quorumOf(replicas, []);
+      const judgeClients = exercise.monitor(trace, quorum);
+      return extendContext({ exercise, replicas, quorum, judgeClients, key: exercise.key });
+    },
+    onSettle: ({ context }) => context.judgeClients(),
+  };
+}
+
+function rowsIn({ rounds, valueSet = 0, isBackwards }: RegisterVariant, table: readonly Row[]) {
+  const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
+  const drawn = isBackwards ? table.map(backwards) : table;
+  return [
+    rowOf(`use value set ${valueSet}`),
+    ...rounds.flatMap((before) => [...before.map(rowOf), ...drawn]),
+    rowOf('all late messages arrive'),
+  ];
+}
