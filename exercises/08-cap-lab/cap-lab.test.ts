@@ -13,22 +13,21 @@ import {
 import { operations } from '../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../shared/linearizable-history.ts';
 import { MODES, NODES } from './checks/cluster.ts';
-import { drawing } from './checks/drawing.ts';
-import { checkFree, checkResponses, type Played } from './checks/invariants.ts';
+import { checkCapRow } from './checks/cap-table.ts';
+import { costs } from './checks/costs.ts';
+import { checkAcceptsRequests, checkResponses, type PlayedRun } from './checks/invariants.ts';
 import { longCut } from './checks/long-cut.ts';
-import { measures, percentiles, reports, verdicts } from './checks/report.ts';
+import { measures, percentiles, reports, verdicts } from './checks/report/verbs.ts';
 import {
   anyCut,
-  checkRow,
-  costs,
   covers,
   duringCut,
   outsideQuiet,
-  responding,
-  trueReport,
+  RESPONSE_SITUATIONS,
+  checkedReport,
 } from './checks/runs.ts';
-import { anyHistories, anyOperations, anyRuns, anyTimes } from './checks/samples.ts';
-import { schedule } from './checks/verbs.ts';
+import { anyHistories, anyOperations, anyRuns, anyTimes } from './checks/report/samples.ts';
+import { drawing, schedule } from './checks/tables.ts';
 import { walks } from './checks/walks.ts';
 import { register } from './checks/formatter.ts';
 
@@ -134,8 +133,8 @@ liveness(
     sizes: MODES,
     run: duringCut,
     eventually: (played) => {
-      cover(responding, played);
-      checkFree(played);
+      cover(RESPONSE_SITUATIONS, played);
+      checkAcceptsRequests(played);
       checkResponses(played);
     },
   }),
@@ -182,6 +181,7 @@ example(
   // The network is cut from 100 to 500 ms. What counts is when a node was asked.
   reports(`
                                 before          during          after
+    sides n1 n2 | n3 n4 n5
     n1 reads                    10-30 99-never  100-never       500-520
     n2 writes                   ·               170-never       600-640
     n3 writes                   ·               150-190         ·
@@ -232,15 +232,15 @@ const generate = {
 };
 
 /** Invariant: with a working node on each of two sides, a run isn't both available and linearizable. */
-function neverBoth(played: Played) {
+function neverBoth(played: PlayedRun) {
   const { mode, sides, failed } = played.run;
   // First the mode's row of the table. And no node may answer without the majority that its mode needs.
-  checkRow(table, mode);
+  checkCapRow(table, mode);
   checkResponses(played, { onlySafety: true });
   if (mode === 'atomic')
     checkHistory(historyOf(operations(played.trace)), played.trace, sides.flat());
 
-  const { available, linearizable } = trueReport(played);
+  const { available, linearizable } = checkedReport(played);
   const working = sides.filter((side) => side.some((id) => !failed.includes(id)));
   return working.length > 1 && available && linearizable
     ? `The report says that a run in mode ${mode} was available and linearizable, although the network was cut. That's impossible.`

@@ -1,3 +1,4 @@
+// How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
 import { replicaOf, VERSIONS } from '../../shared/formatters.ts';
 import { nameOf } from '../../shared/versions.ts';

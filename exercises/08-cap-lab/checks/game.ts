@@ -1,9 +1,11 @@
+// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, {*} any node, and
+// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. game-verbs.ts plays the rows.
 import type { Game } from '#harness';
 
-const NODES = ['·', 'answers', 'replies'];
-const READ = { client: ['x', 'y', 'null', 'no answer'] };
+const NODE_CELLS = ['·', 'answers', 'replies'];
+const READ_RESULTS = { client: ['x', 'y', 'null', 'no answer'] };
 const COUNT = '[0|1|2|3|more]';
-const VERSIONS =
+const VERSION_RULE =
   'A write counts one above the newest version that its node has or hears of. If two counters are equal, the higher name wins. A node only keeps what is newer.';
 
 /** What attendees can draw: `npm run catch 08`. */
@@ -18,10 +20,10 @@ export default {
   // prettier-ignore
   moves: [
     { deed: '{*} writes {x|y|null} {locally|by quorum}', means: 'write',
-      answers: NODES, in: { client: ['done', 'no answer'] }, rule: 'A local write is done at once. A quorum write needs a majority that stores it, and its own node is one of them.' },
-    { deed: '{*} reads locally', means: 'read locally', in: READ, rule: `It returns what its node has. ${VERSIONS}` },
-    { deed: '{*} reads by quorum', means: 'read by quorum', answers: ['·', 'answers'], in: READ, rule: `It returns the newest value that it has heard of when a majority has replied: first itself, then from left to right. ${VERSIONS}` },
-    { deed: '{*} reads atomically', means: 'read atomically', answers: NODES, in: READ, rule: `It takes the newest value of the first majority (itself, then from left to right), and returns it once a majority has stored it. ${VERSIONS}` },
+      answers: NODE_CELLS, in: { client: ['done', 'no answer'] }, rule: 'A local write is done at once. A quorum write needs a majority that stores it, and its own node is one of them.' },
+    { deed: '{*} reads locally', means: 'read locally', in: READ_RESULTS, rule: `It returns what its node has. ${VERSION_RULE}` },
+    { deed: '{*} reads by quorum', means: 'read by quorum', answers: ['·', 'answers'], in: READ_RESULTS, rule: `It returns the newest value that it has heard of when a majority has replied: first itself, then from left to right. ${VERSION_RULE}` },
+    { deed: '{*} reads atomically', means: 'read atomically', answers: NODE_CELLS, in: READ_RESULTS, rule: `It takes the newest value of the first majority (itself, then from left to right), and returns it once a majority has stored it. ${VERSION_RULE}` },
     { deed: '{*} restarts', means: 'restart a node' },
     { deed: 'network {is cut|heals}', means: 'partition or heal' },
     { deed: `report counts {reads|writes} at {n1|the others} {before|during|after} the cut: ${COUNT} of ${COUNT}`, means: 'count the answers', rule: 'An operation counts on the side of its node, unless that has failed. Until the network is cut, everything is before the cut.' },

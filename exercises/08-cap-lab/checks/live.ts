@@ -1,3 +1,4 @@
+// The exercise as real processes: who takes part, what each is asked again and again, and how their trace is judged.
 import type { Live } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';

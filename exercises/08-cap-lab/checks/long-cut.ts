@@ -1,7 +1,17 @@
-import { type ClientOperation, hangs, show, violated, waitUntil, when } from '#harness';
+// One long network partition, to catch a node that fills a fixed-size buffer, or gives up on its peers for good.
+import {
+  type ClientOperation,
+  hangs,
+  show,
+  simulate,
+  type Simulation,
+  violated,
+  when,
+  waitUntil,
+} from '#harness';
 import { lastOf } from '../../shared/client-operations.ts';
 import { type Mode, operationTimeoutMs, type Value } from '../cap-lab.ts';
-import { cluster, request, type World } from './cluster.ts';
+import { type AnyProcess, cluster, request } from './cluster.ts';
 
 const PEERS = ['n2', 'n3'] as const;
 /** More than a buffer or a limit of 256. Together, they take longer than a minute. */
@@ -14,15 +24,13 @@ const LATER_MS = 10_000;
 export const longCut = (mode: Mode) => (): void => {
   const links = PEERS.flatMap((id) => [['n1', id] as const, [id, 'n1'] as const]);
   // Nodes may gossip, or repeat every write, all the time.
-  const world = cluster(['n1', ...PEERS], 2, [], { maxEvents: 2_000_000 }).cut(
-    links,
-    'n1 is cut off',
-  );
+  const world = simulate<AnyProcess>({ ...cluster(['n1', ...PEERS], 2), maxEvents: 2_000_000 });
+  world.cut(links, 'n1 is cut off');
   for (let nth = 0; nth < WRITES; nth++) {
     const { label, act } = request(mode, nth);
     world.call('n1', label, act).runFor(PAUSE_MS);
   }
-  const write = does(world.heal(links, 'n1 is cut off'), 'n1', mode, 'new');
+  const write = runOperation(world.heal(links, 'n1 is cut off'), 'n1', mode, 'new');
   const before = `Before that, n1 had been cut off for ${WRITES} writes.`;
   if (write.end?.how !== 'responded') {
     hangs(world, 'n1', `n1 didn't finish its ${mode} write, although the cut was over. ${before}`);
@@ -30,7 +38,7 @@ export const longCut = (mode: Mode) => (): void => {
   if (mode !== 'local') return;
   const { trace } = world.runFor(LATER_MS);
   for (const id of PEERS) {
-    const { end } = does(world, id, 'local');
+    const { end } = runOperation(world, id, 'local');
     if (end?.value === 'new') continue;
     const sentence = `n1 wrote 'new'${when(write)}, when the cut was over, but ${id} still read ${show(end?.value)}${when(end ?? {})}. ${before}`;
     violated(sentence, trace, trace.at(write.index ?? 0), trace.at(end?.index ?? 0));
@@ -38,7 +46,12 @@ export const longCut = (mode: Mode) => (): void => {
 };
 
 /** A node does one operation, until it responds or gives up. */
-function does(world: World, id: string, mode: Mode, value?: Value): ClientOperation {
+function runOperation(
+  world: Simulation<AnyProcess>,
+  id: string,
+  mode: Mode,
+  value?: Value,
+): ClientOperation {
   const { label, act } = request(mode, value);
   const last = () => lastOf(world.trace, id) as ClientOperation;
   world.call(id, label, act);

@@ -1,145 +1,51 @@
-import {
-  type Line,
-  type Variant,
-  VARIANTS,
-  play,
-  type ProcessId,
-  readSchedule,
-  restarts,
-  same,
-  show,
-  type Fixture,
-  tells,
-  type Trace,
-  valuesFor,
-  violated,
-} from '#harness';
-import { operations } from '../../shared/client-operations.ts';
-import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
-import { isAbove, nameOf } from '../../shared/versions.ts';
-import type { Message, Mode, Versioned } from '../cap-lab.ts';
-import { cluster, type NodeOperation } from './cluster.ts';
-import { checkHeard, operates } from './fixture.ts';
+// What the rows of an example mean. Only the nodes that a row has a cell for take part in it.
+import { tells, valuesFor, verbsFor, restarts, type Variant, VARIANTS, type Run } from '#harness';
+import type { Message } from '../cap-lab.ts';
+import { expectOutcome } from './expectations.ts';
+import { operationVerbs, playOperation } from './operation.ts';
+import { checkRead } from './read-causes.ts';
 
-/**
- * Plays a schedule as it's drawn, and fails where an attempt does something else. It's played in all variants, each
- * time twice in the same world.
- */
-export const schedule = (text: string) => (): void => {
-  const { columns, rows } = readSchedule(text);
-  const values = valuesFor('old', 'new', 'newer');
-  const fixtures = VARIANTS.map(
-    (variant, i) => () => fixture(columns.slice(0, -1), { ...variant, values: values[i] ?? {} }),
-  );
-  play([...rows, ...rows], fixtures);
-};
-
-function fixture(nodes: readonly ProcessId[], variant: Variant): Fixture {
-  const world = cluster(nodes, 1).hold();
-  const { values } = variant;
-  let counter = variant.before + 1;
-  const asks = (line: Line): void => {
-    const operation = operates(world, line, variant);
-    if (operation.op === 'read')
-      checkRead(world.trace, nodes, operation, values[line.answers.get('client') ?? '']);
-    checkHeard(world, operation, line, values);
-  };
-  return {
-    verbs: {
-      // Carol gives each node a value.
-      at: ({ answers }) => {
-        for (const [id, word] of answers) {
-          const version = { counter: counter + (word === 'old' ? 0 : 5), writer: 'carol' };
-          tells(world, 'carol', id, { type: 'store', request: 0, version, value: values[word] });
-        }
-        counter *= 1_000;
-      },
-      reads: asks,
-      writes: asks,
-      restarts: ({ who }) => restarts(world, who, variant),
-    },
-  };
+interface ExampleContext {
+  variant: Variant;
+  /** The counter of the version that the next row `at first` gives to old. */
+  oldCounter: number;
 }
 
-/** The causes of a wrong read that the messages show. They explain more than its value does. */
-function checkRead(
-  trace: Trace,
-  nodes: readonly ProcessId[],
-  read: NodeOperation,
-  should: unknown,
-) {
-  const { by, mode, end } = read;
-  if (mode === 'atomic') checkVersions(trace, read);
-  if (should === undefined || end?.how !== 'responded') return;
-  const all = operations<{ readonly mode: Mode }>(trace);
-  if (all.every((each) => each.op === 'write' || each.mode === 'atomic'))
-    checkHistory(historyOf(all), trace, nodes);
-  const cause = end.value === should ? undefined : whyMissed(trace, read, should);
-  if (cause === undefined) return;
-  const sentence = `${cause.why}. So ${by} read ${show(end.value)} instead of ${show(should)}.`;
-  violated(sentence, trace, trace.at(cause.index), trace.at(end.index ?? 0));
+type ExampleRun = Run<Message, unknown, ExampleContext>;
+
+const VALUE_WORDS = ['old', 'new', 'newer'];
+const verb = verbsFor<ExampleRun>();
+
+/** The context for one of the harness's `VARIANTS`, which differ in values, counters, restarts and the order of messages. */
+export function exampleContext(nth: number): ExampleContext {
+  const variant = { ...VARIANTS[nth]!, values: valuesFor(...VALUE_WORDS)[nth]! };
+  return { variant, oldCounter: variant.before + 1 };
 }
 
-interface Sent extends Versioned {
-  readonly from: ProcessId;
-  readonly index: number;
-}
+export const exampleVerbs = [
+  verb('use variant {nth:number}', ({ context }, { nth }) => {
+    Object.assign(context, exampleContext(nth));
+  }),
 
-/** All versions in messages: those that nodes report, and those that they want others to store. */
-function versionsIn(trace: Trace, types: readonly string[]): readonly Sent[] {
-  return trace.all('send').flatMap(({ process: from, index, message }) => {
-    const { type, version, value } = message as Message & Versioned;
-    return types.includes(type) ? [{ from, index, version, value }] : [];
-  });
-}
-
-/** A read that writes back must not look like a new write. */
-function checkVersions(trace: Trace, { by, index = 0 }: NodeOperation): void {
-  const all = versionsIn(trace, ['store', 'fetched']);
-  const made = versionsIn(trace, ['store']).find(
-    (each) =>
-      each.from === by &&
-      each.index > index &&
-      !all.some((other) => other.index < each.index && same(other.version, each.version)),
-  );
-  if (made === undefined) return;
-  violated(
-    `${by} gave ${show(made.value)} a new version when it read it. Now it looks newer than it is, and may replace a newer value.`,
-    trace,
-    trace.at(made.index),
-  );
-}
-
-/** The reason why a read missed a newer value, and its event, if the messages show one. */
-function whyMissed(
-  trace: Trace,
-  { by, end, index = 0 }: NodeOperation,
-  should: unknown,
-): { readonly why: string; readonly index: number } | undefined {
-  const writes = operations(trace).filter(({ op }) => op === 'write');
-  const stores = versionsIn(trace, ['store']);
-  const lastTime = (value: unknown) => ({
-    write: writes.findLast((each) => each.value === value),
-    store: stores.findLast((each) => each.value === value),
-  });
-  const [newer, older] = [lastTime(should), lastTime(end?.value)];
-  const name = show(should);
-  if (newer.write !== undefined) {
-    const { by: writer, index: writtenAt = 0 } = newer.write;
-    if ((older.write?.index ?? 0) > writtenAt) return undefined;
-    if (newer.store === undefined || newer.store.index < writtenAt) {
-      return { why: `${writer} wrote ${name}, but didn't tell the others`, index: writtenAt };
+  // A scripted client, carol, gives each node a value.
+  verb('at first', { cells: ['old', 'new'] }, (run, { answers }) => {
+    const { oldCounter, variant } = run.context;
+    for (const [id, word] of answers) {
+      const version = { counter: oldCounter + (word === 'old' ? 0 : 5), writer: 'carol' };
+      tells(run, 'carol', id, { type: 'store', request: 0, version, value: variant.values[word] });
     }
-    const [a, b] = [newer.store.version, older.store?.version];
-    if (b !== undefined && !isAbove(a, b)) {
-      const why = `${writer} gave ${name} version ${nameOf(a)}, but ${show(end?.value)} already had ${nameOf(b)}`;
-      return { why, index: newer.store.index };
-    }
-    if (writer === by)
-      return { why: `${by} didn't keep its own write of ${name}`, index: writtenAt };
-  }
-  const reply = versionsIn(trace, ['fetched']).findLast((each) => each.value === should);
-  if (reply === undefined || reply.index < index) return undefined;
-  const why = `${by} ignored the newest reply, which was ${name} from ${reply.from}`;
-  return { why, index: end?.index ?? reply.index };
-}
+    // When the table is played again in this cluster, carol has to be ahead of all its writes.
+    run.context.oldCounter *= 1_000;
+  }),
+
+  ...operationVerbs<ExampleRun>(VALUE_WORDS, (run, row) => {
+    const { variant } = run.context;
+    const operation = playOperation(run, row, variant);
+    const expected = variant.values[row.answers.get('client') ?? ''];
+    if (operation.op === 'read') checkRead(run.trace, run.history.members, operation, expected);
+    expectOutcome(run, operation, row, variant.values);
+  }),
+
+  // In some variants, the node restarts twice.
+  verb('{who} restarts', (run, { who }) => restarts(run, who, run.context.variant)),
+];

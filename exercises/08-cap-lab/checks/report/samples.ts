@@ -1,16 +1,18 @@
-import { checkShortest, type Draw, drawFor, LARGE, type Operation, shuffled } from '#harness';
-import { operationTimeoutMs, type Run } from '../cap-lab.ts';
-import { entry, MODES } from './cluster.ts';
-import { checkMeasure, checkPercentile, checkPhase, checkReport, UNCUT } from './report.ts';
-
-// Generated inputs for the functions of the report.
+// Generated inputs for the attendee's `percentile`, `measure` and `report`. Each result is compared with a reference, and
+// `checkShortest` shrinks an input that fails.
+import { type Draw, drawFor, LARGE, type Operation, checkShortest, shuffled } from '#harness';
+import { operationTimeoutMs, type Run } from '../../cap-lab.ts';
+import { MODES } from '../cluster.ts';
+import { historyEntry, UNCUT } from '../history.ts';
+import { checkPhase, checkReport } from './expectations.ts';
+import { checkMeasure, checkPercentile } from './measures.ts';
 
 const TIMES_MS = [0, 0.1, 9, 10, 31 / 3, 100, 200, 250, 70_000, Infinity];
 
 /** More than a buffer of 256 would hold, and enough for the 99th percentile to hide one. */
 const MANY = 300;
 
-/** Short lists with equal times, then long ones with every percent. */
+/** Checks `percentile`: short lists with equal times, then long ones with every percent. */
 export function anyTimes(): void {
   const draw = drawFor('times');
   for (let count = 0; count < 300; count++) {
@@ -28,19 +30,20 @@ export function anyTimes(): void {
 
 const upTo = (length: number) => Array.from({ length }, (_, i) => i + 1);
 
+/** Checks `measure`: short histories, then long ones in which a few operations get no answer. */
 export function anyOperations(): void {
   const draw = drawFor('operations');
   for (let count = 0; count < 40; count++)
-    checkShortest(historyOf(runOf(draw), draw), checkMeasure);
+    checkShortest(anyHistory(anyConditions(draw), draw), checkMeasure);
   for (const silent of [0, 1, 3, 4]) checkMeasure(manyReads(LARGE.clockMs, silent));
 }
 
-/** Any sides, cut and failed nodes. All values are null, so every history is linearizable. */
+/** Checks the rows of `report`: any sides, cut and failed nodes. All values are null, so every history is linearizable. */
 export function anyRuns(): void {
   const draw = drawFor('runs');
   for (let count = 0; count < 60; count++) {
-    const run = runOf(draw);
-    const history = historyOf(run, draw, [null]);
+    const run = anyConditions(draw);
+    const history = anyHistory(run, draw, [null]);
     for (const each of history) checkPhase(each, run);
     checkShortest(history, (some) => checkReport(some, run));
   }
@@ -48,21 +51,21 @@ export function anyRuns(): void {
   checkReport(manyReads(LARGE.clockMs, 1), longCut);
 }
 
-/** The same with values, so many histories aren't linearizable. */
+/** Checks the verdict of `report`: reads return random values, so many histories aren't linearizable. */
 export function anyHistories(): void {
   const draw = drawFor('histories');
   for (let count = 0; count < 100; count++) {
-    const run = runOf(draw);
+    const run = anyConditions(draw);
     const values = [null, draw.pick(['a', 0, '', false])];
-    checkShortest(historyOf(run, draw, values), (some) => checkReport(some, run));
+    checkShortest(anyHistory(run, draw, values), (some) => checkReport(some, run));
   }
   // A single wrong read, early or late in a long history.
   const reads = manyReads(0, 0);
   for (const at of [0, -1]) checkReport(reads.with(at, { ...reads.at(at)!, result: 'a' }), UNCUT);
 }
 
-/** Some names are a part of others. */
-function runOf(draw: Draw): Run {
+/** A random mode, network partition and set of failed nodes. Some names are a part of others, as n1 is of n10. */
+function anyConditions(draw: Draw): Run {
   const nodes = shuffled(['n1', 'n2', 'n10', 'n11', 'n21'], draw).slice(0, draw.integer(2, 5));
   const length = Math.min(nodes.length, draw.pick([1, 2, 2, 3, 4]));
   const cutAtMs = draw.pick(length === 1 ? [100, Infinity] : [0, 90, 100]);
@@ -75,8 +78,8 @@ function runOf(draw: Draw): Run {
   };
 }
 
-/** Each node does one operation at a time. Many begin just when the cut begins or ends. */
-function historyOf(
+/** A random history. Each node does one operation at a time. Many begin just when the cut begins or ends. */
+function anyHistory(
   { sides }: Run,
   draw: Draw,
   values: readonly unknown[] = [null, 0, 'a'],
@@ -90,7 +93,7 @@ function historyOf(
       const [op, value] = [draw.pick(['read', 'write']), draw.pick(values)];
       const ms = draw.chance(8) ? Infinity : draw.pick(TIMES_MS);
       freeAtMs.set(client, invokedAt + (ms === Infinity ? operationTimeoutMs : ms));
-      const done = entry(client, op, value, invokedAt, invokedAt + ms);
+      const done = historyEntry(client, op, value, invokedAt, invokedAt + ms);
       // What takes no time can happen twice in one ms.
       return ms === 0 ? [done, { ...done }] : [done];
     },
@@ -101,6 +104,6 @@ function historyOf(
 function manyReads(fromMs: number, silent: number): readonly Operation[] {
   return Array.from({ length: MANY }, (_, i) => {
     const atMs = fromMs + 220 * i;
-    return entry('n1', 'read', null, atMs, i < MANY - silent ? atMs + i / 8 : Infinity);
+    return historyEntry('n1', 'read', null, atMs, i < MANY - silent ? atMs + i / 8 : Infinity);
   });
 }

@@ -1,0 +1,34 @@
+// The CAP table of the test file has a row for each mode. Its first four columns are requests, such as `n1 reads`, while
+// n1 is partitioned from n2 and n3. The last two are the verdicts of the report. Each cell says yes or no.
+import { list, readSchedule, violated } from '#harness';
+import { came, named, operations } from '../../shared/client-operations.ts';
+import type { Mode } from '../cap-lab.ts';
+import { historyIn } from './history.ts';
+import { checkResponses } from './invariants.ts';
+import { playRequests, type TimedRequest, UNTIL_MS, USUAL_CUT } from './runs.ts';
+import { checkReport } from './report/expectations.ts';
+
+/** Plays a mode's row: whether clients get responses while n1 is cut off, and what the report says about that. */
+export function checkCapRow(table: string, mode: Mode): void {
+  const { columns, rows } = readSchedule(table);
+  const asked = columns.slice(0, 4).map((column, i): TimedRequest => {
+    const [node = '', verb] = column.split(' ');
+    return { atMs: 250 * (i + 1), node, op: verb === 'reads' ? 'read' : 'write' };
+  });
+  const { trace, run } = playRequests(
+    { mode, ...USUAL_CUT, cutAtMs: 0, healedAtMs: UNTIL_MS },
+    asked,
+  );
+  checkResponses({ trace, run }, { onlySafety: true });
+  const { available, linearizable } = checkReport(historyIn(trace), run, trace);
+  const all = operations(trace);
+  const heard = all.map(({ end }) => end?.how === 'responded');
+  const cells = [...heard, available, linearizable].map((is) => (is ? 'yes' : 'no'));
+  const drawn = [...(rows.find(({ deed }) => deed === mode)?.answers.values() ?? [])];
+  // A node that's only stuck is left to the guarantee `answers-again`.
+  if (all.length < asked.length || heard.some((is, i) => !is && drawn[i] === 'yes')) return;
+  if (cells.join() === drawn.join()) return;
+  const what = `In mode ${mode}, while n1 was cut off, ${list(all.map((each) => `${named(each)} ${came(each)}`))}`;
+  const so = `That run was${linearizable ? '' : "n't"} linearizable`;
+  violated(`${what}. ${so}, but in this mode it should${linearizable ? "n't" : ''} be.`, trace);
+}

@@ -1,0 +1,47 @@
+// The PACELC table: without a partition, an operation takes no time, or at least a round trip, depending on its mode.
+import { type ProcessId, verbsFor, violated } from '#harness';
+import { operations } from '../../shared/client-operations.ts';
+import type { Mode } from '../cap-lab.ts';
+import { MODES, NODES } from './cluster.ts';
+import { playRequests, type TimedRequest } from './runs.ts';
+import { caseTable } from './tables.ts';
+import { answeredInWords } from './wording.ts';
+
+const verb = verbsFor<object>({ mode: MODES });
+const COSTS = ['nothing', 'a round trip'];
+
+/** For an `example`: checks each mode's row in clusters of several sizes, on a fast and a slow network. */
+export const costs = caseTable([
+  verb('{mode}', { in: { 'a read': COSTS, 'a write': COSTS } }, (_, { mode, answers }) => {
+    for (const size of [3, 4, 5])
+      for (const latencyMs of [2, 15]) checkCosts(mode as Mode, answers, size, latencyMs);
+  }),
+]);
+
+function checkCosts(
+  mode: Mode,
+  drawn: ReadonlyMap<string, string>,
+  size: number,
+  latencyMs: number,
+) {
+  // Each node writes and reads, and then again.
+  const asked = Array.from({ length: 4 * size }, (_, i): TimedRequest => {
+    const node = NODES[Math.floor(i / 4)] as ProcessId;
+    return { atMs: 100 * i, node, op: i % 2 === 0 ? 'write' : 'read' };
+  });
+  const run = { mode, sides: [NODES.slice(0, size)], cutAtMs: Infinity, healedAtMs: Infinity };
+  const { trace } = playRequests(run, asked, latencyMs);
+  for (const each of operations<{ readonly mode: Mode }>(trace)) {
+    const ms = (each.end?.at ?? Infinity) - (each.at ?? 0);
+    const isFree = drawn.get(`a ${each.op}`) === 'nothing';
+    if (isFree ? ms === 0 : ms >= 2 * latencyMs && ms < Infinity) continue;
+    const why = isFree
+      ? "It doesn't have to ask anybody, so that should take no time."
+      : `It can't have asked a majority, because that takes at least ${2 * latencyMs} ms.`;
+    const sentence =
+      ms < Infinity
+        ? `${answeredInWords(each)} after ${ms} ms. ${why}`
+        : `${each.by} never answered a ${each.op} in mode ${mode}.`;
+    violated(sentence, trace, trace.at(each.index ?? 0), trace.events[each.end?.index ?? -1]);
+  }
+}
