@@ -1,16 +1,27 @@
 import fc from 'fast-check';
-import { drawnAs, example, faultPlans, listOf, liveness, property, safety } from '#harness';
-import { cartsAfter, expectSame, kataOptions, tables } from './checks/verbs.ts';
 import {
-  cameBack,
-  type Event,
-  invariantsWith,
+  drawnAs,
+  example,
+  faultPlans,
+  listOf,
+  liveness,
+  property,
+  Protocol,
+  safety,
+} from '#harness';
+import { cartsAfter, expectSame, kataOptions } from './checks/histories.ts';
+import { cameBack, counts, lost, order } from './checks/invariants.ts';
+import {
+  type CartEvent,
+  type CartRun,
   knew,
-  lost,
+  onEachEvent,
   type Past,
-} from './checks/invariants.ts';
+  state,
+} from './checks/state.ts';
+import { verbs } from './checks/verbs.ts';
 import { allPairs, compared, wideVectors } from './checks/order.ts';
-import { replicas } from './checks/cluster.ts';
+import { cluster, replicas } from './checks/cluster.ts';
 import { allAgree, covers, inShop, inWords } from './checks/runs.ts';
 import { carts } from './checks/formatter.ts';
 import { merge } from './version-vectors.ts';
@@ -18,7 +29,7 @@ import { merge } from './version-vectors.ts';
 drawnAs(carts);
 
 /** Invariant: a cart has an item exactly if its replica knows of an add of it that no known remove had seen. */
-function observedRemove(event: Event, _: Past, soFar: Past) {
+function observedRemove(event: CartEvent, _: Past, soFar: Past) {
   const adds = soFar.filter((each) => each.does === 'add' && knew(event, each));
   const removes = soFar.filter((each) => each.does === 'remove' && knew(event, each));
   const alive = adds.filter(
@@ -30,8 +41,26 @@ function observedRemove(event: Event, _: Past, soFar: Past) {
   return extra === undefined ? undefined : cameBack(event, extra, removes);
 }
 
-export const invariants = invariantsWith(observedRemove);
-const schedule = tables(invariants);
+const definition = {
+  cluster,
+  sizes: [3],
+  messages: [],
+  // Every cart that's sent arrives.
+  setUp: (run: CartRun) => void run.release(),
+  observes: ['note'] as const,
+  state,
+  obligations: [],
+  verbs,
+};
+const invariants = { items: onEachEvent(observedRemove), counts: onEachEvent(counts) };
+// The examples leave out `order`, so that they don't depend on your `compare`.
+const examples = new Protocol({ ...definition, invariants });
+const shop = new Protocol({
+  ...definition,
+  invariants: { ...invariants, order: onEachEvent(order) },
+});
+
+const schedule = (table: string) => () => examples.drawing(table);
 
 example(
   'compare',
@@ -239,14 +268,22 @@ safety(
   'observed-remove',
   'An item is in a cart until a remove has seen each add of it, whatever the network does.',
   { points: 15, invariants: ['items'], runs: 60, covers },
-  property({ generate, run: inShop, invariant: invariants.holding('items') }),
+  property({
+    generate,
+    run: inShop,
+    invariant: ({ trace }) => void shop.check(trace, replicas, ['items']),
+  }),
 );
 
 safety(
   'happened-before',
   "The vectors of two carts tell exactly whether one has seen all of the other's changes.",
   { points: 10, invariants: ['counts', 'order'], runs: 30, covers },
-  property({ generate, run: inShop, invariant: invariants.holding('counts', 'order') }),
+  property({
+    generate,
+    run: inShop,
+    invariant: ({ trace }) => void shop.check(trace, replicas, ['counts', 'order']),
+  }),
 );
 
 liveness(

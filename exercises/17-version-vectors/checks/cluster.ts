@@ -1,4 +1,14 @@
-import { effortFromNow, Process, type ProcessId, same, show, breaksRule } from '#harness';
+// The replicas of a shopping cart. The attendee only writes pure functions, and this process calls them.
+import {
+  breaksRule,
+  declareRules,
+  effortFromNow,
+  Process,
+  type ProcessId,
+  same,
+  show,
+  type Simulation,
+} from '#harness';
 import {
   add,
   type Cart,
@@ -10,11 +20,21 @@ import {
 } from '../version-vectors.ts';
 import { cartInWords, seenInWords } from './wording.ts';
 
+declareRules({ rules: ['carts'] });
+
 export const replicas = ['east', 'west', 'north'] as const;
+
+export function cluster(size: number = replicas.length) {
+  return { processes: Object.fromEntries(replicas.slice(0, size).map((id) => [id, Replica])) };
+}
+
+export function cartOf(world: Pick<Simulation, 'machine'>, id: ProcessId): Cart {
+  return (world.machine(id).toLookAt() as Replica).cart;
+}
 
 /** Entries beyond one for each change. A merge that keeps copies doubles the cart each time, and would soon take minutes. */
 const MAX_SPARE_ENTRIES = 100;
-/** In turns of loops and calls. A long history ends early for slow code, which would be taken for an infinite loop. */
+/** Counts loop iterations and calls. A long history ends early for slow code, which would be taken for an infinite loop. */
 const MAX_EFFORT = 700_000;
 
 /** The note that a replica makes about each new cart. */
@@ -50,7 +70,7 @@ export class Replica extends Process<Message> {
   tryItems(count: number): void {
     const effort = effortFromNow();
     for (let nth = 1; nth <= count && effort() < MAX_EFFORT; nth++) {
-      this.cart = tried(this.cart, `item${nth}`, this.id);
+      this.cart = afterAddAndRemove(this.cart, `item${nth}`, this.id);
       this.#reached = { ...this.#reached, [this.id]: (this.#reached[this.id] ?? 0) + 2 };
       // This changes nothing, but shows early if it's the merge that gets slow.
       if (nth % 40 === 0) merge(this.cart, this.cart);
@@ -62,16 +82,17 @@ export class Replica extends Process<Message> {
     const effort = effortFromNow();
     for (let nth = 1; nth < count && effort() < MAX_EFFORT; nth++) {
       const id = `phone${nth}`;
-      this.cart = merge(this.cart, tried(emptyCart(), 'gum', id));
+      this.cart = merge(this.cart, afterAddAndRemove(emptyCart(), 'gum', id));
       this.#reached = { ...this.#reached, [id]: 2 };
     }
     const last = `phone${count}`;
     this.receive(
-      { type: 'cart', cart: tried(emptyCart(), 'gum', last), reached: { [last]: 2 } },
+      { type: 'cart', cart: afterAddAndRemove(emptyCart(), 'gum', last), reached: { [last]: 2 } },
       last,
     );
   }
 
+  /** Sends its cart to other replicas, which merge it. */
   share(others: readonly ProcessId[] = this.peers): void {
     for (const to of others)
       this.send(to, { type: 'cart', cart: this.cart, reached: this.#reached });
@@ -86,6 +107,7 @@ export class Replica extends Process<Message> {
     this.#update('merge', from, [this.cart, other], () => merge(this.cart, other));
   }
 
+  /** Takes the cart that `call` returns, and notes it for the invariants. Fails if it's malformed, or a `given` cart was changed. */
   #update(does: Noted['does'], what: string, given: readonly Cart[], call: () => Cart): void {
     const before = JSON.parse(JSON.stringify(given)) as unknown;
     const cart = call();
@@ -114,7 +136,7 @@ export class Replica extends Process<Message> {
   }
 }
 
-function tried(cart: Cart, item: string, id: ProcessId): Cart {
+function afterAddAndRemove(cart: Cart, item: string, id: ProcessId): Cart {
   return remove(add(cart, item, id), item, id);
 }
 

@@ -1,3 +1,4 @@
+// How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import type { Formatter } from '#harness';
 import type { Message, Noted } from './cluster.ts';
 import { itemsIn } from '../version-vectors.ts';

@@ -1,12 +1,33 @@
-import { beginCase, readSchedule, show, violated } from '#harness';
+// Unit tests of the attendee's `compare`, which says how two version vectors are ordered.
+import { Protocol, show, verbsFor, violated, beginCase } from '#harness';
 import { compare, type Order, type Vector } from '../version-vectors.ts';
-import { replicas } from './cluster.ts';
+import { cluster, replicas } from './cluster.ts';
+
+const verb = verbsFor<object>({ vector: /(?:(?:east|west|north) \d+(?:, |$))+/ });
+
+/** A row begins with the vector a, so that column has no cell. */
+const COLUMNS = {
+  a: [],
+  b: ['{vector}'],
+  'compare(a, b)': ['before', 'after', 'equal', 'concurrent'],
+};
+
+const comparisons = new Protocol({
+  cluster,
+  sizes: [],
+  messages: [],
+  invariants: {},
+  obligations: [],
+  verbs: [
+    verb('{vector}', { in: COLUMNS }, (_, { vector, answers }) => {
+      const right = answers.get('compare(a, b)') as Order;
+      checkCompare(vectorIn(vector), vectorIn(answers.get('b') ?? ''), right);
+    }),
+  ],
+});
 
 /** Checks `compare` with a table of vectors, such as `east 2, west 1`. */
-export const compared = (table: string) => (): void => {
-  for (const { deed, answers } of readSchedule(table).rows)
-    check(vectorIn(deed), vectorIn(answers.get('b') ?? ''), answers.get('compare(a, b)') as Order);
-};
+export const compared = (table: string) => (): void => comparisons.drawing(table);
 
 /** Checks all pairs of vectors in which each replica is missing, or has one of these counts. */
 export const allPairs = (counts: readonly number[]) => (): void => {
@@ -15,7 +36,7 @@ export const allPairs = (counts: readonly number[]) => (): void => {
     vectors = [...vectors, ...vectors.flatMap((each) => counts.map((n) => ({ ...each, [id]: n })))];
   // The order of its keys says nothing about a vector.
   const backwards = vectors.map((each) => Object.fromEntries(Object.entries(each).toReversed()));
-  for (const a of vectors) for (const b of backwards) check(a, b, orderOf(a, b));
+  for (const a of vectors) for (const b of backwards) checkCompare(a, b, orderOf(a, b));
 };
 
 /** Checks vectors of so many replicas with this count, in which each replica in turn is ahead by one. */
@@ -24,11 +45,12 @@ export const wideVectors = (size: number, count: number) => (): void => {
   const level = Object.fromEntries(ids.map((id) => [id, count]));
   for (const id of ids) {
     const ahead = { ...level, [id]: count + 1 };
-    check(level, ahead, 'before');
-    check(ahead, level, 'after');
+    checkCompare(level, ahead, 'before');
+    checkCompare(ahead, level, 'after');
   }
 };
 
+/** The reference for `compare`. */
 export function orderOf(a: Vector, b: Vector): Order {
   if (aheadIn(a, b) === undefined) return aheadIn(b, a) === undefined ? 'equal' : 'before';
   return aheadIn(b, a) === undefined ? 'after' : 'concurrent';
@@ -48,7 +70,7 @@ export function wrongOrder(a: Vector, b: Vector, right: Order): string | undefin
   return `compare(${show(a)}, ${show(b)}) returned ${show(answer)} instead of '${right}'. ${why[right]}`;
 }
 
-function check(a: Vector, b: Vector, right: Order): void {
+function checkCompare(a: Vector, b: Vector, right: Order): void {
   const wrong = wrongOrder(a, b, right);
   if (wrong !== undefined) violated(wrong);
 }

@@ -1,17 +1,19 @@
+// Generated runs: shoppers change their cart at three replicas, while the network is partitioned, slow or repeats messages.
 import {
   cover,
   type FaultPlan,
   percentsOf,
+  simulate,
   type Situations,
   type Trace,
   type Violation,
 } from '#harness';
 import { itemsIn } from '../version-vectors.ts';
-import { cartOf, worldOf } from './verbs.ts';
+import { cartOf, cluster, type Noted, replicas } from './cluster.ts';
 import { orderOf } from './order.ts';
-import { type Noted, replicas } from './cluster.ts';
 import { itemsInWords } from './wording.ts';
 
+/** A shopper adds or removes an item at the replica `by`. */
 interface Click {
   readonly atMs: number;
   readonly by: string;
@@ -21,6 +23,7 @@ interface Click {
 
 export const inWords = ({ atMs, by, does, item }: Click) => `at ${atMs} ms ${by} ${does}s ${item}`;
 
+/** Each has the least percentage of runs that must reach it, so that a pass means something, and its test. */
 const situations: Situations<Trace> = {
   'a partition lost a cart': [
     10,
@@ -42,7 +45,7 @@ export const covers = percentsOf(situations);
 
 /** After each click, the replica sends its cart to the others. When the faults are over, each does so once more. */
 export function inShop({ faults, clicks }: { faults: FaultPlan; clicks: readonly Click[] }) {
-  const world = worldOf(replicas, faults);
+  const world = simulate({ ...cluster(), faults });
   for (const { atMs, by, does, item } of clicks) {
     world.callAt(atMs, by, `${does}s ${item}`, (it) => {
       it.change(does, item);
@@ -55,7 +58,7 @@ export function inShop({ faults, clicks }: { faults: FaultPlan; clicks: readonly
   return world;
 }
 
-/** All replicas have the same items. */
+/** Convergence: in the end, all replicas have the same items. */
 export function allAgree(world: ReturnType<typeof inShop>): Violation {
   const has = (id: string) => itemsInWords(itemsIn(cartOf(world, id)));
   const other = replicas.find((id) => has(id) !== has('east'));

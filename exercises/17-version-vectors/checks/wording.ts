@@ -1,7 +1,8 @@
+// Carts and version vectors in words, for sentences and diagrams.
 import { list, show } from '#harness';
 import { type Cart, type Entry, itemsIn, type Vector } from '../version-vectors.ts';
 
-/** `east 1` */
+/** An entry's tag names the add that made it: `east 1` is east's first change. */
 export const tagOf = ({ replica, counter }: Entry) => `${replica} ${counter}`;
 
 /** `tea (east 1), ham (west 1)` */
