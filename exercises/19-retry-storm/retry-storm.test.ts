@@ -1,10 +1,10 @@
-import { declareRules, drawnAs, example, given, liveness } from '#harness';
+import { drawnAs, example, given, liveness } from '#harness';
 import { backsOff, spreadsOut } from './checks/delays.ts';
 import { tries } from './checks/formatter.ts';
 import {
   boundsQueue,
   keepsGoodput,
-  overBudget,
+  failOverBudget,
   recovers,
   retriesLosses,
   servesAny,
@@ -12,9 +12,8 @@ import {
   triesAgain,
 } from './checks/invariants.ts';
 import { showsRecovery } from './checks/recovery.ts';
-import { play, type Run, scenario, troubles } from './checks/runs.ts';
+import { playScenario, type Scenario, scenario, troubles } from './checks/runs.ts';
 
-declareRules({ rules: ['delay', 'next'] });
 drawnAs(tries);
 
 // A scenario is simulated load, row by row. Unless a row says otherwise, the client makes 80 requests a second, and
@@ -55,7 +54,7 @@ example(
 );
 
 /** The central invariant: while the server fails, the retries of any period are at most 200 plus a fifth of its requests. */
-function withinBudget(run: Run): void {
+function withinBudget(run: Scenario): void {
   const { seconds, phase } = run;
   if (phase.verb !== 'outage' && phase.verb !== 'refusals') return;
   for (let from = phase.from; from < seconds.length; from++) {
@@ -63,7 +62,7 @@ function withinBudget(run: Run): void {
     for (let to = from; to < seconds.length; to++) {
       retries += seconds[to]!.retries;
       allowed += seconds[to]!.requests / 5;
-      if (retries > allowed) overBudget(run, seconds.slice(from, to + 1), allowed);
+      if (retries > allowed) failOverBudget(run, seconds.slice(from, to + 1), allowed);
     }
   }
 }
@@ -213,7 +212,7 @@ liveness(
       'calm for 1 s',
       ...all.flatMap(({ row }) => [row, `recovery within ${seconds} s`]),
     ];
-    play('client', rows(ofClient, 60), [withinBudget, recovers], { limitsDelays: true });
-    play('server', rows(ofServer, 5), [boundsQueue, keepsGoodput, recovers]);
+    playScenario('client', rows(ofClient, 60), [withinBudget, recovers], { limitsDelays: true });
+    playScenario('server', rows(ofServer, 5), [boundsQueue, keepsGoodput, recovers]);
   }),
 );

@@ -1,8 +1,11 @@
-import { type ProcessId, simulate, type Simulation } from '#harness';
+// The processes of a run. The attendee's `Client` and `Server` only make decisions, and these subclasses add the messages
+// and the timers. The names of their timers begin with #, so any other timer is the attendee's.
+import type { ProcessId, Simulation } from '#harness';
 import { Client, type Failure, type Request, Server, workMs } from '../retry-storm.ts';
 import type { Load } from './load.ts';
-import { checkDelay, checkDelayLimit, checkIdle, MAX_DELAY_MS, notWaiting } from './obligations.ts';
+import { checkDelay, checkDelayLimit, checkIdle, MAX_DELAY_MS, failNotWaiting } from './rules.ts';
 
+/** The number of a request, and which of its tries this is, from 1. */
 interface Try {
   readonly request: number;
   readonly tries: number;
@@ -13,12 +16,11 @@ export type Message =
   | ({ readonly type: 'reply' } & Try)
   | ({ readonly type: 'refused' } & Try);
 
-export type World = Simulation<YourClient | YourServer>;
-
 const LATENCY_MS = 1;
 /** A storm has about a thousand events in each second. */
 const MAX_EVENTS = 1_000_000;
 
+/** A request that has neither succeeded nor been given up. It waits for a reply, or for its next try. */
 interface Pending {
   tries: number;
   lastDelayMs: number;
@@ -78,6 +80,7 @@ export class YourClient extends Client {
     this.setTimer(`#${request}`, pending.timeoutMs + 2 * LATENCY_MS);
   }
 
+  /** A try has failed. Gives the request up, or plans its next try. */
   #fail(request: number, pending: Pending, reason: Failure['reason']): void {
     const { tries, lastDelayMs } = pending;
     const failure = { tries, reason, lastDelayMs };
@@ -138,6 +141,11 @@ export class YourServer extends Server {
     this.#load = load;
   }
 
+  /** The load of a run. It's a private field, so that the attendee's code can't read it. */
+  static loadIn(world: Simulation): Load {
+    return (world.machine('server').instance as YourServer).#load;
+  }
+
   receive(received: unknown, from: ProcessId): void {
     const { request, tries, deadline } = received as Message & { type: 'request' };
     const { failing, failsBy } = this.#load.conditions;
@@ -163,11 +171,12 @@ export class YourServer extends Server {
     this.#begin();
   }
 
+  /** Begins to work on the request that the attendee's `next` chooses. */
   #begin(): void {
     if (this.queue.length === 0) return;
     const chosen = this.next();
     if (!chosen) return checkIdle(this.queue, this.now());
-    this.#working = this.#admitted.get(chosen.id) ?? notWaiting(chosen);
+    this.#working = this.#admitted.get(chosen.id) ?? failNotWaiting(chosen);
     this.#admitted.delete(chosen.id);
     this.setTimer('#work', workMs);
   }
@@ -186,18 +195,24 @@ export class CarelessServer extends YourServer {
   }
 }
 
+/** Clients and one server of these classes. All count what happens in the same `load`. */
 export function cluster(
   load: Load,
   client: typeof YourClient,
   server: typeof YourServer,
   clientIds: readonly ProcessId[] = ['client'],
-): World {
-  return simulate<YourClient | YourServer>({
+) {
+  return {
     processes: {
       ...Object.fromEntries(clientIds.map((id) => [id, () => new client(load)])),
       server: () => new server(load),
     },
     latencyMs: LATENCY_MS,
     maxEvents: MAX_EVENTS,
-  }).boot();
+  };
+}
+
+/** Plans a new request of a client. */
+export function requestAt(world: Simulation, ms: number, client = 'client'): void {
+  world.callAt(ms, client, 'new request', (it) => (it as YourClient).makeRequest());
 }

@@ -1,14 +1,14 @@
-// Runs for `delay` alone: the server is down, and every retry is allowed.
-import { chart, count, failsWithChart } from '#harness';
+// Checks the attendee's `delay` for backoff and jitter. In these runs, the server is down, and every retry is allowed.
+import { chart, count, failsWithChart, type Process, simulate } from '#harness';
 import type { Failure } from '../retry-storm.ts';
-import { CarelessServer, cluster, PersistentClient } from './cluster.ts';
+import { CarelessServer, cluster, PersistentClient, requestAt } from './cluster.ts';
 import { CALM, Load, type Retry } from './load.ts';
-import { requestAt } from './verbs.ts';
 
 /** Enough for `1 << tries` to overflow. */
 const MANY_TRIES = 36;
 /** Enough for an average that's off by a tenth at most, as a rule. */
 const REQUESTS = 60;
+/** Late waits have to be this many times as long as the first. */
 const MIN_GROWTH = 1.5;
 const MIN_MEAN_MS = 4;
 /** As long as a try. With less, a request that keeps failing spends most of its time at the server. */
@@ -17,15 +17,16 @@ const MIN_LATE_MS = 100;
 const CLIENTS = Array.from({ length: 100 }, (_, i) => `c${i + 1}`);
 /** By then, a wait that doubles has reached its limit. */
 const TRIES_TO_LIMIT = 16;
+/** At most `MAX_TOGETHER` of the clients may retry within one window of this length. */
 const WINDOW_MS = 5;
 const MAX_TOGETHER = 75;
-const COLUMNS = 50;
+const CHART_COLUMNS = 50;
 
 /** Requests keep failing. On average, the waits grow, and none is next to nothing. */
 export function backsOff(reason: Failure['reason']): () => void {
   return () => {
     const load = new Load({ limitsDelays: true });
-    const retries = failTogether(load, ['client'], REQUESTS, MANY_TRIES, reason);
+    const retries = playOutage(load, ['client'], REQUESTS, MANY_TRIES, reason);
     const means = Array.from({ length: MANY_TRIES - 1 }, (_, i) =>
       mean(waitsBefore(i + 1, retries)),
     );
@@ -60,11 +61,12 @@ export function backsOff(reason: Failure['reason']): () => void {
 /** Many clients keep failing. Whenever they do that at the same moment, their retries have to be spread out. */
 export function spreadsOut(reason: Failure['reason']): () => void {
   return () => {
-    const retries = failTogether(new Load(), CLIENTS, 1, TRIES_TO_LIMIT, reason);
+    const retries = playOutage(new Load(), CLIENTS, 1, TRIES_TO_LIMIT, reason);
     for (let nth = 1; nth < TRIES_TO_LIMIT; nth++) checkSpread(waitsBefore(nth, retries), nth);
   };
 }
 
+/** Fails if too many of the waits before the nth retry are about the same. */
 function checkSpread(waits: readonly number[], nth: number): void {
   const within = (from: number, ms: number) =>
     waits.filter((wait) => wait >= from && wait < from + ms).length;
@@ -73,9 +75,13 @@ function checkSpread(waits: readonly number[], nth: number): void {
   const starts = waits.filter((wait) => wait <= median && median < wait + WINDOW_MS);
   const together = Math.max(...starts.map((from) => within(from, WINDOW_MS)));
   if (together <= MAX_TOGETHER) return;
-  const stepMs = WINDOW_MS * Math.ceil((1.5 * Math.max(1, ...waits)) / COLUMNS / WINDOW_MS);
-  const values = Array.from({ length: COLUMNS }, (_, i) => within(i * stepMs, stepMs));
-  const axis = { from: '0 ms', to: inMs(COLUMNS * stepMs), events: [{ at: 0, label: 'all fail' }] };
+  const stepMs = WINDOW_MS * Math.ceil((1.5 * Math.max(1, ...waits)) / CHART_COLUMNS / WINDOW_MS);
+  const values = Array.from({ length: CHART_COLUMNS }, (_, i) => within(i * stepMs, stepMs));
+  const axis = {
+    from: '0 ms',
+    to: inMs(CHART_COLUMNS * stepMs),
+    events: [{ at: 0, label: 'all fail' }],
+  };
   failsWithChart(
     'violated',
     `${together} of ${CLIENTS.length} clients wait about ${inMs(median)} after try ${nth}, to within ${WINDOW_MS} ms. If they fail together, they retry together, and the server gets the same spike again.`,
@@ -87,7 +93,8 @@ function waitsBefore(nth: number, retries: readonly Retry[]): readonly number[] 
   return retries.filter((retry) => retry.nth === nth).map(({ waitedMs }) => waitedMs);
 }
 
-function failTogether(
+/** Each client makes so many requests at 0 ms, and every try fails. Returns all retries, with their waits. */
+function playOutage(
   load: Load,
   clients: readonly string[],
   requests: number,
@@ -95,7 +102,9 @@ function failTogether(
   failsBy: Failure['reason'],
 ): readonly Retry[] {
   load.conditions = { ...CALM, maxTries, failing: 1, failsBy };
-  const world = cluster(load, PersistentClient, CarelessServer, clients);
+  const world = simulate<Process<never>>(
+    cluster(load, PersistentClient, CarelessServer, clients),
+  ).boot();
   for (const client of clients)
     for (let nth = 0; nth < requests; nth++) requestAt(world, 0, client);
   do world.runFor(1_000);

@@ -1,6 +1,7 @@
+// How a counterexample is shown: as a diagram of messages (`says`) and states (`stands`), or as a chart of a whole scenario.
 import { type Chart, chart, type Formatter } from '#harness';
 import type { Message } from './cluster.ts';
-import type { Run } from './runs.ts';
+import type { Scenario } from './runs.ts';
 
 export const tries: Formatter<Message> = {
   says: {
@@ -23,7 +24,7 @@ export const tries: Formatter<Message> = {
 };
 
 /** Successes, retries and the queue, second by second. The last two are what keeps an outage alive. */
-export function chartOf({ seconds, phases }: Run): Chart {
+export function chartOf({ seconds, phases }: Scenario): Chart {
   const events = phases
     .filter(({ verb }) => !['calm', 'recovery', 'silence'].includes(verb))
     .map(({ verb, from }) => ({ at: from, label: verb === 'hours' ? 'hours later' : verb }));

@@ -1,18 +1,18 @@
-// Each of these judges a run at the end of a row, by what came of it. None knows how the code gets there.
+// What has to hold under load. A scenario is a list of rows, such as `surge for 3 s`. After each row (its `phase`), these
+// functions judge the counters of each second so far. The test file says which of them apply to which scenario.
 import { count, failsWithChart, stuck, violated } from '#harness';
 import type { Failure } from '../retry-storm.ts';
 import type { Message } from './cluster.ts';
 import { chartOf } from './formatter.ts';
-import type { Second } from './load.ts';
-import type { Run } from './runs.ts';
-import { hasRecovered } from './verbs.ts';
+import { hasRecovered, type Second } from './load.ts';
+import type { Scenario } from './runs.ts';
 
 const MAX_QUEUE = 100;
 /** Of the 100 requests that the server can handle in a second. */
 const MIN_GOODPUT = 70;
 
 /** When a row `recovery` ends, requests succeed again. */
-export function recovers(run: Run): void {
+export function recovers(run: Scenario): void {
   const { seconds, phase, phases, side } = run;
   if (phase.verb !== 'recovery' || hasRecovered(seconds.slice(phase.from))) return;
   const worst = seconds.slice(-2).reduce((a, b) => (a.successes < b.successes ? a : b));
@@ -30,7 +30,7 @@ export function recovers(run: Run): void {
 }
 
 /** In each second of a surge, most of the server's time goes into replies that are of use. */
-export function keepsGoodput(run: Run): void {
+export function keepsGoodput(run: Scenario): void {
   const { seconds, phase } = run;
   if (phase.verb !== 'surge') return;
   const bad = seconds.slice(phase.from).findLast(({ successes }) => successes < MIN_GOODPUT);
@@ -48,22 +48,23 @@ function wasteIn({ replies, late }: Second, outcome: string): string {
     : `The server turns away requests that it has time for: ${outcome}. It could do 100 a second, and did ${replies}.`;
 }
 
-export function boundsQueue(run: Run): void {
+/** The queue never gets longer than the server has memory for. */
+export function boundsQueue(run: Scenario): void {
   const longest = Math.max(...run.seconds.map(({ queue }) => queue));
   if (longest <= MAX_QUEUE) return;
   const sentence = `The server let its queue grow to ${count(longest)} requests, but it only has memory for ${MAX_QUEUE}.`;
   failsWithChart('violated', sentence, chartOf(run));
 }
 
-/** A server that refuses everything is within any bound. */
-export function servesAny(run: Run): void {
+/** The server works on some request. Otherwise, refusing everything would pass as a bounded queue. */
+export function servesAny(run: Scenario): void {
   if (run.seconds.some(({ replies }) => replies > 0)) return;
   const sentence = "The server didn't work on a single request, although there was no overload.";
   failsWithChart('stuck', sentence, chartOf(run));
 }
 
 /** A server that has time for a whole burst answers each first try. */
-export function takesBursts({ trace, phase, phases }: Run): void {
+export function takesBursts({ trace, phase, phases }: Scenario): void {
   if (phase.verb !== 'burst') return;
   const sends = trace.events.slice(phase.firstEvent).filter((event) => event.kind === 'send');
   const messageOf = (send: (typeof sends)[0]) => send.message as Message;
@@ -89,7 +90,7 @@ export function takesBursts({ trace, phase, phases }: Run): void {
 }
 
 /** On a calm day, the client doesn't give up after one try. */
-export function retriesLosses({ trace, phase, phases, seconds }: Run): void {
+export function retriesLosses({ trace, phase, phases, seconds }: Scenario): void {
   if (phase.verb !== 'loss' && phase.verb !== 'losses') return;
   for (const event of trace.events.slice(phase.firstEvent)) {
     if (event.kind !== 'note' || !event.text.startsWith('gives up')) continue;
@@ -118,8 +119,8 @@ export function retriesLosses({ trace, phase, phases, seconds }: Run): void {
   }
 }
 
-/** A client that never retries is within any budget, and never overloads a server. */
-export function triesAgain(run: Run): void {
+/** The client retries some request after a fault. Otherwise, never retrying would pass as keeping a budget. */
+export function triesAgain(run: Scenario): void {
   const { seconds, phases } = run;
   const trouble = phases.find(({ verb }) => verb === 'pause' || verb === 'outage');
   if (trouble === undefined || trouble === run.phase) return;
@@ -128,8 +129,8 @@ export function triesAgain(run: Run): void {
   failsWithChart('stuck', sentence, chartOf(run));
 }
 
-/** The words for a period with too many retries. */
-export function overBudget(run: Run, period: readonly Second[], allowed: number): never {
+/** Ends the check, because this period had more retries than were `allowed`. */
+export function failOverBudget(run: Scenario, period: readonly Second[], allowed: number): never {
   const total = (field: 'requests' | 'retries') => period.reduce((sum, it) => sum + it[field], 0);
   const from = run.seconds.indexOf(period[0]!);
   const sentence = `The client sent ${count(total('retries'))} retries for ${count(total('requests'))} requests to a failing server, from ${from} s to ${from + period.length} s. At most ${count(Math.floor(allowed))} are allowed.`;

@@ -1,3 +1,4 @@
+// The load that a run puts on the server, and the counters of what came of it, second by second.
 /** What happened in one second of a run. */
 export interface Second {
   /** New requests, without their retries. */
@@ -21,7 +22,7 @@ export interface Retry {
 export interface Conditions {
   /** New requests in each second. */
   readonly rate: number;
-  /** The client's requests take turns at these. */
+  /** The client's requests use these timeouts in turn. */
   readonly timeoutsMs: readonly number[];
   readonly maxTries: number;
   /** The share of all tries that a fault hits before the server's code sees them, and what it does to them. */
@@ -62,4 +63,14 @@ export class Load {
 
 function emptySecond(): Second {
   return { requests: 0, retries: 0, successes: 0, replies: 0, late: 0, queue: 0 };
+}
+
+/** In the last two seconds, nearly all requests have succeeded. */
+export function hasRecovered(seconds: readonly Second[]): boolean {
+  const last = seconds.slice(-2);
+  return last.length === 2 && last.every(isHealthy);
+}
+
+export function isHealthy({ requests, successes }: Second): boolean {
+  return successes >= 0.9 * requests;
 }

@@ -1,23 +1,27 @@
+// The chart that an attendee gets for passing `recovers`: how long an outage lasts after a pause of the server. It judges nothing.
 import { achieves, chart } from '#harness';
-import { CALM } from './load.ts';
-import { play, type Run } from './runs.ts';
-import { hasRecovered, isHealthy } from './verbs.ts';
+import { CALM, hasRecovered, isHealthy } from './load.ts';
+import { playScenario, type Scenario } from './runs.ts';
 
-/** Answers the brief's opening question: the outage after a pause, with the attendee's code and without it. */
-export function showsRecovery({ side, phase, phases }: Run): void {
+/** After a row `recovery`, plays the scenario twice more, with the attendee's code and without it, and charts both. */
+export function showsRecovery({ side, phase, phases }: Scenario): void {
   if (phase.verb !== 'recovery') return;
   const rows = phases.map(({ text }) => text);
   const pause = phases.at(-2)!;
   achieves(() => {
-    const careless = play('neither', rows, []);
+    const careless = playScenario('neither', rows, []);
     const { length } = careless.seconds;
     // The judged run ends as soon as it has recovered. This one goes on, so that both fill the axis.
-    const yours = play(side, [...rows.slice(0, -1), `calm for ${length - phase.from} s`], []);
-    const outage = ({ seconds }: Run) => {
+    const yours = playScenario(
+      side,
+      [...rows.slice(0, -1), `calm for ${length - phase.from} s`],
+      [],
+    );
+    const outage = ({ seconds }: Scenario) => {
       const lasts = seconds.slice(pause.from).findLastIndex((each) => !isHealthy(each)) + 1;
       return hasRecovered(seconds) ? `lasts ${lasts} s` : `still isn't over after ${lasts} s`;
     };
-    const successes = (label: string, { seconds }: Run) => ({
+    const successes = (label: string, { seconds }: Scenario) => ({
       label,
       values: seconds.map((second) => second.successes),
       most: Math.max(CALM.rate, ...yours.seconds.map((second) => second.successes)),

@@ -1,14 +1,15 @@
-import { type Draw, listOf, type Trace } from '#harness';
+// Plays scenarios: lists of rows such as `calm for 5 s` and `pause for 1000 ms`, with one client and one server.
+import { type Draw, listOf, Protocol, row, type Trace } from '#harness';
 import { CarelessClient, CarelessServer, cluster, YourClient, YourServer } from './cluster.ts';
 import { Load, type Second } from './load.ts';
-import { type Verb, VERBS } from './verbs.ts';
+import { type VerbName, verbs } from './verbs.ts';
 
-/** Whose code the attendee wrote. The other side is careless. */
+/** Whose code the attendee wrote. The other side is careless: it retries or queues whatever it can. */
 export type Side = 'client' | 'server' | 'neither';
 
 /** A row that has been played. */
 export interface Phase {
-  readonly verb: Verb;
+  readonly verb: VerbName;
   readonly text: string;
   /** Its first second, and the length of the trace before it. */
   readonly from: number;
@@ -16,38 +17,55 @@ export interface Phase {
 }
 
 /** A run up to the end of a row. */
-export interface Run {
+export interface Scenario {
   readonly side: Side;
   readonly trace: Trace;
   readonly seconds: readonly Second[];
   readonly phases: readonly Phase[];
-  /** The last of them. */
+  /** The row that has just ended. */
   readonly phase: Phase;
 }
 
 /** Judges a run after each row. @throws Broken */
-export type Invariant = (run: Run) => void;
+export type Invariant = (run: Scenario) => void;
 
-export function play(
+function clusterWith(side: Side, load: Load) {
+  const client = side === 'client' ? YourClient : CarelessClient;
+  const server = side === 'server' ? YourServer : CarelessServer;
+  return cluster(load, client, server);
+}
+
+/** All messages arrive, and all timers run. The protocol has no invariants, because no single event shows an overload. */
+const protocol = new Protocol({
+  cluster: () => clusterWith('neither', new Load()),
+  sizes: [2],
+  messages: [],
+  setUp: (run) => void run.release(),
+  scriptedTimers: [],
+  observes: [],
+  invariants: {},
+  obligations: [],
+  verbs,
+  context: (run) => YourServer.loadIn(run),
+});
+
+/** Plays the rows, and lets the invariants judge after each. With `limitsDelays`, a wait above the brief's limits fails. */
+export function playScenario(
   side: Side,
   rows: readonly string[],
   invariants: readonly Invariant[],
   { limitsDelays = false } = {},
-): Run {
+): Scenario {
   const load = new Load({ limitsDelays });
-  const world = cluster(
-    load,
-    side === 'client' ? YourClient : CarelessClient,
-    side === 'server' ? YourServer : CarelessServer,
-  );
-  const { trace } = world;
+  const run = protocol.start(clusterWith(side, load));
+  const { trace } = run;
   const { seconds } = load;
   const phases: Phase[] = [];
   const runSoFar = () => ({ side, trace, seconds, phases, phase: phases.at(-1)! });
   for (const text of rows) {
-    const verb = text.split(' ')[0] as Verb;
+    const verb = text.split(' ')[0] as VerbName;
     phases.push({ verb, text, from: seconds.length, firstEvent: trace.length });
-    VERBS[verb]({ world, load }, (text.match(/\d+/g) ?? []).map(Number));
+    protocol.playRow(run, row(text));
     for (const invariant of invariants) invariant(runSoFar());
   }
   return runSoFar();
@@ -57,9 +75,9 @@ export function play(
 export function scenario(side: Side, invariants: readonly Invariant[], table: string): () => void {
   const rows = table.trim().split('\n');
   return () =>
-    void play(
+    void playScenario(
       side,
-      rows.map((row) => row.trim().split('  ')[0]!),
+      rows.map((line) => line.trim().split('  ')[0]!),
       invariants,
     );
 }
@@ -69,6 +87,6 @@ export function troubles(draw: (draw: Draw) => string) {
   return listOf(
     3,
     (it) => ({ row: draw(it) }),
-    ({ row }) => row,
+    (trouble) => trouble.row,
   );
 }

@@ -1,6 +1,8 @@
-// The rules of the brief for what a step returns.
-import { breaksRule, count, show } from '#harness';
+// The rules of the brief for what the attendee's `delay` (of the client) and `next` (of the server) return.
+import { breaksRule, count, declareRules, show } from '#harness';
 import { type Failure, type Request, workMs } from '../retry-storm.ts';
+
+declareRules({ rules: ['delay', 'next'] });
 
 const MAX_FIRST_DELAY_MS = 2_000;
 export const MAX_DELAY_MS = 60_000;
@@ -33,7 +35,8 @@ export function checkIdle(queue: readonly Request[], now: number): void {
   );
 }
 
-export function notWaiting(chosen: Request): never {
+/** Ends the check, because the server has chosen something that doesn't wait in its queue. */
+export function failNotWaiting(chosen: Request): never {
   breaksRule(
     'next',
     typeof chosen.id === 'number'
