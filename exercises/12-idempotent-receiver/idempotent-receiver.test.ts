@@ -7,27 +7,38 @@ import {
   listOf,
   property,
   safety,
-  type Trace,
   yourRuns,
 } from '#harness';
 import { clients, servers } from './checks/cluster.ts';
-import { playDrawing } from './checks/drawing.ts';
-import { invariantsWith } from './checks/invariants.ts';
-import { covers, crashesAnywhere, inCluster, inWords } from './checks/runs.ts';
-import { isLate, isSame, NeedsExpire } from './checks/server.ts';
+import { protocolsWith } from './checks/protocol.ts';
+import { covers, inCluster, inWords } from './checks/runs.ts';
+import { isLate, isSame } from './checks/server.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { balanceBefore, type Action, type Past } from './checks/state.ts';
-import { scheduleOf } from './checks/verbs.ts';
+import { type AccountRule, actionIn, balanceBefore } from './checks/state.ts';
 import { lateCopies, longLife, quickLogs, slowLogs } from './checks/walks.ts';
 import { sameLog } from './checks/formatter.ts';
 import { notOnce } from './checks/wording.ts';
 
 drawnAs(sameLog);
 
-// The central invariant is written below. All invariants judge the examples and the game, too.
-export const invariants = invariantsWith(exactlyOnce);
-export const drawing = (text: string) => playDrawing(invariants, text);
-const schedule = (text: string) => scheduleOf(invariants, text);
+/** Invariant, for each entry of the log: a new request counts, a copy gets the old reply, and all servers agree. */
+const exactlyOnce: AccountRule = (fact, { state: past }, _next, trace) => {
+  const entry = actionIn(fact);
+  if (entry === undefined) return undefined;
+  const { n, request, reply, balance } = entry;
+  const before = balanceBefore(past, n);
+  const copies = past.filter((each) => each.n < n && isSame(each.request, request));
+  const mayCount = copies[0] === undefined || isLate(request, copies[0].request);
+  const counts = balance === before + request.command && reply === balance;
+  const repeats = balance === before && copies.some((each) => each.reply === reply);
+  const other = past.find((each) => each.n === n) ?? entry;
+  const agrees = reply === other.reply && balance === other.balance;
+  return agrees && (repeats || (mayCount && counts)) ? undefined : notOnce(entry, past, trace);
+};
+
+// The invariant judges the examples and the game, too.
+export const { account, withExpire, game } = protocolsWith(exactlyOnce);
+export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and each server has a column for its replies. `alice adds 10 as 1` means
 // that Alice sends her request 1, which adds 10. She asks the first server that's up, and never hears the reply.
@@ -38,7 +49,7 @@ example(
   'once',
   'A request that comes again has no effect, and gets the same reply as before.',
   { points: 20 },
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 1        10
     alice adds 10 as 1        10        she heard nothing, so she asks again
@@ -56,7 +67,7 @@ example(
   'own-numbers',
   'Each client numbers its own requests.',
   { points: 10 },
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 1        10
     bob adds 5 as 1           15
@@ -73,7 +84,7 @@ example(
   'any-order',
   'A client can have many requests under way, and they may overtake each other.',
   { points: 15 },
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 2        10        request 1 is still on its way
     alice adds 5 as 3         15
@@ -81,7 +92,7 @@ example(
     alice adds 10 as 2        10
     alice adds 1 as 4 to 15   47        12 requests at once
     alice adds 10 as 2        10`),
-  schedule(`
+  account.schedule(`
                               s1
     bob adds -1 as 2          -1        any number can be a reply
     bob adds -1 as 2          -1
@@ -89,7 +100,7 @@ example(
     bob adds 5 as 1           37        all the others have overtaken it
     bob adds -1 as 2          -1`),
   // Generated logs: new requests and copies, with names, numbers and amounts that look alike. Each counts once.
-  () => quickLogs(invariants),
+  () => quickLogs(account),
 );
 
 // ── On every server ──────────────────────────────────────────────────────────────────────────────
@@ -98,7 +109,7 @@ example(
   'survives-a-crash',
   'After a crash at any moment, a server still knows which requests it has carried out.',
   { points: 15 },
-  schedule(`
+  account.schedule(`
                               s1        s2
     alice adds 10 as 1        10        10
     s1 crashes                                    so alice asks s2, the new leader
@@ -107,9 +118,15 @@ example(
     s1 restarts
     alice adds 10 as 1        10        10
     bob adds 5 as 1           15        15`),
-  // A server crashes after each thing that it writes or sends. Then it restarts within the generated logs.
-  () => crashesAnywhere(invariants),
-  () => quickLogs(invariants, 'restarts'),
+  account.schedule(`
+                              s1        s2
+    s2 crashes anywhere                           after each thing that it writes or sends
+    alice adds 10 as 1        10
+    bob adds 20 as 1          30
+    alice adds 10 as 1        10
+    bob adds 20 as 1          30`),
+  // Generated logs, in which the server restarts between requests.
+  () => quickLogs(account, 'restarts'),
 );
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
@@ -132,27 +149,14 @@ const generate = {
   requests: listOf(16, asking, inWords),
 };
 
-/** Invariant, for each entry of the log: a new request counts, a copy gets the old reply, and all servers agree. */
-function exactlyOnce(entry: Action, past: Past, _: Past, trace?: Trace) {
-  const { n, request, reply, balance } = entry;
-  const before = balanceBefore(past, n);
-  const copies = past.filter((each) => each.n < n && isSame(each.request, request));
-  const mayCount = copies[0] === undefined || isLate(request, copies[0].request);
-  const counts = balance === before + request.command && reply === balance;
-  const repeats = balance === before && copies.some((each) => each.reply === reply);
-  const other = past.find((each) => each.n === n) ?? entry;
-  const agrees = reply === other.reply && balance === other.balance;
-  return agrees && (repeats || (mayCount && counts)) ? undefined : notOnce(entry, past, trace);
-}
-
 safety(
   'new-leader',
   'All servers have the same balance, even if messages get lost and the leader changes.',
   { points: 10, runs: 20, covers },
   property({
     generate,
-    run: (generated) => inCluster(invariants, generated),
-    invariant: invariants.holding('once'),
+    run: (generated) => inCluster(account, generated),
+    invariant: ({ trace }) => void account.check(trace, servers),
   }),
 );
 
@@ -164,7 +168,7 @@ exhaustive(
     restsOn: ['once', 'any-order', 'survives-a-crash'],
     covers: ['a retry got into the log'],
   },
-  () => smallSystems(invariants),
+  () => smallSystems(account),
 );
 
 // ── But not forever ──────────────────────────────────────────────────────────────────────────────
@@ -173,37 +177,33 @@ example(
   'forgets',
   'A server forgets the requests that no client repeats any more, and no others.',
   { points: 10 },
-  scheduleOf(
-    invariants,
-    `
+  withExpire.schedule(`
                               s1
     900 ms later
     alice adds 10 as 1        10
     50 ms later                         a new second has begun
-    alice adds 10 as 1        10`,
-    NeedsExpire,
-  ),
-  schedule(`
+    alice adds 10 as 1        10`),
+  account.schedule(`
                               s1
     550 ms later
     alice adds 10 as 1        10
     400 ms later
     alice adds 10 as 1        10        she asks for half a second`),
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 1        10
     900 ms later
     bob adds 25 as 1          35
     400 ms later
     bob adds 25 as 1          35        only alice's request is old`),
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 1        10
     900 ms later
     alice adds 25 as 10       35        2 to 9 are still on their way
     400 ms later
     alice adds 25 as 10       35        only her first request is old`),
-  schedule(`
+  account.schedule(`
                               s1
     alice adds 10 as 1        10
     kiosks add 1 as 1         40        all 30 of them
@@ -225,16 +225,16 @@ example(
     bob adds 5 as 5           90
     s1 remembers only bob`),
   // Generated logs of many seconds: clients ask, repeat, keep busy and fall silent. Nothing goes early, or stays too long.
-  () => slowLogs(invariants),
+  () => slowLogs(account),
   // A steady load, and then 2,500 requests at once.
-  () => longLife(invariants),
+  () => longLife(account),
 );
 
 example(
   'same-time',
   'All servers forget a request at the same place in the log, even if they restart or their clocks are wrong.',
   { points: 10 },
-  schedule(`
+  account.schedule(`
                               s1        s2        s3
     s2 runs 4 times as fast                                 its clock does
     alice adds 10 as 1        10        10        10
@@ -248,7 +248,7 @@ example(
     kiosk1 adds 5 as 1        40        40        40
     alice adds 20 as 2        35        35        35        she's been silent for less than a second
     bob adds 5 as 1                                         a late copy: all servers still know it, or none does`),
-  schedule(`
+  account.schedule(`
                               s1        s2
     900 ms later
     alice adds 10 as 1        10        10
@@ -258,7 +258,7 @@ example(
     s2 restarts
     400 ms later
     alice adds 10 as 1                            another one`),
-  schedule(`
+  account.schedule(`
                               s1        s2
     alice adds 10 as 1        10        10
     s2 crashes
@@ -270,7 +270,7 @@ example(
     bob adds 5 as 1           35        35
     bob adds 5 as 1           35        35`),
   // The same logs with late copies, while one of two servers restarts or has a wrong clock. Both reply the same.
-  () => lateCopies(invariants),
+  () => lateCopies(account),
 );
 
 // Have you caught bugs with `npm run catch 12`? Paste your run between the backticks.

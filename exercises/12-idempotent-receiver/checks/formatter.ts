@@ -1,3 +1,4 @@
+// How diagrams show this exercise: the words on each arrow, and the entries that each server has got.
 import type { Formatter } from '#harness';
 import type { Message } from './server.ts';
 
@@ -6,11 +7,11 @@ export const sameLog: Formatter<Message> = {
     request: ({ seq, command }) => `request ${seq}: add ${command}`,
     append: ({ client, seq }) => `log ${client} ${seq}`,
     read: ({ after }) => `what's after ${after}?`,
-    // When it got into the log decides about when it's forgotten.
+    // A request's time in the log decides when it's forgotten.
     entry: ({ request: { client, seq, at } }) => `${client} ${seq}, at ${at}`,
     reply: ({ seq, reply }) => `reply to request ${seq}: ${reply}`,
   },
-  // By what they've said, because people choose their own fields.
+  // A server's state is read from its messages, because attendees choose their own fields.
   stands({ got, sent, before }) {
     if (sent?.type === 'reply') return { ...before, is: `last reply: ${sent.reply}` };
     if (got?.type !== 'entry') return undefined;

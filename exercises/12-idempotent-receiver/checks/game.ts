@@ -1,3 +1,4 @@
+// The moves of the game in which attendees draw runs that catch bugs. game-verbs.ts and verbs.ts play them.
 import type { Game } from '#harness';
 
 const ADDS = '{alice|bob|kiosk|kiosk1|1kiosk} adds {77|88|0|-77|-1|1/3}';

@@ -1,9 +1,10 @@
+// Runs the attempt as real processes, and judges their trace by the invariant of the tests.
 import type { Live } from '#harness';
-import { invariants } from '../idempotent-receiver.test.ts';
+import { account } from '../idempotent-receiver.test.ts';
 import { servers } from './cluster.ts';
 import { Client, Log, Server } from './server.ts';
 
-/** The time of a real log has 13 digits, so nobody wants to read it. */
+/** A server that doesn't note its calls of `expire`, because a real time has 13 digits. */
 class LiveServer extends Server {
   override takeTick(at: number): void {
     this.expire(at);
@@ -21,5 +22,5 @@ export const live: Live<Server | Log | Client> = {
       for (const leader of [nth, nth + 1]) client.ask(servers[leader % 3] as string, nth, 1);
     },
   }),
-  judge: (trace) => void invariants.check(trace),
+  judge: (trace) => void account.check(trace, servers),
 };

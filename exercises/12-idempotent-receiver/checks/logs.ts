@@ -1,16 +1,18 @@
+// Generates logs of requests for the servers: new requests and copies, with names, numbers and times that are easy to mix up.
 import { checkShortest, type Draw, drawFor } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
 import { MARKED } from './obligations.ts';
 import { isSame, type Named } from './server.ts';
 
+/** An entry of a generated log. */
 export interface Step extends Request {
   /** Whether a server restarts before this request. */
   readonly isRestart?: boolean;
-  /** Names each request of a crowd that comes right before this one. They count from 1. */
+  /** If set, thousands of other requests come right before this one. Returns the client and number of the nth, from 1. */
   readonly crowd?: (nth: number) => Named;
 }
 
-/** Names that are easy to mix up, and some with separators in it. */
+/** Names that are easy to mix up, and some with separators in them. */
 const NAMES = [
   'alice',
   'alice',
@@ -21,17 +23,18 @@ const NAMES = [
   'till /|,_#.-:1',
   'till /|,_#.-:2',
 ];
-/** In no order as text. Some end in the same digits, or are the same in 5, 8, 10 or 32 bits. */
+/** Request numbers that are out of order as text. Some end in the same digits, or are the same in 5, 8, 10 or 32 bits. */
 const NUMBERS = [0, 1, 2, 3, 9, 10, 11, 33, 100, 257, 1_001, 1_025, 2 ** 32, 2 ** 32 + 1];
 
-/** Each name and each number, because random logs may leave some out. */
+/** A log with each name and each number, because random logs may leave some out. */
 const EACH_ONCE: readonly Step[] = [
   ...[...new Set(NAMES)].map((client) => ({ client, seq: 4 })),
   ...NUMBERS.map((seq) => ({ client: 'bob', seq })),
 ].map((request) => ({ ...request, command: MARKED, at: 1 }));
 
+/** The kinds of logs: when one starts, the gaps between its requests, their amounts, and its rarer moves. */
 const PACES = {
-  /** It ends within the first second, so nobody has to forget anything. Replies need all their decimals, or over 32 bits. */
+  /** The log ends within the first second, so no server has to forget anything. Replies need all their decimals, or over 32 bits. */
   quick: {
     startsMs: [0],
     gapsMs: [0, 0, 1, 20],
@@ -68,12 +71,12 @@ function anyLog(
   const { startsMs, gapsMs, amounts, rare } = PACES[pace];
   const log: Step[] = [];
   let at: number = startsMs[nth % startsMs.length] ?? 0;
-  const logs = ({ client, seq }: Named, gapMs: number = pick(gapsMs)) => {
+  const append = ({ client, seq }: Named, gapMs: number = pick(gapsMs)) => {
     const first = log.find((each) => isSame(each, { client, seq }));
     log.push({ client, seq, command: first?.command ?? pick(amounts), at, isRestart: chance(4) });
     at += gapMs;
   };
-  // The first logs have plain names, small numbers and no silence, for the story.
+  // The first logs have plain names, small numbers and no silence, for a readable counterexample.
   const [names, rareMoves] = nth < 4 ? [['alice', 'bob'], rare.slice(0, 3)] : [NAMES, rare];
   const anyRequest = () => ({
     client: pick(names),
@@ -81,26 +84,26 @@ function anyLog(
   });
   const recent = () => pick(log.slice(-pick([1, 3, 3, MOVES])));
   const moves = {
-    asks: () => logs(anyRequest()),
-    repeats: () => logs(recent()),
+    asks: () => append(anyRequest()),
+    repeats: () => append(recent()),
     floods: (request = recent()) => {
-      for (let i = 0; i < 12; i++) logs(request, 0);
+      for (let i = 0; i < 12; i++) append(request, 0);
     },
     // For seconds, only copies of one request come. The requests before and after it get old.
     insists: (request = anyRequest()) => {
-      for (const each of [anyRequest(), request, anyRequest()]) logs(each, 1);
-      for (let i = 0; i < 12; i++) logs(request, 500);
+      for (const each of [anyRequest(), request, anyRequest()]) append(each, 1);
+      for (let i = 0; i < 12; i++) append(request, 500);
     },
-    // A number says nothing about age.
+    // One client goes on for seconds, with random numbers: a request's number says nothing about its age.
     'keeps busy': ({ client } = recent()) => {
-      for (let i = 0; i < 14; i++) logs({ client, seq: integer(1, 999) }, 400);
+      for (let i = 0; i < 14; i++) append({ client, seq: integer(1, 999) }, 400);
     },
     // Two calls of `expire` are 1 ms apart, and a request gets too old in between.
     straddles: () => {
       at += 999 - (at % 1_000);
-      for (const gapMs of [1_000, 1, 1]) logs(anyRequest(), gapMs);
+      for (const gapMs of [1_000, 1, 1]) append(anyRequest(), gapMs);
     },
-    // For weeks. After that, times need more than 32 bits.
+    // No request comes for weeks. After that, times need more than 32 bits.
     'is silent': () => (at += 5_432_100_000),
   };
   moves.asks();
@@ -109,9 +112,10 @@ function anyLog(
   return log;
 }
 
+/** The moves in one log. Most add one request. */
 const MOVES = 20;
 
-/** The same log with one more copy of each request, this long after the first. */
+/** Adds one more copy of each request to a log, `afterMs` after its original. */
 export function withCopies(log: readonly Step[], afterMs: number): readonly Step[] {
   const copies = log
     .filter((step) => step === log.find((each) => isSame(each, step)))
@@ -119,7 +123,7 @@ export function withCopies(log: readonly Step[], afterMs: number): readonly Step
   return [...log, ...copies].toSorted((a, b) => a.at - b.at);
 }
 
-/** Runs a check. If it fails, it fails with only those requests and restarts that it takes. */
+/** Checks a log. If that fails, the log is shrunk to the requests and restarts that the failure needs. */
 export function checkLog(log: readonly Step[], check: (log: readonly Step[]) => void): void {
   const moves = log.flatMap((step) => (step.isRestart ? ['restart' as const, step] : [step]));
   checkShortest(moves, (some) =>

@@ -1,8 +1,10 @@
+// Checks that servers forget old requests. An attempt's state can have any shape, so the checks search what it saved for
+// the names of clients, and for replies that can't be mistaken for other numbers.
 import { same, type Trace, violated } from '#harness';
 import { CROWD, isTick, type Saved } from './server.ts';
 import type { Action, Past } from './state.ts';
 
-/** The brief's limit. */
+/** The brief's limit: a request that's older than this has to be gone. */
 export const FORGOTTEN_MS = 3_000;
 
 /** No time and no request number is a multiple of this amount, so a reply can be recognised on disk. */
@@ -14,7 +16,10 @@ export function hasCaughtUp(log: readonly { readonly at: number }[], nowMs: numb
   return [1_000, 2_000, FORGOTTEN_MS].every((agoMs) => isBusy(nowMs - agoMs));
 }
 
-/** The state that a server has just saved has no name and no reply that only old requests have. */
+/**
+ * Fails if the last saved state has a name or a reply that only old requests have. Replies count from `marked` up. With
+ * `blamesZero`, the sentence points out a request at 0 ms, which code may take for a missing time.
+ */
 export function checkForgotten(
   trace: Trace,
   past: Past,
@@ -30,6 +35,7 @@ export function checkForgotten(
   const text = JSON.stringify(state);
   const numbers = new Set(text.match(/\d+/g)?.map(Number));
   const young = past.filter(({ request }) => now - request.at <= FORGOTTEN_MS);
+  // A number that a young request explains is no evidence.
   for (const {
     reply,
     balance,
@@ -52,7 +58,7 @@ export function checkForgotten(
     const why = isRush
       ? ' Thousands of requests had come at once.'
       : hasName
-        ? whatIsGone(trace, action, past)
+        ? forgottenInsteadHint(trace, action, past)
         : isSilent
           ? ''
           : ' So its state grows with every request, even if no new clients come.';
@@ -66,7 +72,7 @@ export function checkForgotten(
 }
 
 /** For a server that still has a silent client's name: what it did forget, as far as the names and numbers on disk show. */
-function whatIsGone(trace: Trace, kept: Action, past: Past): string {
+function forgottenInsteadHint(trace: Trace, kept: Action, past: Past): string {
   const saves = savesIn(trace)
     .filter(({ process }) => process === kept.by)
     .map(({ value }) => value as Saved);

@@ -1,3 +1,5 @@
+// The replicated state machine around the attendee's `Account`: clients ask a server, which appends their requests to a
+// shared log. Every server handles the log's entries in order, and saves its state after each.
 import { isWritten, Process, type ProcessId, show } from '#harness';
 import { Account, type Request } from '../idempotent-receiver.ts';
 
@@ -73,6 +75,7 @@ export class Server extends Account {
     else delete this.entriesAhead;
   }
 
+  /** Has the attempt handle the next entry, notes the result, saves the state, and replies if the client asked here. */
   takeEntry({ request, via }: Entry, last: Saved): Saved {
     const { client, seq, at } = request;
     if (isTick(last.at, at)) this.takeTick(at);
@@ -109,7 +112,7 @@ export class NeedsExpire extends Server {
   }
 }
 
-/** Whether a new second has begun between two entries of the log. */
+/** Whether a new second has begun between two entries of the log. Then servers call `expire`. */
 export function isTick(beforeMs: number, nowMs: number): boolean {
   return Math.floor(nowMs / 1_000) > Math.floor(beforeMs / 1_000);
 }
@@ -127,12 +130,12 @@ export function isSame(a: Named, b: Named): boolean {
 }
 
 /**
- * A server handles a crowd in steps with this label. With the requests around it, that's just within the brief's limit.
+ * A crowd is a burst of requests, just within the brief's limit. A server handles it in several steps with this label.
  * Right answers may copy all they know at each request, so a crowd of 12,000 would take them far too long.
  */
 export const CROWD = { label: 'handles 155 more requests', requests: 155, steps: 16 } as const;
 
-/** Clients give up after this time. A copy that's later than that was stuck in the network. */
+/** Clients stop repeating a request after this time. A copy that's later than that was stuck in the network. */
 export const PATIENCE_MS = 500;
 
 /** Whether servers may have forgotten a request when this copy of it comes. */

@@ -1,10 +1,10 @@
+// The systems for the model checker: a retry that goes to another server, and a retry with another request in between.
 import { covered, type Exploration, type Happened, type ProcessId } from '#harness';
 import { request } from './cluster.ts';
-import type { AccountInvariants } from './invariants.ts';
 import { Client, Log, Server } from './server.ts';
-import { isRetry, type Past, some } from './state.ts';
+import { type AccountProtocol, isRetry, type Past, hasPair } from './state.ts';
 
-/** Its time stands still, so nobody has to forget anything. */
+/** A log whose time stands still, so no server has to forget anything. */
 class TimelessLog extends Log {
   override timeMs(): number {
     return 0;
@@ -13,7 +13,7 @@ class TimelessLog extends Log {
 
 type Small = Exploration<Server | Log | Client, Past, 'note'>;
 
-export const smallSystems = (invariants: AccountInvariants): readonly Small[] => {
+export const smallSystems = (protocol: AccountProtocol): readonly Small[] => {
   const call = (client: string, seq: number, server: ProcessId) => {
     const [label, act] = request(client, seq, server);
     return { label, act };
@@ -22,20 +22,22 @@ export const smallSystems = (invariants: AccountInvariants): readonly Small[] =>
   // Only a request in between lets the reply to a retry differ.
   const twice = [call('alice', 1, 's1'), call('alice', 1, 's1')];
   return [
-    small(invariants, ['s1', 's2'], { alice: bothLeaders }, 1),
+    small(protocol, ['s1', 's2'], { alice: bothLeaders }, 1),
     {
-      ...small(invariants, ['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
+      ...small(protocol, ['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
       deepEnough: 12,
     },
   ];
 };
 
+/** These servers, the log, and the clients' calls, with at most so many crashes. */
 function small(
-  invariants: AccountInvariants,
+  protocol: AccountProtocol,
   ids: readonly ProcessId[],
   calls: NonNullable<Small['calls']>,
   crashes: number,
 ): Small {
+  const judge = protocol.stateMonitor(ids);
   return {
     processes: Object.fromEntries(ids.map((id) => [id, Server])),
     clients: { log: TimelessLog, alice: Client, bob: Client },
@@ -46,8 +48,8 @@ function small(
       kinds: ['note'],
       start: [],
       next: (past, event: Happened, trace) => {
-        const now = invariants.after(past, event, trace);
-        if (some(now, isRetry)) covered('a retry got into the log');
+        const now = judge(past, event, trace);
+        if (hasPair(now, isRetry)) covered('a retry got into the log');
         return now;
       },
     },

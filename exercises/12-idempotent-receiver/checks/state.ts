@@ -1,19 +1,26 @@
-import type { Action as AnyAction, Happened } from '#harness';
-import { type Handled, isSame } from './server.ts';
+// What the invariant knows about a run: each server's reply and balance for each entry of the log.
+import type { Fact, Protocol, Rule } from '#harness';
+import { type Handled, isSame, type Message } from './server.ts';
 
 /** A server handled an entry of the log. */
-export interface Action extends AnyAction, Handled {}
+export interface Action extends Pick<Fact<Message>, 'by' | 'at' | 'index'>, Handled {}
 
 /** Everything that was handled, in the order of the log. */
 export type Past = readonly Action[];
 
-/** The balance before an entry. The past has been judged, so any server's will do. */
+export type AccountRule = Rule<Message, Past>;
+export type AccountProtocol = Pick<
+  Protocol<Message, 'once', Past>,
+  'check' | 'following' | 'stateMonitor'
+>;
+
+/** The balance before the nth entry. The invariant has checked that the servers agree, so any server's will do. */
 export function balanceBefore(past: Past, n: number): number {
   return past.findLast((each) => each.n < n)?.balance ?? 0;
 }
 
 /** Whether two entries of the log fit a condition, the first one being the later one. */
-export function some(past: Past, isTrue: (later: Action, earlier: Action) => boolean): boolean {
+export function hasPair(past: Past, isTrue: (later: Action, earlier: Action) => boolean): boolean {
   return past.some((later) =>
     past.some((earlier) => later.n > earlier.n && isTrue(later, earlier)),
   );
@@ -21,16 +28,23 @@ export function some(past: Past, isTrue: (later: Action, earlier: Action) => boo
 
 export const isRetry = (later: Action, earlier: Action) => isSame(later.request, earlier.request);
 
-export function actionsIn({ kind, process: by, about, at, index }: Happened): readonly Action[] {
-  if (kind !== 'note' || typeof about !== 'object' || about === null) return [];
-  if (!('n' in about && 'request' in about)) return [];
+/** The action in a fact, if the fact is a server's note about an entry. An attempt may note other things. */
+export function actionIn(fact: Fact<Message>): Action | undefined {
+  if (fact.type !== 'note') return undefined;
+  const { by, at, index, about } = fact;
+  if (typeof about !== 'object' || about === null || !('n' in about && 'request' in about))
+    return undefined;
   // Field by field, because spreading is slow, and each entry of each log comes through here.
   const { n, request, via, reply, balance } = about as Handled;
-  const action = { by, n, request, via, reply, balance };
-  return [at === undefined ? action : Object.assign(action, { at, index })];
+  return { by, at, index, n, request, via, reply, balance };
 }
 
-export function remember(past: Past, action: Action): Past {
+export const initial = (): Past => [];
+
+/** Inserts an action, sorted by entry and server. If a server handles an entry again after a crash, the first action stays. */
+export function next(past: Past, fact: Fact<Message>): Past {
+  const action = actionIn(fact);
+  if (action === undefined) return past;
   const at = past.findLastIndex(({ by, n }) => n < action.n || (n === action.n && by <= action.by));
   const isKnown = past[at]?.n === action.n && past[at].by === action.by;
   return isKnown ? past : past.toSpliced(at + 1, 0, action);

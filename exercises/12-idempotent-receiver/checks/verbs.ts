@@ -1,122 +1,112 @@
+// What the rows of a table mean. Clients ask the first server that's up, which puts their requests into the log that
+// all servers handle. A server's cell is its reply. game-verbs.ts has the rows that only the game uses.
 import {
+  ANY,
   hangs,
-  leap,
+  impossible,
   LEAP_MS,
-  type Line,
-  type Variant,
-  VARIANTS,
-  play,
+  type PlayedRow,
   type ProcessId,
-  readSchedule,
   restarts,
-  type Fixture,
+  type Run,
+  verbsFor,
 } from '#harness';
-import { asks, cluster, type World } from './cluster.ts';
-import type { AccountInvariants } from './invariants.ts';
-import { checkForgotten } from './obligations.ts';
-import { isSame, Server } from './server.ts';
+import { askingCall, KIOSKS } from './cluster.ts';
+import { checkForgotten, FORGOTTEN_MS } from './obligations.ts';
+import { isSame, type Message } from './server.ts';
 import type { Past } from './state.ts';
 
-/** Plays a schedule as it's drawn, and in other variants. */
-export function scheduleOf(
-  invariants: AccountInvariants,
-  text: string,
-  server = Server,
-): () => void {
-  const { columns, rows } = readSchedule(text);
-  const kiosks = text.includes('kiosks') ? ['kiosk', '1kiosk', ...KIOSKS] : ['kiosk1'];
-  const clients = ['alice', 'bob', ...kiosks];
-  return () =>
-    play(
-      rows,
-      variants.map(
-        (variant) => () =>
-          new AccountFixture(invariants, cluster(columns, clients, { server }), columns, variant),
-      ),
-    );
+type AccountRun<Context = unknown> = Run<Message, Past, Context>;
+
+/** The context of an example's run. `seqOffset` is added to each request number in a row. */
+export const newContext = () => ({ seqOffset: 0 });
+type ExampleRun = AccountRun<ReturnType<typeof newContext>>;
+
+const serverVerb = verbsFor<AccountRun>({ who: /s\d/ });
+
+/** The faults of servers, for the examples and the game. */
+export const faultVerbs = [
+  // The server stays down until a row restarts it.
+  serverVerb('{who} crashes', (run, { who }) => void run.crash(who)),
+
+  // A server that's up crashes first. Afterwards, it catches up with the log.
+  serverVerb('{who} restarts[ {times:once|twice}]', (run, { who, times }) => {
+    if (run.isUp(who)) restarts(run, who, { restartsTwice: times === 'twice' });
+    else run.restart(who);
+    deliverAll(run);
+  }),
+
+  // Only this server's clock jumps, or runs fast.
+  serverVerb(
+    '{who} jumps {count:number} {unit:ms|s} {way:ahead|back}',
+    (run, { who, count, unit, way }) => {
+      const ms = unit === 's' ? count * 1_000 : count;
+      run.stepClock(who, way === 'back' ? -ms : ms);
+    },
+  ),
+  serverVerb('{who} runs {times:number} times as fast', (run, { who, times }) => {
+    run.driftClock(who, (times - 1) * 1_000_000);
+  }),
+];
+
+// A client's name may begin with a digit.
+const verb = verbsFor<ExampleRun>({ who: /\w+/ });
+const REPLIES = { cells: ['{number}'] };
+
+export const verbs = [
+  ...faultVerbs,
+
+  // `alice adds 10 as 3` is her request 3. With `as 3 to 34`, she sends many at once, and a cell is the last reply.
+  verb('{who} adds {amount:number} as {first:number}[ to {last:number}]', REPLIES, (run, row) => {
+    const { who, amount, first, last = first } = row;
+    for (let seq = first; seq <= last; seq++) sendRequest(run, who, seq, amount);
+    expectReplies(run, row);
+  }),
+
+  verb('kiosks add {amount:number} as {seq:number}', REPLIES, (run, row) => {
+    for (const kiosk of KIOSKS) sendRequest(run, kiosk, row.seq, row.amount);
+    expectReplies(run, row);
+  }),
+
+  verb('{ms:number} ms later', (run, { ms }) => void run.runFor(ms)),
+
+  // A single leap of all clocks keeps the diagram short.
+  verb('{days:number} days later', (run, { days }) => run.leap(days * LEAP_MS.days)),
+
+  // All other clients have been silent for so long that the server's saved state must have nothing of them.
+  verb('{who} remembers only {client:process}', (run, { who, client }) => {
+    const past = run.history.state;
+    const other = past.findLast(({ request }) => request.client !== client)?.request;
+    if (other && run.nowMs - other.at <= FORGOTTEN_MS)
+      impossible(`${who} may still remember ${other.client}`);
+    checkForgotten(run.trace, past, { server: who });
+  }),
+
+  verb('all request numbers are {offset:number} higher', ({ context }, { offset }) => {
+    context.seqOffset = offset;
+  }),
+];
+
+/** Lets enough time pass for a request to get through the log to all servers, and judges what they did. */
+function deliverAll(run: AccountRun): void {
+  run.runFor(5 * Number(run.latencyMs)).settle();
 }
 
-/** There are no values here, so only the numbers and restarts differ. */
-const variants = VARIANTS.slice(0, 2);
+function sendRequest(run: ExampleRun, client: ProcessId, drawnSeq: number, amount: number): void {
+  const { members, state: past } = run.history;
+  const seq = drawnSeq + run.context.seqOffset;
+  const leader = members.find((id) => run.isUp(id)) ?? impossible('all servers are down');
+  const [label, act] = askingCall(leader, seq, amount);
+  const isAgain = past.some(({ request }) => isSame(request, { client, seq }));
+  run.call(client, isAgain ? `${label} again` : label, act);
+}
 
-const KIOSKS = Array.from({ length: 30 }, (_, i) => `kiosk${i + 1}`);
-
-/** Every reply gets lost, and clients ask the first server that's up: the leader. */
-class AccountFixture implements Fixture {
-  readonly #world: World;
-  readonly #judge: () => Past;
-  readonly #servers: readonly ProcessId[];
-  readonly #variant: Variant;
-  readonly #down = new Set<ProcessId>();
-
-  constructor(
-    invariants: AccountInvariants,
-    world: World,
-    servers: readonly ProcessId[],
-    variant: Variant,
-  ) {
-    this.#servers = servers;
-    this.#variant = variant;
-    this.#world = world;
-    this.#judge = invariants.following(world.trace);
-    const clients = world.ids.filter((id) => id !== 'log' && !servers.includes(id));
-    for (const id of servers) for (const client of clients) this.#world.hold(id, client);
-    // So in some variants, the log's time gets another digit while the schedule is played.
-    this.#world.runFor(variant.before * 1_000);
-  }
-
-  readonly verbs: Fixture['verbs'] = {
-    // `alice adds 10 as 1`, or `alice adds 10 as 3 to 34` for many requests at once
-    adds: ({ who, what, answers }) => this.#add([who], what, answers),
-    // `kiosks add 1 as 1`
-    kiosks: ({ what, answers }) => this.#add(KIOSKS, what.replace('add ', ''), answers),
-    crashes: ({ who }) => {
-      this.#down.add(who);
-      this.#world.crash(who);
-    },
-    restarts: ({ who }) => {
-      if (this.#down.delete(who)) this.#world.restart(who);
-      else restarts(this.#world, who, this.#variant);
-      this.#runs();
-    },
-    // `800 ms later`
-    ms: ({ who }) => void this.#world.runFor(Number(who)),
-    // `40 days later`
-    days: ({ who }) => leap(this.#world, Number(who) * LEAP_MS.days),
-    // `s2 jumps 2000 ms ahead`, or `back`
-    jumps: ({ who, what }) => {
-      const ms = Number.parseInt(what, 10);
-      this.#world.stepClock(who, what.endsWith('back') ? -ms : ms);
-    },
-    // `s2 runs 4 times as fast`
-    runs: ({ who, what }) => {
-      this.#world.driftClock(who, (Number.parseInt(what, 10) - 1) * 1_000_000);
-    },
-    // `s1 remembers only bob`: all others have been silent for too long
-    remembers: () => checkForgotten(this.#world.trace, this.#judge()),
-  };
-
-  #add(clients: readonly ProcessId[], what: string, answers: Line['answers']): void {
-    const [amount = 0, from = 0, to = from] = what.split(/ as | to /).map(Number);
-    const [first, last] = [from, to].map((seq) => seq + this.#variant.before) as [number, number];
-    const leader = this.#servers.find((id) => !this.#down.has(id)) as ProcessId;
-    for (const client of clients) {
-      for (let seq = first; seq <= last; seq++) {
-        const [label, act] = asks(leader, seq, amount);
-        const isAgain = this.#judge().some(({ request }) => isSame(request, { client, seq }));
-        this.#world.call(client, isAgain ? `${label} again` : label, act);
-      }
-    }
-    this.#runs();
-    // The invariants know what's right, and the schedule has to agree with them.
-    for (const [id, reply] of answers) {
-      const own = this.#judge().findLast(({ by }) => by === id);
-      if (String(own?.reply) !== reply) hangs(this.#world, id, `${id} didn't reply ${reply}.`);
-    }
-  }
-
-  #runs(): void {
-    this.#world.runFor(50);
-    this.#judge();
+/** Compares each server's last reply with its cell. The invariant judges first, because it can say why a reply is wrong. */
+function expectReplies(run: AccountRun, { answers }: PlayedRow): void {
+  deliverAll(run);
+  for (const [id, reply] of answers) {
+    const last = run.history.state.findLast(({ by }) => by === id);
+    if (reply !== ANY && String(last?.reply) !== reply)
+      hangs(run, id, `${id} didn't reply ${reply}.`);
   }
 }

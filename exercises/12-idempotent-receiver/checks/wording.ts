@@ -1,10 +1,11 @@
-import { type ViolationBy, diskAt, show, type Trace, when } from '#harness';
+// The sentences for a request that didn't count exactly once. The hints search the run for the likely cause.
+import { diskAt, show, type Trace, when } from '#harness';
 import { sessionMs } from '../idempotent-receiver.ts';
 import { CROWD, isLate, isSame, isTick, type Saved } from './server.ts';
-import { balanceBefore, type Action, type Past } from './state.ts';
+import { type AccountRule, balanceBefore, type Action, type Past } from './state.ts';
 
 /** Says how a server's reply or balance breaks the invariant. */
-export function notOnce(action: Action, past: Past, trace?: Trace): ViolationBy<Action> {
+export function notOnce(action: Action, past: Past, trace?: Trace): ReturnType<AccountRule> {
   const { by, n, request, reply, balance } = action;
   const { client, seq, command } = request;
   const its = `${client}'s request ${seq}`;
@@ -21,7 +22,7 @@ export function notOnce(action: Action, past: Past, trace?: Trace): ViolationBy<
       : [other.by, by];
     const again = `When ${its} came again after ${request.at - first.request.at} ms`;
     const differ = `${again}, ${knew} still knew it, and ${forgot} had forgotten it.`;
-    return [`${differ}${whyOnly(action, past, trace)}`, first, other];
+    return [`${differ}${clockSkewHint(action, past, trace)}`, first, other];
   }
   if (!mayCount && balance === before + command && command !== 0) {
     const twice = `${by} added ${command} twice for ${its}:${when(first)} and${when(action)}`;
@@ -40,8 +41,8 @@ export function notOnce(action: Action, past: Past, trace?: Trace): ViolationBy<
   if (balance === before && command !== 0) {
     const never = `${by} didn't add the ${command} of ${its}${when(action)}`;
     if (other !== undefined && other.by !== by) {
-      const isOld = jumpsOf('log', trace).some(({ index }) => index > (other.index ?? 0));
-      const why = isOld ? ' Days had passed since then.' : found(action, trace);
+      const isOld = clockJumpsOf('log', trace).some(({ index }) => index > (other.index ?? 0));
+      const why = isOld ? ' Days had passed since then.' : restartHint(action, trace);
       return [`${never}, although ${other.by} had added it${when(other)}.${why}`, other];
     }
     const later = own.find((each) => each.request.client === client && each.request.seq > seq);
@@ -49,7 +50,7 @@ export function notOnce(action: Action, past: Past, trace?: Trace): ViolationBy<
       return [`${never}, because request ${later.request.seq} had come first.`, later];
     }
     const like = own.findLast((each) => each.reply === reply);
-    if (like === undefined) return [`${never}. The request was new.${found(action, trace)}`];
+    if (like === undefined) return [`${never}. The request was new.${restartHint(action, trace)}`];
     return [`${never}. It took it for ${like.request.client}'s request ${like.request.seq}.`, like];
   }
   const right = other?.balance ?? (mayCount ? before + command : before);
@@ -63,8 +64,8 @@ export function notOnce(action: Action, past: Past, trace?: Trace): ViolationBy<
   ];
 }
 
-/** What a server found on its disk before that, if it had restarted. */
-function found({ by, index = 0 }: Action, trace?: Trace): string {
+/** What a server found on its disk before an action, if it had restarted. */
+function restartHint({ by, index = 0 }: Action, trace?: Trace): string {
   const restart = trace
     ?.all('restart')
     .findLast((each) => each.process === by && each.index < index);
@@ -72,20 +73,20 @@ function found({ by, index = 0 }: Action, trace?: Trace): string {
   return ` But ${by} had restarted, and found ${showDisk(diskAt(trace, restart))} on its disk.`;
 }
 
-/** The state that a server saved, and whatever else the attendee's code did. */
+/** The state that a server saved, and whatever else the attempt wrote to the disk. */
 export function showDisk({ saved, ...others }: Readonly<Record<string, unknown>>): string {
   return show({ ...(saved as Saved | undefined)?.state, ...others });
 }
 
-/** In a long absence, all clocks jump. Otherwise the log's never does. */
-function jumpsOf(id: string, trace?: Trace) {
+/** The jumps of a process's clock. The log's clock only jumps in a row such as `40 days later`, when all clocks do. */
+function clockJumpsOf(id: string, trace?: Trace) {
   return trace?.all('clock-step').filter(({ process }) => process === id) ?? [];
 }
 
-/** The reason why only one server may have got it wrong, or nothing. */
-function whyOnly({ by, n }: Action, past: Past, trace?: Trace): string {
+/** One more sentence, if this server's clock had jumped, and another server handled the same entry correctly. */
+function clockSkewHint({ by, n }: Action, past: Past, trace?: Trace): string {
   const isRight = past.some((each) => each.n === n && each.by !== by);
-  const isWrong = jumpsOf(by, trace).length > jumpsOf('log', trace).length;
+  const isWrong = clockJumpsOf(by, trace).length > clockJumpsOf('log', trace).length;
   return isRight && isWrong ? " Its clock was wrong, and the others' weren't." : '';
 }
 
@@ -96,16 +97,18 @@ function whyTwice(action: Action, first: Action, past: Past, trace?: Trace): str
     ?.all('timeout')
     .find((each) => each.process === by && each.index > (first.index ?? 0) && each.index < index);
   if (timer !== undefined) return `. Its timer '${timer.timer}' ran out in between.`;
-  if (jumpsOf('log', trace).some((each) => each.index > (first.index ?? 0) && each.index < index))
+  if (
+    clockJumpsOf('log', trace).some((each) => each.index > (first.index ?? 0) && each.index < index)
+  )
     return `. Days had passed on all clocks, but in the log, the copy came after ${request.at - first.request.at} ms.`;
-  const clock = whyOnly(action, past, trace);
-  const saved = otherTime(first, past, clock !== '', trace);
+  const clock = clockSkewHint(action, past, trace);
+  const saved = savedTimeHint(first, past, clock !== '', trace);
   if (clock !== '' || saved !== '') return `.${saved}${clock}`;
   const between = [...past.filter((each) => each.n > first.n && each.n < n), { n, request }];
   const tick = between.find((each) => isTick(first.request.at, each.request.at));
   if (tick !== undefined) {
     const { at } = tick.request;
-    return `, after expire(${at}), when it was only ${at - first.request.at} ms old.${oldOnes(at, action, past)}`;
+    return `, after expire(${at}), when it was only ${at - first.request.at} ms old.${expiredRequestsHint(at, action, past)}`;
   }
   const crowds = trace
     ?.all('step')
@@ -122,8 +125,8 @@ function whyTwice(action: Action, first: Action, past: Past, trace?: Trace): str
   return `, after ${others} other requests.${late}`;
 }
 
-/** ` Only alice's request 1 was older than 1000 ms.` A server may have removed a young request together with that. */
-function oldOnes(nowMs: number, { by, request }: Action, past: Past): string {
+/** Says which requests had really expired, because a server may have removed a young request together with those. */
+function expiredRequestsHint(nowMs: number, { by, request }: Action, past: Past): string {
   const old = past.filter((each) => each.by === by && nowMs - each.request.at > sessionMs);
   const [only] = old;
   if (only === undefined) return ` No request was older than ${sessionMs} ms.`;
@@ -135,8 +138,8 @@ function oldOnes(nowMs: number, { by, request }: Action, past: Past): string {
   return ` ${client}'s request ${higher.request.seq} was older than ${sessionMs} ms, and has a higher number.`;
 }
 
-/** ` The request had the time 970, but s1 saved 20 with it.` The state can have any shape, so only if that's clear. */
-function otherTime(first: Action, past: Past, hasWrongClock: boolean, trace?: Trace): string {
+/** Says that a server saved another time than the request's. Its state can have any shape, so this is empty if in doubt. */
+function savedTimeHint(first: Action, past: Past, hasWrongClock: boolean, trace?: Trace): string {
   const { by, n, request, reply, balance } = first;
   const saves = trace?.all('write').filter(({ process, key }) => process === by && key === 'saved');
   const [before = [], after = []] = [n - 1, n].map((nth) => {
@@ -154,11 +157,12 @@ function otherTime(first: Action, past: Past, hasWrongClock: boolean, trace?: Tr
   return ` The request had the time ${request.at}, but ${by} saved ${time} with it${time === first.at ? ', the time on its own clock' : ''}.`;
 }
 
+/** All numbers in nested data, each with its path. */
 function numbersIn(value: unknown, path = ''): readonly (readonly [path: string, value: number])[] {
   if (typeof value === 'number') return [[path, value]];
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, each]) => numbersIn(each, `${path}.${key}`));
 }
 
-/** So many that a server may have dropped an old reply to make room. */
+/** So many other requests that a server may have dropped an old reply to make room. */
 const MANY = 10;
