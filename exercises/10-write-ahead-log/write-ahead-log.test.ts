@@ -1,50 +1,59 @@
 import fc from 'fast-check';
-import {
-  drawnAs,
-  example,
-  exhaustive,
-  listOf,
-  property,
-  safety,
-  type Trace,
-  yourRuns,
-} from '#harness';
+import { drawnAs, example, exhaustive, listOf, property, safety, yourRuns } from '#harness';
+import { actionIn } from './checks/actions.ts';
 import { HOLES, LOSSES } from './checks/cluster.ts';
-import { drawingWith } from './checks/drawing.ts';
+import { mayStop } from './checks/invariants.ts';
+import { protocolsWith } from './checks/protocol.ts';
+import { covers, inWords, playSteps } from './checks/runs.ts';
+import { smallSystem } from './checks/small-systems.ts';
+import { indexOf, isSame, type LogRule } from './checks/state.ts';
+import * as sweeps from './checks/sweeps.ts';
+import { long, ODD_VALUES } from './checks/values.ts';
 import {
   cutTooEarly,
-  invariantsWith,
   lostEntries,
-  mayStop,
   stoppedForNothing,
   toldTooEarly,
   wrongEntry,
-} from './checks/invariants.ts';
-import { type Action, indexOf, isSame, type Past } from './checks/past.ts';
-import { atTheDesk, covers, inWords } from './checks/runs.ts';
-import { smallSystem } from './checks/small-systems.ts';
-import * as sweeps from './checks/sweeps.ts';
-import { long, ODD_VALUES } from './checks/values.ts';
-import { scheduleWith } from './checks/verbs.ts';
+} from './checks/wording.ts';
 import { writeAheadLog } from './checks/formatter.ts';
 
 drawnAs(writeAheadLog);
 
-// The central invariants are written below. All invariants judge the examples and the game, too.
-export const invariants = invariantsWith(flushedFirst, durable);
-export const drawing = drawingWith(invariants);
-const schedule = scheduleWith(invariants);
-const withThePlugPulled = (text: string) => sweeps.withThePlugPulled(invariants, text);
+/** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
+const flushedFirst: LogRule = (fact, { state: past }, _next, trace) => {
+  const action = actionIn(fact);
+  if (action === undefined) return undefined;
+  const removes = action.does === 'says rewound' && (action.to ?? 0) < past.log.length;
+  if (removes && past.cut !== 'done') return cutTooEarly(action, past);
+  return indexOf(past, action) < past.safe ? undefined : toldTooEarly(action, past, trace);
+};
+
+/** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
+const durable: LogRule = (fact, { state: past }, _next, trace) => {
+  const action = actionIn(fact);
+  if (action === undefined) return undefined;
+  if (action.does === 'stops' && !mayStop(past)) return stoppedForNothing(action, past, trace);
+  if (action.entries === undefined) return undefined;
+  const wrong = action.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
+  if (wrong >= 0) return wrongEntry(action, wrong, past);
+  const lost = past.log.slice(action.entries.length, past.rewindsTo).filter((entry) => entry.told);
+  return lost.length === 0 ? undefined : lostEntries(action, lost, past, trace);
+};
+
+// All invariants judge the examples and the game, too.
+export const { wal, game } = protocolsWith(flushedFirst, durable);
+export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and the column on the right says what `db`, the store, answers or
-// notes. Each example is played several times. A crash takes everything that wasn't flushed, or nothing, or it
+// notes. Most examples are played several times. A crash takes everything that wasn't flushed, or nothing, or it
 // tears the last write: half of it is on disk, and sometimes garbage or zeros are where the rest would be.
 
 example(
   'flush-first',
   "No client sees an entry before it's flushed. After that, all of them can.",
   { points: 15, explains: ['shown'], invariants: ['early'] },
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob gets a              nothing yet
@@ -60,7 +69,7 @@ example(
   'goes-back',
   'truncateFrom removes an entry and all after it. The others stay, and new ones follow them.',
   { points: 10, explains: ['early', 'shown', 'recovered'] },
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob sets b=red
@@ -78,7 +87,7 @@ example(
   'survives-crashes',
   'An entry that counts survives every crash, and nothing else comes back.',
   { points: 15, explains: ['recovered'] },
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob sets b=red
@@ -88,7 +97,7 @@ example(
     alice sets c=green
     db flushes              saved
     db crashes              recovers a=blue, c=green`),
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob sets b=red
@@ -103,7 +112,7 @@ example(
     db flushes              saved
     db crashes                              and it's still the same one`),
   // Each cut moves the place of the next entry. No two entries have the same length.
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob sets b=red
@@ -124,10 +133,12 @@ example(
     alice rewinds to 1      rewound
     db crashes              recovers i=purple`),
   // Spaces, separators, accents, control characters and a copy of a record: each survives cuts and crashes.
-  () => sweeps.withEveryValue(invariants),
+  () => sweeps.withEveryValue(wal),
   // A long life: the longest entry that the brief allows, and more entries than a batch or a cache holds.
-  schedule(`
+  () =>
+    wal.drawing(`
                             db
+    each crash loses unflushed
     bob sets b=red
     alice sets a=${long(19_996)}!!
     alice makes 300 writes
@@ -139,6 +150,7 @@ example(
     alice makes 300 writes
     db flushes              saved
     db crashes
+    db crashes
     bob rewinds to 2        rewound
     db crashes`),
 );
@@ -147,8 +159,19 @@ example(
   'torn-write',
   'A torn write leaves no trace: the next entry follows the last one that was whole.',
   { points: 20, explains: ['recovered'] },
-  withThePlugPulled(`
-                            db              the plug is also pulled after each write, flush and message
+  wal.schedule(`
+                            db
+    alice sets a=dark blue
+    db crashes                              in the middle of the write
+    bob sets b=red
+    db flushes              saved
+    db crashes`),
+  ...[...LOSSES, ...HOLES].map(
+    (loss) => () =>
+      wal.drawing(`
+                            db
+    each crash loses ${loss}
+    db crashes anywhere                     the plug is also pulled after each write, flush and message
     alice sets a=dark blue
     db flushes
     bob sets b=red
@@ -156,7 +179,8 @@ example(
     alice sets c=green
     db flushes
     db crashes`),
-  schedule(`
+  ),
+  wal.schedule(`
                             db
     alice sets a=blue
     db flushes              saved
@@ -165,7 +189,7 @@ example(
     alice sets c=green
     db flushes              saved
     db crashes`),
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     db flushes              saved
@@ -178,16 +202,16 @@ example(
     db flushes              saved
     db crashes`),
   // A write ends after each of its characters in turn, with nothing, garbage or zeros after it. db starts, and goes on.
-  () => sweeps.withEveryTear(invariants),
+  () => sweeps.withEveryTear(wal),
   // One write of a batch is garbage or zeros, and later ones are whole. db stops, or ends its log there for good.
-  () => sweeps.withEveryHole(invariants),
+  () => sweeps.withEveryHole(wal),
 );
 
 example(
   'damage-is-reported',
   'If the middle of the log is damaged, the store stops. It never cuts off what comes after that.',
   { points: 15, explains: ['recovered'] },
-  schedule(`
+  wal.schedule(`
                             db
     alice sets b=red
     bob sets a=blue
@@ -196,7 +220,7 @@ example(
     its disk turns blue into glue
     db crashes              stops
     db crashes              stops           and nothing was cut off`),
-  schedule(`
+  wal.schedule(`
                             db
     alice sets a=blue
     bob sets a=blue
@@ -205,8 +229,10 @@ example(
     its disk turns blue into glue           the second one: its checksum has been right before
     bob sets d=gold
     db crashes              stops           in the middle of a write`),
-  schedule(`
+  () =>
+    wal.drawing(`
                             db
+    each crash loses unflushed
     alice sets a=${long(300)} blue
     bob makes 300 writes
     alice sets c=green
@@ -216,9 +242,9 @@ example(
     its disk turns each n= into ▒▒          now only the last line is whole
     db crashes              stops`),
   // Each character of two records turns into a similar one, a line break, a zero or garbage. db stops.
-  () => sweeps.withEveryCharacterDamaged(invariants),
+  () => sweeps.withEveryCharacterDamaged(wal),
   // A damaged line break joins the last two records, and one of them is long or looks like several. db stops.
-  () => sweeps.withJoinedRecords(invariants),
+  () => sweeps.withJoinedRecords(wal),
 );
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
@@ -252,31 +278,14 @@ const generate = {
   damages: listOf(1, damage, () => 'in the end, the disk damages a character'),
 };
 
-/** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
-function flushedFirst(action: Action, past: Past, _: Past, trace?: Trace) {
-  const removes = action.does === 'says rewound' && (action.to ?? 0) < past.log.length;
-  if (removes && past.cut !== 'done') return cutTooEarly(action, past);
-  return indexOf(past, action) < past.safe ? undefined : toldTooEarly(action, past, trace);
-}
-
-/** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
-function durable(action: Action, past: Past, _: Past, trace?: Trace) {
-  if (action.does === 'stops' && !mayStop(past)) return stoppedForNothing(action, past, trace);
-  if (action.entries === undefined) return undefined;
-  const wrong = action.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
-  if (wrong >= 0) return wrongEntry(action, wrong, past);
-  const lost = past.log.slice(action.entries.length, past.rewindsTo).filter((entry) => entry.told);
-  return lost.length === 0 ? undefined : lostEntries(action, lost, past, trace);
-}
-
 safety(
   'any-crash',
   'Whatever clients do and whenever the store crashes, all of this holds.',
   { points: 10, invariants: ['early', 'shown', 'recovered'], runs: 40, covers },
   property({
     generate,
-    run: (generated) => atTheDesk(invariants, generated),
-    invariant: invariants.holding('recovered', 'early', 'shown'),
+    run: (generated) => playSteps(wal, generated),
+    invariant: (run) => void run.settle(), // A run applies all invariants as it goes.
   }),
 );
 
@@ -284,7 +293,7 @@ exhaustive(
   'every-effect',
   'We pull the plug after every write, flush and message, twice, and all of this still holds.',
   { points: 15, explains: ['early', 'shown', 'recovered'], covers: ['entries were recovered'] },
-  () => smallSystem(invariants),
+  () => smallSystem(wal),
 );
 
 // Have you caught bugs with `npm run catch 10`? Paste your run between the backticks.

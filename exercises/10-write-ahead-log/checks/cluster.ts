@@ -1,17 +1,13 @@
-import {
-  type DiskLoss,
-  type Process,
-  StubPeer,
-  simulate,
-  type Simulation,
-  type TraceEvent,
-} from '#harness';
+// The processes of the tests: the store `db` and its two clients. And the ways in which a crash can hit the store's disk.
+import { type DiskLoss, type Protocol, type Run, StubPeer, type TraceEvent } from '#harness';
 import { type Message, Store } from '../write-ahead-log.ts';
+import type { Past } from './state.ts';
 import { abridged, visible } from './visible.ts';
 
-export type World = Simulation<Process<Message>>;
+export type LogRun<Context = unknown> = Run<Message, Past, Context>;
+export type LogProtocol = Protocol<Message, string, Past>;
 
-/** One of each type, with the fields that the store uses. */
+/** One message of each type, with the fields that the store uses. */
 export const messages: readonly Message[] = [
   { type: 'set', key: 'a', value: 'blue' },
   { type: 'draw', key: 'a' },
@@ -25,7 +21,7 @@ export const messages: readonly Message[] = [
 /** The data that a crash may take. Zeros are garbage or a hole that reads as the character 0. */
 export type Loss = DiskLoss | 'zeros' | 'hole of zeros';
 
-/** A crash in a written schedule leaves no hole, because the store may stop there. */
+/** The losses after which the store has to start again. */
 export const LOSSES: readonly Loss[] = [
   'unflushed',
   'nothing',
@@ -34,21 +30,18 @@ export const LOSSES: readonly Loss[] = [
   'last-character',
   'zeros',
 ];
+/** These losses leave noise before a whole append. That looks like damage, so the store may stop. */
 export const HOLES: readonly Loss[] = ['hole', 'hole of zeros'];
 
 export const clients = { alice: StubPeer, bob: StubPeer };
 
-/** A store and its clients. Each of its crashes takes this data, unless `losesAt` says otherwise. */
-export function newWorld(loss: Loss = 'nothing', db = LegibleStore): World {
-  const world = simulate<Process<Message>>({ processes: { db }, clients, messages });
-  for (let crash = 1; crash <= MAX_CRASHES; crash++) losesAt(world, crash, loss);
-  return world;
-}
+export const cluster = (db = LegibleStore) => ({ processes: { db }, clients, maxEvents: 50_000 });
 
-export function losesAt(world: World, crash: number, loss: Loss): void {
-  if (loss === 'zeros') world.loseAtCrash('db', crash, 'garbage', '\0');
-  else if (loss === 'hole of zeros') world.loseAtCrash('db', crash, 'hole', '\0');
-  else world.loseAtCrash('db', crash, loss);
+/** Plans what the store's nth crash takes, counted from 1. By default, that's its next crash. */
+export function planLoss(run: LogRun, loss: Loss, crash = run.trace.all('crash').length + 1): void {
+  if (loss === 'zeros') run.loseAtCrash('db', crash, 'garbage', '\0');
+  else if (loss === 'hole of zeros') run.loseAtCrash('db', crash, 'hole', '\0');
+  else run.loseAtCrash('db', crash, loss);
 }
 
 /** A store whose notes show every character of its entries. */
@@ -70,12 +63,9 @@ export class ManualFlushStore extends LegibleStore {
   }
 }
 
-/** The plug can be pulled after each of these. */
-export function effectsIn({ trace }: World): readonly TraceEvent[] {
+/** The store's sends, writes and flushes so far. A crash in the middle of a handler comes after one of those. */
+export function effectsIn({ trace }: LogRun): readonly TraceEvent[] {
   return trace.events.filter(({ process, kind }) => process === 'db' && EFFECTS.has(kind));
 }
 
 const EFFECTS: ReadonlySet<string> = new Set(['send', 'write', 'append', 'flush']);
-
-/** More than any schedule has. */
-const MAX_CRASHES = 9;

@@ -1,3 +1,4 @@
+// How diagrams show this exercise: the words on each arrow, and the entries in the store's log.
 import type { Formatter } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
 import { named } from './visible.ts';

@@ -1,5 +1,6 @@
+// Runs the attempt as a real process, and judges its trace by the invariants of the tests.
 import { type Live, type Process, StubPeer } from '#harness';
-import { invariants } from '../write-ahead-log.test.ts';
+import { wal } from '../write-ahead-log.test.ts';
 import { type Message, Store } from '../write-ahead-log.ts';
 import { clients } from './cluster.ts';
 
@@ -14,5 +15,5 @@ export const live: Live<Process<Message>> = {
       act: (client) => client instanceof StubPeer && client.say('db', message),
     };
   },
-  judge: (trace) => void invariants.check(trace),
+  judge: (trace) => void wal.check(trace, ['db']),
 };

@@ -1,14 +1,21 @@
-import { cover, percentsOf, type Situations, type Trace } from '#harness';
+// Plays what the test file's property generates, and says which situations those runs have to cover.
+import { cover, percentsOf, row, type Situations, type Trace } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
-import { effectsIn, losesAt, type Loss, newWorld } from './cluster.ts';
-import type { AllInvariants } from './invariants.ts';
-import { StoreFixture } from './verbs.ts';
+import {
+  cluster,
+  effectsIn,
+  type LogProtocol,
+  type LogRun,
+  type Loss,
+  planLoss,
+} from './cluster.ts';
+import { fileOf } from './disk-faults.ts';
 import { named } from './visible.ts';
 
 interface Step {
-  /** A line of a schedule. */
+  /** The words of a row, such as `alice sets a=1`. */
   readonly deed: string;
-  /** For the next crash. */
+  /** What the next crash takes from the disk. */
   readonly loss: Loss;
   /** Unless it's 0, the plug is pulled after so many more writes, flushes and messages. */
   readonly effects: number;
@@ -23,36 +30,37 @@ interface Generated {
   readonly damages: readonly { readonly place: number; readonly into: string }[];
 }
 
-/** The steps follow each other closely, so that each finds the leftovers of the others. */
-export function atTheDesk(
-  invariants: AllInvariants,
-  { steps, damages }: Generated,
-): { readonly trace: Trace } {
-  const world = newWorld();
-  const desk = new StoreFixture(invariants, world, { isRough: true });
-  let lastPlug = 0;
+/** Plays the steps until the store stops at a hole. Then the store restarts, and its disk may damage a character. */
+export function playSteps(wal: LogProtocol, { steps, damages }: Generated): LogRun {
+  const run = wal.start(cluster());
+  const playRows = (...texts: readonly string[]) => {
+    for (const text of texts) wal.playRow(run, row(text));
+  };
+  let lastCrashEffect = 0;
   for (const { deed, loss, effects } of steps) {
-    losesAt(world, world.trace.all('crash').length + 1, loss);
+    planLoss(run, loss);
     if (effects > 0) {
-      const nth = effectsIn(world).length + effects;
-      world.crashAfterEffect('db', nth, 0);
-      lastPlug = Math.max(lastPlug, nth);
+      const nth = effectsIn(run).length + effects;
+      run.crashAfterEffect('db', nth, 0);
+      lastCrashEffect = Math.max(lastCrashEffect, nth);
     }
-    if (desk.plays(deed).isAtHole) break;
+    playRows(deed);
+    if (run.history.state.hasHole) break;
   }
   // Only a restart shows what's in the file.
-  desk.plays('db flushes', 'db crashes');
-  cover(situations, world.trace);
+  playRows('db flushes', 'db crashes');
+  cover(situations, run.trace);
   for (const { place, into } of damages) {
-    // Damage can only be told from a torn write if a whole entry follows it. So no crash may take that one.
-    if (effectsIn(world.runFor(0)).length < lastPlug || desk.isAtHole) break;
-    const { length } = desk.plays('alice sets c=green', 'db flushes').file;
-    desk.plays('bob sets d=gold', 'db flushes').damagesCharacter(place % length, into);
-    desk.plays('db crashes');
+    // Damage can only be told from a torn write if a whole entry follows it. So no crash may take that entry.
+    if (effectsIn(run).length < lastCrashEffect || run.history.state.hasHole) break;
+    playRows('alice sets c=green', 'db flushes');
+    const damage = `its disk turns character ${place % fileOf(run).length || 0} into ${into}`;
+    playRows('bob sets d=gold', 'db flushes', damage, 'db crashes');
   }
-  return world;
+  return run;
 }
 
+/** Coverage: each situation, with the percentage of runs that must have it. */
 const situations: Situations<Trace> = {
   'a write was saved': [
     60,

@@ -1,45 +1,19 @@
-import type { Action as AnyAction, Happened, ProcessId } from '#harness';
+// The model that the invariants compare the store with: which entries its log should have, which of them are flushed,
+// and which a client has heard of.
+import type { Fact, ProcessId, Rule } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
+import { type Action, actionIn, type Append } from './actions.ts';
 
-/** Something that the store heard, said or did. */
-export interface Action extends AnyAction {
-  readonly does:
-    | 'appends'
-    | 'writes'
-    | 'flushes'
-    | 'says saved'
-    | 'shows'
-    | 'rewinds'
-    | 'says rewound'
-    | 'recovers'
-    | 'stops'
-    | 'loses writes'
-    | 'is damaged';
-  readonly client?: ProcessId | undefined;
-  /** `a=blue`. Only `a` if it has no value, or if a client drew a number that nobody has heard of yet. */
-  readonly entry?: string | undefined;
-  readonly entries?: readonly string[] | undefined;
-  /** What it says about the damage. */
-  readonly where?: string | undefined;
-  /** The number of entries that a client wants to keep. */
-  readonly to?: number | undefined;
-  readonly append?: Append | undefined;
-  /** What a crash has left under the keys that it hit. */
-  readonly left?: Happened['left'];
-}
-
-interface Append {
-  readonly key: string;
-  readonly text: string;
-}
+export type LogRule = Rule<Message, Past>;
 
 export interface Entry {
   readonly text: string;
   /** The client who wrote it. After a restart, it gets no reply. */
-  readonly client?: ProcessId | undefined;
+  readonly client: ProcessId | undefined;
+  /** The store picks a random value. Until a client hears of it, `text` is only the key. */
   readonly isDrawn: boolean;
-  /** The action by which somebody first heard of it. From then on, it counts. */
-  readonly told?: Action;
+  /** The action by which a client first heard of the entry. From then on, the entry must survive. */
+  readonly told: Action | undefined;
 }
 
 /** The log as it should be. */
@@ -51,20 +25,20 @@ export interface Past {
   readonly safe: number;
   /** Entries that clients have removed. */
   readonly removed: readonly { readonly text: string; readonly by: Action }[];
-  /** Set while a client waits for this. */
+  /** While a client waits for a rewind: the number of entries to keep. */
   readonly rewindsTo: number | undefined;
-  /** How far the file has come with that. */
+  /** How far that rewind's cut of the file has come. */
   readonly cut: 'not written' | 'not flushed' | 'done';
   readonly isDamaged: boolean;
   /** The appends since the last flush or start. */
   readonly unflushed: readonly Append[];
-  /** A crash has left a hole, and the store hasn't started since. */
+  /** A crash has left a hole (noise before a whole append), and the store hasn't started since. */
   readonly hasHole: boolean;
   /** The entries that the store gave up when it ended its log at a hole. */
   readonly leftovers: readonly string[];
 }
 
-export const NOTHING: Past = {
+export const EMPTY: Past = {
   log: [],
   written: 0,
   safe: 0,
@@ -77,49 +51,17 @@ export const NOTHING: Past = {
   leftovers: [],
 };
 
-/** The steps in which a test damages the file begin with this: `its disk turns blue into glue`. */
-export const DAMAGE = 'its disk turns';
-
-/** The kinds of events that show an action, other than damage. */
-export const KINDS = ['deliver', 'send', 'note', 'flush', 'write', 'append', 'forgot'] as const;
-
-export function actionsIn(event: Happened): readonly Action[] {
-  const { kind, process: by, at, index } = event;
-  const action = (does: Action['does'], more: Partial<Action> = {}): readonly Action[] => [
-    { by, does, at, index, ...more },
-  ];
-  if (kind === 'flush') return action('flushes');
-  if (kind === 'write') return action('writes');
-  if (kind === 'append')
-    return action('writes', { append: { key: `${event.key}`, text: `${event.text}` } });
-  if (kind === 'forgot') return action('loses writes', { left: event.left });
-  if (kind === 'step') return String(event.label).startsWith(DAMAGE) ? action('is damaged') : [];
-  if (kind === 'note') {
-    const { recovered } = (event.about ?? {}) as { recovered?: readonly string[] | null };
-    if (recovered === undefined) return [];
-    if (recovered !== null) return action('recovers', { entries: recovered });
-    return action('stops', { where: String(event.text).replace(/^stops: damaged /, '') });
-  }
-  const message = event.message as Message;
-  if (kind === 'deliver') {
-    const client = event.from as ProcessId;
-    if (message.type === 'set') return action('appends', { client, entry: inWords(message) });
-    if (message.type === 'draw') return action('appends', { client, entry: message.key });
-    return message.type === 'rewind' ? action('rewinds', { client, to: message.to }) : [];
-  }
-  if (kind !== 'send') return [];
-  const client = event.to as ProcessId;
-  if (message.type === 'saved') return action('says saved', { client, entry: inWords(message) });
-  if (message.type === 'value') return action('shows', { client, entry: inWords(message) });
-  return message.type === 'rewound' ? action('says rewound', { client, to: message.to }) : [];
-}
-
-export function remember(past: Past, action: Action): Past {
+export function next(past: Past, fact: Fact<Message>): Past {
+  const action = actionIn(fact);
+  if (action === undefined) return past;
   const { log, written, unflushed } = past;
   const { does, entry = '', client, to = 0, entries = [], append } = action;
   switch (does) {
-    case 'appends':
-      return { ...past, log: [...log, { text: entry, client, isDrawn: !entry.includes('=') }] };
+    case 'gets a write':
+      return {
+        ...past,
+        log: [...log, { text: entry, client, isDrawn: !entry.includes('='), told: undefined }],
+      };
     case 'writes':
       return {
         ...past,
@@ -155,10 +97,11 @@ export function remember(past: Past, action: Action): Past {
     }
     case 'recovers':
       return {
-        ...NOTHING,
+        ...EMPTY,
         // Now readers can see all of them.
         log: entries.map((text, i) => ({
           text,
+          client: undefined,
           isDrawn: log[i]?.isDrawn ?? false,
           told: log[i]?.told ?? action,
         })),
@@ -206,6 +149,7 @@ export function indexOf({ log, safe }: Past, { does, entry = '', client }: Actio
   return at >= 0 ? at : log.findLastIndex((each) => isSame(each, entry));
 }
 
+/** Whether a text is this entry. Any number fits a drawn entry whose value is still unknown. */
 export function isSame(entry: Entry | undefined, text: string): boolean {
   if (entry === undefined || entry.text.includes('=')) return entry?.text === text;
   return /^\w+=\d+$/.test(text) && keyOf(text) === entry.text;
@@ -213,8 +157,4 @@ export function isSame(entry: Entry | undefined, text: string): boolean {
 
 export function keyOf(entry: string): string {
   return entry.split('=')[0] as string;
-}
-
-function inWords({ key, value }: { readonly key: string; readonly value: string | null }): string {
-  return value === null ? key : `${key}=${value}`;
 }

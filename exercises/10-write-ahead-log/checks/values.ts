@@ -1,3 +1,4 @@
+// The values that clients write: odd ones that trip up a record format, and the limits on what an entry can have.
 import { VALUES } from '#harness';
 
 /** The codes of line breaks, and of what some languages take for them. No entry has one. */
@@ -18,3 +19,9 @@ export const ODD_VALUES: readonly string[] = [
 
 /** A value of so many characters. */
 export const long = (length: number) => 'long'.repeat(length / 4);
+
+/** The brief promises that an entry has no line break of any kind. */
+export const LINE_BREAKS = /[\n-\r\u0085\u2028\u2029]/g;
+
+/** A value that copies a record is cut to so many characters. A store may pad its records, and copies of copies grow. */
+export const LONGEST_COPY = 200;

@@ -1,256 +1,118 @@
-import {
-  diskAt,
-  fails,
-  hangs,
-  type Line,
-  play,
-  type ProcessId,
-  StubPeer,
-  readSchedule,
-  type Row,
-  says,
-  type Fixture,
-  type Trace,
-  type TraceEvent,
-} from '#harness';
-import { type Message, Store } from '../write-ahead-log.ts';
-import { LOSSES, newWorld, type World } from './cluster.ts';
-import type { AllInvariants } from './invariants.ts';
-import { DAMAGE, type Past } from './past.ts';
-import { MANY, named, visible } from './visible.ts';
+// What the rows of a schedule mean, whether they're drawn or generated. Clients write to the store `db`, and its column
+// has what it answers or recovers.
+import { ANY, fails, hangs, impossible, type StubPeer, verbsFor } from '#harness';
+import { HOLES, type LogRun, type Loss, LOSSES, planLoss } from './cluster.ts';
+import { damageCharacter, damageFile, fileOf, tearFile } from './disk-faults.ts';
+import { ask, crashAndRecover, LATENCY_MS, send, waitForFlush } from './operations.ts';
+import { LINE_BREAKS, LONGEST_COPY } from './values.ts';
+import { abridged, named } from './visible.ts';
 
-/**
- * Plays a schedule as it's drawn, and fails where the store does something else. Each crash tears the disk in every way,
- * and in some runs the store crashes again as soon as it's back.
- */
-export const scheduleWith = (invariants: AllInvariants) => (text: string) => {
-  const rows = rowsOf(text);
-  return () => {
-    const worlds: World[] = [];
-    for (const [i, loss] of LOSSES.entries()) {
-      const fixture = () => {
-        const world = newWorld(loss);
-        worlds.push(world);
-        return new StoreFixture(invariants, world, { restartsTwice: i % 3 === 1 });
-      };
-      // Twice at once, so that two stores can't share anything.
-      play(rows, i === 0 ? [fixture, fixture] : [fixture]);
-      // It has restarted once and twice. If no crash found anything to take, the other kinds are the same.
-      if (i === 1 && worlds.every(({ trace }) => trace.all('forgot').length === 0)) return;
-    }
-  };
-};
+const verb = verbsFor<LogRun>({
+  who: ['alice', 'bob'],
+  // A log has to cope with any key and any value on one line.
+  key: /[^=\n]*/,
+  text: /[^\n]*/,
+  word: /[\w=▒]+/,
+  character: /./,
+  entries: /\w=[\w ]+(?:, \w=[\w ]+)*/,
+  loss: [...LOSSES, ...HOLES],
+});
 
-export function rowsOf(text: string): readonly Row[] {
-  return readSchedule(text).rows.map(({ deed, answers }) => ({
-    deed: deed.replaceAll('␣', ' '),
-    answers,
-  }));
-}
+/** More crashes than any table has. */
+const MAX_CRASHES = 9;
 
-/** A store, and two clients who do what the schedule says. */
-export class StoreFixture implements Fixture {
-  readonly #world: World;
-  readonly #judge: () => Past;
-  /** Only the invariants judge it, because it may crash anywhere. */
-  readonly #isRough: boolean;
-  readonly #crashes: number;
+export const verbs = [
+  verb('{who} sets {key}={value:text}', (run, { who, key, value }) =>
+    send(run, who, { type: 'set', key, value }),
+  ),
 
-  constructor(
-    invariants: AllInvariants,
-    world = newWorld(),
-    { isRough = false, restartsTwice = false } = {},
-  ) {
-    this.#world = world;
-    this.#judge = invariants.following(world.trace);
-    this.#isRough = isRough;
-    this.#crashes = restartsTwice ? 2 : 1;
-  }
+  // The store picks a random number as the value.
+  verb('{who} draws {key:word}', (run, { who, key }) => send(run, who, { type: 'draw', key })),
 
-  readonly verbs: Fixture['verbs'] = {
-    sets: ({ who, what }) => {
-      const [key = '', value = ''] = what.split(/=(.*)/s);
-      this.#says(who, { type: 'set', key, value }, ARRIVES_MS);
-    },
-    draws: ({ who, what }) => {
-      this.#says(who, { type: 'draw', key: what }, ARRIVES_MS);
-    },
-    copies: ({ who, what }) => {
-      const key = what.replace('a record to ', '');
-      this.#says(who, { type: 'set', key, value: recordIn(this.#world.trace) }, ARRIVES_MS);
-    },
-    // `alice makes 300 writes`, all at once
-    makes: ({ who, what }) => {
-      const count = Number.parseInt(what, 10);
-      this.#world.call(who, `sends ${count} sets`, (client) => {
-        if (!(client instanceof StubPeer)) return;
-        for (let i = 1; i <= count; i++) client.say('db', { type: 'set', key: 'n', value: `${i}` });
-      });
-      this.#runs(ARRIVES_MS);
-    },
-    gets: (line) => {
-      const { who, what: key } = line;
-      const reply = this.#says(who, { type: 'get', key }, 2 * ARRIVES_MS);
+  // The value is what the store last added to its file, so it looks like a record of the attempt's own format.
+  verb('{who} copies a record to {key:word}', (run, { who, key }) => {
+    const record = `${run.trace.all('append').at(-1)?.text ?? ''}`;
+    const value = record.replaceAll(LINE_BREAKS, '').slice(0, LONGEST_COPY);
+    send(run, who, { type: 'set', key, value });
+  }),
+
+  // All at once: n=1, n=2, and so on.
+  verb('{who} makes {count:number} writes', (run, { who, count }) => {
+    run.call(who, `sends ${count} sets`, (client: StubPeer) => {
+      for (let i = 1; i <= count; i++) client.say('db', { type: 'set', key: 'n', value: `${i}` });
+    });
+    run.runFor(LATENCY_MS);
+  }),
+
+  // A right store may flush early. So a cell with `yet` only demands an answer, and the invariants judge its value.
+  verb(
+    '{who} gets {key:word}',
+    { in: { db: ['{word}', 'nothing yet', 'not {word} yet'] } },
+    (run, { who, key, answers }) => {
+      const reply = ask(run, who, { type: 'get', key });
       const value = reply?.type === 'value' ? named(reply.value ?? 'nothing') : 'no answer';
-      const wanted = answerIn(line);
-      // It may flush earlier than ours. The invariants know what it can show.
-      if (wanted === undefined || wanted.endsWith(' yet') || wanted === value) return;
-      this.#misses(`db showed ${who} ${value} for ${key} instead of ${wanted}.`);
+      const drawn = answers.get('db') ?? ANY;
+      if (drawn === ANY || drawn === value || (reply && drawn.endsWith(' yet'))) return;
+      fails(run, 'db', `db showed ${who} ${value} for ${key} instead of ${drawn}.`);
     },
-    flushes: () => {
-      const { log } = this.#runs(FLUSHED_MS);
-      const isDown =
-        this.#world.trace.all('crash').length > this.#world.trace.all('restart').length;
-      const silent = log.find(({ told }) => !told);
-      const waiting = log.filter(({ told }) => !told).length;
-      if (silent === undefined || isDown || this.isAtHole) return;
-      const more = waiting > MANY ? ` ${waiting} of ${log.length} entries are still waiting.` : '';
-      hangs(
-        this.#world,
-        'db',
-        `db called flush(), but ${silent.client} never heard that ${named(silent.text)} was saved.${more} After a flush, all entries have to be in \`entries\`, the old ones first.`,
-      );
+  ),
+
+  // `to 3` keeps three entries, and `by 1` removes one.
+  verb(
+    '{who} rewinds {how:to|by} {count:number}',
+    { in: { db: ['rewound'] } },
+    (run, { who, how, count, answers }) => {
+      const to = how === 'by' ? Math.max(0, run.history.state.log.length - count) : count;
+      const reply = ask(run, who, { type: 'rewind', to });
+      if (answers.get('db') === 'rewound' && reply?.type !== 'rewound')
+        hangs(run, 'db', `db never told ${who} that it had rewound.`);
     },
-    rewinds: ({ who, what }) => {
-      // `to 3` entries, or `by 1`
-      const count = Number(what.slice(3));
-      const to = what.startsWith('by') ? Math.max(0, this.#judge().log.length - count) : count;
-      this.#says(who, { type: 'rewind', to }, 2 * ARRIVES_MS);
+  ),
+
+  // Every writer has to hear `saved`, with or without the cell.
+  verb('db flushes', { in: { db: ['saved'] } }, waitForFlush),
+
+  verb('db crashes', { in: { db: ['recovers {entries}', 'stops'] } }, (run, { answers }) =>
+    expectRecovery(run, crashAndRecover(run), answers.get('db') ?? ANY),
+  ),
+
+  verb('each crash loses {loss}', (run, { loss }) => {
+    for (let nth = 1; nth <= MAX_CRASHES; nth++) planLoss(run, loss as Loss, nth);
+  }),
+
+  // The end of the file never reaches the disk, or is noise. The store restarts.
+  verb(
+    'a crash tears {lost:number} characters[ into {noise:character}]',
+    (run, { lost, noise = '' }) => {
+      tearFile(run, lost, noise);
+      crashAndRecover(run);
     },
-    crashes: (line) => {
-      for (let crash = 0; crash < this.#crashes; crash++) this.#restarts(answerIn(line));
-    },
-    // `its disk turns blue into glue` hits the last one in the file, and `turns each blue into glue` all
-    its: ({ what }) => {
-      const [, each = '', before = '', after = ''] =
-        /turns (each )?(.*) into (.*)/.exec(what) ?? [];
-      const last = new RegExp(`${before}(?!.*${before})`, 's');
-      this.#damages(
-        `${each}${before} into ${after}`,
-        each ? this.file.replaceAll(before, after) : this.file.replace(last, after),
-      );
-    },
-  };
+  ),
 
-  /** The store has stopped at a hole, as it may. */
-  get isAtHole(): boolean {
-    return this.#judge().hasHole;
-  }
+  // `its disk turns blue into glue` hits the last `blue` in the file.
+  verb('its disk turns {old:word} into {word}', (run, { old, word }) => {
+    const last = new RegExp(`${old}(?!.*${old})`, 's');
+    damageFile(run, `${old} into ${word}`, fileOf(run).replace(last, word));
+  }),
 
-  /** What's in the file now. */
-  get file(): string {
-    const { trace } = this.#world;
-    const last = trace.events.findLast(({ process }) => process === 'db') as TraceEvent;
-    return String(diskAt(trace, { ...last, index: trace.length })['log']);
-  }
+  verb('its disk turns each {old:word} into {word}', (run, { old, word }) =>
+    damageFile(run, `each ${old} into ${word}`, fileOf(run).replaceAll(old, word)),
+  ),
 
-  damagesCharacter(at: number, into: string): void {
-    const { file } = this;
-    const old = file.charAt(at);
-    const name = (text: string) => (text === '\n' ? 'a line break' : `“${visible(text)}”`);
-    if (into !== old)
-      this.#damages(
-        `${name(old)} into ${name(into)}`,
-        file.slice(0, at) + into + file.slice(at + 1),
-      );
-  }
+  // Characters count from 0.
+  verb('its disk turns character {at:number} into {character}', (run, { at, character }) =>
+    damageCharacter(run, at, character),
+  ),
+];
 
-  /** Only so many characters of the last write reach the disk, and noise fills the rest. False if there's no such tear. */
-  tears(kept: number, noise: string): boolean {
-    const last = this.#world.trace.events.findLast(({ kind }) =>
-      ['append', 'write', 'flush'].includes(kind),
-    );
-    if (last?.kind !== 'append' || last.key !== 'log' || kept >= last.text.length) return false;
-    const lost = last.text.length - kept;
-    this.#world.call('db', 'the power fails in mid-write', (db) => {
-      if (!(db instanceof Store)) return;
-      const { file } = db.log;
-      file.disk.write('log', file.read().slice(0, -lost) + noise.repeat(lost));
-    });
-    this.#restarts(undefined);
-    return true;
-  }
-
-  /** Plays lines of a schedule that have no answers. */
-  plays(...actions: readonly string[]): this {
-    play(
-      actions.map((deed) => ({ deed, answers: new Map() })),
-      [() => this],
-    );
-    return this;
-  }
-
-  #damages(what: string, file: string): void {
-    this.#world.call('db', `${DAMAGE} ${what}`, (db) => {
-      if (!(db instanceof Store)) return;
-      const { disk } = db.log.file;
-      disk.write('log', file);
-      disk.flush();
-    });
-    this.#runs(ARRIVES_MS);
-  }
-
-  #restarts(wanted: string | undefined): void {
-    const { trace } = this.#world;
-    const { length } = trace;
-    this.#world.crash('db').restart('db');
-    this.#judge();
-    const notes = trace.events.slice(length).filter((event) => event.kind === 'note');
-    const did = notes.at(-1)?.text.replace(/^stops.*/s, 'stops') ?? 'nothing';
-    const [found = '', left = ''] = (did === 'stops' ? notes : []).map(
-      (note) => `${diskAt(trace, note)['log']}`,
-    );
-    if (did === 'stops' && !left.startsWith(found)) {
-      fails(
-        this.#world,
-        'db',
-        'db reported damage, but it had cut off the end of its log before that. Leave the file as it is.',
-      );
-    }
-    // If it repairs the damage, and has lost nothing, there's nothing to report. The invariants know that.
-    if (wanted === undefined || did === wanted || wanted === 'stops') return;
-    const inPast = (text: string) =>
-      text.replace('recovers', 'recovered').replace('stops', 'reported damage');
-    this.#misses(`db ${inPast(did)}. It should have ${inPast(wanted)}.`);
-  }
-
-  #says(who: ProcessId, message: Message, forMs: number): Message | undefined {
-    const { length } = this.#world.trace;
-    says(this.#world, who, 'db', message);
-    this.#runs(forMs);
-    const reply = this.#world.trace.events
-      .slice(length)
-      .findLast((event) => event.kind === 'deliver' && event.process === who);
-    return reply?.kind === 'deliver' ? (reply.message as Message) : undefined;
-  }
-
-  #runs(ms: number): Past {
-    this.#world.runFor(ms);
-    return this.#judge();
-  }
-
-  #misses(sentence: string): void {
-    if (!this.#isRough) fails(this.#world, 'db', sentence);
-  }
+/** Compares what the store has recovered with its cell. `recovered` is null if the store has stopped. */
+function expectRecovery(run: LogRun, recovered: readonly string[] | null, drawn: string): void {
+  if (drawn === 'stops' && !run.history.state.isDamaged) impossible("the log isn't damaged");
+  // A store may repair damage instead of stopping. The invariants object if it loses anything that way.
+  if (drawn === ANY || drawn === 'stops') return;
+  const did = recovered
+    ? `recovered ${abridged(recovered).join(', ') || 'nothing'}`
+    : 'reported damage';
+  const should = drawn.replace('recovers', 'recovered');
+  if (did !== should) fails(run, 'db', `db ${did}. It should have ${should}.`);
 }
-
-function answerIn({ answers }: Line): string | undefined {
-  return answers.get('db');
-}
-
-/** What the store added to its file last, without line breaks. A client can write that, too. */
-function recordIn(trace: Trace): string {
-  return `${trace.all('append').at(-1)?.text ?? ''}`
-    .replaceAll(LINE_BREAKS, '')
-    .slice(0, LONGEST_COPY);
-}
-
-/** The brief promises that an entry has none of any kind. */
-export const LINE_BREAKS = /[\n-\r\u0085\u2028\u2029]/g;
-
-/** In characters. A store may pad its records, and copies of copies grow. */
-export const LONGEST_COPY = 200;
-
-const ARRIVES_MS = 10;
-/** Longer than the store waits before it flushes. */
-const FLUSHED_MS = 70;

@@ -1,4 +1,6 @@
-/** Shows what people would miss: invisible characters, and spaces at an end or in a row. Schedules do the same. */
+// Makes log entries fit for sentences and diagrams: shows invisible characters, and shortens what is long.
+
+/** Shows what people would miss: invisible characters, and spaces at an end or in a row. */
 export function visible(text: string): string {
   return text.replaceAll(/^ | (?= |$)/g, '␣').replaceAll(INVISIBLE, (character) => {
     const code = character.charCodeAt(0);
