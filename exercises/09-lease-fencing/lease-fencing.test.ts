@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import {
-  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -8,26 +7,38 @@ import {
   listOf,
   liveness,
   property,
-  type Trace,
   yourRuns,
 } from '#harness';
 import { WORKERS } from './checks/cluster.ts';
-import { drawingWith } from './checks/drawing.ts';
-import { scheduleWith } from './checks/examples.ts';
-import { type Action, invariantsWith, type Past, staleWrite } from './checks/invariants.ts';
+import { WITHOUT_TIME } from './checks/invariants.ts';
 import { loneLedger, manyLeases } from './checks/lone-ledger.ts';
-import { duringRequests, loneWorker, longLife } from './checks/lone-worker.ts';
-import { allWorkIsDone, covers, inOffice, inWords, TROUBLE_MS } from './checks/runs.ts';
+import { duringRequests, loneWorker, longLife } from './checks/lone-worker/walks.ts';
+import { protocolsWith } from './checks/protocol.ts';
+import { allWorkIsDone, covers, inCluster, inWords, TROUBLE_MS } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { office } from './checks/formatter.ts';
+import { type LeaseRule, lockWriteIn } from './checks/state.ts';
+import { staleWrite } from './checks/wording.ts';
+import { leasesAndTokens } from './checks/formatter.ts';
 
-declareRules({ rules: ['reuse'] });
-drawnAs(office);
+drawnAs(leasesAndTokens);
 
-// The central invariant is written below. All invariants judge the examples and the game, too.
-export const invariants = invariantsWith(tokensOnlyGrow);
-export const drawing = drawingWith(invariants);
-const schedule = scheduleWith(invariants);
+/** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */
+const tokensOnlyGrow: LeaseRule = (fact, { state: past }, _next, trace) => {
+  const write = lockWriteIn(fact);
+  const { lock, newest } = past;
+  // Token 0 stands for a deleted lock. That shows in the next lease.
+  if (!write || write.token === 0 || !lock || !newest) return undefined;
+  const renews = write.worker === lock.worker && write.token === lock.token;
+  const isFine =
+    write.worker === ''
+      ? write.by === lock.worker || write.by === '' || lock.worker === ''
+      : renews || write.token > newest.token;
+  return isFine ? undefined : staleWrite(write, past, trace);
+};
+
+// All invariants judge the examples and the game, too.
+export const { ledger, leases, game } = protocolsWith(tokensOnlyGrow);
+export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,
 // or what a worker thinks: it `holds 1` if it has the lease with token 1, and it `waits` if another worker has it.
@@ -41,7 +52,7 @@ example(
   'newest-token',
   'The ledger serves the newest token that it has seen, and only one worker with it.',
   { points: 15, explains: ['ledger', 'refusals'] },
-  schedule(`
+  ledger.schedule(`
                           ledger
     anna reads with 1     agrees
     ben reads with 2      agrees        anna's lease ran out, but she doesn't know it
@@ -49,20 +60,20 @@ example(
     ben writes with 2     agrees
     cara reads with 2     refuses       ben has that one`),
   // Workers show new tokens, old ones, and each other's. Only the newest is served, also after 300 leases.
-  loneLedger(invariants, 12),
-  () => manyLeases(invariants),
+  loneLedger(ledger, 12),
+  () => manyLeases(ledger),
 );
 
 example(
   'survives-a-crash',
   'After a crash at any moment, the ledger still knows the newest token.',
   { points: 10, explains: ['ledger', 'refusals'] },
-  schedule(`
+  ledger.schedule(`
                           ledger
     ben reads with 2      agrees
     ledger restarts
     anna writes with 1    refuses`),
-  schedule(`
+  ledger.schedule(`
                           ledger
     anna reads with 1     agrees
     ledger will crash                   while it saves the next token, and its disk keeps the first write
@@ -73,18 +84,18 @@ example(
     cara reads with 3     crashes
     cara reads with 2     refuses`),
   // The same walks, with crashes between any two writes, and torn appends.
-  loneLedger(invariants, 30, 'crashes'),
+  loneLedger(ledger, 30, 'crashes'),
 );
 
 example(
   'only-one',
   'If several workers want a free lease, only one of them gets it.',
   { points: 15, explains: ['tokens', 'holders'] },
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits`),
-  schedule(`
+  leases.schedule(`
                           anna          ben           cara
     everybody works                                                 any one of them gets it`),
 );
@@ -93,7 +104,7 @@ example(
   'stays-yours',
   'As long as its holder renews a lease, no other worker takes it, whatever the clocks say.',
   { points: 10, explains: ['patience'] },
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits
@@ -104,28 +115,28 @@ example(
   'taken-over',
   'If its holder stops renewing a lease, another worker has it within three times its length.',
   { points: 10, explains: ['patience'] },
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits
     anna pauses                                       like a program during a long garbage collection
     3 leases later        holds 1       holds 2       both think so, and that's fine`),
-  schedule(`
+  leases.schedule(`
                           anna          ben           cara
     everybody works
     anna pauses                                                     two find out at once that it's over
     3 leases later`),
   // Rivals take, renew and give up the lease, and anna restarts. She takes it in time, and never too early.
-  loneWorker(invariants, 14, 'rivals'),
-  longLife(invariants, 'had to wait for a holder that renewed'),
-  longLife(invariants, 'lost a race for the lock'),
+  loneWorker(leases, 14, 'rivals'),
+  longLife(leases, 'had to wait for a holder that renewed'),
+  longLife(leases, 'lost a race for the lock'),
 );
 
 example(
   'next-token',
   'A worker gives up the lease when its work is done, and the next lease has a higher token.',
   { points: 10, explains: ['tokens', 'reuse'] },
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     anna finishes
@@ -136,14 +147,14 @@ example(
     anna finishes                                     the lock still has her name in it
     anna works            holds 4`),
   // She also finishes one task after another. Each has a new token, and ends with a free lock.
-  loneWorker(invariants, 15, 'rivals', 'tasks'),
+  loneWorker(leases, 15, 'rivals', 'tasks'),
 );
 
 example(
   'no-answer',
   'After a 409 or no answer, a worker finds out where it stands. It never waits for its own lease.',
   { points: 10, explains: ['holders'] },
-  schedule(`
+  leases.schedule(`
                           anna
     next PUT gets a 409
     anna works            holds 1
@@ -155,7 +166,7 @@ example(
     anna works            holds 4
     anna restarts                       she has forgotten that, too
     anna works            holds 5`),
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     next PUT loses its answer                         it's a renewal, so the ETag changes
@@ -163,25 +174,25 @@ example(
     anna finishes                                     she needs the new ETag to give up
     ben works                           holds`),
   // Requests get 409s, are lost or come late, up to 20 in a row. She keeps the limits, and renews in time.
-  loneWorker(invariants, 15, 'tasks', 'failures'),
-  longLife(invariants, 'got a 409'),
-  longLife(invariants, 'got no answer'),
+  loneWorker(leases, 15, 'tasks', 'failures'),
+  longLife(leases, 'got a 409'),
+  longLife(leases, 'got no answer'),
   // Her work, her lease or a rival's lease ends while a request is under way.
-  duringRequests(invariants),
+  duringRequests(leases),
 );
 
 example(
   'not-yours',
   "A worker never renews or gives up a lease that's no longer its own.",
   { points: 10, explains: ['tokens'] },
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     ben works             holds 1       waits
     anna pauses
     3 leases later        holds 1       holds 2
     anna wakes up                       holds 2       she can't renew it anymore`),
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     anna's PUTs get stuck
@@ -189,7 +200,7 @@ example(
     anna finishes                                     the ledger still serves her
     ben works                           holds 2
     anna's PUTs arrive                  holds 2       too late to renew, and to give up`),
-  schedule(`
+  leases.schedule(`
                           anna          ben
     anna works            holds 1
     anna pauses
@@ -198,8 +209,8 @@ example(
     ben works             holds         waits
     3 leases later        holds         waits`),
   // All those moves, and pauses that outlast her lease, also while a request is on its way.
-  loneWorker(invariants, 35, 'rivals', 'tasks', 'failures', 'pauses'),
-  longLife(invariants, 'lost its lease in a pause'),
+  loneWorker(leases, 35, 'rivals', 'tasks', 'failures', 'pauses'),
+  longLife(leases, 'lost its lease in a pause'),
 );
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
@@ -227,19 +238,6 @@ const generate = {
   tasks: listOf(10, task, inWords),
 };
 
-/** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */
-function tokensOnlyGrow(write: Action, past: Past, _: Past, trace?: Trace) {
-  const { lock, newest } = past;
-  // Token 0 stands for a deleted lock. That shows in the next lease.
-  if (write.does !== 'locks' || write.token === 0 || !lock || !newest) return undefined;
-  const renews = write.worker === lock.worker && write.token === lock.token;
-  const isFine =
-    write.worker === ''
-      ? write.by === lock.worker || write.by === '' || lock.worker === ''
-      : renews || write.token > newest.token;
-  return isFine ? undefined : staleWrite(write, past, trace);
-}
-
 // `covers` says what must have happened in some of these runs. Otherwise a green result wouldn't mean much.
 
 liveness(
@@ -248,8 +246,8 @@ liveness(
   { points: 5, invariants: ['tokens'], runs: 40, covers },
   property({
     generate,
-    run: inOffice,
-    invariant: invariants.holding('tokens', 'holders', 'ledger', 'refusals'),
+    run: inCluster,
+    invariant: ({ trace }) => void leases.check(trace, WORKERS, WITHOUT_TIME),
     eventually: allWorkIsDone,
   }),
 );
@@ -263,7 +261,7 @@ exhaustive(
     invariants: ['tokens', 'ledger'],
     covers: ['a second worker got the lease'],
   },
-  () => smallSystems(invariants),
+  () => smallSystems(leases),
 );
 
 // Have you caught bugs with `npm run catch 09`? Paste your run between the backticks.

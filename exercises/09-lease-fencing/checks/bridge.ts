@@ -1,20 +1,22 @@
+// For `npm run live 09`: connects the workers to a real object store, such as S3, in place of the simulated one.
 import { type Live, Process, type ProcessId } from '#harness';
 import type { Answer, Delete, Get, Lock, Message, Put } from '../lease-fencing.ts';
 import type { Change } from './store.ts';
 
 type Asked = Get | Put | Delete;
 
-/** Speaks for the store, which only speaks HTTP. It notes each change of the lock, for the invariants. */
+/** The process that stands for the real store. It notes each change of the lock, for the invariants. */
 export class Bridge extends Process<Message> {
   lock: Lock | undefined;
 
   receive(): void {}
 
-  answers(to: ProcessId, answer: Answer): void {
+  sendAnswer(to: ProcessId, answer: Answer): void {
     this.send(to, answer);
   }
 
-  sees(lock: Lock | undefined, by = lock?.holder ?? ''): void {
+  /** Notes the lock that an HTTP response has shown, unless it's the one from before. */
+  observe(lock: Lock | undefined, by = lock?.holder ?? ''): void {
     if (JSON.stringify(lock) === JSON.stringify(this.lock)) return;
     const change: Change = { by, lock, before: this.lock };
     this.lock = lock;
@@ -62,14 +64,14 @@ export const objectStore: NonNullable<Live<Process<Message>>['objectStore']> = {
     const asked = message as Asked;
     const { request } = asked;
     const type = typeOf(asked, answer);
-    if (type === '404') bridge.sees(undefined);
-    if (type === '204') bridge.sees(undefined, from);
+    if (type === '404') bridge.observe(undefined);
+    if (type === '204') bridge.observe(undefined, from);
     if (type === undefined) return;
-    if (type !== '200') return bridge.answers(from, { type, request });
+    if (type !== '200') return bridge.sendAnswer(from, { type, request });
     const lock = asked.type === 'PUT' ? asked.lock : (JSON.parse(answer.body) as Lock);
-    bridge.sees(lock, asked.type === 'PUT' ? from : undefined);
+    bridge.observe(lock, asked.type === 'PUT' ? from : undefined);
     const tag = answer.etag.replaceAll('"', '');
     const found = { type, etag: tag, request } as const;
-    bridge.answers(from, asked.type === 'GET' ? { ...found, lock } : found);
+    bridge.sendAnswer(from, asked.type === 'GET' ? { ...found, lock } : found);
   },
 };

@@ -1,25 +1,19 @@
-import {
-  type FaultPlan,
-  type Process,
-  type ProcessId,
-  StubPeer,
-  simulate,
-  type Simulation,
-} from '#harness';
+// The processes of the tests: workers that want a lease, the store that has the lock, and the ledger that checks tokens.
+import { type Process, type ProcessId, StubPeer, type Simulation } from '#harness';
 import { Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
 import { Store } from './store.ts';
 
-export type World = Simulation<Process<Message>>;
+export type World = Simulation;
 
 export const WORKERS: readonly ProcessId[] = ['anna', 'ben', 'cara'];
 
 /** What a crash does to unflushed data. The last two tear an append. */
 export const LOSSES = ['unflushed', 'nothing', 'torn-tail', 'last-character'] as const;
 
-/** An example below 0 allows any number. */
+/** In an example of a message, a number below 0 means that the field may be any number. */
 const lock: Lock = { holder: 'anna', token: 1, until: -1 };
 
-/** One of each type, with the fields that the brief declares. */
+/** One message of each type, with the fields that the brief declares. */
 export const messages: readonly Message[] = [
   { type: 'GET', request: -1 },
   { type: 'PUT', lock, condition: {}, request: -1 },
@@ -36,32 +30,33 @@ export const messages: readonly Message[] = [
 ];
 
 /** The store, the ledger and three workers that want the same lease. */
-export function cluster(faults: FaultPlan = [], latencyMs = 10): World {
-  return simulate<Process<Message>>({
+export function cluster(latencyMs = 10) {
+  return {
     latencyMs,
     processes: { store: Store, ledger: Ledger },
     clients: Object.fromEntries(WORKERS.map((id) => [id, Worker])),
     messages,
-    faults,
-  });
+    maxEvents: MAX_EVENTS,
+  };
 }
 
 /** The ledger, and workers that say what the script tells them to. */
-export function ledgerAlone(): World {
-  return simulate<Process<Message>>({
+export function ledgerAlone() {
+  return {
     processes: { ledger: Ledger },
     clients: Object.fromEntries(WORKERS.map((id) => [id, StubPeer])),
-    messages,
-  });
+  };
 }
 
-/** A worker has something to do that takes a while. */
+/** The action of a call that gives a worker a task of so many ms. */
 export function works(ms: number) {
-  return (process: Process<Message>): void => {
+  return (process: Process<never>): void => {
     if (process instanceof Worker) process.work(10, ms);
   };
 }
 
+/** Enough for workers that poll the lock very often. */
+const MAX_EVENTS = 50_000;
 /** Work that only ends when a script says so. */
 export const FOREVER_MS = 1e9;
 export const HOUR_MS = 3_600_000;

@@ -1,21 +1,22 @@
+// How diagrams show this exercise: the words on each arrow, and the state of workers, the ledger and the store.
 import type { Formatter } from '#harness';
 import type { Condition, Lock, Message } from '../lease-fencing.ts';
 
 // A free lock may have any `until`, and some attempts go by that.
-const inside = ({ holder, token, until }: Lock) =>
+const showLock = ({ holder, token, until }: Lock) =>
   holder === '' && until === 0
     ? `nobody ${token}`
     : `${holder || 'nobody'} ${token} until ${until}`;
 
-const onlyIf = ({ ifMatch, ifNoneMatch }: Condition) =>
+const showCondition = ({ ifMatch, ifNoneMatch }: Condition) =>
   ifNoneMatch === undefined ? (ifMatch === undefined ? '' : ` if ${ifMatch}`) : ' if no lock';
 
-export const office: Formatter<Message> = {
+export const leasesAndTokens: Formatter<Message> = {
   says: {
     GET: () => 'GET',
-    PUT: ({ lock, condition }) => `PUT ${inside(lock)}${onlyIf(condition)}`,
+    PUT: ({ lock, condition }) => `PUT ${showLock(lock)}${showCondition(condition)}`,
     DELETE: () => 'DELETE',
-    200: ({ etag, lock }) => `200 ${lock === undefined ? '' : `${inside(lock)}, `}ETag ${etag}`,
+    200: ({ etag, lock }) => `200 ${lock === undefined ? '' : `${showLock(lock)}, `}ETag ${etag}`,
     204: () => '204 deleted',
     404: () => '404 no lock',
     409: () => '409 try again',
@@ -26,6 +27,7 @@ export const office: Formatter<Message> = {
     written: () => 'written',
     refused: ({ token }) => `refuse ${token}`,
   },
+  // The fields tell the processes apart: a worker has a `token`, the ledger a `balance`, and the store `conflicts`.
   stands({ fields, sent, before }) {
     const { lock, balance, token } = fields as Partial<{
       lock: Lock;

@@ -1,3 +1,4 @@
+// The moves of the game in which attendees draw runs that catch bugs. verbs.ts and ledger-verbs.ts play them.
 import type { Game } from '#harness';
 
 const LEASE = { lease: ['anna', 'ben', 'nobody'] };

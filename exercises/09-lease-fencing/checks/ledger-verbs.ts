@@ -1,61 +1,92 @@
+// What the rows about the ledger alone mean. The workers are stubs, which show it whatever token a row says.
 import {
-  BadSchedule,
+  ANY,
   type Crash,
   crashes,
   fails,
-  type Line,
-  type Variant,
+  impossible,
+  type PlayedRow,
   type ProcessId,
   restarts,
+  type Run,
   says,
-  type Fixture,
   type Trace,
+  verbsFor,
 } from '#harness';
 import type { Message } from '../lease-fencing.ts';
-import { ledgerAlone, ROUND_TRIP_MS } from './cluster.ts';
-import type { LeaseInvariants } from './invariants.ts';
+import { ROUND_TRIP_MS } from './cluster.ts';
+import type { Past } from './state.ts';
 
-/** The ledger alone, for examples and for the game. Workers show it the tokens that are drawn. */
-export function desk(invariants: LeaseInvariants, variant: Partial<Variant> = {}): Fixture {
-  const world = ledgerAlone();
-  const check = invariants.following(world.trace, 'ledger', 'refusals');
-  let highest = 0;
-  /** What the crash that is to come does to the disk. */
-  let loss: Crash['loss'] | undefined;
-
-  function ask(type: 'read' | 'write', { who, what, answers }: Line): void {
-    const token = Number(what.split(' ').at(-1)) + (variant.before ?? 0);
-    const due = token > highest ? loss : undefined;
-    if (due !== undefined) {
-      crashes(world, 'ledger', { does: 'crashes', after: 1, loss: due });
-      loss = undefined;
-    }
-    if (due !== 'torn-tail') highest = Math.max(highest, token);
-    const { length } = world.trace;
-    says(world, who, 'ledger', { type, token, ...(type === 'write' && { balance: token }) });
-    world.runFor(ROUND_TRIP_MS);
-    check();
-    const said = due !== undefined ? 'crashes' : ledgerSaid(world.trace, who, length);
-    if (said === answers.get('ledger')) return;
-    fails(world, 'ledger', `${who} showed token ${token}, and the ledger ${PAST[said]}.`);
-  }
-
-  return {
-    verbs: {
-      shows: (line) => ask('read', line),
-      reads: (line) => ask('read', line),
-      writes: (line) => ask('write', line),
-      restarts: () => restarts(world, 'ledger', variant),
-      will: (line) => {
-        if (loss !== undefined)
-          refuse(line, 'the ledger is already waiting for a new token to crash on');
-        loss = line.what === 'crash' ? 'nothing' : 'torn-tail';
-      },
-    },
-  };
+interface LedgerContext {
+  /** Added to each token in a row. */
+  tokenOffset: number;
+  /** The highest token that the ledger should have saved. */
+  highestToken: number;
+  /** If the ledger will crash while it saves the next new token: what that does to its disk. */
+  plannedLoss: Crash['loss'] | undefined;
 }
 
-export function ledgerSaid(trace: Trace, to: ProcessId, since: number): keyof typeof PAST {
+export type LedgerRun = Run<Message, Past, LedgerContext>;
+export const newLedgerContext = (): LedgerContext => ({
+  tokenOffset: 0,
+  highestToken: 0,
+  plannedLoss: undefined,
+});
+
+const ANSWER = { in: { ledger: ['agrees', 'refuses', 'crashes'] } };
+
+/** `ledgerOf` returns the run that has the ledger. In the game, that's a spare one beside the workers' run. */
+export function ledgerVerbs<R>(ledgerOf: (run: R) => LedgerRun) {
+  const verb = verbsFor<R>();
+  return [
+    verb('{who} {reads with|shows token} {token:number}', ANSWER, (run, row) =>
+      showToken(ledgerOf(run), 'read', row),
+    ),
+    verb('{who} writes with {token:number}', ANSWER, (run, row) =>
+      showToken(ledgerOf(run), 'write', row),
+    ),
+    verb('ledger restarts', (run) => restarts(ledgerOf(run), 'ledger')),
+
+    // Right after the first write for the next new token. A crash keeps that write, and a power cut tears it.
+    verb('ledger will {fault:crash|lose power}', (run, { fault }) => {
+      const { context } = ledgerOf(run);
+      if (context.plannedLoss)
+        impossible('the ledger is already waiting for a new token to crash on');
+      context.plannedLoss = fault === 'crash' ? 'nothing' : 'torn-tail';
+    }),
+
+    verb('all tokens are {offset:number} higher', (run, { offset }) => {
+      ledgerOf(run).context.tokenOffset = offset;
+    }),
+  ];
+}
+
+/** Sends the ledger a request with the row's token, and compares what the ledger does with its cell. */
+function showToken(
+  run: LedgerRun,
+  type: 'read' | 'write',
+  row: PlayedRow & { readonly token: number },
+): void {
+  const { context, trace } = run;
+  const token = row.token + context.tokenOffset;
+  const loss = token > context.highestToken ? context.plannedLoss : undefined;
+  if (loss) {
+    crashes(run, 'ledger', { does: 'crashes', after: 1, loss });
+    context.plannedLoss = undefined;
+  }
+  if (loss !== 'torn-tail') context.highestToken = Math.max(context.highestToken, token);
+  const { length } = trace;
+  says(run, row.who, 'ledger', { type, token, ...(type === 'write' && { balance: token }) });
+  run.runFor(ROUND_TRIP_MS).settle();
+  const drawn = row.answers.get('ledger') ?? ANY;
+  if (drawn === ANY) return;
+  const said = loss ? 'crashes' : ledgerSaid(trace, row.who, length);
+  if (said !== drawn)
+    fails(run, 'ledger', `${row.who} showed token ${token}, and the ledger ${PAST_TENSE[said]}.`);
+}
+
+/** The ledger's first answer to a worker from the trace's entry `since` on, in the words of a cell. */
+export function ledgerSaid(trace: Trace, to: ProcessId, since: number): keyof typeof PAST_TENSE {
   const reply = trace
     .all('send')
     .find((each) => each.index >= since && each.process === 'ledger' && each.to === to);
@@ -63,13 +94,9 @@ export function ledgerSaid(trace: Trace, to: ProcessId, since: number): keyof ty
   return (reply.message as Message).type === 'refused' ? 'refuses' : 'agrees';
 }
 
-export const PAST = {
+export const PAST_TENSE = {
   agrees: 'agreed',
   refuses: 'refused',
   crashes: 'crashed',
   nothing: "didn't answer",
 };
-
-export function refuse({ who, what }: Line, why: string): never {
-  throw new BadSchedule(`${who} … ${what}`.trim(), why);
-}

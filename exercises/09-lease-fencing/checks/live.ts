@@ -1,8 +1,10 @@
+// Runs the attempt as real processes, and judges their trace by the invariants of the tests.
 import type { Live, Process } from '#harness';
-import { invariants } from '../lease-fencing.test.ts';
+import { leases } from '../lease-fencing.test.ts';
 import { Ledger, type Message, Worker } from '../lease-fencing.ts';
 import { Bridge, objectStore } from './bridge.ts';
-import { messages, works } from './cluster.ts';
+import { messages, WORKERS, works } from './cluster.ts';
+import { WITHOUT_TIME } from './invariants.ts';
 
 /** `npm run live 09`: two workers take their lock from a real object store, over HTTP. */
 export const live: Live<Process<Message>> = {
@@ -12,5 +14,5 @@ export const live: Live<Process<Message>> = {
   hasLeader: true,
   request: (_, nth) => ({ label: 'wants to work', act: works(400 + 300 * (nth % 4)) }),
   objectStore,
-  judge: (trace) => void invariants.check(trace, 'tokens', 'holders', 'ledger', 'refusals'),
+  judge: (trace) => void leases.check(trace, WORKERS, WITHOUT_TIME),
 };

@@ -1,14 +1,16 @@
+// Ends a check in which a worker didn't get the lease in time, and works out from the trace which worker is to blame.
 import { hangs, isRunning, type ProcessId, type TraceEvent, when } from '#harness';
 import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
 import type { World } from './cluster.ts';
-import type { Past } from './invariants.ts';
+import type { Past } from './state.ts';
 
-/** A worker should have the lease by now. The first sentence says what happened instead. */
-export function lacks(world: World, id: ProcessId, past: Past, earlier = ''): never {
+/** A worker should have the lease by now. Says what happened instead, and appends `earlier`. @throws Broken always */
+export function failMissingLease(world: World, id: ProcessId, past: Past, earlier = ''): never {
   const [who, sentence] = blame(world, id, past);
   hangs(world, who, sentence + earlier);
 }
 
+/** The worker at fault and the sentence. That may be the last holder, if it never freed the lock. */
 function blame(world: World, id: ProcessId, { lock }: Past): readonly [ProcessId, string] {
   const instead = insteadOf(world, id, lock);
   if (lock === undefined) return [id, `${instead}. Nobody has ever had the lease.`];

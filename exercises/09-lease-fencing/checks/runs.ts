@@ -1,7 +1,10 @@
+// Plays what the test file's property generates, and says which situations those runs have to cover.
 import {
   cover,
   type FaultPlan,
   percentsOf,
+  type Process,
+  simulate,
   type Situations,
   type Trace,
   type Violation,
@@ -10,33 +13,38 @@ import { leaseMs } from '../lease-fencing.ts';
 import { cluster, WORKERS, works, type World } from './cluster.ts';
 import { type Change, conflicts } from './store.ts';
 
-interface Step {
+/** A worker begins a task. If `who` is the store, it answers the next two PUTs with 409 instead. */
+interface Task {
   readonly atMs: number;
   readonly who: string;
   readonly forMs: number;
 }
 
-export const inWords = ({ atMs, who, forMs }: Step) =>
+export const inWords = ({ atMs, who, forMs }: Task) =>
   who === 'store'
     ? `from ${atMs} ms on, the store says 409 twice`
     : `at ${atMs} ms ${who} begins to work, for ${forMs} ms`;
 
+/** Coverage: each situation, with the percentage of runs that must have it. */
 const situations: Situations<Trace> = {
   'a lease was taken over': [5, (trace) => trace.all('note').some(isTakeover)],
 };
 
-/** The faults end then. */
+/** The time at which the faults end. */
 export const TROUBLE_MS = 5_000;
 /** Each worker may have to wait for the two others, and each time until a lease runs out. */
 const CALM_MS = 23 * leaseMs;
 
 /** Three workers, the store and the ledger get through these faults, and then have time to finish. */
-export function inOffice(generated: {
+export function inCluster(generated: {
   network: FaultPlan;
   machines: FaultPlan;
-  tasks: readonly Step[];
+  tasks: readonly Task[];
 }): World {
-  const world = cluster([...generated.network, ...generated.machines]);
+  const world = simulate<Process<never>>({
+    ...cluster(),
+    faults: [...generated.network, ...generated.machines],
+  });
   for (const { atMs, who, forMs } of generated.tasks) {
     if (who === 'store') world.callAt(atMs, who, 'is busy', conflicts(2));
     else world.callAt(atMs, who, 'wants to work', works(forMs));

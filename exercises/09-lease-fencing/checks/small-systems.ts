@@ -1,10 +1,11 @@
+// The systems for the model checker: the ledger with crashes, and two workers that compete for the lease.
 import { covered, type Exploration, type Happened, type Process, StubPeer } from '#harness';
 import { Ledger, type Message, Worker } from '../lease-fencing.ts';
 import { FOREVER_MS, works } from './cluster.ts';
-import type { LeaseInvariants, Past } from './invariants.ts';
+import { initial, type LeaseProtocol, type Past } from './state.ts';
 import { type Change, Store } from './store.ts';
 
-type Small = Exploration<Process<Message>, Past, 'note' | 'send' | 'deliver' | 'restart'>;
+type Small = Exploration<Process<Message>, Past, 'note' | 'send' | 'deliver' | 'crash'>;
 
 /**
  * A worker whose timers are all about the lease. Work that takes no time needs no timer. No message gets lost here, so
@@ -18,24 +19,29 @@ class LeaseTimersWorker extends Worker {
   }
 }
 
-export const smallSystems = (invariants: LeaseInvariants): readonly Small[] => [
-  ledgerWithTokens(invariants),
+export const smallSystems = (protocol: LeaseProtocol): readonly Small[] => [
+  ledgerWithTokens(protocol),
   // Both finish their work, and a lease runs out.
-  workers(invariants, 0, { timeouts: 1 }),
-  // Nobody finishes, so two timers can run out.
-  workers(invariants, FOREVER_MS, { timeouts: 2 }),
+  workers(protocol, 0, { timeouts: 1 }),
+  // Neither finishes, so two timers can run out.
+  workers(protocol, FOREVER_MS, { timeouts: 2 }),
 ];
 
-const watch = (invariants: LeaseInvariants): NonNullable<Small['watch']> => ({
-  kinds: ['note', 'send', 'deliver', 'restart'],
-  start: {},
-  next: (past, event: Happened, trace) => {
-    if (event.kind === 'note' && isNext(event)) covered('a second worker got the lease');
-    return invariants.after(past, event, trace);
-  },
-});
+/** Judges each event by the invariants, and reports coverage. */
+function watch(protocol: LeaseProtocol): NonNullable<Small['watch']> {
+  const judge = protocol.stateMonitor(['store', 'ledger']);
+  return {
+    kinds: ['note', 'send', 'deliver', 'crash'],
+    start: initial(),
+    next: (past, event: Happened, trace) => {
+      if (event.kind === 'note' && isSecondLease(event)) covered('a second worker got the lease');
+      return judge(past, event, trace);
+    },
+  };
+}
 
-function workers(invariants: LeaseInvariants, ms: number, budgets: Pick<Small, 'timeouts'>): Small {
+/** anna and ben each have one task of so many ms. */
+function workers(protocol: LeaseProtocol, ms: number, budgets: Pick<Small, 'timeouts'>): Small {
   const calls = [{ label: 'wants to work', act: works(ms) }];
   return {
     processes: { store: Store, ledger: Ledger },
@@ -44,12 +50,12 @@ function workers(invariants: LeaseInvariants, ms: number, budgets: Pick<Small, '
     deepEnough: 19,
     firstStates: 40_000,
     ...budgets,
-    watch: watch(invariants),
+    watch: watch(protocol),
   };
 }
 
 /** The ledger restarts twice, while two workers show it their tokens. */
-const ledgerWithTokens = (invariants: LeaseInvariants): Small => ({
+const ledgerWithTokens = (protocol: LeaseProtocol): Small => ({
   processes: { ledger: Ledger },
   clients: { anna: StubPeer<Message>, ben: StubPeer<Message> },
   calls: {
@@ -58,9 +64,10 @@ const ledgerWithTokens = (invariants: LeaseInvariants): Small => ({
   },
   crashes: 2,
   deepEnough: 10,
-  watch: watch(invariants),
+  watch: watch(protocol),
 });
 
+/** A call in which a stub worker sends the ledger this request. */
 function shows(message: Message & { readonly token: number }) {
   return {
     label: `${message.type}s with ${message.token}`,
@@ -70,7 +77,7 @@ function shows(message: Message & { readonly token: number }) {
   };
 }
 
-function isNext({ about }: { readonly about?: unknown }): boolean {
+function isSecondLease({ about }: { readonly about?: unknown }): boolean {
   const { lock } = about as Partial<Change>;
   return lock !== undefined && lock.holder !== 'anna' && lock.token > 1;
 }

@@ -1,3 +1,4 @@
+// A simulated object store with conditional writes, like S3. It notes each change of the lock for the invariants.
 import { Process, type ProcessId } from '#harness';
 import type { Answer, Delete, Get, Lock, Message, Put } from '../lease-fencing.ts';
 
@@ -8,8 +9,8 @@ export class Store extends Process<Message> {
   conflicts = 0;
 
   override start(): void {
-    // It may have crashed before it could note this.
-    if (this.lock !== undefined) this.tell({ by: this.lock.holder, lock: this.lock });
+    // The store may have crashed between saving the lock and noting it.
+    if (this.lock !== undefined) this.noteChange({ by: this.lock.holder, lock: this.lock });
   }
 
   receive(message: Message, from: ProcessId): void {
@@ -33,7 +34,7 @@ export class Store extends Process<Message> {
       return { type: '409' };
     }
     if (condition.ifNoneMatch !== undefined && lock !== undefined) return { type: '412' };
-    // Somebody may have no ETag yet. Then nothing matches.
+    // A worker may have no ETag yet. Then nothing matches.
     if ('ifMatch' in condition && condition.ifMatch !== etagOf(lock)) return { type: '412' };
     this.change(asked.lock, from);
     return { type: '200', etag: etagOf(asked.lock) };
@@ -44,10 +45,10 @@ export class Store extends Process<Message> {
     this.lock = lock;
     this.disk.write('lock', lock);
     this.disk.flush();
-    this.tell({ by, lock, before });
+    this.noteChange({ by, lock, before });
   }
 
-  tell(change: Change): void {
+  noteChange(change: Change): void {
     const { lock } = change;
     this.note(lock === undefined ? 'no lock' : `${lock.holder || 'nobody'} ${lock.token}`, change);
   }
@@ -55,13 +56,13 @@ export class Store extends Process<Message> {
 
 /** What the store notes when the lock changes, and when it restarts. */
 export interface Change {
-  /** Whoever did it. Empty if nobody knows anymore. */
+  /** The worker that wrote the lock. Empty if that is no longer known. */
   readonly by: ProcessId;
   readonly lock: Lock | undefined;
   readonly before?: Lock | undefined;
 }
 
-/** As in S3, it only depends on the contents. If somebody writes the same again, it stays the same. */
+/** A lock's ETag. As in S3, it only depends on the contents, so writing the same lock again doesn't change it. */
 export function etagOf(lock: Lock | undefined): string {
   let hash = 0;
   const text = JSON.stringify(lock ?? '');
@@ -69,16 +70,16 @@ export function etagOf(lock: Lock | undefined): string {
   return hash.toString(16);
 }
 
-/** The store answers so many of the next PUTs with 409. */
+/** The action of a call after which the store answers so many of the next PUTs with 409. */
 export function conflicts(count: number) {
-  return (process: Process<Message>): void => {
+  return (process: Process<never>): void => {
     if (process instanceof Store) process.conflicts = count;
   };
 }
 
-/** Somebody gave up a lease with this token, long ago. Only `holder` says that it's free. */
+/** The action of a call that stores a lease with this token, which was given up long ago. Only `holder` says that it's free. */
 export function hadLease(token: number) {
-  return (process: Process<Message>): void => {
+  return (process: Process<never>): void => {
     if (process instanceof Store) process.change({ holder: '', token, until: 5_000 }, '');
   };
 }

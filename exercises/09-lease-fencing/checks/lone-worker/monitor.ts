@@ -1,7 +1,8 @@
+// Judges a run with one real worker, anna, while it goes on.
 import type { TraceEvent } from '#harness';
-import type { Message } from '../lease-fencing.ts';
-import type { World } from './cluster.ts';
-import type { LeaseInvariants, Past } from './invariants.ts';
+import type { Message } from '../../lease-fencing.ts';
+import type { World } from '../cluster.ts';
+import type { LeaseProtocol, Past } from '../state.ts';
 import { checkProgress, type Observed, rules } from './obligations.ts';
 import { initial, next } from './state.ts';
 import { FaultLog } from './fault-log.ts';
@@ -10,25 +11,28 @@ import { FaultLog } from './fault-log.ts';
 export class Monitor implements Observed {
   readonly world: World;
   readonly faults = new FaultLog();
+  /** The latest writes to the lock. */
   past: Past = {};
   anna = initial;
+  /** A sentence about the earlier rounds of a long run, which is added to a failure. */
   earlier = '';
-  readonly #checkInvariants: () => Past;
+  readonly #checkInvariants: () => { readonly state: Past };
   #seen = 0;
 
-  constructor(invariants: LeaseInvariants, world: World) {
+  constructor(protocol: LeaseProtocol, world: World) {
     this.world = world;
-    this.#checkInvariants = invariants.following(world.trace);
+    this.#checkInvariants = protocol.following(world.trace, world.ids);
   }
 
   /** Judges what has happened since the last call, and what should have. */
   check(): void {
     const { events } = this.world.trace;
-    this.past = this.#checkInvariants();
+    this.past = this.#checkInvariants().state;
     for (; this.#seen < events.length; this.#seen++) this.#follow(events[this.#seen]!);
     checkProgress(this);
   }
 
+  /** Logs an event if it's a fault, judges it if it's anna's, and updates her state. */
   #follow(event: TraceEvent): void {
     if (event.kind === 'lose') this.faults.add('failed', event.at);
     if (

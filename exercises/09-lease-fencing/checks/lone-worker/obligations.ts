@@ -1,11 +1,13 @@
-// What anna, the lone worker, has to do. Each function throws if she hasn't, unless a fault excuses her.
-import { hangs, type TraceEvent, violated, violates, when } from '#harness';
-import { answerMs, leaseMs, type Message, renewMs } from '../lease-fencing.ts';
-import type { World } from './cluster.ts';
-import type { Past } from './invariants.ts';
+// What anna has to do in a run where she is the only real worker: take the lease, renew it and give it up, all in time.
+// Each function throws if she hasn't, unless a fault excuses her.
+import { hangs, type TraceEvent, violated, when } from '#harness';
+import { answerMs, leaseMs, type Message, renewMs } from '../../lease-fencing.ts';
+import type { World } from '../cluster.ts';
+import { failReusedToken } from '../invariants.ts';
+import type { Past } from '../state.ts';
 import { type Done, notedIn, type State, type Working } from './state.ts';
 import type { FaultLog } from './fault-log.ts';
-import { lacks } from './wording.ts';
+import { failMissingLease } from '../missing-lease.ts';
 
 /** A run so far. */
 export interface Observed {
@@ -45,8 +47,7 @@ function keepsLease({ world, anna, faults }: Observed, event: TraceEvent): void 
 function usesNewToken({ world, anna }: Observed, event: TraceEvent): void {
   const { leads } = notedIn(event);
   if (leads === undefined || leads > anna.lease.spentToken) return;
-  const again = `anna began new work with token ${leads}, which it had used before`;
-  violates('reuse', `${again}. Its old writes may still be on their way.`, world.trace, event);
+  failReusedToken(world.trace, event, leads);
 }
 
 /** After a 409, she asks again before her next renewal. */
@@ -62,7 +63,8 @@ function retriesAfterConflict({ world, anna, faults }: Observed, event: TraceEve
 }
 
 function takesInTime(run: Observed, task: Working): void {
-  if (run.world.nowMs > deadlineToTake(run, task)) lacks(run.world, 'anna', run.past, run.earlier);
+  if (run.world.nowMs > deadlineToTake(run, task))
+    failMissingLease(run.world, 'anna', run.past, run.earlier);
 }
 
 /** The brief's two limits: one for a free lease, and one for a takeover, which restarts with each write or fault. */
@@ -113,7 +115,7 @@ function givesUp(run: Observed, { note: done, underWay }: Done): void {
   const neverTried =
     request?.isConfirmed && done.at - request.sent.at < FRESH_MS && request.sent.index < done.index;
   if (!neverTried && run.faults.anySince(done.at - leaseMs)) return;
-  lacks(run.world, 'the next worker', run.past);
+  failMissingLease(run.world, 'the next worker', run.past);
 }
 
 /** A request under way is no excuse if it changed nothing: the ETag that she knew would have freed the lock. */

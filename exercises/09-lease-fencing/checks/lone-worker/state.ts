@@ -1,7 +1,8 @@
-// What a trace shows about anna, the lone worker. obligations.ts judges it.
+// What a trace shows about anna, in a run where she is the only real worker: her task, her lease and her last request.
+// obligations.ts judges that state.
 import type { TraceEvent } from '#harness';
-import { type Answer, answerMs, type Get, type Put } from '../lease-fencing.ts';
-import type { Change } from './store.ts';
+import { type Answer, answerMs, type Get, type Put } from '../../lease-fencing.ts';
+import type { Change } from '../store.ts';
 
 export interface State {
   readonly task: Working | Done | { readonly is: 'none' };

@@ -1,0 +1,136 @@
+// Tests one worker, anna, against scripted rivals and faults: in random walks, in chosen races, and in very long runs.
+// This file chooses the moves. moves.ts plays them, and has her judged after each.
+import { type Draw, LARGE, walks } from '#harness';
+import { HOUR_MS } from '../cluster.ts';
+import type { LeaseProtocol } from '../state.ts';
+import { type Life, type Move, type Scene, Walk } from './moves.ts';
+
+const AT_WORK: Scene = ['works', 'gets it'];
+const WAITING: Scene = ['rival takes', 'works'];
+
+/** The scenes that random walks are made of, by topic. */
+const SCENES = {
+  rivals: [
+    ['restarts', 'waits', 'rival takes', 'works', 'rival renews'],
+    ['rival renews', 'rival renews', 'rival renews'],
+    ['rival takes', 'works'],
+    ['looks', 'rival renews', 'waits', 'waits'],
+    [...AT_WORK, 'waits', 'restarts', 'rival takes over', 'works', 'rival takes over'],
+    ['rival gives up', 'rival takes'],
+    ['rival gives up', 'works'],
+    ['waits'],
+  ],
+  tasks: [
+    ['finishes', 'works'],
+    ['finishes', 'rival takes', 'looks slowly'],
+    ['finishes', 'works', 'puts', 'rival takes'],
+    ['puts', 'finishes', 'works'],
+    ['finishes', 'rival takes', 'works'],
+    ['finishes', 'rival takes', 'rival gives up', 'works'],
+  ],
+  failures: [
+    ['conflicts', 'waits'],
+    ['finishes', 'conflicts', 'works'],
+    ['conflicts', 'finishes', 'works'],
+    ['loses requests'],
+    ['loses answers'],
+    ['finishes', 'loses requests', 'works'],
+    ['finishes', 'loses answers', 'works'],
+    ['outage', 'gets through', 'finishes', 'works'],
+    ['finishes', 'outage', 'works', 'gets through', 'finishes', 'works'],
+    ['slow requests'],
+    ['slow answers'],
+    ['restarts', 'works'],
+  ],
+  pauses: [
+    ['pauses'],
+    ['puts', 'pauses'],
+    ['finishes', 'works', 'puts', 'pauses'],
+    ['finishes', ...WAITING, 'looks', 'pauses'],
+    ['pauses', 'finishes', 'works'],
+    ['pauses', 'rival renews', 'rival renews'],
+    [...AT_WORK, 'pauses, then gets a 409', 'finishes', 'works'],
+    ['loses answers', 'pauses'],
+    ['works', 'waits', 'loses requests', 'pauses', 'finishes'],
+  ],
+} as const satisfies Record<string, readonly Scene[]>;
+
+/** For an `example`: random walks in which anna works again and again, next to rivals that write anything into the lock that the brief allows. */
+export function loneWorker(
+  protocol: LeaseProtocol,
+  count: number,
+  ...kinds: readonly (keyof typeof SCENES)[]
+): () => void {
+  const scenes = kinds.flatMap((kind): readonly Scene[] => SCENES[kind]);
+  const movesOf = (draw: Draw): readonly Move[] => {
+    const drawn = Array.from({ length: draw.pick([5, 10, 30]) }, () => draw.pick(scenes)).flat();
+    return [draw.pick(['works', 'rival takes'] as const), 'works' as const, ...drawn].map(
+      (does) => ({
+        does,
+        n: draw.pick([1, 1, 1, 2, 2, 3, 3, 6, 12]),
+        ms: draw.pick([1, 15, 50, 120, 300, 300, 600, 950]),
+      }),
+    );
+  };
+  return () =>
+    walks(count, movesOf, (moves, nth) =>
+      new Walk(protocol, nth % 2 === 0 ? 10 : 1, nth % 3 === 2 ? HOUR_MS : 0).play(moves),
+    );
+}
+
+/** The end of her work, of her lease or of a rival's lease comes while a request is under way. */
+const OVERLAPS: readonly Scene[] = [
+  [...AT_WORK, 'request is held', 'it gets lost', 'finishes'],
+  [...AT_WORK, 'request is held', 'finishes', 'they arrive'],
+  [...AT_WORK, 'request is held', 'finishes', 'the last arrives first'],
+  [...AT_WORK, 'request is held', 'finishes', 'conflicts', 'they arrive'],
+  [...AT_WORK, 'request is held', 'finishes', 'works', 'the last arrives first'],
+  [...AT_WORK, 'request is held', 'waits', 'they arrive'],
+  [...AT_WORK, 'request is held', 'rival takes over', 'they arrive'],
+  [...AT_WORK, 'request is held', 'waits', 'finishes', 'they arrive'],
+  [...AT_WORK, 'conflicts for a lease'],
+  [...WAITING, 'request is held', 'waits', 'rival renews', 'they arrive'],
+  [...WAITING, 'puts', 'rival renews'],
+  [...WAITING, 'puts', 'rival gives up'],
+];
+
+/** After each overlap, she still has to take the lease, keep it and give it up. */
+export function duringRequests(protocol: LeaseProtocol): () => void {
+  const afterwards: Scene = ['waits a bit', ...AT_WORK, 'waits', 'finishes', 'waits a bit'];
+  return () => {
+    for (const scene of OVERLAPS) new Walk(protocol, 10, 0).act([...scene, ...afterwards]);
+  };
+}
+
+/** The slowest takeover: a rival renews right after anna's GET, so she needs two more GETs. */
+const LONGEST_WAIT: Scene = ['looks', 'rival renews', 'gets it'];
+/** Tests the brief's two deadlines: for a takeover, and for a free lease. */
+const BOTH_LIMITS: Scene = ['finishes', ...WAITING, ...LONGEST_WAIT, 'finishes', ...AT_WORK];
+
+/** A request fails when she takes the lease, and another one when she renews it. */
+const CONFLICTS: Scene = ['finishes', 'conflicts', ...AT_WORK, 'conflicts', 'gets it'];
+const SILENCES: Scene = ['finishes', 'loses requests', ...AT_WORK, 'loses answers', 'gets it'];
+const ALL_LIMITS: Scene = [...BOTH_LIMITS, ...CONFLICTS, ...SILENCES];
+
+/** The very long runs, by the setback that anna has in each round. */
+const LIVES = {
+  'had to wait for a holder that renewed': {
+    first: WAITING,
+    again: ['waits a bit', 'rival renews'],
+    last: LONGEST_WAIT,
+    rounds: 300,
+  },
+  'lost a race for the lock': {
+    first: WAITING,
+    again: ['puts', 'rival takes'],
+    last: LONGEST_WAIT,
+  },
+  'lost its lease in a pause': { first: AT_WORK, again: ['pauses', 'gets it'], last: ALL_LIMITS },
+  'got a 409': { first: AT_WORK, again: CONFLICTS, last: ALL_LIMITS },
+  'got no answer': { first: AT_WORK, again: SILENCES, last: ALL_LIMITS },
+} as const satisfies Record<string, Life>;
+
+/** The limits hold after any number of setbacks, so a back-off has to shrink again, and a budget has to refill. */
+export function longLife(protocol: LeaseProtocol, setback: keyof typeof LIVES): () => void {
+  return () => new Walk(protocol, 10, LARGE.clockMs).live(setback, LIVES[setback]);
+}
