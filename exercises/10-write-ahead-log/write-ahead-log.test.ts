@@ -164,7 +164,6 @@ example(
     alice sets a=dark blue
     db crashes                              in the middle of the write
     bob sets b=red
-    db flushes              saved
     db crashes`),
   ...[...LOSSES, ...HOLES].map(
     (loss) => () =>
