@@ -252,7 +252,8 @@ safety(
   { points: 5, invariants: ['votes', 'leaders'], runs: 20, covers },
   property({
     generate,
-    sizes,
+    // With four servers, half of the votes look like a majority.
+    sizes: [ELECTION_CLUSTERS.four],
     run: runOf('votes'),
     invariant: holding(raft, 'votes', 'leaders'),
   }),

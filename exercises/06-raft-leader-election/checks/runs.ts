@@ -1,9 +1,12 @@
 // Plays what the test file's properties generate, and counts whether the runs reach the situations that matter.
 import { cover, type FaultPlan, percentsOf, type Situations, type Trace, walk } from '#harness';
-import { isCampaign } from '../../shared/election-invariants.ts';
 import { electionWorld } from '../../shared/election/cluster.ts';
 import { serverActionsIn } from '../../shared/election/actions.ts';
-import type { ElectionCluster } from '../../shared/election/protocol.ts';
+import {
+  type ElectionCluster,
+  type ElectionPost,
+  grantsVote,
+} from '../../shared/election/protocol.ts';
 import type { ElectionObligation } from '../../shared/election/monitor.ts';
 import { ElectionRivals } from '../../shared/election/rivals.ts';
 import { firstSeatOf } from '../../shared/election/walks.ts';
@@ -34,31 +37,36 @@ export function holding(raft: Raft, name: InvariantName) {
     void raft.check(trace, trace.processes, [name]);
 }
 
-/** The servers' votes and heartbeats (`send`), or their wins (`note`). */
-const actionsOf = (trace: Trace, kind: 'send' | 'note') => trace.all(kind).flatMap(serverActionsIn);
+const sentIn = (trace: Trace) => trace.all('send') as readonly ElectionPost[];
+const isRequest = ({ message }: ElectionPost) => message.type === 'RequestVote';
 
 /** What has to happen in so many of 100 runs, for the guarantees to mean anything. */
 const situations: Situations<Trace> = {
-  'a server won an election': [30, (trace) => actionsOf(trace, 'note').length > 0],
+  'a server won an election': [
+    30,
+    (trace) => trace.all('note').flatMap(serverActionsIn).length > 0,
+  ],
   'a term had two candidates': [
     30,
     (trace) => {
-      const campaigns = actionsOf(trace, 'send').filter(isCampaign);
-      return campaigns.some((one) =>
-        campaigns.some(({ by, term }) => term === one.term && by !== one.by),
+      const requests = sentIn(trace).filter(isRequest);
+      return requests.some((one) =>
+        requests.some(
+          ({ from, message }) => message.term === one.message.term && from !== one.from,
+        ),
       );
     },
   ],
   'a server restarted after it had voted': [
     10,
-    (trace) =>
-      trace
+    (trace) => {
+      const votes = sentIn(trace).filter((sent) => isRequest(sent) || grantsVote(sent));
+      return trace
         .all('restart')
-        .some(({ process, index: restart }) =>
-          actionsOf(trace, 'send').some(
-            ({ does, by, index = 0 }) => does === 'votes' && by === process && index < restart,
-          ),
-        ),
+        .some((restart) =>
+          votes.some(({ from, index }) => from === restart.process && index < restart.index),
+        );
+    },
   ],
 };
 

@@ -1,7 +1,12 @@
 // What the invariants remember of a run: the servers' logs, votes and wins, and the highest terms that they know.
 import type { Fact, ProcessId, Rule } from '#harness';
 import { type Elections, keep } from '../../shared/election-invariants.ts';
-import { actionAt, messageTermIn, type StampedAction, withVoteOrWin } from '../../shared/election/facts.ts';
+import {
+  actionAt,
+  messageTermIn,
+  type StampedAction,
+  withVoteOrWin,
+} from '../../shared/election/facts.ts';
 import type { LogTerms } from '../../shared/election/protocol.ts';
 import type { Message } from '../raft-leader-election.ts';
 

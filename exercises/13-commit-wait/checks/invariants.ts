@@ -72,11 +72,13 @@ export const snapshotReads: StoreRule = (fact, _history, state) => {
 function readsToJudge(fact: Fact<Message>, state: State) {
   const store = fact.by;
   if (fact.type !== 'committed' && fact.type !== 'answer') return [];
-  const reads = state.reads.filter(({ replied, at, value }) =>
-    fact.type === 'committed'
-      ? replied?.by === store && (at >= fact.timestamp || same(value, fact.value))
-      : replied === fact,
-  );
+  const reads =
+    fact.type === 'answer'
+      ? state.reads.filter(({ replied }) => replied === fact)
+      : state.reads.filter(
+          ({ replied, at, value }) =>
+            replied?.by === store && (at >= fact.timestamp || same(value, fact.value)),
+        );
   if (reads.length === 0) return [];
   const writes = state.writes.filter((write) => write.store === store);
   return (

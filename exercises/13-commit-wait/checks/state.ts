@@ -15,7 +15,7 @@ export interface Request {
   readonly store: ProcessId;
   readonly client: ProcessId;
   readonly asked: Fact<Message>;
-  readonly replied?: Fact<Message>;
+  readonly replied: Fact<Message> | undefined;
 }
 
 export interface Write extends Request {
@@ -23,13 +23,13 @@ export interface Write extends Request {
   /** NaN until the write is committed, so that it's neither before nor after anything. */
   readonly timestamp: number;
   readonly trueTimeAtArrival: Interval | undefined;
-  readonly trueTimeAtCommit?: Interval | undefined;
+  readonly trueTimeAtCommit: Interval | undefined;
 }
 
 export interface Read extends Request {
   /** The time that the client asks about. */
   readonly at: number;
-  readonly value?: unknown;
+  readonly value: unknown;
 }
 
 export interface State {
@@ -65,11 +65,20 @@ export function next(state: State, fact: Fact<Message>): State {
         value: fact.value,
         timestamp: NaN,
         trueTimeAtArrival: trueTimes[peer],
+        replied: undefined,
+        trueTimeAtCommit: undefined,
       };
       return { ...state, writes: [...writes, write] };
     }
     case 'read': {
-      const read = { store: peer, client: by, asked: fact, at: fact.ownAt as number };
+      const read = {
+        store: peer,
+        client: by,
+        asked: fact,
+        at: fact.ownAt as number,
+        replied: undefined,
+        value: undefined,
+      };
       return { ...state, reads: [...reads, read] };
     }
     case 'committed': {

@@ -19,8 +19,8 @@ export class CandidateRules extends ElectionRules {
 
   /** In this step, each peer has to get a request with the `wanted` fields. `more` is added to the sentence. */
   checkAsksAll({ trigger, sent }: ElectionStep, wanted: ElectionMessage, more: string): void {
-    const isRight = ({ message }: Post) =>
-      Object.entries(wanted).every(([name, value]) => message[name as 'type'] === value);
+    const fields = Object.keys(wanted) as (keyof ElectionMessage)[];
+    const isRight = ({ message }: Post) => fields.every((name) => message[name] === wanted[name]);
     const missed = this.peers.filter((id) => !sent.some((each) => each.to === id && isRight(each)));
     if (missed.length === 0) return;
     const wrong = sent.find(({ to, message }) => to === missed[0] && message.type === wanted.type);

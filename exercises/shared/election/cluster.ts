@@ -12,7 +12,12 @@ import type { Simulation } from '../../../harness/engine/simulator/simulation.ts
 import type { Trace } from '../../../harness/engine/simulator/trace.ts';
 import { checkSettled, type Elections, leaderOf, voteOf } from '../election-invariants.ts';
 import { type ServerAction, serverActionsIn } from './actions.ts';
-import { type ElectionCluster, isElectionTimer, type LogTerms } from './protocol.ts';
+import {
+  type ElectionCluster,
+  type ElectionMessage,
+  isElectionTimer,
+  type LogTerms,
+} from './protocol.ts';
 import type { ElectionObligation, ElectionMonitor, MonitorSetting } from './monitor.ts';
 
 /** What an exercise brings to the shared checks. */
@@ -119,7 +124,10 @@ export const LEADERLESS = 'nobody led when the calm began';
 
 /** Three seconds after the calm began, a server has won the last term, and no other campaigns. @throws Broken */
 export function oneLeaderStays({ trace }: { readonly trace: Trace }): void {
-  const actions = [...trace.all('note'), ...trace.all('send')].flatMap(serverActionsIn);
+  const requests = trace
+    .all('send')
+    .filter(({ message }) => (message as ElectionMessage).type === 'RequestVote');
+  const actions = [...trace.all('note'), ...requests].flatMap(serverActionsIn);
   checkSettled(trace, actions, { calmMs: CALM_MS, settledMs: SETTLED_MS });
 }
 
@@ -148,6 +156,7 @@ export function smallElection<Name extends string>(
       start: writes.reduce((past, write) => invariants.after(past, write), invariants.nothing),
       next: (past, event, trace) => {
         const now = invariants.after(past, event, trace, names);
+        if (now === past) return now;
         const candidates = ids.filter((id) => now[voteOf(id, firstTerm + 1)]?.whom === id);
         if (candidates.length > 1) covered('a term had two candidates');
         if (now[leaderOf(lastTerm)]) covered(`a server won term ${lastTerm}`);

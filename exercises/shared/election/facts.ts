@@ -18,7 +18,8 @@ export function actionAt({ by, at, index }: Stamp, does: string, term: number): 
 export function voteIn(fact: ElectionFact): StampedAction | undefined {
   const isRequest = fact.type === 'RequestVote';
   if (!isRequest && !grantsVote({ message: fact })) return undefined;
-  return { ...actionAt(fact, 'votes', senderTerm(fact)), whom: isRequest ? fact.by : fact.peer };
+  const { by, peer, at, index } = fact;
+  return { does: 'votes', by, term: senderTerm(fact), at, index, whom: isRequest ? by : peer };
 }
 
 /** The win that a server announces in this fact. */

@@ -50,6 +50,8 @@ export class ElectionMonitor extends ObservedServer {
   protected aloneAt = -1;
 
   readonly #setting: MonitorSetting;
+  /** The server's name and the end of its log, as its requests have to say them. */
+  readonly #credentials: object;
   readonly #timeoutMs: Range;
   readonly #newSteps: () => readonly ElectionStep[];
   readonly #terms: TermRules;
@@ -63,6 +65,7 @@ export class ElectionMonitor extends ObservedServer {
     super(id, setting);
     this.trace = trace;
     this.#setting = setting;
+    this.#credentials = { candidateId: id, ...logEnd(setting.logs[id]) };
     this.#timeoutMs = timeoutMs;
     this.#newSteps = stepsIn(trace, [id]);
     const scope = { server: this, peers: this.peers, trace, report: this.breaks.bind(this) };
@@ -205,7 +208,7 @@ export class ElectionMonitor extends ObservedServer {
 
   /** In this step, each peer has to get this request, with the server's name and the end of its log. */
   protected checkAsks(step: ElectionStep, request: ElectionMessage, more = ''): void {
-    const wanted = { ...request, candidateId: this.id, ...logEnd(this.#setting.logs[this.id]) };
+    const wanted = Object.assign({}, request, this.#credentials);
     this.#candidate.checkAsksAll(step, wanted, more);
   }
 

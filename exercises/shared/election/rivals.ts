@@ -32,8 +32,8 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   /** Whom each stub peer has voted for, by `s2 4`. */
   readonly #votes = new Map<string, ProcessId>();
   readonly #told: (readonly [from: ProcessId, message: ElectionMessage])[] = [];
-  /** The terms that the server's messages were about, by their type and receiver: `RequestVote s2`. */
-  readonly #sent = new Map<string, number[]>();
+  /** The terms that the server's messages were about, by their type and then by their receiver. */
+  readonly #sent = new Map<string, Record<ProcessId, number[]>>();
 
   constructor(
     { Server, messages, refereeOf: monitorOf }: Election<Monitor>,
@@ -241,7 +241,7 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
 
   /** The terms that the server's messages of a type to a peer were about, in order. */
   protected sentTo(peer: ProcessId, type: string): readonly number[] {
-    return this.#sent.get(`${type} ${peer}`) ?? [];
+    return this.#sent.get(type)?.[peer] ?? [];
   }
 
   protected tells(from: ProcessId, message: ElectionMessage): void {
@@ -252,12 +252,14 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
 
   protected passes(ms: number): void {
     const { nowMs } = this.world.runFor(ms);
-    for (const { to, message } of this.referee.catchUp(nowMs).flatMap(({ sent }) => sent)) {
-      const key = `${message.type} ${to}`;
-      const terms = this.#sent.get(key) ?? [];
-      const term = message.nextTerm ?? message.term ?? 0;
-      if (terms.at(-1) !== term) terms.push(term);
-      this.#sent.set(key, terms);
+    for (const { sent } of this.referee.catchUp(nowMs)) {
+      for (const { to, message } of sent) {
+        const byReceiver = this.#sent.get(message.type) ?? {};
+        this.#sent.set(message.type, byReceiver);
+        const terms = (byReceiver[to] ??= []);
+        const term = message.nextTerm ?? message.term ?? 0;
+        if (terms.at(-1) !== term) terms.push(term);
+      }
     }
   }
 }
