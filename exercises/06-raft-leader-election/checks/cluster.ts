@@ -2,7 +2,11 @@
 import { declareRules, type ProcessId, type Row, type Run } from '#harness';
 import type { Election } from '../../shared/election/cluster.ts';
 import { POSTPONED_MS } from '../../shared/election/protocol.ts';
-import { ELECTION_OBLIGATIONS, ElectionMonitor } from '../../shared/election/monitor.ts';
+import {
+  ELECTION_OBLIGATIONS,
+  ELECTION_SAFETY,
+  ElectionMonitor,
+} from '../../shared/election/monitor.ts';
 import { electionTimeoutMs, type Message, RaftServer } from '../raft-leader-election.ts';
 import type { State } from './state.ts';
 
@@ -15,7 +19,7 @@ export const messages: readonly Message[] = [
 ];
 
 // The names that the monitor reports.
-declareRules({ rules: ELECTION_OBLIGATIONS });
+declareRules({ invariants: ELECTION_SAFETY, rules: ELECTION_OBLIGATIONS });
 
 /** The attempt and its monitor, for the checks in exercises/shared/election/. */
 export const attempt: Election = {

@@ -1,7 +1,12 @@
 // Follows one server through an election with stickiness, PreVote and CheckQuorum. `ElectionMonitor` judges plain Raft,
 // and calls the methods below at each step. They add the rules of the remedies that are on, from the files beside this one.
-import type { ProcessId, TraceEvent } from '#harness';
-import { ElectionMonitor, type MonitorSetting } from '../../../shared/election/monitor.ts';
+import { declareRules, type ProcessId, type TraceEvent } from '#harness';
+import {
+  ELECTION_OBLIGATIONS,
+  ELECTION_SAFETY,
+  ElectionMonitor,
+  type MonitorSetting,
+} from '../../../shared/election/monitor.ts';
 import {
   type ElectionPost as Post,
   isElectionTimer,
@@ -14,6 +19,9 @@ import { CheckQuorumRules } from './check-quorum-rules.ts';
 import { LeaderRules } from './leader-rules.ts';
 import { PreCandidateRules } from './pre-candidate-rules.ts';
 import { VoterRules } from './voter-rules.ts';
+
+// The names that the monitor reports.
+declareRules({ invariants: ELECTION_SAFETY, rules: ELECTION_OBLIGATIONS });
 
 export class Monitor extends ElectionMonitor {
   readonly #settings: Settings;
