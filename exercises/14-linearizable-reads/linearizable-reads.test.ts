@@ -1,5 +1,4 @@
 import {
-  declareRules,
   drawnAs,
   example,
   exhaustive,
@@ -15,22 +14,32 @@ import {
   yourRuns,
 } from '#harness';
 import { cluster, connectClients, FIVE, gameCluster, THREE } from './checks/cluster.ts';
+import { faultVerbs } from './checks/fault-verbs.ts';
 import { gameVerbs } from './checks/game-verbs.ts';
 import { invariants, leadershipConfirmed } from './checks/invariants.ts';
+import { loadVerbs } from './checks/load-verbs.ts';
 import { lastingTroubles, loadWalks, longLife } from './checks/loads.ts';
+import { logWalks } from './checks/log-walks.ts';
 import { messages } from './checks/messages.ts';
 import { collectsBriefly, noDiskWrites } from './checks/obligations.ts';
+import { partnerWalks } from './checks/partner-walks.ts';
+import { readWalks } from './checks/read-walks.ts';
 import { CALM_MS, covers, readAndWrite, readInTheEnd, TROUBLE_MS } from './checks/real-time.ts';
-import { logWalks, partnerWalks, walks } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { staleRead } from './checks/stale-reads.ts';
-import { initial, next, noted, type ReadProtocol, type ReadRule } from './checks/state.ts';
+import { explainStaleRead } from './checks/stale-reads.ts';
+import {
+  initial,
+  next,
+  noted,
+  OBSERVED,
+  type ReadProtocol,
+  type ReadRule,
+} from './checks/state.ts';
 import { variants } from './checks/variants.ts';
 import { verbs } from './checks/verbs.ts';
-import { stillTheLeader } from './checks/formatter.ts';
+import { formatter } from './checks/formatter.ts';
 
-declareRules({ rules: ['a value'] });
-drawnAs(stillTheLeader);
+drawnAs(formatter);
 
 /**
  * Invariant: the clients can't tell the cluster from a single variable (a register). Their reads and writes fit into
@@ -39,7 +48,7 @@ drawnAs(stillTheLeader);
 const linearizability: ReadRule = (fact, history, { operations }) => {
   if (noted(fact).value === undefined) return;
   const answer = linearizable(operations, register);
-  return answer.verdict === 'yes' ? undefined : staleRead(answer, history);
+  return answer.verdict === 'yes' ? undefined : explainStaleRead(answer, history);
 };
 
 const rules = [noDiskWrites, collectsBriefly];
@@ -48,25 +57,35 @@ const definition = {
   setUp: connectClients,
   sizes: [3, 4, 5],
   messages,
+  observes: OBSERVED,
   state: { initial, next },
   invariants: { linearizable: linearizability },
   rules,
   obligations: [],
-  verbs,
+  verbs: [...verbs, ...faultVerbs, ...loadVerbs],
   variants: (table: Schedule) => variants(table, basics),
   scriptedTimers: [],
 };
 const upToDate = { invariants: { ...definition.invariants, ...invariants } };
 const noStaleReads = Object.keys(upToDate.invariants);
 const confirmed = { rules: [...rules, leadershipConfirmed] };
+/** The whole protocol, with all invariants and rules. */
 export const readIndex = new Protocol({ ...definition, ...upToDate, ...confirmed });
 
-// Its parts, so that no guarantee judges what another one teaches.
+// Three parts of that protocol, so that no guarantee judges what another one teaches.
+/** Judges what clients see, and the brief's minor rules. */
 const basics: ReadProtocol = new Protocol(definition);
+/** Also judges whether a majority had confirmed the leader before each value. */
 const confirmation = new Protocol({ ...definition, ...confirmed });
+/** Also judges whether each value was committed since its read arrived. */
 const freshness = new Protocol({ ...definition, ...upToDate });
 
-const game = new Protocol({ ...definition, cluster: gameCluster, verbs: gameVerbs });
+/** In the game, messages take no time, and a player is told why a row can't happen. */
+const game = new Protocol({
+  ...definition,
+  cluster: gameCluster,
+  verbs: [...gameVerbs, ...definition.verbs],
+});
 export const drawing = (text: string) => game.drawing(text);
 
 const schedule = (text: string) => () => {
@@ -89,7 +108,7 @@ const schedule = (text: string) => () => {
 //   gets nothing  the read succeeds, and no value was written yet
 //   disks rest    from here on, no server may write to its disk
 //
-// A walk is a random list of moves, such as "a follower answers" or "a rival is elected". `walks(protocol, 100, …)`
+// A walk is a random list of moves, such as "a follower answers" or "a rival is elected". `readWalks(protocol, 100, …)`
 // plays 100 of them. Each move plays a few rows, with the verbs of checks/verbs.ts.
 
 example(
@@ -110,7 +129,7 @@ example(
 example(
   'gets-a-value',
   'A read gets the last write, also while a minority is down.',
-  { points: 10, explains: [...noStaleReads, collectsBriefly, 'a value'] },
+  { points: 10, explains: [...noStaleReads, collectsBriefly, 'servesReads'] },
   schedule(`
                               s1        s2        s3
     s1 leads                            votes
@@ -144,7 +163,7 @@ example(
     carol gets nothing                  talks     talks`),
   // Generated: bursts and steady load, with slow replies. Asserted: each read gets a value within 500 ms.
   loadWalks(basics, 5, ['loads']),
-  // Generated: lost messages, outages, pauses, a racing clock and new terms. Asserted: the same, within a second.
+  // Generated: lost messages, outages, pauses, a racing clock and new terms. Asserted: each read gets a value within a second.
   loadWalks(basics, 10, ['faults', 'elections']),
   // Generated: questions to your follower from leaders that number their rounds in other ways. Asserted: it says yes only to its own term.
   partnerWalks(basics, 16),
@@ -270,9 +289,9 @@ example(
     s1 hears                            answers   ·`),
   // Generated: reads, and questions and answers that are late, lost or repeated.
   // Asserted: a value only goes out after a majority has answered a question that's newer than the read.
-  walks(confirmation, 120, 'reads', 'late answers'),
-  // The same if a client repeats a read, with other reads in between.
-  walks(confirmation, 6, 'repeats'),
+  readWalks(confirmation, 120, 'reads', 'late answers'),
+  // Generated: a client repeats a read, with other reads in between.
+  readWalks(confirmation, 6, 'repeats'),
 );
 
 example(
@@ -332,7 +351,7 @@ example(
     s1 asks                             answers   answers`),
   // Generated: reads, writes, and a leader that applies them late, one at a time.
   // Asserted: a read gets a value that was the committed one at some moment since it arrived.
-  walks(freshness, 80, 'reads', 'writes'),
+  readWalks(freshness, 80, 'reads', 'writes'),
 );
 
 example(
@@ -362,7 +381,7 @@ example(
 example(
   'any-leaders',
   'However often the leader changes, reads get their values, and none is stale.',
-  { points: 5, explains: [...noStaleReads, 'a value'] },
+  { points: 5, explains: [...noStaleReads, 'servesReads'] },
   schedule(`
                               s1        s2        s3
     s1 leads                            votes
@@ -389,11 +408,11 @@ example(
     bob reads at s1
     bob gets nothing                    talks     talks`),
   // Generated: all moves above, and rivals that lead in between. Asserted: all of the above.
-  walks(readIndex, 70, 'reads', 'late answers', 'writes', 'rivals'),
-  // The same for one leader that gets thousands of reads.
+  readWalks(readIndex, 70, 'reads', 'late answers', 'writes', 'rivals'),
+  // Generated: one leader that gets thousands of reads.
   longLife(readIndex),
-  // The same for reads that wait for days.
-  walks(readIndex, 6, 'long waits'),
+  // Generated: reads that wait for days.
+  readWalks(readIndex, 6, 'long waits'),
   // Generated: a step that takes seconds, servers that are away for days, a backlog. Asserted: reads meet their deadline.
   lastingTroubles(basics),
 );

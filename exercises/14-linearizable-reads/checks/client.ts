@@ -1,9 +1,10 @@
+// The clients of the cluster. Their notes say when an operation begins and ends, for the linearizability check.
 import { type ProcessId, show } from '#harness';
 import { RaftClient } from '../../shared/raft-log/client.ts';
 import type { AnyMessage, Of } from './messages.ts';
 
 export const clients = ['alice', 'bob', 'carol'] as const;
-/** Name and number run together for read 11 of the first, and read 1 of the second. */
+/** The names of the `LoadClient`s. They catch keys like `client + id`: 'kiosk' + 11 equals 'kiosk1' + 1. */
 export const KIOSKS = ['kiosk', 'kiosk1'] as const;
 
 /** Reads and writes, one at a time. It asks again until it has an answer, and tries all servers in turn. */
@@ -11,18 +12,18 @@ export class Client extends RaftClient<AnyMessage> {
   request: Of<'Read' | 'Write'> | undefined = undefined;
 
   reads(target = this.target): void {
-    this.begins(target, { type: 'Read', id: this.number + 1 });
+    this.begin(target, { type: 'Read', id: this.number + 1 });
   }
 
   writes(value: string, target = this.target): void {
-    this.begins(target, { type: 'Write', id: this.number + 1, value });
+    this.begin(target, { type: 'Write', id: this.number + 1, value });
   }
 
   receive(message: AnyMessage, from: ProcessId): void {
     if (!('id' in message) || message.id !== this.request?.id) return;
-    if (message.type === 'Done') this.ends('done', { responded: true });
+    if (message.type === 'Done') this.finish('done', { responded: true });
     if (message.type === 'Value') {
-      this.ends(`gets ${show(message.value)}`, { responded: true, value: message.value });
+      this.finish(`gets ${show(message.value)}`, { responded: true, value: message.value });
     }
     if (message.type !== 'Refused' || from !== this.target) return;
     this.turnsTo(message.leaderId);
@@ -36,8 +37,8 @@ export class Client extends RaftClient<AnyMessage> {
     this.setTimer('silence', SILENCE_MS);
   }
 
-  private begins(target: ProcessId, request: Of<'Read' | 'Write'>): void {
-    if (this.request !== undefined) this.ends('gives up', { gaveUp: true });
+  private begin(target: ProcessId, request: Of<'Read' | 'Write'>): void {
+    if (this.request !== undefined) this.finish('gives up', { gaveUp: true });
     this.countsRequest();
     this.request = request;
     this.target = target;
@@ -46,7 +47,7 @@ export class Client extends RaftClient<AnyMessage> {
     this.timeout('first');
   }
 
-  private ends(text: string, about: object): void {
+  private finish(text: string, about: object): void {
     this.request = undefined;
     this.cancelTimer('refused');
     this.cancelTimer('silence');
@@ -54,7 +55,7 @@ export class Client extends RaftClient<AnyMessage> {
   }
 }
 
-/** For scripts: it asks again only if it's refused. Otherwise a second try would hide a read that was forgotten. */
+/** The client of tables, which only asks again if it's refused. A retry after silence would hide a forgotten read. */
 export class NoTimeoutClient extends Client {
   protected override setTimer(timer: string, ms: number): void {
     if (timer !== 'silence') super.setTimer(timer, ms);
@@ -63,23 +64,23 @@ export class NoTimeoutClient extends Client {
 
 export type Retries = 'never' | 'when refused' | 'always';
 
-/** For walks: it has many reads open, and the walk chooses their numbers, and when it asks again. */
+/** The client of random walks, which has many reads open. The walk chooses their numbers, and when they're retried. */
 export class LoadClient extends Client {
   readonly #open = new Map<number, Retries>();
 
-  asks(id: number, target: ProcessId, retries: Retries): void {
+  sendRead(id: number, target: ProcessId, retries: Retries): void {
     this.target = target;
     if (retries !== 'never') this.#open.set(id, retries);
     this.timeout(String(id));
   }
 
-  givesUp(ids = [...this.#open.keys()]): void {
+  giveUp(ids = [...this.#open.keys()]): void {
     for (const id of ids) if (this.#open.delete(id)) this.cancelTimer(String(id));
   }
 
   override receive(message: AnyMessage): void {
     if (!('id' in message) || !this.#open.has(message.id)) return;
-    if (message.type === 'Value') this.givesUp([message.id]);
+    if (message.type === 'Value') this.giveUp([message.id]);
     else this.setTimer(String(message.id), REFUSED_MS);
   }
 
@@ -90,11 +91,15 @@ export class LoadClient extends Client {
   }
 }
 
+/** A client that's refused asks again after this time. */
 const REFUSED_MS = 20;
 /** A client that hears nothing asks again after this time. */
 export const SILENCE_MS = 200;
 
-/** Of four reads in a row, two have the same number, two run together with their names, and one is far ahead. */
+/**
+ * A client and an id for the nth read, chosen to be confused. Of four reads in a row, two have the same id, two are
+ * equal as `client + id`, and one has a huge id.
+ */
 export function oddRead(nth: number): readonly [ProcessId, number] {
   const id = nth - (nth % 4);
   if (nth % 4 === 0) return [KIOSKS[1], id];

@@ -1,7 +1,8 @@
+// Who takes part in a schedule: Raft servers with the attendee's code for reads, and their clients.
 import type { ProcessId, Row } from '#harness';
 import { clients, LoadClient, KIOSKS, NoTimeoutClient } from './client.ts';
 import { RejectsOldTerms } from './partners.ts';
-import { Scripted } from './server.ts';
+import { ScriptedServer } from './server.ts';
 import type { ReadRun } from './state.ts';
 
 export const FIVE = ['s1', 's2', 's3', 's4', 's5'];
@@ -13,7 +14,7 @@ export function clusterOf(
   servers: readonly ProcessId[],
   users: readonly ProcessId[],
   latencyMs: number,
-  serverFor = (_id: ProcessId) => Scripted,
+  serverFor = (_id: ProcessId) => ScriptedServer,
 ) {
   const clientFor = (id: ProcessId) =>
     KIOSKS.some((it) => it === id) ? LoadClient : NoTimeoutClient;
@@ -25,19 +26,19 @@ export function clusterOf(
   };
 }
 
-/** The cluster for a table. */
+/** The cluster for a table. Its rows `with …` choose the order and the class of the servers. */
 export function cluster(size: number, rows: readonly Row[]) {
   const has = (words: string) => rows.some(({ deed }) => deed.endsWith(words));
   const servers = FIVE.slice(0, size);
   if (has('with the servers reversed')) servers.reverse();
-  const Server = has('with partners') ? RejectsOldTerms : Scripted;
+  const Server = has('with partners') ? RejectsOldTerms : ScriptedServer;
   // Where no time passes, not even the shortest lease runs out.
   return clusterOf(servers, clients, has('leads at once') ? 0 : 1, () => Server);
 }
 
 export const gameCluster = (size: number) => clusterOf(FIVE.slice(0, size), clients, 0);
 
-/** Only messages between servers wait for the schedule. */
+/** Lets messages to and from clients arrive by themselves. Only those between servers wait for the schedule. */
 export function connectClients(run: ReadRun): void {
   for (const id of run.ids.slice(run.history.members.length))
     run.release(id).release(undefined, id);

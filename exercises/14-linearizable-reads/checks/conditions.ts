@@ -1,4 +1,5 @@
-// What the rows have set so far, and the deadline that the brief gives a read under these conditions.
+// The conditions that a schedule's rows have set so far, such as slow replies or lost messages, and the deadline that
+// the brief gives a read under them.
 import type { ProcessId } from '#harness';
 
 /** An attempt may collect reads for this long before it asks. */
@@ -11,14 +12,17 @@ export const TICK_MS = 25;
 export const ROUND_TRIP_MS = 2;
 
 export const usualConditions = () => ({
-  /** These don't apply what they've committed. */
+  /** The servers that don't apply what they've committed. */
   lagging: new Set<ProcessId>(),
+  /** Whether servers are forbidden to write to their disks. */
   disksRest: false,
   /** What the game's rows have left on a link: `question s1 s2`, or `answer s1 s2` for the way back. */
   onTheWay: new Set<string>(),
 
-  // The rest is for loads.
+  // The rest is for the rows of load-verbs.ts.
+  /** The leader's round trip to its followers. */
   replyMs: ROUND_TRIP_MS,
+  /** From committing an entry to applying it. */
   applyMs: 0,
   /** How many times faster than true time the leader's clock is. */
   speed: 1,
@@ -28,22 +32,26 @@ export const usualConditions = () => ({
     string,
     { readonly client: ProcessId; readonly id: number; readonly atMs: number }
   >(),
+  /** The fault that's going on: messages get lost, or something only takes long. */
   trouble: undefined as 'loss' | 'stall' | undefined,
   /** When the last trouble was over. */
   calmMs: -Infinity,
   /** The last load lost messages, so the leader may still wait for an answer. */
   isAfterLoss: false,
-  /** This load and the one before, in words. */
-  now: '',
-  before: '',
+  /** This load and the one before, in words, for failure messages. */
+  currentLoad: '',
+  previousLoad: '',
 });
 
 export type Conditions = ReturnType<typeof usualConditions>;
 
+/** Whether neither replies nor applying are slowed down. */
 export const isQuick = ({ replyMs, applyMs }: Conditions) => replyMs + applyMs === ROUND_TRIP_MS;
 
+/** How long a read may take: twice the usual time if it began during a fault, or soon after. */
 export const allowedMs = ({ calmMs }: Conditions, beganMs: number) =>
   beganMs < calmMs + 2 * ANSWER_MS ? 2 * ANSWER_MS : ANSWER_MS;
 
+/** When a read's value must have reached its client. The time only counts from the end of the last fault. */
 export const dueMs = (conditions: Conditions, beganMs: number) =>
   Math.max(beganMs, conditions.calmMs) + allowedMs(conditions, beganMs) + ROUND_TRIP_MS;

@@ -1,3 +1,4 @@
+// How diagrams word messages (`says`) and timers (`timeouts`), and what they show of a server's state (`stands`).
 import { show, type Formatter } from '#harness';
 import { ENTRIES, raftLog, raftRole } from '../../shared/formatters.ts';
 import type { AnyMessage, Logged } from './messages.ts';
@@ -11,7 +12,7 @@ const TIMEOUTS: Readonly<Record<string, string>> = {
   silence: 'tries the next server',
 };
 
-export const stillTheLeader: Formatter<AnyMessage> = {
+export const formatter: Formatter<AnyMessage> = {
   says: {
     Read: ({ id }) => `read ${id}`,
     Value: ({ id, value }) => `read ${id}: ${show(value)}`,

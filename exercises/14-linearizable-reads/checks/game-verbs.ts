@@ -1,26 +1,39 @@
-// The game's rows begin with a server, and predict what a client gets. A player is told why a row can't happen.
-import { fails, impossible, type Line, list, type ProcessId, show, type Verbs } from '#harness';
+// What the rows of the game mean (`npm run catch 14`). Unlike those of verbs.ts, they predict what a client gets, and
+// tell the player why a row can't happen. With a "question", a leader asks a server whether it still leads.
+import { fails, impossible, list, type PlayedRow, type ProcessId, show, verbsFor } from '#harness';
 import { willingVoters } from '../../shared/raft-log/elections.ts';
 import { COLLECT_MS } from './conditions.ts';
 import {
+  applyAll,
+  ARRIVALS,
   campaign,
   conditionsOf,
+  COPIES,
   deliver,
+  deliverAnswers,
+  elect,
   others,
   reached,
+  replicate,
+  sendRequest,
   serverOf,
   tickUntil,
+  write,
 } from './exchange.ts';
-import type { AnyMessage } from './messages.ts';
-import { lastOperation, type ReadFact, type ReadRun, type State } from './state.ts';
-import { COPIES, verbs } from './verbs.ts';
+import { lastOperation, type ReadFact, type ReadRun } from './state.ts';
 
-export const gameVerbs: Verbs<AnyMessage, State> = {
-  ...verbs,
-  leads(run, line) {
-    const { who } = line;
+const verb = verbsFor<ReadRun>({
+  result: ['x', 'y', 'z', 'null'],
+  outcome: /waits|gets (?:[xyz]|null)/,
+});
+
+const STORES = { cells: ['stores'] };
+
+export const gameVerbs = [
+  verb('{who} leads[ {when:at once|after 300 ms}]', { cells: ['votes'] }, (run, row) => {
+    const { who } = row;
     const { members } = run.history;
-    const voters = reached(line);
+    const voters = reached(row);
     if (serverOf(run, who).state === 'leader')
       impossible(`${who} believes that it still leads. Draw '${who} restarts' first`);
     const missing = Math.floor(members.length / 2) - voters.length;
@@ -30,62 +43,75 @@ export const gameVerbs: Verbs<AnyMessage, State> = {
     const id = voters.find((each) => !willingVoters(who, logs, voters).includes(each));
     if (id)
       impossible(`${id} has a newer log than ${who}. Choose another voter, or let ${id} lead`);
-    // It has campaigned in vain until it reached the newest term.
+    // The candidate has campaigned in vain until it reached the newest term.
     const newest = Math.max(...members.map((each) => serverOf(run, each).currentTerm));
     while (serverOf(run, who).currentTerm < newest) campaign(run, who);
-    verbs.leads(run, line);
+    elect(run, row, row.when === 'at once');
     run.settle();
-  },
-  writes(run, line) {
-    mustLead(run, line.who, reached(line));
-    verbs.writes(run, { ...line, who: 'alice', what: `${line.what} at ${line.who}` });
-    run.settle();
-  },
-  replicates(run, line) {
-    mustLead(run, line.who, reached(line));
-    if (line.answers.size === 0) impossible("it reaches nobody. Choose 'stores' for a server");
-    verbs.replicates(run, line);
-    run.settle();
-  },
-  lags(run, line) {
-    if (conditionsOf(run).lagging.has(line.who))
-      impossible(`${line.who} lags already. Draw '${line.who} applies' first`);
-    verbs.lags(run, line);
-  },
-  applies(run, line) {
-    if (!conditionsOf(run).lagging.has(line.who))
-      impossible(`${line.who} doesn't lag. Draw '${line.who} lags' first`);
-    verbs.applies(run, { ...line, what: 'at once' });
-    run.settle();
-  },
+  }),
 
-  /** `s1 reads for bob`, without its disk. The new questions overtake the old ones. */
-  reads(run, { who, what, answers }) {
-    const client = what.replace('for ', '');
-    const old = run.held();
-    const hasValue = () => lastOperation(run.history.state, client)?.respondedAt !== undefined;
-    mustLead(run, who, []);
-    verbs.disks(run);
-    verbs.reads(run, { who: client, what: `at ${who}`, answers });
-    tickUntil(run, COLLECT_MS, () => hasValue() || run.held().length > old.length);
-    conditionsOf(run).disksRest = false;
-    for (const id of others(run, who)) ask(run, who, id, answers.get(id), old);
-    predict(run, client, (answers.get(who) ?? '').replace('gives', 'gets'));
-  },
-  now: (run, { who, what }) => predict(run, who, what),
-  hears(run, line) {
-    take(run, line, 'answer', "Choose 'late' for it in an earlier read");
-    verbs.hears(run, line);
+  verb('{who} writes {value}', STORES, (run, row) => {
+    requireLeader(run, row.who, reached(row));
+    write(run, 'alice', row.value, row.who, reached(row));
     run.settle();
-  },
-  /** `s1 gets through` */
-  gets(run, line) {
-    take(run, line, 'question', 'Choose · for it in an earlier read');
-    for (const [id, cell] of line.answers) ask(run, line.who, id, cell);
-  },
-};
+  }),
 
-function mustLead(run: ReadRun, id: ProcessId, followers: readonly ProcessId[]): void {
+  verb('{who} replicates', STORES, (run, row) => {
+    requireLeader(run, row.who, reached(row));
+    if (row.answers.size === 0) impossible("it reaches nobody. Choose 'stores' for a server");
+    replicate(run, row.who, reached(row));
+    run.settle();
+  }),
+
+  // The server applies no entries until a row `applies`.
+  verb('{who} lags', (run, row) => {
+    if (conditionsOf(run).lagging.has(row.who))
+      impossible(`${row.who} lags already. Draw '${row.who} applies' first`);
+    conditionsOf(run).lagging.add(row.who);
+  }),
+
+  verb('{who} applies', (run, row) => {
+    if (!conditionsOf(run).lagging.has(row.who))
+      impossible(`${row.who} doesn't lag. Draw '${row.who} lags' first`);
+    applyAll(run, row.who);
+    run.settle();
+  }),
+
+  // A client reads at a leader, which may not write to its disk for that. The new questions overtake the old ones.
+  verb(
+    '{who} reads for {client:process}',
+    { cells: [...ARRIVALS, 'late'], own: ['waits', 'gives {result}'] },
+    (run, { who, client, answers }) => {
+      const old = run.held();
+      const hasValue = () => lastOperation(run.history.state, client)?.respondedAt !== undefined;
+      requireLeader(run, who, []);
+      conditionsOf(run).disksRest = true;
+      sendRequest(run, client, who, (it) => it.reads(who));
+      tickUntil(run, COLLECT_MS, () => hasValue() || run.held().length > old.length);
+      conditionsOf(run).disksRest = false;
+      for (const id of others(run, who)) deliverQuestions(run, who, id, answers.get(id), old);
+      expectOutcome(run, client, (answers.get(who) ?? '').replace('gives', 'gets'));
+    },
+  ),
+
+  // Predicts what has become of a client's last read.
+  verb('{who} now {outcome}', (run, { who, outcome }) => expectOutcome(run, who, outcome)),
+
+  // The answers arrive that were `late` in an earlier row.
+  verb('{who} hears', { cells: ARRIVALS }, (run, row) => {
+    takeFromLink(run, row, 'answer', "Choose 'late' for it in an earlier read");
+    deliverAnswers(run, row);
+    run.settle();
+  }),
+
+  // The questions arrive that didn't reach these servers in an earlier row.
+  verb('{who} gets through', { cells: [...ARRIVALS, 'late'] }, (run, row) => {
+    takeFromLink(run, row, 'question', 'Choose · for it in an earlier read');
+    for (const [id, cell] of row.answers) deliverQuestions(run, row.who, id, cell);
+  }),
+];
+
+function requireLeader(run: ReadRun, id: ProcessId, followers: readonly ProcessId[]): void {
   const { state, currentTerm } = serverOf(run, id);
   if (state !== 'leader')
     impossible(`${id} doesn't lead. Choose a server that does, or draw '${id} leads' first`);
@@ -94,7 +120,13 @@ function mustLead(run: ReadRun, id: ProcessId, followers: readonly ProcessId[]):
 }
 
 /** A server gets all questions except the old ones, and answers as its cell says. */
-function ask(run: ReadRun, by: ProcessId, id: ProcessId, cell?: string, old?: readonly unknown[]) {
+function deliverQuestions(
+  run: ReadRun,
+  by: ProcessId,
+  id: ProcessId,
+  cell?: string,
+  old?: readonly unknown[],
+) {
   const { onTheWay } = conditionsOf(run);
   if (cell === undefined) return void onTheWay.add(`question ${by} ${id}`);
   const late = run.held(id, by);
@@ -104,16 +136,23 @@ function ask(run: ReadRun, by: ProcessId, id: ProcessId, cell?: string, old?: re
   run.settle();
 }
 
-function take(run: ReadRun, line: Line, kind: 'question' | 'answer', advice: string): void {
-  if (line.answers.size === 0) impossible(`no ${kind} arrives. Choose 'answers' for a server`);
-  for (const id of reached(line)) {
-    if (conditionsOf(run).onTheWay.delete(`${kind} ${line.who} ${id}`)) continue;
+/** Ends the row as impossible unless earlier rows have left such a message on the way for each of its servers. */
+function takeFromLink(
+  run: ReadRun,
+  row: PlayedRow,
+  kind: 'question' | 'answer',
+  advice: string,
+): void {
+  if (row.answers.size === 0) impossible(`no ${kind} arrives. Choose 'answers' for a server`);
+  for (const id of reached(row)) {
+    if (conditionsOf(run).onTheWay.delete(`${kind} ${row.who} ${id}`)) continue;
     const way = kind === 'answer' ? 'from' : 'to';
-    impossible(`no ${kind} ${way} ${id} is on the way. ${advice} at ${line.who}`);
+    impossible(`no ${kind} ${way} ${id} is on the way. ${advice} at ${row.who}`);
   }
 }
 
-function predict(run: ReadRun, who: ProcessId, outcome: string): void {
+/** Fails unless a client's last read `waits`, or `gets x`, as the player has predicted. */
+function expectOutcome(run: ReadRun, who: ProcessId, outcome: string): void {
   const { invokedAt, respondedAt, result } =
     lastOperation(run.history.state, who) ??
     impossible(`${who} hasn't read yet. Draw 'reads for ${who}' first`);
@@ -128,11 +167,15 @@ function predict(run: ReadRun, who: ProcessId, outcome: string): void {
   const { log, commitIndex, lastApplied } = serverOf(run, read.peer);
   const entries = log.map(({ value }) => value ?? 'empty').join(', ');
   const state = `Its log is now [${entries}], with ${commitIndex} committed and ${lastApplied} applied.`;
-  fails(run, read.peer, `${read.peer} ${did} heard ${heard(run, read, respondedAt)}. ${state}`);
+  fails(
+    run,
+    read.peer,
+    `${read.peer} ${did} heard ${describeAnswers(run, read, respondedAt)}. ${state}`,
+  );
 }
 
-/** `a yes from s2 and a no from s3` */
-function heard({ history, trace }: ReadRun, read: ReadFact, until = Infinity): string {
+/** What a leader has heard since a read began: `a yes from s2 and a no from s3`. */
+function describeAnswers({ history, trace }: ReadRun, read: ReadFact, until = Infinity): string {
   const won = history.state.elections.findLast(
     (it) => it.by === read.peer && it.index < read.index,
   )!;

@@ -1,3 +1,5 @@
+// The moves of the game in which players draw a run that catches wrong servers. `{*}` is any server, `{a|b}` a choice
+// and `[a|b]` a prediction. `own` has the cells of the server that acts, and `answers` those of the others.
 import type { Game } from '#harness';
 
 const READY =

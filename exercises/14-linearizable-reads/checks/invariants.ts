@@ -1,13 +1,13 @@
-// ReadIndex (Ongaro 2014, §6.4). These judge why each value went out, so a run doesn't have to be unlucky as well.
-// Linearizability itself is in the test file.
+// The two conditions of Raft's ReadIndex (Ongaro 2014, §6.4). They're judged whenever a server sends a value, so they
+// catch a mistake even if no client happens to see a stale one. Linearizability itself is in the test file.
 import { list, show } from '#harness';
-import { type ReadRule, requestOf } from './state.ts';
+import { type ReadRule, requestKey } from './state.ts';
 import { marks } from './stale-reads.ts';
 
 /** A read gets a value that was the committed one at some moment since the read first arrived. */
 const upToDate: ReadRule = (fact, { state: { reads, committed } }) => {
   if (fact.type !== 'Value') return;
-  const read = reads.get(requestOf(fact.peer, fact.id));
+  const read = reads.get(requestKey(fact.peer, fact.id));
   if (!read || committed.findLastIndex(({ value }) => value === fact.value) >= read.oldest) return;
   const { value, done } = committed[read.oldest]!;
   return [
@@ -24,7 +24,7 @@ export const invariants = { upToDate };
  */
 export const leadershipConfirmed: ReadRule = (fact, { members, state }) => {
   if (fact.type !== 'Value') return;
-  const { arrival } = state.reads.get(requestOf(fact.peer, fact.id)) ?? {};
+  const { arrival } = state.reads.get(requestKey(fact.peer, fact.id)) ?? {};
   if (!arrival) return;
   const clock = state.clocks.get(fact.by)!;
   const fresh = members.filter((id, i) => id !== fact.by && clock[i]! >= arrival.index);

@@ -1,3 +1,4 @@
+// What `npm run live 14` starts as real processes, and how their recorded run is judged.
 import { linearizable, type Live, register } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import { historyOf } from '../../shared/linearizable-history.ts';
@@ -8,7 +9,7 @@ import { Server } from './server.ts';
 
 const ids = ['s1', 's2', 's3'] as const;
 
-/** Nobody wants to read hundreds of entries. */
+/** Gives all notes about entries the same text, so that the screen doesn't list hundreds of them. */
 class LiveServer extends Server {
   protected override note(text: string, about?: unknown): void {
     super.note(/^(?:commits|applies) /.test(text) ? 'applies what is committed' : text, about);

@@ -1,3 +1,4 @@
+// All messages of a run: the attendee's about reads, those of the clients, and those of the given Raft log.
 import type { ProcessId } from '#harness';
 import type { Entry, Message } from '../linearizable-reads.ts';
 

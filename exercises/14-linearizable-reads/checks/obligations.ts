@@ -1,9 +1,11 @@
-// Minor rules, and progress. A server owes nothing while messages are held, so the verbs say when something is due.
+// The brief's rules whose violation isn't unsafe, and the checks of progress. A server owes nothing while the schedule
+// holds its messages, so verbs call the `expect…` functions when something is due. A "partner" is a server that
+// somebody else has written.
 import { type ProcessId, violated } from '#harness';
 import { allowedMs, ANSWER_MS, COLLECT_MS, dueMs, isQuick, TICK_MS } from './conditions.ts';
 import { tickUntil } from './exchange.ts';
 import type { ReadFact, ReadRule, ReadRun } from './state.ts';
-import { loadStory, neverServed } from './stuck-reads.ts';
+import { describeConditions, failUnservedRead } from './stuck-reads.ts';
 
 /** After the row `disks rest`, no server touches its disk. */
 export const noDiskWrites: ReadRule = (fact, { members, state }) => {
@@ -22,7 +24,7 @@ export const collectsBriefly: ReadRule = (fact, { state: { silence, conditions }
   const ms = fact.at - silence.from.at;
   if (ms <= COLLECT_MS + TICK_MS) return;
   const sentence = `${fact.by} sent nothing for ${ms} ms after a read arrived, but may only collect reads for ${COLLECT_MS} ms.`;
-  return [`${sentence} ${loadStory(conditions)}`.trim(), silence.from];
+  return [`${sentence} ${describeConditions(conditions)}`.trim(), silence.from];
 };
 
 /** Each read of a load gets its value by its deadline. @throws Broken */
@@ -38,7 +40,11 @@ export function expectValues(
     if (run.nowMs <= dueMs(conditions, read.atMs)) continue;
     const since = run.trace.events.findIndex(({ at }) => at >= read.atMs);
     const withinMs = allowedMs(conditions, read.atMs);
-    neverServed(run, { ...read, since, leader, followers, withinMs }, loadStory(conditions));
+    failUnservedRead(
+      run,
+      { ...read, since, leader, followers, withinMs },
+      describeConditions(conditions),
+    );
   }
 }
 
@@ -50,15 +56,15 @@ export function expectReplies(run: ReadRun, id: ProcessId): void {
   tickUntil(run, ANSWER_MS, () => soFar().length >= questions.length);
   const replies = soFar();
   const { term, index: electedAt } = run.history.state.elections.at(-1)!;
-  const object = (sentence: string, ...facts: (ReadFact | undefined)[]) =>
+  const fail = (sentence: string, ...facts: (ReadFact | undefined)[]) =>
     violated(sentence, run.trace, ...facts.map((fact) => fact && run.trace.at(fact.index)));
 
   if (last.term < term) {
     for (const reply of replies) {
       const oldTerm = `${id} is in term ${term}, but answered ${last.by} with term ${reply.term}. An answer has the term of its sender, so a partner learns that it has been replaced.`;
       const oldYes = `${id} is in term ${reply.term}, but said yes to ${last.by}'s question of term ${last.term}. A partner may use the same round in its next term, and count this yes there.`;
-      if (electedAt < last.index && reply.term !== term) object(oldTerm, last, reply);
-      if (reply.yes && reply.term !== last.term) object(oldYes, last, reply);
+      if (electedAt < last.index && reply.term !== term) fail(oldTerm, last, reply);
+      if (reply.yes && reply.term !== last.term) fail(oldYes, last, reply);
     }
     return;
   }
@@ -70,6 +76,6 @@ export function expectReplies(run: ReadRun, id: ProcessId): void {
       ? `said ${own.yes ? 'yes' : 'no'} to round ${own.round}`
       : 'ignored the question';
     const sentence = `${last.by} leads and asked about round ${question.round}, but ${id} ${did}. A partner may choose any rounds and repeat them, and needs a yes with the round of each question.`;
-    object(sentence, question, own);
+    fail(sentence, question, own);
   }
 }

@@ -1,10 +1,11 @@
-// Servers for special runs. A partner stands for one that somebody else has written, with only the messages of the file.
+// Variants of the server for single runs. A "partner" stands for a right server that somebody else has written, and
+// that the attendee's has to work with. It only knows the messages of the brief.
 import type { ProcessId } from '#harness';
 import type { AnyMessage } from './messages.ts';
-import { Scripted, TIMERS } from './server.ts';
+import { ScriptedServer, TIMERS } from './server.ts';
 
 /** A partner that says no to a question of an older term, whatever the attempt would do. */
-export class RejectsOldTerms extends Scripted {
+export class RejectsOldTerms extends ScriptedServer {
   override receive(message: AnyMessage, from: ProcessId): void {
     const term = this.currentTerm;
     if (message.type !== 'Confirm' || message.term >= term) return super.receive(message, from);
@@ -13,7 +14,7 @@ export class RejectsOldTerms extends Scripted {
 }
 
 /** A partner whose questions the schedule chooses. */
-export class AsksAnyRounds extends Scripted {
+export class AsksAnyRounds extends ScriptedServer {
   override onElected(): void {
     this.addEmptyEntry();
   }
@@ -26,8 +27,8 @@ export class AsksAnyRounds extends Scripted {
 }
 
 /** A leader that applies each entry this long after it's committed. Under load, it never catches up. */
-export function applyingAfter(applyMs: () => number): typeof Scripted {
-  return class extends Scripted {
+export function applyingAfter(applyMs: () => number): typeof ScriptedServer {
+  return class extends ScriptedServer {
     override receive(message: AnyMessage, from: ProcessId): void {
       const before = this.commitIndex;
       super.receive(message, from);

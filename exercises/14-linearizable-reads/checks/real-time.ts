@@ -1,3 +1,5 @@
+// The runs of the two property-based tests. All timers run, the servers elect their own leaders, and a generated plan
+// injects the faults.
 import {
   cover,
   type FaultPlan,
@@ -17,10 +19,10 @@ import { THREE } from './cluster.ts';
 import { ANSWER_MS } from './conditions.ts';
 import { Server } from './server.ts';
 import type { ReadProtocol } from './state.ts';
-import { neverServed } from './stuck-reads.ts';
+import { failUnservedRead } from './stuck-reads.ts';
 
 /** Servers with real timers. Alice writes. Bob stays with the server that answered him last, and carol tries one after the other. */
-function busy(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number) {
+function busyCluster(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number) {
   const world = simulate<Server | Client>({
     processes: Object.fromEntries(ids.map((id) => [id, Server])),
     clients: Object.fromEntries(clients.map((id) => [id, Client])),
@@ -38,18 +40,22 @@ function busy(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number) {
   return world;
 }
 
-/** There's hardly a leader before that. */
+/** When the clients begin. There's hardly a leader before that. */
 const FIRST_MS = 200;
 const EVERY_MS = 90;
 
 // ── Whatever happens ─────────────────────────────────────────────────────────────────────────────
 
+/** The length of a run of `readAndWrite`. Faults can come at any time in it. */
 export const TROUBLE_MS = 1_300;
 const CUT_MS = { from: 450, for: 650 } as const;
 
-/** Chance seldom hits a leader for long enough. So the first one is also cut off, but not from the clients. */
+/**
+ * Three busy servers with these faults. Random faults seldom isolate a leader for long enough, so the first leader
+ * is also cut off from the other servers, but not from the clients.
+ */
 export function readAndWrite({ faults }: { readonly faults: FaultPlan }) {
-  const world = busy(THREE, faults, TROUBLE_MS).runFor(CUT_MS.from);
+  const world = busyCluster(THREE, faults, TROUBLE_MS).runFor(CUT_MS.from);
   const leader = lastLeaderIn(world.trace) ?? 's1';
   const links = linksBetween(leader, THREE);
   world.cut(links, `${leader} is cut off`).runFor(CUT_MS.for);
@@ -58,6 +64,7 @@ export function readAndWrite({ faults }: { readonly faults: FaultPlan }) {
   return world;
 }
 
+/** What has to occur, and in what percentage of the runs at least. Otherwise a green result wouldn't mean much. */
 const situations: Situations<Trace> = {
   'a read got a value': [
     30,
@@ -70,6 +77,7 @@ export const covers = percentsOf(situations);
 
 // ── In the end ───────────────────────────────────────────────────────────────────────────────────
 
+/** When the faults of `readInTheEnd` are over. */
 export const CALM_MS = 700;
 /** Enough for a few elections, and for a client that first asks the servers that are down. */
 const SETTLED_MS = 1_500;
@@ -84,7 +92,7 @@ export function readInTheEnd(
   { faults }: { readonly faults: FaultPlan },
   ids: readonly ProcessId[],
 ) {
-  const world = busy(ids, faults, CALM_MS).runFor(CALM_MS);
+  const world = busyCluster(ids, faults, CALM_MS).runFor(CALM_MS);
   const first = lastLeaderIn(world.trace) ?? 's1';
   const down = ids.length === 3 ? [first] : ids.filter((id) => id !== first).slice(0, 2);
   for (const id of down) world.crash(id);
@@ -102,7 +110,7 @@ export function readInTheEnd(
     hasValue: read()?.end !== undefined,
     whyNot: (protocol: ReadProtocol) => {
       const run = { trace: world.trace, messages, history: protocol.check(world.trace, ids, []) };
-      return neverServed(run, unserved, 'bob kept asking. Messages got lost at first.');
+      return failUnservedRead(run, unserved, 'bob kept asking. Messages got lost at first.');
     },
   };
 }

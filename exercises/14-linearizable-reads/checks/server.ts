@@ -1,3 +1,4 @@
+// The given Raft server: elections, the log and writes. It extends the attendee's class, which answers the reads.
 import { type ProcessId, RuleBroken, show } from '#harness';
 import { type Message, Reads } from '../linearizable-reads.ts';
 import type { AnyMessage, Logged, Of } from './messages.ts';
@@ -260,7 +261,7 @@ function entriesIn(lines: string): readonly Logged[] {
 }
 
 /** A server whose log does nothing by itself: a script says when it campaigns, sends heartbeats and applies. */
-export class Scripted extends Server {
+export class ScriptedServer extends Server {
   protected override setTimer(timer: string, ms: number): void {
     if (!Object.values<string>(TIMERS).includes(timer)) super.setTimer(timer, ms);
   }

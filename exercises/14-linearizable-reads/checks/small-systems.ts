@@ -1,3 +1,5 @@
+// Model checking: every order of events, in three clusters that are small enough for that. In each state, what the
+// clients have seen has to be linearizable.
 import {
   type Call,
   type ClientEvent,
@@ -12,26 +14,36 @@ import { historyAfter } from '../../shared/linearizable-history.ts';
 import type { Message } from '../linearizable-reads.ts';
 import { Client } from './client.ts';
 import type { AnyMessage } from './messages.ts';
-import { Scripted, type Server, TIMERS } from './server.ts';
+import { ScriptedServer, type Server, TIMERS } from './server.ts';
 
 type Small = Exploration<Server | Client, readonly ClientEvent[], 'note'>;
+/** Judges a counterexample again, and throws a failure in this exercise's words. */
 type Explain = (run: { readonly trace: Trace }) => void;
 
-/** S1 leads term 1. S2 may be elected at any moment. Then only s3 talks to both. */
+/** s1 leads term 1. s2 may be elected at any moment. Then only s3 talks to both. */
 export const smallSystems = (explain: Explain): readonly Small[] => [
   // The old leader gets two reads, and the new one a write.
-  small(explain, { s2: [campaigns], alice: [writes('s2')], bob: [reads('s1'), reads('s1')] }),
-  // The other way round.
-  small(explain, { s2: [campaigns], alice: [writes('s1')], bob: [reads('s2')] }),
+  threeServers(explain, {
+    s2: [campaigns],
+    alice: [writes('s2')],
+    bob: [reads('s1'), reads('s1')],
+  }),
+  // The old leader gets a write, and the new one a read.
+  threeServers(explain, { s2: [campaigns], alice: [writes('s1')], bob: [reads('s2')] }),
   // One leader, which applies when it likes.
   {
-    ...small(explain, { s1: [applies], alice: [writes('s1')], bob: [reads('s1'), reads('s1')] }),
+    ...threeServers(explain, {
+      s1: [applies],
+      alice: [writes('s1')],
+      bob: [reads('s1'), reads('s1')],
+    }),
     about: 'Here, s1 stays the leader, and takes its time to apply.',
     processes: { s1: ManualApplyServer, s2: InstantApplyServer, s3: InstantApplyServer },
   },
 ];
 
-function small(explain: Explain, calls: NonNullable<Small['calls']>): Small {
+/** Three servers and two clients. Each process's calls come in their order, at any moment. */
+function threeServers(explain: Explain, calls: NonNullable<Small['calls']>): Small {
   return {
     processes: { s1: InstantApplyServer, s2: InstantApplyServer, s3: InstantApplyServer },
     clients: { alice: RetryOnceClient, bob: RetryOnceClient },
@@ -47,7 +59,6 @@ function small(explain: Explain, calls: NonNullable<Small['calls']>): Small {
         try {
           return historyAfter(history, event);
         } catch (error) {
-          // The same verdict, in the words of this exercise.
           if (trace !== undefined) explain({ trace });
           throw error;
         }
@@ -75,8 +86,8 @@ function writes(at: ProcessId): Call<Server | Client> {
   return { label: `turns to ${at}`, act: (it) => it instanceof Client && it.writes('x', at) };
 }
 
-/** It applies at once, and sends nothing that would only multiply the states. */
-class InstantApplyServer extends Scripted {
+/** A server that applies entries at once, and sends nothing that would only multiply the states. */
+class InstantApplyServer extends ScriptedServer {
   /** All three begin right after s1's election. */
   override start(): void {
     super.start();
@@ -108,7 +119,7 @@ class InstantApplyServer extends Scripted {
   }
 }
 
-/** It talks only to s3, and applies only when it's told to. */
+/** A leader that talks only to s3, and applies only when it's told to. */
 class ManualApplyServer extends InstantApplyServer {
   protected override raftAfterMessage(): void {}
 
@@ -117,7 +128,7 @@ class ManualApplyServer extends InstantApplyServer {
   }
 }
 
-/** It only asks again when a leader has refused it, and only once for each read. */
+/** A client that only asks again when a leader has refused it, and only once for each read. */
 class RetryOnceClient extends Client {
   repeated = 0;
 

@@ -1,21 +1,26 @@
-// Why a read was stale: which server answered it, and what it had heard.
+// Words the failure when a history isn't linearizable: which server gave the stale value, and what it had heard by
+// then. No verdict depends on this file.
 import { type linearizable, list, type Operation, show } from '#harness';
 import { noted, type ReadFact, type ReadHistory } from './state.ts';
 
 type Why = readonly [sentence: string, ...shownBy: ReadFact[]];
 type Refutation = Exclude<ReturnType<typeof linearizable>, { verdict: 'yes' }>;
 
-/** Facts for the picture. With their process, a restart would be blamed on the disk, which isn't the attempt's. */
+/**
+ * The facts to mark in the diagram. They name no process, or the harness would add a hint about what that process
+ * has saved before a restart, and here the disk isn't the attendee's job.
+ */
 export const marks = (...facts: ({ readonly index: number } | undefined)[]) =>
   facts.flatMap((fact) => (fact ? { by: '', index: fact.index } : []));
 
-export function staleRead(answer: Refutation, history: ReadHistory) {
+/** The sentence and the marks for the read that the linearizability checker couldn't place. */
+export function explainStaleRead(answer: Refutation, history: ReadHistory) {
   if (answer.verdict === 'not decided') throw new Error('a history took too long to judge');
   const { blocked: read, witness } = answer;
   const newer = witness.findLast(({ op, argument, result, respondedAt = Infinity }) => {
     return respondedAt < read.invokedAt && (op === 'read' ? result : argument) !== read.result;
   });
-  const sent = valueFor(read, history);
+  const sent = replyTo(read, history);
   const gave = `${sent.by} gave ${read.client} ${show(read.result)}`;
   if (!newer)
     return [`${gave}, and no order of the reads and writes explains that value.`, sent] as const;
@@ -23,13 +28,14 @@ export function staleRead(answer: Refutation, history: ReadHistory) {
     newer.op === 'read'
       ? `${newer.client} had got ${show(newer.result)}`
       : `${newer.client}'s write of ${show(newer.argument)} was done`;
-  const [why, ...facts] = tooNew(newer, history) ?? tooOld(read, sent, history);
+  const [why, ...facts] = whyTooNew(newer, history) ?? whyTooOld(read, sent, history);
   const shownBy = marks(...facts, { index: newer.respondedAt! }, { index: read.invokedAt });
   shownBy.sort((a, b) => a.index - b.index);
   return [`${gave}, although ${before} before this read began. ${why}`, ...shownBy] as const;
 }
 
-function valueFor({ client, respondedAt = Infinity }: Operation, history: ReadHistory): ReadFact {
+/** The message with which a server answered this read. */
+function replyTo({ client, respondedAt = Infinity }: Operation, history: ReadHistory): ReadFact {
   const got = history
     .all('got Value', { by: client })
     .findLast(({ index }) => index < respondedAt)!;
@@ -37,22 +43,23 @@ function valueFor({ client, respondedAt = Infinity }: Operation, history: ReadHi
 }
 
 /** The earlier read is the wrong one if it saw a write that wasn't committed. */
-function tooNew(read: Operation, history: ReadHistory): Why | undefined {
+function whyTooNew(read: Operation, history: ReadHistory): Why | undefined {
   if (read.op !== 'read') return;
-  const sent = valueFor(read, history);
+  const sent = replyTo(read, history);
   const applied = history.all('note').find((note) => noted(note).state === read.result);
   if (applied && applied.index < sent.index) return;
   return [`${sent.by} had answered with ${show(read.result)} before any server applied it.`];
 }
 
-function tooOld(read: Operation, sent: ReadFact, history: ReadHistory): Why {
+/** Why the server lacked the newer value: it only followed, was deposed, or hadn't committed or applied enough. */
+function whyTooOld(read: Operation, sent: ReadFact, history: ReadHistory): Why {
   const { by } = sent;
   const { elections } = history.state;
   const own = elections.findLast((each) => each.by === by && each.index < sent.index);
   if (!own) return [`${by} is a follower, and hadn't applied that write.`];
   const next = elections.find(({ term }) => term > own.term);
   if (next && next.index < read.invokedAt) {
-    const [heard, ...facts] = heardBy(own, read.invokedAt, sent.index, history);
+    const [heard, ...facts] = describeAnswers(own, read.invokedAt, sent.index, history);
     const deposed = `${by} led term ${own.term}, but ${next.by} had won term ${next.term}.`;
     return [`${deposed} ${heard}`, next, ...facts];
   }
@@ -70,7 +77,7 @@ function tooOld(read: Operation, sent: ReadFact, history: ReadHistory): Why {
 const says = (fact: ReadFact, yes: boolean) => 'yes' in fact && fact.yes === yes;
 
 /** The answers that a leader got between the beginning of a read and its reply. */
-function heardBy(
+function describeAnswers(
   won: ReadFact & { term: number },
   from: number,
   to: number,

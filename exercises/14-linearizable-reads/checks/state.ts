@@ -1,4 +1,5 @@
-// The variables of a run. They change in place: a run has thousands of reads, too many to copy or to search for.
+// The variables that the invariants speak about. `next` updates them with each fact of a run. They change in place,
+// because a run has thousands of reads, too many to copy or to search for.
 import type { Fact, History, Operation, ProcessId, Protocol, Rule, Run } from '#harness';
 import { type Conditions, dueMs, usualConditions } from './conditions.ts';
 import { type AnyMessage, isAboutReads } from './messages.ts';
@@ -24,6 +25,7 @@ export const initial = (servers: readonly ProcessId[]) => ({
   reads: new Map<string, { readonly arrival: ReadFact; readonly oldest: number }>(),
   /** By request: its value, until it's done. */
   writes: new Map<string, string | undefined>(),
+  /** The register's values in order, each with the reply that said its write was done. */
   committed: [{ value: null }] as { readonly value: string | null; readonly done?: ReadFact }[],
   /** The attempt's messages between servers, of any type. */
   sent: [] as ReadFact[],
@@ -38,7 +40,7 @@ export const initial = (servers: readonly ProcessId[]) => ({
 
 export type State = ReturnType<typeof initial>;
 
-export const requestOf = (client: ProcessId, id: number) => `${id} ${client}`;
+export const requestKey = (client: ProcessId, id: number) => `${id} ${client}`;
 
 export const lastOperation = ({ operations }: State, client: ProcessId) =>
   operations.findLast((each) => each.client === client);
@@ -56,19 +58,22 @@ export interface Noted {
 
 export const noted = (fact: ReadFact): Noted => (fact.type === 'note' && fact.about) || {};
 
+/** The kinds of trace entries that the state and the rules look at. */
+export const OBSERVED = ['send', 'deliver', 'note', 'write', 'append', 'flush'] as const;
+
 export function next(state: State, fact: ReadFact): State {
   const { type, by, peer } = fact;
-  if (type === 'note') afterNote(state, fact);
+  if (type === 'note') recordNote(state, fact);
   if (peer === undefined) return state;
   const isSent = !type.startsWith('got ');
   if (isSent && by === state.silence?.from.by) state.silence.until ??= fact;
-  if (!state.servers.includes(by)) atClient(state.conditions, fact);
-  else if (state.servers.includes(peer)) betweenServers(state, fact, isSent);
-  else withClient(state, fact);
+  if (!state.servers.includes(by)) closeAnsweredRead(state.conditions, fact);
+  else if (state.servers.includes(peer)) recordServerMessage(state, fact, isSent);
+  else recordClientMessage(state, fact);
   return state;
 }
 
-function afterNote({ elections, behind, operations, servers }: State, fact: ReadFact): void {
+function recordNote({ elections, behind, operations, servers }: State, fact: ReadFact): void {
   const { by: client, index } = fact;
   const { leads, commits, invoked, responded, value } = noted(fact);
   if (leads) elections.push({ ...fact, term: leads });
@@ -80,7 +85,8 @@ function afterNote({ elections, behind, operations, servers }: State, fact: Read
   if (responded) operations[last] = { ...operations[last]!, result: value, respondedAt: index };
 }
 
-function betweenServers(state: State, fact: ReadFact, isSent: boolean): void {
+/** Keeps the vector clocks, which show whom a leader has heard from since a read arrived, even indirectly. */
+function recordServerMessage(state: State, fact: ReadFact, isSent: boolean): void {
   const { clocks, servers } = state;
   const { by, index, cause } = fact;
   const own = clocks.get(by)!;
@@ -91,10 +97,11 @@ function betweenServers(state: State, fact: ReadFact, isSent: boolean): void {
   clocks.set(by, merged);
 }
 
-function withClient(state: State, fact: ReadFact): void {
+/** Records a request that reaches a server, or a server's reply that a write is done. */
+function recordClientMessage(state: State, fact: ReadFact): void {
   if (!('id' in fact)) return;
   const { reads, writes, committed, clocks, silence } = state;
-  const request = requestOf(fact.peer, fact.id);
+  const request = requestKey(fact.peer, fact.id);
   if (fact.type === 'got Write' && !writes.has(request)) writes.set(request, fact.value);
   if (fact.type === 'Done') {
     const value = writes.get(request);
@@ -108,9 +115,10 @@ function withClient(state: State, fact: ReadFact): void {
     state.silence = { from: fact };
 }
 
-function atClient(conditions: Conditions, fact: ReadFact): void {
+/** A read of a load stops being open when its value reaches the client in time. */
+function closeAnsweredRead(conditions: Conditions, fact: ReadFact): void {
   if (fact.type !== 'got Value') return;
-  const request = requestOf(fact.by, fact.id);
+  const request = requestKey(fact.by, fact.id);
   const read = conditions.open.get(request);
   if (read && fact.at <= dueMs(conditions, read.atMs)) conditions.open.delete(request);
 }

@@ -1,7 +1,10 @@
-// Why a read got no value: how far it came.
-import { count, hangs, list, owes, type ProcessId } from '#harness';
+// Words the failure when a read gets no value in time: whether the leader asked its followers, whether they answered,
+// and what got lost.
+import { count, declareRules, hangs, list, owes, type ProcessId } from '#harness';
 import { type Conditions, isQuick } from './conditions.ts';
 import { noted, type ReadRun } from './state.ts';
+
+declareRules({ rules: ['servesReads'] });
 
 type Recording = Pick<ReadRun, 'trace' | 'messages' | 'history'>;
 
@@ -18,7 +21,7 @@ interface Unserved {
 }
 
 /** Ends a check. The picture marks the read, the leader's first question and its last answer. */
-export function neverServed(run: Recording, read: Unserved, more = ''): never {
+export function failUnservedRead(run: Recording, read: Unserved, more = ''): never {
   const { trace, history } = run;
   const { client: peer, id, leader: by, followers, withinMs } = read;
   const arrivals = history.all('got Read', { by, peer });
@@ -30,19 +33,19 @@ export function neverServed(run: Recording, read: Unserved, more = ''): never {
   const refused = length === 0 ? '' : `${by} refused it${length === 1 ? '' : ` ${length} times`}. `;
   const notes = history.since(history.state.elections.at(-1)).all('note');
   const why = notes.some((note) => noted(note).commits)
-    ? refused + howFar(run, { ...read, since })
+    ? refused + whereItIsStuck(run, { ...read, since })
     : `${by} has committed no entry of its term.`;
   const whose = id === undefined ? `${peer}'s read` : `${peer}'s read ${id}`;
   const majority = `${followers.length + 1} of ${history.members.length} servers can talk`;
   const sentence = `${whose} got no value in ${withinMs} ms, although ${by} leads and ${majority}.`;
   try {
-    // It adds a word about a message type that looks misspelled.
+    // `hangs` throws, and adds a hint if a message type looks misspelled. `owes` adds the rule's name and the marks.
     hangs(run, by, `${sentence} ${why} ${more}`.trim());
   } catch (error) {
     const answer = history.state.received.findLast((each) => each.by === by && each.index > since);
     const facts = [{ index: arrival?.cause ?? since }, arrival, sentBy(run, by, since)[0], answer];
     owes(
-      'a value',
+      'servesReads',
       (error as Error).message,
       trace,
       ...facts.map((fact) => fact && trace.at(fact.index)),
@@ -50,11 +53,15 @@ export function neverServed(run: Recording, read: Unserved, more = ''): never {
   }
 }
 
+/** The messages about reads that a server has sent to others since this place in the trace. */
 const sentBy = ({ history }: Recording, id: ProcessId, since: number) =>
   history.state.sent.filter(({ by, peer, index }) => by === id && peer !== id && index > since);
 
-/** Only questions that were sent after the read arrived count. */
-function howFar(run: Recording, { since, client, id: read, leader, followers }: Unserved): string {
+/** The first step of a read that didn't happen. Only questions that were sent after the read arrived count. */
+function whereItIsStuck(
+  run: Recording,
+  { since, client, id: read, leader, followers }: Unserved,
+): string {
   const sent = sentBy(run, leader, since);
   if (sent.length === 0) return `${leader} has asked no server since the read arrived.`;
   if (!sent.some(({ peer }) => followers.includes(peer)))
@@ -85,7 +92,8 @@ function howFar(run: Recording, { since, client, id: read, leader, followers }: 
   return `${list(asked)} answered ${leader}, which has applied all that's committed. With ${leader} itself, that's a majority.`;
 }
 
-export function loadInWords(reads: number, gapMs: number, writes: number): string {
+/** `12 reads came at once`. A single read needs no words. */
+export function describeLoad(reads: number, gapMs: number, writes: number): string {
   if (writes > 1)
     return `${writes} writes came before each read, so s1 always had entries to apply`;
   const many = reads === 1 ? 'a read came' : `${count(reads)} reads came at once`;
@@ -93,10 +101,11 @@ export function loadInWords(reads: number, gapMs: number, writes: number): strin
   return gapMs < 1 ? 'reads came without a pause' : `${many} every ${gapMs} ms`;
 }
 
-export function loadStory(conditions: Conditions): string {
-  const { replyMs, applyMs, now, before, trouble } = conditions;
+/** Sentences about the delays, the load and the fault under which a read failed. */
+export function describeConditions(conditions: Conditions): string {
+  const { replyMs, applyMs, currentLoad, previousLoad, trouble } = conditions;
   const slow = isQuick(conditions) ? '' : `Replies took ${replyMs} ms, and applying ${applyMs}.`;
   const advice = trouble === 'stall' && 'If s1 gives up on a read, it has to refuse it.';
-  const past = before && `Before, ${before}.`;
-  return [slow, now && `Now, ${now}.`, advice || past].filter(Boolean).join(' ');
+  const past = previousLoad && `Before, ${previousLoad}.`;
+  return [slow, currentLoad && `Now, ${currentLoad}.`, advice || past].filter(Boolean).join(' ');
 }

@@ -1,0 +1,33 @@
+// Finds out how an attempt serves reads, from the messages that it sends for one. The brief allows several approaches,
+// and some runs only suit some of them.
+import { row } from '#harness';
+import { clusterOf, THREE } from './cluster.ts';
+import { type AnyMessage, messages } from './messages.ts';
+import type { ReadProtocol } from './state.ts';
+
+/**
+ * Whether the attempt can work with servers that somebody else has written: it uses the brief's Confirm and
+ * ConfirmReply, and adds no message types or fields.
+ */
+export function canHavePartners(protocol: ReadProtocol): boolean {
+  const shapeOf = (it: AnyMessage) => `${it.type} ${Object.keys(it).toSorted().join()}`;
+  const known = new Set(messages.map(shapeOf));
+  const sent = messagesForOneRead(protocol);
+  return (
+    sent.some((it) => it.type === 'ConfirmReply') && sent.every((it) => known.has(shapeOf(it)))
+  );
+}
+
+/** Whether the attempt appends an entry for each read. */
+export const readsThroughTheLog = (protocol: ReadProtocol) =>
+  messagesForOneRead(protocol).some((it) => it.type === 'AppendEntries' && it.entries.length > 0);
+
+function messagesForOneRead(protocol: ReadProtocol): readonly AnyMessage[] {
+  const run = protocol.start(clusterOf(THREE, ['bob'], 1), []);
+  for (const text of ['s1 leads', 's1 replicates']) protocol.playRow(run, row(text, ['s2', 's3']));
+  const { length } = run.trace.all('send');
+  protocol.playRow(run, row('bob reads at s1'));
+  protocol.playRow(run, row('bob gets a value', ['s2']));
+  const sent = run.trace.all('send').slice(length);
+  return sent.map(({ message }) => message as AnyMessage);
+}
