@@ -15,7 +15,7 @@ import {
 } from '#harness';
 import { messages, servers, serverWith } from './checks/cluster.ts';
 import { formatter } from './checks/formatter.ts';
-import { type Invariant, invariants, notReplayed } from './checks/invariants.ts';
+import { invariants } from './checks/invariants.ts';
 import {
   confirmsSnapshot,
   cutsItsLog,
@@ -31,31 +31,40 @@ import {
   timesOut,
   writes,
 } from './checks/small-systems.ts';
-import { initial, next, notedIn } from './checks/state.ts';
+import {
+  initial,
+  next,
+  notedIn,
+  OBSERVED,
+  type SnapshotRule,
+  type SnapshotRun,
+} from './checks/state.ts';
 import { variants } from './checks/variants.ts';
-import { type Raft, verbs } from './checks/verbs.ts';
+import { verbs } from './checks/verbs.ts';
+import { explainWrongState } from './checks/wording.ts';
 
 drawnAs(formatter);
 
 /** Invariant: a server's values and saved replies are those of a replay of the whole log, up to its `lastApplied`. */
-const stateIsReplay: Invariant = (fact, _, state) => {
+const stateIsReplay: SnapshotRule = (fact, _, state) => {
   const server = notedIn(fact);
   if (server === undefined) return;
   const replay = state.committed[server.applied];
   if (replay && same(server.values, replay.values) && same(server.replies, replay.replies)) return;
-  return notReplayed(fact.by, server, state);
+  return explainWrongState(fact.by, server, state);
 };
 
 const all = { stateIsReplay, ...invariants };
 const names = Object.keys(all) as (keyof typeof all)[];
 
-/** The cluster with your first so many steps. */
+/** The protocol for servers that only use your first `steps` steps, so that no guarantee needs a later one. */
 function withSteps(steps: number) {
   const Server = serverWith(steps);
   return new Protocol({
     cluster: () => ({ processes: { s1: Server, s2: Server, s3: Server } }),
     sizes: [3],
     messages,
+    observes: OBSERVED,
     state: { initial, next },
     invariants: all,
     rules: [sendsWhatItHas, sendsWhatIsNeeded],
@@ -363,7 +372,7 @@ example(
 // ── The properties, and model checking ───────────────────────────────────────────────────────────
 
 const generate = { rows: schedules(anyRows(faulty)) };
-const situations: Situations<Raft> = {
+const situations: Situations<SnapshotRun> = {
   'a follower got a snapshot': [15, ({ history }) => !!history.last('got InstallSnapshot')],
   'a server crashed after a snapshot': [
     10,
@@ -400,7 +409,7 @@ liveness(
   }),
 );
 
-/** Without this one, a run goes on from a dropped entry to the leader that lacks it. */
+/** Without `staysOnMajority`, a counterexample goes on from a dropped entry to the leader that lacks it. */
 const untilElection = names.filter((name) => name !== 'staysOnMajority');
 
 exhaustive(
@@ -411,7 +420,7 @@ exhaustive(
     threeServers(raft.stateMonitor(servers, untilElection), {
       calls: { s1: [writes(4, 's2'), writes(1, 's3'), compacts, sendsTo('s3')], s2: [timesOut] },
     }),
-    threeServers(raft.stateMonitor(servers, names), {
+    threeServers(raft.stateMonitor(servers), {
       calls: {
         s1: [writes(4, 's2'), writes(1, 's3'), compacts, sendsTo('s3')],
         s3: [compacts],

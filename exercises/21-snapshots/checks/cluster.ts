@@ -1,4 +1,5 @@
-// Who runs, what they send, and what they note for the invariants.
+// Who takes part in a run: three of the attendee's Raft servers, which note their state for the invariants after each
+// step. Clients aren't processes here: `write` and `remove` append their commands at the leader.
 import type { ProcessId } from '#harness';
 import { RaftServer } from '../snapshots.ts';
 import type { Command, Log, Message, Snapshot, Store } from '../snapshots.ts';
@@ -8,6 +9,7 @@ export const servers = ['s1', 's2', 's3'];
 export const EMPTY_LOG: Log = { offset: 0, offsetTerm: 0, entries: [] };
 export const NO_SNAPSHOT: Snapshot = { index: 0, term: 0, values: {}, replies: {} };
 
+/** One message of each type, with the fields that it must have. */
 export const messages: readonly Message[] = [
   { type: 'Campaign', term: 1, last: { index: 1, term: 1 } },
   { type: 'Vote', term: 1 },
@@ -29,19 +31,16 @@ function noted(server: RaftServer, does: Noted['does']): Noted {
   return { does, term, applied, log, values, replies };
 }
 
-/** `a=2 b=3` */
-export function showValues(values: Store['values']): string {
-  const pairs = Object.entries(values ?? {}).map(([key, value]) => `${key}=${value}`);
-  return pairs.toSorted().join(' ') || 'no keys';
-}
-
-/** The attendee's server with its first so many steps, so that later ones can wait. At first, s1 leads term 1. */
+/**
+ * The attendee's server, with stand-ins for all but its first `steps` steps, so that those can be tested before the
+ * rest is written. At first, s1 leads term 1.
+ */
 export function serverWith(steps: number) {
   return class Server extends RaftServer {
     override start(): void {
       const isNew = this.currentTerm === 0;
       if (steps >= 2) super.start();
-      if (!isNew) return this.tellTests('recovers', 'is back at entry');
+      if (!isNew) return this.noteForChecks('recovers', 'is back at entry');
       this.enterTerm(1);
       if (this.id === 's1') this.becomeLeader();
     }
@@ -64,7 +63,7 @@ export function serverWith(steps: number) {
     override onSnapshot(snapshot: Snapshot, leader: ProcessId): void {
       if (steps < 4) return this.confirm(leader, this.lastApplied);
       super.onSnapshot(snapshot, leader);
-      this.tellTests('installs', 'is at entry');
+      this.noteForChecks('installs', 'is at entry');
     }
 
     override becomeLeader(): void {
@@ -76,10 +75,10 @@ export function serverWith(steps: number) {
       if (index <= this.lastApplied) return;
       super.applyUpTo(index);
       const does = this.state === 'leader' ? 'commits' : 'applies';
-      this.tellTests(does, `${does} up to`);
+      this.noteForChecks(does, `${does} up to`);
     }
 
-    private tellTests(does: Noted['does'], words: string): void {
+    private noteForChecks(does: Noted['does'], words: string): void {
       this.note(`${words} ${this.lastApplied}`, noted(this, does));
     }
   };

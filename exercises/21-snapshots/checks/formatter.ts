@@ -1,9 +1,10 @@
+// How diagrams word messages (`says`), and what they show of a server's state (`stands`) and disk (`overview`).
 import { diskAt, type Formatter, type Trace, type TraceEvent } from '#harness';
 import { raftRole } from '../../shared/formatters.ts';
 import type { Entry, Log, Message, Snapshot } from '../snapshots.ts';
-import { EMPTY_LOG, showValues } from './cluster.ts';
-import { span } from './invariants.ts';
+import { EMPTY_LOG } from './cluster.ts';
 import { endOf } from './state.ts';
+import { showRange, showValues } from './wording.ts';
 
 function showEntry({ command }: Entry): string {
   if (command === null) return '–';
@@ -19,7 +20,7 @@ function showDisk(events: readonly TraceEvent[]): string {
   const entries =
     terms === ''
       ? `empty${log.offset > 0 ? ` after entry ${log.offset} (term ${log.offsetTerm})` : ''}`
-      : `${span(log.offset + 1, endOf(log))} (term ${terms})`;
+      : `${showRange(log.offset + 1, endOf(log))} (term ${terms})`;
   const saved = snapshot && `snapshot up to ${snapshot.index} (term ${snapshot.term})`;
   return `${(saved ?? 'no snapshot').padEnd(26)} log: ${entries}`;
 }
@@ -31,7 +32,7 @@ export const formatter: Formatter<Message> = {
     Append: ({ part }) =>
       part.entries.length === 0
         ? `nothing after ${part.offset}`
-        : span(part.offset + 1, endOf(part)),
+        : showRange(part.offset + 1, endOf(part)),
     InstallSnapshot: ({ snapshot }) => `snapshot up to ${snapshot.index}`,
     Confirm: ({ upTo }) => `I have up to ${upTo}`,
   },

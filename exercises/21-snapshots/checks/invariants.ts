@@ -1,13 +1,16 @@
-// Safety. Each function gets what a server does now, all that happened before, and the state that follows.
-// `stateIsReplay` is in the test file.
-import { list, type Rule, same, show } from '#harness';
-import { type Message, type Snapshot, type Store, termIn } from '../snapshots.ts';
-import { type Noted, servers, showValues } from './cluster.ts';
-import { type Commit, endOf, holds, notedIn, type State, termShownBy } from './state.ts';
-
-export type Invariant = Rule<Message, State>;
+// The safety properties of Raft with snapshots. Each function gets what a server does now, the history before that,
+// and the state after it. For a violation, it returns a sentence. `stateIsReplay` is in the test file.
+import { list, show } from '#harness';
+import { type Snapshot, termIn } from '../snapshots.ts';
+import { servers } from './cluster.ts';
+import { endOf, holds, notedIn, type SnapshotRule, termShownBy } from './state.ts';
+import { describeCommitted, describeDifference, describeMoment, showRange } from './wording.ts';
 
 export const invariants = {
+  /**
+   * A snapshot that's saved or sent has the state of a replay of the committed log up to its index, and that entry's
+   * term.
+   */
   snapshotIsReplay(fact, { state }) {
     const isSaved = fact.type === 'write' && fact.key === 'snapshot';
     if (!isSaved && fact.type !== 'InstallSnapshot') return;
@@ -18,10 +21,10 @@ export const invariants = {
     const { index, term } = snapshot;
     const right = state.committed[index];
     const what = `${did} a snapshot up to entry ${index}`;
-    if (right === undefined) return [`${what}, but ${committedIn(state)}.`];
+    if (right === undefined) return [`${what}, but ${describeCommitted(state)}.`];
     if (term !== right.term)
       return [`${what} with term ${term}, but that entry is of term ${right.term}.`];
-    const wrong = difference(snapshot, right);
+    const wrong = describeDifference(snapshot, right);
     return wrong ? [`${what} with ${wrong}.`] : undefined;
   },
 
@@ -39,7 +42,7 @@ export const invariants = {
     const why =
       snapshot.index >= log.offset
         ? 'before it had flushed the snapshot. They are two files, so a crash now may keep the cut and lose the snapshot'
-        : `while its disk had ${safe === 0 ? "nothing under 'snapshot'" : `only a snapshot up to ${safe}`}. A crash now would lose ${span(safe + 1, log.offset)}`;
+        : `while its disk had ${safe === 0 ? "nothing under 'snapshot'" : `only a snapshot up to ${safe}`}. A crash now would lose ${showRange(safe + 1, log.offset)}`;
     return [`${by} cut its log up to entry ${log.offset} ${why}.`];
   },
 
@@ -49,10 +52,10 @@ export const invariants = {
     const right = noted && committed[noted.applied];
     if (!right || termIn(noted.log, noted.applied) === right.term) return;
     const { log, applied } = noted;
-    const is = `${afterWhat(noted)}, ${fact.by}'s lastApplied is ${applied}`;
+    const is = `${describeMoment(noted)}, ${fact.by}'s lastApplied is ${applied}`;
     if (applied < log.offset)
       return [
-        `${is}, but its log only begins after entry ${log.offset}. It can never apply ${span(applied + 1, log.offset)}.`,
+        `${is}, but its log only begins after entry ${log.offset}. It can never apply ${showRange(applied + 1, log.offset)}.`,
       ];
     const has =
       applied > endOf(log)
@@ -69,20 +72,21 @@ export const invariants = {
     if (was === log.offsetTerm || log.entries.length === 0) return;
     const had = was < 0 ? 'did not have that entry' : `had one of term ${was} there`;
     return [
-      `${fact.by} kept ${span(log.offset + 1, endOf(log))} after entry ${log.offset} of term ${log.offsetTerm}, although its log ${had}. They belong to another history.`,
+      `${fact.by} kept ${showRange(log.offset + 1, endOf(log))} after entry ${log.offset} of term ${log.offsetTerm}, although its log ${had}. They belong to another history.`,
     ];
   },
 
+  /** Only a restart lowers a server's `lastApplied`. */
   neverGoesBack(fact, { state }) {
     const noted = notedIn(fact);
     const before = state.applied[fact.by]!;
     if (!noted || noted.does === 'recovers' || noted.applied >= before) return;
     return [
-      `${afterWhat(noted)}, ${fact.by} is back at entry ${noted.applied}, although it had applied up to ${before}. Its state has lost ${span(noted.applied + 1, before)}.`,
+      `${describeMoment(noted)}, ${fact.by} is back at entry ${noted.applied}, although it had applied up to ${before}. Its state has lost ${showRange(noted.applied + 1, before)}.`,
     ];
   },
 
-  /** The term is also the record of a vote: a server only votes when it enters a term. */
+  /** A server's term never decreases. It's also the record of its vote, because it only votes when it enters a term. */
   termNeverGoesBack(fact, { state }) {
     const isSaved = fact.type === 'write' && fact.key === 'term';
     const term = isSaved ? Number(fact.value) : termShownBy(fact);
@@ -90,13 +94,14 @@ export const invariants = {
     if (term === undefined || term >= before) return;
     const noted = notedIn(fact);
     const did = noted
-      ? `${afterWhat(noted)}, ${fact.by} is in term ${term}`
+      ? `${describeMoment(noted)}, ${fact.by} is in term ${term}`
       : `${fact.by} ${isSaved ? 'saved' : 'sent a message with'} term ${term}`;
     return [
       `${did}, although it had reached term ${before}. A server whose term goes back can vote twice in one term, or follow a leader that has been replaced.`,
     ];
   },
 
+  /** A follower only confirms an index if its flushed log or snapshot has the leader's entry there. */
   confirmsWhatItHas(fact, { state }) {
     if (fact.type !== 'Confirm') return;
     const { by, peer, upTo: index } = fact;
@@ -140,6 +145,7 @@ export const invariants = {
     return [`${fact.by} ${did}, although ${counted}. ${risk}`, note];
   },
 
+  /** A new leader has every entry that was committed in an earlier term. */
   leaderCompleteness(fact, _, { committed, written }) {
     const noted = notedIn(fact);
     if (noted?.does !== 'leads') return;
@@ -150,37 +156,4 @@ export const invariants = {
       last.note,
     ];
   },
-} satisfies Record<string, Invariant>;
-
-/** The sentence for a state that no replay gives. */
-export function notReplayed(by: string, noted: Noted, state: State): [string] {
-  const right = state.committed[noted.applied];
-  const is = `${afterWhat(noted)}, ${by} is at entry ${noted.applied}`;
-  return [right ? `${is} with ${difference(noted, right)}.` : `${is}, but ${committedIn(state)}.`];
-}
-
-function difference({ values, replies }: Store, right: Commit): string | undefined {
-  const replay = `a replay of the log up to entry ${right.index}`;
-  if (!same(values, right.values))
-    return `${showValues(values)}, but ${replay} gives ${showValues(right.values)}`;
-  if (same(replies, right.replies)) return undefined;
-  const client = Object.keys(right.replies).find((id) => !same(replies?.[id], right.replies[id]));
-  if (client === undefined) return `the saved replies ${show(replies)}, which ${replay} lacks`;
-  return `no saved reply for ${client}'s request ${right.replies[client]!.seq}, although ${replay} has one. A retry would run twice`;
-}
-
-function afterWhat({ does }: Noted): string {
-  if (does === 'recovers') return 'After its restart';
-  if (does === 'installs') return "After the leader's snapshot";
-  return does === 'compacts' ? 'After compacting' : 'After applying entries';
-}
-
-function committedIn({ committed }: State): string {
-  const last = committed.length - 1;
-  return last === 0 ? 'no entry is committed' : `the log is only committed up to entry ${last}`;
-}
-
-/** `entry 4`, `entries 4 to 6` */
-export function span(first: number, last: number): string {
-  return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
-}
+} satisfies Record<string, SnapshotRule>;

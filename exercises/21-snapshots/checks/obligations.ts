@@ -1,11 +1,12 @@
-// What a server still owes, and rules of the brief whose violation isn't unsafe.
-import type { Invariant } from './invariants.ts';
-import { termOf } from './state.ts';
+// What a server still owes (obligations), and what the brief forbids although it isn't unsafe (rules). Each function
+// gets a fact and the history, and returns a sentence if it objects.
+import { type SnapshotRule, termOf } from './state.ts';
 
 /** The applied entries that a log may keep for a slow follower, as the brief says. */
 const MAX_KEPT = 3;
 
-export const cutsItsLog: Invariant = (fact, history) => {
+/** Obligation: a server that's asked to compact removes the applied entries from its log on disk. */
+export const cutsItsLog: SnapshotRule = (fact, history) => {
   if (fact.type !== 'call' || fact.label !== 'compacts') return;
   const { by } = fact;
   const before = history.stateBefore(fact);
@@ -18,7 +19,8 @@ export const cutsItsLog: Invariant = (fact, history) => {
   ];
 };
 
-export const confirmsSnapshot: Invariant = (fact, history) => {
+/** Obligation: a follower confirms each snapshot from a current leader, even one that it doesn't need. */
+export const confirmsSnapshot: SnapshotRule = (fact, history) => {
   if (fact.type !== 'got InstallSnapshot') return;
   const { by, peer, term, snapshot } = fact;
   if (termOf(history, by) > term) return;
@@ -30,7 +32,8 @@ export const confirmsSnapshot: Invariant = (fact, history) => {
   ];
 };
 
-export const sendsWhatItHas: Invariant = (fact, { state }) => {
+/** Rule: a leader doesn't try to send entries that it has cut. The server of cluster.ts notes such a try. */
+export const sendsWhatItHas: SnapshotRule = (fact, { state }) => {
   const { isGone } = (fact.type === 'note' ? (fact.about ?? {}) : {}) as { isGone?: number };
   if (isGone === undefined) return;
   const { offset } = state.written[fact.by]!.log;
@@ -39,7 +42,8 @@ export const sendsWhatItHas: Invariant = (fact, { state }) => {
   ];
 };
 
-export const sendsWhatIsNeeded: Invariant = (fact, history) => {
+/** Rule: a leader sends no snapshot to a follower that has confirmed all of it. */
+export const sendsWhatIsNeeded: SnapshotRule = (fact, history) => {
   if (fact.type !== 'InstallSnapshot') return;
   const { by, peer, term, snapshot } = fact;
   const heard = history.all('got Confirm', { by, peer, term }).map(({ upTo }) => upTo);

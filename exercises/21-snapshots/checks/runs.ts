@@ -1,9 +1,11 @@
-// Generated schedules have the rows of the tables. `leader` is whoever leads by then.
+// Generates schedules from the rows of verbs.ts. `row(text, ids, cell)` is a row whose messages go to these servers,
+// and `leader` is whoever leads by then. One server falls behind, so that it needs a snapshot.
 import { ANY, type AnyRow, anyRow, type Draw, row } from '#harness';
 import { KEYS, servers } from './cluster.ts';
-import { DELAYED, leaderOf, type Raft, UNHEARD } from './verbs.ts';
+import { DELAYED, leaderOf, UNHEARD } from './exchange.ts';
+import type { SnapshotRun } from './state.ts';
 
-export const roles = { leader: (run: Raft) => leaderOf(run) ?? 's1' };
+export const roles = { leader: (run: SnapshotRun) => leaderOf(run) ?? 's1' };
 
 /** Some rows. `slow` is the server that misses most of what happens for a while. */
 type Move = (draw: Draw, slow: string) => readonly AnyRow[];

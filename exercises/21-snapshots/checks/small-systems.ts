@@ -8,8 +8,10 @@ import { initial, type State } from './state.ts';
 type Monitor = (state: State, event: Happened, trace?: Trace) => State;
 type Step = Call<RaftServer>;
 
+/** A situation that the search has to reach. Otherwise a green result wouldn't mean much. */
 export const SNAPSHOT_SENT = 'a leader sent a snapshot';
 
+/** A leader appends so many entries, and sends a heartbeat to these followers. */
 export const writes = (count: number, ...to: ProcessId[]): Step => ({
   label: `writes ${count}`,
   act(server) {
@@ -21,6 +23,7 @@ export const sendsTo = (...to: ProcessId[]): Step => ({ ...writes(0, ...to), lab
 export const compacts: Step = { label: 'compacts', act: (server) => server.compact() };
 export const timesOut: Step = { label: 'times out', act: (server) => server.campaign() };
 
+/** The kinds of trace entries that the invariants need here. */
 const KINDS = ['note', 'send', 'write', 'flush', 'crash', 'forgot'] as const;
 type Small = Exploration<RaftServer, number, (typeof KINDS)[number]>;
 

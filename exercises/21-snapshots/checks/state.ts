@@ -1,7 +1,11 @@
-// What is committed, and what each disk holds, as notes and writes show it.
-import type { Fact, History, ProcessId } from '#harness';
+// The variables that the invariants speak about: what is committed, and what each disk holds. `next` derives them from
+// the servers' notes, messages and writes.
+import type { Fact, History, ProcessId, Rule, Run } from '#harness';
 import { execute, type Log, type Message, type Snapshot, termIn } from '../snapshots.ts';
 import { EMPTY_LOG, messages, NO_SNAPSHOT, type Noted } from './cluster.ts';
+
+export type SnapshotRun = Run<Message, State>;
+export type SnapshotRule = Rule<Message, State>;
 
 export interface Disk {
   readonly log: Log;
@@ -19,6 +23,7 @@ export interface State {
   readonly committed: readonly Commit[];
   /** By term: the log with which its leader began. */
   readonly leaders: Readonly<Record<number, Log>>;
+  /** Each disk with all its writes, including those that a crash could still lose. */
   readonly written: Readonly<Record<ProcessId, Disk>>;
   readonly flushed: Readonly<Record<ProcessId, Disk>>;
   readonly applied: Readonly<Record<ProcessId, number>>;
@@ -39,6 +44,18 @@ export function initial(members: readonly ProcessId[]): State {
     terms: Object.fromEntries(members.map((id) => [id, 1])),
   };
 }
+
+/** The kinds of trace entries that the state, the rules and the verbs look at. */
+export const OBSERVED = [
+  'send',
+  'deliver',
+  'step',
+  'note',
+  'write',
+  'flush',
+  'crash',
+  'forgot',
+] as const;
 
 export function next(state: State, fact: Fact<Message>): State {
   const { by } = fact;
@@ -70,6 +87,7 @@ export function next(state: State, fact: Fact<Message>): State {
   }
 }
 
+/** Records a new leader's log, or how far a server has applied. What a leader commits is replayed here. */
 function afterNote(state: State, note: Commit['note'], { does, term, log, applied }: Noted): State {
   if (does === 'leads') return { ...state, leaders: { ...state.leaders, [term]: log } };
   const now = { ...state, applied: { ...state.applied, [note.by]: applied } };
@@ -83,7 +101,7 @@ function afterNote(state: State, note: Commit['note'], { does, term, log, applie
   return { ...now, committed };
 }
 
-/** An attempt may write notes of its own. */
+/** The state that a server of cluster.ts reports with this fact, if any. An attempt's own notes don't count. */
 export function notedIn(fact: Fact<Message>): Noted | undefined {
   const about = fact.type === 'note' ? (fact.about as Noted | undefined) : undefined;
   return about?.does && about.log && 'applied' in about ? about : undefined;
@@ -95,9 +113,11 @@ export function termShownBy(fact: Fact<Message>): number | undefined {
   return isSent ? fact.term : notedIn(fact)?.term;
 }
 
+/** The term that a server has saved last. */
 export const termOf = (history: History<Message, State>, by: ProcessId) =>
   Number(history.last('write', { by, key: 'term' })?.value);
 
+/** The index of a log's last entry. */
 export const endOf = ({ offset, entries }: Log) => offset + entries.length;
 
 /** Whether a disk has an entry, in its snapshot or in its log. */

@@ -1,10 +1,12 @@
+// Each table of the test file is played in two variants, and has to come out the same.
 import type { Row, Schedule } from '#harness';
 
-/** A table is played as it's drawn, and with more entries in its first write: 100 comes after 99, but not as text. */
+/** A table as it's drawn, and with indexes around 100. That catches numbers that are compared as text. */
 export function variants({ rows }: Schedule): readonly (readonly Row[])[] {
   return [rows, withMore(rows, 94)];
 }
 
+/** Adds so many entries to a table's first row `writes`. */
 function withMore(rows: readonly Row[], more: number): readonly Row[] {
   const first = rows.findIndex(({ deed }) => deed.includes('writes'));
   const { deed, answers } = rows[first]!;

@@ -1,180 +1,142 @@
-// What the rows of a schedule mean, whether they're drawn or generated.
-import { hangs, impossible, LEAP_MS, list, stuck } from '#harness';
-import type { Fact, Line, ProcessId, Run, Verbs } from '#harness';
-import { type Message, type RaftServer, termIn } from '../snapshots.ts';
-import { heartbeat, KEYS, remove, servers, write } from './cluster.ts';
-import { endOf, type State, termOf } from './state.ts';
+// What the rows of a schedule mean, whether they're drawn or generated. A leader only sends to the servers that have a
+// cell in the row.
+import {
+  ANY,
+  type Fact,
+  hangs,
+  impossible,
+  LEAP_MS,
+  type ProcessId,
+  stuck,
+  verbsFor,
+} from '#harness';
+import type { Message } from '../snapshots.ts';
+import { KEYS, remove, servers, write } from './cluster.ts';
+import {
+  actAndReplicate,
+  bestCandidate,
+  callServer,
+  campaign,
+  DELAYED,
+  deliver,
+  HEARTBEAT_MS,
+  leaderOf,
+  sendHeartbeat,
+  UNHEARD,
+} from './exchange.ts';
+import { endOf, type SnapshotRun } from './state.ts';
 
-export type Raft = Run<Message, State>;
-
-/** A cell: the message stays on its way. */
-export const DELAYED = 'delayed';
-/** A cell: the message arrives, but its answer stays on its way. */
-export const UNHEARD = 'unheard';
-
-const HEARTBEAT_MS = 50;
-/** A leader may wait for a second before it sends a snapshot again. */
-const MAX_SILENT_BEATS = 25;
-/** Enough for three such pauses, because a crash that was planned earlier may still take a snapshot. */
+/**
+ * Heartbeats until a follower counts as stuck. A leader may wait a second before it resends a snapshot, and a crash
+ * that was planned earlier may still destroy one, so this allows for three such waits.
+ */
 const MAX_ROUNDS = 75;
 
-export const verbs: Verbs<Message, State> = {
-  // `s1 writes 4`: so many entries. Then it sends to each server that has a cell.
-  writes: (run, row) =>
-    leads(run, row, `writes ${row.what}`, (server) => write(server, parseInt(row.what))),
-  // `s1 deletes a`, or `all`
-  deletes: (run, row) =>
-    leads(run, row, `deletes ${row.what}`, (server) =>
-      remove(server, row.what === 'all' ? KEYS : [row.what]),
+const verb = verbsFor<SnapshotRun>({ key: [...KEYS, 'all'] });
+
+/** `entries` and `snapshot` both deliver whatever the leader sends, because a right one may choose otherwise than ours. */
+const REPLICATION = { cells: ['entries', 'snapshot', DELAYED, UNHEARD] };
+
+export const verbs = [
+  // A leader appends so many entries, and sends a heartbeat.
+  verb('{who} writes {count:number}', REPLICATION, (run, row) =>
+    actAndReplicate(run, row, `writes ${row.count}`, (server) => write(server, row.count)),
+  ),
+
+  verb('{who} deletes {key}', REPLICATION, (run, row) =>
+    actAndReplicate(run, row, `deletes ${row.key}`, (server) =>
+      remove(server, row.key === 'all' ? KEYS : [row.key]),
     ),
-  // `s1 repeats` Alice's first request.
-  repeats: (run, row) =>
-    leads(run, row, 'repeats a=2', (server) =>
+  ),
+
+  // A leader appends a retry of Alice's first request.
+  verb('{who} repeats', REPLICATION, (run, row) =>
+    actAndReplicate(run, row, 'repeats a=2', (server) =>
       server.append([{ client: 'alice', seq: 2, key: 'a', value: 2 }]),
     ),
-  sends: (run, row) => leads(run, row, 'heartbeat'),
-  compacts: (run, { who }) => call(run, who, 'compacts', (server) => server.compact()),
+  ),
 
-  // `s1 tries for 12 seconds`, with a heartbeat a second to each follower with a cell. It needn't send anything.
-  tries(run, row) {
-    for (let left = Number(/\d+/.exec(row.what)); left > 0; left--) {
-      beat(run, row);
+  verb('{who} sends', REPLICATION, (run, row) => actAndReplicate(run, row, 'heartbeat')),
+
+  verb('{who} compacts', (run, { who }) =>
+    callServer(run, who, 'compacts', (server) => server.compact()),
+  ),
+
+  // A leader has a heartbeat each second. It needn't send anything.
+  verb('{who} tries for {seconds:number} seconds', REPLICATION, (run, row) => {
+    for (let left = row.seconds; left > 0; left--) {
+      sendHeartbeat(run, row);
       run.leap(LEAP_MS.seconds);
     }
-  },
+  }),
 
-  // `s1 reaches s3`, which needs a snapshot. Each follower with a cell gets heartbeats, until s3 has been sent one.
-  reaches(run, row) {
-    const { who, what: peer } = row;
+  // `peer` needs a snapshot. The leader's heartbeats go on until it has sent one there.
+  verb('{who} reaches {peer:process}', REPLICATION, (run, row) => {
+    const { who, peer } = row;
     const news = run.history.since({ index: run.trace.length - 1 });
     for (let beats = 0; beats < MAX_ROUNDS; beats++) {
-      beat(run, row);
+      sendHeartbeat(run, row);
       // A leader may find out in another way that the follower has the entries that are cut.
       const confirmed = news.last('got Confirm', { peer })?.upTo ?? -1;
       if (confirmed >= run.history.state.written[who]!.log.offset) return;
       const sent = () => news.last('InstallSnapshot', { peer });
       if (run.until(sent, HEARTBEAT_MS, who)) return;
     }
-    neverSent(run, who, peer, news.last('InstallSnapshot'));
-  },
+    failNeverSent(run, who, peer, news.last('InstallSnapshot'));
+  }),
 
-  campaigns(run, { who, answers }) {
+  verb('{who} campaigns', { cells: ['votes'] }, (run, { who, answers }) => {
     if (who === leaderOf(run)) impossible(`${who} leads already`);
     campaign(run, who, [...answers.keys()]);
-  },
+  }),
 
-  // `elect a leader`
-  elect(run) {
+  verb('elect a leader', (run) => {
     if (leaderOf(run)) impossible('there is a leader');
     campaign(run, bestCandidate(run), servers);
-  },
+  }),
 
-  // `s3 gets the snapshot` that was sent to it last, `the first snapshot`, or `the entries`. Late, or once more.
-  gets(run, { who: peer, what, answers }) {
-    const all = run.history.all(what.endsWith('entries') ? 'Append' : 'InstallSnapshot', { peer });
-    const sent = all.at(what.includes('first') ? 0 : -1) ?? impossible('none was sent');
-    deliver(run, sent, answers.get(peer));
-  },
+  // The last such message to a server arrives, late or once more. Or the first snapshot that was ever sent to it.
+  verb(
+    '{who} gets the {message:entries|snapshot|first snapshot}',
+    { own: [UNHEARD] },
+    (run, { who: peer, message, answers }) => {
+      const all = run.history.all(message === 'entries' ? 'Append' : 'InstallSnapshot', { peer });
+      const sent = all.at(message === 'first snapshot' ? 0 : -1) ?? impossible('none was sent');
+      deliver(run, sent, answers.get(peer));
+    },
+  ),
 
-  // `all catch up`: the faults end. Each server has to apply all entries, and then one more.
-  all(run) {
-    for (const isLast of [false, true]) {
-      for (let round = 0; round === 0 || behind(run).length > 0; round++) {
-        if (round === MAX_ROUNDS) neverCaughtUp(run);
-        const who = leaderOf(run);
-        const answers = new Map(servers.map((id) => [id, '']));
-        if (who === undefined) campaign(run, bestCandidate(run), servers);
-        else verbs[isLast && round === 0 ? 'writes' : 'sends']!(run, { who, what: '1', answers });
-        if (round > 3) run.settle().until(() => false, HEARTBEAT_MS, ...servers);
-      }
-    }
-  },
-};
+  // The faults end. Each server has to apply all entries, and then a new one.
+  verb('all catch up', (run) => {
+    replicateUntilApplied(run);
+    replicateUntilApplied(run, { writesFirst: true });
+  }),
+];
 
-function call(run: Raft, id: ProcessId, label: string, act: (server: RaftServer) => void): void {
-  run.call(id, label, (process) => act(process as RaftServer)).runFor(0);
-}
-
-/** A leader does something, and sends a heartbeat to each follower with a cell. Their answers come back. */
-function leads(run: Raft, row: Line, label: string, act?: (server: RaftServer) => void): void {
-  const { who, answers } = row;
-  if (termLedBy(run, who) === undefined) impossible(`${who} doesn't lead`);
-  const followers = [...answers.keys()].filter((id) => id !== who);
-  const news = run.history.since({ index: run.trace.length - 1 });
-  const waiting = () => followers.filter((id) => sentTo(id, news).length === 0);
-  call(run, who, label, (server) => {
-    act?.(server);
-    heartbeat(server, followers);
-  });
-  const isDone = () => termLedBy(run, who) === undefined || waiting().length === 0;
-  for (let beats = 1; !isDone(); beats++) {
-    if (beats === MAX_SILENT_BEATS) {
-      const sentence = `${who} sent ${list(waiting())} nothing in ${beats} heartbeats.`;
-      hangs(run, who, `${sentence} Its last message may have been lost, so it has to send again.`);
-    }
-    if (run.until(isDone, HEARTBEAT_MS, who)) break;
-    const silent = waiting();
-    call(run, who, 'heartbeat', (server) => heartbeat(server, silent));
+/** Plays heartbeats, and elections if there's no leader, until all servers have applied the leader's log. */
+function replicateUntilApplied(run: SnapshotRun, { writesFirst = false } = {}): void {
+  const answers = new Map(servers.map((id) => [id, ANY]));
+  for (let round = 0; round === 0 || laggingServers(run).length > 0; round++) {
+    if (round === MAX_ROUNDS) failNeverCaughtUp(run);
+    const who = leaderOf(run);
+    if (who === undefined) campaign(run, bestCandidate(run), servers);
+    else if (writesFirst && round === 0)
+      actAndReplicate(run, { who, answers }, 'writes 1', (server) => write(server, 1));
+    else actAndReplicate(run, { who, answers }, 'heartbeat');
+    // A leader that takes longer than ours may be waiting for a timer.
+    if (round > 3) run.settle().until(() => false, HEARTBEAT_MS, ...servers);
   }
-  for (const id of followers)
-    for (const sent of sentTo(id, news)) deliver(run, sent, answers.get(id));
 }
 
-/** One heartbeat to each follower with a cell, in the order of the columns. */
-function beat(run: Raft, { who, answers }: Line): void {
-  const news = run.history.since({ index: run.trace.length - 1 });
-  call(run, who, 'heartbeat', (server) => heartbeat(server, [...answers.keys()]));
-  run.settle();
-  for (const [id, cell] of answers) for (const sent of sentTo(id, news)) deliver(run, sent, cell);
-}
-
-const sentTo = (peer: ProcessId, news: Raft['history']) =>
-  (['InstallSnapshot', 'Append'] as const).flatMap((type) => news.all(type, { peer }));
-
-function deliver(run: Raft, sent: Fact<Message>, cell?: string): void {
-  if (cell === DELAYED) return;
-  const news = run.arrive(sent);
-  run.settle();
-  const answers = news.all(sent.type === 'Campaign' ? 'Vote' : 'Confirm', { by: sent.peer });
-  if (cell !== UNHEARD) for (const answer of answers) run.arrive(answer);
-}
-
-function campaign(run: Raft, who: ProcessId, voters: readonly ProcessId[]): void {
-  const news = run.history.since({ index: run.trace.length - 1 });
-  call(run, who, 'times out', (server) => server.campaign());
-  run.settle();
-  for (const sent of news.all('Campaign')) if (voters.includes(sent.peer)) deliver(run, sent);
-}
-
-/** The term that a server takes itself to lead. */
-function termLedBy(run: Raft, by: ProcessId): number | undefined {
-  const term = termOf(run.history, by);
-  return run.history.sinceCrashOf(by).last('note', { by, text: `leads term ${term}` }) && term;
-}
-
-/** The leader of the highest term, if it has one. */
-export function leaderOf(run: Raft): ProcessId | undefined {
-  const top = Math.max(...servers.map((id) => termOf(run.history, id)));
-  return servers.find((id) => termLedBy(run, id) === top);
-}
-
-/** A server that all others would vote for. */
-function bestCandidate({ history }: Raft): ProcessId {
-  const logOf = (id: ProcessId) => history.state.flushed[id]!.log;
-  const lastTerm = (id: ProcessId) => termIn(logOf(id), endOf(logOf(id)));
-  return servers.toSorted(
-    (a, b) => lastTerm(b) - lastTerm(a) || endOf(logOf(b)) - endOf(logOf(a)),
-  )[0]!;
-}
-
-function behind(run: Raft): readonly ProcessId[] {
+/** The servers that haven't applied the leader's whole log. Without a leader, that's all of them. */
+function laggingServers(run: SnapshotRun): readonly ProcessId[] {
   const leader = leaderOf(run);
   const { applied, flushed } = run.history.state;
   return servers.filter((id) => !leader || applied[id]! < endOf(flushed[leader]!.log));
 }
 
-function neverCaughtUp(run: Raft): never {
-  const id = behind(run).find((each) => each !== leaderOf(run))!;
+function failNeverCaughtUp(run: SnapshotRun): never {
+  const id = laggingServers(run).find((each) => each !== leaderOf(run))!;
   const { applied, committed } = run.history.state;
   const got = run.history.last('got Append', { by: id });
   const last = got ? ` The last entries from ${got.peer} begin at ${got.part.offset + 1}.` : '';
@@ -183,7 +145,12 @@ function neverCaughtUp(run: Raft): never {
 }
 
 /** @param instead a snapshot that the leader sent to the other follower in that time */
-function neverSent(run: Raft, by: ProcessId, peer: ProcessId, instead?: Fact<Message>): never {
+function failNeverSent(
+  run: SnapshotRun,
+  by: ProcessId,
+  peer: ProcessId,
+  instead?: Fact<Message>,
+): never {
   const earlier = run.history.all('InstallSnapshot', { by, peer });
   const why = instead
     ? `It only sent snapshots to ${instead.peer}, which doesn't answer.`
