@@ -124,6 +124,22 @@ export default mistakes({
     lesson:
       'A snapshot is large, but it can be lost like any message. Send it again after a while.',
   },
+  'goes on with the entries after a snapshot that it has only sent': {
+    edit: [
+      [FIELDS, `${FIELDS}\n  sent: Record<ProcessId, number> = {};`],
+      [
+        SENDS,
+        `else if (this.sent[follower] === this.log.offset) this.sendEntries(follower, this.log.offset + 1);
+    else {
+      this.sent[follower] = this.log.offset;
+      this.sendSnapshot(follower, this.disk.read<Snapshot>('snapshot')!);
+    }`,
+      ],
+    ],
+    breaks: 'catches-up',
+    lesson:
+      'If the snapshot is lost, those entries never fit. Messages keep flowing, but the follower stays behind.',
+  },
   'merges the snapshot into its values': {
     edit: ['this.values = values;', 'this.values = { ...this.values, ...values };'],
     breaks: 'install',
