@@ -1,7 +1,7 @@
 // The rows that put a leader under load, and check that each read meets its deadline. loads.ts generates them. The reads
 // come from kiosks: clients that have many reads open at once.
 import { ANY, verbsFor } from '#harness';
-import { Client, KIOSKS, LoadClient, oddRead } from './client.ts';
+import { type Client, KIOSKS, type LoadClient, oddRead } from './client.ts';
 import { conditionsOf, others, reached } from './exchange.ts';
 import { expectValues } from './obligations.ts';
 import { type ReadRun, requestKey } from './state.ts';

@@ -1,7 +1,7 @@
 // What the rows of a schedule mean, whether they're drawn or generated. Messages between servers only reach those that have
 // a cell in the row. A "question" is whatever a leader sends to confirm that it still leads, and an "answer" the reply.
 import { ANY, fails, flow, impossible, type ProcessId, show, verbsFor } from '#harness';
-import { LoadClient, SILENCE_MS } from './client.ts';
+import { type LoadClient, SILENCE_MS } from './client.ts';
 import { ANSWER_MS, COLLECT_MS } from './conditions.ts';
 import {
   applyAll,
@@ -26,7 +26,7 @@ import {
 } from './exchange.ts';
 import { isAboutReads, isAppend } from './messages.ts';
 import { expectReplies } from './obligations.ts';
-import { AsksAnyRounds } from './partners.ts';
+import type { AsksAnyRounds } from './partners.ts';
 import { lastOperation, noted, type ReadRun } from './state.ts';
 import { failUnservedRead } from './stuck-reads.ts';
 
