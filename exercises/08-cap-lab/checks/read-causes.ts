@@ -1,10 +1,12 @@
 // Looks in the messages for the cause of a wrong read. A cause tells the attendee more than the wrong value does.
-import { type ProcessId, same, show, type Trace, violated } from '#harness';
+import { declareRules, type ProcessId, same, show, type Trace, violated } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
 import { isAbove, nameOf } from '../../shared/versions.ts';
 import type { Message, Mode, Versioned } from '../cap-lab.ts';
 import type { NodeOperation } from './cluster.ts';
+
+declareRules({ invariants: ['linearizable'] });
 
 /** Fails if a read made a new version, broke linearizability, or missed the `expected` value for a reason that we can name. */
 export function checkRead(

@@ -78,7 +78,7 @@ const ALPHABETS: readonly (readonly Stored[])[] = [
   [null, 'a', 'a:b|c=1, 🦉'],
 ];
 
-/** The same moves, with a letter for each value. */
+/** Replaces each value in these moves with a letter, which makes a counterexample easier to read. */
 export function withLetters<T extends Task>(moves: readonly Move<T>[]): readonly Move<T>[] {
   const values = [...new Set(moves.flatMap((move) => ('value' in move ? [move.value] : [])))];
   if (values.every((value) => ALPHABETS[0]?.includes(value))) return moves;
