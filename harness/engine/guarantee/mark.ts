@@ -4,7 +4,7 @@ import type { Outcome } from './judge.ts';
 export const RULE = [
   'A guarantee that holds earns its points, and the mark is their sum.',
   'A todo() counts as an empty body, and a stub gets 0.',
-  'Nothing holds that rests on something violated. So where you write a test, one that refuses a right program gets 0.',
+  'Nothing holds that rests on something violated. In exercise 15, a test that rejects a correct bank gets 0.',
 ];
 
 /** The points of an attempt for a whole exercise, by `RULE`. */
