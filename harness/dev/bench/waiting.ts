@@ -8,6 +8,7 @@ import { MISTAKE_FOLDER, withMistake } from '../../workspace/runner/run-mistake.
 import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
 import { poolSize } from '../../workspace/runner/prefork.ts';
 import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { watchFile } from '../../workspace/system/watch-file.ts';
 import { NODE, row } from './bench.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -16,25 +17,36 @@ import { ROOT } from '../../workspace/system/paths.js';
 
 type Print = (line: string) => void;
 
-/** From the start of `npm test` to its end, for a right answer. */
+/** From the start of `npm test` to its end, for a right answer, beside one empty test in a bare vitest project. */
 export function wholeTests(print: Print, exercises: readonly Exercise[]): void {
   print(
     `A solution, judged in full by ${poolSize()} processes (${NODE}, without npm's own start)\n`,
   );
-  print(line('', ['median', 'slowest']));
+  print(line('', ['median', 'slowest', 'vitest', 'ratio']));
+  const bare = makeTemporaryFolder();
+  save(join(bare, 'empty.test.js'), "test('nothing', () => {});\n");
+  const emptyVitest = () => msOf(bare, 'node_modules/vitest/vitest.mjs', 'run', '--globals');
   for (const { id } of exercises) {
-    const args = [join(ROOT, 'harness/cli/launch.js'), 'test', id, '--from', 'solutions'];
-    const once = () => {
-      const began = performance.now();
-      const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'ignore' });
-      if (status !== 0) throw new Error(`The solution of ${id} isn't green.`);
-      return performance.now() - began;
-    };
+    const once = () => msOf(ROOT, 'harness/cli/launch.js', 'test', id, '--from', 'solutions');
     // The first one may have to compile the tests.
     once();
-    const times = Array.from({ length: RUNS }, once);
-    print(line(id, [seconds(times, 0.5), seconds(times, 1)]));
+    // They take turns, because a shared machine changes its speed.
+    const pairs = Array.from({ length: RUNS }, () => [once(), emptyVitest()] as const);
+    const [ours, empty] = [pairs.map(([ms]) => ms), pairs.map(([, ms]) => ms)];
+    const ratio = (within(ours, 0.5) / within(empty, 0.5)).toFixed(1);
+    print(line(id, [seconds(ours, 0.5), seconds(ours, 1), seconds(empty, 0.5), ratio]));
   }
+}
+
+/** How long a program of this checkout takes in a folder. @throws Error if it fails */
+function msOf(cwd: string, program: string, ...args: readonly string[]): number {
+  const began = performance.now();
+  const { status } = spawnSync(process.execPath, [join(ROOT, program), ...args], {
+    cwd,
+    stdio: 'ignore',
+  });
+  if (status !== 0) throw new Error(`This isn't green: ${program} ${args.join(' ')}`);
+  return performance.now() - began;
 }
 
 /** From a save to the first counterexample, when somebody with `npm start` saves each known mistake in turn. */
@@ -85,9 +97,12 @@ function saved(file: string, code: string): Promise<void> {
 }
 
 /** The time that this share of them stays within. */
+function within(times: readonly number[], share: number): number {
+  return times.toSorted((a, b) => a - b)[Math.ceil(share * times.length) - 1] ?? 0;
+}
+
 function seconds(times: readonly number[], share: number): string {
-  const ms = times.toSorted((a, b) => a - b)[Math.ceil(share * times.length) - 1] ?? 0;
-  return `${(ms / 1_000).toFixed(2)} s`;
+  return `${(within(times, share) / 1_000).toFixed(2)} s`;
 }
 
 function line(name: string, cells: readonly (string | number)[]): string {
