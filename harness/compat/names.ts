@@ -33,7 +33,7 @@ export {
 export {
   /** @deprecated Use `Fixture`. */
   type Fixture as Stage,
-} from '../engine/scripted/play.ts';
+} from './fixtures.ts';
 export {
   /** @deprecated Use `StubPeer`. */
   StubPeer as Puppet,
@@ -42,6 +42,17 @@ export {
   /** @deprecated Use `Formatter`. */
   type Formatter as Whiteboard,
 } from '../engine/story/formatter.ts';
+export {
+  /** @deprecated Give a `Protocol` your invariants. */ Invariants,
+  /** @deprecated Use `Rule`. */ type Invariant,
+  /** @deprecated Use `Fact`. */ type Action,
+  /** @deprecated */ type ViolationBy,
+} from '../engine/scripted/invariants.ts';
+export {
+  /** @deprecated Let a `Protocol` play the table. */ play,
+  /** @deprecated Declare verbs with `verbsFor`. */ type Fixture,
+  /** @deprecated Use `PlayedRow`. */ type Line,
+} from './fixtures.ts';
 export { Laws } from './laws.ts';
 
 // Import these from their files in exercises/shared/.

@@ -1,7 +1,7 @@
 // Up to d500612b, a verb was a plain function under its word, which parsed the rest of its row itself.
 import { BadSchedule } from '../engine/guarantee/verdict.ts';
 import { LEAP_MS } from '../engine/scripted/leap.ts';
-import type { Line } from '../engine/scripted/play.ts';
+import type { Line } from './fixtures.ts';
 import { COMMON_VERBS } from '../engine/scripted/protocol/common-verbs.ts';
 import type { Grammar, ParsedRow } from '../engine/scripted/protocol/grammar.ts';
 import type { Typed } from '../engine/scripted/protocol/history.ts';

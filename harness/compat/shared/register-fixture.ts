@@ -8,7 +8,7 @@ import { restarts } from '../../engine/scripted/crashes.ts';
 import type { Row } from '../../engine/scripted/schedule.ts';
 import type { ClientOperation } from '../../engine/scripted/client-notes.ts';
 import { lastOf, named, overdue } from '../../../exercises/shared/client-operations.ts';
-import { type Line, play, type Fixture } from '../../engine/scripted/play.ts';
+import { type Line, play, type Fixture } from '../fixtures.ts';
 import { checkClearest } from '../../engine/scripted/clearest.ts';
 import { type Values, valuesFor } from '../../engine/scripted/values.ts';
 import { type Version, versionOf } from '../../../exercises/shared/versions.ts';

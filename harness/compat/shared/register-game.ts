@@ -4,7 +4,7 @@ import { fails, hangs, neverReplied } from '../../engine/scripted/blame.ts';
 import type { ClientOperation } from '../../engine/scripted/client-notes.ts';
 import { crashesAtOnce, crashesOf, restarts } from '../../engine/scripted/crashes.ts';
 import { BadSchedule } from '../../engine/scripted/schedule.ts';
-import type { Line, Fixture } from '../../engine/scripted/play.ts';
+import type { Line, Fixture } from '../fixtures.ts';
 import { waitUntil } from '../../engine/scripted/wait.ts';
 import { list } from '../../engine/scripted/wording.ts';
 import type { Process, ProcessId } from '../../engine/simulator/process.ts';

@@ -63,7 +63,7 @@ export interface Specification<D extends Action, Past, Name extends string> {
 }
 
 /**
- * An exercise's invariants. Each is written once, for scripted runs, random runs and model checking.
+ * Invariants over actions, which the quorum monitor in `exercises/shared/` is made of. An exercise gives its own to a `Protocol`.
  *
  * ```ts
  * type Vote = Action & { readonly to: string };

@@ -1,7 +1,7 @@
 import { arrives } from '../../../engine/scripted/exchange.ts';
 import type { Schedule } from '../../../engine/scripted/schedule.ts';
 import type { Invariants } from '../../../engine/scripted/invariants.ts';
-import type { Line } from '../../../engine/scripted/play.ts';
+import type { Line } from '../../fixtures.ts';
 import { StubPeer } from '../../../engine/scripted/stub-peer.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { Simulation } from '../../../engine/simulator/simulation.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { violated } from '../guarantee/verdict.ts';
-import { readSchedule } from './schedule.ts';
-import { play, type Fixture } from './play.ts';
+import { violated } from '../engine/guarantee/verdict.ts';
+import { readSchedule } from '../engine/scripted/schedule.ts';
+import { play, type Fixture } from './fixtures.ts';
 
 describe('a figure', () => {
   test('has an action in each line, and the answers of all processes that it reaches', () => {

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../simulator/process.ts';
-import { BadSchedule, type Row } from './schedule.ts';
-import { playSideBySide, type RowPlayer } from './side-by-side.ts';
+import type { ProcessId } from '../engine/simulator/process.ts';
+import { BadSchedule, type Row } from '../engine/scripted/schedule.ts';
+import { playSideBySide, type RowPlayer } from '../engine/scripted/side-by-side.ts';
 
 /** A line of a schedule: an action, and the answers of all processes that it reaches. */
 export interface Line {
