@@ -34,7 +34,7 @@ import { anySteps } from './checks/replica/steps.ts';
 import { anyQuorums, covers, inCluster } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
 import { withSubstitutes } from './checks/sloppy-quorum.ts';
-import { tablesJudgedBy } from './checks/tables.ts';
+import { tablesJudgedBy } from './checks/protocol.ts';
 import { oldestFirst } from './checks/versions.ts';
 import { longLife, walks } from './checks/walks.ts';
 import { quorumReads } from './checks/formatter.ts';

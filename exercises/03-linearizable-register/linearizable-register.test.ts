@@ -19,7 +19,7 @@ import { checkEnds, quorumInvariants } from '../shared/quorum-invariants.ts';
 import { CLIENTS, REPLICAS } from './checks/cluster.ts';
 import { covers, onFastNetwork, onSlowNetwork, type ClusterRun } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { drawing, schedule } from './checks/tables.ts';
+import { drawing, schedule } from './checks/protocol.ts';
 import { longLife, walks } from './checks/walks.ts';
 import { oneRegister } from './checks/formatter.ts';
 import { operationTimeoutMs } from './linearizable-register.ts';

@@ -25,7 +25,7 @@ import { anyCampaigns, anyRequests, oldCoordinator, oldReplica } from './checks/
 import { smallSystems } from './checks/small-systems.ts';
 import { isMajority, ongoing, promisesFor } from './checks/state.ts';
 import { covers, eastLeads, inCluster, inWords, thenEastAlone } from './checks/timed-runs.ts';
-import { common, replica, slower } from './checks/stages.ts';
+import { common, replica, slower } from './checks/protocol.ts';
 import { formatter } from './checks/formatter.ts';
 import { wrongLeader } from './checks/wording.ts';
 

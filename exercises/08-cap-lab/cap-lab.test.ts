@@ -27,7 +27,7 @@ import {
   checkedReport,
 } from './checks/runs.ts';
 import { anyHistories, anyOperations, anyRuns, anyTimes } from './checks/report/samples.ts';
-import { drawing, schedule } from './checks/tables.ts';
+import { drawing, schedule } from './checks/protocol.ts';
 import { walks } from './checks/walks.ts';
 import { register } from './checks/formatter.ts';
 

@@ -7,7 +7,7 @@ import type { RegisterRun } from '../../shared/register/exercise.ts';
 import { registerExamples, type RegisterVariant } from '../../shared/register/protocols.ts';
 import { sloppyRead } from '../quorum-reads.ts';
 import { cluster } from './cluster.ts';
-import { definition } from './tables.ts';
+import { definition } from './protocol.ts';
 
 const verb = verbsFor<RegisterRun>();
 

@@ -11,7 +11,7 @@ import { isDone } from '../../shared/client-operations.ts';
 import type { Quorum, QuorumPast } from '../../shared/quorum-invariants.ts';
 import { Client, Replica } from '../quorum-reads.ts';
 import { beginRequest, quorumsOf } from './cluster.ts';
-import type { ClientMonitor } from './tables.ts';
+import type { ClientMonitor } from './protocol.ts';
 
 type System = Exploration<Replica | Client, QuorumPast | undefined, 'note' | 'send' | 'crash'>;
 

@@ -1,2 +1,2 @@
 // The entry point of `npm run catch 03`: `drawing` plays a table that an attendee has drawn in the game.
-export { drawing } from './tables.ts';
+export { drawing } from './protocol.ts';

@@ -4,7 +4,7 @@ import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { coordinators, replicas } from './cluster.ts';
 import { type State } from './state.ts';
-import { replica } from './stages.ts';
+import { replica } from './protocol.ts';
 
 const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));

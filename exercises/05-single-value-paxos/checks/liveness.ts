@@ -3,7 +3,7 @@ import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } f
 import type { FaultPlan, ProcessId, Protocol, Simulation, Situations, Trace } from '#harness';
 import { Acceptor, type Ballot, type Message } from '../single-value-paxos.ts';
 import { lastBallot, PATIENCE_MS, STORES } from './cluster.ts';
-import { proposer } from './stages.ts';
+import { proposer } from './protocol.ts';
 import { attemptsOf, learnedIn, type PaxosHistory, type State } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
 import { failGaveUp } from './wording.ts';

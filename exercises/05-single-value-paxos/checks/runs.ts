@@ -1,7 +1,7 @@
 // Generated schedules have the rows of the tables, with `any answer` in each cell.
 import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled } from '#harness';
 import { acceptors, ranked } from './cluster.ts';
-import { acceptor, judgingProposers, proposer } from './stages.ts';
+import { acceptor, judgingProposers, proposer } from './protocol.ts';
 import { LATE } from './verbs.ts';
 
 const times = <T>(length: number, make: (nth: number) => T) =>

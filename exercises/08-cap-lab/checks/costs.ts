@@ -4,7 +4,7 @@ import { operations } from '../../shared/client-operations.ts';
 import type { Mode } from '../cap-lab.ts';
 import { MODES, NODES } from './cluster.ts';
 import { playRequests, type TimedRequest } from './runs.ts';
-import { caseTable } from './tables.ts';
+import { caseTable } from './protocol.ts';
 import { answeredInWords } from './wording.ts';
 
 const verb = verbsFor<object>({ mode: MODES });

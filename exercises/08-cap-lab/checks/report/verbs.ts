@@ -3,7 +3,7 @@ import { BadSchedule, breaksRule, type Operation, type ProcessId, verbsFor } fro
 import { report, type Run } from '../../cap-lab.ts';
 import { MODES } from '../cluster.ts';
 import { historyEntry, UNCUT } from '../history.ts';
-import { caseTable } from '../tables.ts';
+import { caseTable } from '../protocol.ts';
 import { checkPhase, checkReport, isAboutSide } from './expectations.ts';
 import { checkMeasure, checkPercentile } from './measures.ts';
 import { pictureOf } from './wording.ts';
