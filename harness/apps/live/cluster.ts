@@ -61,8 +61,9 @@ export abstract class LiveCluster {
   }
 
   kill(id: ProcessId): void {
-    if (this.children.has(id)) this.#killedMs.set(id, machineMs());
     this.children.get(id)?.kill('SIGKILL');
+    // Read the clock after the signal. Otherwise a step in between would be recorded after its process's crash.
+    if (this.children.has(id)) this.#killedMs.set(id, machineMs());
   }
 
   /** Pauses a process, or resumes the paused ones if there are any. */
