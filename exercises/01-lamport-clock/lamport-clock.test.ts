@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { drawnAs, example, faultPlans, listOf, property, safety, yourRuns } from '#harness';
 import { cities } from './checks/cluster.ts';
 import { totalOrder } from './checks/invariants.ts';
-import { tickOnce } from './checks/isolation.ts';
 import { longLife } from './checks/long-life.ts';
 import { checkLookalikes } from './checks/order.ts';
 import { protocolWith } from './checks/protocol.ts';
@@ -63,7 +62,6 @@ example(
   'own-events',
   'Every event of a process gets a later time than the event before it.',
   { points: 10, explains: ['clock'] },
-  tickOnce,
   lamport.schedule(`
                          athens
     athens works         1

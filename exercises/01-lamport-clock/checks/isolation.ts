@@ -4,7 +4,7 @@ import { LamportClock } from '../lamport-clock.ts';
 import type { Stamped } from './cluster.ts';
 
 /**
- * For an `example`: one tick outside of any process. The harness refuses Date.now() and the like everywhere, but inside
+ * Before each example: one tick outside of any process. The harness refuses Date.now() and the like everywhere, but inside
  * a process it recommends methods that a clock doesn't have.
  */
 export function tickOnce(): void {

@@ -2,6 +2,7 @@
 import { Protocol } from '#harness';
 import { City } from './cluster.ts';
 import { gameVerbs } from './game-verbs.ts';
+import { tickOnce } from './isolation.ts';
 import { type ClockRule, initial, next } from './state.ts';
 import { variants } from './variants.ts';
 import { newContext, verbs } from './verbs.ts';
@@ -20,6 +21,9 @@ export function protocolWith(invariants: Readonly<Record<string, ClockRule>>) {
     obligations: [],
     verbs: [...verbs, ...gameVerbs],
     context: newContext,
-    variants,
+    variants(table) {
+      tickOnce();
+      return variants(table);
+    },
   });
 }
