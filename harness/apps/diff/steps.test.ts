@@ -1,8 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { applyMistake } from '../../engine/guarantee/mistakes.ts';
 import { type Exercise, exercises, findExercise } from '../../workspace/exercises/catalog.ts';
-import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { rowsOf } from './rows.ts';
@@ -22,16 +20,6 @@ describe.each(exercises())('$id', (exercise) => {
     const steps = compared(exercise, solution);
     expect(steps.slice(0, -1).filter((rows) => rows.length === 0)).toEqual([]);
     expect(steps.flat().filter(({ differs }) => differs)).toEqual([]);
-  });
-
-  test('no known mistake passes for a renaming', async () => {
-    const missed = (await knownMistakes(exercise)).filter(
-      (each) =>
-        !compared(exercise, applyMistake(solution, each))
-          .flat()
-          .some(({ differs }) => differs),
-    );
-    expect(missed.map(({ title }) => title)).toEqual([]);
   });
 });
 

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { applyMistake } from '../../engine/guarantee/mistakes.ts';
+import { exercises } from '../../workspace/exercises/catalog.ts';
+import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { rowsOf } from './rows.ts';
+import { stepCodeOf } from './step-code.ts';
+
+test.for(exercises())('$id: no known mistake passes for a renaming', async (exercise) => {
+  const solution = solutionOf(exercise);
+  const stub = unwrittenStub(exercise);
+  const missed = (await knownMistakes(exercise)).filter((each) => {
+    const steps = stepCodeOf([applyMistake(solution, each), solution], stub, exercise.steps);
+    return !rowsOf(...steps)
+      .flat()
+      .some(({ differs }) => differs);
+  });
+  expect(missed.map(({ title }) => title)).toEqual([]);
+});
