@@ -9,8 +9,11 @@ export async function testsOnPage(
 ): Promise<CompiledTests> {
   const { minifySync } = await import('rolldown/utils');
   const tests = await compileTests(exercise, file);
+  // A guarantee refers to a rule or an obligation by the name of its function.
+  const keepNames = { class: true, function: true };
   const { code } = minifySync(file, tests.code, {
-    mangle: { toplevel: true, keepNames: { class: true, function: false } },
+    mangle: { toplevel: true, keepNames },
+    compress: { keepNames },
   });
   return { ...tests, code, path: `file:///harness/${exercise.id}.js` };
 }
