@@ -26,6 +26,7 @@ import {
   type Suspect,
 } from '../../apps/catch/mutants.ts';
 import { findMismatch, rightRow } from '../../apps/catch/mismatch.ts';
+import { traceOf } from '../../apps/catch/picture.ts';
 import { anyRow } from '../../apps/catch/random-rows.ts';
 import { type Schedule, readSchedule } from '../../engine/scripted/schedule.ts';
 import { withSlips } from '../../engine/slips/slips.ts';
@@ -52,6 +53,13 @@ describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async 
     const count = countOf(fair(game.begin));
     expect(count).toBeGreaterThan(2);
     expect(count).toBeLessThan(best.records[0]?.bugs ?? 0);
+  });
+
+  test('pictures its first run', () => {
+    const { columns, rows } = fair(game.begin);
+    expect(traceOf({ columns, rows }, mutants)).not.toEqual(
+      traceOf({ columns, rows: [] }, mutants),
+    );
   });
 
   test('has a record for each level, which catches what it says', () => {

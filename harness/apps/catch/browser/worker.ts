@@ -1,14 +1,11 @@
 // The thread in which all programs play the schedule. They stay loaded, so only the first answer takes a moment.
 import type { Evaluate } from '../../../attempt/load.ts';
-import { drawn } from '../../../engine/contracts/game.ts';
-import { failureIn } from '../../../engine/guarantee/failure.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
-import { withSettings } from '../../../engine/simulator/run-settings.ts';
-import type { Trace } from '../../../engine/simulator/trace.ts';
-import { type TraceData, traceData } from '../../../engine/story/trace-data.ts';
+import { type TraceData } from '../../../engine/story/trace-data.ts';
 import { filledIn, nextRow } from '../fill-in.ts';
 import { type Mismatch, findMismatch } from '../mismatch.ts';
 import { type Case, confessionOf, type Mutants, loadMutants, type Deviation } from '../mutants.ts';
+import { traceOf } from '../picture.ts';
 
 /** A schedule, and the cell in which the player has just chosen an answer. */
 export interface Asked {
@@ -51,21 +48,10 @@ thread.onmessage = ({ data }) => {
     mismatch,
     overruled: isKept ? undefined : findMismatch(data.figure, mutants),
     caught: mutants.wrong.flatMap((each) => confessionOf(each, counts) ?? []),
-    trace: traceOf(counts),
+    trace: traceOf(counts, mutants),
     next: mutants.game.moves.map((move) => nextRow(move, counts, mutants)),
   });
   // While people read the rules, the programs load.
   if (schedule.rows.length === 0)
     for (const each of [...mutants.right, ...mutants.wrong]) void each.drawing;
 };
-
-/** The solution's run. A last row that no game knows stops it before the final checks, which would go on with it. */
-function traceOf({ columns, rows }: Schedule): TraceData | undefined {
-  const text = drawn({ columns, rows: [...rows, { deed: 'the end', answers: new Map() }] });
-  const traces: Trace[] = [];
-  withSettings({ traces, remembers: true }, () =>
-    failureIn('catch', () => mutants.right[0]?.drawing(text)),
-  );
-  const [longest] = traces.toSorted((a, b) => b.length - a.length);
-  return longest && traceData(longest, []);
-}

@@ -67,6 +67,9 @@ export const COMMON_VERBS = {
       for (const to of run.ids) while (run.holds(from, to)) run.lose(from, to);
   }),
 
+  // The game adds this row to picture a run without the final checks.
+  end: verb('the end', () => impossible('the run ends here')),
+
   // `x is 0`: from now on, the letter x stands for the value 0.
   is: verb('{letter:value} is {json}', ({ values, trace }, { letter, json }) => {
     const value = json === 'punctuation' ? PUNCTUATION : (JSON.parse(json) as Values[string]);

@@ -1,0 +1,18 @@
+import { drawn } from '../../engine/contracts/game.ts';
+import { failureIn } from '../../engine/guarantee/failure.ts';
+import type { Schedule } from '../../engine/scripted/schedule.ts';
+import { withSettings } from '../../engine/simulator/run-settings.ts';
+import type { Trace } from '../../engine/simulator/trace.ts';
+import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
+import { type Mutants } from './mutants.ts';
+
+/** The solution's run. A last row that can't happen stops it before the final checks, which would go on with it. */
+export function traceOf({ columns, rows }: Schedule, mutants: Mutants): TraceData | undefined {
+  const text = drawn({ columns, rows: [...rows, { deed: 'the end', answers: new Map() }] });
+  const traces: Trace[] = [];
+  withSettings({ traces, remembers: true }, () =>
+    failureIn('catch', () => mutants.right[0]?.drawing(text)),
+  );
+  const [longest] = traces.toSorted((a, b) => b.length - a.length);
+  return longest && traceData(longest, []);
+}
