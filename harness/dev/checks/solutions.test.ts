@@ -43,6 +43,8 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
 
     test.for(unwritten)('without its steps, $id is still to do', (guarantee) => {
       const { verdict, story } = judge(guarantee);
+      // The solution's test has already failed with this error.
+      if (outcomes.some((each) => each.id === guarantee.id && each.verdict === 'error')) return;
       const advice = `Its verdict is "${verdict}" for the stub. In ${testFile}, let each guarantee reach a step before it judges.`;
       assert(verdict === 'to do', `${advice}\n${story}`);
     });

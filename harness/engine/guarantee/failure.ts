@@ -26,6 +26,8 @@ export interface RunFailure extends Pick<
   readonly rule?: string | undefined;
   /** A check saw something bad happen. Not so if the run was stuck, or broke a rule of the brief or of the simulator. */
   readonly isViolation?: boolean;
+  /** If a row of a table failed: its words, and then its cells. */
+  readonly row?: readonly string[] | undefined;
   readonly ranAway?: boolean;
   /** The traces of that run's worlds, if anybody wants them. */
   readonly traces?: readonly Trace[] | undefined;
@@ -50,7 +52,11 @@ export function failureIn(
     returned.catch(() => {});
     return withoutRun('error', 'The check returned a promise. Remove async and await from it.');
   } catch (error) {
-    return { ...failureFrom(error), traces: settings.traces?.slice() };
+    return {
+      ...failureFrom(error),
+      row: Object(error).failedWords,
+      traces: settings.traces?.slice(),
+    };
   } finally {
     forgetBroken();
   }

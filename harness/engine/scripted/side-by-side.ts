@@ -24,19 +24,21 @@ export function playSideBySide(rows: readonly Row[], builders: readonly (() => R
         if (row === undefined) each.player.end();
         else each.isOver = !each.player.play(row);
       } catch (error) {
-        if (!(error instanceof Broken) || builders.length === 1) throw inRow(at, error);
+        if (!(error instanceof Broken) || builders.length === 1) throw inRow(at, row, error);
         // If a twin has just passed this row, the attempt got it right once, but not twice.
         const twin = playing.find(({ build }) => build === each.build);
         if (twin === each) playSideBySide(rows, [each.build]);
-        throw inRow(at, new Broken(`${SHARED} ${error.message}`, error.evidence, false));
+        throw inRow(at, row, new Broken(`${SHARED} ${error.message}`, error.evidence, false));
       }
     }
   }
 }
 
-/** Gives an error its `failedRow`, counted from 0. After the last row come the final checks. */
-function inRow(value: number, error: unknown): unknown {
+/** Gives an error its `failedRow`, counted from 0, and that row's `failedWords`. After the last row come the final checks. */
+function inRow(value: number, row: Row | undefined, error: unknown): unknown {
   Reflect.defineProperty(Object(error), 'failedRow', { value, configurable: true });
+  const words = row && [row.deed, ...row.answers.values()];
+  Reflect.defineProperty(Object(error), 'failedWords', { value: words, configurable: true });
   return error;
 }
 

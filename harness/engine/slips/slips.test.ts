@@ -136,12 +136,22 @@ test.each([
 });
 
 test.each([
+  ['has no rows', drawn(HEAD)],
+  ['never called', (protocol: Pings) => example('it', '', {}, () => protocol.schedule(HEAD))],
   ['played no row in 40', generated()],
   ['played no row in 40', generated(row('s1 flies'))],
   ['played no row in 40', inProperty(row('s3 pings'))],
   ["40 rows like 's1 flies'", generated(row('s1 pings'), row('s1 flies'))],
-])('a generator that tests nothing is recorded: %s', async (words, file) => {
+])('a run that tests nothing is recorded: %s', async (words, file) => {
   expect(await judged(DECLARED, file)).toEqual(['holds', expect.stringContaining(words)]);
+});
+
+test('the row in which a table fails is recorded', async () => {
+  const file = drawn(HEAD, 's1 pings', 's1 flies');
+  expect(await judged(DECLARED, file)).toEqual([
+    'violated',
+    "The run fails in the row 's1 flies'.",
+  ]);
 });
 
 describe('model checking', () => {

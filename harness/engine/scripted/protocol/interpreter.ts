@@ -36,6 +36,7 @@ export class Interpreter<M extends Typed, S, C> {
   /** Reads a table, and checks all of it at once, because right code may end it early. @throws SlipError */
   read(text: string): Schedule {
     const { columns, rows, remarks } = readTable(text, this.#slip);
+    if (rows.length === 0) noteSlip('A table has no rows.');
     if (!this.isStrict) return { columns, rows };
     const ids = this.#idsIn(columns.length, rows, columns);
     for (const column of columns)
