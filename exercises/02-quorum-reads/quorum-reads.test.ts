@@ -79,6 +79,7 @@ const generate = {
 /** Whatever is generated, every read is fresh, and no operation ends twice. The guarantee `fresh-reads` checks this. */
 const freshReads = property({
   generate,
+  // 'fresh' names the situations that the runs have to cover.
   run: inCluster('fresh'),
   invariant: clients.holding('fresh', 'once'),
 });

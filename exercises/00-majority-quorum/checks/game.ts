@@ -16,6 +16,8 @@ export default {
     anna asks     yes     ·       ·       ·
     anna hears    ·       yes     ·       reached`,
   sizes: [2, 5],
+  // `{a|b}` is the player's choice, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: 'anna asks', means: 'anna asks all', answers: VOTES, own: OUTCOMES, rule },

@@ -16,6 +16,8 @@ export default {
                                      athens      byzantium
     athens writes                    1           ·
     byzantium reads from athens      ·           2`,
+  // `{a|b}` is the player's choice, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: `${CITY} works`, means: 'local event', own: TIMES, rule: COUNTING },

@@ -15,6 +15,8 @@ export default {
   begin: `
                            r1          r2          r3
     bob reads → null       has null    ·           has null`,
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{alice|bob} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: VERSION_RULE },

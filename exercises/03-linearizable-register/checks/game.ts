@@ -18,6 +18,8 @@ export default {
     alice writes x         has null    has null    ·
     alice sends → done     acks        ·           acks`,
   sizes: [3, 5],
+  // `{a|b}` is the player's choice.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{alice|bob|carol} writes {x|y|0}', means: 'begin a write', answers: REPLIES, rule: VERSION_RULE },

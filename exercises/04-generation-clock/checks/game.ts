@@ -14,6 +14,8 @@ export default {
                           r1          r2          r3
     east runs with 1      promises    promises    ·`,
   sizes: [3, 5],
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: 'east runs with [1|2|3|4|5|6|7|8|9|10|11|12|13|14|15|2001|2002|2003|2004|2005]', means: 'east runs for leader', answers: PROMISES,

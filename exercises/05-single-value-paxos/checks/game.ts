@@ -13,6 +13,8 @@ export default {
     p1 prepares        promises      promises      ·
     p1 proposes x      accepts       accepts       ·`,
   sizes: [2, 5],
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{p1|p2|p3} prepares', means: 'prepare', answers: PROMISES, rule: PROMISING },

@@ -10,6 +10,8 @@ export default {
     s2 asks for votes in 4    yes               ·
     s3 asks for votes in 4    no       ·`,
   sizes: [2, 5],
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} asks for votes in {4|5|6|7|8|9}', answers: ['·', 'yes', 'no'], means: 'ask for votes',

@@ -9,6 +9,8 @@ export default {
                              s1      s2     s3
     s1 asks for pre-votes    runs    yes    ·`,
   sizes: [3, 5],
+  // `{a|b}` is the player's choice, and `{*}` any numbered column.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} asks for pre-votes', own: ['runs', 'nothing'], answers: ['·', 'yes', 'no', 'is ahead', 'slow yes'], means: 'ask for pre-votes',

@@ -17,6 +17,8 @@ export default {
     n1 writes x locally    ·     answers    ·     done
     n2 reads locally       ·     ·          ·     x`,
   sizes: [3, 4],
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} writes {x|y|null} {locally|by quorum}', means: 'write',

@@ -14,6 +14,8 @@ export default {
     anna works        anna      ·
     ben works         anna      ·
     3 leases later    anna      ·`,
+  // `{a|b}` is the player's choice.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{anna|ben} works', means: 'ask for the lease', in: LEASE, rule: TAKING },

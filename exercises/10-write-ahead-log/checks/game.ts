@@ -11,6 +11,8 @@ export default {
                             db
     alice sets a to blue    ·
     db flushes              ·`,
+  // `{a|b}` is the player's choice.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: `alice sets {a|b} to {${VALUES}}`, means: 'set a key' },

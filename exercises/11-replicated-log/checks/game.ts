@@ -16,6 +16,8 @@ export default {
     s1 gets x from alice    takes it     ·            ·
     s1 tells                ·            applied 0    ·`,
   sizes: [3, 4],
+  // `{a|b}` is the player's choice, and `{*}` any numbered column.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} leads', means: 'elect a leader', answers: ['·', 'votes'] },

@@ -16,6 +16,8 @@ export default {
     alice adds 77 as 1, 50 ms later    adds it      adds it
     alice adds 77 as 1, 50 ms later    old reply    old reply`,
   sizes: [1, 3],
+  // `{a|b}` is the player's choice, and `{*}` any numbered column.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: `${ADDS} as {1|2|3|10|11|4294967297}, ${WHEN}`, isUnanimous: true, means: 'send a request',

@@ -14,6 +14,8 @@ export default {
                       paris    tokyo
     alice writes      x        ·
     alice gets        108      ·`,
+  // `{a|b}` is the player's choice.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{alice|carol} writes', means: 'write', answers: ['·', VALUES] },

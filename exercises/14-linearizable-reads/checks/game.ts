@@ -15,6 +15,8 @@ export default {
     s1 writes x              ·          stores     stores
     s1 reads for bob         gives x    answers    answers`,
   sizes: [3, 5],
+  // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
+  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} leads {after 300 ms|at once}', means: 'elect a leader', answers: ['·', 'votes'] },

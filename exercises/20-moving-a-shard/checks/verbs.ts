@@ -8,13 +8,13 @@ import {
   type StubPeer,
   verbsFor,
 } from '#harness';
-import { controller, type Message, type ShardId, shardIds, shardOf } from '../moving-a-shard.ts';
-import { CONFIRMATION, type Controller, KEYS, type StepName } from './cluster.ts';
+import { controller, type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
+import { CONFIRMATION, type Controller, FIRST_OWNERS, KEYS, type StepName } from './cluster.ts';
 import { countersOnDisk, type State } from './state.ts';
 
 type Shards = Run<Message, State>;
 
-const verb = verbsFor<Shards>({ key: KEYS, shard: shardIds });
+const verb = verbsFor<Shards>({ key: KEYS, shard: Object.keys(FIRST_OWNERS) });
 
 export const verbs = [
   // The request reaches each server that has a cell. The same row again is a retry.
