@@ -16,7 +16,7 @@ const numbered = (n: number) => Array.from({ length: n }, (_, i) => `r${i + 1}`)
 
 /** Names that are easy to mix up, names out of order, and names with two digits. */
 const CLUSTERS = [['a1', 'b1', 'A1', 'a01', 'a10'], numbered(8).toReversed(), numbered(11)];
-/** Replicas that anna never asks. */
+/** Replicas that anna never asks. Two look like names above, and every plain object seems to have the key `constructor`. */
 const STRANGERS = ['B1', 'r', 'constructor'];
 
 /**
@@ -38,8 +38,10 @@ export function closeVotes(
       const sendAnswer = (id: ProcessId, answer: Answer) =>
         says(world, id, 'anna', { type: 'answer', answer });
       const [last = '', ...others] = asked;
+      // anna's code gets this copy, and must not change it.
       const lent = [...asked];
       world.call('anna', `asks ${asked.length} replicas`, askingCall(asked, lent)[1]).runFor(10);
+      // As many votes against the winner as leave the outcome open. Yes needs more than half, and no only half.
       const losers = Math.floor((winner === 'yes' ? others.length : asked.length) / 2);
       for (const [i, id] of others.entries()) sendAnswer(id, i < losers ? loser : winner);
       if (isNoisy) for (const id of [...others, ...STRANGERS]) sendAnswer(id, winner);
@@ -50,12 +52,15 @@ export function closeVotes(
   };
 }
 
+/** The votes against the winner in a large vote. If the check fails, `checkSmallest` looks for fewer that fail, too. */
+const MOST_LOSING_VOTES = 130;
+
 /**
  * For an `example`: a close vote of about 260 replicas, which is more than 32 bits or a buffer of 256 hold. The collector
  * is called directly. Just before the deciding answer, all other replicas answer a second time.
  */
 export const largeVote = (winner: Answer) => (): void =>
-  checkSmallest(130, (losers) => {
+  checkSmallest(MOST_LOSING_VOTES, (losers) => {
     const asked = numbered(2 * losers + (winner === 'yes' ? 1 : 0));
     const collector = new QuorumCollector([...asked]);
     const votes = { yes: 0, no: 0 };
@@ -69,6 +74,7 @@ export const largeVote = (winner: Answer) => (): void =>
       );
     };
     for (const [i, id] of asked.entries()) {
+      // The losing votes come first.
       const answer = i < losers === (winner === 'yes') ? 'no' : 'yes';
       votes[answer]++;
       checkReply(id, answer);

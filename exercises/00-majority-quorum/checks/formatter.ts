@@ -4,6 +4,8 @@ import type { Message } from '../majority-quorum.ts';
 
 export const votes: Formatter<Message> = {
   says: { ask: () => 'ask', answer: ({ answer }) => `answer ${answer}` },
+  // A coordinator after an event: `is` shows its outcome, `leads` draws a crown, and `has` lists its answers, each in the
+  // next `place`. Undefined means no change.
   stands({ got, noted: { outcome }, before }) {
     if (outcome !== undefined)
       return { ...before, is: String(outcome), leads: outcome === 'reached' };

@@ -1,4 +1,5 @@
-// The moves of the game in which attendees draw runs that catch bugs. verbs.ts plays them.
+// The moves of the game, in which attendees draw runs that catch mutants: programs with one bug each. verbs.ts plays the
+// rows. A move's `deed` is the text of its row, `means` labels its button, and `rule` explains a wrong prediction.
 import type { Game } from '#harness';
 
 const VOTES = ['·', 'yes', 'no'];
@@ -15,6 +16,7 @@ export default {
                   r1      r2      r3      anna
     anna asks     yes     ·       ·       ·
     anna hears    ·       yes     ·       reached`,
+  // The fewest and the most replicas that a run may have.
   sizes: [2, 5],
   // `{a|b}` is the player's choice, and `[a|b]` a prediction of what the code does.
   // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
@@ -23,9 +25,12 @@ export default {
     { deed: 'anna asks', means: 'anna asks all', answers: VOTES, own: OUTCOMES, rule },
     { deed: `anna asks ${SOME_REPLICAS}`, means: 'anna asks some', answers: VOTES, own: OUTCOMES, rule },
     { deed: 'anna hears', means: 'more answers arrive', answers: VOTES, own: OUTCOMES, rule },
+    // r11 begins like r1, and every plain object seems to have the key `constructor`. `in` has the cells of a named
+    // column.
     { deed: '{r11|constructor} says {yes|no}', means: 'a stranger answers', in: { anna: OUTCOMES }, rule },
     { deed: 'anna waits', means: 'time runs out', own: ['·', 'timed out'],
       rule: 'A request times out unless it already has an outcome.' },
+    // ben has one more choice: the very array that anna's collector got.
     { deed: `ben asks ${SOME_REPLICAS.replace('}', "|anna's list}")}`, means: 'ben asks, too' },
     { deed: 'ben notes [nothing|reached|failed]', means: 'ben gets answers', answers: VOTES, rule },
   ],

@@ -82,7 +82,10 @@ export function hasOneOutcome({ trace }: { readonly trace: Trace }): Violation {
 
 const ROUND_TRIP_MS = 20;
 
-/** The replicas say yes to anna, who comes first, and no to ben. Each of the two gets one round trip. */
+/**
+ * The replicas that are `down` crash. The others say yes to anna, who comes first, and no to ben. Each gets one round
+ * trip.
+ */
 export function bothAsk(
   { down }: { readonly down: readonly { readonly id: ProcessId }[] },
   asked: readonly ProcessId[],

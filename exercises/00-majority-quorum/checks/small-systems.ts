@@ -15,7 +15,7 @@ import { comparisonHint } from './wording.ts';
 
 type Rivalry = Exploration<Coordinator | Replica, ProcessId | undefined, 'note'>;
 
-/** With three replicas, time may also run out, and one message may come twice. */
+/** Systems of three and of four replicas. With three, time may also run out, and one message may come twice. */
 export const rivalries = (): readonly Rivalry[] => [
   { ...rivalry(replicas.slice(0, 3)), timeouts: 2, copies: 1 },
   rivalry(replicas.slice(0, 4)),
@@ -28,6 +28,7 @@ function rivalry(asked: readonly ProcessId[]): Rivalry {
     processes: Object.fromEntries(asked.map((id) => [id, Replica])),
     clients: { anna: Coordinator, ben: Coordinator },
     calls: { anna: [{ label, act }], ben: [{ label, act }] },
+    // However many states an attempt has, the search has to try all runs of this many steps.
     deepEnough: 10,
     watch: {
       kinds: ['note'],

@@ -98,14 +98,14 @@ function expectOutcome(
   act: () => void,
 ): void {
   if (!run.context.has(id)) impossible(`${id} has to ask first`);
-  const [old] = outcomesOf(run.trace, id);
+  const [earlierOutcome] = outcomesOf(run.trace, id);
   act();
   const steps = stepsOf(run.settle().trace, id);
   const { n, yes, no, noted } = steps.find((step) => step.noted) ?? steps.at(-1)!;
-  if (drawn === ANY || drawn === (old ? undefined : noted)) return;
+  if (drawn === ANY || drawn === (earlierOutcome ? undefined : noted)) return;
   // The attempt keeps the invariant, so it's the table that's wrong.
-  const why = old
-    ? `nothing. The request already had its outcome: “${old.text}”`
+  const why = earlierOutcome
+    ? `nothing. The request already had its outcome: “${earlierOutcome.text}”`
     : `${noted ? `“${noted}”` : 'nothing'}. ${yes} of ${n} replicas had said yes, and ${no} no`;
   fails(run, id, `In this row, ${id} noted ${why}.`);
 }

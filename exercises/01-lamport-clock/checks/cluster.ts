@@ -71,12 +71,12 @@ export class ForeignCity extends City {
   #events = 0;
 
   override clock: Clock = {
-    tick: () => this.#after(0),
-    send: () => this.#after(0),
-    receive: ({ time }) => this.#after(time),
+    tick: () => this.#advancePast(0),
+    send: () => this.#advancePast(0),
+    receive: ({ time }) => this.#advancePast(time),
   };
 
-  #after(time: number): Timestamp {
+  #advancePast(time: number): Timestamp {
     this.#time = Math.max(this.#time, time) + (STEPS[this.#events++] ?? 1);
     return { time: this.#time, process: this.id };
   }

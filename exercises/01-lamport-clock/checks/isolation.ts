@@ -4,8 +4,8 @@ import { LamportClock } from '../lamport-clock.ts';
 import type { Stamped } from './cluster.ts';
 
 /**
- * Before each example: one tick outside of any process. The harness refuses Date.now() and the like everywhere, but inside
- * a process it recommends methods that a clock doesn't have.
+ * Before each example: one tick outside of any process, so that a clock which calls Date.now() fails here first. Inside a
+ * process, the error would recommend methods of Process, which a clock lacks.
  */
 export function tickOnce(): void {
   new LamportClock('athens').tick();

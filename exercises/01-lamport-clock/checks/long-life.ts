@@ -3,8 +3,10 @@ import { drawFor, hasLooped, violated } from '#harness';
 import { LamportClock, type Timestamp } from '../lamport-clock.ts';
 import { PAST_TENSE } from './cluster.ts';
 
-/** How far a letter is ahead of its reader. The brief allows a million. */
+/** How far the time in a letter (a message) is ahead of the clock that reads it. The brief allows a million. */
 const AHEAD = [-1_000, -0.5, 0, 0.5, 1, 1_000, 1_000_000, 1_000_000, 1_000_000];
+
+const MAX_EVENTS = 50_000;
 
 /** For an `example`: calls a clock with random events, without a cluster, until its time has more than 32 bits. */
 export function longLife(): void {
@@ -12,8 +14,9 @@ export function longLife(): void {
   const clock = new LamportClock('athens');
   const returned: (readonly [stamp: Timestamp, firstTime: number])[] = [];
   let last = clock.tick().time;
-  // A right clock may count up to a letter's time in a loop. That would take too long here, so a loop ends the run.
-  while (last < 2 ** 32 && returned.length < (hasLooped() ? 0 : 50_000)) {
+  // A right clock may count up to a letter's time in a loop. That would take too long here, so the run ends as soon as
+  // the attempt's code `hasLooped`.
+  while (last < 2 ** 32 && returned.length < (hasLooped() ? 0 : MAX_EVENTS)) {
     const does = draw.pick(['works', 'writes', 'reads', 'reads', 'reads', 'reads'] as const);
     const letter = does === 'reads' ? Math.max(0, last + draw.pick(AHEAD)) : -Infinity;
     const stamp =

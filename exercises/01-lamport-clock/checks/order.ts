@@ -2,15 +2,18 @@
 import { violated } from '#harness';
 import { compare, type Timestamp } from '../lamport-clock.ts';
 
-/** Calls `compare` both ways round, and returns a sentence if it's wrong. `answer` is `below 0`, `not 0` or `0`, for a against b. */
-export function wrongOrder(a: Timestamp, b: Timestamp, answer: string): string | undefined {
+/**
+ * Calls `compare` both ways round, and returns a sentence if it's wrong. `expected` is what compare(a, b) should return:
+ * `below 0` if a comes first, `not 0` if either may, and `0` for the same event.
+ */
+export function wrongOrder(a: Timestamp, b: Timestamp, expected: string): string | undefined {
   const [forth, back] = [compare(a, b), compare(b, a)];
-  const isRight = answer === '0' ? forth === 0 && back === 0 : forth * back < 0;
-  if (isRight && (answer !== 'below 0' || forth < 0)) return undefined;
+  const isRight = expected === '0' ? forth === 0 && back === 0 : forth * back < 0;
+  if (isRight && (expected !== 'below 0' || forth < 0)) return undefined;
   const [one, other] = [a, b].map(({ time, process }) => `${time}.${process}`);
   const said = `compare(${one}, ${other}) returned ${forth}`;
-  if (answer === '0') return `${said}, but that's one and the same event. It should return 0.`;
-  if (answer === 'below 0') {
+  if (expected === '0') return `${said}, but that's one and the same event. It should return 0.`;
+  if (expected === 'below 0') {
     const why = a.time < b.time ? 'has the lower time' : 'happened before the other event';
     return forth < 0
       ? `compare(${other}, ${one}) returned ${back}, but ${one} ${why}. It should return a positive number.`
@@ -41,6 +44,7 @@ function checkOrder(stamps: readonly Timestamp[]): void {
       wrong ??= wrongOrder(other, stamp, other.time < stamp.time ? 'below 0' : 'not 0');
     if (wrong !== undefined) violated(wrong);
     const place = sorted.findLastIndex((other) => compare(other, stamp) < 0) + 1;
+    // By transitivity, all timestamps before that place are below the new one. One that is later makes a circle.
     const later = sorted.slice(0, place).find((other) => compare(stamp, other) < 0);
     if (later !== undefined) {
       const [a, b, c] = [stamp, later, sorted[place - 1]].map(

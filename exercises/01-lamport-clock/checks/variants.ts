@@ -11,8 +11,9 @@ export function variants({ columns, rows }: Schedule): readonly (readonly Row[])
     // A time that's kept in 8 or 10 bits is about to overflow, and an old clock may write to a new one.
     ['athens has ticked 1022 times'],
   ];
-  // An example in which no letter is read has to pass before `receive` is written.
+  // An example in which no letter is read has to pass before `receive` is written. A row that reads one has two cells.
   const readsLetters = rows.some(({ answers }) => answers.size > 1);
+  // `gets the same times alone` replays a city's events on a new clock, to catch clocks that share a variable.
   const ending = [
     ...(readsLetters ? ['athens writes to itself'] : []),
     ...(columns.length > 1 ? columns.map((id) => `${id} gets the same times alone`) : []),

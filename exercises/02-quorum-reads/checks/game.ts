@@ -1,5 +1,6 @@
-// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, {*} any replica, and
-// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. shared/register/game-verbs.ts plays the rows.
+// The moves of the game, in which attendees draw runs that catch mutants: programs with one bug each.
+// shared/register/game-verbs.ts plays the rows. A move's `deed` is the text of its row, `means` labels its button, and
+// `rule` explains a wrong prediction.
 import type { Game } from '#harness';
 
 const REPLIES = ['·', 'has [null|x|y|0]', 'late'];
@@ -29,7 +30,9 @@ export default {
       answers: ['·', 'reply', 'ack'], rule: QUORUM_RULE },
     { deed: 'wait {200|100} ms', means: 'time passes' },
     { deed: '{*} restarts', means: 'restart a replica' },
+    // Aa and BB have the same hash with the usual factor 31.
     { deed: 'use {R = 3|R = 2|W = 3|W = 2|key b|key a|key Aa|key BB}', means: 'change quorum or key' },
+    // The versions catch wrong comparisons: Dan and dan differ only in a capital, and as text, 10 comes before 9.
     { deed: 'at first', isFirst: true, means: 'set first values',
       answers: ['·', 'x 1.Dan', 'y 1.dan', 'x 9.dan', 'y 10.dan', 'x 999.dan'] },
   ],

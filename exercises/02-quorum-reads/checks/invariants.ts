@@ -1,11 +1,12 @@
 // The invariant of replicas. The invariants of clients are in exercises/shared/quorum/, and in the test file.
+// In a fact, `by` is the process that acts. 'fetched' is a message that it sent, and 'got store' one that it received.
 import { type Fact, type History, type Rule, show, when } from '#harness';
 import { isAbove, isSame, withVersion } from '../../shared/versions.ts';
 import type { Message } from '../quorum-reads.ts';
 
 type Reply = Fact<Message, 'fetched'>;
 
-/** The kinds of trace entries that the invariant reads. */
+/** The kinds of trace entries that the invariant reads. 'forgot' says what a crash has `left` on a disk. */
 export const OBSERVED = ['send', 'deliver', 'append', 'forgot'] as const;
 
 /** A replica replies with a value that it got, and never goes back behind one that it has acknowledged or replied. */
@@ -50,6 +51,7 @@ function tornAppendHint({ by }: Reply, history: History<Message>): string {
     const last = history.all('append', { by }).findLast(({ index }) => index < forgot.index);
     if (last === undefined) continue;
     const left = String(Object.fromEntries(forgot.left)[last.key] ?? '');
+    // A torn append lacks its last character, or its second half.
     const parts = [last.text.slice(0, -1), last.text.slice(0, last.text.length / 2)];
     if (!left.endsWith(last.text) && parts.some((part) => part !== '' && left.endsWith(part)))
       return ` The crash${when(forgot)} had left only a part of its append to ${last.key}.`;

@@ -24,6 +24,7 @@ function readsAreFresh(trace: Trace): void {
   const all = operations(trace);
   const writes = all.filter(({ op, end }) => op === 'write' && end?.how === 'responded');
   const reads = all.filter(({ op, end }) => op === 'read' && end?.how === 'responded');
+  // How many writes had ended when the current read began.
   let done = 0;
   for (const { by, index = 0, end } of reads) {
     while ((writes[done]?.end?.index ?? Infinity) < index) done++;

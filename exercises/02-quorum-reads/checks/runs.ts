@@ -30,8 +30,11 @@ export const anyQuorums = listOf(
     const small = all.filter(({ replicas: { length }, R, W }) => R + W === length + 1);
     const choices = draw.chance(4) ? all : small;
     const first = draw.pick(choices);
-    const meets = ({ R }: Quorum) => R + first.W > first.replicas.length;
-    return { first, later: draw.chance(2) ? first : draw.pick(choices.filter(meets)) };
+    const overlapsFirstWrites = ({ R }: Quorum) => R + first.W > first.replicas.length;
+    return {
+      first,
+      later: draw.chance(2) ? first : draw.pick(choices.filter(overlapsFirstWrites)),
+    };
   },
   ({ first, later }) => {
     const { length } = first.replicas;
@@ -40,6 +43,7 @@ export const anyQuorums = listOf(
   },
 );
 
+/** Requests from this time on use the `later` quorum. */
 const CHANGE_MS = 300;
 const sizesOf = ({ R, W }: Quorum) => `R = ${R}, W = ${W}`;
 
@@ -69,13 +73,14 @@ export function inCluster(counted: keyof typeof SITUATIONS) {
   };
 }
 
-/** Generated faults are over by 600 ms, and so are the requests. */
+/** How long a run lasts. Generated faults are over by 600 ms, and so are the requests. */
 const END_MS = 2_000;
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
 interface ClusterRun {
   readonly trace: Trace;
+  /** The reads and writes of all clients. */
   readonly all: readonly (ClientOperation & { readonly quorum?: Quorum })[];
 }
 
@@ -131,14 +136,14 @@ const SITUATIONS = {
 
 /** How many replicas of an operation crashed before it began, and how many meanwhile. */
 function crashesIn({ trace }: ClusterRun, one: ClientOperation) {
-  const { replicas: own } = quorumOf(one);
-  const at = trace
+  const { replicas } = quorumOf(one);
+  const crashIndexes = trace
     .all('crash')
-    .filter((each) => own.includes(each.process))
+    .filter((each) => replicas.includes(each.process))
     .map(({ index }) => index);
-  const before = at.filter((index) => index < (one.index ?? 0)).length;
-  const later = at.filter((index) => index > (one.end?.index ?? Infinity)).length;
-  return { before, meanwhile: at.length - before - later };
+  const before = crashIndexes.filter((index) => index < (one.index ?? 0)).length;
+  const later = crashIndexes.filter((index) => index > (one.end?.index ?? Infinity)).length;
+  return { before, meanwhile: crashIndexes.length - before - later };
 }
 
 /** For the `covers` of each guarantee. */

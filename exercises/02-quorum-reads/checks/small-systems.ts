@@ -17,6 +17,7 @@ type System = Exploration<Replica | Client, QuorumPast | undefined, 'note' | 'se
 
 /** Each client has a script: `wr` is a write, and then a read. A link to a counterexample has its system's place in this list. */
 export const smallSystems = (invariants: ClientMonitor): readonly System[] => [
+  // Three replicas, with the smallest quorums that overlap: R + W = N + 1.
   ...quorumsOf(3)
     .filter(({ R, W }) => R + W === 4)
     .map((quorum) => systemOf(invariants, quorum, { alice: 'w', bob: 'r' })),
@@ -45,7 +46,8 @@ function systemOf(
     calls: Object.fromEntries(
       ids.map((id) => [id, [nextOperationCall(id, scripts[id] ?? '', quorum)]]),
     ),
-    // An attempt that keeps or sends more has more states. Looking at the first ones is enough.
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps. An attempt
+    // that keeps or sends more than our solution has more states.
     deepEnough: 8,
     firstStates: 100_000,
     ...limits,

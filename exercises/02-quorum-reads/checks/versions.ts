@@ -33,6 +33,7 @@ function checkAnyThree(names: readonly string[]): void {
     checkNewest(replies, all.findLast((each) => replies.includes(each)) as Versioned);
 }
 
+/** The values of the replies, in turn. One comes twice, and four are falsy. */
 const VALUES: readonly Value[] = ['a', 'b', null, 'a', 0, '', false];
 
 function reply(name: string, value: Value): Versioned {

@@ -1,5 +1,6 @@
 // Walks are model-based tests of one client, bob: random operations, while others write and messages get lost, come late
 // or come again. exercises/shared/quorum-walk/ plays and judges them. This file chooses their clusters and operations.
+// `draw.chance(n)` is true one time in n.
 import { declareRules, type Draw, type ProcessId } from '#harness';
 import { majorityOf, type Quorum } from '../../shared/quorum-invariants.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
@@ -29,6 +30,7 @@ const SIMILAR_NAMES = ['r11', 'r1', 'r10', 'r2', 'r12'];
 
 /** For an `example`: so many walks. Bob does these operations in a random order, each with its own key, replicas, R and W. */
 export function walks(count: number, network: Network, ops: Task['op'][], ...more: Requirement[]) {
+  // 'no shortcuts': a read returns one of its replies, and a write makes a version, even for the value that it found.
   const demands: Requirement[] = ['no shortcuts', ...more];
   return (): void =>
     walkQuorums<Client, KeyTask>(count, (draw, nth) => {
@@ -40,6 +42,7 @@ export function walks(count: number, network: Network, ops: Task['op'][], ...mor
       // In the last walks, keys move between two groups of replicas.
       const isMoving = nth >= 0.8 * count;
       const elsewhere = draw.chance(3) || isMoving ? replicas.slice(-3) : replicas.slice(0, N);
+      // The quorums for the key x, and those for the other keys, which may be on other replicas.
       const usual = anyQuorums(replicas.slice(0, N), network, draw);
       const others = anyQuorums(elsewhere, network, draw);
       const task = () => {
@@ -59,6 +62,7 @@ export function longLife(): void {
     replicas: quorum.replicas,
     network: 'partitioned',
     demands: ['no shortcuts'],
+    // The last fifth of the writes go to the first keys again.
     task: (nth) => ({ op: 'write', key: `k${nth % Math.ceil(0.8 * length)}`, quorum }),
   }));
 }

@@ -1,5 +1,6 @@
-// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, and
-// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. shared/register/game-verbs.ts plays the rows.
+// The moves of the game, in which attendees draw runs that catch mutants: programs with one bug each.
+// shared/register/game-verbs.ts plays the rows. A move's `deed` is the text of its row, `means` labels its button, and
+// `rule` explains a wrong prediction.
 import type { Game } from '#harness';
 
 const REPLIES = ['·', 'has [null|x|y|0]', 'late'];
@@ -17,8 +18,9 @@ export default {
                            r1          r2          r3
     alice writes x         has null    has null    ·
     alice sends → done     acks        ·           acks`,
+  // The fewest and the most replicas that a run may have.
   sizes: [3, 5],
-  // `{a|b}` is the player's choice.
+  // `{a|b}` is the player's choice, and `[a|b]` a prediction of what the code does.
   // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
   // prettier-ignore
   moves: [
@@ -28,7 +30,10 @@ export default {
       answers: ['·', 'acks', 'late'], rule: QUORUM_RULE },
     { deed: `{alice|bob|carol} hears ${OUTCOME}`, means: 'a late answer arrives',
       answers: ['·', 'reply', 'ack'], rule: QUORUM_RULE },
+    // All of an operation's time, half of it, or nearly all.
     { deed: 'wait {200|100|190} ms', means: 'time passes' },
+    // The versions catch wrong comparisons: Eve is below dan only by its capital, dan and dora begin alike, and as text,
+    // 10 comes before 9.
     { deed: 'at first', isFirst: true, means: 'set first values',
       answers: ['·', 'x 1.Eve', 'y 1.dan', 'x 1.dora', 'x 9.dan', 'y 10.dan', 'x 9999.dan'] },
   ],

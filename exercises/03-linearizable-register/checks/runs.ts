@@ -16,6 +16,7 @@ import type { Quorum } from '../../shared/quorum-invariants.ts';
 import { beginRequest, CLIENTS, cluster, quorumOf } from './cluster.ts';
 
 interface Generated {
+  /** The number of replicas, in a list of at most one. If the list is empty, there are three. */
   readonly size: readonly { readonly n: number }[];
   readonly network?: FaultPlan;
   readonly crashes: FaultPlan;
@@ -25,15 +26,16 @@ interface Generated {
 export interface ClusterRun {
   readonly quorum: Quorum;
   readonly trace: Trace;
+  /** The reads and writes of all clients. */
   readonly all: readonly ClientOperation[];
 }
 
 /** For safety: a message takes 5 to 30 ms. */
 export const onSlowNetwork = (generated: Generated): ClusterRun =>
-  playRequests(generated, 30, overlapping);
+  playRequests(generated, 30, safetySituations);
 /** For liveness: a message takes 5 to 15 ms, so a client has time for several round trips, as the stub promises. */
 export const onFastNetwork = (generated: Generated): ClusterRun =>
-  playRequests(generated, 15, ending);
+  playRequests(generated, 15, livenessSituations);
 
 /** Plays the requests and the faults, and counts the situations that the run reaches. */
 function playRequests(
@@ -51,12 +53,12 @@ function playRequests(
   return run;
 }
 
-/** Long after the last request. */
+/** How long a run lasts: until long after the last request. */
 const END_MS = 2_000;
 
 // ── How many of 100 runs must get into each situation, so that a pass means something ────────────
 
-const overlapping: Situations<ClusterRun> = {
+const safetySituations: Situations<ClusterRun> = {
   'two reads that overlapped a write came one after the other': [
     8,
     ({ all }) =>
@@ -82,7 +84,7 @@ const overlapping: Situations<ClusterRun> = {
   'there were five replicas': [12, ({ quorum }) => quorum.replicas.length === 5],
 };
 
-const ending: Situations<ClusterRun> = {
+const livenessSituations: Situations<ClusterRun> = {
   'an operation was done although a replica crashed meanwhile': [
     5,
     (run) =>
@@ -111,4 +113,7 @@ function anyDoneWithCrash(
 }
 
 /** For the `covers` of each guarantee. */
-export const covers = { linearizable: percentsOf(overlapping), ending: percentsOf(ending) };
+export const covers = {
+  linearizable: percentsOf(safetySituations),
+  ending: percentsOf(livenessSituations),
+};

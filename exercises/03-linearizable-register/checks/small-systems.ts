@@ -30,6 +30,7 @@ function systemOf(calls: readonly Call<Replica | AbdRegister>[]): System {
     processes: { r1: PreloadedReplica, r2: Replica, r3: Replica },
     clients: { alice: TurnTakingClient, bob: TurnTakingClient, carol: TurnTakingClient },
     calls: { alice: calls },
+    // However many states an attempt has, the search has to try all runs of this many steps.
     deepEnough: 20,
     watch: {
       kinds: ['note'],

@@ -1,5 +1,6 @@
 // The variants in which each example is played. A variant plays the table once for each of its `rounds`, after the rows
 // of that round, and all in one cluster. Its `valueSet` puts values like 0, '' and null behind old, new and newer.
+// With `isBackwards`, the cells of a row happen from right to left. `9.dora` is a version: counter 9, written by dora.
 import type { RegisterVariant } from '../../shared/register/protocols.ts';
 
 export const VARIANTS: readonly RegisterVariant[] = [

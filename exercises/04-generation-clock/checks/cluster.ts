@@ -12,7 +12,10 @@ export function cluster(size: number, clients = coordinators, stubs: ProcessId[]
   return { processes: all(replicas.slice(0, size), Replica), clients: all(clients, Coordinator) };
 }
 
-/** For tables. A row may last an hour, in which the timers of an attempt go on. */
+/**
+ * The cluster of a table: east runs the attempt, and its rivals are stubs whose names end alike. It allows many events,
+ * because a row may last an hour, in which the attempt's timers go on.
+ */
 export const withRivals = (size: number) => ({
   ...cluster(size, ['east', 'west', 'northwest'], ['west', 'northwest']),
   maxEvents: 50_000,
@@ -27,6 +30,7 @@ export const messages: readonly Message[] = [
   { type: 'reject', generation: 1, promised: 2 },
 ];
 
+/** What a client can ask of a coordinator: to run for leader, or to write a value. */
 export const calls = {
   runs: (process: Process<never>) => process instanceof Coordinator && process.run(),
   writes: (process: Process<never>) => process instanceof Coordinator && process.write('x'),

@@ -1,7 +1,10 @@
 import { show, type Formatter } from '#harness';
 import type { Message } from '../generation-clock.ts';
 
-/** How the diagrams show a message. */
+/**
+ * How diagrams show a message (`says`), and a process after an event (`stands`): what it `is`, and the value that it
+ * `has`, with its generation in `small` print.
+ */
 export const formatter: Formatter<Message> = {
   says: {
     prepare: ({ generation }) => `prepare ${generation}`,
@@ -11,6 +14,7 @@ export const formatter: Formatter<Message> = {
     reject: ({ generation, promised }) => `reject ${generation}, promised ${promised}`,
   },
   stands({ fields: { promised, generation, state }, sent, before }) {
+    // Only a coordinator has the field `state`, and only a replica has `promised`.
     if (state !== undefined) return { is: `${state} in ${generation}`, leads: state === 'leading' };
     if (promised === undefined) return undefined;
     const accepted = sent?.type === 'accepted' && [

@@ -1,15 +1,19 @@
 // Safety. The central invariant, `oneLeader`, is in the test file.
+// In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
+// and 'got prepare' one that it received. A rule objects by returning a sentence, and the earlier facts that show it.
+// `state.yeses` are the replicas' 'promise' and 'accepted' messages. A campaign is one try of a coordinator to become
+// leader.
 import { type Fact, needsHistory, type Rule, when } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
   answersTo,
   ongoing,
-  own,
+  ofOwner,
   type GenerationHistory,
   type State,
   thisCampaign,
 } from './state.ts';
-import { agreed } from './wording.ts';
+import { yesInWords } from './wording.ts';
 
 export type Invariant = Rule<Message, State>;
 
@@ -19,14 +23,15 @@ export const ofReplicas = {
     const { type, by } = fact;
     if (type !== 'promise' && type !== 'accepted') return;
     const higher = state.yeses.find((each) => each.generation > fact.generation && each.by === by);
-    return higher && [`${by} ${agreed(fact)}, although it had ${agreed(higher)}.`, higher];
+    return higher && [`${by} ${yesInWords(fact)}, although it had ${yesInWords(higher)}.`, higher];
   },
 
   /** A replica promises each generation to only one coordinator, which may get that promise again. */
   promisesOnce(fact, history, next) {
+    // `next` is the state after this fact. It stays the same object if the promise only repeats an earlier one.
     if (fact.type !== 'promise' || next === history.state) return;
     const { by, peer, generation } = fact;
-    const other = own(history.state.yeses, fact).find((each) => each.peer !== peer);
+    const other = ofOwner(history.state.yeses, fact).find((each) => each.peer !== peer);
     if (!other) return;
     if (history.members.includes(peer))
       return [`${by} sent its promise to ${peer}, a replica. Answer with this.send(from, …).`];
@@ -38,7 +43,7 @@ export const ofReplicas = {
     const [first] = history.all('got prepare', { by, peer, generation });
     if (first && first.index < other.index && answersTo(first, history).length === 0) return;
     return [
-      `${by} ${agreed(fact)}, although it had ${agreed(other)}. So ${other.peer} already leads it.`,
+      `${by} ${yesInWords(fact)}, although it had ${yesInWords(other)}. So ${other.peer} already leads it.`,
       other,
     ];
   },

@@ -1,4 +1,5 @@
 // Tables show our solution's generations, but a right answer may take other numbers. This is the context that relates the two.
+// east is the coordinator under test, and a campaign is one of its tries to become leader.
 import { type ProcessId, type Run, simulate, StubPeer } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster } from './cluster.ts';
@@ -20,7 +21,7 @@ export type GenerationRun = Run<Message, State, Numbering>;
 export const isStub = (run: Run<Message, State>, id: ProcessId) =>
   run.machine(id).instance instanceof StubPeer;
 
-/** Numbers only have to be related if the attempt plays both east and the replicas. */
+/** The numbering at the start of a run. Numbers are only scaled if the attempt plays both east and the replicas. */
 export function firstNumbering(run: Run<Message, State>): Numbering {
   const step = isStub(run, 'east') || isStub(run, 'r1') ? 1 : firstGeneration();
   return { step, drawn: 0, generation: 0, hasOwnWay: false };

@@ -1,11 +1,21 @@
 // What a process owes, and what the brief forbids although it's not unsafe by itself.
+// In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
+// and 'got prepare' one that it received. 'other' is a type that the brief doesn't declare. A rule objects by returning a
+// sentence, and the earlier facts that show it.
 import { type Fact, list, type ProcessId, type Rule, same, show, when } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { labels } from './cluster.ts';
 import { isFromStub } from './invariants.ts';
-import { answersTo, heardBy, highestIn, isMajority, ongoing, thisCampaign } from './state.ts';
+import {
+  answersTo,
+  rejectsHeardBy,
+  highestReportedIn,
+  isMajority,
+  ongoing,
+  thisCampaign,
+} from './state.ts';
 import type { GenerationHistory, State } from './state.ts';
-import { agreed, distraction, named, told } from './wording.ts';
+import { yesInWords, likelyCauseHint, requestInWords, rejectInWords } from './wording.ts';
 
 type Obligation = Rule<Message, State>;
 type Request = Fact<Message, 'got prepare' | 'got accept'>;
@@ -15,9 +25,9 @@ export const replicaAnswers: Obligation = (fact, history) => {
   if (fact.type !== 'got prepare' && fact.type !== 'got accept') return;
   if (answersTo(fact, history).length > 0) return;
   const { by, peer } = fact;
-  const silent = `${by} didn't answer ${named(fact)}.`;
+  const silent = `${by} didn't answer ${requestInWords(fact)}.`;
   const [astray] = history.members.flatMap((id) => answersTo({ ...fact, peer: id }, history));
-  if (!astray) return [`${silent} It should have ${expected(fact, history)} it.`];
+  if (!astray) return [`${silent} It should have ${rightAnswerInWords(fact, history)} it.`];
   const instead = `It sent '${astray.type}' to ${astray.peer === by ? 'itself' : astray.peer} instead.`;
   return [
     `${silent} ${instead} A broadcast doesn't reach ${peer}, so use this.send(from, …).`,
@@ -32,7 +42,7 @@ export const rejectIsTrue: Obligation = (fact, { state }) => {
   const higher = state.yeses.find((each) => each.generation > promised && each.by === by);
   if (higher)
     return [
-      `${by} told ${peer} that it had promised generation ${promised}, although it had ${agreed(higher)}.`,
+      `${by} told ${peer} that it had promised generation ${promised}, although it had ${yesInWords(higher)}.`,
       higher,
     ];
   if (promised < generation)
@@ -47,7 +57,7 @@ export const answerFits: Obligation = (fact, history) => {
   if (peer === undefined || type.startsWith('got')) return;
   const request = history.causeOf(fact, 'got prepare') ?? history.causeOf(fact, 'got accept');
   if (request?.peer !== peer) return;
-  const answered = (how: string) => `${by} answered ${named(request)} ${how}.`;
+  const answered = (how: string) => `${by} answered ${requestInWords(request)} ${how}.`;
   const sent = type === 'other' ? fact.ownType : type;
   const [first] = answersTo(request, history);
   if (first?.type === type) return;
@@ -56,7 +66,7 @@ export const answerFits: Obligation = (fact, history) => {
     const top = highestBefore(request, history);
     if (isNewest(request, top))
       return [
-        `${by} rejected ${named(request)}, because it had promised ${fact.promised}. It should have ${AGREED[request.type]} it.`,
+        `${by} rejected ${requestInWords(request)}, because it had promised ${fact.promised}. It should have ${AGREED[request.type]} it.`,
       ];
     if (fact.promised <= top) return;
     return [
@@ -83,10 +93,11 @@ function highestBefore({ by, index }: Request, history: GenerationHistory): numb
   return top;
 }
 
+/** Whether a replica has to say yes to a request, if `top` is the highest generation that it got before. */
 const isNewest = ({ type, generation }: Request, top: number) =>
   type === 'got accept' ? generation >= top : generation > top;
 
-const expected = (request: Request, history: GenerationHistory) =>
+const rightAnswerInWords = (request: Request, history: GenerationHistory) =>
   isNewest(request, highestBefore(request, history)) ? AGREED[request.type] : 'rejected';
 
 const AGREED = { 'got prepare': 'promised', 'got accept': 'accepted' };
@@ -95,10 +106,10 @@ const AGREED = { 'got prepare': 'promised', 'got accept': 'accepted' };
 export const stepsDown: Obligation = (fact, history) => {
   if (fact.type !== 'accept' || isFromStub(fact, history)) return;
   const { by, generation } = fact;
-  const higher = heardBy(by, history).find(({ promised }) => promised > generation);
+  const higher = rejectsHeardBy(by, history).find(({ promised }) => promised > generation);
   if (!higher) return;
   return [
-    `${by} handed out a value in generation ${generation}, although ${told(higher)}.`,
+    `${by} handed out a value in generation ${generation}, although ${rejectInWords(higher)}.`,
     higher,
   ];
 };
@@ -111,8 +122,8 @@ export const jumpsAhead: Obligation = (fact, history) => {
   const asked = `${by} asked for generation ${generation}`;
   if (generation <= 0 || !Number.isInteger(generation))
     return [`${asked}, but generations are whole numbers from 1 up.`];
-  const heard = heardBy(by, history).find(({ promised }) => promised >= generation);
-  if (heard) return [`${asked}, although ${told(heard)}.`, heard];
+  const heard = rejectsHeardBy(by, history).find(({ promised }) => promised >= generation);
+  if (heard) return [`${asked}, although ${rejectInWords(heard)}.`, heard];
   if (!history.since(history.last('prepare', { by })).last('call', { by, label: 'runs' }))
     return [`${asked}, although nobody had called run() again.`];
 };
@@ -139,7 +150,7 @@ const leadsAtOnce: Obligation = (fact, history) => {
   if (leader && leader.at <= fact.at) return;
   const idle = leader ? `waited ${leader.at - fact.at} ms to lead` : "doesn't lead";
   const sentence = `${fact.by} ${idle} generation ${won.generation}, although ${list(won.voters)} promised it.`;
-  return [`${sentence} That's a majority.${distraction(fact, history)}`];
+  return [`${sentence} That's a majority.${likelyCauseHint(fact, history)}`];
 };
 
 /** A leader hands out each value that it's given. */
@@ -147,21 +158,24 @@ const leaderWrites: Obligation = (fact, history) => {
   const won = fact.type === 'call' && fact.label === labels.writes && victoryOf(fact.by, history);
   if (!won || history.since(fact).last('accept', { by: fact.by, at: fact.at })) return;
   const sentence = `${fact.by} stopped leading generation ${won.generation} without a reason, and handed out no value.`;
-  return [sentence + distraction(fact, history)];
+  return [sentence + likelyCauseHint(fact, history)];
 };
 
 export const coordinatorGoesOn = [asksEveryReplica, leadsAtOnce, leaderWrites];
 
-/** A coordinator's campaign, if it has heard from a majority, and of nothing higher. */
+/**
+ * The generation that a coordinator has won since its last `run`: a majority promised it, and no reject reported a higher
+ * one.
+ */
 function victoryOf(by: ProcessId, history: GenerationHistory) {
   if (!history.last('call', { by, label: 'runs' })) return; // A stub owes nothing.
   const campaign = thisCampaign(by, history);
   const generation = campaign.last('prepare', { by })?.generation;
-  if (!generation || highestIn(campaign.all('got reject', { by })) > generation) return;
+  if (!generation || highestReportedIn(campaign.all('got reject', { by })) > generation) return;
   const promises = campaign.all('got promise', { by, generation });
   const voters = [...new Set(promises.map(({ peer }) => peer))];
   return isMajority(voters, history) && { by, generation, voters };
 }
 
-/** One latency: a campaign doesn't wait for some answers before it asks the other replicas. */
+/** The time in which a coordinator has to send all its prepares. It's one latency, so it can't wait for answers first. */
 const ASKING_MS = 10;

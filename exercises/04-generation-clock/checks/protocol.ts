@@ -8,7 +8,7 @@ import { initial, next } from './state.ts';
 import { verbs } from './verbs.ts';
 import { firstNumbering } from './numbering.ts';
 
-/** The protocol needs no timers, so those of an attempt run whenever they're due. */
+/** The part of the definition that all share. No timer waits for a row: an attempt's timers run whenever they're due. */
 export const common = {
   messages,
   state: { initial, next },
@@ -31,13 +31,19 @@ export const replica = new Protocol({
   invariants: ofReplicas,
   rules: [rejectIsTrue, answerFits],
   obligations: [replicaAnswers],
-  variants: (table) => [table.rows, harder(table), slower(table)],
+  variants: (table) => [table.rows, withEdgeCases(table), slower(table)],
 });
 
+/** Turns the generations 1 and 2 into 9 and 10, which are in the wrong order as text. */
+const GENERATION_OFFSET = 8;
+
 /** A variant of a table with a falsy value, generations around 10, and two restarts in a row. */
-function harder({ rows }: Schedule) {
+function withEdgeCases({ rows }: Schedule) {
   const changed = rows.flatMap((each) => {
-    const deed = each.deed.replace(/\d+$/, (generation) => `${Number(generation) + 8}`);
+    const deed = each.deed.replace(
+      /\d+$/,
+      (generation) => `${Number(generation) + GENERATION_OFFSET}`,
+    );
     return deed.endsWith('restarts') ? [each, each] : { ...each, deed };
   });
   return [{ deed: 'y is 0', answers: new Map() }, ...changed];

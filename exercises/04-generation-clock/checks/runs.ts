@@ -1,4 +1,5 @@
 // Generated schedules for one process among stubs. They have the rows of the tables, with `any answer` in each cell.
+// `draw.chance(n)` is true one time in n.
 import { anyCrash, anyRow, checkSmallest, crashRow, LARGE, Protocol, row, walks } from '#harness';
 import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
@@ -28,7 +29,7 @@ const SETTINGS: readonly [number, ProcessId[]][] = [
   [LARGE.clockMs, coordinators],
 ];
 /** How far the next request's generation may be above the highest so far. */
-const STEPS = [-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12];
+const GENERATION_OFFSETS = [-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 12];
 
 /** So many schedules of requests around a replica's promise: new ones, late ones and repeated ones. */
 export function anyRequests(count: number, ...also: ('values' | 'crashes')[]) {
@@ -37,14 +38,18 @@ export function anyRequests(count: number, ...also: ('values' | 'crashes')[]) {
   return () => walks(count, rowsOf, (rows) => replica.play(rows, 1));
 }
 
+/** In moves. A schedule of this length has rarer crashes. */
+const LONGEST_SCHEDULE = 60;
+
 /** One schedule for the replica r1. Its generations count up from `base`. */
 function requests(draw: Draw, base: number, names: ProcessId[], also: string[]): AnyRow[] {
   const rows = anyRow.oddValues(draw);
   const leaders: Record<number, ProcessId> = {};
   const asked: AnyRow[] = [];
+  // The highest generation so far, counted from `base`.
   let top = 0;
   /** Adds a request for the nth generation, and returns its sender. */
-  const ask = (nth: number, rival = draw.pick(names)) => {
+  const addRequest = (nth: number, rival = draw.pick(names)) => {
     const isValue = also.includes('values') && draw.chance(2);
     // A generation has one leader, but this replica may have promised it to a rival.
     const who = isValue ? (leaders[nth] ??= draw.pick(names)) : rival;
@@ -55,32 +60,36 @@ function requests(draw: Draw, base: number, names: ProcessId[], also: string[]):
     top = Math.max(top, nth);
     return who;
   };
-  const crash = () => rows.push(crashRow('r1', cleanCrash(draw)));
+  const addCrash = () => rows.push(crashRow('r1', cleanCrash(draw)));
   // A crash between two writes could give the new generation to the old owner, or the old one to the new.
-  const crashInHandover = () => {
-    const oldOwner = ask(top + 1);
-    crash();
-    const newOwner = ask(top + 1);
-    ask(top - 1, newOwner);
-    ask(top, newOwner);
-    ask(top, oldOwner);
+  const addCrashInHandover = () => {
+    const oldOwner = addRequest(top + 1);
+    addCrash();
+    const newOwner = addRequest(top + 1);
+    addRequest(top - 1, newOwner);
+    addRequest(top, newOwner);
+    addRequest(top, oldOwner);
   };
-  const length = draw.pick([15, 20, 25, 60]);
+  const length = draw.pick([15, 20, 25, LONGEST_SCHEDULE]);
   for (let move = 0; move < length; move++) {
     if (draw.chance(20)) rows.push(anyWait(draw));
-    else if (also.includes('crashes') && draw.chance(length === 60 ? 15 : 3))
-      draw.pick([crash, crashInHandover])();
+    else if (also.includes('crashes') && draw.chance(length === LONGEST_SCHEDULE ? 15 : 3))
+      draw.pick([addCrash, addCrashInHandover])();
     else if (asked.length > 0 && draw.chance(4)) {
+      // An earlier request comes again, and sometimes many copies follow.
       rows.push(draw.pick(asked.slice(-draw.pick([1, 3, 60]))));
       if (draw.chance(4)) rows.push(...times(draw.pick([2, 12]), () => row('r1 receives 1 back')));
-    } else ask(Math.max(1, top + draw.pick(STEPS)));
+    } else addRequest(Math.max(1, top + draw.pick(GENERATION_OFFSETS)));
   }
   return rows;
 }
 
 const RUNS = row('east runs');
+/** With `?`, east may hand out the value or not. The invariants judge that. */
 const WRITES = row('east writes ?');
+/** A stub replica promises east's last campaign (try to become leader), or the one that's so many campaigns `back`. */
 const promise = (id: ProcessId, back = 0) => row(`${id} promises ${back} back`);
+/** A stub replica rejects a campaign, and reports a promise that's `by` generations higher. */
 const reject = (id: ProcessId, back = 0, by = 0) =>
   row(`${id} rejects ${back} back, ahead by ${by}`);
 
@@ -94,6 +103,7 @@ export function anyCampaigns(...also: ('rejects' | 'crashes')[]) {
 function campaign(draw: Draw, ids: ProcessId[], also: string[]): AnyRow[] {
   // How far ahead rejects are. A gap of 0 must not end a campaign, which only shows if it has no larger gap.
   const gaps = draw.pick([[0], [0, 0, 1], [0, 1, 2, 8, 95], [0, 1, 2_000]]);
+  // How many campaigns ago the request was sent that an answer is for.
   const ages = draw.pick([[0], [0, 0, 0, 1], [0, 1, 2, 10]]);
   const rows = times(draw.pick([1, 4, 8, 12]), () => {
     if (also.includes('crashes') && draw.chance(6)) return crashRow('east', cleanCrash(draw));

@@ -6,19 +6,23 @@ import { calls, cluster, labels, replicas } from './cluster.ts';
 import { initial, type State } from './state.ts';
 
 type Judge = Pick<Protocol<Message, string, State>, 'modelChecked' | 'stateMonitor' | 'check'>;
-type Small = Exploration<Process<Message>, number, 'note' | 'send' | 'crash'>;
+type System = Exploration<Process<Message>, number, 'note' | 'send' | 'crash'>;
 
 const runs = { label: 'runs', act: calls.runs };
 const writes = { label: labels.writes, act: calls.writes };
 
 /** Each search may visit `firstStates` states, which is more than our solution has. */
-export const smallSystems = (judge: Judge): readonly Small[] => [
-  small(judge, 3, { calls: { east: [runs, writes], west: [runs] }, firstStates: 50_000 }),
-  small(judge, 3, { calls: { east: [runs], west: [runs] }, crashes: 1, firstStates: 40_000 }),
-  small(judge, 2, { calls: { east: [runs, runs] }, crashes: 1, copies: 2, firstStates: 80_000 }),
+export const smallSystems = (judge: Judge): readonly System[] => [
+  systemOf(judge, 3, { calls: { east: [runs, writes], west: [runs] }, firstStates: 50_000 }),
+  systemOf(judge, 3, { calls: { east: [runs], west: [runs] }, crashes: 1, firstStates: 40_000 }),
+  systemOf(judge, 2, { calls: { east: [runs, runs] }, crashes: 1, copies: 2, firstStates: 80_000 }),
 ];
 
-function small(judge: Judge, size: number, budgets: Partial<Small>): Small {
+/**
+ * `size` replicas and two coordinators. `budgets` has their calls, and how many crashes and copies of messages may
+ * happen.
+ */
+function systemOf(judge: Judge, size: number, budgets: Partial<System>): System {
   const members = replicas.slice(0, size);
   const monitor = judge.stateMonitor(members);
   const next = (state: State, event: Happened, trace?: Trace) => {
@@ -29,8 +33,10 @@ function small(judge: Judge, size: number, budgets: Partial<Small>): Small {
   };
   return {
     ...cluster(size, ['east', 'west']),
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 9,
     ...budgets,
+    // `numbered` shows the model checker a number in place of each state.
     watch: { kinds: ['note', 'send', 'crash'], ...numbered(initial(), next) },
   };
 }

@@ -1,4 +1,6 @@
-// The protocol's variables, which are all that the model checker remembers, and questions to a history.
+// The protocol's variables, which are all that the model checker remembers, and functions that search a history. A
+// campaign is one try of a coordinator to become leader. In a fact, `by` is the process that acts, and `peer` the other
+// end of its message. 'prepare' is a message that it sent, and 'got prepare' one that it received.
 import type { Fact, History, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
 
@@ -25,20 +27,22 @@ export const initial = (): State => ({ yeses: [], campaigns: [], leaders: [] });
 export function next(state: State, fact: Fact<Message>): State {
   const { yeses, campaigns, leaders } = state;
   const { type, by, peer } = fact;
-  if (type === 'crash') return { yeses, campaigns: end(campaigns, by), leaders: end(leaders, by) };
-  if (type === 'call' && fact.label === 'runs') return { ...state, leaders: end(leaders, by) };
-  if (type === 'prepare') return claim(state, 'campaigns', fact, fact.generation);
+  if (type === 'crash')
+    return { yeses, campaigns: withEnded(campaigns, by), leaders: withEnded(leaders, by) };
+  if (type === 'call' && fact.label === 'runs')
+    return { ...state, leaders: withEnded(leaders, by) };
+  if (type === 'prepare') return withClaim(state, 'campaigns', fact, fact.generation);
   if (type === 'note') {
     const { leads } = (fact.about ?? {}) as { readonly leads?: unknown };
-    return typeof leads === 'number' ? claim(state, 'leaders', fact, leads) : state;
+    return typeof leads === 'number' ? withClaim(state, 'leaders', fact, leads) : state;
   }
   if (type !== 'promise' && type !== 'accepted') return state;
-  const isKnown = own(yeses, fact).some((each) => each.type === type && each.peer === peer);
+  const isKnown = ofOwner(yeses, fact).some((each) => each.type === type && each.peer === peer);
   return isKnown ? state : { ...state, yeses: insert(yeses, fact) };
 }
 
 /** Adds a campaign or a leadership, unless it's going on already. */
-function claim(
+function withClaim(
   state: State,
   key: 'campaigns' | 'leaders',
   fact: Fact<Message>,
@@ -48,23 +52,25 @@ function claim(
   return ongoing(state[key], added) ? state : { ...state, [key]: insert(state[key], added) };
 }
 
-const end = (claims: readonly Claim[], by: ProcessId) =>
+/** The claims, with all those of one process marked as over. */
+const withEnded = (claims: readonly Claim[], by: ProcessId) =>
   claims.map((each) => (each.by === by && !each.isOver ? { ...each, isOver: true } : each));
 
 type Owner = Pick<Claim, 'by' | 'generation'>;
 
-/** Sorted by process, because the model checker's states must not tell which one came first. */
+/** A copy with one more item. It's sorted by process, so that the model checker's states don't tell which came first. */
 const insert = <T extends Owner>(all: readonly T[], added: T) =>
   all.toSpliced(all.findLastIndex(({ by }) => by <= added.by) + 1, 0, added);
 
 /** The claims or yeses of one process in one generation. */
-export const own = <T extends Owner>(all: readonly T[], { by, generation }: Owner) =>
+export const ofOwner = <T extends Owner>(all: readonly T[], { by, generation }: Owner) =>
   all.filter((each) => each.generation === generation && each.by === by);
 
 /** A process's claim on a generation, unless that's over. */
 export const ongoing = (claims: readonly Claim[], { by, generation }: Owner) =>
   claims.findLast((each) => each.generation === generation && each.by === by && !each.isOver);
 
+/** The promises that replicas have sent to a coordinator for a generation. */
 export const promisesFor = ({ by, generation }: Owner, { state }: GenerationHistory) =>
   state.yeses.filter(
     (yes) => yes.generation === generation && yes.type === 'promise' && yes.peer === by,
@@ -78,10 +84,10 @@ export const thisCampaign = (by: ProcessId, history: GenerationHistory) =>
   history.sinceCrashOf(by).since(history.last('call', { by, label: 'runs' }));
 
 /** The rejects that a coordinator has got since its last crash. */
-export const heardBy = (by: ProcessId, history: GenerationHistory) =>
+export const rejectsHeardBy = (by: ProcessId, history: GenerationHistory) =>
   history.sinceCrashOf(by).all('got reject', { by });
 
-export const highestIn = (rejects: readonly { readonly promised: number }[]) =>
+export const highestReportedIn = (rejects: readonly { readonly promised: number }[]) =>
   Math.max(0, ...rejects.map(({ promised }) => promised));
 
 /** What a replica sent back while it handled a request. */

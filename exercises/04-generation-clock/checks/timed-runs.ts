@@ -18,12 +18,17 @@ interface Generated {
   readonly steps: readonly Step[];
 }
 
+/** How long the generated part of a run lasts. */
+const END_MS = 1_000;
+/** The time that east gets for one try to become leader: two round trips. */
+const CAMPAIGN_MS = 40;
+
 /** Plays the steps with `n` replicas, until the faults are over. */
 export function inCluster({ faults, steps }: Generated, n: number): Simulation {
   const ids = [...coordinators, ...replicas.slice(0, n)];
   const world = simulate({ ...cluster(n), messages, faults: within(ids, faults) });
   for (const { atMs, who, does } of steps) world.callAt(atMs, who, labels[does], calls[does]);
-  cover(racing, world.runFor(1_000).trace);
+  cover(situations, world.runFor(END_MS).trace);
   return world;
 }
 
@@ -31,7 +36,9 @@ export function inCluster({ faults, steps }: Generated, n: number): Simulation {
 export function thenEastAlone(generated: Generated, n: number): Simulation {
   const world = inCluster(generated, n);
   for (const id of replicas.slice(Math.floor(n / 2) + 1, n)) world.crash(id);
-  for (let tries = 0; tries < 2; tries++) world.call('east', 'runs', calls.runs).runFor(40);
+  // The first try may fail, but its rejects tell east which generation to beat.
+  for (let tries = 0; tries < 2; tries++)
+    world.call('east', 'runs', calls.runs).runFor(CAMPAIGN_MS);
   return world;
 }
 
@@ -45,7 +52,7 @@ export function eastLeads(trace: Trace, { state }: GenerationHistory): Violation
 }
 
 /** Coverage: what has to happen, in at least so many percent of the runs. */
-const racing: Situations<Trace> = {
+const situations: Situations<Trace> = {
   'a generation had a leader': [60, (trace) => trace.all('note').length > 0],
   'a replica restarted after it had promised': [10, restartedAfterPromise],
 };
@@ -62,4 +69,4 @@ function restartedAfterPromise(trace: Trace): boolean {
 }
 
 /** For the `covers` of each guarantee. */
-export const covers = percentsOf(racing);
+export const covers = percentsOf(situations);

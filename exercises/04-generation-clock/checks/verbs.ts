@@ -1,4 +1,7 @@
 // What the rows of a schedule mean, whether they're drawn, generated or played in the game.
+// A campaign is one try of a coordinator to become leader. An attempt may number its generations otherwise than a table:
+// `context.drawn` is east's generation in the table, `context.generation` its real one, and `context.step` the expected
+// factor between them.
 import {
   crashes,
   crashesAtOnce,
@@ -14,7 +17,7 @@ import {
 import type { PlayedRow, ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, labels } from './cluster.ts';
-import { answersTo, heardBy, highestIn, isMajority, promisesFor } from './state.ts';
+import { answersTo, rejectsHeardBy, highestReportedIn, isMajority, promisesFor } from './state.ts';
 import { type GenerationRun, isStub } from './numbering.ts';
 
 type Request = Extract<Message, { type: 'prepare' | 'accept' }>;
@@ -35,22 +38,22 @@ export const verbs = [
   verb('{who} runs with {generation:number}', PREPARE, (run, row) => {
     const { who } = row;
     const { history, context } = run.call(who, 'runs', calls.runs).settle();
-    const heard = Math.floor(highestIn(heardBy(who, history)) / context.step);
+    const heard = Math.floor(highestReportedIn(rejectsHeardBy(who, history)) / context.step);
     context.drawn = Math.max(context.drawn, heard) + 1;
-    if (!OFFERED.some(([least, most]) => context.drawn >= least && context.drawn <= most))
+    if (!GAME_GENERATIONS.some(([least, most]) => context.drawn >= least && context.drawn <= most))
       impossible(
         `${who} would ask for generation ${context.drawn}, and the game doesn't have that number`,
       );
     expect(run, who, `runs with ${row.generation}`, `runs with ${context.drawn}`);
     context.generation = history.last('prepare', { by: who })!.generation;
     context.hasOwnWay ||= context.generation !== context.drawn * context.step;
-    roundTrip(run, row, { type: 'prepare', generation: context.generation });
+    playRoundTrip(run, row, { type: 'prepare', generation: context.generation });
   }),
 
   // The request of east's last campaign arrives, late or again.
   verb('{who} asks again', PREPARE, (run, row) => {
     const generation = run.context.generation || impossible(`${row.who} has to run first`);
-    roundTrip(run, row, { type: 'prepare', generation });
+    playRoundTrip(run, row, { type: 'prepare', generation });
   }),
 
   // A client gives east the value x, which only a leader hands out. A `?` allows both.
@@ -59,7 +62,7 @@ export const verbs = [
     const { history } = run.call(who, labels.writes, calls.writes).settle();
     const sent = history.since(history.last('call')).last('accept', { by: who });
     expect(run, who, `writes ${what}`, `writes ${sent ? show(sent.value) : 'nothing'}`);
-    if (sent) roundTrip(run, row, { type: 'accept', generation: sent.generation, value: 'x' });
+    if (sent) playRoundTrip(run, row, { type: 'accept', generation: sent.generation, value: 'x' });
     else if (answers.size > 0) impossible('without a value, there is nothing to answer');
   }),
 
@@ -84,28 +87,28 @@ export const verbs = [
   // ── Stub coordinators ──────────────────────────────────────────────────────────────────────────
 
   verb('{who} asks with {generation:number}', PREPARE, (run, row) =>
-    roundTrip(run, row, { type: 'prepare', generation: row.generation * run.context.step }),
+    playRoundTrip(run, row, { type: 'prepare', generation: row.generation * run.context.step }),
   ),
 
   // Without a generation, the stub writes in the last one that it won.
   verb('{who} writes {word:x|y|z|0}[ with {generation:number}]', ACCEPT, (run, row) => {
     const value = row.word === '0' ? 0 : run.values[row.word];
     const generation = row.generation ? row.generation * run.context.step : lastWon(run, row.who);
-    roundTrip(run, row, { type: 'accept', generation, value });
+    playRoundTrip(run, row, { type: 'accept', generation, value });
   }),
 
   // ── Stub replicas ──────────────────────────────────────────────────────────────────────────────
 
   // `0 back` answers east's last campaign, and `1 back` the one before.
   verb('{who} promises {back:number} back', (run, row) => {
-    const { generation, isTaken } = campaignIn(run, row);
+    const { generation, isTaken } = deliverOldPrepare(run, row);
     if (isTaken) impossible(`${row.who} had reported this generation, or a higher one`);
     tells(run, row.who, 'east', { type: 'promise', generation });
   }),
 
   // The stub reports a promise that's so far above that campaign.
   verb('{who} rejects {back:number} back, ahead by {lead:number}', (run, row) => {
-    const { generation, isTaken, reported } = campaignIn(run, row);
+    const { generation, isTaken, reported } = deliverOldPrepare(run, row);
     const promised = isTaken ? reported : generation + row.lead;
     tells(run, row.who, 'east', { type: 'reject', generation, promised });
   }),
@@ -133,7 +136,7 @@ export const verbs = [
 ];
 
 /** The request reaches each replica that has a cell, and its answer comes back, unless that's `late`. */
-function roundTrip(run: GenerationRun, { who, answers }: PlayedRow, request: Request): void {
+function playRoundTrip(run: GenerationRun, { who, answers }: PlayedRow, request: Request): void {
   const { type, generation } = request;
   if (isStub(run, who)) for (const id of answers.keys()) says(run, who, id, request);
   for (const [id, cell] of answers) {
@@ -168,7 +171,7 @@ function crashIn(run: GenerationRun, id: ProcessId, step: () => void): void {
 }
 
 /** Delivers the request that a stub replica answers. Its generation `isTaken` if the stub had reported as much before. */
-function campaignIn(run: GenerationRun, { who, back }: { who: ProcessId; back: number }) {
+function deliverOldPrepare(run: GenerationRun, { who, back }: { who: ProcessId; back: number }) {
   const { campaigns } = run.history.state;
   const { generation = 0, index = 0 } = campaigns.at(-1 - back) ?? campaigns[0] ?? {};
   const request = run.history.last('prepare', { generation, peer: who });
@@ -176,7 +179,7 @@ function campaignIn(run: GenerationRun, { who, back }: { who: ProcessId; back: n
   if (!run.history.last('got prepare', { generation, by: who })) run.arrive(request);
   const rejects = run.history.all('reject', { by: who });
   const isTaken = rejects.some((each) => each.index < index && each.promised >= generation);
-  return { generation, isTaken, reported: highestIn(rejects) };
+  return { generation, isTaken, reported: highestReportedIn(rejects) };
 }
 
 /** The highest generation for which a coordinator has promises from a majority. */
@@ -197,8 +200,8 @@ function expect(run: GenerationRun, id: ProcessId, drawn: string, observed: stri
 /** The cell for each type of answer. */
 const CELLS = { promise: 'promises', accepted: 'accepts', reject: 'rejects' };
 const MAX_EVENTS_IN_SILENCE = 1_000;
-/** The generations that game.ts offers for east. */
-const OFFERED = [
+/** The ranges of generations that game.ts offers for east: from the start, and after a rival's 2000. */
+const GAME_GENERATIONS = [
   [1, 15],
   [2001, 2005],
 ] as const;

@@ -1,26 +1,28 @@
 // Sentences, and the search for a likely cause. Nothing here decides a verdict.
+// In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
+// and 'got prepare' one that it received.
 import { type Fact, list, type ProcessId, type Rule, show, when } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
-  heardBy,
-  highestIn,
+  rejectsHeardBy,
+  highestReportedIn,
   isMajority,
   ongoing,
-  own,
+  ofOwner,
   promisesFor,
   thisCampaign,
 } from './state.ts';
 import type { Claim, GenerationHistory, Yes } from './state.ts';
 
-export const agreed = (yes: Yes) =>
+export const yesInWords = (yes: Yes) =>
   yes.type === 'promise'
     ? `promised generation ${yes.generation} to ${yes.peer}${when(yes)}`
     : `accepted a value from ${yes.peer} in generation ${yes.generation}${when(yes)}`;
 
-export const told = ({ peer, promised }: Fact<Message, 'got reject'>) =>
+export const rejectInWords = ({ peer, promised }: Fact<Message, 'got reject'>) =>
   `${peer} had already told it about generation ${promised}`;
 
-export const named = (request: Fact<Message, 'got prepare' | 'got accept'>) =>
+export const requestInWords = (request: Fact<Message, 'got prepare' | 'got accept'>) =>
   request.type === 'got accept'
     ? `${request.peer}'s value ${show(request.value)} in generation ${request.generation}`
     : `${request.peer}'s request for generation ${request.generation}`;
@@ -31,7 +33,7 @@ export function wrongLeader(leader: Claim, history: GenerationHistory): ReturnTy
   const { campaigns, leaders } = history.state;
   const became = `${by} became leader of generation ${generation}`;
   const leads = became + when(leader);
-  const asked = own(campaigns, leader);
+  const asked = ofOwner(campaigns, leader);
   if (asked.length === 0) return [`${leads}, but it never asked for it.`];
   if (!ongoing(campaigns, leader))
     return [`${leads} with old promises. It has to run again first.`, ...asked];
@@ -57,11 +59,11 @@ export function wrongLeader(leader: Claim, history: GenerationHistory): ReturnTy
 }
 
 /** The last answer of a replica that a coordinator may have taken for one more promise. */
-function miscounted({ by, generation }: Claim, peer: ProcessId, life: GenerationHistory) {
-  const [vote, copy] = life.all('got promise', { by, peer, generation }).slice(-2);
+function miscounted({ by, generation }: Claim, peer: ProcessId, sinceCrash: GenerationHistory) {
+  const [vote, copy] = sinceCrash.all('got promise', { by, peer, generation }).slice(-2);
   if (vote) return copy ? { ...copy, what: `${peer}'s promise twice` } : [];
   const [last] = (['got promise', 'got reject', 'got accepted'] as const)
-    .flatMap((type) => life.all(type, { by, peer }))
+    .flatMap((type) => sinceCrash.all(type, { by, peer }))
     .toSorted((a, b) => b.index - a.index);
   if (!last) return [];
   return {
@@ -71,10 +73,10 @@ function miscounted({ by, generation }: Claim, peer: ProcessId, life: Generation
 }
 
 /** Something that may have kept a coordinator from leading, but shouldn't have. */
-export function distraction({ by, index }: Fact<Message>, history: GenerationHistory): string {
+export function likelyCauseHint({ by, index }: Fact<Message>, history: GenerationHistory): string {
   const timeouts = thisCampaign(by, history).all('timeout', { by });
   const last = timeouts.findLast((each) => each.index < index);
   if (last) return ` Its timer '${last.timer}' had run out before that.`;
-  const heard = highestIn(heardBy(by, history));
+  const heard = highestReportedIn(rejectsHeardBy(by, history));
   return heard ? ` The rejects that it got reported at most ${heard}, which isn't higher.` : '';
 }

@@ -45,9 +45,9 @@ export function keepsNewest({ trace }: ReplicaRun): void {
   protocol.check(trace, ['r1']);
 }
 
-/** Plays the steps, and then carol fetches every key. `prepared` can plan crashes before the run begins. */
-export function playSteps(steps: readonly Step[], prepared = (world: World) => world): ReplicaRun {
-  const world = prepared(simulate<Replica | StubPeer>(oneReplica()));
+/** Plays the steps, and then carol fetches every key. `planCrash` can plan crashes before the run begins. */
+export function playSteps(steps: readonly Step[], planCrash = (world: World) => world): ReplicaRun {
+  const world = planCrash(simulate<Replica | StubPeer>(oneReplica()));
   const sent: Sent[] = [];
   const begun: number[] = [];
   for (const step of steps) {
@@ -76,18 +76,27 @@ export function playSteps(steps: readonly Step[], prepared = (world: World) => w
 
 type Sent = (Fetch | Store) & { readonly client: ProcessId };
 
-/** Changes a generated message into one that a right client could send: a version has one value, and a request has one key and one version. */
+/**
+ * Changes a generated message into one that a right client could send: a version has one value, and a request number has
+ * one key and one version.
+ */
 function asLegalRequest(
   client: ProcessId,
   message: Fetch | Store,
   sent: readonly Sent[],
 ): Fetch | Store {
   const { request, key } = message;
-  const fits = (other: Sent) =>
+  const canShareRequest = (other: Sent) =>
     other.key === key &&
     (other.type === 'fetch' || message.type === 'fetch' || isSame(other.version, message.version));
-  if (sent.some((each) => each.request === request && each.client === client && !fits(each)))
+  if (
+    sent.some(
+      (each) => each.request === request && each.client === client && !canShareRequest(each),
+    )
+  )
     return asLegalRequest(client, { ...message, request: request + 1 }, sent);
-  const first = sent.find((each): each is Sent & Store => each.type === 'store' && fits(each));
+  const first = sent.find(
+    (each): each is Sent & Store => each.type === 'store' && canShareRequest(each),
+  );
   return first && message.type === 'store' ? { ...message, value: first.value } : message;
 }

@@ -16,46 +16,69 @@ import { anyStep, fetchStep, RESTART, type Step, storeStep } from './steps.ts';
 /** Crash-point testing: while a replica stores these values, it crashes after each thing that it writes or sends. */
 export function crashesWhileStoring(...values: readonly Value[]) {
   const steps = values.flatMap((value, i) => [storeStep(i, 'x', value), fetchStep(i)]);
+  // What the disk loses in the crash. Each point is tried with each loss.
   const losses = ['nothing', 'unflushed', 'torn-tail', 'last-character'] as const;
-  return () => crashAnywhere('r1', (prepared) => checkSteps([...steps, RESTART], prepared), losses);
+  return () =>
+    crashAnywhere('r1', (planCrash) => checkSteps([...steps, RESTART], planCrash), losses);
 }
 
-/** So many runs of random steps, with crashes in the middle of a step or a start, which may tear an append. */
+const STEPS_PER_WALK = 20;
+const CRASH_ONE_IN = 4;
+
+/** Checks `count` runs of random steps. r1 may crash in the middle of a step or a start, which may tear an append. */
 export const walksWithCrashes = (count: number) => (): void => {
-  const stepOf = (draw: Draw) => (draw.chance(4) ? anyCrash(draw) : anyStep(draw));
-  const stepsOf = (draw: Draw) => [...Array.from({ length: 20 }, () => stepOf(draw)), RESTART];
+  const stepOf = (draw: Draw) => (draw.chance(CRASH_ONE_IN) ? anyCrash(draw) : anyStep(draw));
+  const stepsOf = (draw: Draw) => [
+    ...Array.from({ length: STEPS_PER_WALK }, () => stepOf(draw)),
+    RESTART,
+  ];
   walks(count, stepsOf, (steps) => checkSteps(steps));
 };
 
 /** Pairs that get the same slot on a disk, if keys are cut off, or hashed with the usual factors 31 and 33. */
 const COLLIDING_KEYS = ['Aa', 'BB', 'Ab', 'BA', '1'.padStart(70, 'k'), '2'.padStart(70, 'k')];
 
-/** One long run, with more keys and more versions of x than a cache of 256 would hold. One value is long, and counters grow large. */
+/** The stores of the long run. Every second one is for the key x, and the others are for many different keys. */
+const STORES = 600;
+/**
+ * The first stores have small counters. The next has a long value, and from there on counters are as large as a date in
+ * ms.
+ */
+const SMALL_STORES = 20;
+/** The replica restarts this many stores before the end. */
+const STORES_AFTER_RESTART = 60;
+/** From this store on, the keys count from k0 again. So after the restart, some keys are new, and others change. */
+const KEYS_REPEAT_AFTER = 560;
+
+/** One long run, with more keys and more versions of x than a cache of 256 would hold. */
 export function longReplicaLife(): void {
-  const many = Array.from({ length: 600 }, (_, i) => {
-    const key = i % 2 ? 'x' : (COLLIDING_KEYS[i / 2] ?? `k${i % 560}`);
-    const value = i === 20 ? 'long'.padEnd(LARGE.characters, '.') : i;
-    return storeStep(i, key, value, i < 20 ? i + 1 : LARGE.clockMs + i);
+  const stores = Array.from({ length: STORES }, (_, i) => {
+    const key = i % 2 ? 'x' : (COLLIDING_KEYS[i / 2] ?? `k${i % KEYS_REPEAT_AFTER}`);
+    const value = i === SMALL_STORES ? 'long'.padEnd(LARGE.characters, '.') : i;
+    return storeStep(i, key, value, i < SMALL_STORES ? i + 1 : LARGE.clockMs + i);
   });
-  // After a restart, some keys change and others are new.
-  const all = [...many.toSpliced(-60, 0, RESTART), RESTART, RESTART];
+  const steps = [...stores.toSpliced(-STORES_AFTER_RESTART, 0, RESTART), RESTART, RESTART];
   let run!: ReplicaRun;
-  checkSmallest(all.length, (length) => (run = checkSteps(all.slice(0, length))));
-  // A replica may compact its disk now and then, and crash in the middle of that.
+  // Plays all steps. If that fails, it reports a short prefix that fails, too.
+  checkSmallest(steps.length, (length) => (run = checkSteps(steps.slice(0, length))));
+  // A replica may compact its disk now and then. So find the rare steps, in which it used its disk in a new way, and
+  // replay the run up to each. r1 then has the `crash` in the middle of that step, or else restarts right after it.
   for (const { nth, crash } of crashesInRareSteps(run.trace, 'r1', run.begun)) {
-    const before = all.slice(0, nth);
-    const rare = all[nth] ?? RESTART;
-    if (crash === undefined) checkSteps([...before, rare, RESTART]);
+    const before = steps.slice(0, nth);
+    const rareStep = steps[nth] ?? RESTART;
+    if (crash === undefined) checkSteps([...before, rareStep, RESTART]);
     else
+      // A crash is planned before the request that it interrupts. A restart takes it in the field `again`.
       checkSteps([
         ...before,
-        ...(rare.does === 'restart' ? [{ ...rare, again: crash }] : [crash, rare]),
+        ...(rareStep.does === 'restart' ? [{ ...rareStep, again: crash }] : [crash, rareStep]),
       ]);
   }
 }
 
-function checkSteps(steps: readonly Step[], prepared?: (world: World) => World): ReplicaRun {
-  const run = playSteps(steps, prepared);
+/** Plays the steps. Fails if r1 makes up a value, goes back to an older one, or leaves a request without a reply. */
+function checkSteps(steps: readonly Step[], planCrash?: (world: World) => World): ReplicaRun {
+  const run = playSteps(steps, planCrash);
   keepsNewest(run);
   repliesToAll(run);
   return run;

@@ -23,23 +23,24 @@ export function repliesToAll(run: ReplicaRun): void {
     if (sent.some((each) => isReply(each) && namesRequest(each.message as Message))) continue;
     if (allCrashes.some(({ index, at }) => index > asked.index && at <= asked.at + DISK_MS))
       continue;
+    // The request has no reply, so the check fails. The rest only chooses the sentence.
     const wrong = sent.find((each) => isReply(each) && each.cause === asked.index);
     if (wrong !== undefined) {
-      const its = wrong.message as Message;
+      const reply = wrong.message as Message;
       violated(
-        `r1 got request ${request} for ${show(key)}, but its reply says request ${its.request} for ${show(its.key)}.`,
+        `r1 got request ${request} for ${show(key)}, but its reply says request ${reply.request} for ${show(reply.key)}.`,
         trace,
         asked,
         wrong,
       );
     }
     const store = asked.message as Store;
-    const before = storesTo(trace, asked.index).find(
+    const newerOrSame = storesTo(trace, asked.index).find(
       (each) => type === 'store' && each.key === key && !isAbove(store.version, each.version),
     );
-    if (before === undefined) neverReplied(run, asked);
+    if (newerOrSame === undefined) neverReplied(run, asked);
     stuck(
-      `r1 never replied to the 'store' of ${nameOf(store.version)} from ${asked.from}. It had got ${nameOf(before.version)} before, but the client waits for a reply in any case.`,
+      `r1 never replied to the 'store' of ${nameOf(store.version)} from ${asked.from}. It had got ${nameOf(newerOrSame.version)} before, but the client waits for a reply in any case.`,
       trace,
       asked,
     );

@@ -23,14 +23,19 @@ export const DISK_MS = 50;
 
 export const RESTART: Step = { does: 'restart' };
 
-/** Few keys, values, versions and request numbers, so that they often collide. */
+/**
+ * A random step. There are few keys, values, versions and request numbers, so that they often collide. `draw.chance(n)`
+ * is true one time in n.
+ */
 export function anyStep(draw: Draw): Step {
   if (draw.chance(6)) return RESTART;
   const about = {
     request: draw.integer(1, 12),
+    // The last two catch a replica that ignores capitals, or splits its disk at punctuation.
     key: draw.pick(['x', 'x', 'x', 'x', 'y', 'y', 'X', 'x:1, y']),
   };
   const version = {
+    // Compared as text, 10 and 100 come before 9.
     counter: draw.pick([1, 2, 3, 9, 10, 11, 100]),
     writer: draw.pick(['alice', 'anna', 'bob']),
   };
