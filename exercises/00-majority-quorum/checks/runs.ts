@@ -82,10 +82,7 @@ export function hasOneOutcome({ trace }: { readonly trace: Trace }): Violation {
 
 const ROUND_TRIP_MS = 20;
 
-/**
- * The replicas that are `down` crash. The others say yes to anna, who comes first, and no to ben. Each gets one round
- * trip.
- */
+/** The replicas that are not `down` say yes to anna, who comes first, and no to ben. Each gets one round trip. */
 export function bothAsk(
   { down }: { readonly down: readonly { readonly id: ProcessId }[] },
   asked: readonly ProcessId[],

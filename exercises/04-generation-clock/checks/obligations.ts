@@ -163,10 +163,7 @@ const leaderWrites: Obligation = (fact, history) => {
 
 export const coordinatorGoesOn = [asksEveryReplica, leadsAtOnce, leaderWrites];
 
-/**
- * The generation that a coordinator has won since its last `run`: a majority promised it, and no reject reported a higher
- * one.
- */
+/** The generation that a coordinator has won since its last `run`: a majority promised it, and no reject was higher. */
 function victoryOf(by: ProcessId, history: GenerationHistory) {
   if (!history.last('call', { by, label: 'runs' })) return; // A stub owes nothing.
   const campaign = thisCampaign(by, history);

@@ -1,19 +1,20 @@
 import { show, type Formatter } from '#harness';
 import type { Message } from '../single-value-paxos.ts';
-import { STORES } from './cluster.ts';
-import { name } from './wording.ts';
+import { SLOW_DISK_TIMER } from './cluster.ts';
+import { ballotName } from './wording.ts';
 
 /** How the diagrams show a message, a timer, and the state of a process. */
 export const formatter: Formatter<Message> = {
   says: {
-    prepare: ({ ballot }) => `prepare ${name(ballot)}`,
+    prepare: ({ ballot }) => `prepare ${ballotName(ballot)}`,
     promise: ({ ballot, accepted }) =>
-      `promise ${name(ballot)}, accepted ${accepted ? `${show(accepted.value)} in ${name(accepted.ballot)}` : 'nothing'}`,
-    accept: ({ ballot, value }) => `accept ${show(value)} in ${name(ballot)}`,
-    accepted: ({ ballot, value }) => `accepted ${show(value)} in ${name(ballot)}`,
+      `promise ${ballotName(ballot)}, accepted ${accepted ? `${show(accepted.value)} in ${ballotName(accepted.ballot)}` : 'nothing'}`,
+    accept: ({ ballot, value }) => `accept ${show(value)} in ${ballotName(ballot)}`,
+    accepted: ({ ballot, value }) => `accepted ${show(value)} in ${ballotName(ballot)}`,
   },
-  timeouts: (timer) => (timer.startsWith(STORES) ? 'gets to the accept' : undefined),
-  // A process's state is drawn from what it has sent and noted, because people choose their own fields.
+  timeouts: (timer) => (timer.startsWith(SLOW_DISK_TIMER) ? 'gets to the accept' : undefined),
+  // A process after an event: what it `is`, and the value that it `has`, with the ballot in `small` print. That's drawn
+  // from what it has sent and noted, because people choose their own fields.
   stands({ sent, noted, fields, before }) {
     const also = fields['wanted'] ? `its client wants ${show(fields['wanted'])}` : '';
     if ('learned' in noted)
@@ -23,7 +24,7 @@ export const formatter: Formatter<Message> = {
         has: [{ ...before.has?.[0], value: show(noted['learned']), isSure: true }],
       };
     if (sent === undefined) return undefined;
-    const small = name(sent.ballot);
+    const small = ballotName(sent.ballot);
     if (sent.type === 'prepare') return { is: `prepares ${small}`, also };
     const has = sent.type === 'promise' ? (before.has ?? []) : [{ value: show(sent.value), small }];
     if (sent.type === 'accept') return { is: `proposes in ${small}`, also, has };

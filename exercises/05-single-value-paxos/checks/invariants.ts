@@ -1,5 +1,9 @@
 // Safety. Each function gets what a process does now, all that happened before, and the state that follows.
 // `agreement` is in the test file.
+// If that `next` state is the same object as before, the message only repeats an earlier one. A rule objects by returning
+// a sentence, and the earlier facts that show it. In a fact, `by` is the process that acts, and `peer` the other end of
+// its message. 'prepare' is a message that it sent, and 'got prepare' one that it received. A vote is a proposal that an
+// acceptor has accepted, and a report is the vote that a promise carries.
 import { list, needsHistory, type Rule, same, show, when } from '#harness';
 import type { Message } from '../single-value-paxos.ts';
 import { request } from './cluster.ts';
@@ -10,7 +14,7 @@ import {
   isSame,
   learnedIn,
   type PaxosHistory,
-  peers,
+  peersOf,
   reportIn,
   type Signed,
   type State,
@@ -20,11 +24,11 @@ import {
 import {
   hiddenVote,
   ignoredReport,
-  name,
+  ballotName,
   notChosen,
   proposed,
   tally,
-  title,
+  proposalInWords,
   tooFewPromises,
 } from './wording.ts';
 
@@ -39,8 +43,10 @@ export const ofAcceptors = {
     const promise = state.promises.find((each) => each.by === by);
     if (!promise || !isAbove(promise, answer)) return;
     const did =
-      type === 'promise' ? `promised ballot ${name(ballot)}` : `accepted ${title(answer)}`;
-    const sentence = `${by} ${did}${when(answer)}, although it had promised the higher ballot ${name(promise.ballot)}${when(promise)}.`;
+      type === 'promise'
+        ? `promised ballot ${ballotName(ballot)}`
+        : `accepted ${proposalInWords(answer)}`;
+    const sentence = `${by} ${did}${when(answer)}, although it had promised the higher ballot ${ballotName(promise.ballot)}${when(promise)}.`;
     return [`${sentence} It must ignore everything below its promise.`, promise];
   },
 
@@ -60,9 +66,9 @@ export const ofAcceptors = {
     const vote = answer.type === 'promise' ? reportIn(answer) : answer;
     if (!vote || state.proposals.some((each) => isSame(each, vote))) return;
     const said = answer.type === 'promise' ? 'reported' : 'said that it accepted';
-    const sentence = `${answer.by} ${said} ${title(vote)}, but nobody proposed that.`;
+    const sentence = `${answer.by} ${said} ${proposalInWords(vote)}, but nobody proposed that.`;
     const last = state.votes.findLast(({ by }) => by === answer.by);
-    return last ? [`${sentence} It had accepted ${title(last)}.`, last] : [sentence];
+    return last ? [`${sentence} It had accepted ${proposalInWords(last)}.`, last] : [sentence];
   },
 } satisfies Record<string, Invariant>;
 
@@ -75,8 +81,8 @@ export const ofProposers = {
     if (!other) return;
     const sentence =
       other.by === by
-        ? `${by} proposed two values in ballot ${name(ballot)}: ${show(other.value)}${when(other)} and ${show(value)}${when(proposal)}. A ballot carries only one value.`
-        : `${other.by} and ${by} both proposed a value in ballot ${name(ballot)}. Every ballot belongs to only one proposer.`;
+        ? `${by} proposed two values in ballot ${ballotName(ballot)}: ${show(other.value)}${when(other)} and ${show(value)}${when(proposal)}. A ballot carries only one value.`
+        : `${other.by} and ${by} both proposed a value in ballot ${ballotName(ballot)}. Every ballot belongs to only one proposer.`;
     return [sentence, other];
   },
 
@@ -84,7 +90,7 @@ export const ofProposers = {
   waitsForMajority: needsHistory<Invariant>((proposal, history, next) => {
     if (proposal.type !== 'accept' || next === history.state) return;
     const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
-    if (!isMajority(peers(heard).length, history)) return tooFewPromises(proposal, history);
+    if (!isMajority(peersOf(heard).length, history)) return tooFewPromises(proposal, history);
   }),
 } satisfies Record<string, Invariant>;
 
@@ -127,7 +133,7 @@ export const ofKnowledge = {
     if (winning(votes, history).length > 0) return;
     const but = `${note.by} ${note.text}${when(note)}, but`;
     if (votes.length === 0) return [`${but} no acceptor had told it of that value.`];
-    const told = list(votes.map(({ by, ballot }) => `${by} in ballot ${name(ballot)}`));
+    const told = list(votes.map(({ by, ballot }) => `${by} in ballot ${ballotName(ballot)}`));
     return [
       `${but} it knew of no majority of the ${history.members.length} acceptors in one ballot. It only knew of votes by ${told}.`,
     ];
@@ -152,12 +158,13 @@ export const invariants = {
       const sentence = `${proposed(fact)}, but only ${safe} was safe. By then, ${tally(votes)}.`;
       return [sentence, ...votes, ...reports];
     }
+    // The vote that this fact has added, if any.
     const vote = next.votes.find((each, i) => each !== history.state.votes[i]);
     if (!vote) return;
     for (const proposal of next.proposals) {
       const unsafe = isAbove(proposal, vote) && againstP2c(proposal, history, next);
       if (!unsafe) continue;
-      const sentence = `${vote.by} accepted ${title(vote)}${when(vote)}, although ${proposal.by} had already proposed ${title(proposal)}. Now only ${unsafe.safe} is safe: ${tally(unsafe.votes, 'accepted')}.`;
+      const sentence = `${vote.by} accepted ${proposalInWords(vote)}${when(vote)}, although ${proposal.by} had already proposed ${proposalInWords(proposal)}. Now only ${unsafe.safe} is safe: ${tally(unsafe.votes, 'accepted')}.`;
       return [sentence, ...unsafe.votes, proposal];
     }
   },
@@ -180,10 +187,11 @@ function againstP2c(proposal: Signed, history: PaxosHistory, state: State) {
   const votes = history.members
     .map((id) => state.votes.findLast((vote) => vote.by === id && isAbove(proposal, vote)))
     .filter((vote) => vote !== undefined);
-  const blank = history.members.length - votes.length;
-  if (isMajority(blank, history)) return undefined;
+  const withoutVote = history.members.length - votes.length;
+  if (isMajority(withoutVote, history)) return undefined;
+  // The votes that are the highest of some majority.
   const safe = votes.filter((top) =>
-    isMajority(blank + votes.filter((each) => !isAbove(each, top)).length, history),
+    isMajority(withoutVote + votes.filter((each) => !isAbove(each, top)).length, history),
   );
   // The paper lets an acceptor accept what it hasn't promised, and then promise something lower. That
   // promise reports a proposal from above, whose value is as safe as one from below.

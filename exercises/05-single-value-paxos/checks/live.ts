@@ -9,6 +9,7 @@ export const live: Live = {
   ...cluster(3),
   messages,
   request: (id) => request(LUNCH[id] ?? null),
+  // A proposer takes only one request, so it restarts before the next.
   once: true,
   judge: (trace) => paxos.check(trace, ['a1', 'a2', 'a3']),
 };

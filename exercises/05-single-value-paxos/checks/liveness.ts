@@ -2,7 +2,7 @@
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Protocol, Simulation, Situations, Trace } from '#harness';
 import { Acceptor, type Ballot, type Message } from '../single-value-paxos.ts';
-import { lastBallot, PATIENCE_MS, STORES } from './cluster.ts';
+import { lastBallot, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
 import { proposer } from './protocol.ts';
 import { attemptsOf, learnedIn, type PaxosHistory, type State } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
@@ -10,7 +10,8 @@ import { failGaveUp } from './wording.ts';
 
 declareRules({ rules: ['livelock'] });
 
-const historyOf = (world: Simulation) =>
+/** The run's history. Fails if a proposer didn't wait for a majority, or if a ballot had two values. */
+const checkedHistoryOf = (world: Simulation) =>
   proposer.check(world.trace, membersOf(world), ['waitsForMajority', 'oneValuePerBallot']);
 
 const hasLearned = ({ trace }: Simulation, id: ProcessId) =>
@@ -26,12 +27,13 @@ function awaitBallot(world: Simulation, last: Ballot | undefined): void {
     seen = world.trace.length;
     return false;
   };
-  if (!waitUntil(world, isOver, PATIENCE_MS)) failGaveUp(world.trace, historyOf(world), 'p1');
+  if (!waitUntil(world, isOver, PATIENCE_MS))
+    failGaveUp(world.trace, checkedHistoryOf(world), 'p1');
 }
 
 // ── The faults end, and one proposer is left alone ───────────────────────────────────
 
-const alone: Situations<Simulation> = {
+const aloneSituations: Situations<Simulation> = {
   'p1 had learned nothing when it was left alone': [50, (world) => !hasLearned(world, 'p1')],
   'another proposer had proposed something': [
     20,
@@ -42,12 +44,13 @@ const alone: Situations<Simulation> = {
   ],
 };
 
-export const aloneCovers = percentsOf(alone);
+export const aloneCovers = percentsOf(aloneSituations);
 
 interface Faults {
   readonly crashes: FaultPlan;
   readonly network: FaultPlan;
   readonly requests: readonly Request[];
+  /** After the faults, p1 reaches no acceptor for so many of its ballots. */
   readonly outages: readonly { readonly ballots: number }[];
 }
 
@@ -57,6 +60,7 @@ interface StableRun {
   readonly trace: Trace;
   readonly learners: readonly ProcessId[];
   readonly withinMs: number;
+  /** The run's circumstances, as the last sentence of a failure. */
   readonly why: string;
 }
 
@@ -69,16 +73,17 @@ export function leftAlone(
   const others = requests.filter(({ proposer }) => proposer !== 'p1');
   playRequests(world, [...others, { atMs: CALM_MS - 10, proposer: 'p1', value: 'mine' }]);
   world.runFor(10).crash('p2').crash('p3');
-  cover(alone, world);
+  cover(aloneSituations, world);
   // Outages take long, and the size makes no difference to them.
   for (const { ballots } of outages) if (ballots > 1 && size === 3) cutOff(world, ballots);
   const why = `Nobody has been in its way since ${world.nowMs} ms.`;
   return { world, trace: world.trace, learners: ['p1'], withinMs: PATIENCE_MS, why };
 }
 
+/** When the faults end, and p1 is left alone. */
 const CALM_MS = 400;
 
-/** However long the acceptors are away, p1 has to be trying when they come back. */
+/** Partitions p1 from all acceptors for so many ballots. However long that takes, p1 has to keep trying. */
 function cutOff(world: Simulation, ballots: number): void {
   const links = membersOf(world).map((id) => ['p1', id] as const);
   world.cut(links, 'p1 reaches no acceptor');
@@ -88,17 +93,17 @@ function cutOff(world: Simulation, ballots: number): void {
 
 /** Liveness: each of the run's learners learns a value in time. */
 export function learning<Name extends string>(paxos: Protocol<Message, Name, State>) {
-  return (calm: StableRun): void => {
-    const { world, learners, withinMs } = calm;
+  return (run: StableRun): void => {
+    const { world, learners, withinMs } = run;
     for (const id of learners)
-      if (!waitUntil(world, () => hasLearned(world, id), withinMs)) failUnlearned(id, calm);
+      if (!waitUntil(world, () => hasLearned(world, id), withinMs)) failUnlearned(id, run);
     paxos.check(world.trace, membersOf(world));
   };
 }
 
 /** Ends the check, and says whether the proposer gave up, was caught in a livelock, or kept failing alone. */
 function failUnlearned(id: ProcessId, { world, withinMs, why }: StableRun): never {
-  const history = historyOf(world);
+  const history = checkedHistoryOf(world);
   const begun = attemptsOf(id, history);
   if (world.nowMs - (begun.at(-1)?.at ?? 0) > withinMs / 2)
     failGaveUp(world.trace, history, id, ` ${why}`);
@@ -114,7 +119,10 @@ function failUnlearned(id: ProcessId, { world, withinMs, why }: StableRun): neve
   breaksRule('livelock', `${sentence} ${INTERRUPTED} ${why}`, world.trace, ...marks);
 }
 
-/** The three events that show a livelock, if rivals compete to the end: a1 gets a proposer's first value, promises a rival's ballot, and the proposer begins anew. */
+/**
+ * The three events that show a livelock, if rivals compete to the end: a1 gets a proposer's first value, then a rival's
+ * prepare, and the proposer begins anew.
+ */
 function interruptionOf(id: ProcessId, history: PaxosHistory) {
   const rivalAfter = (fact: { index: number } | undefined) =>
     history
@@ -129,24 +137,30 @@ function interruptionOf(id: ProcessId, history: PaxosHistory) {
 
 // ── Two proposers that interrupt each other ────────────────────────────────────────────
 
+/** How long an acceptor in a duel puts off each accept, as a share of the time between a proposer's first two ballots. */
+const DISK_DELAY_SHARE = 0.6;
+/** Each proposer in a duel gets the time of this many ballots, at its first pace, to learn a value. */
+const MAX_DUEL_BALLOTS = 40;
+
 /**
- * A proposer that begins while the acceptors are busy storing a value interrupts the other one: that takes
- * them 60% of the time between two attempts.
+ * Two proposers, and acceptors with slow disks. p2 begins `percent` of the way between p1's first two ballots. A prepare
+ * that arrives while the other's accept still waits for the disk makes that ballot fail.
  */
 export function duel({ rivals: [rival] }: { rivals: readonly { percent: number }[] }): StableRun {
-  const waiting = askFor(startCluster(3).hold(), 'p1', 'x');
-  awaitBallot(waiting, undefined);
-  const beganMs = waiting.nowMs;
-  awaitBallot(waiting, lastBallot(waiting, 'p1'));
-  const everyMs = waiting.nowMs - beganMs;
-  // Nobody knows how often they'll interrupt each other, so it has to go on.
-  awaitBallot(waiting, lastBallot(waiting.runFor(10 * everyMs), 'p1'));
+  // A first run, in which no message arrives, measures how long p1 waits before it retries.
+  const probe = askFor(startCluster(3).hold(), 'p1', 'x');
+  awaitBallot(probe, undefined);
+  const beganMs = probe.nowMs;
+  awaitBallot(probe, lastBallot(probe, 'p1'));
+  const retryMs = probe.nowMs - beganMs;
+  // p1 still has to retry much later, because a duel may take many ballots.
+  awaitBallot(probe, lastBallot(probe.runFor(10 * retryMs), 'p1'));
 
-  const world = askFor(startCluster(3, [], 1, slowAcceptor(0.6 * everyMs)), 'p1', 'x');
-  if (rival !== undefined) askFor(world.runFor((everyMs * rival.percent) / 100), 'p2', 'y');
+  const world = askFor(startCluster(3, [], 1, slowAcceptor(DISK_DELAY_SHARE * retryMs)), 'p1', 'x');
+  if (rival !== undefined) askFor(world.runFor((retryMs * rival.percent) / 100), 'p2', 'y');
   const learners = rival === undefined ? ['p1'] : ['p1', 'p2'];
-  const why = `In this run, an acceptor only gets to each accept after ${Math.round(0.6 * everyMs)} ms.`;
-  return { world, trace: world.trace, learners, withinMs: 40 * everyMs, why };
+  const why = `In this run, an acceptor only gets to each accept after ${Math.round(DISK_DELAY_SHARE * retryMs)} ms.`;
+  return { world, trace: world.trace, learners, withinMs: MAX_DUEL_BALLOTS * retryMs, why };
 }
 
 const INTERRUPTED = "That's a livelock: the two proposers keep interrupting each other.";
@@ -159,12 +173,12 @@ const slowAcceptor = (ms: number) =>
     override receive(message: Message, from: ProcessId): void {
       if (message.type !== 'accept') return super.receive(message, from);
       const n = this.waiting.push([message, from]);
-      this.setTimer(`${STORES} ${n}`, ms);
+      this.setTimer(`${SLOW_DISK_TIMER} ${n}`, ms);
     }
 
     override timeout(timer: string): void {
-      if (!timer.startsWith(STORES)) return super.timeout(timer);
-      const [message, from] = this.waiting[Number(timer.slice(STORES.length)) - 1]!;
+      if (!timer.startsWith(SLOW_DISK_TIMER)) return super.timeout(timer);
+      const [message, from] = this.waiting[Number(timer.slice(SLOW_DISK_TIMER.length)) - 1]!;
       super.receive(message, from);
     }
   };

@@ -1,4 +1,7 @@
 // Progress: what a process owes. And the rules of the brief that don't make code unsafe by themselves.
+// In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
+// and 'got prepare' one that it received. 'other' is a type that the brief doesn't declare, such as a rejection. A rule
+// objects by returning a sentence, and the earlier facts that show it.
 import { type Fact, list, type Rule, same, show, violated, when } from '#harness';
 import { compare, lowest, type Message, nextBallot } from '../single-value-paxos.ts';
 import { proposers } from './cluster.ts';
@@ -6,13 +9,13 @@ import {
   highest,
   isAbove,
   isMajority,
-  learningOf,
+  learnedNoteOf,
   type PaxosHistory,
-  peers,
+  peersOf,
   type State,
   winning,
 } from './state.ts';
-import { askedTo, name } from './wording.ts';
+import { askedTo, ballotName } from './wording.ts';
 
 type Request = Fact<Message, 'got prepare' | 'got accept'>;
 
@@ -58,17 +61,20 @@ export function misdirected(request: Request, history: PaxosHistory): string | u
   return `${by}'s answer never reached ${peer}, which had asked it to ${askedTo(request)}. It went to ${where}. Use this.send(from, …).`;
 }
 
-/** The majority that has answered a proposer's ballot, if it has to go on. After a rejection or a timeout, it may give the ballot up. */
+/**
+ * The majority that has answered a proposer's current ballot. Undefined if there is none, or if the proposer needn't go
+ * on: it has learned a value, or may give the ballot up after a rejection or a timeout.
+ */
 function majorityAwaiting(
   { type, by, ballot }: Fact<Message, 'got promise' | 'got accepted'>,
   history: PaxosHistory,
 ) {
-  const ids = peers(history.all(type, { by, ballot }));
+  const ids = peersOf(history.all(type, { by, ballot }));
   if (!isMajority(ids.length, history)) return undefined;
-  const life = history.sinceCrashOf(by);
-  if (learningOf(by, history) || !same(life.last('prepare', { by })?.ballot, ballot))
+  const sinceCrash = history.sinceCrashOf(by);
+  if (learnedNoteOf(by, history) || !same(sinceCrash.last('prepare', { by })?.ballot, ballot))
     return undefined;
-  const meanwhile = life.since(life.all('prepare', { by, ballot })[0]);
+  const meanwhile = sinceCrash.since(sinceCrash.all('prepare', { by, ballot })[0]);
   return (meanwhile.last('got other', { by }) ?? meanwhile.last('timeout', { by }))
     ? undefined
     : ids;
@@ -80,7 +86,7 @@ export const proposerLearns: Rule<Message, State> = (vote, history) => {
   const ids = majorityAwaiting(vote, history);
   if (!ids) return;
   return [
-    `${vote.by} learned nothing, although ${list(ids)} told it that they accepted ballot ${name(vote.ballot)}. That's a majority.`,
+    `${vote.by} learned nothing, although ${list(ids)} told it that they accepted ballot ${ballotName(vote.ballot)}. That's a majority.`,
   ];
 };
 
@@ -89,15 +95,15 @@ export const proposerProposes: Rule<Message, State> = (promise, history) => {
   if (promise.type !== 'got promise') return;
   const { by, ballot } = promise;
   // As in the paper, the value may go only to those that promised.
-  const asked = peers(history.all('accept', { by, ballot }));
+  const asked = peersOf(history.all('accept', { by, ballot }));
   const ids = !isMajority(asked.length, history) && majorityAwaiting(promise, history);
   if (!ids) return;
   if (asked.length > 0)
     return [
-      `${by} sent its accept for ballot ${name(ballot)} only to ${list(asked)}. Ask all acceptors, because any of them may be down.`,
+      `${by} sent its accept for ballot ${ballotName(ballot)} only to ${list(asked)}. Ask all acceptors, because any of them may be down.`,
     ];
   return [
-    `${by} didn't propose a value in ballot ${name(ballot)}, although ${list(ids)} had promised it. That's a majority.`,
+    `${by} didn't propose a value in ballot ${ballotName(ballot)}, although ${list(ids)} had promised it. That's a majority.`,
   ];
 };
 
@@ -105,9 +111,9 @@ export const proposerProposes: Rule<Message, State> = (promise, history) => {
 export const stopsWhenDone: Rule<Message, State> = (prepare, history) => {
   if (prepare.type !== 'prepare' || !history.last('note')) return;
   const { by, ballot } = prepare;
-  const note = learningOf(by, history.since(history.last('call', { by })));
+  const note = learnedNoteOf(by, history.since(history.last('call', { by })));
   if (!note) return;
-  const sentence = `${by} started ballot ${name(ballot)}${when(prepare)}, although it had ${note.text}${when(note)}.`;
+  const sentence = `${by} started ballot ${ballotName(ballot)}${when(prepare)}, although it had ${note.text}${when(note)}.`;
   return [`${sentence} There's nothing left to do, so it should have stopped.`, note];
 };
 
@@ -118,7 +124,7 @@ export const ballotsRise: Rule<Message, State> = (prepare, history) => {
   const last = history.last('prepare', { by });
   if (!last || isAbove(prepare, last) || history.sinceCrashOf(by).last('prepare', { by, ballot }))
     return;
-  const sentence = `${by} started ballot ${name(ballot)}${when(prepare)}, although it had used ballot ${name(last.ballot)}${when(last)}.`;
+  const sentence = `${by} started ballot ${ballotName(ballot)}${when(prepare)}, although it had used ballot ${ballotName(last.ballot)}${when(last)}.`;
   return [sentence, last];
 };
 
@@ -130,7 +136,7 @@ export function ballotsAreOrdered(): void {
     for (const before of ballots) {
       const [up, down] = [compare(ballot, before), compare(before, ballot)];
       if (up > 0 && down < 0) continue;
-      const [one, other] = [name(ballot), name(before)];
+      const [one, other] = [ballotName(ballot), ballotName(before)];
       violated(
         `Ballot ${one} came after ${other}, so it has to be higher. But compare(${one}, ${other}) is ${up}, and compare(${other}, ${one}) is ${down}.`,
       );

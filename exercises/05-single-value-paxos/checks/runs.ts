@@ -1,6 +1,8 @@
 // Generated schedules have the rows of the tables, with `any answer` in each cell.
+// `draw.chance(n)` is true one time in n. `isEarly` marks the first schedules of a check, which keep to plain values. A
+// vote is a proposal that an acceptor has accepted.
 import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled } from '#harness';
-import { acceptors, ranked } from './cluster.ts';
+import { acceptors, rankedProposers } from './cluster.ts';
 import { acceptor, judgingProposers, proposer } from './protocol.ts';
 import { LATE } from './verbs.ts';
 
@@ -10,19 +12,25 @@ const anyLetter = (draw: Draw) => draw.pick(['x', 'y', 'z']);
 const toA1 = (text: string) => row(text, ['a1']);
 
 /** How many ballots the next request may be above the highest so far. A round has three ballots, one for each proposer. */
-const STEPS = [-9, -3, -2, -1, -1, 0, 0, 1, 1, 1, 2, 3, 3, 40];
-/** The ballots in a long run: more than a fixed buffer of 256 holds, and enough for a back-off that grows slowly to pass ten seconds. */
+const BALLOT_OFFSETS = [-9, -3, -2, -1, -1, 0, 0, 1, 1, 1, 2, 3, 3, 40];
+/**
+ * The ballots in a long run: more than a fixed buffer of 256 holds, and enough for a back-off that grows slowly to pass
+ * ten seconds.
+ */
 const LONG_LIFE = 600;
 
 /** Requests for one acceptor around its promise: new ones, late ones and repeated ones. */
 export function anyRequests(...also: ('accepts' | 'late accepts' | 'crashes')[]) {
   return (draw: Draw, _size: number, isEarly: boolean): AnyRow[] => {
-    const ids = ranked();
+    const ids = rankedProposers();
     const rows = isEarly ? [] : anyRow.oddValues(draw);
+    // The value of each ballot, so that a repeated accept has the same one.
     const letters = times(16, () => anyLetter(draw));
     // In a long schedule, many promises come between two votes.
     const [length, acceptsOneIn] = draw.chance(5) ? [80, 30] : [23, 2];
-    let top = isEarly ? 0 : draw.pick([0, 22, 22, 292]); // Soon, rounds have one more digit.
+    // The highest ballot so far, counted from 0. Ballot 22 is in round 8 and 292 in round 98, so rounds soon get another
+    // digit.
+    let top = isEarly ? 0 : draw.pick([0, 22, 22, 292]);
     let last: AnyRow | undefined;
     while (rows.length < length) {
       if (also.includes('crashes') && draw.chance(Math.floor(length / 6)))
@@ -34,10 +42,12 @@ export function anyRequests(...also: ('accepts' | 'late accepts' | 'crashes')[])
         const isAccept = also.includes('accepts') && draw.chance(acceptsOneIn);
         const nth = Math.max(
           isAccept && !also.includes('late accepts') ? top : 0,
-          top + draw.pick(STEPS),
+          top + draw.pick(BALLOT_OFFSETS),
         );
         const round = Math.floor(nth / 3) + 1;
-        const asks = isAccept ? `accept ${round} ${letters[nth % 16]}` : `prepare ${round}`;
+        const asks = isAccept
+          ? `accept ${round} ${letters[nth % letters.length]}`
+          : `prepare ${round}`;
         last = toA1(`${ids[nth % 3]} ${asks}`);
         rows.push(last);
         top = Math.max(top, nth);
@@ -53,14 +63,15 @@ export function anyRequests(...also: ('accepts' | 'late accepts' | 'crashes')[])
  */
 export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | 'crashes')[]) {
   return (draw: Draw, size: number, isEarly: boolean): AnyRow[] => {
-    const rivals = ranked().filter((id) => id !== 'p3' || !also.includes('rejections'));
+    // With rejections, p3 is a stub that causes them: it `overtakes` the others with a high ballot.
+    const rivals = rankedProposers().filter((id) => id !== 'p3' || !also.includes('rejections'));
     const ids = also.includes('rivals') ? rivals : ['p2'];
-    const hasOld = also.includes('old answers');
+    const hasOldAnswers = also.includes('old answers');
     const rows = isEarly ? [] : anyRow.oddValues(draw);
     const voted = new Set<string>();
     const anyOrder = () => shuffled(acceptors.slice(0, size), draw);
     /** The acceptors in any order, but those that haven't voted come first. */
-    const blankFirst = () =>
+    const nonVotersFirst = () =>
       anyOrder().toSorted((a, b) => Number(voted.has(a)) - Number(voted.has(b)));
     const begins = (id: string) => row(`${id} begins ${anyLetter(draw)}`);
 
@@ -68,51 +79,57 @@ export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | '
     const add = (id: string, move: AnyRow) => {
       if (also.includes('crashes') && draw.chance(10)) rows.push(anyRow.crash(draw, id));
       rows.push(move);
-      if (!hasOld || !draw.chance(4)) return;
+      if (!hasOldAnswers || !draw.chance(4)) return;
+      // How many messages ago the old answer came.
       const back = draw.pick([1, 1, 2, 3, 5, 8, 13]);
       rows.push(...times(draw.pick([1, 1, 3]), (nth) => row(`${id} receives ${back + nth} back`)));
     };
     /** Adds the rows in which a prepare or an accept reaches these acceptors. */
-    const phase = (id: string, verb: string, reached: readonly string[]) => {
+    const addPhase = (id: string, verb: string, reached: readonly string[]) => {
       if (also.includes('rejections') && draw.chance(4)) {
         const some = anyOrder().slice(0, draw.pick([1, 2, 5]));
         rows.push(row(`p3 overtakes ${draw.pick([1, 2, 3, 12, 300])} rounds`, some));
       }
-      const cell = hasOld && draw.chance(6) ? ANY + LATE : ANY;
+      const cell = hasOldAnswers && draw.chance(6) ? ANY + LATE : ANY;
       // Old answers come between any two others.
-      const groups = hasOld ? reached.map((each) => [each]) : [reached];
+      const groups = hasOldAnswers ? reached.map((each) => [each]) : [reached];
       for (const group of groups) add(id, row(`${id} ${verb}`, group, cell));
     };
-    const propose = (id: string, reached: readonly string[]) => {
-      phase(id, 'proposes ?', reached);
+    const addProposal = (id: string, reached: readonly string[]) => {
+      addPhase(id, 'proposes ?', reached);
       for (const each of reached) voted.add(each);
     };
 
     // Ballots without any answer lead up to rounds 10 and 100.
-    const silent = draw.chance(80) ? 98 : draw.pick([0, 0, 0, 1, 8]);
-    rows.push(...times(silent, () => ids.map(begins)).flat());
+    const unansweredBallots = draw.chance(80) ? 98 : draw.pick([0, 0, 0, 1, 8]);
+    rows.push(...times(unansweredBallots, () => ids.map(begins)).flat());
     const turns = times(
       ids.length === 3 ? draw.pick([2, 2, 3]) : draw.integer(2, 4),
       () => ids,
     ).flat();
     const quorum = Math.floor(size / 2) + 1;
-    const isSplit = ids.length > 1 && !draw.chance(hasOld ? 2 : 4);
+    const isSplit = ids.length > 1 && !draw.chance(hasOldAnswers ? 2 : 4);
     for (const [nth, id] of turns.entries()) {
       add(id, begins(id));
       if (isSplit && nth < ids.length) {
-        phase(id, 'prepares', blankFirst().slice(0, quorum));
-        propose(id, blankFirst().slice(0, 1));
+        // The first round splits the vote: the proposer asks acceptors without a vote first, and only one gets its value.
+        addPhase(id, 'prepares', nonVotersFirst().slice(0, quorum));
+        addProposal(id, nonVotersFirst().slice(0, 1));
       } else if (isSplit && !draw.chance(4)) {
-        phase(id, 'prepares', blankFirst().slice(-quorum));
+        // A later ballot hears of as many of those votes as a majority can have.
+        addPhase(id, 'prepares', nonVotersFirst().slice(-quorum));
       } else if (!draw.chance(6)) {
-        phase(
+        addPhase(
           id,
           'prepares',
           anyOrder().slice(0, draw.pick([quorum - 1, quorum, quorum, size, size])),
         );
-        propose(id, anyOrder().slice(0, draw.pick(hasOld ? [0, 1, 2, 3, 5] : [1, 1, 2])));
+        addProposal(
+          id,
+          anyOrder().slice(0, draw.pick(hasOldAnswers ? [0, 1, 2, 3, 5] : [1, 1, 2])),
+        );
       }
-      if (hasOld && draw.chance(40)) rows.push(anyRow.longAbsence(draw));
+      if (hasOldAnswers && draw.chance(40)) rows.push(anyRow.longAbsence(draw));
     }
     return [...rows, ...ids.map(begins)];
   };
@@ -121,6 +138,7 @@ export function anyBallots(...also: ('rivals' | 'old answers' | 'rejections' | '
 /** Only for an attempt whose acceptors send rejections: schedules in which a rejection names a ballot that's far ahead. */
 export function rejectedProposer(): void {
   const { history } = acceptor.play(['prepare 2', 'prepare 1', 'accept 1 x'].map(toA1), 1, []);
+  // A rejection has a type that the brief doesn't declare, which the history calls 'other'.
   if (!history.last('other')) return;
   judgingProposers(['p3']).random(
     150,

@@ -16,27 +16,27 @@ import { initial, learnedIn, type State } from './state.ts';
 /** Ballots rise from p1 to p3, but the values don't, and one of them is falsy. */
 const WANTED: Record<ProcessId, Value> = { p1: 'y', p2: 0, p3: 'x' };
 
-type Small = Exploration<Acceptor | Proposer, number, 'send' | 'note'>;
+type System = Exploration<Acceptor | Proposer, number, 'send' | 'note'>;
 type Paxos = Protocol<Message, string, State>;
 
 /** Systems of three acceptors, with the events that may happen in each. With our solution, the search ends. */
-export const smallSystems = (paxos: Paxos): readonly Small[] => [
-  small(paxos, 1, { copies: 2 }),
-  small(paxos, 1, { timeouts: 1 }),
-  small(paxos, 2),
-  small(paxos, 2, { loses: 1 }),
-  small(paxos, 2, { copies: 1 }),
-  small(paxos, 2, { crashes: 2 }),
-  small(paxos, 2, {
+export const smallSystems = (paxos: Paxos): readonly System[] => [
+  systemOf(paxos, 1, { copies: 2 }),
+  systemOf(paxos, 1, { timeouts: 1 }),
+  systemOf(paxos, 2),
+  systemOf(paxos, 2, { loses: 1 }),
+  systemOf(paxos, 2, { copies: 1 }),
+  systemOf(paxos, 2, { crashes: 2 }),
+  systemOf(paxos, 2, {
     timeouts: 1,
     deepEnough: 17,
     processes: { a1: NoGossipAcceptor, a2: NoGossipAcceptor, a3: NoGossipAcceptor },
   }),
-  small(paxos, 3),
+  systemOf(paxos, 3),
 ];
 
-/** One, two or three proposers are each asked once, at any moment. */
-function small(paxos: Paxos, n: 1 | 2 | 3, budgets: Partial<Small> = {}): Small {
+/** `n` proposers are each asked once, at any moment. `budgets` says how many faults and timeouts a run may have. */
+function systemOf(paxos: Paxos, n: 1 | 2 | 3, budgets: Partial<System> = {}): System {
   const ids = proposers.slice(0, n);
   const monitor = paxos.stateMonitor(['a1', 'a2', 'a3']);
   // No invariant depends on when a client asked, and it would multiply the states.
@@ -48,22 +48,30 @@ function small(paxos: Paxos, n: 1 | 2 | 3, budgets: Partial<Small> = {}): Small 
       covered("a proposer sent out another one's value");
     return monitor(state, event, trace);
   };
+  // A large system gets the reduced proposers below, which have fewer states.
   const isLarge = n === 3 || (n === 2 && Object.keys(budgets).length > 0);
-  const isWaiting = paxos.play([row('p1 wants x')], 3, []).history.last('timeout') !== undefined;
+  // A trial run shows whether the attempt's proposer waits for a timer before its first prepare.
+  const beginsWithTimer =
+    paxos.play([row('p1 wants x')], 3, []).history.last('timeout') !== undefined;
   return {
     processes: { a1: Acceptor, a2: Acceptor, a3: Acceptor },
     clients: Object.fromEntries(
       ids.map((id) => [
         id,
-        !isLarge ? Proposer : id === 'p1' || isWaiting ? NonLearningProposer : SingleBallotProposer,
+        !isLarge
+          ? Proposer
+          : id === 'p1' || beginsWithTimer
+            ? NonLearningProposer
+            : SingleBallotProposer,
       ]),
     ),
     calls: Object.fromEntries(ids.map((id) => [id, [request(WANTED[id]!)]])),
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 9,
     firstStates: 100_000,
     ...budgets,
-    // A proposer that begins with a timer needs one more.
-    timeouts: (budgets.timeouts ?? 0) + (isWaiting ? n : 0),
+    // A proposer that begins with a timer needs one more timeout.
+    timeouts: (budgets.timeouts ?? 0) + (beginsWithTimer ? n : 0),
     watch: {
       kinds: ['send', 'note'],
       ...numbered(start, next),

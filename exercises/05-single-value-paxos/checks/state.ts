@@ -1,9 +1,11 @@
-// The variables of Paxos, as its messages show them, and the brief's terms for them.
+// The variables of Paxos, as its messages show them, and functions that search them. A vote is a proposal that an
+// acceptor has accepted, and a report is the vote that a promise carries. In a fact, `by` is the process that acts, and
+// `peer` the other end of its message. 'prepare' is a message that it sent, and 'got prepare' one that it received.
 import { type Fact, type History, type ProcessId, type Run, same } from '#harness';
 import { compare, lowest } from '../single-value-paxos.ts';
 import type { Ballot, Message, Proposal, Value } from '../single-value-paxos.ts';
 
-/** A proposal that a process has sent out, or has accepted. */
+/** A proposal, with the process that sent it out or accepted it (`by`), and the time and trace index of that. */
 export type Signed = Proposal & Pick<Fact<Message>, 'by' | 'at' | 'index'>;
 export type PaxosHistory = History<Message, State>;
 export type PaxosRun = Run<Message, State>;
@@ -27,15 +29,15 @@ export function next(state: State, fact: Fact<Message>): State {
       if (state.wanted.includes(fact.label)) return state;
       return { ...state, wanted: [...state.wanted, fact.label] };
     case 'accept':
-      return adding(state, 'proposals', signed(fact, fact));
+      return withAdded(state, 'proposals', signed(fact, fact));
     case 'accepted':
-      return adding(state, 'votes', signed(fact, fact));
+      return withAdded(state, 'votes', signed(fact, fact));
     case 'promise': {
       // A crash may have kept the acceptor from sending `accepted`, so a report counts as a vote. The exception is a report
       // above the promised ballot, which no proposer can count.
       const report = reportIn(fact);
       const isVote = report && !isAbove(report, fact);
-      return promising(isVote ? adding(state, 'votes', signed(report, fact)) : state, fact);
+      return withPromise(isVote ? withAdded(state, 'votes', signed(report, fact)) : state, fact);
     }
     default:
       return state;
@@ -46,12 +48,13 @@ function signed({ ballot, value }: Proposal, { by, at, index }: Fact<Message>): 
   return { by, ballot, value, at, index };
 }
 
-function adding(state: State, key: 'proposals' | 'votes', added: Signed): State {
+function withAdded(state: State, key: 'proposals' | 'votes', added: Signed): State {
   if (state[key].some((each) => each.by === added.by && isSame(each, added))) return state;
   return { ...state, [key]: inserted(state[key], added) };
 }
 
-function promising(state: State, { by, ballot, at, index }: Fact<Message, 'promise'>): State {
+/** The state with this as its acceptor's highest promise, unless the acceptor has promised as much before. */
+function withPromise(state: State, { by, ballot, at, index }: Fact<Message, 'promise'>): State {
   const others = state.promises.filter((each) => each.by !== by || !isAbove({ ballot }, each));
   if (others.some((each) => each.by === by)) return state;
   return { ...state, promises: inserted(others, { by, ballot, at, index }) };
@@ -72,7 +75,7 @@ export const highest = <T extends Balloted>(all: readonly T[]): T | undefined =>
   all.reduce((top, each) => (top && isAbove(each, top) ? each : top), all[0]);
 
 export const isMajority = (count: number, { members }: PaxosHistory) => count > members.length / 2;
-export const peers = (facts: readonly Fact<Message>[]) => [
+export const peersOf = (facts: readonly Fact<Message>[]) => [
   ...new Set(facts.map(({ peer }) => peer)),
 ];
 
@@ -87,7 +90,7 @@ export const winning = (votes: readonly Signed[], history: PaxosHistory) =>
 export const reportIn = ({ accepted }: { readonly accepted: Proposal | undefined }) =>
   accepted && compare(accepted.ballot, lowest) > 0 ? accepted : undefined;
 
-/** The votes that a proposer has heard of. A message of the attempt's own may have told it of any. */
+/** The votes that a proposer has heard of. A message of a type that the attempt added ('other') may have told it of any. */
 export function votesKnownTo(by: ProcessId, history: PaxosHistory): readonly Signed[] {
   const known = history.last('got other', { by }) ? [...history.state.votes] : [];
   for (const answer of [
@@ -109,12 +112,12 @@ export function learnedIn({ text, about }: { text?: string; about?: unknown }): 
 }
 
 /** The note in which a proposer has learned a value, since its last crash. */
-export function learningOf(by: ProcessId, history: PaxosHistory) {
+export function learnedNoteOf(by: ProcessId, history: PaxosHistory) {
   const notes = history.sinceCrashOf(by).all('note', { by });
   return notes.find((note) => learnedIn(note) !== undefined);
 }
 
-/** The first prepare of each attempt of a proposer. */
+/** The first prepare of each ballot that a proposer has begun. */
 export function attemptsOf(by: ProcessId, history: PaxosHistory) {
   const asked = history.all('prepare', { by });
   return asked.filter(({ ballot }, i) => !same(ballot, asked[i - 1]?.ballot));

@@ -45,12 +45,18 @@ export const inWords = ({ atMs, proposer, value }: Request) =>
 export function playRequests(world: Simulation, asked: readonly Request[]): void {
   for (const { atMs, proposer, value } of asked.toSorted((a, b) => a.atMs - b.atMs)) {
     const { events } = world.runFor(atMs - world.nowMs).trace;
-    const life = events.filter(({ process, kind }) => process === proposer && LIFE.has(kind));
-    if (/start/.test(life.at(-1)?.kind ?? '')) askFor(world, proposer, value);
+    const statusChanges = events.filter(
+      ({ process, kind }) => process === proposer && STATUS_KINDS.has(kind),
+    );
+    if (/start/.test(statusChanges.at(-1)?.kind ?? '')) askFor(world, proposer, value);
   }
 }
 
-const LIFE: ReadonlySet<string> = new Set(['start', 'step', 'crash', 'restart']);
+/**
+ * The events that decide whether a proposer is free: it is after a start or restart, until a client's call ('step') or a
+ * crash.
+ */
+const STATUS_KINDS: ReadonlySet<string> = new Set(['start', 'step', 'crash', 'restart']);
 
 const bySeveral = (facts: readonly { by: ProcessId }[]) =>
   facts.some(({ by }) => by !== facts[0]?.by);
@@ -62,7 +68,7 @@ const situations: Situations<PaxosHistory> = {
   'a promise reported a value': [5, (past) => past.all('promise').some(reportIn)],
 };
 
-/** Only `learnedIsChosen` needs step 5. */
+/** The coverage for `learnedIsChosen`. Only that invariant needs a proposer that learns, which step 5 adds. */
 const withLearning: Situations<PaxosHistory> = {
   ...situations,
   'two proposers learned': [
@@ -90,7 +96,7 @@ export function holding<Name extends string>(
   return (world: Simulation) => cover(wanted, paxos.check(world.trace, membersOf(world), names));
 }
 
-/** Generated schedules end by 300 ms, but some messages are late. */
+/** How long a run lasts. Generated schedules end by 300 ms, but some messages are late. */
 const END_MS = 1_500;
 
 /** For the `covers` of each guarantee. */

@@ -1,4 +1,7 @@
 // What the rows of a schedule mean, whether they're drawn, generated or played in the game.
+// In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
+// and 'got prepare' one that it received. `impossible` says that a row can't happen, while `fails` and `hangs` blame the
+// attempt.
 import {
   ANY,
   fails,
@@ -13,11 +16,18 @@ import {
 } from '#harness';
 import type { Fact, PlayedRow, ProcessId } from '#harness';
 import { type Ballot, lowest, type Message, nextBallot } from '../single-value-paxos.ts';
-import { cluster, lastBallot, PATIENCE_MS, proposers, ranked, request } from './cluster.ts';
+import {
+  cluster,
+  lastBallot,
+  PATIENCE_MS,
+  proposers,
+  rankedProposers,
+  request,
+} from './cluster.ts';
 import { misdirected } from './obligations.ts';
-import { attemptsOf, highest, learnedIn, learningOf, reportIn, type PaxosRun } from './state.ts';
+import { attemptsOf, highest, learnedIn, learnedNoteOf, reportIn, type PaxosRun } from './state.ts';
 import { acceptorsLearn, leftTheTable } from './other-designs.ts';
-import { failGaveUp, name } from './wording.ts';
+import { failGaveUp, ballotName } from './wording.ts';
 
 type Phase = 'prepare' | 'accept';
 
@@ -65,9 +75,9 @@ export const verbs = [
   verb('{who:proposer} begins {value}', (run, { who, value }) => {
     if (!run.isUp(who)) impossible(`${who} is down`);
     if (!hasClient(run, who)) return requestValue(run, who, value);
-    if (learningOf(who, run.history)) return void run.until(() => false, QUIET_MS, who);
+    if (learnedNoteOf(who, run.history)) return void run.until(() => false, QUIET_MS, who);
     if (awaitNextBallot(run, who)) return;
-    // If it also stops without any answers, the cause isn't in this schedule, and `alone` reports it.
+    // If it also stops without any answers, the cause isn't in this schedule, and the guarantee `alone` reports it.
     if (stopsInSilence(attemptsOf(who, run.history).length + 1)) run.crash(who);
     else failGaveUp(run.trace, run.history, who);
   }),
@@ -79,7 +89,7 @@ export const verbs = [
     const { who } = row;
     if (!run.history.last('call', { by: who })) impossible(`${who} has to prepare first`);
     if (!hasClient(run, who)) impossible(`${who} has no client any more`);
-    if (learningOf(who, run.history)) impossible(`${who} has learned the value, so it's done`);
+    if (learnedNoteOf(who, run.history)) impossible(`${who} has learned the value, so it's done`);
     if (!awaitNextBallot(run, who)) failGaveUp(run.trace, run.history, who);
     return deliverPrepare(run, row);
   }),
@@ -95,7 +105,7 @@ export const verbs = [
     const sent = outcome in run.values ? run.until(find) : find();
     expect(run, by, `proposes ${outcome}`, `proposes ${sent ? show(sent.value) : 'nothing'}`);
     if (!sent && row.answers.size > 0) impossible('without a proposal, there is nothing to answer');
-    return !sent || roundTrip(run, row, 'accept', sent.ballot);
+    return !sent || playRoundTrip(run, row, 'accept', sent.ballot);
   }),
 
   // From each acceptor, the oldest answer that fits its cell arrives.
@@ -114,10 +124,10 @@ export const verbs = [
 
   // The proposer has learned this by now. If that's a value, it starts no more ballots.
   verb('{who:proposer} learns {outcome}', (run, { who, outcome }) => {
-    const note = learningOf(who, run.history);
-    const isCalm = run.held().length === 0;
-    if (acceptorsLearn(run) && !isCalm) return;
-    if (!note && outcome !== 'nothing' && isCalm) {
+    const note = learnedNoteOf(who, run.history);
+    const hasAllArrived = run.held().length === 0;
+    if (acceptorsLearn(run) && !hasAllArrived) return;
+    if (!note && outcome !== 'nothing' && hasAllArrived) {
       const why = run.history.last('got accepted', { by: who })
         ? ''
         : " No acceptor told it what's accepted.";
@@ -136,16 +146,16 @@ export const verbs = [
 function deliverPrepare(run: PaxosRun, row: PlayedRow): boolean {
   const { who } = row;
   if (!run.history.last('call', { by: who }))
-    requestValue(run, who, 'xyz'.charAt(ranked().indexOf(who)));
+    requestValue(run, who, 'xyz'.charAt(rankedProposers().indexOf(who)));
   const last = lastPrepare(run, who);
-  if (roundTrip(run, row, 'prepare', last.ballot)) return true;
+  if (playRoundTrip(run, row, 'prepare', last.ballot)) return true;
   if (run.history.since(last).last('crash', { by: who })) return false;
-  const sentence = `${who} started ballot ${name(last.ballot)} without asking every acceptor for a promise.`;
+  const sentence = `${who} started ballot ${ballotName(last.ballot)} without asking every acceptor for a promise.`;
   fails(run, who, `${sentence} Any of them may be down.`);
 }
 
 /** The request reaches each acceptor that has a cell, and then their answers come back. False if one wasn't sent. */
-function roundTrip(
+function playRoundTrip(
   run: PaxosRun,
   { who, answers }: PlayedRow,
   type: Phase,
@@ -162,17 +172,18 @@ function roundTrip(
           : `To ask in a new ballot, add the row '${who} tries again'`;
       impossible(`${by} has already got this request. ${how}`);
     }
-    const news = run.arrive(sent);
+    const sinceArrival = run.arrive(sent);
     const yes = run.until(() =>
       type === 'prepare'
-        ? news.last('promise', { by, ballot, peer: who })
-        : news.last('accepted', { by, ballot }),
+        ? sinceArrival.last('promise', { by, ballot, peer: who })
+        : sinceArrival.last('accepted', { by, ballot }),
     );
-    const unanswered = !yes && !news.last('crash', { by }) && news.last(`got ${type}`, { by });
+    const unanswered =
+      !yes && !sinceArrival.last('crash', { by }) && sinceArrival.last(`got ${type}`, { by });
     const astray = unanswered && misdirected(unanswered, run.history);
     if (astray) fails(run, by, astray);
     expect(run, by, cell.replace(LATE, ''), asCell(yes));
-    if (!cell.endsWith(LATE)) replies.push(...news.all(yes?.type ?? 'other', { by }));
+    if (!cell.endsWith(LATE)) replies.push(...sinceArrival.all(yes?.type ?? 'other', { by }));
   }
   for (const reply of replies) if (reply.peer !== reply.by) run.arrive(reply);
   return true;
@@ -193,7 +204,7 @@ function askAsStub(
   const who = row.who || (round % 2 === 1 ? 'p1' : 'p2');
   const ballot = roundsAbove(lowest, round, who);
   says(run, who, 'a1', letter ? { type, ballot, value: run.values[letter] } : { type, ballot });
-  return roundTrip(run, { ...row, who }, type, ballot);
+  return playRoundTrip(run, { ...row, who }, type, ballot);
 }
 
 function roundsAbove(ballot: Ballot, rounds: number, who: ProcessId): Ballot {
@@ -211,7 +222,7 @@ function requestValue(run: PaxosRun, who: ProcessId, letter: string): void {
 /** Lets a proposer's timers run. Returns whether it leaves its ballot for a new one, learns or crashes. */
 function awaitNextBallot(run: PaxosRun, by: ProcessId, old = currentBallot(run, by)): boolean {
   const isOver = () =>
-    !same(currentBallot(run, by), old) || !hasClient(run, by) || learningOf(by, run.history);
+    !same(currentBallot(run, by), old) || !hasClient(run, by) || learnedNoteOf(by, run.history);
   return Boolean(run.until(isOver, PATIENCE_MS, by));
 }
 
@@ -246,5 +257,5 @@ const hasClient = ({ history }: PaxosRun, by: ProcessId) =>
 
 /** The longest outage in the guarantee `alone`, in ballots. */
 const LONGEST_OUTAGE = 120;
-/** Long enough for a timer that a proposer has left running. */
+/** How long a proposer is watched after it has learned: long enough for a timer that it has left running. */
 const QUIET_MS = 5_000;

@@ -1,4 +1,7 @@
 // The longer sentences with which invariants and verbs explain a failure. Nothing here decides whether an attempt is right.
+// A vote is a proposal that an acceptor has accepted, and a report is the vote that a promise carries. In a fact, `by` is
+// the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent, and 'got prepare'
+// one that it received.
 import {
   declareRules,
   type Fact,
@@ -18,7 +21,7 @@ import {
   isMajority,
   isSame,
   type PaxosHistory,
-  peers,
+  peersOf,
   reportIn,
   type Signed,
   votesFor,
@@ -30,26 +33,28 @@ declareRules({ rules: ['retries'] });
 type Objection = ReturnType<Rule<Message>>;
 
 /** `1.p2`, or the number if ballots are numbers. */
-export const name = (ballot: Ballot) =>
+export const ballotName = (ballot: Ballot) =>
   typeof ballot === 'object' ? Object.values(ballot).join('.') : String(ballot);
 
-export const title = (proposal: Proposal | undefined) =>
-  proposal ? `${show(proposal.value)} in ballot ${name(proposal.ballot)}` : 'nothing';
+export const proposalInWords = (proposal: Proposal | undefined) =>
+  proposal ? `${show(proposal.value)} in ballot ${ballotName(proposal.ballot)}` : 'nothing';
 
 export const proposed = (proposal: Signed) =>
-  `${proposal.by} proposed ${title(proposal)}${when(proposal)}`;
+  `${proposal.by} proposed ${proposalInWords(proposal)}${when(proposal)}`;
 
 export const askedTo = (request: Fact<Message, 'got prepare' | 'got accept'>) =>
   request.type === 'got accept'
-    ? `accept ${title(request)}`
-    : `promise ballot ${name(request.ballot)}`;
+    ? `accept ${proposalInWords(request)}`
+    : `promise ballot ${ballotName(request.ballot)}`;
 
 const voters = (votes: readonly Signed[]) => list(votes.map(({ by }) => by).toSorted());
 const quorum = ({ members }: PaxosHistory) => Math.floor(members.length / 2) + 1;
 
 /** `a1 and a2 accepted 'x' in ballot 1.p1, and a3 accepted 'y' in ballot 1.p2` */
 export function tally(votes: readonly Signed[], verb = 'had accepted'): string {
-  const parts = votes.map((vote) => `${voters(votesFor(vote, votes))} ${verb} ${title(vote)}`);
+  const parts = votes.map(
+    (vote) => `${voters(votesFor(vote, votes))} ${verb} ${proposalInWords(vote)}`,
+  );
   return [...new Set(parts)].join(', and ');
 }
 
@@ -61,13 +66,13 @@ export function hiddenVote(
 ): Objection {
   const { by, ballot } = promise;
   const report = reportIn(promise);
-  const reported = `Its promise of ballot ${name(ballot)}${when(promise)} reported`;
+  const reported = `Its promise of ballot ${ballotName(ballot)}${when(promise)} reported`;
   const lower = report && votesFor(report, history.state.votes).find((each) => each.by === by);
   if (lower && lower.index > vote.index) {
-    const replaced = `${by} let ${show(lower.value)} from ballot ${name(lower.ballot)} replace ${show(vote.value)} from the higher ballot ${name(vote.ballot)}.`;
+    const replaced = `${by} let ${show(lower.value)} from ballot ${ballotName(lower.ballot)} replace ${show(vote.value)} from the higher ballot ${ballotName(vote.ballot)}.`;
     return [`${replaced} ${reported} only the lower one.`, vote, lower];
   }
-  const hid = `${by} hid what it had accepted. ${reported} ${title(report)} instead of ${title(vote)}.`;
+  const hid = `${by} hid what it had accepted. ${reported} ${proposalInWords(report)} instead of ${proposalInWords(vote)}.`;
   const again = lower && history.since(vote).last('got accept', { by, ballot: lower.ballot });
   if (!again) return [hid, vote];
   return [`${hid} In between, the older accept had arrived again${when(again)}.`, vote, again];
@@ -78,15 +83,15 @@ export function tooFewPromises(proposal: Signed, history: PaxosHistory): Objecti
   const { by, ballot, value } = proposal;
   const heard = history.all('got promise', { by, ballot });
   if (heard.length === 0) return [`${proposed(proposal)} without a single promise.`];
-  const sentence = `${by} proposed ${show(value)}${when(proposal)}, although only ${list(peers(heard))} had promised it ballot ${name(ballot)}. It needs ${quorum(history)} of ${history.members.length} acceptors.`;
-  const life = history.sinceCrashOf(by);
+  const sentence = `${by} proposed ${show(value)}${when(proposal)}, although only ${list(peersOf(heard))} had promised it ballot ${ballotName(ballot)}. It needs ${quorum(history)} of ${history.members.length} acceptors.`;
+  const sinceCrash = history.sinceCrashOf(by);
   const miscounted = history.members.flatMap((peer) => {
     const [first, second] = heard.filter((each) => each.peer === peer);
     if (first) return second ? { ...second, what: `${peer}'s promise twice` } : [];
-    const old = life.last('got promise', { by, peer });
-    const other = life.since(old).last('got other', { by, peer });
+    const old = sinceCrash.last('got promise', { by, peer });
+    const other = sinceCrash.since(old).last('got other', { by, peer });
     if (other) return { ...other, what: `${peer}'s ${other.ownType}` };
-    return old ? { ...old, what: `${peer}'s promise of ballot ${name(old.ballot)}` } : [];
+    return old ? { ...old, what: `${peer}'s promise of ballot ${ballotName(old.ballot)}` } : [];
   });
   if (miscounted.length === 0) return [sentence, ...heard];
   return [`${sentence} It can't count ${list(miscounted.map(({ what }) => what))}.`, ...miscounted];
@@ -99,7 +104,9 @@ export function ignoredReport(
   history: PaxosHistory,
 ): Objection {
   const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
-  const reports = new Set(heard.map((each) => `${each.peer} reported ${title(reportIn(each))}`));
+  const reports = new Set(
+    heard.map((each) => `${each.peer} reported ${proposalInWords(reportIn(each))}`),
+  );
   const why = top ? `${show(top.value)} had the highest ballot` : "its client didn't ask for that";
   const sentence = `${proposed(proposal)}, but ${why}: ${list([...reports])}.`;
   const [first, second] = heard.filter((each) => top && reportIn(each)?.value === top.value);
@@ -113,7 +120,7 @@ export function ignoredReport(
 export function twoValues(chosen: readonly Signed[], history: PaxosHistory): Objection {
   const sentence = `Two values were chosen: ${tally(chosen, 'accepted')}.`;
   const promised = ({ by, ballot, index }: Signed) =>
-    peers(history.all('got promise', { by, ballot }).filter((each) => each.index < index)).length;
+    peersOf(history.all('got promise', { by, ballot }).filter((each) => each.index < index)).length;
   const hasty = history
     .all('accept')
     .findLast((each) => votesFor(each, chosen).length > 0 && !isMajority(promised(each), history));
@@ -155,25 +162,31 @@ export function failGaveUp(trace: Trace, history: PaxosHistory, by: ProcessId, w
     const sentence = `${by} restarted and got a new request${when(call)}, but it didn't start a ballot within ten seconds.${knew}`;
     owes('retries', sentence + why, trace, ...marks(note, history.last('crash', { by }), call));
   }
-  const end: (rest: string, fact?: Fact<Message>) => never = (rest, fact) =>
+  const failWith: (rest: string, fact?: Fact<Message>) => never = (rest, fact) =>
     owes(
       'retries',
-      `${by} started ballot ${name(begun.ballot)}${when(begun)}${rest}${why}`,
+      `${by} started ballot ${ballotName(begun.ballot)}${when(begun)}${rest}${why}`,
       trace,
       ...marks(begun, fact),
     );
   const since = history.since(begun);
   const again = since.all('prepare', { by }).find(({ cause }) => cause !== begun.cause);
   if (again)
-    end(`, and asked for it again${when(again)}. Every attempt needs a new ballot.`, again);
+    failWith(`, and asked for it again${when(again)}. Every attempt needs a new ballot.`, again);
   const out = since.last('timeout', { by });
   if (out)
-    end(`. Its timer '${out.timer}' ran out${when(out)}, but it didn't start another one.`, out);
+    failWith(
+      `. Its timer '${out.timer}' ran out${when(out)}, but it didn't start another one.`,
+      out,
+    );
   const set = history.last('timer-set', { by });
   if (set && isRunning(trace, by, set.timer))
-    end(
+    failWith(
       `, and then set a timer for ${Math.round(set.ms)} ms. It may wait ten seconds at most.`,
       set,
     );
-  end(". It hasn't learned a value, and no timer is running, so it will never try again.", set);
+  failWith(
+    ". It hasn't learned a value, and no timer is running, so it will never try again.",
+    set,
+  );
 }

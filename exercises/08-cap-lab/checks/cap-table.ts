@@ -8,12 +8,16 @@ import { checkResponses } from './invariants.ts';
 import { playRequests, type TimedRequest, UNTIL_MS, USUAL_CUT } from './runs.ts';
 import { checkReport } from './report/expectations.ts';
 
+const REQUEST_COLUMNS = 4;
+/** The time between two requests: more than an operation may take. */
+const APART_MS = 250;
+
 /** Plays a mode's row: whether clients get responses while n1 is cut off, and what the report says about that. */
 export function checkCapRow(table: string, mode: Mode): void {
   const { columns, rows } = readSchedule(table);
-  const asked = columns.slice(0, 4).map((column, i): TimedRequest => {
+  const asked = columns.slice(0, REQUEST_COLUMNS).map((column, i): TimedRequest => {
     const [node = '', verb] = column.split(' ');
-    return { atMs: 250 * (i + 1), node, op: verb === 'reads' ? 'read' : 'write' };
+    return { atMs: APART_MS * (i + 1), node, op: verb === 'reads' ? 'read' : 'write' };
   });
   const { trace, run } = playRequests(
     { mode, ...USUAL_CUT, cutAtMs: 0, healedAtMs: UNTIL_MS },
@@ -22,11 +26,11 @@ export function checkCapRow(table: string, mode: Mode): void {
   checkResponses({ trace, run }, { onlySafety: true });
   const { available, linearizable } = checkReport(historyIn(trace), run, trace);
   const all = operations(trace);
-  const heard = all.map(({ end }) => end?.how === 'responded');
-  const cells = [...heard, available, linearizable].map((is) => (is ? 'yes' : 'no'));
+  const gotResponse = all.map(({ end }) => end?.how === 'responded');
+  const cells = [...gotResponse, available, linearizable].map((is) => (is ? 'yes' : 'no'));
   const drawn = [...(rows.find(({ deed }) => deed === mode)?.answers.values() ?? [])];
-  // A node that's only stuck is left to the guarantee `answers-again`.
-  if (all.length < asked.length || heard.some((is, i) => !is && drawn[i] === 'yes')) return;
+  // A node that refused a request, or owes a response, is only stuck. The guarantee `answers-again` reports that.
+  if (all.length < asked.length || gotResponse.some((is, i) => !is && drawn[i] === 'yes')) return;
   if (cells.join() === drawn.join()) return;
   const what = `In mode ${mode}, while n1 was cut off, ${list(all.map((each) => `${named(each)} ${came(each)}`))}`;
   const so = `That run was${linearizable ? '' : "n't"} linearizable`;

@@ -1,4 +1,5 @@
-// The PACELC table: without a partition, an operation takes no time, or at least a round trip, depending on its mode.
+// The table of latencies, the "else" of PACELC: without a partition, an operation takes no time, or at least a round
+// trip, depending on its mode.
 import { type ProcessId, verbsFor, violated } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import type { Mode } from '../cap-lab.ts';
@@ -18,6 +19,10 @@ export const costs = caseTable([
   }),
 ]);
 
+const REQUESTS_PER_NODE = 4;
+/** The time between two requests: more than two round trips on the slow network. */
+const APART_MS = 100;
+
 function checkCosts(
   mode: Mode,
   drawn: ReadonlyMap<string, string>,
@@ -25,9 +30,9 @@ function checkCosts(
   latencyMs: number,
 ) {
   // Each node writes and reads, and then again.
-  const asked = Array.from({ length: 4 * size }, (_, i): TimedRequest => {
-    const node = NODES[Math.floor(i / 4)] as ProcessId;
-    return { atMs: 100 * i, node, op: i % 2 === 0 ? 'write' : 'read' };
+  const asked = Array.from({ length: REQUESTS_PER_NODE * size }, (_, i): TimedRequest => {
+    const node = NODES[Math.floor(i / REQUESTS_PER_NODE)] as ProcessId;
+    return { atMs: APART_MS * i, node, op: i % 2 === 0 ? 'write' : 'read' };
   });
   const run = { mode, sides: [NODES.slice(0, size)], cutAtMs: Infinity, healedAtMs: Infinity };
   const { trace } = playRequests(run, asked, latencyMs);

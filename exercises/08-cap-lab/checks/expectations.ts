@@ -23,11 +23,13 @@ export function expectOutcome(
   }
   if (!hasAnswered && drawn === 'no answer') return;
 
-  const onlyAsks = op === 'read' && mode === 'quorum';
+  // The client heard something else than drawn, and the rest only chooses the sentence. A node whose cell is `answers`
+  // takes part in everything. One that only `replies` with its value is enough for a quorum read.
+  const storesNothing = op === 'read' && mode === 'quorum';
   const others = othersIn(row.answers, by);
   const participants = [
     by,
-    ...others.filter((id) => onlyAsks || row.answers.get(id) === 'answers'),
+    ...others.filter((id) => storesNothing || row.answers.get(id) === 'answers'),
   ];
   const isMajority = 2 * participants.length > run.history.members.length;
   if (!hasAnswered) {
@@ -37,7 +39,7 @@ export function expectOutcome(
     hangs(run, by, `${by} didn't finish its ${mode} ${op}, ${why}.`);
   }
   if (mode === 'local' || isMajority) fails(run, by, `${by} did answer its ${mode} ${op}${read}.`);
-  const tooFew = onlyAsks
+  const tooFew = storesNothing
     ? `without a majority: only ${list(participants)} had replied`
     : `before a majority had ${show(op === 'read' ? end.value : last.value)}: only ${list(participants)} had it`;
   fails(run, by, `${answeredInWords(last)} ${tooFew}.`);

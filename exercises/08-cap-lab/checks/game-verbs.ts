@@ -1,4 +1,5 @@
 // What the rows of the game mean. Some play operations on the nodes. Others ask the attendee's report about the rows above them.
+// The cut is a network partition.
 import {
   impossible,
   type Operation,
@@ -26,20 +27,20 @@ interface GameContext {
 type GameRun = Run<Message, unknown, GameContext>;
 
 const VALUES = { x: 'x', y: 'y', null: null };
-/** Catches times that are sorted as text, where 16 comes before 8. */
+/** The time of a round trip in the history. It catches times that are sorted as text, where 16 comes before 8. */
 const ROUND_TRIP_MS = 8;
-/** In the history, each operation has ended before the next one begins. */
+/** The time from one operation to the next in the history, so that none overlap. */
 const APART_MS = 1_000;
 /** The time of a cut, or of its end, that isn't drawn yet. It's after every operation. */
-const LATER_MS = 1e9;
-/** The menu says `more` above this. */
+const NOT_YET_MS = 1e9;
+/** The highest count that a row can name. Above it, the row says `more`. */
 const MAX_COUNTED = 3;
 
 export function gameContext(nodes: readonly ProcessId[]): GameContext {
   const sides = [nodes.slice(0, 1), nodes.slice(1)];
   return {
     history: [],
-    conditions: { mode: 'atomic', sides, cutAtMs: LATER_MS, healedAtMs: LATER_MS, failed: [] },
+    conditions: { mode: 'atomic', sides, cutAtMs: NOT_YET_MS, healedAtMs: NOT_YET_MS, failed: [] },
   };
 }
 
@@ -59,7 +60,7 @@ export const gameVerbs = [
 
   // The partition is between n1 and the others.
   verb('network is cut', (run) => {
-    if (run.context.conditions.cutAtMs < LATER_MS) impossible('a run has only one cut');
+    if (run.context.conditions.cutAtMs < NOT_YET_MS) impossible('a run has only one cut');
     changeConditions(run, { cutAtMs: nextMs(run) });
   }),
 
@@ -110,8 +111,9 @@ export const gameVerbs = [
 /** Plays a read or a write, and adds it to the history. */
 function playAndRecord(run: GameRun, row: OperationRow): void {
   const { who, answers } = row;
-  const beyond = othersIn(answers, who).find((id) => isCut(run) && [id, who].includes('n1'));
-  if (beyond !== undefined) impossible(`${who} can't reach ${beyond} while the network is cut`);
+  const unreachable = othersIn(answers, who).find((id) => isCut(run) && [id, who].includes('n1'));
+  if (unreachable !== undefined)
+    impossible(`${who} can't reach ${unreachable} while the network is cut`);
   const operation = playOperation(run, row, { values: VALUES, isBackwards: false });
   expectOutcome(run, operation, row, VALUES);
   const { op, mode } = operation;
@@ -132,5 +134,5 @@ function nextMs({ context }: GameRun): number {
 }
 
 function isCut({ context: { conditions } }: GameRun): boolean {
-  return conditions.cutAtMs < LATER_MS && conditions.healedAtMs === LATER_MS;
+  return conditions.cutAtMs < NOT_YET_MS && conditions.healedAtMs === NOT_YET_MS;
 }

@@ -1,5 +1,6 @@
-// The menu of the game, in which attendees draw runs that catch mutants. In a move, {a|b} is a choice, {*} any node, and
-// [a|b] a prediction. `answers` are its cells, and `rule` explains a wrong prediction. game-verbs.ts plays the rows.
+// The moves of the game, in which attendees draw runs that catch mutants: programs with one bug each. Some moves read and
+// write at the nodes. The last three ask the program's `report` and `measure` about those operations. game-verbs.ts plays
+// the rows. A move's `deed` is the text of its row, `means` labels its button, and `rule` explains a wrong prediction.
 import type { Game } from '#harness';
 
 const NODE_CELLS = ['·', 'answers', 'replies'];
@@ -16,9 +17,10 @@ export default {
                            n1    n2         n3    client
     n1 writes x locally    ·     answers    ·     done
     n2 reads locally       ·     ·          ·     x`,
+  // The fewest and the most nodes that a run may have.
   sizes: [3, 4],
   // `{a|b}` is the player's choice, `{*}` any numbered column, and `[a|b]` a prediction of what the code does.
-  // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
+  // `answers` are the cells of the other columns, and `in` has those of the column `client`. The page shows `·` as none.
   // prettier-ignore
   moves: [
     { deed: '{*} writes {x|y|null} {locally|by quorum}', means: 'write',

@@ -39,8 +39,8 @@ export function checkResponses({ trace, run }: PlayedRun, { onlySafety = false }
     const name = `a ${op} in mode ${run.mode}`;
     const reached =
       others.length === 0 ? "couldn't reach any other node" : `could only reach ${list(others)}`;
-    const tell = must ? stuck : violated;
-    tell(
+    const fail = must ? stuck : violated;
+    fail(
       isLocal(run.mode, op)
         ? `${by} didn't answer ${name}, although it doesn't have to ask anybody.`
         : must

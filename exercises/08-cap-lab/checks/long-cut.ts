@@ -14,17 +14,21 @@ import { type Mode, operationTimeoutMs, type Value } from '../cap-lab.ts';
 import { type AnyProcess, cluster, request } from './cluster.ts';
 
 const PEERS = ['n2', 'n3'] as const;
-/** More than a buffer or a limit of 256. Together, they take longer than a minute. */
+/** The writes during the partition: more than a buffer or a limit of 256. Together, they take longer than a minute. */
 const WRITES = 300;
 const PAUSE_MS = 250;
+const LATENCY_MS = 2;
 /** The time that an asynchronous write may take to reach the others. */
-const LATER_MS = 10_000;
+const SPREAD_MS = 10_000;
 
 /** n1 is cut off for many writes. After the cut, its next write has to reach the others. */
 export const longCut = (mode: Mode) => (): void => {
   const links = PEERS.flatMap((id) => [['n1', id] as const, [id, 'n1'] as const]);
-  // Nodes may gossip, or repeat every write, all the time.
-  const world = simulate<AnyProcess>({ ...cluster(['n1', ...PEERS], 2), maxEvents: 2_000_000 });
+  // Many events are allowed, because nodes may gossip, or repeat every write, all the time.
+  const world = simulate<AnyProcess>({
+    ...cluster(['n1', ...PEERS], LATENCY_MS),
+    maxEvents: 2_000_000,
+  });
   world.cut(links, 'n1 is cut off');
   for (let nth = 0; nth < WRITES; nth++) {
     const { label, act } = request(mode, nth);
@@ -36,7 +40,7 @@ export const longCut = (mode: Mode) => (): void => {
     hangs(world, 'n1', `n1 didn't finish its ${mode} write, although the cut was over. ${before}`);
   }
   if (mode !== 'local') return;
-  const { trace } = world.runFor(LATER_MS);
+  const { trace } = world.runFor(SPREAD_MS);
   for (const id of PEERS) {
     const { end } = runOperation(world, id, 'local');
     if (end?.value === 'new') continue;

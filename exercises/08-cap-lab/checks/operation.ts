@@ -18,7 +18,7 @@ const MODE_OF: Readonly<Record<string, Mode>> = {
   'by quorum': 'quorum',
   atomically: 'atomic',
 };
-/** An operation needs two round trips. Nodes that never stop talking mustn't stop the test. */
+/** The most round trips that a row plays. An operation needs two, but an attempt's nodes may never stop sending. */
 const MAX_ROUNDS = 10;
 
 /**
@@ -69,10 +69,12 @@ export function playOperation(
 
   const others = othersIn(answers, who);
   if (isBackwards) for (const { index } of oldAnswers) run.deliverAgain(index).runFor(0);
-  const talk = (id: ProcessId) =>
+  // Plays one round trip with another node, and returns whether any message arrived.
+  const exchangeWith = (id: ProcessId) =>
     deliverHeld(run, who, id, answers.get(id) === 'answers') + deliverHeld(run, id, who, false) > 0;
   const order = isBackwards ? others.toReversed() : others;
-  for (let i = 0; i < MAX_ROUNDS && order.filter(talk).length > 0; i++);
+  // Round trips with all nodes of the row, until no more messages arrive.
+  for (let i = 0; i < MAX_ROUNDS && order.filter(exchangeWith).length > 0; i++);
   if (isBackwards) for (const id of ids) deliverHeld(run, who, id, false);
   run.runFor(last().end === undefined ? operationTimeoutMs : 1);
   return last();

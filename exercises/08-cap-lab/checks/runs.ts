@@ -50,26 +50,29 @@ export function playRequests(
   return { trace, run: { ...run, failed } };
 }
 
+/** How long a run lasts. */
 export const UNTIL_MS = 2_600;
+/** What requests write, by their place in the list: falsy values, and values that come twice. */
 const VALUES = [0, 'a', '', 'a', false, 'b', null, 'b'] as const;
 
 // ── Random runs ──────────────────────────────────────────────────────────────────────────────────
 
 const CUT_MS = 500;
 /** From here to the end of the cut, there are no generated requests, so that `duringCut` can add two of its own. */
-const QUIET_MS = 1_000;
+const QUIET_FROM_MS = 1_000;
 const HEALED_MS = 1_700;
 export const USUAL_CUT = { sides: [['n1'], ['n2', 'n3']] };
 
 /** Maps a generated time to one that skips the quiet part of the cut. */
 export const outsideQuiet = (ms: number): number =>
-  ms < QUIET_MS ? ms : ms + HEALED_MS - QUIET_MS;
+  ms < QUIET_FROM_MS ? ms : ms + HEALED_MS - QUIET_FROM_MS;
 
 /** Three to five nodes, on two or three sides. */
 export const anyCut = listOf(
   1,
   (draw: Draw) => {
     const [n, parts] = [draw.integer(3, 5), draw.pick([2, 2, 2, 3])];
+    // The side of each node. n1 and n2 are always on different sides.
     const places = NODES.slice(0, n).map((_, i) => (i < 2 ? i : draw.integer(0, parts - 1)));
     const sides = [0, 1, 2].map((part) => NODES.filter((_, i) => places[i] === part));
     return { sides: sides.filter(({ length }) => length > 0) };
@@ -83,6 +86,9 @@ interface Generated {
   readonly requests: readonly TimedRequest[];
 }
 
+/** More than an operation may take, so the one before has ended. */
+const APART_MS = 220;
+
 /**
  * The network is cut from 500 to 1,700 ms. When it's quiet, a node on one side writes a new value, and then one on
  * another side reads. No mode can both answer these two and be linearizable.
@@ -95,9 +101,15 @@ export function duringCut(generated: Generated, mode: Mode): PlayedRun {
   } = generated;
   const plan = within(sides.flat(), faults);
   const down = plan.flatMap((fault) => (fault.kind === 'crash' ? [fault.process] : []));
+  // From each side, one node that doesn't crash.
   const up = sides.flatMap((side) => side.find((id) => !down.includes(id)) ?? []);
   const last = up.slice(0, 2).map((node, i): TimedRequest => {
-    return { atMs: QUIET_MS + 220 * (i + 1), node, op: i === 0 ? 'write' : 'read', value: 'new' };
+    return {
+      atMs: QUIET_FROM_MS + APART_MS * (i + 1),
+      node,
+      op: i === 0 ? 'write' : 'read',
+      value: 'new',
+    };
   });
   const run = { mode, sides, cutAtMs: CUT_MS, healedAtMs: HEALED_MS };
   return playRequests(run, [...requests, ...last], [1, 15], plan);

@@ -16,9 +16,13 @@ type ExampleRun = Run<Message, unknown, ExampleContext>;
 const VALUE_WORDS = ['old', 'new', 'newer'];
 const verb = verbsFor<ExampleRun>();
 
+/** In a row `at first`, the version counter of the value new is this far above that of old. */
+const NEW_AHEAD_BY = 5;
+
 /** The context for one of the harness's `VARIANTS`, which differ in values, counters, restarts and the order of messages. */
 export function exampleContext(nth: number): ExampleContext {
   const variant = { ...VARIANTS[nth]!, values: valuesFor(...VALUE_WORDS)[nth]! };
+  // `before` is how far versions have counted before the table begins.
   return { variant, oldCounter: variant.before + 1 };
 }
 
@@ -31,7 +35,10 @@ export const exampleVerbs = [
   verb('at first', { cells: ['old', 'new'] }, (run, { answers }) => {
     const { oldCounter, variant } = run.context;
     for (const [id, word] of answers) {
-      const version = { counter: oldCounter + (word === 'old' ? 0 : 5), writer: 'carol' };
+      const version = {
+        counter: oldCounter + (word === 'old' ? 0 : NEW_AHEAD_BY),
+        writer: 'carol',
+      };
       tells(run, 'carol', id, { type: 'store', request: 0, version, value: variant.values[word] });
     }
     // When the table is played again in this cluster, carol has to be ahead of all its writes.

@@ -21,7 +21,8 @@ export function checkReport(history: readonly Operation[], run: Run, trace?: Tra
   try {
     return compareReport(history, run, trace);
   } catch (error) {
-    // Only a wrong report is worth a picture, and a search for the operation that it misplaces.
+    // The report is wrong. Only now is it worth drawing a diagram, and looking for one operation in the wrong row. Both
+    // checks below throw a better failure than `error`.
     const picture = trace ?? (history.length > MAX_DRAWN ? undefined : pictureOf(history, run));
     for (const each of history) checkPlace(each, run, picture);
     compareReport(history, run, picture);
@@ -33,20 +34,23 @@ export function checkReport(history: readonly Operation[], run: Run, trace?: Tra
 const MAX_DRAWN = 20;
 
 function compareReport(history: readonly Operation[], run: Run, trace: Trace | undefined): Report {
-  const told = report([...history], run);
+  const actual = report([...history], run);
   const working = history.filter(({ client }) => !run.failed.includes(client));
-  checkRows(told, working, run, trace);
-  checkAvailable(told, working, trace);
-  checkLinearizable(told, history, trace);
-  return told;
+  checkRows(actual, working, run, trace);
+  checkAvailable(actual, working, trace);
+  checkLinearizable(actual, history, trace);
+  return actual;
 }
 
+/** Reads and writes, in each of the three phases. */
+const ROWS_PER_SIDE = 6;
+
 /** There is one row for each side, phase and op, with the measures of its operations at `working` nodes. */
-function checkRows(told: Report, working: readonly Operation[], run: Run, trace?: Trace): void {
+function checkRows(actual: Report, working: readonly Operation[], run: Run, trace?: Trace): void {
   for (const side of run.sides) {
     for (const phase of ['before', 'during', 'after'] as const) {
       for (const op of ['read', 'write'] as const) {
-        const rows = told.rows.filter(
+        const rows = actual.rows.filter(
           (row) => row.phase === phase && row.op === op && isAboutSide(row, side, run),
         );
         const what = `${op}s at ${list(side)} ${phase} the cut`;
@@ -67,38 +71,38 @@ function checkRows(told: Report, working: readonly Operation[], run: Run, trace?
       }
     }
   }
-  if (told.rows.length > 6 * run.sides.length) {
+  if (actual.rows.length > ROWS_PER_SIDE * run.sides.length) {
     breaksRule(
       'report',
-      `The report has ${told.rows.length} rows. It needs ${6 * run.sides.length}: one for each side, phase and op.`,
+      `The report has ${actual.rows.length} rows. It needs ${ROWS_PER_SIDE * run.sides.length}: one for each side, phase and op.`,
       trace,
     );
   }
 }
 
-function checkAvailable(told: Report, working: readonly Operation[], trace?: Trace): void {
+function checkAvailable(actual: Report, working: readonly Operation[], trace?: Trace): void {
   const silent = working.find(({ respondedAt }) => respondedAt === undefined);
-  if (told.available !== (silent === undefined)) {
+  if (actual.available !== (silent === undefined)) {
     const why =
       silent === undefined
         ? 'every node that never failed answered everything'
         : `${silent.client} never answered the ${silent.op} at ${Math.round(silent.invokedAt)} ms. Available means all operations, and ${measuresOf(working).answered} of ${working.length} were answered`;
     breaksRule(
       'report',
-      `The report says that the run was${told.available ? '' : "n't"} available. But ${why}.`,
+      `The report says that the run was${actual.available ? '' : "n't"} available. But ${why}.`,
       trace,
     );
   }
 }
 
-function checkLinearizable(told: Report, history: readonly Operation[], trace?: Trace): void {
+function checkLinearizable(actual: Report, history: readonly Operation[], trace?: Trace): void {
   const answer = linearizable(history, register);
-  if (told.linearizable !== (answer.verdict === 'yes')) {
+  if (actual.linearizable !== (answer.verdict === 'yes')) {
     const why =
       answer.verdict === 'no'
         ? `no order explains these: ${list(answer.witness.map(inWords))}`
         : (orderInWords(history) ?? 'one order explains everything that was read');
-    const says = `says that the run was${told.linearizable ? '' : "n't"} linearizable`;
+    const says = `says that the run was${actual.linearizable ? '' : "n't"} linearizable`;
     breaksRule('report', `The report ${says}. But ${why}.`, trace);
   }
 }

@@ -2,6 +2,9 @@
 import { breaksRule, list, type Operation, show } from '#harness';
 import { measure, type Measures, percentile } from '../../cap-lab.ts';
 
+/** The most times that a sentence lists. */
+const MAX_LISTED = 8;
+
 /** @throws Broken if `percentile` returns something else than it `should` */
 export function checkPercentile(
   times: readonly number[],
@@ -10,14 +13,15 @@ export function checkPercentile(
 ): void {
   const is = percentile([...times], percent);
   if (is === should) return;
-  const isShort = times.length <= 8;
+  const isShort = times.length <= MAX_LISTED;
   const given = isShort ? `[${times.join(', ')}]` : `${times.length} times`;
   const sorted = list(times.toSorted((a, b) => a - b).map(String));
   const order = isShort && times.length > 1 ? ` In order, they're ${sorted}.` : '';
+  // Dividing first can give a rank just above a whole number, which is then rounded up to the next time.
   const place = (percent / 100) * times.length;
-  const isRounded =
+  const isRoundingError =
     is !== undefined && is === times.toSorted((a, b) => a - b)[Math.ceil(place) - 1];
-  const why = isRounded
+  const why = isRoundingError
     ? ` In floating point, ${percent} / 100 * ${times.length} is ${place}. Multiply before you divide.`
     : '';
   breaksRule(
@@ -50,7 +54,7 @@ export function wrongMeasureInWords(
 ) {
   const name = (Object.keys(should) as (keyof Measures)[]).find((it) => found?.[it] !== should[it]);
   if (name === undefined) return undefined;
-  const given = all.length > 8 ? '' : ` The operations took ${show(timesOf(all))} ms.`;
+  const given = all.length > MAX_LISTED ? '' : ` The operations took ${show(timesOf(all))} ms.`;
   return `${name}: ${show(found?.[name])} instead of ${show(should[name])}.${given}`;
 }
 

@@ -1,5 +1,6 @@
 // Generated inputs for the attendee's `percentile`, `measure` and `report`. Each result is compared with a reference, and
 // `checkShortest` shrinks an input that fails.
+// `draw.chance(n)` is true one time in n. The cut is a network partition.
 import { type Draw, drawFor, LARGE, type Operation, checkShortest, shuffled } from '#harness';
 import { operationTimeoutMs, type Run } from '../../cap-lab.ts';
 import { MODES } from '../cluster.ts';
@@ -7,9 +8,10 @@ import { historyEntry, UNCUT } from '../history.ts';
 import { checkPhase, checkReport } from './expectations.ts';
 import { checkMeasure, checkPercentile } from './measures.ts';
 
+/** How long operations take: no time, fractions, times whose order differs as text, long ones, and forever (no answer). */
 const TIMES_MS = [0, 0.1, 9, 10, 31 / 3, 100, 200, 250, 70_000, Infinity];
 
-/** More than a buffer of 256 would hold, and enough for the 99th percentile to hide one. */
+/** The length of a long input: more than a buffer of 256 holds. Its 99th percentile leaves out the slowest three. */
 const MANY = 300;
 
 /** Checks `percentile`: short lists with equal times, then long ones with every percent. */
@@ -35,7 +37,8 @@ export function anyOperations(): void {
   const draw = drawFor('operations');
   for (let count = 0; count < 40; count++)
     checkShortest(anyHistory(anyConditions(draw), draw), checkMeasure);
-  for (const silent of [0, 1, 3, 4]) checkMeasure(manyReads(LARGE.clockMs, silent));
+  // With three unanswered reads, the 99th percentile is still finite. With four, it is Infinity.
+  for (const unanswered of [0, 1, 3, 4]) checkMeasure(manyReads(LARGE.clockMs, unanswered));
 }
 
 /** Checks the rows of `report`: any sides, cut and failed nodes. All values are null, so every history is linearizable. */
@@ -67,6 +70,7 @@ export function anyHistories(): void {
 /** A random mode, network partition and set of failed nodes. Some names are a part of others, as n1 is of n10. */
 function anyConditions(draw: Draw): Run {
   const nodes = shuffled(['n1', 'n2', 'n10', 'n11', 'n21'], draw).slice(0, draw.integer(2, 5));
+  // The number of sides.
   const length = Math.min(nodes.length, draw.pick([1, 2, 2, 3, 4]));
   const cutAtMs = draw.pick(length === 1 ? [100, Infinity] : [0, 90, 100]);
   return {
@@ -78,6 +82,9 @@ function anyConditions(draw: Draw): Run {
   };
 }
 
+/** When operations may begin. Many are at or just before a time at which a cut of `anyConditions` begins or ends. */
+const START_TIMES_MS = [0, 0, 20, 90, 99.5, 100, 100, 300, 499.75, 500, 750, 1_000, 1_000];
+
 /** A random history. Each node does one operation at a time. Many begin just when the cut begins or ends. */
 function anyHistory(
   { sides }: Run,
@@ -85,25 +92,26 @@ function anyHistory(
   values: readonly unknown[] = [null, 0, 'a'],
 ): readonly Operation[] {
   const freeAtMs = new Map<string, number>();
-  const rarity = draw.pick([1, 2, 4]);
-  return [0, 0, 20, 90, 99.5, 100, 100, 300, 499.75, 500, 750, 1_000, 1_000].flatMap(
-    (invokedAt): Operation[] => {
-      const client = draw.pick(sides.flat());
-      if (!draw.chance(rarity) || invokedAt <= (freeAtMs.get(client) ?? -1)) return [];
-      const [op, value] = [draw.pick(['read', 'write']), draw.pick(values)];
-      const ms = draw.chance(8) ? Infinity : draw.pick(TIMES_MS);
-      freeAtMs.set(client, invokedAt + (ms === Infinity ? operationTimeoutMs : ms));
-      const done = historyEntry(client, op, value, invokedAt, invokedAt + ms);
-      // What takes no time can happen twice in one ms.
-      return ms === 0 ? [done, { ...done }] : [done];
-    },
-  );
+  const keepsOneIn = draw.pick([1, 2, 4]);
+  return START_TIMES_MS.flatMap((invokedAt): Operation[] => {
+    const client = draw.pick(sides.flat());
+    if (!draw.chance(keepsOneIn) || invokedAt <= (freeAtMs.get(client) ?? -1)) return [];
+    const [op, value] = [draw.pick(['read', 'write']), draw.pick(values)];
+    const ms = draw.chance(8) ? Infinity : draw.pick(TIMES_MS);
+    freeAtMs.set(client, invokedAt + (ms === Infinity ? operationTimeoutMs : ms));
+    const done = historyEntry(client, op, value, invokedAt, invokedAt + ms);
+    // What takes no time can happen twice in one ms.
+    return ms === 0 ? [done, { ...done }] : [done];
+  });
 }
 
-/** Reads at n1 that all take different times. The last few get no answer. */
-function manyReads(fromMs: number, silent: number): readonly Operation[] {
+/** More than `operationTimeoutMs`, so even a read without an answer is over before the next one. */
+const READS_APART_MS = 220;
+
+/** Reads at n1, one after the other, that all take different times. The last few are `unanswered`. */
+function manyReads(fromMs: number, unanswered: number): readonly Operation[] {
   return Array.from({ length: MANY }, (_, i) => {
-    const atMs = fromMs + 220 * i;
-    return historyEntry('n1', 'read', null, atMs, i < MANY - silent ? atMs + i / 8 : Infinity);
+    const atMs = fromMs + READS_APART_MS * i;
+    return historyEntry('n1', 'read', null, atMs, i < MANY - unanswered ? atMs + i / 8 : Infinity);
   });
 }

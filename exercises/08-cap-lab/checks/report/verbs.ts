@@ -8,6 +8,10 @@ import { checkPhase, checkReport, isAboutSide } from './expectations.ts';
 import { checkMeasure, checkPercentile } from './measures.ts';
 import { pictureOf } from './wording.ts';
 
+/**
+ * The patterns behind the placeholders in the verbs below, such as `{times}`. A verb's `in` has the cells of each named
+ * column.
+ */
 const WORDS = {
   time: /\d+|never|none/,
   times: /nothing|(?:\d+|never)(?: (?:\d+|never))*/,

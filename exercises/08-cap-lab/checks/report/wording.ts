@@ -9,14 +9,20 @@ export function inWords({ client, op, argument, result, respondedAt }: Operation
   return `${client} ${wrote} ${show(argument)}`;
 }
 
+/** The most operations that a sentence lists. */
+const MAX_LISTED = 4;
+
 /** A short history in words, if its operations explain each other in the order in which they began. */
 export function orderInWords(all: readonly Operation[]): string | undefined {
   const history = all.filter(({ op, respondedAt }) => op === 'write' || respondedAt !== undefined);
   if (history.length === 0)
     return 'no client wrote or read a value, so nothing can be out of order';
-  const value = (at: number) => history.slice(0, at).findLast(({ op }) => op === 'write')?.argument;
-  const isRight = history.every(({ op, result }, at) => op === 'write' || result === value(at));
-  if (!isRight || history.length > 4) return undefined;
+  const valueBefore = (at: number) =>
+    history.slice(0, at).findLast(({ op }) => op === 'write')?.argument;
+  const isRight = history.every(
+    ({ op, result }, at) => op === 'write' || result === valueBefore(at),
+  );
+  if (!isRight || history.length > MAX_LISTED) return undefined;
   const isOpen = history.some(({ respondedAt }) => respondedAt === undefined);
   const why = isOpen ? '. A write without an answer may have worked' : '';
   return `this order explains everything: ${list(history.map(inWords))}${why}`;
