@@ -14,7 +14,7 @@ import { WITHOUT_TIME } from './checks/invariants.ts';
 import { loneLedger, manyLeases } from './checks/lone-ledger.ts';
 import { duringRequests, loneWorker, longLife } from './checks/lone-worker/walks.ts';
 import { protocolsWith } from './checks/protocol.ts';
-import { allWorkIsDone, covers, inCluster, inWords, TROUBLE_MS } from './checks/runs.ts';
+import { allWorkIsDone, covers, inCluster, inWords, FAULTS_END_MS } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
 import { type LeaseRule, lockWriteIn } from './checks/state.ts';
 import { staleWrite } from './checks/wording.ts';
@@ -222,7 +222,7 @@ const task = {
   forMs: fc.constantFrom(0, 1_000, 3_000),
 };
 
-const anywhere = { processes: ['store', 'ledger', ...WORKERS], untilMs: TROUBLE_MS };
+const anywhere = { processes: ['store', 'ledger', ...WORKERS], untilMs: FAULTS_END_MS };
 
 const generate = {
   network: faultPlans({

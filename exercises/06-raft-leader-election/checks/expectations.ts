@@ -5,7 +5,7 @@ import { grantsVote } from '../../shared/election/protocol.ts';
 import { deliverLatest, hasTouchedElectionTimer, monitorOf } from '../../shared/election/tables.ts';
 import { LATENCY_MS, type RaftRun } from './cluster.ts';
 
-/** A server may start a new term when it restarts. Then a table's terms no longer fit, which is no fault. */
+/** Whether a server started a new term when it restarted. That's allowed, but a table's terms no longer fit then. */
 export function hasSkippedATerm(run: RaftRun): boolean {
   return run.ids.some((id) => monitorOf(run, id).hasSkippedATerm);
 }

@@ -5,9 +5,13 @@ import { isElectionTimer } from '../../shared/election/protocol.ts';
 import { electionTimeoutMs } from '../raft-leader-election.ts';
 import { attempt } from './cluster.ts';
 
-/** Starts 20 clusters. Their waits have to stay in the brief's range, and come within 50 ms of both its ends. */
+const CLUSTERS = 20;
+/** The shortest and the longest wait have to come this close to the ends of the brief's range. */
+const MARGIN_MS = 50;
+
+/** Starts clusters with different seeds. Their waits have to stay in the brief's range, and come close to both its ends. */
 export function checkFirstWaits(): void {
-  const waits = Array.from({ length: 20 }, (_, seed) => {
+  const waits = Array.from({ length: CLUSTERS }, (_, seed) => {
     const world = electionWorld(attempt, ELECTION_CLUSTERS.three, { seed }).boot();
     const timers = world.trace.all('timer-set').filter(isElectionTimer);
     return world.ids.map(
@@ -18,10 +22,10 @@ export function checkFirstWaits(): void {
   }).flat();
   const { min, max } = electionTimeoutMs;
   const [least, most] = [Math.min(...waits), Math.max(...waits)];
-  if (least >= min && least < min + 50 && most <= max && most > max - 50) return;
+  if (least >= min && least < min + MARGIN_MS && most <= max && most > max - MARGIN_MS) return;
   const [from, to] = [Math.round(least), Math.round(most)];
   const range = from === to ? `${to} ms` : `${from} to ${to} ms`;
   const should = `Each wait should be random, from the whole range of ${min} to ${max} ms.`;
-  const why = most - least < max - min - 100 ? ', so several will campaign at once' : '';
+  const why = most - least < max - min - 2 * MARGIN_MS ? ', so several will campaign at once' : '';
   violated(`New servers waited for ${range}${why}. ${should}`);
 }

@@ -6,6 +6,7 @@ import type { Message } from '../raft-leader-election.ts';
 /** The labels are short, because four servers have to fit into 80 columns. */
 export const election: Formatter<Message> = {
   says: {
+    // `log 3/2`: the candidate's last entry has index 3 and term 2.
     RequestVote: ({ term, lastLogIndex, lastLogTerm }) =>
       `vote in ${term}? log ${lastLogIndex === 0 ? 'empty' : `${lastLogIndex}/${lastLogTerm}`}`,
     RequestVoteReply: ({ term, voteGranted }) => `${voteGranted ? 'yes' : 'no'}, in ${term}`,

@@ -11,7 +11,7 @@ import { askForVotes, verbs, VOTE_CELLS } from './verbs.ts';
 
 /** The highest term in the game's menus. */
 const LAST_TERM = 9;
-/** Right code draws so many equal waits once in three million times. */
+/** So many equal waits in a row count as not random. Right code draws them once in three million times. */
 const SAME_WAITS = 4;
 const TIMER = "its timer 'election'";
 
@@ -61,23 +61,26 @@ function rowsAround({ context: { rows, rowStarts } }: RaftRun) {
 }
 
 function checkCanCampaign(run: RaftRun, id: ProcessId, term: number): void {
-  const { term: now, role, votes } = monitorOf(run, id);
-  if (now >= term && votes.get(term)?.whom !== id) {
-    const advice = now < LAST_TERM ? `Choose term ${now + 1}` : 'The game has no higher one';
-    impossible(`${id} is already in term ${now}, and a new campaign begins a new term. ${advice}`);
+  const { term: currentTerm, role, votes } = monitorOf(run, id);
+  if (currentTerm >= term && votes.get(term)?.whom !== id) {
+    const advice =
+      currentTerm < LAST_TERM ? `Choose term ${currentTerm + 1}` : 'The game has no higher one';
+    impossible(
+      `${id} is already in term ${currentTerm}, and a new campaign begins a new term. ${advice}`,
+    );
   }
-  if (now < term && role === 'leader')
-    impossible(`${id} leads term ${now}, and a leader doesn't time out`);
+  if (currentTerm < term && role === 'leader')
+    impossible(`${id} leads term ${currentTerm}, and a leader doesn't time out`);
 }
 
 /** Compares a server's timer 'election' with its cell in the row `timers`. */
 function expectTimer(run: RaftRun, id: ProcessId, cell: string): void {
-  const setAt = waitsOf(run, id).at(-1)?.index ?? 0;
+  const setIndex = waitsOf(run, id).at(-1)?.index ?? 0;
   const { term } = monitorOf(run, id);
   const win = whyNoLead(run, id, term) ? undefined : run.history.state[leaderOf(term)];
-  // A leader may keep putting its timer off, or check its quorum with it.
-  const isOff = !isRunning(run.trace, id, 'election') || setAt > (win?.index ?? Infinity);
-  const isNew = setAt >= (run.context.rowStarts.at(-2) ?? 0);
+  // A timer that was set after the win counts as off: a leader may keep postponing it, or check its quorum with it.
+  const isOff = !isRunning(run.trace, id, 'election') || setIndex > (win?.index ?? Infinity);
+  const isNew = setIndex >= (run.context.rowStarts.at(-2) ?? 0);
   if (cell === (isOff ? 'off' : isNew ? 'new' : 'old')) return;
   const role = win ? `as the leader of term ${win.term}` : "while it didn't lead";
   if (isOff) failRow(run, id, `${id} wasn't waiting for ${TIMER} ${role}.`);
@@ -91,6 +94,7 @@ function expectTimer(run: RaftRun, id: ProcessId, cell: string): void {
 
 /** A server's last wait has to be in the brief's range, and its last few waits mustn't all be equal. */
 function expectRandomWait(run: RaftRun, id: ProcessId): void {
+  // In a table, `POSTPONED_MS` is added to each wait, so that only a row fires the timer.
   const waits = waitsOf(run, id)
     .slice(-SAME_WAITS)
     .map(({ ms }) => ms - POSTPONED_MS);

@@ -5,21 +5,28 @@ import { hasOneVote, voteOf } from '../../shared/election-invariants.ts';
 import type { ServerAction } from '../../shared/election/actions.ts';
 import { messageTermIn, voteIn } from '../../shared/election/facts.ts';
 import { isLogBehind } from '../../shared/election/protocol.ts';
-import { highestHeard, highestSent, logOf, type RaftRule, sentBeforeCrash } from './state.ts';
+import {
+  highestHeardKey,
+  highestSentKey,
+  logKey,
+  type RaftRule,
+  sentBeforeCrashKey,
+} from './state.ts';
 
 /** A server never sends a lower term than it has sent before, or than it has heard of since its last crash. */
 const termsOnlyGrow: RaftRule = (fact, { state }) => {
   const message = messageTermIn(fact);
+  // A server `says` the messages that it sends, and `hears` those that it receives.
   if (message?.does !== 'says') return undefined;
   const { by, term } = message;
   // After a restart, a candidate may ask again, but no server may start a term that it was in before.
   const isNewCampaign = fact.type === 'RequestVote' && state[voteOf(by, term)]?.whom !== by;
-  const before = isNewCampaign && state[sentBeforeCrash(by)];
+  const before = isNewCampaign && state[sentBeforeCrashKey(by)];
   if (before && before.term >= term) {
     const why = `although it had been in term ${before.term}${when(before)}`;
     return [`${by} went back: it started term ${term}${when(fact)}, ${why}.`, before];
   }
-  const known = [state[highestSent(by)], state[highestHeard(by)]].find(
+  const known = [state[highestSentKey(by)], state[highestHeardKey(by)]].find(
     (each) => each && each.term > term,
   );
   if (known === undefined) return undefined;
@@ -36,11 +43,13 @@ const termsOnlyGrow: RaftRule = (fact, { state }) => {
 const oneVotePerTerm: RaftRule = (fact, { state }, _next, trace) => {
   const vote = voteIn(fact);
   if (vote === undefined) return undefined;
+  // `by` votes for `whom`. A request for votes counts as the candidate's vote for itself.
   const { by, term, whom = by } = vote;
   if (whom !== by && state[voteOf(whom, term)]?.whom !== whom) {
     const why = `but ${whom} never asked for votes in that term.`;
     return [`${by} voted for ${whom} in term ${term}${when(fact)}, ${why}`];
   }
+  // For a second vote in the term, `hasOneVote` returns a sentence and the first vote.
   const [votedTwice, first] = hasOneVote(vote, state) ?? [];
   if (first === undefined) return undefined;
   const saved = first.whom === by && trace && savedWithoutVote(first, trace);
@@ -62,12 +71,13 @@ const electionRestriction: RaftRule = (fact, { state }) => {
   const vote = voteIn(fact);
   if (vote === undefined) return undefined;
   const { by, term, whom = by } = vote;
-  const [theirs, own] = [whom, by].map((id) => state[logOf(id)]?.log);
+  const [theirs, own] = [whom, by].map((id) => state[logKey(id)]?.log);
   if (!isLogBehind(theirs, own)) return undefined;
   const why = `although ${whom}'s log is behind: its entries are of terms ${show(theirs)}, and those of ${by} are of terms ${show(own)}`;
   return [`${by} voted for ${whom} in term ${term}${when(fact)}, ${why}.`];
 };
 
+/** The invariants, by the names under which guarantees ask for them. */
 export const supporting = {
   terms: termsOnlyGrow,
   votes: oneVotePerTerm,

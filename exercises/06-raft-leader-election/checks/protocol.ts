@@ -22,9 +22,18 @@ import { verbs } from './verbs.ts';
 export type InvariantName = keyof typeof supporting | 'leaders';
 export type Raft = Protocol<Message, InvariantName, State, Context>;
 
-/** The test file states the central invariant, `leaders`. */
-export function protocolsWith(leaders: RaftRule): { readonly raft: Raft; readonly game: Raft } {
-  const protocolOf = (own: readonly Verb<RaftRun>[], duties: readonly ElectionObligation[]): Raft =>
+/**
+ * The protocols for the examples (`raft`) and the game. The test file states Election Safety: at most one leader a term.
+ */
+export function protocolsWith(electionSafety: RaftRule): {
+  readonly raft: Raft;
+  readonly game: Raft;
+} {
+  // Each server gets a monitor. `duties` names the obligations that it judges.
+  const protocolOf = (
+    rowVerbs: readonly Verb<RaftRun>[],
+    duties: readonly ElectionObligation[],
+  ): Raft =>
     new Protocol<Message, InvariantName, State, Context>({
       ...ELECTION_DEFINITION,
       cluster: (size, rows) => ({
@@ -34,14 +43,15 @@ export function protocolsWith(leaders: RaftRule): { readonly raft: Raft; readonl
       }),
       messages,
       state: { initial, next },
-      invariants: { ...supporting, leaders },
-      verbs: own,
+      invariants: { ...supporting, leaders: electionSafety },
+      verbs: rowVerbs,
       context: ({ ids, trace }, rows) => ({
         monitors: monitorsFor(attempt, { ...clusterIn(ids.length, rows), trace, duties }),
         rows,
         rowStarts: [],
       }),
       variants: electionVariants,
+      // A server may start a new term when it restarts. A row that no longer fits then ends its table without a failure.
       isExcused: hasSkippedATerm,
     });
   return {

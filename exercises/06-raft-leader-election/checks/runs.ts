@@ -14,18 +14,28 @@ import { attempt } from './cluster.ts';
 import type { InvariantName, Raft } from './protocol.ts';
 import type { Move } from './walks.ts';
 
+/** How long a cluster runs: several election timeouts. */
+const RUN_MS = 1000;
+const MAX_LATENCY_MS = 100;
+
 interface Generated {
   readonly faults: FaultPlan;
   readonly moves: readonly { readonly does: Move; readonly seed: number }[];
 }
 
-/** The `run` for a `property`: first the moves against one server, whose monitor judges these obligations, then a cluster with the faults. */
+/**
+ * The `run` for a `property`, in two independent parts. First, stub peers (rivals) play the moves against the server s1,
+ * whose monitor judges these obligations. Then a whole cluster runs with the faults.
+ */
 export function runOf(cluster: ElectionCluster, ...obligations: readonly ElectionObligation[]) {
   return ({ faults, moves }: Generated) => {
     const seat = firstSeatOf(Object.keys(cluster.logs).length);
     walk(new ElectionRivals(attempt, { ...seat, duties: obligations }).moves, moves);
     // On such a slow network several campaigns are under way at once.
-    const { trace } = electionWorld(attempt, cluster, { faults, latencyMs: [1, 100] }).runFor(1000);
+    const { trace } = electionWorld(attempt, cluster, {
+      faults,
+      latencyMs: [1, MAX_LATENCY_MS],
+    }).runFor(RUN_MS);
     cover(situations, trace);
     return { trace, cluster };
   };

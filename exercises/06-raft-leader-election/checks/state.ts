@@ -10,34 +10,40 @@ import {
 import type { LogTerms } from '../../shared/election/protocol.ts';
 import type { Message } from '../raft-leader-election.ts';
 
-/** Actions by key: `voteOf(id, term)`, `leaderOf(term)`, and the keys below. */
+/**
+ * What servers did, by key. An action says who (`by`) `does` what in which `term`. `withVoteOrWin` records votes and
+ * wins, and the functions below make the other keys. In keys and actions, `says` means sends, `hears` means receives, and
+ * a server `joins` the cluster with its log.
+ */
 export type State = Elections<StampedAction>;
 export type RaftRule = Rule<Message, State>;
 
 /** The key of the action with a server's log. */
-export const logOf = (id: ProcessId) => `${id} joins`;
+export const logKey = (id: ProcessId) => `${id} joins`;
 /** The key of the highest term that a server has ever sent. */
-export const highestSent = (id: ProcessId) => `${id} says`;
+export const highestSentKey = (id: ProcessId) => `${id} says`;
 /** The key of the highest term that a server had sent before its last crash. */
-export const sentBeforeCrash = (id: ProcessId) => `${id} said`;
+export const sentBeforeCrashKey = (id: ProcessId) => `${id} said`;
 /** The key of the highest term that a server has received since its last crash. */
-export const highestHeard = (id: ProcessId) => `${id} hears`;
+export const highestHeardKey = (id: ProcessId) => `${id} hears`;
 
 export const initial = (): State => ({});
 
+/** The state after a fact. `keep` returns a state with one key set. */
 export function next(state: State, fact: Fact<Message>): State {
   const { by } = fact;
-  if (fact.type === 'write' && fact.key === 'log' && !state[logOf(by)])
-    return keep(state, logOf(by), { ...actionAt(fact, 'joins', 0), log: fact.value as LogTerms });
+  // A server's first write of its log shows the log that it begins with. That action has no term, hence the 0.
+  if (fact.type === 'write' && fact.key === 'log' && !state[logKey(by)])
+    return keep(state, logKey(by), { ...actionAt(fact, 'joins', 0), log: fact.value as LogTerms });
   if (fact.type === 'crash') {
     // A server may forget a term that it has only heard of.
-    const { [highestHeard(by)]: _, ...others } = state;
-    const sent = state[highestSent(by)];
-    return sent ? keep(others, sentBeforeCrash(by), sent) : others;
+    const { [highestHeardKey(by)]: _, ...others } = state;
+    const sent = state[highestSentKey(by)];
+    return sent ? keep(others, sentBeforeCrashKey(by), sent) : others;
   }
-  const now = withVoteOrWin(state, fact);
+  const updated = withVoteOrWin(state, fact);
   const message = messageTermIn(fact);
-  if (message === undefined) return now;
-  const key = message.does === 'says' ? highestSent(by) : highestHeard(by);
-  return message.term > (now[key]?.term ?? -1) ? keep(now, key, message) : now;
+  if (message === undefined) return updated;
+  const key = message.does === 'says' ? highestSentKey(by) : highestHeardKey(by);
+  return message.term > (updated[key]?.term ?? -1) ? keep(updated, key, message) : updated;
 }

@@ -1,5 +1,6 @@
 // Random walks of one server. Stub peers play the rest of its cluster, and a monitor judges each step. A walk only has
 // moves that the exercise's steps up to its guarantee can handle.
+// The stub peers are called rivals. A seat says which server is under test, with the cluster's logs and first term.
 import { listOfMoves, type ProcessId, walksOfMoves } from '#harness';
 import {
   ELECTION_OBLIGATIONS,
@@ -55,6 +56,7 @@ const ANYTHING = [...VOTING, ...CRASHING, ...COUNTING, ...FOLLOWING, ...LEADING]
 const JUDGED = ELECTION_OBLIGATIONS.filter(
   (obligation) => obligation !== 'patience' && obligation !== 'old votes',
 );
+/** The judged obligations that aren't about safety. */
 const PROGRESS = JUDGED.filter((each) => !ELECTION_SAFETY.some((safety) => safety === each));
 
 /** Stub peers that restart a leader before it hears of a higher term, because a later guarantee teaches stepping down. */
@@ -86,6 +88,7 @@ function walksOf(
     });
 }
 
+// The walks that the test file uses. The two numbers are how many walks, and how many moves in each.
 export const alone = walksOf(5, 2, ['no message arrives for a while'], 'any logs');
 export const asAVoter = walksOf(20, 25, [...VOTING, 'time passes'], 'any logs');
 export const withCrashes = walksOf(30, 30, [...VOTING, ...CRASHING], 'any logs', {
@@ -148,7 +151,10 @@ export const withSurplusVotesTwice = surplusVotes(
   'the server wins an election',
 );
 
-/** One very long walk, to catch fixed-size buffers and counters. Each phase repeats its moves so many times. */
+/**
+ * One very long walk, to catch fixed-size buffers and counters. Each phase is a number of repeats, and then its moves.
+ * 270 is more than a byte can count.
+ */
 export function inALongLife(): void {
   walkInPhases(new ElectionRivals(attempt, { ...firstSeatOf(3), duties: JUDGED }).moves, [
     [270, 'a timer runs out'],

@@ -29,9 +29,15 @@ export const messages: readonly Message[] = [
   { type: 'TimeoutNow', term: 4 },
 ];
 
-/** The attempt with these settings, and its monitor. A manual server only times out when a table's row says so. */
-export function attemptWith(settings: Settings, { isManual = false } = {}): Election<Monitor> {
-  const key = JSON.stringify([Object.entries(settings), isManual]);
+/**
+ * The attempt with these settings, and its monitor. `timesOutOnlyOnDemand` postpones the timer 'election' beyond the end
+ * of any run, so that only a table's row can fire it.
+ */
+export function attemptWith(
+  settings: Settings,
+  { timesOutOnlyOnDemand = false } = {},
+): Election<Monitor> {
+  const key = JSON.stringify([Object.entries(settings), timesOutOnlyOnDemand]);
   const Server =
     classes.get(key) ??
     class extends RaftServer {
@@ -40,14 +46,19 @@ export function attemptWith(settings: Settings, { isManual = false } = {}): Elec
       }
 
       protected override setTimer(timer: string, ms: number): void {
-        super.setTimer(timer, isManual && timer === 'election' ? POSTPONED_MS + ms : ms);
+        super.setTimer(
+          timer,
+          timesOutOnlyOnDemand && timer === 'election' ? POSTPONED_MS + ms : ms,
+        );
       }
     };
   classes.set(key, Server);
   return { Server, messages, refereeOf: (setting) => new Monitor(setting, settings) };
 }
 
-/** A new class for each run would keep V8 from optimising its methods. */
+/**
+ * The server classes made so far, by their settings. A new class for each run would keep V8 from optimising its methods.
+ */
 const classes = new Map<string, typeof RaftServer>();
 
 /** The attempt with all three remedies. */
@@ -61,7 +72,7 @@ export interface Context {
   readonly monitors: ReadonlyMap<ProcessId, Monitor>;
   readonly settings: Settings;
   /** For the game: the first word of each row that the cluster was built from, until that row is played. */
-  readonly unplayedSetUp: Set<string>;
+  readonly pendingSetUpRows: Set<string>;
 }
 
 export type RaftRun = Run<Message, State, Context>;

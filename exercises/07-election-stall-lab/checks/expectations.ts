@@ -65,8 +65,12 @@ export function expectFollower(
   term: number,
   cell: string,
 ): void {
-  const { term: its = term } =
+  const { term: followerTerm = term } =
     deliverLatest(run, leader, id, { type: 'AppendEntries', term }) ?? {};
-  if (cell !== ANY && cell !== (its > term ? 'is ahead' : 'follows'))
-    fails(run, id, `${id} was in term ${its} when it got ${leader}'s heartbeat of term ${term}.`);
+  if (cell !== ANY && cell !== (followerTerm > term ? 'is ahead' : 'follows'))
+    fails(
+      run,
+      id,
+      `${id} was in term ${followerTerm} when it got ${leader}'s heartbeat of term ${term}.`,
+    );
 }

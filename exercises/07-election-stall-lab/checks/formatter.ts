@@ -20,6 +20,7 @@ export const election: Formatter<Message> = {
     AppendEntriesReply: ({ term }) => `fine, in ${term}`,
     TimeoutNow: ({ term }) => `take over from ${term}`,
   },
+  // A server's state: its role and vote, and when it last heard a leader.
   stands(seen) {
     const [voter, { leaderHeardAt }] = [raftVoter(seen), seen.fields];
     const heard = leaderHeardAt === undefined ? '' : `, heard a leader at ${leaderHeardAt}`;

@@ -1,5 +1,7 @@
 // The verbs of `npm run catch 07`. All remedies are on, and messages take no time. Unlike in the examples, answers come
 // back within their row, and the sender's own cell predicts what comes of them.
+// A verb's `own` lists what the sender's cell may say, and `cells` what the others' may. `impossible` refuses a row that
+// can't happen, and `fails` reports a prediction that didn't come true.
 import {
   ANY,
   fails,
@@ -86,7 +88,7 @@ export const gameVerbs = [
 
 /** The cluster was built from the rows at the top of the table. A later or a second such row would have no effect. */
 function checkSetUpRow({ context }: RaftRun, kind: 'logs' | 'timeouts'): void {
-  if (!context.unplayedSetUp.delete(kind))
+  if (!context.pendingSetUpRows.delete(kind))
     impossible(`the ${kind} are set once, before anything happens`);
 }
 
@@ -143,6 +145,7 @@ function askForVotes(run: RaftRun, id: ProcessId, cells: Cells): void {
     if (cell !== 'ignores') deliverLatest(run, voter, id, { type: 'RequestVoteReply' });
 }
 
+/** Delivers each server's last reply of the kind that its cell names, even if it has arrived before. */
 function repeatReplies(run: RaftRun, id: ProcessId, cells: Cells): void {
   for (const [from, cell] of cells) {
     const type = REPLY_TYPES[cell as keyof typeof REPLY_TYPES];
@@ -186,7 +189,10 @@ function leadFor(run: RaftRun, { who: id, answers }: PlayedRow, ms: number): voi
   if (!leads) expectElectionTimer(run, id);
 }
 
-/** All times in the game are multiples of `heartbeatMs`, so a leader has always just sent a heartbeat. */
+/**
+ * Whether a server leads now. All times in the game are multiples of `heartbeatMs`, so a leader has just sent a
+ * heartbeat.
+ */
 function isLeader(run: RaftRun, id: ProcessId): boolean {
   const { trace, nowMs } = run;
   return lastHeartbeatMs(run, id) === nowMs && !isRunning(trace, id, 'election');

@@ -23,6 +23,7 @@ const electionSafety: RaftRule = (fact, { state, members }, _next, trace) => {
   return action && hasOneLeader(action, state, members, trace);
 };
 
+/** The invariants, by the names under which guarantees ask for them. */
 export const plainRaft = { votes: oneVotePerTerm, leaders: electionSafety };
 
 type Request = Fact<Message, 'RequestVote'>;

@@ -1,4 +1,6 @@
 // Puts the cluster, the invariants and the verbs together: a protocol for each choice of remedies, and one for the game.
+// The remedies are this exercise's additions to Raft: stickiness, PreVote and CheckQuorum. A protocol plays tables, in
+// which each row says what happens next. A row's `deed` is its text, and its `answers` are its cells.
 import { needsHistory, Protocol, type ProtocolDefinition, type Row, StubPeer } from '#harness';
 import { electionServers, MAX_ELECTION_EVENTS } from '../../shared/election/cluster.ts';
 import { ELECTION_OBLIGATIONS, type ElectionObligation } from '../../shared/election/monitor.ts';
@@ -11,16 +13,23 @@ import { plainRaft } from './invariants.ts';
 import { initial, next, type RaftRule, type State } from './state.ts';
 import { NO_LATENCY, verbs } from './verbs.ts';
 
+/** The time that a message takes in an example. */
+const LATENCY_MS = 1;
+
 export type Raft = Protocol<Message, string, State, Context>;
 
-/** For the examples, with these remedies. The test file states the invariant `terms`. */
-export function protocolWith(terms: RaftRule, remedies: Settings): Raft {
+/**
+ * The protocol that plays the examples, with these remedies on. `termsInvariant` comes from the test file: a server only
+ * starts a term with a majority of pre-votes, or on the leader's order.
+ */
+export function protocolWith(termsInvariant: RaftRule, remedies: Settings): Raft {
   return new Protocol({
-    ...definitionOf(terms, remedies, ELECTION_OBLIGATIONS, (rows) =>
-      rows.some(({ deed }) => deed === NO_LATENCY) ? 0 : 1,
+    ...definitionOf(termsInvariant, remedies, ELECTION_OBLIGATIONS, (rows) =>
+      rows.some(({ deed }) => deed === NO_LATENCY) ? 0 : LATENCY_MS,
     ),
     verbs,
-    // In the second variant, elections happen at 0 ms, which code may take for "never".
+    // Each table is played in three variants. In the second, messages take no time. So a leader is heard at 0 ms, which
+    // an attempt may mistake for "never".
     variants: (table) =>
       electionVariants(table).map((rows, nth) =>
         nth === 1 ? [{ deed: NO_LATENCY, answers: new Map() }, ...rows] : rows,
@@ -28,19 +37,22 @@ export function protocolWith(terms: RaftRule, remedies: Settings): Raft {
   });
 }
 
-/** For the game. Its monitors only judge that a server asks all others, because the players' cells predict the rest. */
-export function gameWith(terms: RaftRule): Raft {
+/**
+ * The protocol that plays the game, where messages take no time. Its only obligation is 'asking': a server that times out
+ * asks all others. The players' cells predict the rest.
+ */
+export function gameWith(termsInvariant: RaftRule): Raft {
   return new Protocol({
-    ...definitionOf(terms, allRemedies, ['asking'], () => 0),
+    ...definitionOf(termsInvariant, allRemedies, ['asking'], () => 0),
     verbs: gameVerbs,
   });
 }
 
-/** All of a definition but its verbs. The monitors judge the `duties`. */
+/** What the examples' and the game's protocols share. Each server gets a monitor, which judges these obligations. */
 function definitionOf(
-  terms: RaftRule,
+  termsInvariant: RaftRule,
   remedies: Settings,
-  duties: readonly ElectionObligation[],
+  obligations: readonly ElectionObligation[],
   latencyMsIn: (rows: readonly Row[]) => number,
 ): Omit<ProtocolDefinition<Message, string, State, Context>, 'verbs'> {
   return {
@@ -49,6 +61,7 @@ function definitionOf(
       const { attempt, cluster } = readSetUp(size, rows, remedies);
       return {
         processes: electionServers(attempt.Server, cluster),
+        // With PreVote, a timeout starts no term. So this client orders the campaigns that a table needs.
         clients: { [OPERATOR]: StubPeer },
         latencyMs: latencyMsIn(rows),
         maxEvents: MAX_ELECTION_EVENTS,
@@ -56,33 +69,43 @@ function definitionOf(
     },
     messages,
     state: { initial, next },
-    // `terms` only holds with PreVote. It asks which messages have arrived, which would multiply the model checker's states.
-    invariants: remedies.preVote ? { ...plainRaft, terms: needsHistory(terms) } : plainRaft,
+    // The invariant about terms only holds with PreVote. `needsHistory` keeps it out of model checking: it asks which
+    // messages have arrived, which would multiply the states.
+    invariants: remedies.preVote
+      ? { ...plainRaft, terms: needsHistory(termsInvariant) }
+      : plainRaft,
     context({ ids, trace }, rows) {
       const size = ids.filter((id) => id !== OPERATOR).length;
-      const { attempt, cluster, settings, kinds } = readSetUp(size, rows, remedies);
+      const { attempt, cluster, settings, firstWords } = readSetUp(size, rows, remedies);
       return {
-        monitors: monitorsFor(attempt, { ...cluster, trace, duties }),
+        monitors: monitorsFor(attempt, { ...cluster, trace, duties: obligations }),
         settings,
-        unplayedSetUp: kinds,
+        // The game ticks each set-up row off when it plays it, to refuse one that comes late or twice.
+        pendingSetUpRows: firstWords,
       };
     },
   };
 }
 
+/** A set-up row says how a run begins: with which logs, shortest election timeout, term or latency. */
 const SET_UP_ROW = /^(logs|timeouts start at|all begin in|messages take)/;
 
-/** Reads the rows at the top of a table, which say how its run begins. `kinds` are their first words. */
+/**
+ * Reads the set-up rows at the top of a table. Returns the attendee's server class with its monitor (`attempt`), the logs
+ * and the first term (`cluster`), the servers' settings, and the first word of each set-up row.
+ */
 function readSetUp(size: number, rows: readonly Row[], remedies: Settings) {
   const end = rows.findIndex(({ deed }) => !SET_UP_ROW.test(deed));
-  const top = end < 0 ? rows : rows.slice(0, end);
-  const [drawnMin] = top.flatMap(({ deed }) => /(?<=^timeouts start at )\d+/.exec(deed) ?? []);
+  const setUpRows = end < 0 ? rows : rows.slice(0, end);
+  const [minInTable] = setUpRows.flatMap(
+    ({ deed }) => /(?<=^timeouts start at )\d+/.exec(deed) ?? [],
+  );
   const { min, max } = remedies.electionTimeoutMs;
-  const settings = { ...remedies, electionTimeoutMs: { min: Number(drawnMin ?? min), max } };
+  const settings = { ...remedies, electionTimeoutMs: { min: Number(minInTable ?? min), max } };
   return {
-    attempt: attemptWith(settings, { isManual: true }),
-    cluster: drawnCluster(size, top),
+    attempt: attemptWith(settings, { timesOutOnlyOnDemand: true }),
+    cluster: drawnCluster(size, setUpRows),
     settings,
-    kinds: new Set(top.flatMap(({ deed }) => deed.split(' ', 1))),
+    firstWords: new Set(setUpRows.flatMap(({ deed }) => deed.split(' ', 1))),
   };
 }

@@ -1,5 +1,7 @@
 // The moves of a random walk. One server is under test, and stub peers, its rivals, do what right servers may do.
 // `ElectionRivals` has the moves of plain Raft. This adds those that test stickiness, PreVote and CheckQuorum.
+// Inherited: `tells` sends the server a message, `answers` replies to its heartbeats, `passes` lets time pass, and
+// `inReach` are just enough peers for a majority. A choice that's listed twice is drawn twice as often.
 import type { Draw, ProcessId } from '#harness';
 import { isLogBehind, logEnd } from '../../shared/election/protocol.ts';
 import { ElectionRivals, type RivalsSetting } from '../../shared/election/rivals.ts';
@@ -26,6 +28,7 @@ export class Rivals extends ElectionRivals<Monitor> {
   readonly allMoves = {
     ...this.moves,
     'the leader is silent for about the shortest timeout': (draw: Draw) => {
+      // Just before the server stops counting on its leader, or just after.
       const ms = this.#settings.electionTimeoutMs.min + draw.pick([-2, 1]);
       this.passes(Math.max(0, (this.#server.heartbeat?.at ?? 0) + ms - this.world.nowMs));
     },
@@ -43,8 +46,10 @@ export class Rivals extends ElectionRivals<Monitor> {
       ),
     'a PreVote is answered': (draw: Draw) => {
       const from = draw.pick(this.peers);
+      // The peer mostly answers the last PreVote, and sometimes one of the two before it.
       const nextTerm = this.sentTo(from, 'PreVote').at(draw.pick([-1, -1, -1, -1, -2, -3]));
       if (nextTerm === undefined) return;
+      // The peer's own term: mostly the one before `nextTerm`, sometimes older, and rarely so high that it must refuse.
       const term = Math.max(
         0,
         nextTerm + draw.pick([-3, -2, -1, -1, -1, -1, -1, draw.pick([0, 1])]),
@@ -63,11 +68,13 @@ export class Rivals extends ElectionRivals<Monitor> {
     'followers answer one by one, with long gaps': (draw: Draw) => {
       for (const from of this.#server.role === 'leader' ? this.inReach : []) {
         this.answers([from]);
+        // One gap is shorter than `PATIENCE_MS`, after which a leader must step down. Two together are mostly longer.
         this.passes(draw.integer(250, 550));
       }
     },
     'the leader only gets requests and old answers': (draw: Draw) => {
       const old = this.#server.wins.at(-2);
+      // 700 ms in all, which is longer than a leader may go on without a majority.
       for (let left = 7; left > 0 && this.#server.role === 'leader'; left--) {
         this.passes(100);
         if (old) this.answers(this.peers, old.term);

@@ -10,19 +10,29 @@ import type { Raft } from './protocol.ts';
 import { type Move, Rivals } from './rivals.ts';
 import { isWin } from './state.ts';
 
+/** How long a cluster runs: several election timeouts. */
+const RUN_MS = 1600;
+const MAX_LATENCY_MS = 80;
+
 interface Generated {
   readonly faults: FaultPlan;
   readonly moves: readonly { readonly does: Move; readonly seed: number }[];
 }
 
-/** The `run` for a `property`: first the moves against one server, whose monitor judges these obligations, then a cluster with the faults. */
+/**
+ * The `run` for a `property`, in two independent parts. First, stub peers (rivals) play the moves against the server s1,
+ * whose monitor judges these obligations. Then a whole cluster runs with the faults.
+ */
 export function runOf(...obligations: readonly ElectionObligation[]) {
   return ({ faults, moves }: Generated, cluster: ElectionCluster) => {
     const size = Object.keys(cluster.logs).length;
     // One size is enough here, and with four, half of the votes look like a majority.
     if (size === 4)
       walk(new Rivals({ ...firstSeatOf(size), duties: obligations }, allRemedies).allMoves, moves);
-    const { trace } = electionWorld(attempt, cluster, { faults, latencyMs: [1, 80] }).runFor(1600);
+    const { trace } = electionWorld(attempt, cluster, {
+      faults,
+      latencyMs: [1, MAX_LATENCY_MS],
+    }).runFor(RUN_MS);
     cover(situations, trace);
     return { trace };
   };

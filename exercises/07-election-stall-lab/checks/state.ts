@@ -11,11 +11,15 @@ import {
 } from '../../shared/election/facts.ts';
 import type { Message } from '../election-stall-lab.ts';
 
-/** Actions by key: `voteOf(id, term)`, `leaderOf(term)`, and the keys below. */
+/**
+ * What servers did, by key: `voteOf(id, term)`, `leaderOf(term)`, and the keys below. An action says who (`by`) `does`
+ * what in which `term`. `keep` returns the state with one key set.
+ */
 export type State = Elections<StampedAction>;
 export type RaftRule = Rule<Message, State>;
 
 const knownTermKey = (id: ProcessId) => `${id} knows`;
+/** The key of a leader's order (TimeoutNow) that this server campaign in this term. */
 const transferKey = (id: ProcessId, term: number) => `${id} takes over in ${term}`;
 const preVoteKey = (id: ProcessId, voter: ProcessId, term: number) =>
   `${id} has the pre-vote of ${voter} for ${term}`;
@@ -23,32 +27,33 @@ const preVoteKey = (id: ProcessId, voter: ProcessId, term: number) =>
 export const initial = (): State => ({});
 
 export function next(state: State, fact: Fact<Message>): State {
-  const now = withKnownTerm(withVoteOrWin(state, fact), fact);
+  const updated = withKnownTerm(withVoteOrWin(state, fact), fact);
   if (fact.type === 'got TimeoutNow')
     return keep(
-      now,
+      updated,
       transferKey(fact.by, fact.term + 1),
       actionAt(fact, 'takes over', fact.term + 1),
     );
-  if (fact.type !== 'got PreVoteReply' || !fact.voteGranted) return now;
+  if (fact.type !== 'got PreVoteReply' || !fact.voteGranted) return updated;
   const preVote = { ...actionAt(fact, 'gets a pre-vote', fact.nextTerm), whom: fact.peer };
-  return keep(now, preVoteKey(fact.by, fact.peer, fact.nextTerm), preVote);
+  return keep(updated, preVoteKey(fact.by, fact.peer, fact.nextTerm), preVote);
 }
 
 /** Raises the highest term that the fact's server knows. Its first write tells the term in which it begins. */
 function withKnownTerm(state: State, fact: Fact<Message>): State {
   const key = knownTermKey(fact.by);
   const known = state[key]?.term;
-  const knowing = (term: number) => keep(state, key, actionAt(fact, 'knows', term));
+  const withTerm = (term: number) => keep(state, key, actionAt(fact, 'knows', term));
   if (known === undefined)
     return fact.type === 'write' && fact.key === 'currentTerm'
-      ? knowing(fact.value as number)
+      ? withTerm(fact.value as number)
       : state;
   // The crash may have come just after the server began a term.
-  if (fact.type === 'crash') return knowing(known + 1);
+  if (fact.type === 'crash') return withTerm(known + 1);
   const message = messageTermIn(fact);
+  // A server learns of a term from any message that it receives but a PreVote, or by campaigning or voting in it.
   const news = message?.does === 'hears' && fact.type !== 'got PreVote' ? message : voteIn(fact);
-  return news && news.term > known ? knowing(news.term) : state;
+  return news && news.term > known ? withTerm(news.term) : state;
 }
 
 /** The highest term that a server has started or heard of. A PreVote doesn't count. */

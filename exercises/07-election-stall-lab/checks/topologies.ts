@@ -4,6 +4,9 @@ import { allRemedies, type Message, RaftServer } from '../election-stall-lab.ts'
 import { cutAtMs, measuredMs, run, topologies, type Topology } from '../lab.ts';
 import { isWin } from './state.ts';
 
+/** The counterexample for a stall points to the election timeouts of its last so many ms. */
+const SHOWN_TIMEOUTS_MS = 200;
+
 /** The most that's allowed in the minute after the links are cut. A stall is a time without a usable leader. */
 interface Limits {
   readonly newLeaders: number;
@@ -33,27 +36,30 @@ function checkMinute(
   if (measures.changes <= mostWins && measures.longestStallMs <= longestMs) return;
   // A minute has tens of thousands of events, so the counterexample is a second run that ends at the violation.
   const wins = trace.all('note').filter((event) => isWin(event) && event.at > cutAtMs);
-  const tooMany = wins[mostWins];
-  if (tooMany !== undefined) {
+  const surplusWin = wins[mostWins];
+  if (surplusWin !== undefined) {
     const what =
-      topology.stale === tooMany.process
-        ? `${tooMany.process} became leader${when(tooMany)}, although its log is old`
+      topology.stale === surplusWin.process
+        ? `${surplusWin.process} became leader${when(surplusWin)}, although its log is old`
         : `the leader changed ${wins.length} times in a minute. It should change at most ${mostWins} times`;
-    violated(`${where} ${what}. ${LAB_HINT}`, runUntil(tooMany.at).trace, tooMany);
+    violated(`${where} ${what}. ${LAB_HINT}`, runUntil(surplusWin.at).trace, surplusWin);
   }
   const [fromMs, ms] = [stalledFromMs, measures.longestStallMs].map(Math.round);
-  const clearMs = stalledFromMs + longestMs;
-  const asked = trace
+  const deadlineMs = stalledFromMs + longestMs;
+  const lastTimeouts = trace
     .all('timeout')
-    .filter(({ timer, at }) => timer === 'election' && at > clearMs - 200 && at <= clearMs);
+    .filter(
+      ({ timer, at }) =>
+        timer === 'election' && at > deadlineMs - SHOWN_TIMEOUTS_MS && at <= deadlineMs,
+    );
   const stall = `${where} there was no usable leader for ${ms} ms, from ${fromMs} ms on. That should take at most ${longestMs} ms.`;
-  const early = runUntil(clearMs).trace;
-  const timerRestarts = timerRestartsByPreVotes(early, stalledFromMs);
+  const untilDeadline = runUntil(deadlineMs).trace;
+  const timerRestarts = timerRestartsByPreVotes(untilDeadline, stalledFromMs);
   const last = timerRestarts.at(-1);
-  if (last === undefined) violated(`${stall} ${LAB_HINT}`, early, ...asked);
+  if (last === undefined) violated(`${stall} ${LAB_HINT}`, untilDeadline, ...lastTimeouts);
   const times = timerRestarts.length === 1 ? 'once' : `${timerRestarts.length} times`;
   const why = `${last.process} restarted its timer 'election' ${times} when a PreVote arrived`;
-  violated(`${stall} Meanwhile, ${why}. ${LAB_HINT}`, early, last);
+  violated(`${stall} Meanwhile, ${why}. ${LAB_HINT}`, untilDeadline, last);
 }
 
 /** A common cause of a stall: PreVotes restart a server's timer 'election'. Returns the restarts of the server with the most. */

@@ -1,5 +1,6 @@
 // What the rows of the examples mean. A server only times out, and a message only arrives, when a row says so. The
 // monitors judge whether a server runs, leads or steps down, so such a row only has to bring the situation about.
+// A row's `answers` are its cells, by server. A message that's held stays in the network until a later row delivers it.
 import { ANY, type PlayedRow, type ProcessId, tells, verbsFor } from '#harness';
 import {
   deliverLatest,
@@ -23,7 +24,7 @@ export const HEARTBEAT_CELLS = { cells: ['follows', 'is ahead'] };
 /** A server that `answers` gets each heartbeat, and its replies arrive. */
 export const QUORUM_CELLS = { cells: ['answers'] };
 
-/** The cluster is built with this row in mind, so playing it does nothing. */
+/** The text of a row that sets the latency to 0. protocol.ts reads it before the run, so playing it does nothing. */
 export const NO_LATENCY = 'messages take no time';
 
 export const verbs = [

@@ -1,5 +1,6 @@
 // Random walks of one server. Stub peers play the rest of its cluster, and a monitor judges each step. A walk only has
 // moves that the exercise's steps up to its guarantee can handle.
+// The stub peers are called rivals. A seat says which server is under test, with the cluster's logs and first term.
 import { type Draw, listOfMoves, walksOfMoves } from '#harness';
 import { ELECTION_OBLIGATIONS as obligations } from '../../shared/election/monitor.ts';
 import { anySeat, firstSeatOf, walkInPhases } from '../../shared/election/walks.ts';
@@ -71,6 +72,7 @@ function walksOf(
   return () => walksOfMoves({ count, length, mix, begin });
 }
 
+// The walks that the test file uses. The two numbers are how many walks, and how many moves in each.
 export const withCandidates = walksOf(30, 30, STICKINESS, VOTING);
 export const withSuccessors = walksOf(15, 30, STICKINESS, [
   ...VOTING,
@@ -101,7 +103,10 @@ export const inEveryRole = walksOf(30, 50, [allRemedies], ANYTHING);
 /** Generates the moves of one walk, for a `property`. */
 export const anyMoves = listOfMoves(50, [...ANYTHING, ...times(2, 'a candidate asks')]);
 
-/** One very long walk, to catch fixed-size buffers and counters. Each phase repeats its moves so many times. */
+/**
+ * One very long walk, to catch fixed-size buffers and counters. Each phase is a number of repeats, and then its moves.
+ * 270 is more than a byte can count.
+ */
 export function inALongLife(): void {
   walkInPhases(new Rivals({ ...firstSeatOf(5), duties: obligations }, allRemedies).allMoves, [
     [270, 'a timer runs out'],

@@ -3,7 +3,7 @@ import { type Live, Process, type ProcessId } from '#harness';
 import type { Answer, Delete, Get, Lock, Message, Put } from '../lease-fencing.ts';
 import type { Change } from './store.ts';
 
-type Asked = Get | Put | Delete;
+type StoreRequest = Get | Put | Delete;
 
 /** The process that stands for the real store. It notes each change of the lock, for the invariants. */
 export class Bridge extends Process<Message> {
@@ -31,8 +31,8 @@ export class Bridge extends Process<Message> {
  * The answer in the words of the brief. Undefined if the brief has none: then the worker hears nothing, and asks again
  * after a pause.
  */
-function typeOf(
-  asked: Asked,
+function answerTypeOf(
+  asked: StoreRequest,
   { status, body }: { status: number; body: string },
 ): Answer['type'] | undefined {
   // S3 only says that something is missing to those who may list the bucket (s3:ListBucket). Wrong keys get other
@@ -50,7 +50,7 @@ const TYPES = ['200', '204', '404', '409', '412'] as const;
 export const objectStore: NonNullable<Live<Process<Message>>['objectStore']> = {
   id: 'store',
   request(message) {
-    const asked = message as Asked;
+    const asked = message as StoreRequest;
     if (asked.type !== 'PUT') return { method: asked.type };
     const { ifMatch, ifNoneMatch } = asked.condition;
     const headers = {
@@ -61,9 +61,9 @@ export const objectStore: NonNullable<Live<Process<Message>>['objectStore']> = {
   },
   answer(process, answer, { message, from }) {
     const bridge = process as Bridge;
-    const asked = message as Asked;
+    const asked = message as StoreRequest;
     const { request } = asked;
-    const type = typeOf(asked, answer);
+    const type = answerTypeOf(asked, answer);
     if (type === '404') bridge.observe(undefined);
     if (type === '204') bridge.observe(undefined, from);
     if (type === undefined) return;

@@ -3,6 +3,9 @@ import { type Process, type ProcessId, StubPeer, type Simulation } from '#harnes
 import { Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
 import { Store } from './store.ts';
 
+/** What each task adds to the ledger's balance. */
+const AMOUNT = 10;
+
 export type World = Simulation;
 
 export const WORKERS: readonly ProcessId[] = ['anna', 'ben', 'cara'];
@@ -51,7 +54,7 @@ export function ledgerAlone() {
 /** The action of a call that gives a worker a task of so many ms. */
 export function works(ms: number) {
   return (process: Process<never>): void => {
-    if (process instanceof Worker) process.work(10, ms);
+    if (process instanceof Worker) process.work(AMOUNT, ms);
   };
 }
 

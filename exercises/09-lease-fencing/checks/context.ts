@@ -19,6 +19,7 @@ export class Context {
   readonly tokenOfCell = new Map<string, number>();
   /** The processes that a row `at first …` has set up. */
   readonly prepared = new Set<ProcessId>();
+  /** The fault that a row has planned for the next PUT of any worker. */
   nextPut: 'gets a 409' | 'gets lost' | 'loses its answer' | undefined;
   /** The last time that a request failed, or a worker was held up. */
   lastFaultMs = -Infinity;

@@ -1,4 +1,5 @@
 // How a row about workers ends: a worker that can take the lease has to get it in time, and the cells have to be true.
+// The state has the last write to the lock under `lock`, and the last one that made anna its holder under `anna's`.
 import { ANY, fails, type PlayedRow, type ProcessId, violated, when } from '#harness';
 import { leaseMs, type Message } from '../lease-fencing.ts';
 import { WORKERS } from './cluster.ts';
@@ -20,33 +21,39 @@ export function expectHolder(
 ): void {
   const { context } = run;
   const beganMs = run.nowMs;
-  const hadFault = context.nextPut !== undefined;
+  const isFaultPlanned = context.nextPut !== undefined;
   passTime(run, ms);
-  const able = WORKERS.filter(
+  // The workers that have a task, aren't paused, and whose PUTs arrive.
+  const contenders = WORKERS.filter(
     (id) => context.wanting.has(id) && !context.paused.has(id) && !context.stuck.has(id),
   );
   const lock = () => run.history.state['lock'];
   const holder = () => WORKERS.find((id) => lock()?.worker === id && isAtWork(run, id));
-  const sinceMs = Math.max(lock()?.at ?? 0, ...able.map((id) => context.ableSinceMs.get(id) ?? 0));
+  const sinceMs = Math.max(
+    lock()?.at ?? 0,
+    ...contenders.map((id) => context.ableSinceMs.get(id) ?? 0),
+  );
+  // Taking a free lease may last half a lease, and a takeover three leases. A PUT that's planned to fail extends both.
   const dueMs = isFree
-    ? beganMs + (hadFault ? leaseMs : leaseMs / 2)
-    : Math.max(sinceMs, context.lastFaultMs) + (hadFault ? 4 : 3) * leaseMs;
-  while (able.length > 0 && !able.includes(holder() ?? '')) {
+    ? beganMs + (isFaultPlanned ? leaseMs : leaseMs / 2)
+    : Math.max(sinceMs, context.lastFaultMs) + (isFaultPlanned ? 4 : 3) * leaseMs;
+  while (contenders.length > 0 && !contenders.includes(holder() ?? '')) {
     if (run.nowMs > dueMs) {
-      const late = able.find((id) => id === lock()?.worker) ?? able[0];
+      const late = contenders.find((id) => id === lock()?.worker) ?? contenders[0];
       failMissingLease(run, late as ProcessId, run.history.state);
     }
     passTime(run, roundTripMs(run));
   }
-  const has = holder();
-  for (const id of able) context.believing.delete(id);
-  if (has !== undefined) context.believing.add(has);
+  const holderNow = holder();
+  // `believing` has the workers that may think that they hold the lease. By now, the contenders know whether they do.
+  for (const id of contenders) context.believing.delete(id);
+  if (holderNow !== undefined) context.believing.add(holderNow);
   for (const [column, cell] of answers) {
     if (cell === ANY) continue;
-    if (column === 'lease') checkLeaseCell(run, cell, has);
+    if (column === 'lease') checkLeaseCell(run, cell, holderNow);
     if (WORKERS.includes(column)) checkWorkerCell(run, column, cell);
   }
-  if (has !== undefined) checkToken(run, has, beganMs);
+  if (holderNow !== undefined) checkToken(run, holderNow, beganMs);
 }
 
 /** The holder's token has to be new for its task. And unless there was a fault, it hasn't lost a lease since `beganMs`. */

@@ -2,7 +2,7 @@
 import type { Formatter } from '#harness';
 import type { Condition, Lock, Message } from '../lease-fencing.ts';
 
-// A free lock may have any `until`, and some attempts go by that.
+// A free lock shows its `until` too, unless that's 0, because some attempts go by it.
 const showLock = ({ holder, token, until }: Lock) =>
   holder === '' && until === 0
     ? `nobody ${token}`
@@ -27,7 +27,8 @@ export const leasesAndTokens: Formatter<Message> = {
     written: () => 'written',
     refused: ({ token }) => `refuse ${token}`,
   },
-  // The fields tell the processes apart: a worker has a `token`, the ledger a `balance`, and the store `conflicts`.
+  // A process's state: `is` describes it, and `has` is its token. The fields tell the processes apart: a worker has a
+  // `token`, the ledger a `balance`, and the store `conflicts`.
   stands({ fields, sent, before }) {
     const { lock, balance, token } = fields as Partial<{
       lock: Lock;

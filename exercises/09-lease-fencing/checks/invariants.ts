@@ -1,4 +1,6 @@
 // Safety. Each invariant gets a fact, and returns a sentence if it objects. The test file has the one about tokens.
+// The state has the last write to the `lock`, the last one that made anna its holder (`anna's`), and the highest tokens
+// that the ledger was `shown` and has `served`. A write's `worker` is the holder, which is empty for a free lock.
 import { asRule, declareRules, type Trace, type TraceEvent, violates, when } from '#harness';
 import { leaseMs } from '../lease-fencing.ts';
 import { type LeaseRule, ledgerActionIn, lockWriteIn, tokenIn } from './state.ts';
@@ -9,8 +11,8 @@ const hasRunOut: LeaseRule = (fact, { state: { lock } }, _next, trace) => {
   const write = lockWriteIn(fact);
   if (write === undefined || lock?.at === undefined) return undefined;
   const { by, worker, token, at } = write;
-  const isTheirs = worker !== '' && lock.worker !== '' && lock.worker !== worker;
-  if (!isTheirs || token <= lock.token || at - lock.at >= leaseMs) return undefined;
+  const isTakeover = worker !== '' && lock.worker !== '' && lock.worker !== worker;
+  if (!isTakeover || token <= lock.token || at - lock.at >= leaseMs) return undefined;
   const took = `${by} took the lease${when({ at })}`;
   if (lock.isSame === true) {
     const same = `${lock.worker} renewed its lease${when(lock)}, but it wrote the same as before`;
@@ -53,6 +55,9 @@ const servesNewest: LeaseRule = (fact, { state: { shown } }) => {
   ];
 };
 
+/**
+ * The invariants, by the names under which guarantees ask for them. A needless refusal is safe, so it only breaks a rule.
+ */
 export const supporting = {
   patience: hasRunOut,
   holders: hasLease,

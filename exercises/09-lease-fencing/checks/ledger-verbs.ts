@@ -74,13 +74,14 @@ function showToken(
     crashes(run, 'ledger', { does: 'crashes', after: 1, loss });
     context.plannedLoss = undefined;
   }
+  // A torn write doesn't save the token.
   if (loss !== 'torn-tail') context.highestToken = Math.max(context.highestToken, token);
-  const { length } = trace;
+  const since = trace.length;
   says(run, row.who, 'ledger', { type, token, ...(type === 'write' && { balance: token }) });
   run.runFor(ROUND_TRIP_MS).settle();
   const drawn = row.answers.get('ledger') ?? ANY;
   if (drawn === ANY) return;
-  const said = loss ? 'crashes' : ledgerSaid(trace, row.who, length);
+  const said = loss ? 'crashes' : ledgerSaid(trace, row.who, since);
   if (said !== drawn)
     fails(run, 'ledger', `${row.who} showed token ${token}, and the ledger ${PAST_TENSE[said]}.`);
 }

@@ -12,6 +12,7 @@ export const live: Live<Process<Message>> = {
   clients: { anna: Worker, ben: Worker },
   messages,
   hasLeader: true,
+  // Tasks take 400 to 1,300 ms, so some outlast a lease of 1,000 ms.
   request: (_, nth) => ({ label: 'wants to work', act: works(400 + 300 * (nth % 4)) }),
   objectStore,
   judge: (trace) => void leases.check(trace, WORKERS, WITHOUT_TIME),

@@ -15,6 +15,11 @@ import {
 import { LOSSES, WORKERS } from './cluster.ts';
 import type { LeaseProtocol } from './state.ts';
 
+/** The ledger is the only server. */
+const CLUSTER_SIZE = 1;
+/** How far a request's token is from the highest so far: mostly next to it, and sometimes far below or above. */
+const TOKEN_DISTANCES = [-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 120];
+
 interface Request {
   readonly does: 'read' | 'write';
   readonly who: ProcessId;
@@ -24,26 +29,25 @@ interface Request {
 type Move = Request | Crash | { readonly does: 'waits' };
 
 /** The ledger is shown tokens around the newest one: new ones, old ones, and those of other workers. */
-export function loneLedger(
-  protocol: LeaseProtocol,
-  count: number,
-  trouble?: 'crashes',
-): () => void {
+export function loneLedger(protocol: LeaseProtocol, count: number, faults?: 'crashes'): () => void {
   return () =>
     walks(
       count,
       (draw, nth) => {
-        const earlier = EARLIER_TOKENS[Math.floor((nth / count) * EARLIER_TOKENS.length)];
-        return movesOf(draw, trouble === 'crashes').map((move) => rowOf(move, earlier));
+        const offset = TOKEN_OFFSETS[Math.floor((nth / count) * TOKEN_OFFSETS.length)];
+        return movesOf(draw, faults === 'crashes').map((move) => rowOf(move, offset));
       },
-      (rows) => protocol.play(rows, 1),
+      (rows) => protocol.play(rows, CLUSTER_SIZE),
     );
 }
 
-/** Tokens soon get another digit, or are as large as a clock's time. Small ones come first, for a readable counterexample. */
-const EARLIER_TOKENS = [0, 0, 7, 97, 997, LARGE.clockMs];
+/**
+ * One of these is added to all tokens of a walk, so that they soon get another digit, or are as large as a clock's time.
+ * Small ones come first, for a readable counterexample.
+ */
+const TOKEN_OFFSETS = [0, 0, 7, 97, 997, LARGE.clockMs];
 
-/** More than fit into a ring of 256. */
+/** Enough leases to overflow a ledger that only remembers 256. */
 const MANY_LEASES = 300;
 
 /** Many leases, one after the other. When a token gets one more digit, and at the end, stale ones come back. */
@@ -56,12 +60,17 @@ export function manyLeases(protocol: LeaseProtocol): void {
   checkSmallest(MANY_LEASES, (length) => {
     const moves = Array.from({ length }, (_, before) => {
       const token = before + 1;
-      const isTried = before > 0 && (token === length || Number.isInteger(Math.log10(token)));
-      return [reads(token), ...(isTried ? [reads(before), reads(token, before), reads(1)] : [])];
+      const triesStaleTokens =
+        before > 0 && (token === length || Number.isInteger(Math.log10(token)));
+      // The stale requests: the previous token, this token from the previous owner, and the very first token.
+      return [
+        reads(token),
+        ...(triesStaleTokens ? [reads(before), reads(token, before), reads(1)] : []),
+      ];
     });
     protocol.play(
       moves.flat().map((move) => rowOf(move)),
-      1,
+      CLUSTER_SIZE,
     );
   });
 }
@@ -87,24 +96,23 @@ function movesOf(draw: Draw, hasCrashes: boolean): readonly Move[] {
       if (draw.chance(2)) return crash;
       // The crash hits a new token. Half of a record would give it to the old owner, or the old token to the new one.
       const [old, next] = [addRequest(highest + 1), addRequest(highest + 1)];
-      const inside = { ...crash, after: draw.integer(1, 3) };
+      const crashWhileSaving = { ...crash, after: draw.integer(1, 3) };
       const mixed = [addRequest(old.token, next.who), addRequest(next.token, old.who), next];
-      return [old, inside, next, ...shuffled(mixed, draw)];
+      return [old, crashWhileSaving, next, ...shuffled(mixed, draw)];
     }
     if (draw.chance(20)) return { does: 'waits' };
+    // Repeats the last request, one of the last three, or one from long ago.
     if (requests.length > 0 && draw.chance(4))
       return draw.pick(requests.slice(-draw.pick([1, 3, 60])));
-    return addRequest(
-      Math.max(1, highest + draw.pick([-12, -2, -1, -1, 0, 0, 0, 1, 1, 1, 2, 120])),
-    );
+    return addRequest(Math.max(1, highest + draw.pick(TOKEN_DISTANCES)));
   };
   return Array.from({ length }, anyMove).flat();
 }
 
-/** The row that plays a move. Its token is higher by `earlierTokens`. */
-function rowOf(move: Move, earlierTokens = 0): AnyRow {
+/** The row that plays a move. Its token is higher by `tokenOffset`. */
+function rowOf(move: Move, tokenOffset = 0): AnyRow {
   if (move.does === 'crashes') return crashRow('ledger', move);
   // A lease expires, but what the ledger knows doesn't.
   if (move.does === 'waits') return row(`ledger waits ${LARGE.quietMs} ms`);
-  return row(`${move.who} ${move.does}s with ${earlierTokens + move.token}`);
+  return row(`${move.who} ${move.does}s with ${tokenOffset + move.token}`);
 }

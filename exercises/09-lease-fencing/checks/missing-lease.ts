@@ -1,10 +1,16 @@
 // Ends a check in which a worker didn't get the lease in time, and works out from the trace which worker is to blame.
+// `lock` is the last write to the lock. Its `worker` is the holder, which is empty if the lease is free.
 import { hangs, isRunning, type ProcessId, type TraceEvent, when } from '#harness';
 import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
 import type { World } from './cluster.ts';
 import type { Past } from './state.ts';
 
-/** A worker should have the lease by now. Says what happened instead, and appends `earlier`. @throws Broken always */
+/**
+ * Reports that a worker should have the lease by now, and what happened instead. `earlier` is a sentence to append, about
+ * the earlier rounds of a long run.
+ *
+ * @throws Broken always
+ */
 export function failMissingLease(world: World, id: ProcessId, past: Past, earlier = ''): never {
   const [who, sentence] = blame(world, id, past);
   hangs(world, who, sentence + earlier);
@@ -12,7 +18,7 @@ export function failMissingLease(world: World, id: ProcessId, past: Past, earlie
 
 /** The worker at fault and the sentence. That may be the last holder, if it never freed the lock. */
 function blame(world: World, id: ProcessId, { lock }: Past): readonly [ProcessId, string] {
-  const instead = insteadOf(world, id, lock);
+  const instead = describeInaction(world, id, lock);
   if (lock === undefined) return [id, `${instead}. Nobody has ever had the lease.`];
   const { worker, token } = lock;
   const last = world.trace.all('note').findLast(({ process }) => process === worker);
@@ -39,6 +45,7 @@ function blame(world: World, id: ProcessId, { lock }: Past): readonly [ProcessId
       `${gave}, but ${id} ${hasRestarted ? 'has restarted, and ' : ''}doesn't know that. ${instead}.`,
     ];
   }
+  // A 'step' is the test's call that gave the worker its task.
   const began = world.trace.all('step').findLast(({ process }) => process === id);
   if (worker === '' && began !== undefined && began.index > (lock.index ?? 0)) {
     const free = `The lease was free when ${id} began${when(began)}: its holder is ''`;
@@ -53,27 +60,27 @@ function blame(world: World, id: ProcessId, { lock }: Past): readonly [ProcessId
 }
 
 /** What a worker did since the lock was last written, instead of taking it. */
-function insteadOf(
+function describeInaction(
   world: World,
   id: ProcessId,
   { index: since = 0 }: Partial<Past[string]> = {},
 ): string {
   const { trace } = world;
-  const own = trace.events.filter(({ process }) => process === id);
-  const asked = own.filter((event) => event.kind === 'send' && event.to === 'store');
+  const itsEvents = trace.events.filter(({ process }) => process === id);
+  const asked = itsEvents.filter((event) => event.kind === 'send' && event.to === 'store');
   const recent = asked.filter(({ index }) => index > since).map(typeOf);
   const times = `${recent.length} times${asked.length > recent.length ? ' since the last write' : ''}`;
   if (recent.length > 1 && !recent.includes('PUT')) {
     return `${id} looked at the lock ${times}, but never tried to take it`;
   }
-  const timer = own.findLast((event) => event.kind === 'timer-set' && event.timer === 'get');
+  const timer = itsEvents.findLast((event) => event.kind === 'timer-set' && event.timer === 'get');
   if (timer?.kind === 'timer-set' && isRunning(trace, id, 'get')) {
     const ms = timer.ms.toLocaleString('en', { useGrouping: 'min2' });
     return `${id} set a timer for ${ms} ms${when(timer)}`;
   }
   const last = asked.at(-1);
   if (last === undefined) return `${id} never asked the store for the lock`;
-  const answers = own.filter((event) => event.kind === 'deliver' && event.from === 'store');
+  const answers = itsEvents.filter((event) => event.kind === 'deliver' && event.from === 'store');
   const answer = answers.at(-1);
   const isSilent = answer === undefined || answer.index < last.index;
   if (isSilent && world.nowMs - last.at > answerMs) {

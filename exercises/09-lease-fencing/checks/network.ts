@@ -11,7 +11,10 @@ const STEP_MS = 10;
 /** Long enough for a request and its answer, even if the request is held back for a step. */
 export const roundTripMs = (run: LeaseRun) => Math.max(2 * STEP_MS, 5 * Number(run.latencyMs));
 
-/** While a fault is planned, the network holds back requests to the store, and they're forwarded one by one. */
+/**
+ * Lets `ms` pass. While a fault is planned, the network holds back requests to the store, and they're forwarded one by
+ * one.
+ */
 export function passTime(run: LeaseRun, ms: number): void {
   const { context } = run;
   const endMs = run.nowMs + ms;
@@ -53,13 +56,17 @@ function forwardRequests(run: LeaseRun, id: ProcessId): void {
   }
 }
 
-/** Waits until a worker has no request under way. During a renewal, not even right code knows the ETag with which to give up. */
+/**
+ * Waits until a worker has no request under way. During a renewal, not even right code knows the ETag with which to free
+ * the lock.
+ */
 export function waitUntilBetweenRenewals(run: LeaseRun, id: ProcessId): void {
   for (let ms = 0; ms < leaseMs; ms += STEP_MS) {
     const last = run.trace.events.findLast(
       (each) => each.process === id && 'message' in each && 'request' in (each.message as object),
     );
     const ageMs = run.nowMs - (last?.at ?? 0);
+    // Its last request is answered or has timed out, and its next renewal is still a few steps away.
     if (ageMs > answerMs && ageMs < renewMs - 4 * STEP_MS) return;
     passTime(run, STEP_MS);
   }

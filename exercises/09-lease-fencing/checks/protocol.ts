@@ -9,8 +9,15 @@ import { initial, type LeaseRule, next, type Past } from './state.ts';
 import { FAST_NETWORK, ledgerVariants, workerVariants } from './variants.ts';
 import { verbs } from './verbs.ts';
 
-/** Returns the protocols for the ledger alone, for workers with leases, and for the game. `tokens` is the test file's invariant. */
-export function protocolsWith(tokens: LeaseRule) {
+const LATENCY_MS = 10;
+const FAST_LATENCY_MS = 1;
+/** Short, because a slow network would hide that a worker waits for less than a lease. */
+const GAME_LATENCY_MS = 2;
+
+/**
+ * Returns the protocols for the ledger alone, for workers with leases, and for the game. The test file has the invariant.
+ */
+export function protocolsWith(tokensOnlyGrow: LeaseRule) {
   const common = {
     sizes: [1],
     messages,
@@ -19,7 +26,7 @@ export function protocolsWith(tokens: LeaseRule) {
     scriptedTimers: [],
     observes: ['note', 'send', 'deliver', 'crash'] as const,
     state: { initial, next },
-    invariants: { tokens, ...supporting },
+    invariants: { tokens: tokensOnlyGrow, ...supporting },
     obligations: [],
   };
   const ledger = new Protocol({
@@ -31,7 +38,8 @@ export function protocolsWith(tokens: LeaseRule) {
   });
   const leases = new Protocol({
     ...common,
-    cluster: (_size, rows) => cluster(rows.some(({ deed }) => deed === FAST_NETWORK) ? 1 : 10),
+    cluster: (_size, rows) =>
+      cluster(rows.some(({ deed }) => deed === FAST_NETWORK) ? FAST_LATENCY_MS : LATENCY_MS),
     context: () => new Context(),
     verbs,
     variants: workerVariants,
@@ -42,8 +50,7 @@ export function protocolsWith(tokens: LeaseRule) {
   }
   const game = new Protocol<Message, string, Past, GameContext>({
     ...common,
-    // A slow network would hide that a worker waits for less than a lease.
-    cluster: () => cluster(2),
+    cluster: () => cluster(GAME_LATENCY_MS),
     context: () => new GameContext(),
     verbs: [...verbs, ...ledgerVerbs(({ context }: { context: GameContext }) => context.spare)],
   });

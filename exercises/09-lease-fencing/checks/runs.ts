@@ -31,8 +31,10 @@ const situations: Situations<Trace> = {
 };
 
 /** The time at which the faults end. */
-export const TROUBLE_MS = 5_000;
-/** Each worker may have to wait for the two others, and each time until a lease runs out. */
+export const FAULTS_END_MS = 5_000;
+/**
+ * The time to finish after the faults. Each worker may have to wait for the two others, each time until a lease runs out.
+ */
 const CALM_MS = 23 * leaseMs;
 
 /** Three workers, the store and the ledger get through these faults, and then have time to finish. */
@@ -49,7 +51,7 @@ export function inCluster(generated: {
     if (who === 'store') world.callAt(atMs, who, 'is busy', conflicts(2));
     else world.callAt(atMs, who, 'wants to work', works(forMs));
   }
-  cover(situations, world.runFor(TROUBLE_MS + CALM_MS).trace);
+  cover(situations, world.runFor(FAULTS_END_MS + CALM_MS).trace);
   return world;
 }
 
@@ -57,6 +59,7 @@ export function inCluster(generated: {
 export function allWorkIsDone({ trace }: World): Violation {
   for (const id of WORKERS) {
     const own = trace.events.filter(({ process }) => process === id);
+    // A 'step' is the test's call that gave the worker a task.
     const began = own.findLastIndex(({ kind }) => kind === 'step');
     const ended = own.findLastIndex(
       (event) => event.kind === 'restart' || (event.kind === 'note' && event.text === 'done'),

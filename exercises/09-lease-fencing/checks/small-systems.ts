@@ -1,4 +1,5 @@
 // The systems for the model checker: the ledger with crashes, and two workers that compete for the lease.
+// The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
 import { covered, type Exploration, type Happened, type Process, StubPeer } from '#harness';
 import { Ledger, type Message, Worker } from '../lease-fencing.ts';
 import { FOREVER_MS, works } from './cluster.ts';
@@ -54,7 +55,7 @@ function workers(protocol: LeaseProtocol, ms: number, budgets: Pick<Small, 'time
   };
 }
 
-/** The ledger restarts twice, while two workers show it their tokens. */
+/** The ledger restarts twice, while two workers show it the tokens 9 and 10, which are out of order as text. */
 const ledgerWithTokens = (protocol: LeaseProtocol): Small => ({
   processes: { ledger: Ledger },
   clients: { anna: StubPeer<Message>, ben: StubPeer<Message> },

@@ -55,13 +55,14 @@ export function next(past: Past, fact: Fact<Message>): Past {
       };
     case 'shows': {
       if (isHigher(action, shown)) return { ...past, shown: action };
-      // After a crash, whose token it is depends on what was saved, unless the ledger has served it since.
-      const isOpen =
+      // A second worker shows the token that the ledger crashed on, and hasn't served since. Either worker may own it
+      // now, depending on what was saved, so the state names neither.
+      const isOwnerUnknown =
         shown?.isCutOff &&
         token === shown.token &&
         worker !== shown.worker &&
         isHigher(action, served);
-      return isOpen ? { ...past, shown: { ...shown, worker: '' } } : past;
+      return isOwnerUnknown ? { ...past, shown: { ...shown, worker: '' } } : past;
     }
     case 'serves':
       return isHigher(action, served) ? { ...past, served: action } : past;

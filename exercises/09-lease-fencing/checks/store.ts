@@ -77,7 +77,10 @@ export function conflicts(count: number) {
   };
 }
 
-/** The action of a call that stores a lease with this token, which was given up long ago. Only `holder` says that it's free. */
+/**
+ * The action of a call that stores a lease with this token, which was given up. Its `until` is still in the future, so
+ * only the empty `holder` says that it's free.
+ */
 export function hadLease(token: number) {
   return (process: Process<never>): void => {
     if (process instanceof Store) process.change({ holder: '', token, until: 5_000 }, '');

@@ -1,5 +1,7 @@
 // What the rows about workers mean, in the examples and in the game. Workers compete for a lease, which is a lock in
 // the store, and write to the ledger when they finish. ledger-verbs.ts has the rows about the ledger alone.
+// The run's context has the workers that have a task (`wanting`), that think they hold the lease (`believing`), and whose
+// PUTs are held back (`stuck`). `expectHolder` lets so many ms pass, waits for a holder, and checks the cells.
 import {
   ANY,
   fails,
@@ -20,19 +22,25 @@ import { hadLease } from './store.ts';
 
 const verb = verbsFor<LeaseRun>({ who: WORKERS });
 
-const BELIEF = ['holds[ {number}]', 'waits'];
+const WORKER_CELLS = ['holds[ {number}]', 'waits'];
 /** An example has a column for what each worker thinks. The game has one column for who has the lease. */
-const HOLDER = { in: { anna: BELIEF, ben: BELIEF, cara: BELIEF, lease: [...WORKERS, 'nobody'] } };
+const HOLDER_COLUMNS = {
+  in: { anna: WORKER_CELLS, ben: WORKER_CELLS, cara: WORKER_CELLS, lease: [...WORKERS, 'nobody'] },
+};
 
 export const verbs = [
-  verb('{who} works', HOLDER, (run, row) => beginTask(run, row, [row.who])),
-  verb('everybody works', HOLDER, (run, row) => beginTask(run, row, WORKERS)),
-  verb('{who} finishes', { in: { ...HOLDER.in, ledger: ['agrees', 'refuses'] } }, finishTask),
-  verb('{count:number} leases later', HOLDER, (run, row) =>
+  verb('{who} works', HOLDER_COLUMNS, (run, row) => beginTask(run, row, [row.who])),
+  verb('everybody works', HOLDER_COLUMNS, (run, row) => beginTask(run, row, WORKERS)),
+  verb(
+    '{who} finishes',
+    { in: { ...HOLDER_COLUMNS.in, ledger: ['agrees', 'refuses'] } },
+    finishTask,
+  ),
+  verb('{count:number} leases later', HOLDER_COLUMNS, (run, row) =>
     expectHolder(run, row, row.count * leaseMs),
   ),
 
-  verb('{who} pauses', HOLDER, (run, row) => {
+  verb('{who} pauses', HOLDER_COLUMNS, (run, row) => {
     const { paused, wanting } = run.context;
     if (paused.has(row.who)) impossible(`${row.who} has to wake up first`);
     if (!wanting.has(row.who)) impossible(`${row.who} has no work to pause`);
@@ -41,27 +49,27 @@ export const verbs = [
     expectHolder(run, row, roundTripMs(run));
   }),
 
-  verb('{who} wakes up', HOLDER, (run, row) => {
+  verb('{who} wakes up', HOLDER_COLUMNS, (run, row) => {
     if (!run.context.paused.delete(row.who)) impossible(`${row.who} isn't paused`);
     run.resume(row.who);
     endHoldUp(run, row);
   }),
 
   // The worker forgets its task.
-  verb('{who} restarts', HOLDER, (run, row) => {
+  verb('{who} restarts', HOLDER_COLUMNS, (run, row) => {
     endTask(run, row.who);
     run.context.paused.delete(row.who);
     restarts(run, row.who);
     expectHolder(run, row, roundTripMs(run));
   }),
 
-  verb("{who}'s PUTs get stuck", HOLDER, (run, row) => {
+  verb("{who}'s PUTs get stuck", HOLDER_COLUMNS, (run, row) => {
     if (run.context.stuck.has(row.who)) impossible(`${row.who}'s PUTs are stuck already`);
     run.context.stuck.add(row.who);
     expectHolder(run, row, 0);
   }),
 
-  verb("{who}'s PUTs arrive", HOLDER, (run, row) => {
+  verb("{who}'s PUTs arrive", HOLDER_COLUMNS, (run, row) => {
     if (!run.context.stuck.delete(row.who)) impossible(`${row.who}'s PUTs aren't stuck`);
     endHoldUp(run, row);
   }),
@@ -122,14 +130,14 @@ function finishTask(run: LeaseRun, row: PlayedRow): void {
   const isHeldUp = wasPaused || context.stuck.has(who);
   const isCalm = context.nextPut === undefined && !isHeldUp;
   if (isCalm) waitUntilBetweenRenewals(run, who);
-  const { length } = run.trace;
+  const since = run.trace.length;
   const writes = isAtWork(run, who);
   if (writes) run.fire(who, 'work');
   // A worker that was held up may have stopped by itself. That's as good as being refused.
   else if (!isHeldUp) failMissingLease(run, who, run.history.state);
   passTime(run, 2 * roundTripMs(run));
   const past = run.history.state;
-  const said = writes ? ledgerSaid(run.trace, who, length) : 'refuses';
+  const said = writes ? ledgerSaid(run.trace, who, since) : 'refuses';
   if (![said, ANY].includes(answers.get('ledger') ?? ANY)) {
     const did = writes ? `wrote to the ledger, which ${PAST_TENSE[said]}` : 'had stopped working';
     fails(run, who, `${who} ${did}.`);

@@ -1,80 +1,104 @@
 // The sentences about a write to the lock that broke an invariant. They search the trace for the likely cause.
+// The lock is the object in the store that has the lease: its holder and its fencing token. `when` gives ` at 20 ms`.
 import { type ProcessId, type Trace, type TraceEvent, when } from '#harness';
 import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
 import type { Action, LeaseRule, Past } from './state.ts';
 
-/** Says how a write to the lock came to break the invariant that tokens only grow. */
+/**
+ * Says how a write to the lock came to break the invariant that tokens only grow. The worker `by` wrote a lock with this
+ * `holder` and `token`, at the time `at` and the trace's entry `index`. Returns the sentence, and the earlier write that
+ * it refers to.
+ */
 export function staleWrite(
-  { by, worker, token, at, index }: Action,
+  { by, worker: holder, token, at, index }: Action,
   past: Past,
   trace?: Trace,
 ): ReturnType<LeaseRule> {
+  // Two earlier writes: `lock` is the last one, and `newest` the first with the highest token. Their `worker` is the
+  // holder.
   const { lock, newest } = past as Past & { readonly newest: Action };
-  const theirs = `${newest.worker} had taken over${when(newest)}, with token ${newest.token}`;
-  const { held, why: how } = aboutPut(index, trace);
-  if (worker === '') {
+  const takeover = `${newest.worker} had taken over${when(newest)}, with token ${newest.token}`;
+  const { heldToken, conditionHint } = inspectPut(index, trace);
+  // The write freed the lock: a free lock has an empty holder.
+  if (holder === '') {
     const gave = `${by} gave up a lease that wasn't its own anymore${when({ at })}`;
-    return [`${gave}: ${theirs}.${how}`, newest];
+    return [`${gave}: ${takeover}.${conditionHint}`, newest];
   }
-  if (newest.worker !== by && (held === token || past[`${by}'s`]?.token === token)) {
+  // It renewed a lease after another worker's takeover. `past["anna's"]` is the last write that made anna the holder.
+  if (newest.worker !== by && (heldToken === token || past[`${by}'s`]?.token === token)) {
     const renewed = `${by} renewed a lease that wasn't its own anymore${when({ at })}`;
-    return [`${renewed}: ${theirs}.${how}`, newest];
+    return [`${renewed}: ${takeover}.${conditionHint}`, newest];
   }
-  if (held === token) {
+  // It was a renewal that a later write of the same worker overtook.
+  if (heldToken === token) {
     const late = `${by}'s renewal with token ${token} was written too late${when({ at })}`;
     const since = lock?.worker === '' ? 'given up that lease' : `got token ${newest.token}`;
-    return [`${late}: ${by} had already ${since}.${how}`, lock ?? newest];
+    return [`${late}: ${by} had already ${since}.${conditionHint}`, lock ?? newest];
   }
+  // Otherwise, it began a new lease with a token that's too low.
   const took = `${by} took a new lease with token ${token}${when({ at })}`;
   const had = `${newest.worker} had token ${newest.token} before that`;
+  // A deleted lock counts as token 0.
   if (lock?.token === 0) {
     const gone = `${lock.by} removed the last token from the store${when(lock)}`;
     return [`${gone}. So ${took}, although ${had}.`, lock];
   }
-  // Tokens that are this far apart look like times.
-  const isTime = newest.token - token > leaseMs && !haveOneClock(trace, by, newest.worker);
-  const why = isTime ? DIFFERENT_CLOCKS : '';
+  // Tokens that are this far apart were probably read from the workers' clocks.
+  const areTokensTimes = newest.token - token > leaseMs && !haveOneClock(trace, by, newest.worker);
+  const clockHint = areTokensTimes ? DIFFERENT_CLOCKS : '';
   const hasRestarted =
     newest.by === by &&
     trace
       ?.all('restart')
       .some((each) => each.process === by && each.index > newest.index && each.index < index);
   return [
-    `${took}, but ${had}.${why}${hasRestarted ? ` ${by} restarted in between.` : ''}`,
+    `${took}, but ${had}.${clockHint}${hasRestarted ? ` ${by} restarted in between.` : ''}`,
     newest,
   ];
 }
 
-/** About the PUT that changed the lock: the token that its sender `held` when it sent it, and `why` it got through. */
-function aboutPut(index = -1, trace?: Trace): { held?: number | undefined; why: string } {
+/**
+ * Finds the PUT behind the change of the lock at the trace's entry `index`. Returns the token that its sender held when
+ * it sent it, and a sentence if the PUT had no condition.
+ */
+function inspectPut(
+  index = -1,
+  trace?: Trace,
+): { heldToken?: number | undefined; conditionHint: string } {
   const causeOf = (event?: TraceEvent) =>
     event && 'cause' in event ? trace?.events[event.cause ?? -1] : undefined;
   const got = causeOf(trace?.events[index]);
   const sent = causeOf(got);
-  if (got?.kind !== 'deliver' || sent === undefined) return { why: '' };
+  if (got?.kind !== 'deliver' || sent === undefined) return { conditionHint: '' };
   const put = got.message as Message;
-  if (put.type !== 'PUT') return { why: '' };
+  if (put.type !== 'PUT') return { conditionHint: '' };
   const note = trace
     ?.all('note')
     .findLast((each) => each.process === got.from && each.index < sent.index);
-  const { leads: held } = (note?.about ?? {}) as { readonly leads?: number };
-  const isBlind = !('ifMatch' in put.condition) && put.condition.ifNoneMatch === undefined;
-  const its = got.at - sent.at > answerMs ? `Its PUT, sent${when(sent)},` : 'Its PUT';
-  return { held, why: isBlind ? ` ${its} had no condition.` : '' };
+  // A worker that gets the lease makes a note with its token in `leads`.
+  const { leads: heldToken } = (note?.about ?? {}) as { readonly leads?: number };
+  const isUnconditional = !('ifMatch' in put.condition) && put.condition.ifNoneMatch === undefined;
+  // The sentence says when the PUT was sent if it took longer than a worker waits for an answer.
+  const subject = got.at - sent.at > answerMs ? `Its PUT, sent${when(sent)},` : 'Its PUT';
+  return { heldToken, conditionHint: isUnconditional ? ` ${subject} had no condition.` : '' };
 }
 
-/** One more sentence: how long a worker had watched the lock that it took too early. Clocks are only a suspect if it didn't wait at all. */
+/**
+ * One more sentence for a worker that took over too early, at `tookMs`: how long it had watched the holder's last write,
+ * `lock`. If it read the lock only once, it may have gone by the holder's clock, so differing clocks are mentioned.
+ */
 export function watchedHint(
   trace: Trace | undefined,
   id: ProcessId,
   lock: Action,
   tookMs: number,
 ): string {
-  const looks = (trace?.all('deliver') ?? []).filter(
+  // The answers to the worker's GETs that the store sent after that write.
+  const lockReads = (trace?.all('deliver') ?? []).filter(
     ({ process, message, cause = 0, at }) =>
       process === id && cause > (lock.index ?? 0) && at < tookMs && 'lock' in (message as object),
   );
-  const [first, last] = [looks[0], looks.at(-1)];
+  const [first, last] = [lockReads[0], lockReads.at(-1)];
   if (first === undefined || last === undefined) return '';
   if (first !== last) return ` ${id} had only watched that ETag for ${last.at - first.at} ms.`;
   return ` ${id} had seen that ETag only once.${haveOneClock(trace, id, lock.worker) ? '' : DIFFERENT_CLOCKS}`;
@@ -82,6 +106,7 @@ export function watchedHint(
 
 const DIFFERENT_CLOCKS = ' Their clocks show different times.';
 
+/** Whether these workers' clocks agree, because the test has shifted none of them. */
 function haveOneClock(trace: Trace | undefined, ...workers: readonly ProcessId[]): boolean {
   return !trace?.all('clock-step').some(({ process }) => workers.includes(process));
 }

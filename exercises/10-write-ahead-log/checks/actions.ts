@@ -1,4 +1,5 @@
 // Translates the facts of a run into what they mean for the log: a write arrived, was flushed, was confirmed, and so on.
+// A client can `set` a key, have the store `draw` a random number for it, or `rewind` the log to its first entries.
 import type { Fact, ProcessId } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
 
@@ -76,7 +77,10 @@ export function actionIn(fact: Fact<Message>): Action | undefined {
   }
 }
 
-/** The entries in the note that the store makes when it starts. Null if it stops because of damage, and undefined for other notes. */
+/**
+ * The entries in the note that the store makes when it starts. Null if it stops because of damage, and undefined for
+ * other notes.
+ */
 export function recoveredIn({ about }: { readonly about: unknown }) {
   return (about as { readonly recovered?: readonly string[] | null } | undefined)?.recovered;
 }

@@ -4,6 +4,9 @@ import { type Message, Store } from '../write-ahead-log.ts';
 import type { Past } from './state.ts';
 import { abridged, visible } from './visible.ts';
 
+/** Longer than any run. */
+const NEVER_MS = 1e9;
+
 export type LogRun<Context = unknown> = Run<Message, Past, Context>;
 export type LogProtocol = Protocol<Message, string, Past>;
 
@@ -18,7 +21,9 @@ export const messages: readonly Message[] = [
   { type: 'rewound', to: 0 },
 ];
 
-/** The data that a crash may take. Zeros are garbage or a hole that reads as the character 0. */
+/**
+ * What a crash does to unflushed data. 'zeros' is like 'garbage', and 'hole of zeros' like 'hole', with \0 as the noise.
+ */
 export type Loss = DiskLoss | 'zeros' | 'hole of zeros';
 
 /** The losses after which the store has to start again. */
@@ -59,7 +64,7 @@ class LegibleStore extends Store {
 /** A store that flushes only when the script says so. */
 export class ManualFlushStore extends LegibleStore {
   protected override setTimer(timer: string, ms: number): void {
-    super.setTimer(timer, timer === 'flush' ? 1e9 : ms);
+    super.setTimer(timer, timer === 'flush' ? NEVER_MS : ms);
   }
 }
 

@@ -13,6 +13,7 @@ export const writeAheadLog: Formatter<Message> = {
     rewind: ({ to }) => `go back to ${entries(to)}`,
     rewound: ({ to }) => `back to ${entries(to)}`,
   },
+  // The store's state: whether it `is` damaged, and the entries that it `has`.
   stands({ fields }) {
     const { 'log.entries': log, isDamaged } = fields as Partial<{
       'log.entries': string[];

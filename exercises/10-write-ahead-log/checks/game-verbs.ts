@@ -29,6 +29,7 @@ const TEXTS: Readonly<Record<string, string>> = {
   '100 letters': 'long'.repeat(25),
 };
 
+/** What a crash does to the disk, by the menu's words for it. */
 const LOSSES: Readonly<Record<string, DiskLoss>> = {
   'its buffer': 'unflushed',
   nothing: 'nothing',
@@ -45,17 +46,17 @@ const verb = verbsFor<LogRun<Model>>({
 
 export const gameVerbs = [
   verb('alice sets {key} to {value}', (run, { key, value }) => {
-    modelOf(run).waiting.push([key, value]);
+    requireRunningModel(run).waiting.push([key, value]);
     send(run, 'alice', { type: 'set', key, value: TEXTS[value] ?? value });
   }),
 
   verb('alice draws {key}', (run, { key }) => {
-    modelOf(run).waiting.push([key, NUMBER]);
+    requireRunningModel(run).waiting.push([key, NUMBER]);
     send(run, 'alice', { type: 'draw', key });
   }),
 
   verb('db flushes', (run) => {
-    const { flushed, waiting } = modelOf(run);
+    const { flushed, waiting } = requireRunningModel(run);
     if (waiting.length === 0) impossible('no entry is waiting for a flush');
     flushed.push(...waiting.splice(0));
     if (isRunning(run.trace, 'db', 'flush')) run.fire('db', 'flush');
@@ -67,19 +68,20 @@ export const gameVerbs = [
     { in: { db: ['nothing', '{value}', NUMBER] } },
     (run, { key, answers }) => {
       const [, modelled = 'nothing'] =
-        modelOf(run).flushed.findLast(([each]) => each === key) ?? [];
+        requireRunningModel(run).flushed.findLast(([each]) => each === key) ?? [];
       const reply = ask(run, 'bob', { type: 'get', key });
-      const drawn = answers.get('db') ?? ANY;
-      if (drawn === ANY || drawn === modelled) return;
+      const predicted = answers.get('db') ?? ANY;
+      if (predicted === ANY || predicted === modelled) return;
       const value = (reply?.type === 'value' && reply.value) || 'nothing';
-      if (drawn === NUMBER ? /^\d+$/.test(value) : value === (TEXTS[drawn] ?? drawn)) return;
+      if (predicted === NUMBER ? /^\d+$/.test(value) : value === (TEXTS[predicted] ?? predicted))
+        return;
       fails(run, 'db', `db showed bob ${named(value)} for ${key}.`);
     },
   ),
 
   // The store flushes before it rewinds.
   verb('alice rewinds to {to:number}', (run, { to }) => {
-    const model = modelOf(run);
+    const model = requireRunningModel(run);
     if (model.isDamaged)
       impossible('a cut could make the damage look like a torn write, so rewind before it');
     model.flushed = [...model.flushed, ...model.waiting.splice(0)].slice(0, to);
@@ -94,7 +96,7 @@ export const gameVerbs = [
 
   // A crash turns one unflushed entry into noise, and keeps a later one.
   verb('db tears a hole', (run) => {
-    const model = modelOf(run);
+    const model = requireRunningModel(run);
     if (model.waiting.length < 2) impossible('a hole takes two entries that wait for a flush');
     model.hasStopped = true;
     planLoss(run, 'hole');
@@ -104,7 +106,7 @@ export const gameVerbs = [
   verb(
     'disk damages the {part:value|first character|line break} of entry {nth:number}',
     (run, { part, nth }) => {
-      const model = modelOf(run);
+      const model = requireRunningModel(run);
       if (model.isDamaged) impossible('the disk only damages one character in a run');
       if (model.waiting.length > 0) impossible('the disk only damages old lines, so flush first');
       if (nth > model.flushed.length) impossible(`the log has no entry ${nth}`);
@@ -117,14 +119,14 @@ export const gameVerbs = [
 ];
 
 /** Returns the model. Once the store may have stopped, this refuses the row instead. */
-function modelOf({ context }: LogRun<Model>): Model {
+function requireRunningModel({ context }: LogRun<Model>): Model {
   if (context.hasStopped) impossible('after a hole or damage, db may stop and wait for a human');
   return context;
 }
 
-/** Crashes the store and the model. The `drawn` prediction has to be true of one of them. */
-function crashAndCompare(run: LogRun<Model>, loss: DiskLoss, drawn: string): void {
-  const model = modelOf(run);
+/** Crashes the store and the model. The prediction has to be true of one of them. */
+function crashAndCompare(run: LogRun<Model>, loss: DiskLoss, predicted: string): void {
+  const model = requireRunningModel(run);
   const waiting = model.waiting.splice(0);
   const isTorn = loss !== 'unflushed' && loss !== 'nothing';
   if (isTorn && waiting.length === 0)
@@ -135,7 +137,7 @@ function crashAndCompare(run: LogRun<Model>, loss: DiskLoss, drawn: string): voi
   const found = crashAndRecover(run);
   const modelled = model.isDamaged ? 'stops' : `recovers ${model.flushed.length}`;
   const did = found === null ? 'stops' : `recovers ${found.length}`;
-  if ([ANY, modelled, did].includes(drawn)) return;
+  if ([ANY, modelled, did].includes(predicted)) return;
   if (found === null) fails(run, 'db', 'db reported damage, and stopped.');
   const count = `${found.length} ${found.length === 1 ? 'entry' : 'entries'}`;
   const which = found.length === 0 ? '' : `: ${found.map(named).join(', ')}`;
@@ -146,12 +148,14 @@ function crashAndCompare(run: LogRun<Model>, loss: DiskLoss, drawn: string): voi
 function damageEntry(run: LogRun, nth: number, part: string): boolean {
   const file = fileOf(run);
   // No value has an equals sign, so this finds the entries in any format.
-  const [own, next] = [...file.matchAll(/[ab]=/g)].slice(nth - 1).map(({ index }) => index);
-  if (own === undefined || next === undefined) return false;
-  const end = file.indexOf('\n', own);
+  const [entryStart, nextEntryStart] = [...file.matchAll(/[ab]=/g)]
+    .slice(nth - 1)
+    .map(({ index }) => index);
+  if (entryStart === undefined || nextEntryStart === undefined) return false;
+  const end = file.indexOf('\n', entryStart);
   if (part === 'line break' && end < 0) return false;
-  if (part === 'value') damageCharacter(run, own + 'a='.length, 'x');
+  if (part === 'value') damageCharacter(run, entryStart + 'a='.length, 'x');
   else if (part === 'line break') damageCharacter(run, end, 'x');
-  else damageCharacter(run, file.lastIndexOf('\n', own) + 1, '9');
+  else damageCharacter(run, file.lastIndexOf('\n', entryStart) + 1, '9');
   return true;
 }

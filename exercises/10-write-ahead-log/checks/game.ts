@@ -1,6 +1,7 @@
 // The moves of the game in which attendees draw runs that catch bugs. game-verbs.ts plays them.
 import type { Game } from '#harness';
 
+/** The values that a player can write. Most trip up some record format, and the legend explains the odd ones. */
 export const VALUES = 'blue|red|May 2024|red␣|café|🙂|red␀|a bar|avfl|100 letters';
 
 /** What attendees can draw: `npm run catch 10`. */

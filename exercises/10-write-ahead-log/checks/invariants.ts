@@ -1,4 +1,6 @@
 // What clients may be told, and when the store may stop. The test file has the invariants about flushing and recovery.
+// `past.log` has the entries that the log should have, such as `a=blue`. An entry's `told` is the action by which a
+// client first heard of it, or its recovery. From then on, the entry counts.
 import { when } from '#harness';
 import { Log } from '../write-ahead-log.ts';
 import { type Action, actionIn } from './actions.ts';
@@ -6,28 +8,30 @@ import { indexOf, keyOf, type LogRule, type Past } from './state.ts';
 import { named } from './visible.ts';
 import { howItWasTold, whyUnexpected } from './wording.ts';
 
-/** Clients hear of their own entries, and see the newest value that counts. */
+/** The store only confirms an entry to the client that wrote it, and a read shows the newest value that counts. */
 export const shown: LogRule = (fact, { state: past }) => {
   if (fact.type !== 'saved' && fact.type !== 'value') return undefined;
   const action = actionIn(fact)!;
   const { by, does, client, entry = '' } = action;
-  const at = indexOf(past, action);
+  // Where the reply's entry is in the log, or -1.
+  const position = indexOf(past, action);
   if (does === 'says saved') {
-    if (at >= 0) return undefined;
-    const own = past.log.find((each) => each.client === client && each.told?.does !== does);
-    const wrote = own === undefined ? 'nothing new' : named(own.text);
+    if (position >= 0) return undefined;
+    const unconfirmed = past.log.find((each) => each.client === client && each.told?.does !== does);
+    const wrote = unconfirmed === undefined ? 'nothing new' : named(unconfirmed.text);
     return [
       `${by} told ${client}${when(action)} that ${named(entry)} was saved, but ${client} had written ${wrote}. \`entries\` needs each entry once, in order.`,
     ];
   }
+  // The reply answers a read. If the store found nothing, `entry` is only the key.
   const hasValue = entry.includes('=');
-  if (at < 0 && hasValue) {
+  if (position < 0 && hasValue) {
     const [why, ...others] = whyUnexpected(entry, past);
     return [`${by} showed ${client} ${named(entry)}${when(action)}, ${why}.`, ...others];
   }
   const newest = past.log.findLastIndex(({ text, told }) => told && keyOf(text) === keyOf(entry));
   const last = past.log[newest];
-  if (last === undefined || newest <= at) return undefined;
+  if (last === undefined || newest <= position) return undefined;
   const what = hasValue ? named(entry) : `nothing for ${entry}`;
   return [
     `${by} showed ${client} ${what}${when(action)}, although ${howItWasTold(last)}.`,

@@ -26,17 +26,20 @@ export function ask(run: LogRun, client: ProcessId, request: Message): Message |
   return reply?.kind === 'deliver' ? (reply.message as Message) : undefined;
 }
 
-/** Waits for the store's flush. By then, it has to have confirmed every write, unless it has stopped at a hole in its log. */
+/**
+ * Waits for the store's flush. By then, it has to have confirmed every write, unless it has stopped at a hole in its log.
+ */
 export function waitForFlush(run: LogRun): void {
   const { log, hasHole } = run.runFor(FLUSHED_MS).history.state;
-  const silent = log.find(({ told }) => !told);
+  // An entry has `told` once a client has heard of it, or the store has recovered it.
+  const unconfirmed = log.find(({ told }) => !told);
   const waiting = log.filter(({ told }) => !told).length;
-  if (silent === undefined || hasHole) return;
+  if (unconfirmed === undefined || hasHole) return;
   const more = waiting > MANY ? ` ${waiting} of ${log.length} entries are still waiting.` : '';
   hangs(
     run,
     'db',
-    `db called flush(), but ${silent.client} never heard that ${named(silent.text)} was saved.${more} After a flush, all entries have to be in \`entries\`, the old ones first.`,
+    `db called flush(), but ${unconfirmed.client} never heard that ${named(unconfirmed.text)} was saved.${more} After a flush, all entries have to be in \`entries\`, the old ones first.`,
   );
 }
 
@@ -49,8 +52,10 @@ export function crashAndRecover(run: LogRun): readonly string[] | null {
   const notes = trace.events.slice(length).filter((event) => event.kind === 'note');
   const recovered = notes.map(recoveredIn).at(-1);
   if (recovered !== null) return recovered ?? [];
-  const [found = '', left = ''] = notes.slice(-2).map((note) => `${diskAt(trace, note)['log']}`);
-  if (left.startsWith(found)) return null;
+  const [fileBefore = '', fileAfter = ''] = notes
+    .slice(-2)
+    .map((note) => `${diskAt(trace, note)['log']}`);
+  if (fileAfter.startsWith(fileBefore)) return null;
   fails(
     run,
     'db',

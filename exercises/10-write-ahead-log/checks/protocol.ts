@@ -9,16 +9,17 @@ import { variants } from './variants.ts';
 import { verbs } from './verbs.ts';
 
 /** Returns the protocols for the tests and for the game. The arguments are the test file's invariants. */
-export function protocolsWith(early: LogRule, recovered: LogRule) {
+export function protocolsWith(flushesBeforeTelling: LogRule, recoversItsLog: LogRule) {
   const common = {
     sizes: [1],
     messages,
     // Only the disk fails here. Messages arrive and timers run out by themselves.
     setUp: (run: LogRun) => void run.release(),
     scriptedTimers: [],
+    // A 'step' is a call from the test, such as the one that damages the file.
     observes: [...KINDS, 'step'] as const,
     state: { initial: () => EMPTY, next },
-    invariants: { early, shown, recovered },
+    invariants: { early: flushesBeforeTelling, shown, recovered: recoversItsLog },
     // The file is too long for a sentence, and the diagram shows it.
     showDisk: () => undefined,
     obligations: [],

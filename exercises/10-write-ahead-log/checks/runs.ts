@@ -1,4 +1,5 @@
 // Plays what the test file's property generates, and says which situations those runs have to cover.
+// A hole is noise that a crash has left before a whole record. It looks like damage, so the store may refuse to start.
 import { cover, percentsOf, row, type Situations, type Trace } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
 import {
@@ -27,6 +28,7 @@ export function inWords({ deed, effects }: Step): string {
 
 interface Generated {
   readonly steps: readonly Step[];
+  /** Each turns one character of the file `into` another. `place` wraps around at the file's length. */
   readonly damages: readonly { readonly place: number; readonly into: string }[];
 }
 

@@ -28,8 +28,10 @@ export function smallSystem(
     },
     crashes: 2,
     timeouts: 2,
-    // Each loss multiplies the states. The guarantee `torn-write` has the other tears, and without a batch, `hole` loses nothing.
+    // What a crash may do to unflushed data. Each loss multiplies the states, so the guarantee `torn-write` has the other
+    // tears. 'hole' also stands for a crash that loses nothing, which it does unless several appends are unflushed.
     losses: ['unflushed', 'garbage', 'hole'],
+    // However many states an attempt has, all runs of this many steps are tried.
     deepEnough: 4,
     watch: {
       kinds: KINDS,

@@ -4,9 +4,13 @@ import type { Fact, ProcessId, Rule } from '#harness';
 import type { Message } from '../write-ahead-log.ts';
 import { type Action, actionIn, type Append } from './actions.ts';
 
+/** The characters that a crash leaves in place of lost data. */
+const NOISE = ['▒', '\0'];
+
 export type LogRule = Rule<Message, Past>;
 
 export interface Entry {
+  /** The key and the value: `a=blue`. */
   readonly text: string;
   /** The client who wrote it. After a restart, it gets no reply. */
   readonly client: ProcessId | undefined;
@@ -19,9 +23,9 @@ export interface Entry {
 /** The log as it should be. */
 export interface Past {
   readonly log: readonly Entry[];
-  /** So many entries had arrived at the last write. A flush doesn't save the others. */
+  /** How many entries of `log` had arrived when the store last wrote to its file. A flush doesn't save the others. */
   readonly written: number;
-  /** So many were flushed after they were written. */
+  /** How many entries of `log` were written and then flushed. */
   readonly safe: number;
   /** Entries that clients have removed. */
   readonly removed: readonly { readonly text: string; readonly by: Action }[];
@@ -114,6 +118,7 @@ export function next(past: Past, fact: Fact<Message>): Past {
           : past.leftovers,
       };
     case 'loses writes': {
+      // `left` has what the crash left on the disk, under each key that it hit.
       const isHole = action.left?.some(([key, text]) => hasHoleIn(key, `${text}`, past)) ?? false;
       return { ...past, hasHole: past.hasHole || isHole, unflushed: [] };
     }
@@ -129,9 +134,7 @@ function hasHoleIn(key: string, text: string, { unflushed }: Past): boolean {
   let rest = text;
   for (const { text: append } of unflushed.filter((each) => each.key === key).toReversed()) {
     if (!rest.endsWith(append))
-      return (
-        rest !== text && [...'▒\0'].some((noise) => rest.endsWith(noise.repeat(append.length)))
-      );
+      return rest !== text && NOISE.some((noise) => rest.endsWith(noise.repeat(append.length)));
     rest = rest.slice(0, rest.length - append.length);
   }
   return false;
@@ -144,7 +147,7 @@ export function indexOf({ log, safe }: Past, { does, entry = '', client }: Actio
       (each) => each.client === client && each.told?.does !== does && isSame(each, entry),
     );
   if (does !== 'shows') return -1;
-  // The same entry may also be waiting for a flush, and nobody can tell them apart.
+  // A read prefers a flushed entry: an equal one may be waiting for a flush, and the reply can't tell them apart.
   const at = log.findLastIndex((each, i) => i < safe && isSame(each, entry));
   return at >= 0 ? at : log.findLastIndex((each) => isSame(each, entry));
 }

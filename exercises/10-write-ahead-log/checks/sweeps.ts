@@ -1,19 +1,25 @@
 // Sweeps: each plays a short schedule once for every odd value, every tear or every damaged character. The rows have
 // no cells, so the invariants judge them. A first run often finds out what the attempt's file looks like.
+// An entry is `a=blue`, and its record is what the attempt writes to the file for it. ▒ and \0 are a crash's noise.
 import { row } from '#harness';
 import { HOLES, type LogProtocol } from './cluster.ts';
 import { fileOf, tearableLength } from './disk-faults.ts';
 import { LINE_BREAKS, long, LONGEST_COPY, ODD_VALUES } from './values.ts';
 
+/** The store is the only server. */
+const CLUSTER_SIZE = 1;
+/** The length of the very long value in `withJoinedRecords`: a little over 1 KiB. */
+const LONG_VALUE_LENGTH = 1_100;
+
 function playRows(wal: LogProtocol, ...texts: readonly string[]) {
   const rows = texts.map((text) => row(text));
-  return wal.play(rows, 1);
+  return wal.play(rows, CLUSTER_SIZE);
 }
 
 /** Shows whether the log still works after a fault. */
 const ONE_MORE_ENTRY = ['alice sets f=ink', 'db flushes', 'db crashes'];
 
-/** Each odd value survives crashes and rewinds. If a store miscounts its length, the entry after a cut is in the wrong place. */
+/** Each odd value survives crashes and rewinds. If a store miscounts its length, the entry after a cut is misplaced. */
 export function withEveryValue(wal: LogProtocol): void {
   const copy = ['alice sets a=blue', 'db flushes', 'bob copies a record to b'];
   const rewind = ['bob sets b=red', 'bob rewinds by 1', 'bob sets c=green', 'db flushes'];
@@ -27,6 +33,7 @@ export function withEveryValue(wal: LogProtocol): void {
 export function withEveryTear(wal: LogProtocol): void {
   const lines = fileOf(playRows(wal, 'alice sets a=tan', 'db flushes')).split(LINE_BREAKS);
   const record = lines.find((line) => line.includes('a=tan'))?.slice(0, LONGEST_COPY);
+  // Entries that contain a whole record. Torn just before the `!`, they end like a valid line.
   const lookalikes = record?.includes('=') ? [`b=${record}!`, `${record}!`] : [];
   for (const entry of ['b=red', 'a=blue', ...lookalikes]) {
     const writes = ['alice sets a=blue', 'db flushes', `bob sets ${entry}`];
@@ -76,11 +83,12 @@ export function withEveryCharacterDamaged(wal: LogProtocol): void {
  * although one of the two is very long, or has decoys that look like the start of a record.
  */
 export function withJoinedRecords(wal: LogProtocol): void {
+  // Words that look like checksums in hex or decimal, lengths and separators.
   const decoys = `a=${'1f3c 2024 5 5:7|beef, or '.repeat(3)}`;
   for (const odd of [
     `bob sets ${decoys}`,
     'bob copies a record to a',
-    `bob sets a=${long(1_100)}`,
+    `bob sets a=${long(LONG_VALUE_LENGTH)}`,
   ]) {
     for (const [first = '', last = ''] of [
       [odd, 'bob sets b=red'],

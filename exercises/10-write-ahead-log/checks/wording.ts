@@ -1,4 +1,6 @@
 // The sentences that tell an attendee how their log broke an invariant, each with the earlier actions that show it.
+// `past.log` has the entries that the log should have. The first `written` of them are in the file, and the first `safe`
+// are flushed. An entry counts once a client was `told` of it. A hole is a crash's noise before a whole record.
 import { diskAt, list, type Trace, type TraceEvent, when } from '#harness';
 import { type Action, DAMAGE } from './actions.ts';
 import { type Entry, indexOf, isSame, keyOf, type LogRule, type Past } from './state.ts';
@@ -6,7 +8,7 @@ import { abridged, named } from './visible.ts';
 
 type Objection = ReturnType<LogRule>;
 
-/** The sentence for a cut that a client heard of too early. */
+/** The sentence for a rewind that the store confirmed before it had cut its file and flushed. `action.to` entries stay. */
 export function cutTooEarly(action: Action, past: Past): Objection {
   const undone = past.cut === 'not flushed' ? 'flushed that' : 'changed its file';
   const what = `told ${action.client}${when(action)} that it had removed ${textsOf(past.log.slice(action.to))}`;
@@ -46,8 +48,8 @@ export function stoppedForNothing(action: Action, past: Past, trace?: Trace): Ob
   const { log, safe, hasHole } = past;
   const what = `${action.by} reported damage`;
   if (hasHole) {
-    const should = 'With `marksFlushes`, it has to end the log there, and start';
-    return [`${what}, but the crash only left a hole in writes that weren't flushed. ${should}.`];
+    const advice = 'With `marksFlushes`, it has to end the log there, and start';
+    return [`${what}, but the crash only left a hole in writes that weren't flushed. ${advice}.`];
   }
   for (const entry of log) {
     const joined = joinedLine(entry, action, trace);
@@ -86,23 +88,24 @@ export function lostEntries(
 }
 
 /** The sentence for an entry that was recovered where there should be another one, or none. */
-export function wrongEntry({ by, entries = [] }: Action, at: number, past: Past): Objection {
-  const [entry, should] = [entries[at] as string, past.log[at]];
-  if (should?.isDrawn && keyOf(entry) === keyOf(should.text)) {
+export function wrongEntry({ by, entries = [] }: Action, position: number, past: Past): Objection {
+  const [entry, expected] = [entries[position] as string, past.log[position]];
+  // The store had picked this entry's value at random.
+  if (expected?.isDrawn && keyOf(entry) === keyOf(expected.text)) {
     return [
-      `${by} had drawn ${should.text}, but its log only says “${named(entry)}”. So it draws another number after every restart.`,
+      `${by} had drawn ${expected.text}, but its log only says “${named(entry)}”. So it draws another number after every restart.`,
     ];
   }
-  const isLater = past.log.some((each) => each !== should && isSame(each, entry));
-  if (should !== undefined && isLater) {
-    const isAgain = past.log.some(
-      ({ text }, i) => text === should.text && past.log[i + 1] === should,
+  const isElsewhereInLog = past.log.some((each) => each !== expected && isSame(each, entry));
+  if (expected !== undefined && isElsewhereInLog) {
+    const isRepeat = past.log.some(
+      ({ text }, i) => text === expected.text && past.log[i + 1] === expected,
     );
-    const missed = named(should.text);
-    const why = past.hasHole ? `. ${HOLE}` : '';
-    if (isAgain)
+    const missed = named(expected.text);
+    const why = past.hasHole ? `. ${HOLE_HINT}` : '';
+    if (isRepeat)
       return [`${by} recovered ${missed} only once, although it was written twice in a row.`];
-    if (!entries.some((each) => isSame(should, each)))
+    if (!entries.some((each) => isSame(expected, each)))
       return [`${by} recovered ${named(entry)}, but not ${missed}, which came before it${why}.`];
     const { length } = past.log;
     const count =
@@ -110,14 +113,14 @@ export function wrongEntry({ by, entries = [] }: Action, at: number, past: Past)
         ? ''
         : `. It recovered ${entries.length} entries, and its log had ${length}`;
     return [
-      `${by} recovered ${named(entry)} as entry ${at + 1}, where ${missed} belongs${count}${why}.`,
+      `${by} recovered ${named(entry)} as entry ${position + 1}, where ${missed} belongs${count}${why}.`,
     ];
   }
   const [why, ...others] = whyUnexpected(entry, past);
   return [`${by} recovered ${named(entry) || 'an empty entry'}, ${why}.`, ...others];
 }
 
-const HOLE = 'The crash had left a hole there, and a log ends at a hole';
+const HOLE_HINT = 'The crash had left a hole there, and a log ends at a hole';
 
 /** Explains an entry that shouldn't be there. */
 export function whyUnexpected(entry: string, past: Past): readonly [string, ...Action[]] {
@@ -131,7 +134,7 @@ export function whyUnexpected(entry: string, past: Past): readonly [string, ...A
   if (log.some(({ text }) => text === entry)) return ['but it was only written once'];
   if (entry.includes('▒') || entry.includes('\0'))
     return [
-      `which nobody wrote. ${past.hasHole ? HOLE : `A crash tore the write, and left ${entry.includes('▒') ? 'garbage' : 'zeros'}`}`,
+      `which nobody wrote. ${past.hasHole ? HOLE_HINT : `A crash tore the write, and left ${entry.includes('▒') ? 'garbage' : 'zeros'}`}`,
     ];
   const torn = entry && log.find(({ text }) => text.startsWith(entry));
   return [torn ? `but that's only the beginning of ${named(torn.text)}` : 'which nobody wrote'];
@@ -155,11 +158,11 @@ function joinedLine({ text }: Entry, { by, index = 0 }: Action, trace?: Trace): 
     .findLast((each) => isBefore(each) && each.text.includes(text))?.text;
   // A log without line breaks has no lines to share.
   if (restart === undefined || !written?.endsWith('\n')) return undefined;
-  const own = written.split('\n').find((line) => line.includes(text)) as string;
+  const record = written.split('\n').find((line) => line.includes(text)) as string;
   const lines = String(diskAt(trace, restart)['log']).split('\n');
   // A value may be a copy of a record.
-  if (lines.includes(own)) return undefined;
-  const line = lines.find((each) => each.endsWith(own));
+  if (lines.includes(record)) return undefined;
+  const line = lines.find((each) => each.endsWith(record));
   return line && `${by} appended ${named(text)} in the middle of a line: “${named(line)}”`;
 }
 

@@ -1,4 +1,5 @@
 // The monitor's rules for CheckQuorum: a leader steps down when no majority answers its heartbeats, in time but not early.
+// `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
 import { isRunning, list, newsFor, type ProcessId, type TraceEvent } from '#harness';
 import { earlierLeadHint } from '../../../shared/election/observed-server.ts';
 import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
@@ -9,7 +10,7 @@ export const PATIENCE_MS = 600;
 /** A leader has to stay while a majority has answered it within this time. */
 export const SHORT_SILENCE_MS = 120;
 /** After so long, a leader may have given up on a peer, so a sentence mentions that peer. */
-const LONG_MS = 5_000;
+const LONG_SILENCE_MS = 5_000;
 
 export class CheckQuorumRules extends ElectionRules {
   /** When each peer last answered the leader, in ms. The monitor keeps this up to date. */
@@ -20,6 +21,7 @@ export class CheckQuorumRules extends ElectionRules {
     this.#answerAt = answerAt;
   }
 
+  /** Whether the leader has gone without answers from a majority for long enough that it may step down. */
   mayStepDown(nowMs: number): boolean {
     return !this.server.isMajority(this.#answeringSince(nowMs - SHORT_SILENCE_MS).length);
   }
@@ -27,7 +29,7 @@ export class CheckQuorumRules extends ElectionRules {
   /** Judges a server that still leads at `nowMs`. `last` is the run's latest event. */
   checkMayLead(last: TraceEvent, nowMs: number): void {
     if (this.server.isMajority(this.#answeringSince(nowMs - PATIENCE_MS).length)) return;
-    // A majority is as old as its oldest answer.
+    // A majority takes `needed` peers besides the leader. `lastMs` is the latest time since which so many have answered.
     const needed = Math.floor((this.peers.length + 1) / 2);
     const lastMs = [...this.#answerAt.values()].toSorted((a, b) => b - a)[needed - 1] ?? 0;
     const later = this.peers.filter((id) => (this.#answerAt.get(id) ?? 0) > lastMs);
@@ -35,13 +37,15 @@ export class CheckQuorumRules extends ElectionRules {
       ({ process, message, at }) =>
         process === this.server.id && message.type === 'AppendEntriesReply' && at >= lastMs,
     );
-    const gone = this.peers.filter((id) => nowMs - (this.#answerAt.get(id) ?? 0) > LONG_MS);
-    const isWatching = isRunning(this.trace, this.server.id, 'check-quorum');
+    const longSilent = this.peers.filter(
+      (id) => nowMs - (this.#answerAt.get(id) ?? 0) > LONG_SILENCE_MS,
+    );
+    const isTimerRunning = isRunning(this.trace, this.server.id, 'check-quorum');
     const why =
-      isWatching && answers.some(({ message }) => message.term !== this.server.term)
+      isTimerRunning && answers.some(({ message }) => message.term !== this.server.term)
         ? ' Answers from an earlier term arrived late.'
-        : gone.length > 0
-          ? ` ${list(gone)} had been silent for over ${LONG_MS} ms.`
+        : longSilent.length > 0
+          ? ` ${list(longSilent)} had been silent for over ${LONG_SILENCE_MS} ms.`
           : this.#timerHint(last) + earlierLeadHint(this.server);
     const what = `should have stepped down by ${lastMs + PATIENCE_MS} ms, because no majority had answered it in term ${this.server.term} for ${PATIENCE_MS} ms`;
     const who = `It needs ${needed} of its ${this.peers.length} peers, and ${later.length === 0 ? 'none' : `only ${list(later)}`} had answered after ${lastMs} ms`;
@@ -71,13 +75,14 @@ export class CheckQuorumRules extends ElectionRules {
     return ` It last set its timer 'check-quorum' at ${last.at} ms, to ${last.ms} ms${why}.`;
   }
 
-  /** Judges a leader that steps down within its term. `aloneAt` is the last time at which it had a reason to, in ms. */
-  checkStepDown(trigger: TraceEvent, aloneAt: number): void {
+  /** Judges a leader that steps down within its term. `lackedMajorityAt` is when it last had a reason to, in ms. */
+  checkStepDown(trigger: TraceEvent, lackedMajorityAt: number): void {
     const { at } = trigger;
     const wonAt = this.server.wins.at(-1)?.at ?? 0;
     // A leader may notice a silence only at its next check.
-    if (aloneAt > Math.max(wonAt, at - PATIENCE_MS)) return;
+    if (lackedMajorityAt > Math.max(wonAt, at - PATIENCE_MS)) return;
     const answering = this.#answeringSince(at - SHORT_SILENCE_MS);
+    // Only a RequestVote and a PreVote have a `candidateId`.
     if (trigger.kind === 'deliver' && 'candidateId' in (trigger as Post).message) {
       const news = `when ${list(newsFor(this.server.id, [trigger]))}, which should have changed nothing, not even its term`;
       this.report('leading', `stopped leading term ${this.server.term} ${news}.`, trigger);

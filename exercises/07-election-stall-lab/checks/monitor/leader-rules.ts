@@ -1,4 +1,5 @@
 // The monitor's rules for a leader that can step down within its term: a server either leads or waits for a leader.
+// `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
 import type { TraceEvent } from '#harness';
 import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
 import { ElectionRules } from '../../../shared/election/rules.ts';

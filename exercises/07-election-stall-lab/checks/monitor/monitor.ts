@@ -1,5 +1,7 @@
 // Follows one server through an election with stickiness, PreVote and CheckQuorum. `ElectionMonitor` judges plain Raft,
 // and calls the methods below at each step. They add the rules of the remedies that are on, from the files beside this one.
+// A step is one event at the server (`trigger`), with the message that it `got`, those that it `sent`, and all that it
+// `did`. A `Post` is the trace's entry for a message.
 import { declareRules, type ProcessId, type TraceEvent } from '#harness';
 import {
   ELECTION_OBLIGATIONS,
@@ -30,8 +32,8 @@ export class Monitor extends ElectionMonitor {
   readonly #leader: LeaderRules;
   readonly #quorum: CheckQuorumRules;
 
-  constructor(setting: MonitorSetting, settings: Settings) {
-    super(setting, settings.electionTimeoutMs);
+  constructor(observed: MonitorSetting, settings: Settings) {
+    super(observed, settings.electionTimeoutMs);
     const { peers, trace } = this;
     const scope = { server: this, peers, trace, report: this.breaks.bind(this) };
     this.#settings = settings;
@@ -91,12 +93,14 @@ export class Monitor extends ElectionMonitor {
   protected override acts(step: ElectionStep, mayRestartTimer: boolean): void {
     const { trigger, got, sent, did } = step;
     const isTransfer = got?.message.type === 'TimeoutNow';
+    // A leader shows that it steps down by starting its timer 'election'.
     const isWaiting = did.findLast(isElectionTimer)?.kind === 'timer-set';
     if (this.role === 'leader' && isWaiting && !isTransfer) {
       this.role = 'follower';
       this.#quorum.checkStepDown(trigger, this.aloneAt);
     }
 
+    // A server that has just led, restarted or heard of a higher term (`mayRestartTimer`) may ask without a timeout.
     const asksEarly = mayRestartTimer && sent.some(({ message }) => message.type === 'PreVote');
     if (!this.#settings.preVote) super.acts(step, mayRestartTimer);
     else if (isElectionTimer(trigger) || asksEarly) this.#beginPreVote(step);
@@ -133,6 +137,7 @@ export class Monitor extends ElectionMonitor {
 
   /** Time has passed while the server leads: its heartbeats have to go on, and a majority has to answer them. */
   protected override watchLeader(last: TraceEvent, nowMs: number): void {
+    // `beatAt` has the time of the last heartbeat to each peer, and `aloneAt` that of the last reason to step down.
     const beatMs = Math.max(...this.beatAt.values());
     if (nowMs - beatMs > LEADER_SILENCE_MS) {
       this.#leader.reportSilence(beatMs, last);

@@ -1,13 +1,20 @@
 // The monitor's rules for a server that asks for pre-votes: it starts a term as soon as a majority says yes, and not before.
+// `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
 import { list, newsFor, type ProcessId, type TraceEvent, when } from '#harness';
 import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
 import { ElectionRules } from '../../../shared/election/rules.ts';
 
 export class PreCandidateRules extends ElectionRules {
-  /** The server's last round of PreVotes: its place in the trace, its number in a row, and the yeses that must count. */
+  /**
+   * The server's last round of PreVotes: where it began in the trace, how many rounds in a row that makes, and the peers
+   * whose yes the server has to count.
+   */
   #round = { index: 0, nth: 0, yeses: new Set<ProcessId>() };
-  /** Who has said yes about the next term since the server last heard a leader or restarted. These may count. */
-  readonly #willing = new Set<ProcessId>();
+  /**
+   * The peers that have said yes about the next term since the server last heard a leader or restarted. The server may
+   * count these, even if they answered an earlier round.
+   */
+  readonly #unexpiredVoters = new Set<ProcessId>();
   /** Every yes that has ever arrived, to explain a wrong count. */
   readonly #yeses: Post[] = [];
 
@@ -25,14 +32,14 @@ export class PreCandidateRules extends ElectionRules {
 
   /** The yeses so far no longer count. */
   expireYeses(): void {
-    this.#willing.clear();
+    this.#unexpiredVoters.clear();
   }
 
   recordReply(got: Post): void {
     const { nextTerm, voteGranted } = got.message;
     if (voteGranted) this.#yeses.push(got);
     if (nextTerm !== this.server.term + 1) return;
-    if (voteGranted) this.#willing.add(got.from);
+    if (voteGranted) this.#unexpiredVoters.add(got.from);
     if (this.server.role !== 'pre-candidate') return;
     // A voter may have heard its leader again, so a no may take back its yes.
     if (voteGranted) this.#round.yeses.add(got.from);
@@ -54,12 +61,12 @@ export class PreCandidateRules extends ElectionRules {
     const beat =
       this.server.heartbeat?.message.term === this.server.term ? this.server.heartbeat : undefined;
     const heard = beat && `it heard its leader again${when(beat)}`;
-    const willing = [...this.#willing];
-    if (!this.server.isMajority(willing.length)) {
-      const who = `${willing.length === 0 ? 'none' : `only ${list(willing)}`} of its ${this.peers.length} peers`;
+    const unexpiredVoters = [...this.#unexpiredVoters];
+    if (!this.server.isMajority(unexpiredVoters.length)) {
+      const who = `${unexpiredVoters.length === 0 ? 'none' : `only ${list(unexpiredVoters)}`} of its ${this.peers.length} peers`;
       const old = this.#yeses.findLast(
         ({ from, message, index }) =>
-          !willing.includes(from) && (message.nextTerm === term || index === request.cause),
+          !unexpiredVoters.includes(from) && (message.nextTerm === term || index === request.cause),
       );
       const why = old
         ? ` ${old.from}'s yes about term ${old.message.nextTerm}${when(old)} no longer counts.`

@@ -1,7 +1,11 @@
 // The monitor's rules for a voter: when stickiness makes it ignore a request for a vote, and how it answers a PreVote.
+// `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
 import { type ElectionPost as Post, senderTerm } from '../../../shared/election/protocol.ts';
 import { type ElectionRuleScope, ElectionRules } from '../../../shared/election/rules.ts';
 import type { Settings } from '../../election-stall-lab.ts';
+
+/** A sentence only mentions the shortest election timeout if it differs from this. */
+const USUAL_MIN_TIMEOUT_MS = 150;
 
 export class VoterRules extends ElectionRules {
   readonly #settings: Settings;
@@ -21,7 +25,7 @@ export class VoterRules extends ElectionRules {
       return { is: 'gone', why: `it had no leader in term ${this.server.term}` };
     const { min } = this.#settings.electionTimeoutMs;
     const ms = nowMs - heartbeat.at;
-    const limit = min === 150 ? '' : ` (settings.electionTimeoutMs.min is ${min})`;
+    const limit = min === USUAL_MIN_TIMEOUT_MS ? '' : ` (settings.electionTimeoutMs.min is ${min})`;
     if (ms > min) return { is: 'gone', why: `it hadn't heard its leader for ${ms} ms${limit}` };
     const zero = heartbeat.at === 0 ? '. That was at 0 ms, which is a time like any other' : '';
     return {
@@ -52,27 +56,27 @@ export class VoterRules extends ElectionRules {
     const { nextTerm = 0 } = got.message;
     const leader = this.leaderAt(at);
     const asked = `when ${from} asked whether it would win term ${nextTerm}`;
-    const breaks = (what: string) => this.report('granting', what, reply ?? got);
+    const reportAnswer = (what: string) => this.report('granting', what, reply ?? got);
     if (reply && reply.message.nextTerm !== nextTerm)
-      breaks(`answered about term ${reply.message.nextTerm} ${asked}.`);
+      reportAnswer(`answered about term ${reply.message.nextTerm} ${asked}.`);
     if (!reply && nextTerm <= this.server.term)
-      breaks(`didn't tell ${from} that term ${this.server.term} has begun, ${asked}.`);
+      reportAnswer(`didn't tell ${from} that term ${this.server.term} has begun, ${asked}.`);
     if (reply?.message.voteGranted) {
       const { whom = from } = this.server.votes.get(nextTerm) ?? {};
-      if (leader.is === 'alive') breaks(`said yes ${asked}, although ${leader.why}.`);
+      if (leader.is === 'alive') reportAnswer(`said yes ${asked}, although ${leader.why}.`);
       if (this.server.isBehind(from))
-        breaks(`said yes ${asked}, although ${this.server.bothLogs(from)}.`);
+        reportAnswer(`said yes ${asked}, although ${this.server.bothLogs(from)}.`);
       if (nextTerm < this.server.term)
-        breaks(`said yes ${asked}, although term ${this.server.term} had begun.`);
+        reportAnswer(`said yes ${asked}, although term ${this.server.term} had begun.`);
       if (whom !== from)
-        breaks(`said yes ${asked}, although it had voted for ${whom} in that term.`);
+        reportAnswer(`said yes ${asked}, although it had voted for ${whom} in that term.`);
     } else if (nextTerm > this.server.term && leader.is === 'gone' && !this.server.isBehind(from)) {
       const vote =
         this.server.votes.has(this.server.term) &&
         this.server.wins.at(-1)?.term !== this.server.term
           ? ` It had voted in term ${this.server.term}, but not in term ${nextTerm}.`
           : '';
-      breaks(
+      reportAnswer(
         `didn't say yes ${asked}, although ${leader.why}, and ${this.server.bothLogs(from)}.${vote}`,
       );
     }

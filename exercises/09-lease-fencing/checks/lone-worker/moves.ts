@@ -7,9 +7,22 @@ import { type Change, conflicts, etagOf, Store } from '../store.ts';
 import type { LeaseProtocol } from '../state.ts';
 import { Monitor } from './monitor.ts';
 
+/** A little more than anna's longest deadline, which is three leases. */
+const FINAL_WAIT_MS = 3.2 * leaseMs;
+/** Half of all random moves have an `ms` below this. A move that needs one more random choice compares the two. */
+const COIN_FLIP_MS = 300;
+/** A pause usually just outlasts anna's lease. */
+const USUAL_PAUSE_LEASES = 1.1;
+/** The lengths of a short and a long pause, by the move's `n`. */
+const PAUSE_LEASES_BY_N: Readonly<Record<number, number>> = { 2: 0.5, 12: 4 };
+/** With this `n`, no rival takes the lease during a pause. */
+const N_WITHOUT_RIVAL = 6;
+/** With this `n`, the rival gives the lease up again before the pause ends. */
+const N_RIVAL_GIVES_UP = 3;
+
 /** The details of a move. */
 interface Details {
-  /** How often, or which of a few ways, as each move sees fit. From 1 up. */
+  /** How often a fault strikes, or which form a move takes. Random walks mostly draw 1, 2 or 3, and sometimes 6 or 12. */
   readonly n: number;
   /** The time until the next move. */
   readonly ms: number;
@@ -48,23 +61,23 @@ export class Walk {
   /** Plays moves with their time in between, and then waits until her last deadline has passed. */
   play(moves: readonly Move[]): void {
     for (const move of moves) if (this.moves[move.does](move) !== false) this.#passTime(move.ms);
-    this.#passTime(3.2 * leaseMs);
+    this.#passTime(FINAL_WAIT_MS);
   }
 
   /** Plays a very long run. `setback` words its rounds, for the sentence of a failure. */
-  live(setback: string, { first, again, last, rounds = LARGE.setbacks }: Life): void {
-    this.act(first);
+  playLife(setback: string, { first, again, last, rounds = LARGE.setbacks }: Life): void {
+    this.playScene(first);
     for (let times = 1; times <= rounds && this.#world.trace.length < MAX_EVENTS; times++) {
-      // A back-off that grows in small steps needs more failures than there are rounds.
-      this.act(again, times % 4 === 1 ? BURST : 1);
+      // Every fourth round has a burst: a back-off that grows in small steps only shows after more failures than rounds.
+      this.playScene(again, times % 4 === 1 ? FAILURES_IN_BURST : 1);
       if (times > 1)
         this.#monitor.earlier = ` In ${times} earlier rounds of this run, anna ${setback}.`;
     }
-    this.act(last);
+    this.playScene(last);
   }
 
-  /** Plays moves without time in between. While she takes the lease, so many `failures` come in a row. */
-  act(scene: Scene, failures = 1): void {
+  /** Plays moves without time in between. A fault that stands right before 'works' strikes `failures` times in a row. */
+  playScene(scene: Scene, failures = 1): void {
     for (const [i, does] of scene.entries()) {
       this.moves[does]({ n: scene[i + 1] === 'works' ? failures : 1, ms: 0 });
       this.#monitor.check();
@@ -97,6 +110,7 @@ export class Walk {
       while (!hasIt() && this.#world.nowMs < nowMs + 5 * leaseMs) this.#passTime(TICK_MS);
       return false;
     },
+    // Like 'gets through', and then the store's answer has time to reach her.
     'gets it': () => {
       this.moves['gets through']();
       this.#passTime(answerMs + TICK_MS);
@@ -113,18 +127,19 @@ export class Walk {
     'waits a bit': () => this.#passTime(0.9 * leaseMs),
     // `n` chooses the length of the pause, and whether a rival takes the lease meanwhile, and gives it up again.
     pauses: (move: Details) => {
-      const ms = ({ 2: 0.5, 12: 4 }[move.n] ?? 1.1) * leaseMs;
+      const ms = (PAUSE_LEASES_BY_N[move.n] ?? USUAL_PAUSE_LEASES) * leaseMs;
       this.#monitor.faults.add('paused', this.#world.nowMs + ms);
       this.#world.pause('anna');
       this.#passTime(ms);
-      if (move.n !== 6) this.moves['rival takes'](move);
-      if (move.n === 3) this.moves['rival gives up'](move);
+      if (move.n !== N_WITHOUT_RIVAL) this.moves['rival takes'](move);
+      if (move.n === N_RIVAL_GIVES_UP) this.moves['rival gives up'](move);
       this.#world.resume('anna');
     },
     'pauses, then gets a 409': (move: Details) => {
       this.moves.conflicts({ ...move, n: 1 });
       this.moves.pauses(move);
     },
+    // Only if the lock is free, or hasn't been written for a whole lease.
     'rival takes': (move: Details) => {
       const { worker, at = 0 } = this.#monitor.past['lock'] ?? {};
       return (!worker || this.#world.nowMs - at >= leaseMs) && this.#takeAsRival(move);
@@ -152,6 +167,7 @@ export class Walk {
       const [token, until] = [lock.token + (n > 3 ? n : 0), [lock.until, 0, -1][n - 1] ?? 0];
       return this.#writeLock({ holder: '', token, until }, lock.holder);
     },
+    // The store answers the next `n` PUTs with 409.
     conflicts: ({ n }: Details) => this.#world.call('store', 'is busy', conflicts(n)),
     'conflicts for a lease': () => {
       this.#world.call('store', 'is busy', conflicts(Infinity));
@@ -180,6 +196,7 @@ export class Walk {
     },
     'loses requests': (move: Details) => this.#loseMessages('anna', 'store', move),
     'loses answers': (move: Details) => this.#loseMessages('store', 'anna', move),
+    // Loses as many requests as can time out within two leases.
     outage: ({ ms }: Details) =>
       this.#loseMessages('anna', 'store', { n: (2 * leaseMs) / answerMs, ms }),
     'slow requests': (move: Details) => this.#slowLink('anna', 'store', move),
@@ -209,13 +226,14 @@ export class Walk {
     return writes.findLast(({ about }) => hadFault || isNew(about as Change))?.at ?? -Infinity;
   }
 
+  /** Writes a new lease of ben or cara into the lock. Its token is the next one, or far higher if `n` is large. */
   #takeAsRival({ n, ms }: Details): void {
     const { lock, newest } = this.#monitor.past;
     const { nowMs } = this.#world;
     const token = Math.max(lock?.token ?? 0, newest?.token ?? 0) + (n > 3 ? 8 * n : 1);
     // Its clock may show anything, even the time that the last rival wrote.
     const until = [nowMs + leaseMs, this.#until, nowMs + 2 * HOUR_MS][(n - 1) % 4] ?? 0;
-    this.#writeLock({ holder: ms < 300 ? 'ben' : 'cara', token, until });
+    this.#writeLock({ holder: ms < COIN_FLIP_MS ? 'ben' : 'cara', token, until });
   }
 
   /** The lock, if a rival has it. */
@@ -237,7 +255,7 @@ export class Walk {
     const sent = this.#world.trace
       .all('send')
       .filter((each) => each.process === from && each.to === to);
-    const first = sent.length + (ms < 300 ? 2 : 1);
+    const first = sent.length + (ms < COIN_FLIP_MS ? 2 : 1);
     for (let nth = first; nth < first + n; nth++)
       this.#world.setFate(from, to, nth, { lose: true });
   }
@@ -261,7 +279,7 @@ export class Walk {
 }
 
 /** Failures in a row. Only after a single one does the brief demand the lease within its length. */
-const BURST = 6;
+const FAILURES_IN_BURST = 6;
 /** A life ends sooner for a worker that looks very often, whose run would take too long. */
 const MAX_EVENTS = 30_000;
 /** How often the limits are checked. */

@@ -12,6 +12,9 @@ import { failMissingLease } from '../missing-lease.ts';
 /** A run so far. */
 export interface Observed {
   readonly world: World;
+  /**
+   * The last write to the `lock`, and the last one that made her its holder (`anna's`). A write's `worker` is the holder.
+   */
   readonly past: Past;
   readonly anna: State;
   readonly faults: FaultLog;
@@ -22,7 +25,7 @@ export interface Observed {
 /** Each judges one of her events, with her state before it. */
 export const rules = [keepsLease, usesNewToken, retriesAfterConflict];
 
-/** At any time, she owes at most one thing. */
+/** Checks the one thing that she owes now, if any: to free the lock, take it, renew it, or notice that it's gone. */
 export function checkProgress(run: Observed): void {
   const { task, lease } = run.anna;
   const hasLock = run.past['lock']?.worker === 'anna';
@@ -35,6 +38,7 @@ export function checkProgress(run: Observed): void {
 
 /** Without a fault, she neither calls `lose()` nor changes her token. */
 function keepsLease({ world, anna, faults }: Observed, event: TraceEvent): void {
+  // If the event is her note that she holds a lease (`leads`) or has `lost` one, that field has the token.
   const { leads, lost } = notedIn(event);
   const { held, lastToken } = anna.lease;
   if ((leads ?? lost) === undefined || !held || faults.anySince(held.at - leaseMs)) return;
@@ -70,6 +74,7 @@ function takesInTime(run: Observed, task: Working): void {
 /** The brief's two limits: one for a free lease, and one for a takeover, which restarts with each write or fault. */
 function deadlineToTake({ past, anna, faults }: Observed, task: Working): number {
   const { beganMs, isContended } = task;
+  // The short limit is for a task's first lease, if no rival has had the lock, and at most one request has failed.
   const isFirstLease = anna.lease.lastToken === anna.lease.spentToken;
   if (!isContended && isFirstLease && faults.areMildSince(beganMs))
     return beganMs + (faults.anySince(beganMs) ? leaseMs : leaseMs / 2);

@@ -59,6 +59,7 @@ export function next(state: State, event: TraceEvent): State {
     return afterWrite(state, event.about as Change);
   if (event.process !== 'anna') return state;
   switch (event.kind) {
+    // A call from the test, which gives her a task.
     case 'step':
       return {
         ...state,

@@ -1,9 +1,14 @@
 // Tests one worker, anna, against scripted rivals and faults: in random walks, in chosen races, and in very long runs.
 // This file chooses the moves. moves.ts plays them, and has her judged after each.
+// A scene is a list of moves. anna 'works' when she gets a task, 'looks' with a GET, 'puts' with a PUT, and 'gets it'
+// when she has written her lease. With 'conflicts', the store answers 409.
 import { type Draw, LARGE, walks } from '#harness';
 import { HOUR_MS } from '../cluster.ts';
 import type { LeaseProtocol } from '../state.ts';
 import { type Life, type Move, type Scene, Walk } from './moves.ts';
+
+const LATENCY_MS = 10;
+const FAST_LATENCY_MS = 1;
 
 const AT_WORK: Scene = ['works', 'gets it'];
 const WAITING: Scene = ['rival takes', 'works'];
@@ -55,7 +60,10 @@ const SCENES = {
   ],
 } as const satisfies Record<string, readonly Scene[]>;
 
-/** For an `example`: random walks in which anna works again and again, next to rivals that write anything into the lock that the brief allows. */
+/**
+ * For an `example`: random walks in which anna works again and again, next to rivals that write anything into the lock
+ * that the brief allows. Every second walk has a fast network, and in every third, her clock is an hour ahead.
+ */
 export function loneWorker(
   protocol: LeaseProtocol,
   count: number,
@@ -67,14 +75,20 @@ export function loneWorker(
     return [draw.pick(['works', 'rival takes'] as const), 'works' as const, ...drawn].map(
       (does) => ({
         does,
+        // How often a fault strikes, or which form the move takes.
         n: draw.pick([1, 1, 1, 2, 2, 3, 3, 6, 12]),
+        // The time until the next move: up to almost a lease.
         ms: draw.pick([1, 15, 50, 120, 300, 300, 600, 950]),
       }),
     );
   };
   return () =>
     walks(count, movesOf, (moves, nth) =>
-      new Walk(protocol, nth % 2 === 0 ? 10 : 1, nth % 3 === 2 ? HOUR_MS : 0).play(moves),
+      new Walk(
+        protocol,
+        nth % 2 === 0 ? LATENCY_MS : FAST_LATENCY_MS,
+        nth % 3 === 2 ? HOUR_MS : 0,
+      ).play(moves),
     );
 }
 
@@ -98,7 +112,8 @@ const OVERLAPS: readonly Scene[] = [
 export function duringRequests(protocol: LeaseProtocol): () => void {
   const afterwards: Scene = ['waits a bit', ...AT_WORK, 'waits', 'finishes', 'waits a bit'];
   return () => {
-    for (const scene of OVERLAPS) new Walk(protocol, 10, 0).act([...scene, ...afterwards]);
+    for (const scene of OVERLAPS)
+      new Walk(protocol, LATENCY_MS, 0).playScene([...scene, ...afterwards]);
   };
 }
 
@@ -132,5 +147,5 @@ const LIVES = {
 
 /** The limits hold after any number of setbacks, so a back-off has to shrink again, and a budget has to refill. */
 export function longLife(protocol: LeaseProtocol, setback: keyof typeof LIVES): () => void {
-  return () => new Walk(protocol, 10, LARGE.clockMs).live(setback, LIVES[setback]);
+  return () => new Walk(protocol, LATENCY_MS, LARGE.clockMs).playLife(setback, LIVES[setback]);
 }
