@@ -12,7 +12,7 @@ import {
   triesAgain,
 } from './checks/invariants.ts';
 import { showsRecovery } from './checks/recovery.ts';
-import { playScenario, type Scenario, scenario, troubles } from './checks/runs.ts';
+import { playScenario, type Scenario, scenario, faultRows } from './checks/runs.ts';
 
 drawnAs(tries);
 
@@ -188,7 +188,7 @@ example(
 
 // ── The property ─────────────────────────────────────────────────────────────────────────────────
 
-const forClient = troubles((draw) =>
+const forClient = faultRows((draw) =>
   draw.pick([
     `pause for ${draw.integer(2, 10) * 100} ms`,
     `outage for ${draw.integer(1, 5)} s, ${draw.pick([50, 70, 90, 100])}% of tries`,
@@ -196,7 +196,7 @@ const forClient = troubles((draw) =>
   ]),
 );
 
-const forServer = troubles((draw) =>
+const forServer = faultRows((draw) =>
   draw.pick([
     `pause for ${draw.integer(1, 30) * 100} ms`,
     `surge for 2 s, ${draw.pick([120, 200, 300])} requests a second, timeouts of ${draw.pick([50, 100, 300])} and ${draw.pick([70, 100, 5000])} ms`,
@@ -212,7 +212,9 @@ liveness(
       'calm for 1 s',
       ...all.flatMap(({ row }) => [row, `recovery within ${seconds} s`]),
     ];
-    playScenario('client', rows(ofClient, 60), [withinBudget, recovers], { limitsDelays: true });
+    playScenario('client', rows(ofClient, 60), [withinBudget, recovers], {
+      isDelayLimitChecked: true,
+    });
     playScenario('server', rows(ofServer, 5), [boundsQueue, keepsGoodput, recovers]);
   }),
 );

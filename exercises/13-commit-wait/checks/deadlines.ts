@@ -1,4 +1,6 @@
 // Progress: each request gets its reply in time. If one doesn't, the sentence hints at why.
+// A request's `asked` and `replied` are events, whose `at` is the true time. Only a read has an `at` of its own: the time
+// that it asks about. `owes` and `neverReplied` end the check.
 import { declareRules, isRunning, neverReplied, owes, same, when } from '#harness';
 import {
   isBefore,
@@ -15,7 +17,10 @@ declareRules({ rules: ['a reply'] });
 /** The brief's limit for a client's wait. */
 export const MAX_WAIT_MS = 100;
 
-/** A store may commit its writes one by one. With more of them at once, the brief sets no limit. */
+/**
+ * `MAX_WAIT_MS` holds for up to so many waiting writes. A store may commit them one by one, so with more, each gets that
+ * long.
+ */
 const FEW_WRITES = 3;
 
 /** So many waiting requests that a store may have dropped one to make room. */
@@ -45,6 +50,7 @@ function failLate(run: StoreRun, late: Write | Read): never {
   const reply = requests.find((each) => each.asked === asked)?.replied;
   const arrived = trace.all('deliver').find(({ cause }) => cause === asked.index);
   const what = 'at' in late ? `read at ${late.at}` : `write at ${asked.at} ms`;
+  // An earlier read of the far future, behind which the late request may have queued.
   const distant = reads.find(
     (each) =>
       each.store === store &&
@@ -57,7 +63,7 @@ function failLate(run: StoreRun, late: Write | Read): never {
   const timeouts = trace
     .all('timeout')
     .filter(({ process, index }) => process === store && index < (reply?.index ?? Infinity));
-  // A diagram folds these into one line, so it looks as if the store had slept.
+  // The timeouts during the wait. A diagram folds them into one line, so it looks as if the store had slept.
   const { length } = timeouts.filter(({ at }) => at > dueMs(late));
   const awakeHint =
     length >= MANY_TIMEOUTS
@@ -124,7 +130,7 @@ function writesAheadOf(request: Request, { writes }: State): number {
   ).length;
 }
 
-/** The moment from which on a client waits for nothing but the clocks. */
+/** When a client's wait begins to count: at its request, or at the time that a read asks about, if that's later. */
 function dueMs({ asked, at = 0 }: Request & { readonly at?: number }): number {
   return Math.max(asked.at, at);
 }

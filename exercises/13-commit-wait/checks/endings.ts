@@ -4,8 +4,9 @@ import { expectReplies, idle, read, reread, wait, write, writeBurst } from './mo
 import { type StoreRun, unanswered } from './state.ts';
 
 export interface Ending {
+  /** The first three are streams of bob's requests. In the others, he reads the future: see `ENDINGS` below. */
   readonly kind: 'writes' | 'reads' | 'rereads' | 'distant' | 'ahead' | 'vigil';
-  /** The ms between two requests of a stream. A name that ends in `Ms` would let it shrink to 0. */
+  /** The ms between two requests of a stream. It isn't `pauseMs`, because the harness would shrink such a field to 0. */
   readonly pause: number;
   /** How many ms ahead a distant read asks. */
   readonly distance: number;
@@ -23,7 +24,7 @@ export function describeEnding({ kind, pause }: Ending): string {
   return `bob ${kind} every ${pause} ms, while others wait`;
 }
 
-/** Each kind of request: a write, and reads of an existing version, of the present, and of the near future. */
+/** The requests whose waits are tested: a write, and reads of an existing version, the present, and the near future. */
 const PROBES: readonly ((run: StoreRun) => void)[] = [
   (run) => write(run, 'alice', 'tokyo', 'x'),
   (run) => reread(run, 'carol', 'tokyo'),
@@ -31,9 +32,9 @@ const PROBES: readonly ((run: StoreRun) => void)[] = [
   (run) => read(run, 'carol', 'tokyo', run.nowMs + 10),
 ];
 
-/** Longer than a client may have to wait. */
+/** How long a stream of requests lasts at most: longer than a client may have to wait. */
 const STREAM_MS = 150;
-/** A store that looks at its clock in every ms gets through seconds of a long wait, and any other through all of it. */
+/** Ends a long wait early. A store that looks at its clock in every ms gets through seconds, and any other through all. */
 const LONG_WAIT_EVENTS = 4_000;
 
 const ENDINGS: Readonly<Record<Ending['kind'], (run: StoreRun, ending: Ending) => void>> = {
@@ -58,7 +59,7 @@ const ENDINGS: Readonly<Record<Ending['kind'], (run: StoreRun, ending: Ending) =
     for (let ms = 50; ms < STREAM_MS; ms += 3) read(run, 'bob', 'paris', run.nowMs + ms);
     writeBurst(run, 'alice', 'paris', 3);
   },
-  // Reads wait for minutes, and nothing wakes the store. A write comes between the last two.
+  // Three reads wait for over a minute, and no request wakes the store. A write comes between the times of the last two.
   vigil: (run) => {
     const { nowMs } = run;
     for (const ms of [0, 350, 1_000]) read(run, 'bob', 'paris', nowMs + LARGE.quietMs + ms);
@@ -71,7 +72,7 @@ const ENDINGS: Readonly<Record<Ending['kind'], (run: StoreRun, ending: Ending) =
 function probeDuringStream(
   run: StoreRun,
   pauseMs: number,
-  asks: (ms: number) => void,
+  sendNext: (ms: number) => void,
   probes = PROBES,
 ): void {
   write(run, 'alice', 'tokyo', 'y');
@@ -84,6 +85,6 @@ function probeDuringStream(
     );
   for (let ms = 0; ms < STREAM_MS && isWaiting(); ms += pauseMs) {
     wait(run, pauseMs);
-    asks(ms);
+    sendNext(ms);
   }
 }

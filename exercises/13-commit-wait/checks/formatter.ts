@@ -9,6 +9,8 @@ export const storeFormatter: Formatter<Message> = {
     read: ({ at }) => `read at ${at}`,
     answer: ({ at, value }) => `${value === null ? 'nothing' : show(value)} at ${at}`,
   },
+  // A store's state after an event, given the one `before`. `is` shows its clock, and `has` lists its committed values,
+  // each with its position (`place`) and timestamp (`small`).
   stands({ noted: { earliest, latest }, sent, before }) {
     if (earliest !== undefined) return { ...before, is: `clock says ${earliest} to ${latest}` };
     if (sent?.type !== 'committed') return undefined;

@@ -1,6 +1,8 @@
 // The verbs of `npm run catch 13`. Players predict the simplest right code, so each row is also played on a model of that.
 // Other right code may choose other timestamps. So a prediction is only held against a reply that agrees with the model,
 // and the invariants judge all replies.
+// A row's `answers` are its cells, by store. In the model, `until` is a write's timestamp, or the time that a read asks
+// about.
 import { ANY, impossible, LEAP_MS, type ProcessId, same, show, verbsFor, violated } from '#harness';
 import { expectReplies, idle, read, setClock, wait, write } from './moves.ts';
 import {
@@ -18,7 +20,7 @@ export interface GameContext extends Context {
 type GameRun = StoreRun<GameContext>;
 
 /** The menu calls all timestamps above this one `higher`. */
-const HIGHEST = 121;
+const MAX_MENU_TIMESTAMP = 121;
 /** The value behind each of the menu's words. */
 const VALUES: Readonly<Record<string, unknown>> = {
   x: 'x',
@@ -106,14 +108,11 @@ function expectValue(run: GameRun, request: ModelRequest, predicted: string): vo
 /** Fails if a write got the model's timestamp, and the player predicted another. */
 function expectTimestamp(run: GameRun, request: ModelRequest, predicted: string): void {
   const { store, until } = request;
-  const {
-    value,
-    timestamp,
-    trueTimeAtArrival: said,
-  } = lastOf(run.history.state.writes, request) ?? {};
-  if (timestamp !== until || predicted === (until > HIGHEST ? 'higher' : String(until))) return;
+  const { value, timestamp, trueTimeAtArrival } = lastOf(run.history.state.writes, request) ?? {};
+  if (timestamp !== until || predicted === (until > MAX_MENU_TIMESTAMP ? 'higher' : String(until)))
+    return;
   violated(
-    `${store} gave ${show(value)} the timestamp ${timestamp}. When it arrived, TrueTime said ${said?.earliest} to ${said?.latest}.`,
+    `${store} gave ${show(value)} the timestamp ${timestamp}. When it arrived, TrueTime said ${trueTimeAtArrival?.earliest} to ${trueTimeAtArrival?.latest}.`,
   );
 }
 

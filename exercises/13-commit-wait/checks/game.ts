@@ -2,7 +2,9 @@
 import type { Game } from '#harness';
 
 const VALUES = '{x|y|z|0|null|a list|object a|object b}';
+/** The times that a read can ask about. Most are near 104, the time at which a game starts. */
 const TIMES = '{-1|0|99|100|103|104|107|108|109|110|111|112|113|116|117|121|164|200|tomorrow}';
+/** The timestamps that a player can predict for a write. */
 const TIMESTAMPS =
   '{100|104|105|106|107|108|109|110|111|112|113|114|115|116|117|118|119|120|121|higher}';
 

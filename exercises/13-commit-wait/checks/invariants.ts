@@ -1,5 +1,8 @@
 // What a store's replies have to satisfy. Each function gets a fact and the state with that fact, and returns a sentence
 // if it objects. The test file has the invariant about real-time order.
+// A fact is one event, such as a reply that the store `by` sends to the client `peer`. Its `at` is the true time, which no
+// store knows. A read's `at` is the time that the client asks about. A request's `replied` is the fact of its reply.
+// `lastUpTo` finds the committed write with the highest timestamp up to a time. Facts after a sentence get marked.
 import { type Fact, same, show, when } from '#harness';
 import type { Message } from '../commit-wait.ts';
 import { lastUpTo, type Request, type State, type StoreRule, writeCommittedIn } from './state.ts';
@@ -11,6 +14,7 @@ export const replies: StoreRule = (fact, _history, { writes, reads }) => {
   const { by: store, peer: client } = fact;
   const requests: readonly Request[] = fact.type === 'committed' ? writes : reads;
   if (requests.findLast(({ replied }) => replied === fact)) return undefined;
+  // `ownAt` is the message's own field `at`: the time that was asked about.
   const what =
     fact.type === 'committed'
       ? `that ${show(fact.value)} was committed`
@@ -20,7 +24,7 @@ export const replies: StoreRule = (fact, _history, { writes, reads }) => {
   ];
 };
 
-/** Commit wait: a write is committed only once its timestamp has passed. A fact's `at` is the true time. */
+/** Commit wait: a write is committed only once its timestamp has passed. */
 export const commitWait: StoreRule = (fact, _history, state) => {
   const write = writeCommittedIn(fact, state);
   return !write || write.timestamp < fact.at ? undefined : [committedTooEarly(write, fact)];
@@ -29,12 +33,13 @@ export const commitWait: StoreRule = (fact, _history, state) => {
 /** No read sees a write before that write's timestamp has passed. */
 export const hiddenUntilPast: StoreRule = (fact, _history, state) => {
   for (const { read, writes } of readsToJudge(fact, state)) {
-    const { store, client, value, at, replied } = read;
-    const seen = lastUpTo(at, writes);
+    const { store, client, value, at: readTime, replied } = read;
+    const seen = lastUpTo(readTime, writes);
     if (!replied || !seen || !same(seen.value, value) || seen.timestamp < replied.at) continue;
-    // An older version may have the same value.
-    const over = writes.filter(({ timestamp }) => timestamp < replied.at);
-    if (same(lastUpTo(at, over)?.value ?? null, value)) continue;
+    // The answer has the value of a write whose timestamp hadn't passed. That's fine if the newest version that it was
+    // allowed to show has the same value.
+    const pastWrites = writes.filter(({ timestamp }) => timestamp < replied.at);
+    if (same(lastUpTo(readTime, pastWrites)?.value ?? null, value)) continue;
     return [
       `${store} showed ${show(value)} to ${client}${when(replied)}, but its timestamp, ${seen.timestamp}, may not have passed yet.`,
       replied,
@@ -47,15 +52,15 @@ export const hiddenUntilPast: StoreRule = (fact, _history, state) => {
 export const snapshotReads: StoreRule = (fact, _history, state) => {
   const store = fact.by;
   const written = writeCommittedIn(fact, state);
-  const twin =
+  const tiedWrite =
     written &&
     state.writes.find(
       (each) => each.timestamp === written.timestamp && each.store === store && each !== written,
     );
-  if (written !== undefined && twin?.replied !== undefined) {
+  if (written !== undefined && tiedWrite?.replied !== undefined) {
     return [
-      `${store} gave ${show(twin.value)} and ${show(written.value)} the same timestamp, ${twin.timestamp}. Nobody can tell which of them is newer.`,
-      twin.replied,
+      `${store} gave ${show(tiedWrite.value)} and ${show(written.value)} the same timestamp, ${tiedWrite.timestamp}. Nobody can tell which of them is newer.`,
+      tiedWrite.replied,
     ];
   }
   for (const { read, writes } of readsToJudge(fact, state)) {
@@ -83,7 +88,7 @@ function readsToJudge(fact: Fact<Message>, state: State) {
   const writes = state.writes.filter((write) => write.store === store);
   return (
     reads
-      // A read may have seen a write whose timestamp no reply has shown yet.
+      // A read that may have seen an uncommitted write is judged later, when that write's reply shows its timestamp.
       .filter(({ value }) => !writes.some((write) => !write.replied && same(write.value, value)))
       .map((read) => ({ read, writes }))
   );

@@ -1,6 +1,6 @@
 // One very long run of one store, to catch fixed-size buffers, lost precision, and values that are taken for each other.
 import { checkShortest } from '#harness';
-import { stores } from './cluster.ts';
+import { stores, USUAL_UNCERTAINTY_MS } from './cluster.ts';
 import { snapshotReads } from './invariants.ts';
 import {
   awaitReplies,
@@ -34,14 +34,15 @@ const PHASES: readonly ((run: StoreRun) => void)[] = [
     write(run, 'alice', 'paris', value);
     awaitReplies(run);
   }),
-  // A crowd of reads waits for a write.
+  // Many reads of the next 20 ms wait together with a write.
   (run) => {
     write(run, 'alice', 'paris', 'y');
     for (let i = 0; i < MANY; i++) read(run, 'bob', 'paris', run.nowMs + (i % 20));
     expectReplies(run);
   },
+  // Many writes wait, and then the clock jumps ahead.
   (run) => {
-    pileUp(run, 'alice', 'paris', MANY, 4);
+    pileUp(run, 'alice', 'paris', MANY, USUAL_UNCERTAINTY_MS);
     expectReplies(run);
   },
   ...IDLE_MS.map((ms) => (run: StoreRun) => {
@@ -56,8 +57,8 @@ const protocol = protocolWith({ history: snapshotReads });
 /** Plays all phases, and then reads every version. @throws Broken */
 export function playLongLife(): void {
   checkShortest(PHASES, (phases) => {
-    const run = protocol.start(stores({ paris: 4 }));
-    startClock(run, 'paris', -4);
+    const run = protocol.start(stores({ paris: USUAL_UNCERTAINTY_MS }));
+    startClock(run, 'paris', -USUAL_UNCERTAINTY_MS);
     wait(run, 100);
     for (const playPhase of phases) playPhase(run);
     readAllVersions(run);

@@ -4,7 +4,10 @@ import type { Message } from '../commit-wait.ts';
 import { checkDeadlines, dueSoon, MAX_WAIT_MS } from './deadlines.ts';
 import type { StoreRun } from './state.ts';
 
-/** Much longer than a client has to wait. */
+/** How far before a version a read asks. It's less than 1 ms, because timestamps may have fractions. */
+const MOMENT_MS = 0.25;
+
+/** How long `awaitCommit` and `awaitReplies` wait at most: much longer than a client has to. */
 const GIVE_UP_MS = 500;
 const MAX_IDLE_EVENTS = 500;
 
@@ -51,6 +54,7 @@ export function pileUp(
   // If the burst got timestamps in fractions of a ms, those may collide with that of a write in the next ms.
   wait(run, 1);
   write(run, 'carol', store, 'next');
+  // A commit wait takes twice the uncertainty, so the clock jumps just before the first one ends.
   wait(run, Math.max(0, 2 * offMs - 2));
   setClock(run, store, offMs);
 }
@@ -70,7 +74,7 @@ export function readAllVersions(run: StoreRun): void {
   for (const { store, timestamp, replied } of run.history.state.writes) {
     if (!replied) continue;
     read(run, 'bob', store, timestamp);
-    read(run, 'bob', store, timestamp - 0.25);
+    read(run, 'bob', store, timestamp - MOMENT_MS);
   }
 }
 

@@ -38,6 +38,7 @@ export function scheduleWith(invariants: NamedInvariants) {
   const reading = new Protocol({ ...definition, invariants, variants: withExtraReads });
   const plain = new Protocol({ ...definition, invariants, variants: asDrawn });
   return (text: string) => () => {
+    // `isWritten` plays the table, and returns false if it reaches a step that the attendee hasn't written yet.
     if (!isWritten(reading.schedule(text))) plain.schedule(text)();
   };
 }

@@ -25,7 +25,7 @@ type Place = 'paris' | 'tokyo';
 /** The uncertainty of each clock, and the time at which a run starts. */
 type Setting = Readonly<Record<Place | 'start', number>>;
 
-/** Times begin at 0, or soon get another digit or bit. */
+/** In ms. A run starts near 0, or shortly before times get another digit (100, 1,000) or outgrow 32 bits. */
 const SETTINGS = {
   usual: { paris: 4, tokyo: 7, start: 970 },
   early: { paris: 4, tokyo: 4, start: 8 },
@@ -67,9 +67,9 @@ export function describeStep({ does, client, store, value, side }: Step): string
 
 /** Seconds, minutes and months. A read that far ahead is still waiting when the run ends. */
 export const DISTANT_MS = [3_000, 900_000, 2 ** 33];
-/** Writes in one ms. More than fit between two ms in steps of a tenth. */
+/** The number of writes that a burst sends in one ms: too many for timestamps that are 0.1 ms apart. */
 const BURST = 12;
-/** The usual clock in tokyo drifts. It needs room for that, which lasts for 20 seconds. */
+/** In the usual setting, tokyo's clock drifts. `roomMs` of its uncertainty is reserved for that, enough for 20 seconds. */
 const DRIFT = { ppm: 100, roomMs: 2 };
 
 interface Generated {
@@ -77,7 +77,7 @@ interface Generated {
   readonly steps: readonly Step[];
 }
 
-/** A property applies its invariants when the run is over. */
+/** A protocol without invariants, because a property applies its own when the run is over. */
 const unjudged = protocolWith({});
 
 /** No clock is ever off by more than TrueTime says. At first, they're as far apart as they can be. */

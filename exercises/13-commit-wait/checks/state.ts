@@ -75,6 +75,7 @@ export function next(state: State, fact: Fact<Message>): State {
         store: peer,
         client: by,
         asked: fact,
+        // The message's own field `at`. `fact.at` is when it was sent.
         at: fact.ownAt as number,
         replied: undefined,
         value: undefined,

@@ -42,6 +42,7 @@ export function wrongAnswer(
   writes: readonly Write[],
 ): Violation {
   const { store, client, at, value } = read;
+  // `last` is the write that the read should have returned, and `seen` the one whose value it did return.
   const last = lastUpTo(at, writes);
   const alike = writes.filter((write) => value !== null && same(write.value, value));
   const seen = lastUpTo(at, alike) ?? alike[0];
@@ -87,9 +88,9 @@ function whyMissed({ timestamp, asked }: Write, at: number, writes: readonly Wri
 const MANY_WRITES = 10;
 
 /** ` TrueTime said 100 to 108.`, or that the attempt's `trueTime()` missed the true time of this fact. */
-function trueTimeHint(says: Interval | undefined, fact: Fact<Message>): string {
-  if (says === undefined) return '';
-  const { earliest, latest, uncertaintyMs } = says;
+function trueTimeHint(trueTime: Interval | undefined, fact: Fact<Message>): string {
+  if (trueTime === undefined) return '';
+  const { earliest, latest, uncertaintyMs } = trueTime;
   const isTrue = earliest <= fact.at && fact.at <= latest;
   const here =
     uncertaintyMs === USUAL_UNCERTAINTY_MS

@@ -66,6 +66,7 @@ export class Bank extends Process<Message> {
 
 interface State {
   balance: number;
+  /** The number of transfers so far, from which their ids are made. */
   sent: number;
   /** The transfers that have no receipt yet. */
   outbox: Transfer[];

@@ -25,7 +25,7 @@ export const IS_ASKED = 'a bank is asked to pay';
 export const passesRightBanks = passesAll(() => {
   const cover = (history: readonly Call[]) => void (history.length > 0 && covered(IS_ASKED));
   const all = Object.entries(rightBanks).map(
-    ([name, Kind]) => [name, testOf(Kind, cover)] as const,
+    ([name, BankClass]) => [name, testOf(BankClass, cover)] as const,
   );
   return Object.fromEntries(all);
 });
@@ -33,6 +33,7 @@ export const passesRightBanks = passesAll(() => {
 /** A script that fails if the attendee's test misses this bank. Its verdict is *to do* until so many `steps` are written. */
 export function catches(wrong: WrongBank, steps: number): () => void {
   return () => {
+    // Calling a step that isn't written throws its `todo`, which ends the script.
     for (const step of STEPS.slice(0, steps)) if (isToDo(step)) step();
     const trace = traceOf(wrong);
     let [asked, accepted] = [0, 0];
@@ -42,6 +43,7 @@ export function catches(wrong: WrongBank, steps: number): () => void {
     });
     if (failsWithin(RUNS, test)) return;
 
+    // The test has missed the bug. `wrong` comes with a run that shows it, and the rest explains the miss with that run.
     const missing = wrong.faults
       ?.map(({ kind }) => (kind === 'crash-mid-step' ? 'crash' : kind))
       .find((kind) => !faults()?.some((name) => name === kind));
@@ -58,10 +60,10 @@ export function catches(wrong: WrongBank, steps: number): () => void {
 }
 
 /** The attendee's test, as far as it's written. It sees only the balances, so it can't tell which bank it has got. */
-function testOf(Kind: typeof Bank, onEnd: (history: readonly Call[]) => void): System {
+function testOf(BankClass: typeof Bank, onEnd: (history: readonly Call[]) => void): System {
   const [hasInvariant, hasEventually, hasFaults] = STEPS.slice(1).map((step) => !isToDo(step));
   /** The balance of a call's bank right after it, by its place in the history. */
-  const hadAt = new Map<number, number>();
+  const balanceAfterCall = new Map<number, number>();
   /** Calls one of the attendee's predicates with the balances. A plain `false` becomes a sentence. */
   const ask = (predicate: typeof invariant, processes: object, history: readonly object[]) => {
     const { bern, oslo, rome } = processes as Record<keyof Banks, Bank>;
@@ -73,21 +75,21 @@ function testOf(Kind: typeof Bank, onEnd: (history: readonly Call[]) => void): S
     const open = made.find(({ result }) => result === undefined);
     const refused = made.findLast(({ result }) => result === false);
     const no = refused
-      ? ` ${refused.client} has refused ${show(refused.argument)}, when it had ${hadAt.get(made.indexOf(refused))}.`
+      ? ` ${refused.client} has refused ${show(refused.argument)}, when it had ${balanceAfterCall.get(made.indexOf(refused))}.`
       : '';
     const also = open ? ` A call of ${open.client} has no result.` : no;
     return `it returned false for ${show({ bern: b, oslo: o, rome: r })}.${also}`;
   };
   return {
-    processes: { bern: Kind, oslo: Kind, rome: Kind },
+    processes: { bern: BankClass, oslo: BankClass, rome: BankClass },
     calls: onlyPay(calls()),
     faults: hasFaults ? (faults() ?? []) : [],
     invariant(processes, history) {
       const last = history.at(-1);
       // Each run begins without calls.
-      if (last === undefined) hadAt.clear();
-      else if (!hadAt.has(history.length - 1))
-        hadAt.set(history.length - 1, (processes[last.client] as Bank).state.balance);
+      if (last === undefined) balanceAfterCall.clear();
+      else if (!balanceAfterCall.has(history.length - 1))
+        balanceAfterCall.set(history.length - 1, (processes[last.client] as Bank).state.balance);
       return !hasInvariant || ask(invariant, processes, history);
     },
     eventually(processes, history) {
@@ -106,12 +108,12 @@ function onlyPay(all: ReturnType<typeof calls> | undefined): NonNullable<System[
   return all ?? {};
 }
 
-const OPENING = { bern: { balance: 100 }, oslo: { balance: 100 }, rome: { balance: 100 } };
+const OPENING_BALANCES = { bern: { balance: 100 }, oslo: { balance: 100 }, rome: { balance: 100 } };
 /** A sample call of each step, to find out whether it's written. */
 const STEPS: readonly (() => unknown)[] = [
   () => calls(),
-  () => invariant(structuredClone(OPENING), []),
-  () => eventually(structuredClone(OPENING), []),
+  () => invariant(structuredClone(OPENING_BALANCES), []),
+  () => eventually(structuredClone(OPENING_BALANCES), []),
   () => faults(),
 ];
 

@@ -2,6 +2,9 @@
 import type { Payment } from '../write-the-test.ts';
 import { Bank, type Message } from './bank.ts';
 
+const RETRY_MS = 60;
+const BATCH_MS = 250;
+
 /** Sends a transfer only when the one before it has its receipt. So money overtakes other money in other ways. */
 class OneAtATime extends Bank {
   override receive(message: Message, from: string): void {
@@ -14,7 +17,7 @@ class OneAtATime extends Bank {
     const [first] = this.state.outbox;
     if (first === undefined) return;
     this.send(first.to, first);
-    this.setTimer('retry', 60);
+    this.setTimer('retry', RETRY_MS);
   }
 }
 
@@ -28,7 +31,8 @@ class InBatches extends Bank {
   }
 
   override sendOutbox(): void {
-    if (this.state.outbox.length > 0) this.setTimer('batch', 250 - (Math.floor(this.now()) % 250));
+    if (this.state.outbox.length > 0)
+      this.setTimer('batch', BATCH_MS - (Math.floor(this.now()) % BATCH_MS));
   }
 
   override timeout(): void {

@@ -1,4 +1,5 @@
 // The mutants: banks with one bug each, and a run that shows it. Reading this file spoils the exercise.
+// Each run has the banks bern, oslo and rome, which all begin with a balance of 100.
 import type { Fault, TraceEvent } from '#harness';
 import { Bank, type Message, type Payment } from './bank.ts';
 
@@ -145,6 +146,7 @@ export const forgets: WrongBank = {
   },
   harm: 'It forgets which transfers it has had. Bern pays 30, and oslo gets 60.',
   payments: [{ atMs: 0, to: 'oslo', amount: 30 }],
+  // oslo crashes after its write and its flush, before it sends the receipt. So bern sends the transfer again.
   faults: [{ kind: 'crash-mid-step', process: 'oslo', afterEffect: 2, downMs: 20 }],
   shownBy: ['oslo', 'write'],
 };

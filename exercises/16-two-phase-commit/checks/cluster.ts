@@ -1,8 +1,10 @@
 // Who runs: a travel agency as the coordinator, and the participants that each book one part of a trip.
+// The attempt is the attendee's file. A `Call` is a step that a test makes a server take: `act` runs on that server, and
+// `label` names the step in diagrams.
 import type { Call, Process, ProcessId } from '#harness';
 import { Coordinator, type Message, Participant, type Tx } from '../two-phase-commit.ts';
 
-/** The coordinator's name. The attempt has it too, but may have changed it. */
+/** The coordinator's name. It isn't imported from the attempt, where an attendee may have changed it. */
 export const agency = 'agency';
 export const participants = ['flight', 'hotel', 'car'];
 
@@ -16,7 +18,10 @@ export const messages: readonly Message[] = [
 
 export type Server = Process<Message>;
 
-/** The coordinator is outside the cluster, so its `everyone` is the participants. */
+/**
+ * These participants, and the coordinator. It's listed as a client, so that its `everyone` and `broadcast` only cover the
+ * participants.
+ */
 export function cluster(ids: readonly ProcessId[]) {
   const processes: Record<ProcessId, new () => Server> = {};
   for (const id of ids) processes[id] = Participant;
@@ -31,8 +36,8 @@ export function begins(tx: Tx): Call<Server> {
   };
 }
 
-/** The call with which a participant fills up, or gets room again. A full one has to vote no. */
-export function room(hasRoom: boolean): Call<Server> {
+/** The call that sets whether a participant can take another booking. A full one has to vote no. */
+export function setsRoom(hasRoom: boolean): Call<Server> {
   return {
     label: hasRoom ? 'has room' : 'is full',
     act: (server) => server instanceof Participant && (server.hasRoom = hasRoom),

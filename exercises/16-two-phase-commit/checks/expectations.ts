@@ -35,8 +35,8 @@ export function expectFinish(run: CommitRun, id: ProcessId, cell: string, after:
   if (cell !== 'finishes' || run.until(() => hasFinished(run, id))) return;
   const yes = run.history.state[tx]?.find(({ by, what }) => by === id && what === 'yes');
   if (!yes) hangs(run, id, `${id} didn't call finish for ${tx} ${after}.`);
-  const [sentence, ...at] = neverFinished(run.trace, allActions(run.history), yes);
-  stuck(sentence, run.trace, ...at);
+  const [sentence, ...marks] = neverFinished(run.trace, allActions(run.history), yes);
+  stuck(sentence, run.trace, ...marks);
 }
 
 /** The coordinator has to ask each participant to prepare. */

@@ -1,5 +1,8 @@
 // The invariants that atomicity rests on. Each gets a vote, a decision or a call of `finish`, and returns a sentence if it
 // objects. The test file has atomicity itself.
+// In such an action, the server `by` `does` something in the transaction `tx`, and `what` is yes or no for a vote, and
+// otherwise commit or abort. The `state` lists each transaction's earlier actions, and `members` are the participants. An
+// action after a sentence gets marked in the diagram.
 import { type History, list, when } from '#harness';
 import type { Message } from '../two-phase-commit.ts';
 import { type Action, actionIn, type CommitRule, earlier, type State } from './state.ts';
@@ -10,8 +13,8 @@ type Violation = ReturnType<CommitRule>;
 export function onNewAction(
   judge: (action: Action, history: History<Message, State>) => Violation,
 ): CommitRule {
-  return (fact, history, next) => {
-    const action = next === history.state ? undefined : actionIn(fact);
+  return (fact, history, stateAfter) => {
+    const action = stateAfter === history.state ? undefined : actionIn(fact);
     return action && judge(action, history);
   };
 }
@@ -35,6 +38,7 @@ export function contradiction(first: Action, second: Action): Violation {
 /** A participant never changes its vote. After the decision that would do no harm, so it's allowed then. */
 const voteIsFinal = onNewAction((action, { state }) => {
   if (action.does !== 'votes' || earlier(state, action.tx, 'decides').length > 0) return undefined;
+  // A repeated vote doesn't get here, so any earlier vote of this participant is the opposite one.
   const first = earlier(state, action.tx, 'votes').find(({ by }) => by === action.by);
   return first && [`${describe(first)}, and then ${action.what}${when(action)}.`, first];
 });
@@ -50,10 +54,10 @@ const neverAlone = onNewAction((action, { state }) => {
     ({ by, what }) => by !== action.by && action.what === (what === 'no' ? 'abort' : what),
   );
   if (isKnown) return undefined;
-  const other = action.what === 'abort' ? 'commit' : 'abort';
-  const decision = actions.find(({ does, what }) => does === 'decides' && what === other);
+  const opposite = action.what === 'abort' ? 'commit' : 'abort';
+  const decision = actions.find(({ does, what }) => does === 'decides' && what === opposite);
   if (decision) return [`${describe(action)}, although ${describe(decision)}.`, decision];
-  const sentence = `${describe(action)} on its own. It can't know that the decision won't be ${other}.`;
+  const sentence = `${describe(action)} on its own. It can't know that the decision won't be ${opposite}.`;
   return yes ? [sentence, yes] : [sentence];
 });
 
@@ -77,10 +81,12 @@ const decisionIsFinal = onNewAction((action, { state, members }) => {
   const isOver = members.every((id) => finished.some(({ by }) => by === id));
   if (isOver && action.what === 'abort') return undefined;
   const first = earlier(state, action.tx, 'decides').find(({ what }) => what !== action.what);
+  // Either there's no opposite decision, or another server sent it.
   if (first?.by !== action.by) return first && contradiction(first, action);
   return [`${describe(first)}, and then to ${action.what} it${when(action)}.`, first];
 });
 
+/** The invariants, under the names by which guarantees choose them. */
 export const supporting = {
   votes: voteIsFinal,
   unanimous,

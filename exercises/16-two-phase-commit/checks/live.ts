@@ -9,6 +9,7 @@ const DECISION_MS = 800;
 
 /** A coordinator with slow decisions. It's a member of the cluster, so that it can be killed, but its code only sees the participants. */
 class LiveCoordinator extends Coordinator {
+  /** The sends that are being delayed, by the name of their timer. */
   readonly #slow = new Map<string, () => void>();
   #decisions = 0;
 

@@ -13,6 +13,11 @@ import { agency } from './cluster.ts';
 import type { Action } from './state.ts';
 import { CALM_MS } from './time.ts';
 
+/**
+ * A participant hasn't given up if its last inquiry is this close to the end of the run, and after the faults (`CALM_MS`).
+ */
+const STILL_ASKING_MS = 3_000;
+
 export interface FinishedRun {
   readonly trace: Trace;
   /** The participants. */
@@ -77,7 +82,8 @@ export function neverFinished(
       trace.at(early.index),
     );
   if (!asked) return because('no decision arrived, and it never asked for one');
-  const isAsking = asked.at > (trace.events.at(-1)?.at ?? 0) - 3000 && asked.at > CALM_MS;
+  const isAsking =
+    asked.at > (trace.events.at(-1)?.at ?? 0) - STILL_ASKING_MS && asked.at > CALM_MS;
   const isAnswered = since.some(({ kind, cause }) => kind === 'send' && cause === heard?.index);
   if (heard && isAsking && !isAnswered) return because(`${agency} doesn't answer it`, heard);
   if (heard && isAsking) return because(`${agency}'s answers don't bring it the decision`, heard);

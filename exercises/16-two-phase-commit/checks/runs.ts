@@ -12,7 +12,15 @@ import {
   stuck,
   within,
 } from '#harness';
-import { agency, begins, cluster, messages, participants, room, type Server } from './cluster.ts';
+import {
+  agency,
+  begins,
+  cluster,
+  messages,
+  participants,
+  setsRoom,
+  type Server,
+} from './cluster.ts';
 import { allCommit, allFinish, type FinishedRun, inDoubt } from './liveness.ts';
 import { allActions, type CommitProtocol } from './state.ts';
 import { CALM_MS, waitPatiently } from './time.ts';
@@ -25,24 +33,26 @@ export interface Generated {
   readonly rooms?: readonly { atMs: number; participant: ProcessId; hasRoom: boolean }[];
 }
 
-/** More crashes than any fault plan has. */
+const CRASH_TEST_PARTICIPANTS = 2;
+
+/** So many crashes of each server lose its unflushed writes. That's more crashes than any fault plan has. */
 const MAX_CRASHES = 4;
 
-/** Plays trips and faults until no participant is in doubt, or time is up. `prepared` may plan a further crash. */
+/** Plays trips and faults until no participant is in doubt, or time is up. `planCrash` may plan a further crash. */
 export function inCluster(
   protocol: CommitProtocol,
   { faults = [], trips, rooms = [] }: Generated,
   size: number,
-  prepared = (world: Simulation<Server>) => world,
+  planCrash = (world: Simulation<Server>) => world,
 ): FinishedRun {
   const ids = participants.slice(0, size);
   const all = [agency, ...ids];
   const world = simulate<Server>({ ...cluster(ids), messages, faults: within(all, faults) });
   for (const id of all)
     for (let nth = 1; nth <= MAX_CRASHES; nth++) world.loseAtCrash(id, nth, 'unflushed');
-  prepared(world);
+  planCrash(world);
   const calls = [
-    ...rooms.map(({ atMs, participant: id, hasRoom }) => ({ atMs, id, ...room(hasRoom) })),
+    ...rooms.map(({ atMs, participant: id, hasRoom }) => ({ atMs, id, ...setsRoom(hasRoom) })),
     ...trips
       .toSorted((a, b) => a.atMs - b.atMs)
       .map(({ atMs }, i) => ({ atMs, id: agency, ...begins(`T${i + 1}`) })),
@@ -85,9 +95,17 @@ export function crashing(
 ): () => void {
   return () => {
     // Code that does nothing would survive every crash.
-    judge(protocol, allCommit, inCluster(protocol, { trips: generated.trips }, 2));
-    crashAnywhere(id, (prepared) =>
-      judge(protocol, allFinish, inCluster(protocol, generated, 2, prepared)),
+    judge(
+      protocol,
+      allCommit,
+      inCluster(protocol, { trips: generated.trips }, CRASH_TEST_PARTICIPANTS),
+    );
+    crashAnywhere(id, (planCrash) =>
+      judge(
+        protocol,
+        allFinish,
+        inCluster(protocol, generated, CRASH_TEST_PARTICIPANTS, planCrash),
+      ),
     );
   };
 }
@@ -95,6 +113,6 @@ export function crashing(
 /** @throws Broken if a run violates an invariant, or lacks what has to happen eventually */
 function judge(protocol: CommitProtocol, eventually: typeof allFinish, run: FinishedRun): void {
   protocol.check(run.trace, run.ids);
-  const [sentence, ...at] = eventually(run) ?? [];
-  if (sentence !== undefined) stuck(sentence, run.trace, ...at);
+  const [sentence, ...marks] = eventually(run) ?? [];
+  if (sentence !== undefined) stuck(sentence, run.trace, ...marks);
 }

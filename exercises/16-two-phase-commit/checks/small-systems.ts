@@ -16,6 +16,7 @@ export function small(
   return {
     ...cluster(ids),
     calls: calls ?? {},
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 30_000,
     deepEnough: 8,
     ...budgets,

@@ -5,7 +5,7 @@ import type { Message, Tx } from '../two-phase-commit.ts';
 import { agency, begins, participants, type Server } from './cluster.ts';
 import type { CommitRun } from './state.ts';
 
-/** The transactions of a table have lower numbers. */
+/** These transactions are numbered from T100 on. Those that a table names have lower numbers. */
 const FIRST_TRIP = 100;
 /** The work for one step, in turns of loops and calls. A step with much more would be taken for an infinite loop. */
 const MAX_EFFORT = 500_000;
@@ -25,6 +25,7 @@ function numberOf(tx: Tx): number {
 
 /** Lets the one server under test, the coordinator or the hotel, commit so many transactions. */
 export function commitMoreTrips(run: CommitRun, count: number): void {
+  // Only a test of the coordinator has all three participants.
   const id = participants.every((each) => run.ids.includes(each)) ? agency : 'hotel';
   const book = id === agency ? coordinate : participate;
   const named = run.trace.all('send').map(({ message }) => numberOf((message as Message).tx) || 0);
@@ -33,6 +34,7 @@ export function commitMoreTrips(run: CommitRun, count: number): void {
   for (let step = 0; step < MAX_STEPS && next < end; step++) {
     run
       .call(id, step === 0 ? `${count} more trips commit` : 'they go on', (server: Server) => {
+        // `effort()` is the work since this line. A step's last trip uses the real disk.
         const effort = effortFromNow();
         withFewerWrites(server, () => {
           while (next < end - 1 && effort() < MAX_EFFORT) book(server, `T${next++}`);

@@ -1,7 +1,7 @@
 // What the rows of a table mean. A row makes something happen, and its cells say what the servers then have to do about
 // the last transaction that a row has named.
 import { type Call, LEAP_MS, type ProcessId, restarts, tells, type Verb, verbsFor } from '#harness';
-import { agency, begins, room, type Server } from './cluster.ts';
+import { agency, begins, setsRoom, type Server } from './cluster.ts';
 import {
   expectAnswer,
   expectDecision,
@@ -60,8 +60,8 @@ export const verbs = [
     call(run, agency, begins(tx));
     if (answers.get(agency) === 'prepares') expectPrepares(run);
   }),
-  verb('{who} is full', (run, { who }) => call(run, who, room(false))),
-  verb('{who} has room', (run, { who }) => call(run, who, room(true))),
+  verb('{who} is full', (run, { who }) => call(run, who, setsRoom(false))),
+  verb('{who} has room', (run, { who }) => call(run, who, setsRoom(true))),
   verb('{count:number} more trips', (run, { count }) => commitMoreTrips(run, count)),
 
   // A server that `crashes` is down until it `returns`, and one that `restarts` is back at once. Both lose unflushed data.

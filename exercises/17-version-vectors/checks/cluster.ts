@@ -32,10 +32,19 @@ export function cartOf(world: Pick<Simulation, 'machine'>, id: ProcessId): Cart 
   return (world.machine(id).toLookAt() as Replica).cart;
 }
 
-/** Entries beyond one for each change. A merge that keeps copies doubles the cart each time, and would soon take minutes. */
+/**
+ * How many more entries than changes a cart may have. A merge that keeps copies doubles the cart each time, and would soon
+ * take minutes.
+ */
 const MAX_SPARE_ENTRIES = 100;
-/** Counts loop iterations and calls. A long history ends early for slow code, which would be taken for an infinite loop. */
+/**
+ * The loop iterations and calls after which a long history ends early. Otherwise slow code would be taken for an infinite
+ * loop.
+ */
 const MAX_EFFORT = 700_000;
+
+/** The number of changes that `afterAddAndRemove` makes. */
+const ADD_AND_REMOVE = 2;
 
 /** The note that a replica makes about each new cart. */
 export interface Noted {
@@ -71,8 +80,12 @@ export class Replica extends Process<Message> {
     const effort = effortFromNow();
     for (let nth = 1; nth <= count && effort() < MAX_EFFORT; nth++) {
       this.cart = afterAddAndRemove(this.cart, `item${nth}`, this.id);
-      this.#reached = { ...this.#reached, [this.id]: (this.#reached[this.id] ?? 0) + 2 };
-      // This changes nothing, but shows early if it's the merge that gets slow.
+      this.#reached = {
+        ...this.#reached,
+        [this.id]: (this.#reached[this.id] ?? 0) + ADD_AND_REMOVE,
+      };
+      // An occasional merge, whose result is dropped, counts towards the effort. So the loop also ends if `merge` gets
+      // slow.
       if (nth % 40 === 0) merge(this.cart, this.cart);
     }
   }
@@ -83,11 +96,15 @@ export class Replica extends Process<Message> {
     for (let nth = 1; nth < count && effort() < MAX_EFFORT; nth++) {
       const id = `phone${nth}`;
       this.cart = merge(this.cart, afterAddAndRemove(emptyCart(), 'gum', id));
-      this.#reached = { ...this.#reached, [id]: 2 };
+      this.#reached = { ...this.#reached, [id]: ADD_AND_REMOVE };
     }
     const last = `phone${count}`;
     this.receive(
-      { type: 'cart', cart: afterAddAndRemove(emptyCart(), 'gum', last), reached: { [last]: 2 } },
+      {
+        type: 'cart',
+        cart: afterAddAndRemove(emptyCart(), 'gum', last),
+        reached: { [last]: ADD_AND_REMOVE },
+      },
       last,
     );
   }

@@ -1,5 +1,7 @@
 // Safety of version vectors and tags, and the sentences of the central invariant, which is in the test file.
 // An event has the attendee's vector, `cart.seen`, and the true one that the checks keep, `reached`.
+// In an event, the replica `by` `does` an add, a remove or a merge. `what` is the item, or the replica whose cart it
+// merges. An `Objection` is a sentence with the earlier events that show it, or undefined if all is well.
 import { show } from '#harness';
 import { orderOf, wrongOrder } from './order.ts';
 import type { CartEvent, Objection, Past } from './state.ts';

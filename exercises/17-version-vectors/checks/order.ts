@@ -12,6 +12,7 @@ const COLUMNS = {
   'compare(a, b)': ['before', 'after', 'equal', 'concurrent'],
 };
 
+/** Only reads the tables: its one verb calls `compare` directly, and no replica does anything. */
 const comparisons = new Protocol({
   cluster,
   sizes: [],

@@ -23,7 +23,7 @@ interface Click {
 
 export const inWords = ({ atMs, by, does, item }: Click) => `at ${atMs} ms ${by} ${does}s ${item}`;
 
-/** Each has the least percentage of runs that must reach it, so that a pass means something, and its test. */
+/** What the runs have to reach for a pass to mean something: the least percentage of runs, and how to recognise one. */
 const situations: Situations<Trace> = {
   'a partition lost a cart': [
     10,

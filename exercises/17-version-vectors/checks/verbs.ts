@@ -10,6 +10,7 @@ const verb = verbsFor<CartRun>({
   items: /nothing|(?:(?:egg|ham|jam|tea)(?: |$))+/,
 });
 
+/** The cells that a row allows: `own` for the replica that acts, and `cells` for the others. */
 const CARTS = { cells: ['{items}'], own: ['{items}'] };
 
 export const verbs = [

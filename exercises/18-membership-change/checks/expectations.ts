@@ -1,4 +1,5 @@
 // Compares what a server does or answers with its own cell in a table.
+// `fails` (it did something wrong) and `hangs` (it didn't do what it should) both end the check.
 import { BadSchedule, fails, hangs, type ProcessId, show } from '#harness';
 import type { Message, RaftServer } from '../membership-change.ts';
 import { type Ids, lastChangeIn, type Log, membersIn, showSet } from './cluster.ts';
@@ -15,6 +16,7 @@ export function expectRole(run: ChangeRun, id: ProcessId, cell: string): void {
     hangs(run, id, `${id} didn't become leader, although a majority of ${set} voted for it.`);
   const isBehind =
     cell === 'commits' ? commitIndex < log.length : cell === 'steps down' && !isCommitted;
+  // The table has replicated all that it asked for. So a last entry without a majority is one that it didn't ask for.
   if (isBehind && state === 'leader' && copies <= members.length / 2) {
     const what = log.at(-1)?.members ? `a change to ${set}` : 'an entry';
     fails(

@@ -1,3 +1,4 @@
+// How diagrams word messages (`says`), and what they show of a server's state (`stands`) and saved log (`overview`).
 import type { TraceEvent, Formatter } from '#harness';
 import { raftLog, raftRole } from '../../shared/formatters.ts';
 import type { Entry, Message } from '../membership-change.ts';

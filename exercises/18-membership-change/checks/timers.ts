@@ -1,3 +1,4 @@
+// Adds heartbeats and election timeouts to the attendee's server. Section numbers refer to Ongaro's dissertation on Raft.
 import type { ProcessId } from '#harness';
 import type { Message } from '../membership-change.ts';
 import { type Ids, isNeeded, serverOf } from './cluster.ts';

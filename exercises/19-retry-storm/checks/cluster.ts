@@ -17,7 +17,7 @@ export type Message =
   | ({ readonly type: 'refused' } & Try);
 
 const LATENCY_MS = 1;
-/** A storm has about a thousand events in each second. */
+/** The limit for one run. A retry storm has about a thousand events in each second. */
 const MAX_EVENTS = 1_000_000;
 
 /** A request that has neither succeeded nor been given up. It waits for a reply, or for its next try. */
@@ -91,7 +91,7 @@ export class YourClient extends Client {
     }
     pending.lastDelayMs = this.delay(failure);
     checkDelay(pending.lastDelayMs, failure);
-    if (this.#load.limitsDelays) checkDelayLimit(pending.lastDelayMs, failure);
+    if (this.#load.isDelayLimitChecked) checkDelayLimit(pending.lastDelayMs, failure);
     pending.isWaitingForReply = false;
     // Some rows last until all requests have ended, so no wait may take days.
     this.setTimer(`#${request}`, Math.min(pending.lastDelayMs, MAX_DELAY_MS));
@@ -149,6 +149,7 @@ export class YourServer extends Server {
   receive(received: unknown, from: ProcessId): void {
     const { request, tries, deadline } = received as Message & { type: 'request' };
     const { failing, failsBy } = this.#load.conditions;
+    // A fault hits the share `failing` of all tries, and drops or refuses them before the attendee's code sees them.
     const isHit = failing > 0 && this.random() < failing;
     if (isHit && failsBy === 'timeout') return;
     const arrived = { id: ++this.#arrivals, arrivedAt: this.now(), deadline };

@@ -4,28 +4,34 @@ import type { Failure } from '../retry-storm.ts';
 import { CarelessServer, cluster, PersistentClient, requestAt } from './cluster.ts';
 import { CALM, Load, type Retry } from './load.ts';
 
-/** Enough for `1 << tries` to overflow. */
+/** How often each request fails in the test of backoff: enough for `1 << tries` to overflow. */
 const MANY_TRIES = 36;
-/** Enough for an average that's off by a tenth at most, as a rule. */
+/** The number of requests whose waits are averaged. With so many, jitter rarely moves an average by more than a tenth. */
 const REQUESTS = 60;
-/** Late waits have to be this many times as long as the first. */
+/** Late waits, those in the second half of the tries, have to average this many times the first wait. */
 const MIN_GROWTH = 1.5;
+/** An average wait below this counts as retrying at once. */
 const MIN_MEAN_MS = 4;
-/** As long as a try. With less, a request that keeps failing spends most of its time at the server. */
+/**
+ * The least average of the late waits. It equals the timeout of one try: with shorter waits, a request that keeps failing
+ * spends most of its time at the server.
+ */
 const MIN_LATE_MS = 100;
 
 const CLIENTS = Array.from({ length: 100 }, (_, i) => `c${i + 1}`);
-/** By then, a wait that doubles has reached its limit. */
+/** How often each request fails in the test of jitter. By then, a wait that doubles has reached the brief's limit. */
 const TRIES_TO_LIMIT = 16;
 /** At most `MAX_TOGETHER` of the clients may retry within one window of this length. */
 const WINDOW_MS = 5;
 const MAX_TOGETHER = 75;
 const CHART_COLUMNS = 50;
+/** The chart's axis is at least this many times as long as the longest wait. */
+const CHART_HEADROOM = 1.5;
 
 /** Requests keep failing. On average, the waits grow, and none is next to nothing. */
 export function backsOff(reason: Failure['reason']): () => void {
   return () => {
-    const load = new Load({ limitsDelays: true });
+    const load = new Load({ isDelayLimitChecked: true });
     const retries = playOutage(load, ['client'], REQUESTS, MANY_TRIES, reason);
     const means = Array.from({ length: MANY_TRIES - 1 }, (_, i) =>
       mean(waitsBefore(i + 1, retries)),
@@ -42,10 +48,10 @@ export function backsOff(reason: Failure['reason']): () => void {
         chart('The average wait before each retry', axis, series),
       );
     };
-    const hasty = means.findIndex((ms) => ms < MIN_MEAN_MS);
-    if (hasty >= 0)
+    const firstTooShort = means.findIndex((ms) => ms < MIN_MEAN_MS);
+    if (firstTooShort >= 0)
       fail(
-        `The client retries almost at once after ${after}: before retry ${hasty + 1}, it waits ${means[hasty]!.toFixed(1)} ms on average. An overloaded server gets no rest.`,
+        `The client retries almost at once after ${after}: before retry ${firstTooShort + 1}, it waits ${means[firstTooShort]!.toFixed(1)} ms on average. An overloaded server gets no rest.`,
       );
     if (late < MIN_GROWTH * first)
       fail(
@@ -68,15 +74,16 @@ export function spreadsOut(reason: Failure['reason']): () => void {
 
 /** Fails if too many of the waits before the nth retry are about the same. */
 function checkSpread(waits: readonly number[], nth: number): void {
-  const within = (from: number, ms: number) =>
+  const countWithin = (from: number, ms: number) =>
     waits.filter((wait) => wait >= from && wait < from + ms).length;
   // A window with more than half of all waits has their median in it.
   const median = waits.toSorted((a, b) => a - b)[waits.length / 2]!;
   const starts = waits.filter((wait) => wait <= median && median < wait + WINDOW_MS);
-  const together = Math.max(...starts.map((from) => within(from, WINDOW_MS)));
+  const together = Math.max(...starts.map((from) => countWithin(from, WINDOW_MS)));
   if (together <= MAX_TOGETHER) return;
-  const stepMs = WINDOW_MS * Math.ceil((1.5 * Math.max(1, ...waits)) / CHART_COLUMNS / WINDOW_MS);
-  const values = Array.from({ length: CHART_COLUMNS }, (_, i) => within(i * stepMs, stepMs));
+  const stepMs =
+    WINDOW_MS * Math.ceil((CHART_HEADROOM * Math.max(1, ...waits)) / CHART_COLUMNS / WINDOW_MS);
+  const values = Array.from({ length: CHART_COLUMNS }, (_, i) => countWithin(i * stepMs, stepMs));
   const axis = {
     from: '0 ms',
     to: inMs(CHART_COLUMNS * stepMs),
@@ -101,6 +108,7 @@ function playOutage(
   maxTries: number,
   failsBy: Failure['reason'],
 ): readonly Retry[] {
+  // `failing` is the share of tries that fail. `load.open` counts the requests that haven't ended.
   load.conditions = { ...CALM, maxTries, failing: 1, failsBy };
   const world = simulate<Process<never>>(
     cluster(load, PersistentClient, CarelessServer, clients),

@@ -1,5 +1,6 @@
 // What has to hold under load. A scenario is a list of rows, such as `surge for 3 s`. After each row (its `phase`), these
 // functions judge the counters of each second so far. The test file says which of them apply to which scenario.
+// `phase.verb` is the row's first word, and `phase.from` its first second. `side` says whose code is the attendee's.
 import { count, failsWithChart, stuck, violated } from '#harness';
 import type { Failure } from '../retry-storm.ts';
 import type { Message } from './cluster.ts';
@@ -7,8 +8,13 @@ import { chartOf } from './formatter.ts';
 import { hasRecovered, type Second } from './load.ts';
 import type { Scenario } from './runs.ts';
 
+/** The requests that the server has memory for. */
 const MAX_QUEUE = 100;
-/** Of the 100 requests that the server can handle in a second. */
+/** The requests that the server can handle in a second. */
+const CAPACITY = 100;
+/** How long the client waits for each reply in a burst. */
+const BURST_TIMEOUT_MS = 100;
+/** The requests that have to succeed in each second of a surge. */
 const MIN_GOODPUT = 70;
 
 /** When a row `recovery` ends, requests succeed again. */
@@ -17,14 +23,14 @@ export function recovers(run: Scenario): void {
   if (phase.verb !== 'recovery' || hasRecovered(seconds.slice(phase.from))) return;
   const worst = seconds.slice(-2).reduce((a, b) => (a.successes < b.successes ? a : b));
   const { requests, retries, successes, queue } = worst;
-  const trouble = phases.at(-2)?.verb;
-  const outcome = `${seconds.length - phase.from} s after the ${trouble}, ${successes} of ${requests} requests a second succeed`;
+  const fault = phases.at(-2)?.verb;
+  const outcome = `${seconds.length - phase.from} s after the ${fault}, ${successes} of ${requests} requests a second succeed`;
   const tries = requests + retries;
-  const room =
-    tries < 100 ? 'which leaves little room for the backlog' : 'and the server can do 100';
+  const versusCapacity =
+    tries < CAPACITY ? 'which leaves little room for the backlog' : 'and the server can do 100';
   const sentence =
     side === 'client'
-      ? `The client's retries keep the server overloaded: ${outcome}. It sends ${tries} tries a second, ${room}. With ${count(queue)} in the queue, replies come too late.`
+      ? `The client's retries keep the server overloaded: ${outcome}. It sends ${tries} tries a second, ${versusCapacity}. With ${count(queue)} in the queue, replies come too late.`
       : wasteIn(worst, outcome);
   failsWithChart('stuck', sentence, chartOf(run));
 }
@@ -43,7 +49,7 @@ export function keepsGoodput(run: Scenario): void {
 
 /** Why few requests succeed: the server was mostly late, or mostly idle. */
 function wasteIn({ replies, late }: Second, outcome: string): string {
-  return late >= 100 - replies
+  return late >= CAPACITY - replies
     ? `The server works on requests that it can't finish in time: ${outcome}. ${late} of its ${replies} replies came after their deadline.`
     : `The server turns away requests that it has time for: ${outcome}. It could do 100 a second, and did ${replies}.`;
 }
@@ -78,7 +84,7 @@ export function takesBursts({ trace, phase, phases }: Scenario): void {
         messageOf(send).tries === 1,
     );
     const type = answer && messageOf(answer).type;
-    if (type === 'reply' && answer!.at - asked.at <= 100) continue;
+    if (type === 'reply' && answer!.at - asked.at <= BURST_TIMEOUT_MS) continue;
     const did = type === 'refused' ? 'refused' : type === 'reply' ? 'was late with' : 'dropped';
     const earlier = phases.some(({ verb }) => verb === 'surge') ? ' The surge had long ended.' : '';
     violated(
@@ -96,6 +102,7 @@ export function retriesLosses({ trace, phase, phases, seconds }: Scenario): void
     if (event.kind !== 'note' || !event.text.startsWith('gives up')) continue;
     const { request, tries } = event.about as Failure & { request: number };
     if (tries > 1) continue;
+    // The row after the last outage, or the first row if there was none.
     const after = phases[phases.findLastIndex(({ verb }) => verb === 'outage') + 1]!;
     const successes = seconds
       .slice(after.from, phase.from)
@@ -122,10 +129,10 @@ export function retriesLosses({ trace, phase, phases, seconds }: Scenario): void
 /** The client retries some request after a fault. Otherwise, never retrying would pass as keeping a budget. */
 export function triesAgain(run: Scenario): void {
   const { seconds, phases } = run;
-  const trouble = phases.find(({ verb }) => verb === 'pause' || verb === 'outage');
-  if (trouble === undefined || trouble === run.phase) return;
+  const fault = phases.find(({ verb }) => verb === 'pause' || verb === 'outage');
+  if (fault === undefined || fault === run.phase) return;
   if (seconds.some(({ retries }) => retries > 0)) return;
-  const sentence = `The client didn't retry a single request, although they timed out during the ${trouble.verb}.`;
+  const sentence = `The client didn't retry a single request, although they timed out during the ${fault.verb}.`;
   failsWithChart('stuck', sentence, chartOf(run));
 }
 

@@ -1,4 +1,5 @@
 // The load that a run puts on the server, and the counters of what came of it, second by second.
+
 /** What happened in one second of a run. */
 export interface Second {
   /** New requests, without their retries. */
@@ -30,6 +31,7 @@ export interface Conditions {
   readonly failsBy: 'timeout' | 'refused';
 }
 
+/** No faults, and a load that the server can handle: it has time for 100 requests a second. */
 export const CALM: Conditions = {
   rate: 80,
   timeoutsMs: [100],
@@ -49,10 +51,10 @@ export class Load {
   open = 0;
 
   /** Whether a wait above the brief's limits ends the run. Most guarantees are about something else. */
-  readonly limitsDelays: boolean;
+  readonly isDelayLimitChecked: boolean;
 
-  constructor({ limitsDelays = false } = {}) {
-    this.limitsDelays = limitsDelays;
+  constructor({ isDelayLimitChecked = false } = {}) {
+    this.isDelayLimitChecked = isDelayLimitChecked;
   }
 
   endSecond(): void {
@@ -71,6 +73,8 @@ export function hasRecovered(seconds: readonly Second[]): boolean {
   return last.length === 2 && last.every(isHealthy);
 }
 
+const MIN_HEALTHY_SHARE = 0.9;
+
 export function isHealthy({ requests, successes }: Second): boolean {
-  return successes >= 0.9 * requests;
+  return successes >= MIN_HEALTHY_SHARE * requests;
 }

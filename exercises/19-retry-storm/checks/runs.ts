@@ -49,14 +49,14 @@ const protocol = new Protocol({
   context: (run) => YourServer.loadIn(run),
 });
 
-/** Plays the rows, and lets the invariants judge after each. With `limitsDelays`, a wait above the brief's limits fails. */
+/** Plays the rows, and lets the invariants judge after each. The option makes a wait above the brief's limits fail. */
 export function playScenario(
   side: Side,
   rows: readonly string[],
   invariants: readonly Invariant[],
-  { limitsDelays = false } = {},
+  { isDelayLimitChecked = false } = {},
 ): Scenario {
-  const load = new Load({ limitsDelays });
+  const load = new Load({ isDelayLimitChecked });
   const run = protocol.start(clusterWith(side, load));
   const { trace } = run;
   const { seconds } = load;
@@ -82,11 +82,11 @@ export function scenario(side: Side, invariants: readonly Invariant[], table: st
     );
 }
 
-/** Generated: up to three troubles, each of them a row. */
-export function troubles(draw: (draw: Draw) => string) {
+/** Generates up to three rows, each with a fault or an overload. `drawRow` makes the text of one. */
+export function faultRows(drawRow: (draw: Draw) => string) {
   return listOf(
     3,
-    (it) => ({ row: draw(it) }),
-    (trouble) => trouble.row,
+    (it) => ({ row: drawRow(it) }),
+    (fault) => fault.row,
   );
 }

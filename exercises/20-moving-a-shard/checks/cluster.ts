@@ -11,7 +11,7 @@ export const FIRST_OWNERS: Readonly<Record<ShardId, ProcessId>> = {
   D: 'blue',
 };
 
-/** The tests look for these names on disks, so none is part of a word that code is likely to save. */
+/** The counters' names. The tests look for them on disks, so none is part of a word that code is likely to save. */
 export const KEYS = ['apples', 'limes', 'plums', 'melons', 'mangos', 'leeks', 'peaches'];
 
 /** The steps of a move, in order, and the message that confirms each. */
@@ -19,6 +19,7 @@ export const CONFIRMATION = { freeze: 'frozen', install: 'installed', drop: 'dro
 export type StepName = keyof typeof CONFIRMATION;
 
 export interface Move {
+  /** The move's number. Later moves have higher ones. */
   readonly move: number;
   readonly shard: ShardId;
   readonly from: ProcessId;
@@ -35,7 +36,7 @@ export class Controller extends Process<Message> {
   owners = { ...FIRST_OWNERS };
   open: readonly OpenMove[] = [];
 
-  /** The shard's last move may still wait for its drop. */
+  /** Whether a new move may begin. It may even if the shard's last move still waits for its drop. */
   mayMove(shard: ShardId, to: ProcessId): boolean {
     const isMoving = this.open.some((each) => each.shard === shard && each.step !== 'drop');
     return !isMoving && this.owners[shard] !== to;

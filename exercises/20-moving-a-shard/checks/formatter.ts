@@ -22,7 +22,7 @@ export const formatter: Formatter<Message> = {
     drop: step,
     dropped: step,
   },
-  // By the fields that the stub gives.
+  // A server's state, from the fields that the stub gives: `is` is its headline, and `has` shows each shard that it stores.
   stands({ fields }) {
     const { shards } = fields['state']! as { shards: Record<string, Shard> };
     const here = Object.entries(shards).filter(([, { status }]) => status !== 'absent');

@@ -1,5 +1,7 @@
 // Safety. Each function gets what a process does now, all that happened before, and the state that follows.
 // `countsOnce` is in the test file. They decide by the state alone, and only their wording reads the history.
+// A `key` names a counter. Its `outcomes` are the ways that its requests may have gone so far, each with the counter's
+// `value` and the `replies` to the requests that counted. A function that objects returns a sentence.
 import type { Rule } from '#harness';
 import { type Message, shardOf } from '../moving-a-shard.ts';
 import { countersOnDisk, mayServe, nameOf, type State } from './state.ts';

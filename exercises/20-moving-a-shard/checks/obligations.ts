@@ -1,4 +1,6 @@
 // Progress: what a server owes.
+// Each function gets an event at the server `by`, and returns a sentence if it objects. `got request` is the arrival of a
+// `request` from `peer`. A step is one of the controller's three messages that move a shard: freeze, install and drop.
 import type { Rule } from '#harness';
 import { controller, type Message, shardOf } from '../moving-a-shard.ts';
 import { CONFIRMATION, type StepName } from './cluster.ts';

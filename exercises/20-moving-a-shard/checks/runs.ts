@@ -1,4 +1,5 @@
 // Generated schedules have the rows of the tables, with `any answer` in each cell.
+// `row(text, servers)` is a row whose message reaches these servers. `draw.chance(n)` is true once in n times.
 import { type AnyRow, anyRow, type Draw, row } from '#harness';
 import { type ShardId, shardIds, shardOf } from '../moving-a-shard.ts';
 import { FIRST_OWNERS, KEYS, type Move, SERVERS, type StepName } from './cluster.ts';
@@ -14,18 +15,20 @@ const FIRST_NUMBERS = [0, 0, 7, 97, 2 ** 32 - 3];
 
 /** Requests of two clients, mixed with these kinds of rows. It tracks the moves, so that most rows can happen. */
 export const anyRows =
-  (...has: Ingredient[]) =>
+  (...ingredients: Ingredient[]) =>
   (draw: Draw, size: number, isEarly = false): AnyRow[] => {
     const rows: AnyRow[] = [];
     const servers = SERVERS.slice(0, size);
-    const busy = isEarly ? 'A' : draw.pick(shardIds);
+    // Most rows are about one shard. With `isEarly`, that's A, and numbers are small.
+    const mainShard = isEarly ? 'A' : draw.pick(shardIds);
     const firstNumber = isEarly ? 0 : draw.pick(FIRST_NUMBERS);
     const owners = { ...FIRST_OWNERS };
     const requests = new Map<string, Asked>();
     const moves: (Move & { step: StepName | 'done' })[] = [];
     const steps: Asked[] = [];
     /** True once in so many times, if the schedule has this ingredient. */
-    const once = (kind: Ingredient, oneIn: number) => has.includes(kind) && draw.chance(oneIn);
+    const sometimes = (kind: Ingredient, oneIn: number) =>
+      ingredients.includes(kind) && draw.chance(oneIn);
 
     /** A client with an old map may ask each server. */
     const ask = ({ text, shard }: Asked) =>
@@ -60,13 +63,13 @@ export const anyRows =
     function addStep(shard: ShardId) {
       const open = moves.filter((each) => each.shard === shard && each.step !== 'done');
       const mayMove = open.every(({ step }) => step === 'drop');
-      const due = open.filter(({ step }) => has.includes(step as StepName));
+      const due = open.filter(({ step }) => ingredients.includes(step as StepName));
       if (mayMove && (due.length === 0 || draw.chance(2))) return addMove(shard);
       if (due.length === 0) return;
       const move = draw.pick(due);
       const text = `${move.step} ${move.move}`;
       if (move.step === 'install') owners[shard] = move.to;
-      if (once('crashes', 5))
+      if (sometimes('crashes', 5))
         rows.push(anyRow.crash(draw, move.step === 'install' ? move.to : move.from));
       if (draw.chance(4)) return void rows.push(row(`${text}, answer lost`));
       rows.push(row(text));
@@ -76,17 +79,18 @@ export const anyRows =
       ];
     }
 
-    while (rows.length < (has.includes('install') ? 60 : 20)) {
-      const shard = once('other shards', 3) ? draw.pick(shardIds) : busy;
-      if (once('crashes', 10)) rows.push(anyRow.crash(draw, draw.pick(servers)));
-      else if (once('late copies', 6) && steps.length > 0) addLateCopy(draw.pick(steps));
+    const minRows = ingredients.includes('install') ? 60 : 20;
+    while (rows.length < minRows) {
+      const shard = sometimes('other shards', 3) ? draw.pick(shardIds) : mainShard;
+      if (sometimes('crashes', 10)) rows.push(anyRow.crash(draw, draw.pick(servers)));
+      else if (sometimes('late copies', 6) && steps.length > 0) addLateCopy(draw.pick(steps));
       else if (draw.chance(40)) rows.push(anyRow.longAbsence(draw));
-      else if (has.includes('freeze') && !draw.chance(3)) addStep(shard);
-      else if (once('retries', 3) && requests.size > 0) ask(draw.pick([...requests.values()]));
+      else if (ingredients.includes('freeze') && !draw.chance(3)) addStep(shard);
+      else if (sometimes('retries', 3) && requests.size > 0) ask(draw.pick([...requests.values()]));
       else addRequest(shard);
     }
     // In the end, each reply and each counter has to be there.
-    if (has.includes('retries')) for (const request of requests.values()) ask(request);
+    if (ingredients.includes('retries')) for (const request of requests.values()) ask(request);
     for (const key of KEYS)
       if (rows.some(({ text }) => text.endsWith(key))) addRequest(shardOf(key), key);
     return rows;

@@ -18,18 +18,23 @@ const KINDS = ['send', 'deliver', 'write', 'append', 'forgot'] as const;
 type Small = Exploration<Server, number, (typeof KINDS)[number]>;
 type Shards = Protocol<Message, string, State>;
 
-const first = (server: string) => request(server, 1, 'apples', 5);
-const second = (server: string) => request(server, 2, 'apples', -2);
+/** Alice's request 1 adds 5 to a counter of shard A, and her request 2 subtracts 2. */
+const firstRequestTo = (server: string) => request(server, 1, 'apples', 5);
+const secondRequestTo = (server: string) => request(server, 2, 'apples', -2);
 
 /** Shard A moves along a route. Alice sends her requests in order, at any moment. */
 export const smallSystems = (shards: Shards): readonly Small[] => [
-  small(shards, ['blue', 'red'], [first('red')]),
-  small(shards, ['blue'], [first('red'), first('blue')]),
-  small(shards, ['blue', 'red', 'blue'], [first('red')]),
-  small(shards, ['blue'], [first('red'), first('blue')], { copies: 1, crashes: 1 }),
-  small(shards, ['blue', 'red'], [first('blue'), second('red')], { copies: 1 }),
+  small(shards, ['blue', 'red'], [firstRequestTo('red')]),
+  small(shards, ['blue'], [firstRequestTo('red'), firstRequestTo('blue')]),
+  small(shards, ['blue', 'red', 'blue'], [firstRequestTo('red')]),
+  small(shards, ['blue'], [firstRequestTo('red'), firstRequestTo('blue')], {
+    copies: 1,
+    crashes: 1,
+  }),
+  small(shards, ['blue', 'red'], [firstRequestTo('blue'), secondRequestTo('red')], { copies: 1 }),
 ];
 
+/** Shard A starts at red, and moves to each server of `route`. `budgets` allows duplicated messages and crashes. */
 function small(
   shards: Shards,
   route: readonly string[],
@@ -54,6 +59,7 @@ function small(
     mayCrash: servers,
     // Only an attempt has timers, for example to flush several writes at once.
     timeouts: Infinity,
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 20_000,
     deepEnough: 12,
     ...budgets,

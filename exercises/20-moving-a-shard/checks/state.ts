@@ -54,6 +54,7 @@ export function next(state: State, fact: Fact<Message>): State {
       const before = state.disks[fact.by]?.[fact.key];
       return withDisk(state, fact.by, { [fact.key]: namedIn(fact.key, [before, fact.text]) });
     }
+    // A crash has lost unflushed writes under `keys`, and `left` has what remains under them.
     case 'forgot': {
       const left = new Map(fact.left);
       const named = fact.keys.map((key) => [key, namedIn(key, left.get(key))]);

@@ -127,9 +127,9 @@ function deliver(run: Shards, step: StepName, move: number, isAnswerHeard = true
   return wasOpen && !isOpen();
 }
 
-/** Each request without a reply doubles the outcomes of its counter. */
+/** Limits the ways that a counter's requests may have gone, which the checks track. Each unanswered request doubles them. */
 const MAX_OUTCOMES = 16;
-/** More than the crashes that a schedule can still have planned. */
+/** How often `finish` delivers one step: more often than the crashes that a schedule can still have planned. */
 const MAX_TRIES = 6;
 /** The brief's limit for code that deletes in the background. */
 const CLEAN_UP_MS = 5_000;

@@ -11,7 +11,7 @@ const newest = (facts: readonly (Event | undefined)[]) =>
   facts.filter((each) => each !== undefined).toSorted((a, b) => b.index - a.index)[0];
 
 /** Words for an event that may have confused a server: `the drop of move 1 arrived late`. Undefined for a step that's due. */
-function surprise(fact: Event | undefined, shard: ShardId, history: ShardHistory) {
+function describeSurprise(fact: Event | undefined, shard: ShardId, history: ShardHistory) {
   if (fact?.type === 'crash') return 'a restart';
   if (fact?.type === 'timeout') return `its timer '${fact.timer}' ran out`;
   if (!fact || !('move' in fact)) return undefined;
@@ -22,21 +22,27 @@ function surprise(fact: Event | undefined, shard: ShardId, history: ShardHistory
   return history.all(type, { by, move })[0] === fact ? undefined : `${step} arrived again`;
 }
 
-/** The last confusing event before a wrong answer, and after the fact `wasWell`: its words, and the facts to mark. */
-function causeOf(answer: Event, shard: ShardId, wasWell: Event | undefined, history: ShardHistory) {
+/** The last confusing event before a wrong answer, and after the fact `lastGood`: its words, and the facts to mark. */
+function causeOf(
+  answer: Event,
+  shard: ShardId,
+  lastGood: Event | undefined,
+  history: ShardHistory,
+) {
   const types = [...STEPS, 'crash', 'timeout'] as const;
   const news = types.flatMap((type): Event[] =>
-    history.since(wasWell).all(type, { by: answer.by }),
+    history.since(lastGood).all(type, { by: answer.by }),
   );
-  const cause = newest(news.filter((each) => surprise(each, shard, history)));
-  const after = cause ? ` after ${surprise(cause, shard, history)}` : '';
+  const cause = newest(news.filter((each) => describeSurprise(each, shard, history)));
+  const after = cause ? ` after ${describeSurprise(cause, shard, history)}` : '';
   // With the answer first, the harness doesn't quote the whole disk, which would fill the screen.
-  return { after, marks: [answer, wasWell, cause].filter((each) => each !== undefined) };
+  return { after, marks: [answer, lastGood, cause].filter((each) => each !== undefined) };
 }
 
 const lastReply = (key: string, history: ShardHistory) =>
   history.all('reply').findLast((each) => history.state.requests[nameOf(each)]?.key === key);
 
+/** Words for why a server is still responsible for a shard. They follow an `although`. */
 function whyOwner(by: ProcessId, shard: ShardId, history: ShardHistory): string {
   const { move, phase } = history.state.shards[shard];
   if (phase !== 'serving') return `no server had installed move ${move} yet`;
@@ -86,7 +92,7 @@ export function erased(change: Event, key: string, history: ShardHistory): Viola
   if (change.type === 'forgot')
     return [`${by} lost ${key} in a crash, because it had confirmed what it hadn't flushed.`];
   const cause = newest([...STEPS, 'timeout' as const].map((type) => history.causeOf(change, type)));
-  const words = surprise(cause, shard, history);
+  const words = describeSurprise(cause, shard, history);
   const copies = history.members.filter((id) => countersOnDisk(history.state, id).includes(key));
   const did = `${by} deleted ${key} from its disk${words ? ` when ${words}` : ''}`;
   const sentence = `${did}, although ${whyOwner(by, shard, history)}.`;

@@ -31,6 +31,9 @@ function noted(server: RaftServer, does: Noted['does']): Noted {
   return { does, term, applied, log, values, replies };
 }
 
+/** The step of the exercise in which the attendee writes each of these methods. */
+const STEP = { recover: 2, catchUp: 3, onSnapshot: 4 };
+
 /**
  * The attendee's server, with stand-ins for all but its first `steps` steps, so that those can be tested before the
  * rest is written. At first, s1 leads term 1.
@@ -39,7 +42,7 @@ export function serverWith(steps: number) {
   return class Server extends RaftServer {
     override start(): void {
       const isNew = this.currentTerm === 0;
-      if (steps >= 2) super.start();
+      if (steps >= STEP.recover) super.start();
       if (!isNew) return this.noteForChecks('recovers', 'is back at entry');
       this.enterTerm(1);
       if (this.id === 's1') this.becomeLeader();
@@ -51,7 +54,7 @@ export function serverWith(steps: number) {
     }
 
     override catchUp(follower: ProcessId, next: number): void {
-      if (steps >= 3) super.catchUp(follower, next);
+      if (steps >= STEP.catchUp) super.catchUp(follower, next);
       else this.sendEntries(follower, Math.max(next, this.log.offset + 1));
     }
 
@@ -61,7 +64,7 @@ export function serverWith(steps: number) {
     }
 
     override onSnapshot(snapshot: Snapshot, leader: ProcessId): void {
-      if (steps < 4) return this.confirm(leader, this.lastApplied);
+      if (steps < STEP.onSnapshot) return this.confirm(leader, this.lastApplied);
       super.onSnapshot(snapshot, leader);
       this.noteForChecks('installs', 'is at entry');
     }

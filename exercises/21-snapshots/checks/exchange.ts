@@ -1,4 +1,6 @@
 // The steps that verbs are made of. In a schedule, the network holds every message until one of these delivers it.
+// In a row, `who` acts, and `answers` has the cells by server. `news` is a view of the history from some moment on, which
+// grows as the run goes on.
 import { type Fact, hangs, impossible, list, type PlayedRow, type ProcessId } from '#harness';
 import { type Message, type RaftServer, termIn } from '../snapshots.ts';
 import { heartbeat, servers } from './cluster.ts';

@@ -1,5 +1,8 @@
 // The safety properties of Raft with snapshots. Each function gets what a server does now, the history before that,
 // and the state after it. For a violation, it returns a sentence. `stateIsReplay` is in the test file.
+// A log has been cut up to the index `offset`, and `termIn` is negative for an entry that it lacks. In the state,
+// `committed[i]` is the right snapshot at entry i. `written` has each disk with all writes, and `flushed` only with those
+// that are safe from a crash. `notedIn` gives the fields that a server reports after a step.
 import { list, show } from '#harness';
 import { type Snapshot, termIn } from '../snapshots.ts';
 import { servers } from './cluster.ts';
@@ -105,10 +108,12 @@ export const invariants = {
   confirmsWhatItHas(fact, { state }) {
     if (fact.type !== 'Confirm') return;
     const { by, peer, upTo: index } = fact;
-    const first = state.leaders[fact.term];
-    if (first === undefined) return;
-    const inherited = index <= first.offset ? state.committed[index]?.term : termIn(first, index);
-    const term = index > endOf(first) ? fact.term : (inherited ?? -1);
+    // The log with which this term's leader began. Any entry beyond it is of the leader's own term.
+    const leaderLog = state.leaders[fact.term];
+    if (leaderLog === undefined) return;
+    const inherited =
+      index <= leaderLog.offset ? state.committed[index]?.term : termIn(leaderLog, index);
+    const term = index > endOf(leaderLog) ? fact.term : (inherited ?? -1);
     const disk = state.flushed[by]!;
     if (holds(disk, { index, term })) return;
     const own = termIn(disk.log, index);

@@ -1,5 +1,6 @@
 // What a server still owes (obligations), and what the brief forbids although it isn't unsafe (rules). Each function
 // gets a fact and the history, and returns a sentence if it objects.
+// A fact is an event at the server `by`, and `peer` is a message's other end. A log has been cut up to its `offset`.
 import { type SnapshotRule, termOf } from './state.ts';
 
 /** The applied entries that a log may keep for a slow follower, as the brief says. */
@@ -34,6 +35,7 @@ export const confirmsSnapshot: SnapshotRule = (fact, history) => {
 
 /** Rule: a leader doesn't try to send entries that it has cut. The server of cluster.ts notes such a try. */
 export const sendsWhatItHas: SnapshotRule = (fact, { state }) => {
+  // `isGone` is the index of the first entry that it tried to send.
   const { isGone } = (fact.type === 'note' ? (fact.about ?? {}) : {}) as { isGone?: number };
   if (isGone === undefined) return;
   const { offset } = state.written[fact.by]!.log;

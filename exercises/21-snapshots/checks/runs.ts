@@ -1,5 +1,7 @@
 // Generates schedules from the rows of verbs.ts. `row(text, ids, cell)` is a row whose messages go to these servers,
 // and `leader` is whoever leads by then. One server falls behind, so that it needs a snapshot.
+// `draw.chance(n)` is true once in n times, and a choice that `draw.pick` gets twice is twice as likely. A message is
+// delivered and answered (`ANY`), stays on its way (`DELAYED`), or its answer does (`UNHEARD`).
 import { ANY, type AnyRow, anyRow, type Draw, row } from '#harness';
 import { KEYS, servers } from './cluster.ts';
 import { DELAYED, leaderOf, UNHEARD } from './exchange.ts';
@@ -47,8 +49,8 @@ export const moves = {
   /** `slow` leads, and is cut off with entries of its own. The others go on, and compact. */
   oldLeader(draw, slow) {
     const others = without(slow);
-    const heir = draw.pick(others);
-    const term = [row(`${heir} restarts`), row(`${heir} campaigns`, others)];
+    const successor = draw.pick(others);
+    const reelection = [row(`${successor} restarts`), row(`${successor} campaigns`, others)];
     return [
       row('leader sends', servers),
       row(`${slow} campaigns`, servers),
@@ -56,13 +58,13 @@ export const moves = {
       row(`${slow} sends`, draw.chance(2) ? others : []),
       row(`${slow} writes ${draw.pick([1, 3, 8])}`),
       row(`${slow} ${draw.pick(['restarts', 'compacts'])}`),
-      row(`${heir} campaigns`, others),
-      row(`${heir} ${anyCommand(draw)}`, draw.chance(3) ? [] : others),
-      row(`${heir} compacts`),
-      ...(draw.chance(2) ? term : []),
-      row(`${heir} sends`, [slow]),
+      row(`${successor} campaigns`, others),
+      row(`${successor} ${anyCommand(draw)}`, draw.chance(3) ? [] : others),
+      row(`${successor} compacts`),
+      ...(draw.chance(2) ? reelection : []),
+      row(`${successor} sends`, [slow]),
       ...(draw.chance(3) ? [anyRow.crash(draw, slow)] : []),
-      row(`${heir} sends`, [slow]),
+      row(`${successor} sends`, [slow]),
     ];
   },
   /** Entries that were sent before a snapshot arrive late, and the snapshot later still. */

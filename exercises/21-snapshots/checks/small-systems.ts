@@ -27,6 +27,9 @@ export const timesOut: Step = { label: 'times out', act: (server) => server.camp
 const KINDS = ['note', 'send', 'write', 'flush', 'crash', 'forgot'] as const;
 type Small = Exploration<RaftServer, number, (typeof KINDS)[number]>;
 
+/** The exercise's number of steps. So these servers run all of the attendee's code. */
+const ALL_STEPS = 4;
+
 /** Three servers, of which s1 leads. Each server's calls come in their order, at any moment. */
 export function threeServers(monitor: Monitor, system: Partial<Small>): Small {
   const next: Monitor = (state, event, trace) => {
@@ -34,8 +37,9 @@ export function threeServers(monitor: Monitor, system: Partial<Small>): Small {
     return monitor(state, event, trace);
   };
   return {
-    processes: Object.fromEntries(servers.map((id) => [id, serverWith(4)])),
+    processes: Object.fromEntries(servers.map((id) => [id, serverWith(ALL_STEPS)])),
     timeouts: 1,
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 50_000,
     deepEnough: 14,
     ...system,

@@ -69,6 +69,7 @@ export function next(state: State, fact: Fact<Message>): State {
     case 'flush':
       if (state.flushed[by] === disk) return state;
       return { ...state, flushed: { ...state.flushed, [by]: disk } };
+    // A crash has lost unflushed writes under `keys`, and `left` has what remains under them.
     case 'forgot': {
       const left = new Map(fact.left);
       const under = <Key extends keyof Disk>(key: Key) =>

@@ -32,6 +32,9 @@ import { endOf, type SnapshotRun } from './state.ts';
  */
 const MAX_ROUNDS = 75;
 
+/** After this round of heartbeats, `replicateUntilApplied` also lets time pass between rounds. */
+const LAST_QUICK_ROUND = 3;
+
 const verb = verbsFor<SnapshotRun>({ key: [...KEYS, 'all'] });
 
 /** `entries` and `snapshot` both deliver whatever the leader sends, because a right one may choose otherwise than ours. */
@@ -124,7 +127,7 @@ function replicateUntilApplied(run: SnapshotRun, { writesFirst = false } = {}): 
       actAndReplicate(run, { who, answers }, 'writes 1', (server) => write(server, 1));
     else actAndReplicate(run, { who, answers }, 'heartbeat');
     // A leader that takes longer than ours may be waiting for a timer.
-    if (round > 3) run.settle().until(() => false, HEARTBEAT_MS, ...servers);
+    if (round > LAST_QUICK_ROUND) run.settle().until(() => false, HEARTBEAT_MS, ...servers);
   }
 }
 

@@ -16,23 +16,27 @@ import {
   cluster,
   PATIENCE_MS,
   type ServerClass,
-  unanswered,
+  failUnanswered,
 } from './invariants.ts';
+
+const CHECK_EVERY_MS = 500;
+
+/** A message takes 10 ms, so one that takes longer than this was delayed by a fault. */
+const MAX_UNDELAYED_MS = 11;
 
 /** Returns a check that fails once a request has waited `PATIENCE_MS` without a fault. The library would wait longer. */
 function progressCheck(): (world: Simulation) => void {
   let lookedMs = 0;
   return (world) => {
-    if (world.nowMs < lookedMs + 500) return;
+    if (world.nowMs < lookedMs + CHECK_EVERY_MS) return;
     lookedMs = world.nowMs;
     const sinceMs = world.nowMs - PATIENCE_MS;
     const open = clientsOf(world).all.find(({ answer }) => !answer);
     if (open === undefined || Math.max(open.atMs, clientsOf(world).lastAnswerMs) > sinceMs) return;
     const { trace } = world;
-    /** A message takes 10 ms, so a slower one was delayed. */
     const isFault = ({ kind, at, cause = 0 }: TraceEvent) =>
-      FAULTS.includes(kind) || (kind === 'deliver' && at - trace.at(cause).at > 11);
-    if ((trace.events.findLast(isFault)?.at ?? 0) < sinceMs) unanswered(world);
+      FAULTS.includes(kind) || (kind === 'deliver' && at - trace.at(cause).at > MAX_UNDELAYED_MS);
+    if ((trace.events.findLast(isFault)?.at ?? 0) < sinceMs) failUnanswered(world);
   };
 }
 
@@ -56,6 +60,8 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
       clients.open === 0 || 'a majority can talk, but a request gets no answer.',
   } as never;
   const options = { durationMs: 1_500, maxFaultMs: 3_000 };
+  // `values` generates and plays the storms. `plain` is the library's ordinary check, parts of which are replaced below. A
+  // generated run is two lists: the calls, and the faults.
   const values = new StormRuns(system, options, () => false);
   const plain = randomRuns(system, options);
   const describe = ({ argument, atMs }: { argument: Required<Ask>; atMs: number }) =>

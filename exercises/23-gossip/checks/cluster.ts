@@ -6,6 +6,7 @@ import { type ServerClass, watched } from './watched.ts';
 
 /** After the last fault and the last number, the servers have this long to agree. */
 export const REPAIR_MS = 6_000;
+/** The least and the most time that a message takes. */
 export const LATENCY_MS = [40, 60] as const;
 
 export const serverIds = (size: number) => Array.from({ length: size }, (_, i) => `s${i + 1}`);
@@ -27,6 +28,7 @@ interface Options {
   readonly size: number;
   readonly faults?: FaultPlan;
   readonly seed?: number;
+  /** Whether a failure is shown as a diagram. Runs under load are too large for that. */
   readonly isDrawn: boolean;
 }
 
@@ -39,6 +41,7 @@ export class Cluster {
   /** The first value that a server knew although no client had told it. */
   invented: { readonly id: ProcessId; readonly n: unknown } | undefined;
   readonly #isDrawn: boolean;
+  /** Passes the trace's new events to the meter. */
   readonly #countCosts: () => void;
 
   constructor(Attempt: ServerClass, { size, isDrawn, ...options }: Options) {
@@ -131,4 +134,5 @@ export class Cluster {
   }
 }
 
+/** How often `settle` checks whether a number is still missing. */
 const LOOK_EVERY_MS = 50;

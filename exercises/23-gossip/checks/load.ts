@@ -41,7 +41,9 @@ export class Load extends Cluster {
     return this;
   }
 
-  /** Kills those that the quietest server talks to most. That finds hubs, and servers with few neighbours. */
+  /**
+   * Crashes the `deaths` servers that the quietest one talks to most. That exposes hubs, and servers with few neighbours.
+   */
   kill(deaths: number): readonly ProcessId[] {
     const { ids, meter } = this;
     const sent = this.perNumber('messages');

@@ -1,9 +1,11 @@
+// Measures the messages, disk writes and timeouts of gossiping servers, and notices a server that has far too many.
 import { count, type ProcessId } from '#harness';
 
 /** What one server has used. Messages to itself are free. */
 export interface Usage {
   messages: number;
   bytes: number;
+  /** Bytes written to its disk. `bytes` are those that it has sent. */
   written: number;
   flushes: number;
   timeouts: number;
@@ -31,7 +33,7 @@ export class Meter {
   }
 
   sends(from: ProcessId, to: ProcessId, bytes: number): void {
-    const usage = this.#now(from);
+    const usage = this.#currentUsage(from);
     const sentTo = this.#sentTo.get(from)!;
     sentTo.set(to, (sentTo.get(to) ?? 0) + 1);
     usage[from === to ? 'toItself' : 'messages']++;
@@ -46,16 +48,16 @@ export class Meter {
   }
 
   timesOut(id: ProcessId, timer: string): void {
-    if (++this.#now(id).timeouts <= MAX_PER_SECOND) return;
+    if (++this.#currentUsage(id).timeouts <= MAX_PER_SECOND) return;
     this.flood ??= `${id} never comes to rest: its timers run out more than ${MAX_PER_SECOND} times in one second. The last one is '${timer}'.`;
   }
 
   writes(id: ProcessId, bytes: number): void {
-    this.#now(id).written += bytes;
+    this.#currentUsage(id).written += bytes;
   }
 
   flushes(id: ProcessId): void {
-    this.#now(id).flushes++;
+    this.#currentUsage(id).flushes++;
   }
 
   /** A sum for each server, from one second up to, not including, another. */
@@ -69,7 +71,7 @@ export class Meter {
     return (this.#sentTo.get(a)!.get(b) ?? 0) + (this.#sentTo.get(b)!.get(a) ?? 0);
   }
 
-  #now(id: ProcessId): Usage {
+  #currentUsage(id: ProcessId): Usage {
     const all = (this.#seconds[Math.floor(this.#clock.nowMs / 1_000)] ??= new Map());
     if (!all.has(id))
       all.set(id, { messages: 0, bytes: 0, written: 0, flushes: 0, timeouts: 0, toItself: 0 });

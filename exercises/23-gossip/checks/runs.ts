@@ -30,7 +30,7 @@ interface Restart {
 
 type Event = Tell | Restart | Fault;
 /** Draws some events. `fresh` returns a number that this run hasn't used. */
-type Trouble = (draw: Draw, fresh: () => number) => readonly Event[];
+type DrawEvents = (draw: Draw, fresh: () => number) => readonly Event[];
 
 export const SIZES = [3, 4];
 const IDS = serverIds(Math.max(...SIZES));
@@ -39,43 +39,45 @@ const NUMBERS = [41, 7, 300, 18, 650, 90, 1_234];
 
 const some = <T>(draw: Draw, most: number, make: () => T) =>
   Array.from({ length: draw.integer(1, most) }, make);
-/** Times are coarse, because that shrinks in fewer steps. */
-const upTo = (draw: Draw, ...limitsMs: number[]) =>
+/** Picks one of the limits, and a time from 0 up to it. Times are tenths of the limit, which shrink in fewer steps. */
+const anyMsUpTo = (draw: Draw, ...limitsMs: number[]) =>
   (draw.integer(0, 10) * draw.pick(limitsMs)) / 10;
 
-const tells: Trouble = (draw, fresh) =>
+const tells: DrawEvents = (draw, fresh) =>
   some(draw, 4, () => ({
     kind: 'tell',
     process: draw.pick(IDS),
-    atMs: upTo(draw, 100, 1_000),
+    atMs: anyMsUpTo(draw, 100, 1_000),
     n: fresh(),
   }));
 
 /** Messages are lost, late or repeated, and links lose everything for a moment. */
-export const losses: Trouble = (draw) =>
+export const losses: DrawEvents = (draw) =>
   some(draw, draw.pick([4, 24]), () => {
     const [from, to] = shuffled(IDS, draw) as [ProcessId, ProcessId];
     const message = { from, to, nth: draw.integer(1, draw.pick([2, 8])) };
     return draw.pick<Fault>([
       { kind: 'lose', ...message },
-      { kind: 'delay', ...message, byMs: upTo(draw, 1_000) },
-      { kind: 'duplicate', ...message, afterMs: upTo(draw, 1_000) },
-      { kind: 'cut', from, to, atMs: upTo(draw, 0, 500), forMs: upTo(draw, 500) },
+      { kind: 'delay', ...message, byMs: anyMsUpTo(draw, 1_000) },
+      { kind: 'duplicate', ...message, afterMs: anyMsUpTo(draw, 1_000) },
+      { kind: 'cut', from, to, atMs: anyMsUpTo(draw, 0, 500), forMs: anyMsUpTo(draw, 500) },
     ]);
   });
 
 export const partition =
-  (...lengthsMs: number[]): Trouble =>
+  (...lengthsMs: number[]): DrawEvents =>
   (draw) => {
     const side = shuffled(IDS, draw).slice(0, draw.integer(1, 2));
     const groups = [side.toSorted(), IDS.filter((id) => !side.includes(id))];
-    return [{ kind: 'partition', groups, atMs: upTo(draw, 0, 500), forMs: draw.pick(lengthsMs) }];
+    return [
+      { kind: 'partition', groups, atMs: anyMsUpTo(draw, 0, 500), forMs: draw.pick(lengthsMs) },
+    ];
   };
 
 /** One server dies. Until then it can't reach one of the others, so it leaves its work half done. */
-export const death: Trouble = (draw, fresh) => {
+export const death: DrawEvents = (draw, fresh) => {
   const [process, to] = shuffled(IDS, draw) as [ProcessId, ProcessId];
-  const atMs = upTo(draw, 500, 2_000);
+  const atMs = anyMsUpTo(draw, 500, 2_000);
   return [
     { kind: 'tell', process, atMs: 0, n: fresh() },
     { kind: 'cut', from: process, to, atMs: 0, forMs: atMs },
@@ -84,23 +86,23 @@ export const death: Trouble = (draw, fresh) => {
 };
 
 /** Servers restart, while the news spreads or long after that. */
-export const restarts: Trouble = (draw, fresh) => {
+export const restarts: DrawEvents = (draw, fresh) => {
   const favourite = draw.pick(IDS);
   return some(draw, 2, () => ({
     kind: 'restart',
     process: draw.chance(2) ? favourite : draw.pick(IDS),
-    atMs: upTo(draw, 500, 2_000, 6_000),
-    downMs: upTo(draw, 0, 500),
+    atMs: anyMsUpTo(draw, 500, 2_000, 6_000),
+    downMs: anyMsUpTo(draw, 0, 500),
     ...(draw.chance(2) ? { n: fresh() } : {}),
   }));
 };
 
-/** Generates runs in which clients tell numbers. Each has the first trouble, and may have the others. */
-export function eventsWith(always: Trouble, ...sometimes: readonly Trouble[]): Lists<Event> {
+/** Generates runs in which clients tell numbers. Each has the faults of `always`, and may have those of `sometimes`. */
+export function eventsWith(always: DrawEvents, ...sometimes: readonly DrawEvents[]): Lists<Event> {
   return new Lists('event', describe, (draw) => {
     let used = 0;
-    const troubles = [tells, always, ...sometimes.filter(() => draw.chance(3))];
-    return troubles.flatMap((trouble) => trouble(draw, () => NUMBERS[used++]!));
+    const sources = [tells, always, ...sometimes.filter(() => draw.chance(3))];
+    return sources.flatMap((source) => source(draw, () => NUMBERS[used++]!));
   });
 }
 
@@ -121,6 +123,7 @@ export function play({ events }: { readonly events: readonly Event[] }, size: nu
   for (const { process } of crashes)
     for (let nth = 1; nth <= crashes.length; nth++) world.loseAtCrash(process, nth, 'unflushed');
 
+  // When the last fault is over, and the last number is told. The time for repairs begins then.
   let calmMs = Math.max(
     0,
     ...faults.map((fault) => ('atMs' in fault ? fault.atMs + lengthOf(fault) : 0)),

@@ -1,3 +1,4 @@
+// Measures a design's latency and costs while clients tell numbers to the servers, which gossip them.
 import { drawFor, type Figures } from '#harness';
 import { Load } from './load.ts';
 import type { ServerClass } from './watched.ts';
