@@ -25,6 +25,8 @@ export function cluster(
 export function tableCluster(server: typeof Server, latencyMs: number) {
   return (size: number, rows: readonly Row[]) => {
     const kiosks = rows.some(({ deed }) => deed.startsWith('kiosks ')) ? KIOSKS : ['kiosk1'];
+    // These names collide if a server joins name and number: 'kiosk' + 11 is 'kiosk1' + 1, and 11 + 'kiosk' is 1 +
+    // '1kiosk'.
     const clientIds = [...clients, 'kiosk', '1kiosk', ...kiosks];
     return { ...cluster(servers.slice(0, size), clientIds, server), latencyMs, maxEvents: 50_000 };
   };

@@ -1,19 +1,25 @@
-// Hands a log straight to some servers, without clients or a network, and has the invariant judge each entry.
+// Hands a log straight to some servers, without clients or a network, and has the invariant judge each entry. An entry is
+// a request to add the amount `command` to an account. `client` and its number `seq` identify it, and `at` is its time in
+// the log. The invariant is that each request counts once, however often the log repeats it.
 import { type ProcessId, StubPeer, restarts, simulate, type Simulation } from '#harness';
 import type { Step } from './logs.ts';
-import { CROWD, Server } from './server.ts';
+import { BURST, Server } from './server.ts';
 import type { AccountProtocol, Past } from './state.ts';
 
-/** At most this much time is simulated between two entries. Only a silence of weeks is longer. */
+/**
+ * At most this much time is simulated between two entries. A log can have a gap of weeks, and an attempt's timers would
+ * fire all through it.
+ */
 const MAX_GAP_MS = 20_000;
 
+/** A simulation of servers, and of a stub peer named `log` that sends them the entries given to `play`. */
 export class Feed {
   readonly world: Simulation<Server | StubPeer>;
-  /** Judges the new events, and returns all entries that were handled. */
-  readonly past: () => Past;
+  /** Checks the invariant for the events since the last call, and throws if it fails. Returns all handled entries. */
+  readonly judge: () => Past;
   readonly #servers: readonly ProcessId[];
-  #n = 0;
-  #at = 0;
+  #entryCount = 0;
+  #lastRequestMs = 0;
 
   constructor(protocol: AccountProtocol, servers: readonly ProcessId[] = ['s1']) {
     const processes = Object.fromEntries(servers.map((id) => [id, Server]));
@@ -23,46 +29,49 @@ export class Feed {
       clients: { log: StubPeer },
       latencyMs: 0,
     });
-    const judge = protocol.following(this.world.trace, servers);
-    this.past = () => judge().state;
+    const judgeNewEvents = protocol.following(this.world.trace, servers);
+    this.judge = () => judgeNewEvents().state;
   }
 
-  /** The time of the last request. The world's time may be behind it. */
-  get at(): number {
-    return this.#at;
+  /** The time that the log gives the last request. After a gap over `MAX_GAP_MS`, the simulated time is behind it. */
+  get lastRequestMs(): number {
+    return this.#lastRequestMs;
   }
 
   /** Delivers these entries at their times. Where an entry asks for a restart, only the last server restarts. */
   play(log: readonly Step[]): this {
     const { world } = this;
-    for (const { client, seq, command, at, isRestart, crowd } of log) {
-      // The servers' own time lags after a long silence, in case they have timers.
-      world.runFor(Math.min(at - this.#at, MAX_GAP_MS));
-      this.#at = at;
+    for (const { client, seq, command, at, isRestart, burst } of log) {
+      world.runFor(Math.min(at - this.#lastRequestMs, MAX_GAP_MS));
+      this.#lastRequestMs = at;
       if (isRestart) restarts(world, this.#servers.at(-1) as ProcessId);
-      if (crowd) this.#playCrowd(crowd, at);
+      if (burst) this.#playBurst(burst, at);
       const entry = {
         type: 'entry',
-        n: ++this.#n,
+        n: ++this.#entryCount,
         request: { client, seq, command, at },
+        // Only the server named here would reply to the client, so none does.
         via: 'log',
       };
       world.call('log', `entry ${entry.n}`, (stubPeer) => {
         if (stubPeer instanceof StubPeer) for (const id of this.#servers) stubPeer.say(id, entry);
       });
       world.runFor(0);
-      this.past();
+      this.judge();
     }
     return this;
   }
 
-  /** Calls s1's `handle` for thousands of requests that add 0. The invariant doesn't see them, which would take too long. */
-  #playCrowd(crowd: NonNullable<Step['crowd']>, at: number): void {
-    for (let step = 0; step < CROWD.steps; step++) {
-      this.world.call('s1', CROWD.label, (server) => {
+  /**
+   * Plays a burst: thousands of requests at the same time, which add 0. `idOf` gives the client and number of the nth.
+   * They go straight to s1's `handle`, in several batches, because judging each would take too long.
+   */
+  #playBurst(idOf: NonNullable<Step['burst']>, at: number): void {
+    for (let batch = 0; batch < BURST.batches; batch++) {
+      this.world.call('s1', BURST.label, (server) => {
         if (!(server instanceof Server)) return;
-        for (let i = 1; i <= CROWD.requests; i++) {
-          const { client, seq } = crowd(step * CROWD.requests + i);
+        for (let i = 1; i <= BURST.batchSize; i++) {
+          const { client, seq } = idOf(batch * BURST.batchSize + i);
           server.handle({ client, seq, command: 0, at });
         }
       });

@@ -16,6 +16,7 @@ export const sameLog: Formatter<Message> = {
     if (sent?.type === 'reply') return { ...before, is: `last reply: ${sent.reply}` };
     if (got?.type !== 'entry') return undefined;
     const { has = [] } = before;
+    // `has` is drawn as a row of tokens, one for each entry: the client's name, with the request's number in small print.
     const [value, small] = [got.request.client, got.request.seq];
     return {
       ...before,

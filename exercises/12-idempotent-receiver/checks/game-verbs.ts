@@ -13,7 +13,7 @@ import {
 import type { Request } from '../idempotent-receiver.ts';
 import { askingCall } from './cluster.ts';
 import { checkForgotten, hasCaughtUp } from './obligations.ts';
-import { type Handled, isLate, isSame, isTick, type Message, PATIENCE_MS } from './server.ts';
+import { type Handled, isLate, isSame, isNewSecond, type Message, PATIENCE_MS } from './server.ts';
 import type { Past } from './state.ts';
 
 /** A request, with its amount as the row has it, such as `1/3`. */
@@ -35,7 +35,7 @@ type AddingRow = PlayedRow & {
 
 const LEADER = 's1';
 /** A reply of at least this is none of the game's request numbers, so it can be recognised on disk. */
-const MARKED = 50;
+const MIN_RECOGNISABLE_REPLY = 50;
 
 const verb = verbsFor<GameRun>({ who: /\w+/, amount: /-?\d+(?:\/\d+)?/ });
 /** `alice adds 77 as 2` is her request 2, and `as 2 to 11` are ten requests. */
@@ -68,7 +68,7 @@ function playRequests(
     const first = log.find((each) => isSame(each, request));
     if (first !== undefined && first.amount !== amount)
       impossible(`${client}'s request ${seq} adds ${first.amount}, and so does each copy of it`);
-    const callsExpire = isTick(log.at(-1)?.at ?? 0, request.at);
+    const callsExpire = isNewSecond(log.at(-1)?.at ?? 0, request.at);
     log.push(request);
     sendRequest(run, request);
     if (seq === to) checkPredictions(run, answers, request, first);
@@ -102,9 +102,9 @@ function checkPredictions(
   if (predicted === (hasAdded ? 'adds it' : 'old reply')) run.settle();
   const did = `${id} added ${hasAdded ? request.amount : 'nothing'} for ${request.client}'s request ${request.seq}.`;
   if (first === undefined) violated(`${did} That request was new.`);
-  const free = ` That's more than ${PATIENCE_MS} ms. Right code may do both here, so choose 'either'.`;
+  const eitherHint = ` That's more than ${PATIENCE_MS} ms. Right code may do both here, so choose 'either'.`;
   violated(
-    `${did} It was a copy, ${request.at - first.at} ms after the first one.${right === 'either' ? free : ''}`,
+    `${did} It was a copy, ${request.at - first.at} ms after the first one.${right === 'either' ? eitherHint : ''}`,
   );
 }
 
@@ -120,6 +120,10 @@ function checkDisks(run: GameRun): void {
   for (const server of run.history.members) {
     const own = run.history.state.filter(({ by }) => by === server);
     // In so short a run, the request at 0 ms is often the only old one, whatever the bug.
-    checkForgotten(run.trace, own, { server, marked: MARKED, blamesZero: false });
+    checkForgotten(run.trace, own, {
+      server,
+      minReply: MIN_RECOGNISABLE_REPLY,
+      hintsAtTimeZero: false,
+    });
   }
 }

@@ -1,10 +1,14 @@
 // The moves of the game in which attendees draw runs that catch bugs. game-verbs.ts and verbs.ts play them.
 import type { Game } from '#harness';
 
+/**
+ * The choices can expose bugs: 'kiosk' + 11 and 'kiosk1' + 1 make the same key, 77 and -77 a reply of 0, and the request
+ * number 4294967297 below is 1 in 32 bits.
+ */
 const ADDS = '{alice|bob|kiosk|kiosk1|1kiosk} adds {77|88|0|-77|-1|1/3}';
 const WHEN = '{50 ms later|at once|400 ms later|500 ms later|950 ms later|1 s later|9 s later}';
-const DOES = ['adds it', 'old reply', 'either'];
-const ONCE =
+const PREDICTIONS = ['adds it', 'old reply', 'either'];
+const ONCE_RULE =
   "A client and a number name a request. A new one is added. A copy gets the old reply for 500 ms after the first one. For a later copy, choose 'either'.";
 
 /** What attendees can draw: `npm run catch 12`. */
@@ -18,12 +22,13 @@ export default {
   sizes: [1, 3],
   // `{a|b}` is the player's choice, and `{*}` any numbered column.
   // `answers` are the cells of the other columns, and `own` is that of the process that acts. The page shows `·` as none.
+  // With `isUnanimous`, choosing one cell of a row chooses all.
   // prettier-ignore
   moves: [
     { deed: `${ADDS} as {1|2|3|10|11|4294967297}, ${WHEN}`, isUnanimous: true, means: 'send a request',
-      answers: DOES, rule: ONCE },
+      answers: PREDICTIONS, rule: ONCE_RULE },
     { deed: `${ADDS} as 2 to 11, ${WHEN}`, isUnanimous: true, means: 'send ten requests',
-      answers: DOES, rule: ONCE },
+      answers: PREDICTIONS, rule: ONCE_RULE },
     { deed: '{*} restarts', means: 'restart a server' },
     { deed: '{*} will crash', means: 'crash in the next request' },
     { deed: '{*} jumps 2 s {ahead|back}', means: 'a clock jumps' },

@@ -1,15 +1,21 @@
 // Generates logs of requests for the servers: new requests and copies, with names, numbers and times that are easy to mix up.
 import { checkShortest, type Draw, drawFor } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
-import { MARKED } from './obligations.ts';
-import { isSame, type Named } from './server.ts';
+import { RECOGNISABLE_AMOUNT } from './obligations.ts';
+import { isSame, type RequestId } from './server.ts';
+
+/** So many of the random logs, the first ones, are kept easy to read. */
+const PLAIN_LOGS = 4;
+
+/** About nine weeks, which is more than 2 ** 32 ms. */
+const LONG_SILENCE_MS = 5_432_100_000;
 
 /** An entry of a generated log. */
 export interface Step extends Request {
   /** Whether a server restarts before this request. */
   readonly isRestart?: boolean;
   /** If set, thousands of other requests come right before this one. Returns the client and number of the nth, from 1. */
-  readonly crowd?: (nth: number) => Named;
+  readonly burst?: (nth: number) => RequestId;
 }
 
 /** Names that are easy to mix up, and some with separators in them. */
@@ -30,9 +36,9 @@ const NUMBERS = [0, 1, 2, 3, 9, 10, 11, 33, 100, 257, 1_001, 1_025, 2 ** 32, 2 *
 const EACH_ONCE: readonly Step[] = [
   ...[...new Set(NAMES)].map((client) => ({ client, seq: 4 })),
   ...NUMBERS.map((seq) => ({ client: 'bob', seq })),
-].map((request) => ({ ...request, command: MARKED, at: 1 }));
+].map((request) => ({ ...request, command: RECOGNISABLE_AMOUNT, at: 1 }));
 
-/** The kinds of logs: when one starts, the gaps between its requests, their amounts, and its rarer moves. */
+/** The kinds of logs: when one starts, the gaps between its requests, their amounts, and its rarer moves in `anyLog`. */
 const PACES = {
   /** The log ends within the first second, so no server has to forget anything. Replies need all their decimals, or over 32 bits. */
   quick: {
@@ -41,11 +47,11 @@ const PACES = {
     amounts: [1, -1, 0, 0.1, 0.2, 5e9],
     rare: ['floods'],
   },
-  /** Times begin at 0, or get another digit. */
+  /** The log lasts for seconds, so requests expire. Times begin around 0, or soon pass 10,000 and get another digit. */
   slow: {
     startsMs: [0, 8_000, 1],
     gapsMs: [0, 1, 99, 200, 400, 700],
-    amounts: [1, 1, 2, 3, 0, -1].map((n) => n * MARKED),
+    amounts: [1, 1, 2, 3, 0, -1].map((n) => n * RECOGNISABLE_AMOUNT),
     rare: ['insists', 'keeps busy', 'straddles', 'is silent'],
   },
   /** Calls of `expire` come right after each other, or after a pause of any length. */
@@ -71,21 +77,23 @@ function anyLog(
   const { startsMs, gapsMs, amounts, rare } = PACES[pace];
   const log: Step[] = [];
   let at: number = startsMs[nth % startsMs.length] ?? 0;
-  const append = ({ client, seq }: Named, gapMs: number = pick(gapsMs)) => {
+  const append = ({ client, seq }: RequestId, gapMs: number = pick(gapsMs)) => {
     const first = log.find((each) => isSame(each, { client, seq }));
     log.push({ client, seq, command: first?.command ?? pick(amounts), at, isRestart: chance(4) });
     at += gapMs;
   };
   // The first logs have plain names, small numbers and no silence, for a readable counterexample.
-  const [names, rareMoves] = nth < 4 ? [['alice', 'bob'], rare.slice(0, 3)] : [NAMES, rare];
+  const [names, rareMoves] =
+    nth < PLAIN_LOGS ? [['alice', 'bob'], rare.slice(0, 3)] : [NAMES, rare];
   const anyRequest = () => ({
     client: pick(names),
-    seq: pick(nth < 4 ? NUMBERS.slice(0, 8) : NUMBERS),
+    seq: pick(nth < PLAIN_LOGS ? NUMBERS.slice(0, 8) : NUMBERS),
   });
   const recent = () => pick(log.slice(-pick([1, 3, 3, MOVES])));
   const moves = {
     asks: () => append(anyRequest()),
     repeats: () => append(recent()),
+    // A dozen copies of one request come at the same moment.
     floods: (request = recent()) => {
       for (let i = 0; i < 12; i++) append(request, 0);
     },
@@ -104,7 +112,7 @@ function anyLog(
       for (const gapMs of [1_000, 1, 1]) append(anyRequest(), gapMs);
     },
     // No request comes for weeks. After that, times need more than 32 bits.
-    'is silent': () => (at += 5_432_100_000),
+    'is silent': () => (at += LONG_SILENCE_MS),
   };
   moves.asks();
   for (let i = 1; i < MOVES; i++)

@@ -8,7 +8,13 @@ import { variants } from './variants.ts';
 import { faultVerbs, newContext, verbs } from './verbs.ts';
 import { showDisk } from './wording.ts';
 
-/** `once` is the test file's invariant. */
+/** How long a message takes in the examples. In the game, it takes no time. */
+const LATENCY_MS = 10;
+
+/**
+ * `once` is the test file's invariant: each request counts once. `account` plays the examples, and `game` the players'
+ * tables.
+ */
 export function protocolsWith(once: AccountRule) {
   const common = {
     sizes: [],
@@ -22,9 +28,9 @@ export function protocolsWith(once: AccountRule) {
   };
   const examples = { ...common, setUp: releaseAllButReplies, context: newContext, verbs, variants };
   return {
-    account: new Protocol({ ...examples, cluster: tableCluster(Server, 10) }),
+    account: new Protocol({ ...examples, cluster: tableCluster(Server, LATENCY_MS) }),
     /** Its examples are *to do* until `expire` is written. */
-    withExpire: new Protocol({ ...examples, cluster: tableCluster(NeedsExpire, 10) }),
+    withExpire: new Protocol({ ...examples, cluster: tableCluster(NeedsExpire, LATENCY_MS) }),
     game: new Protocol<Message, 'once', Past, GameContext>({
       ...common,
       cluster: tableCluster(Server, 0),

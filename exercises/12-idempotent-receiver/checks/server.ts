@@ -3,6 +3,7 @@
 import { isWritten, Process, type ProcessId, show } from '#harness';
 import { Account, type Request } from '../idempotent-receiver.ts';
 
+/** `seq` is a client's number for its request, `command` the amount to add, and `n` an entry's place in the log, from 1. */
 export type Message =
   | { readonly type: 'request'; readonly seq: number; readonly command: number }
   | ({ readonly type: 'append' } & Omit<Request, 'at'>)
@@ -78,7 +79,7 @@ export class Server extends Account {
   /** Has the attempt handle the next entry, notes the result, saves the state, and replies if the client asked here. */
   takeEntry({ request, via }: Entry, last: Saved): Saved {
     const { client, seq, at } = request;
-    if (isTick(last.at, at)) this.takeTick(at);
+    if (isNewSecond(last.at, at)) this.takeTick(at);
     const reply: unknown = this.handle(request);
     const { state } = this;
     const n = last.n + 1;
@@ -113,7 +114,7 @@ export class NeedsExpire extends Server {
 }
 
 /** Whether a new second has begun between two entries of the log. Then servers call `expire`. */
-export function isTick(beforeMs: number, nowMs: number): boolean {
+export function isNewSecond(beforeMs: number, nowMs: number): boolean {
   return Math.floor(nowMs / 1_000) > Math.floor(beforeMs / 1_000);
 }
 
@@ -122,18 +123,19 @@ interface Entry {
   readonly via: ProcessId;
 }
 
-export type Named = Pick<Request, 'client' | 'seq'>;
+export type RequestId = Pick<Request, 'client' | 'seq'>;
 
 /** Whether a request is a copy of another one. */
-export function isSame(a: Named, b: Named): boolean {
+export function isSame(a: RequestId, b: RequestId): boolean {
   return a.client === b.client && a.seq === b.seq;
 }
 
 /**
- * A crowd is a burst of requests, just within the brief's limit. A server handles it in several steps with this label.
- * Right answers may copy all they know at each request, so a crowd of 12,000 would take them far too long.
+ * A burst is 2,480 requests at once, just within the brief's limit of 2,500. A server handles it in batches, each with
+ * this label in the trace. Right attempts may copy all they know at each request, so a burst of 12,000 would take them
+ * far too long.
  */
-export const CROWD = { label: 'handles 155 more requests', requests: 155, steps: 16 } as const;
+export const BURST = { label: 'handles 155 more requests', batchSize: 155, batches: 16 } as const;
 
 /** Clients stop repeating a request after this time. A copy that's later than that was stuck in the network. */
 export const PATIENCE_MS = 500;

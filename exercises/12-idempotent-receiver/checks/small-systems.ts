@@ -22,16 +22,17 @@ export const smallSystems = (protocol: AccountProtocol): readonly Small[] => {
   // Only a request in between lets the reply to a retry differ.
   const twice = [call('alice', 1, 's1'), call('alice', 1, 's1')];
   return [
-    small(protocol, ['s1', 's2'], { alice: bothLeaders }, 1),
+    smallSystem(protocol, ['s1', 's2'], { alice: bothLeaders }, 1),
     {
-      ...small(protocol, ['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
+      ...smallSystem(protocol, ['s1'], { alice: twice, bob: [call('bob', 1, 's1')] }, 0),
+      // However many states it takes, the search tries all runs of this many steps.
       deepEnough: 12,
     },
   ];
 };
 
 /** These servers, the log, and the clients' calls, with at most so many crashes. */
-function small(
+function smallSystem(
   protocol: AccountProtocol,
   ids: readonly ProcessId[],
   calls: NonNullable<Small['calls']>,
@@ -48,9 +49,9 @@ function small(
       kinds: ['note'],
       start: [],
       next: (past, event: Happened, trace) => {
-        const now = judge(past, event, trace);
-        if (hasPair(now, isRetry)) covered('a retry got into the log');
-        return now;
+        const after = judge(past, event, trace);
+        if (hasPair(after, isRetry)) covered('a retry got into the log');
+        return after;
       },
     },
   };

@@ -1,8 +1,12 @@
-// What the invariant knows about a run: each server's reply and balance for each entry of the log.
+// What the invariant knows about a run: each server's reply and balance for each entry of the log. An entry is a client's
+// request to add an amount to an account. The invariant is that each request counts once.
 import type { Fact, Protocol, Rule } from '#harness';
 import { type Handled, isSame, type Message } from './server.ts';
 
-/** A server handled an entry of the log. */
+/**
+ * The server `by` handled the log's `n`th entry, which has this `request`, and came to this `reply` and `balance`. `via`
+ * is the server that the client had asked. `at` is the event's time, and `index` its place in the trace.
+ */
 export interface Action extends Pick<Fact<Message>, 'by' | 'at' | 'index'>, Handled {}
 
 /** Everything that was handled, in the order of the log. */
@@ -19,13 +23,14 @@ export function balanceBefore(past: Past, n: number): number {
   return past.findLast((each) => each.n < n)?.balance ?? 0;
 }
 
-/** Whether two entries of the log fit a condition, the first one being the later one. */
+/** Whether `isTrue` holds for any two actions of which `later` is further on in the log than `earlier`. */
 export function hasPair(past: Past, isTrue: (later: Action, earlier: Action) => boolean): boolean {
   return past.some((later) =>
     past.some((earlier) => later.n > earlier.n && isTrue(later, earlier)),
   );
 }
 
+/** Whether two actions are about the same request: the same client, and the same request number. */
 export const isRetry = (later: Action, earlier: Action) => isSame(later.request, earlier.request);
 
 /** The action in a fact, if the fact is a server's note about an entry. An attempt may note other things. */
@@ -45,7 +50,9 @@ export const initial = (): Past => [];
 export function next(past: Past, fact: Fact<Message>): Past {
   const action = actionIn(fact);
   if (action === undefined) return past;
-  const at = past.findLastIndex(({ by, n }) => n < action.n || (n === action.n && by <= action.by));
-  const isKnown = past[at]?.n === action.n && past[at].by === action.by;
-  return isKnown ? past : past.toSpliced(at + 1, 0, action);
+  const previous = past.findLastIndex(
+    ({ by, n }) => n < action.n || (n === action.n && by <= action.by),
+  );
+  const isKnown = past[previous]?.n === action.n && past[previous].by === action.by;
+  return isKnown ? past : past.toSpliced(previous + 1, 0, action);
 }

@@ -1,27 +1,34 @@
-// The checks that feed generated logs to servers: each request counts once, is forgotten in time, and is forgotten by
-// all servers at the same entry.
+// The checks that feed generated logs to servers: each request counts once, is forgotten in time, and is forgotten by all
+// servers at the same entry. A "copy" is a request that's in the log again. Clients send copies for `PATIENCE_MS`, and
+// after `FORGOTTEN_MS`, a request has to be gone from a server's state.
 import { Feed } from './feed.ts';
 import {
   checkForgotten,
   checkSteady,
   FORGOTTEN_MS,
   hasCaughtUp,
-  MARKED,
+  RECOGNISABLE_AMOUNT,
   whereStatesDiffer,
 } from './obligations.ts';
 import { anyLogs, checkLog, type Step, withCopies } from './logs.ts';
-import { CROWD, isTick, PATIENCE_MS } from './server.ts';
+import { BURST, isNewSecond, PATIENCE_MS } from './server.ts';
 import type { AccountProtocol } from './state.ts';
 
+/** No generated log has the request numbers right after this one. */
+const UNUSED_SEQ = 2_000;
+
+/** How far a wrong clock is ahead or behind. */
+const CLOCK_SKEW_MS = 2_500;
+
 /** A request for other requests to vary. Its amount can be recognised on disk. */
-const TEMPLATE = { client: 'bob', seq: 1, command: MARKED };
+const TEMPLATE = { client: 'bob', seq: 1, command: RECOGNISABLE_AMOUNT };
 
 /** Logs that are too short for anything to expire. Each request comes once more at the end. */
-export function quickLogs(protocol: AccountProtocol, trouble?: 'restarts'): void {
+export function quickLogs(protocol: AccountProtocol, fault?: 'restarts'): void {
   for (const log of anyLogs(8, 'quick')) {
     const steps = withCopies(log, PATIENCE_MS).map((step) => ({
       ...step,
-      isRestart: trouble === 'restarts' && step.isRestart !== false,
+      isRestart: fault === 'restarts' && step.isRestart !== false,
     }));
     checkLog(steps, (some) => new Feed(protocol).play(some));
   }
@@ -42,45 +49,46 @@ function checkForgets(protocol: AccountProtocol, steps: readonly Step[]): void {
   const alice = [1, 2, 3, 4].map((n) => ({
     ...TEMPLATE,
     client: 'alice',
-    seq: 2_000 + n,
+    seq: UNUSED_SEQ + n,
     at: endMs + n * 1_000,
   }));
   const log = [...steps, ...alice];
   for (const step of log) {
-    const isDue = isTick(feed.at, step.at) && hasCaughtUp(log, step.at);
+    const isDue = isNewSecond(feed.lastRequestMs, step.at) && hasCaughtUp(log, step.at);
     feed.play([step]);
-    if (isDue) checkForgotten(feed.world.trace, feed.past());
+    if (isDue) checkForgotten(feed.world.trace, feed.judge());
   }
 }
 
-/** When a rush comes: thousands of requests at once. */
-const RUSH_MS = 900;
+/** When a burst comes: thousands of requests at once. */
+const BURST_MS = 900;
 
 /**
- * A rush of one client, and one of many. Its first and last requests come again. Then all of them have to be gone at
+ * A burst of one client, and one of many. Its first and last requests come again. Then all of them have to be gone at
  * the first `expire` that the brief allows, after as few calls as possible.
  */
-function checkRushes(protocol: AccountProtocol): void {
-  const first = { ...TEMPLATE, at: RUSH_MS };
-  const last = { ...first, seq: CROWD.steps * CROWD.requests + 2 };
+function checkBursts(protocol: AccountProtocol): void {
+  const first = { ...TEMPLATE, at: BURST_MS };
+  // Bob's request 1 comes before the burst, which may use his next numbers. This one comes right after it.
+  const last = { ...first, seq: BURST.batches * BURST.batchSize + 2 };
   const [carol, dave] = [
     { ...first, client: 'carol' },
     { ...first, client: 'dave' },
   ];
   const copies = [first, carol, last, dave];
-  const later = [1_000, 2_000, RUSH_MS + FORGOTTEN_MS + 1].map((at, i) => ({
+  const later = [1_000, 2_000, BURST_MS + FORGOTTEN_MS + 1].map((at, i) => ({
     ...TEMPLATE,
     client: 'alice',
     seq: i + 1,
     at,
   }));
-  for (const crowd of [
+  for (const burst of [
     (nth: number) => ({ client: 'bob', seq: TEMPLATE.seq + nth }),
     (nth: number) => ({ client: `kiosk${nth}`, seq: 1 }),
   ]) {
     const feed = new Feed(protocol);
-    feed.play([first, carol, { ...last, crowd }, dave, ...copies, ...later]);
-    checkForgotten(feed.world.trace, feed.past());
+    feed.play([first, carol, { ...last, burst }, dave, ...copies, ...later]);
+    checkForgotten(feed.world.trace, feed.judge());
   }
 }
 
@@ -93,19 +101,20 @@ export function longLife(protocol: AccountProtocol): void {
     at: i * 500,
   }));
   checkSteady(new Feed(protocol).play(log).world.trace);
-  checkRushes(protocol);
+  checkBursts(protocol);
 }
 
 /** Late copies of all ages. s1 never restarts, and s2 sometimes does, or before every request. */
 export function lateCopies(protocol: AccountProtocol): void {
   for (const log of anyLogs(5, 'uneven'))
-    checkAlike(
+    checkServersAgree(
       protocol,
       log.map((step) => ({ ...step, isRestart: true })),
     );
   for (const [i, log] of anyLogs(9, 'slow').entries()) {
-    const aheadMs = i < 6 ? 0 : i % 2 === 0 ? 2_500 : -2_500;
-    checkAlike(protocol, withCopies(log, PATIENCE_MS + 100 + i * 250), aheadMs);
+    // From log to log, the copies come later. In the last four logs, s2's clock is also wrong.
+    const aheadMs = i < 6 ? 0 : i % 2 === 0 ? CLOCK_SKEW_MS : -CLOCK_SKEW_MS;
+    checkServersAgree(protocol, withCopies(log, PATIENCE_MS + 100 + i * 250), aheadMs);
   }
 }
 
@@ -113,7 +122,7 @@ export function lateCopies(protocol: AccountProtocol): void {
  * A server may forget a request only a moment before the other one does, and a copy rarely comes just then. So where
  * their saved states differ, all requests come again. Only the replies are judged: right states may differ.
  */
-function checkAlike(protocol: AccountProtocol, log: readonly Step[], aheadMs = 0): void {
+function checkServersAgree(protocol: AccountProtocol, log: readonly Step[], aheadMs = 0): void {
   const playOnBoth = (steps: readonly Step[]): Feed => {
     const feed = new Feed(protocol, ['s1', 's2']);
     if (aheadMs !== 0) feed.world.boot().stepClock('s2', aheadMs);

@@ -1,45 +1,51 @@
-// The sentences for a request that didn't count exactly once. The hints search the run for the likely cause.
+// The sentences for a request that didn't count exactly once. The hints search the run for the likely cause. An `Action`
+// says that the server `by` handled the log's `n`th entry: a request to add the amount `command`.
 import { diskAt, show, type Trace, when } from '#harness';
 import { sessionMs } from '../idempotent-receiver.ts';
-import { CROWD, isLate, isSame, isTick, type Saved } from './server.ts';
+import { BURST, isLate, isSame, isNewSecond, type Saved } from './server.ts';
 import { type AccountRule, balanceBefore, type Action, type Past } from './state.ts';
 
 /** Says how a server's reply or balance breaks the invariant. */
 export function notOnce(action: Action, past: Past, trace?: Trace): ReturnType<AccountRule> {
   const { by, n, request, reply, balance } = action;
   const { client, seq, command } = request;
-  const its = `${client}'s request ${seq}`;
+  const requestName = `${client}'s request ${seq}`;
   const before = balanceBefore(past, n);
   const earlier = past.filter((each) => each.n < n);
   const own = earlier.filter((each) => each.by === by);
   const isCopy = (each: Action) => isSame(each.request, request);
+  // `first` is the original, if this request is a copy. `other` is an earlier handling of this very entry.
   const first = own.find(isCopy) ?? earlier.find(isCopy);
   const other = past.find((each) => each.n === n);
   const mayCount = first === undefined || isLate(request, first.request);
+  // Servers disagree about a late copy.
   if (first !== undefined && other !== undefined && mayCount) {
     const [knew, forgot] = (command === 0 ? reply !== balance : balance === before)
       ? [by, other.by]
       : [other.by, by];
-    const again = `When ${its} came again after ${request.at - first.request.at} ms`;
+    const again = `When ${requestName} came again after ${request.at - first.request.at} ms`;
     const differ = `${again}, ${knew} still knew it, and ${forgot} had forgotten it.`;
     return [`${differ}${clockSkewHint(action, past, trace)}`, first, other];
   }
+  // A copy was added again.
   if (!mayCount && balance === before + command && command !== 0) {
-    const twice = `${by} added ${command} twice for ${its}:${when(first)} and${when(action)}`;
+    const twice = `${by} added ${command} twice for ${requestName}:${when(first)} and${when(action)}`;
     return [`${twice}${whyTwice(action, first, past, trace)}`, first];
   }
+  // A copy was recognised, but got the wrong reply.
   if (first !== undefined && balance === before) {
     const replied = reply === undefined ? `didn't reply` : `replied ${show(reply)}`;
     const isOld = reply === first.balance - command;
     const old = isOld ? `, and ${reply} was the balance before that` : '';
     const now = !isOld && reply === balance ? `, and ${reply} is the balance now` : '';
     return [
-      `${by} ${replied} when ${its} came again${when(action)}. The first time, the reply was ${first.reply}${old}${now}.`,
+      `${by} ${replied} when ${requestName} came again${when(action)}. The first time, the reply was ${first.reply}${old}${now}.`,
       first,
     ];
   }
+  // A new request was not added.
   if (balance === before && command !== 0) {
-    const never = `${by} didn't add the ${command} of ${its}${when(action)}`;
+    const never = `${by} didn't add the ${command} of ${requestName}${when(action)}`;
     if (other !== undefined && other.by !== by) {
       const isOld = clockJumpsOf('log', trace).some(({ index }) => index > (other.index ?? 0));
       const why = isOld ? ' Days had passed since then.' : restartHint(action, trace);
@@ -49,18 +55,22 @@ export function notOnce(action: Action, past: Past, trace?: Trace): ReturnType<A
     if (later !== undefined) {
       return [`${never}, because request ${later.request.seq} had come first.`, later];
     }
-    const like = own.findLast((each) => each.reply === reply);
-    if (like === undefined) return [`${never}. The request was new.${restartHint(action, trace)}`];
-    return [`${never}. It took it for ${like.request.client}'s request ${like.request.seq}.`, like];
+    const mistakenFor = own.findLast((each) => each.reply === reply);
+    if (mistakenFor === undefined)
+      return [`${never}. The request was new.${restartHint(action, trace)}`];
+    return [
+      `${never}. It took it for ${mistakenFor.request.client}'s request ${mistakenFor.request.seq}.`,
+      mistakenFor,
+    ];
   }
   const right = other?.balance ?? (mayCount ? before + command : before);
   if (balance === right) {
     return [
-      `${by} replied ${show(reply)} to ${its}${when(action)}, but the balance was ${balance}.`,
+      `${by} replied ${show(reply)} to ${requestName}${when(action)}, but the balance was ${balance}.`,
     ];
   }
   return [
-    `${by} had a balance of ${balance} after ${its}${when(action)}. It should have been ${right}.`,
+    `${by} had a balance of ${balance} after ${requestName}${when(action)}. It should have been ${right}.`,
   ];
 }
 
@@ -105,18 +115,18 @@ function whyTwice(action: Action, first: Action, past: Past, trace?: Trace): str
   const saved = savedTimeHint(first, past, clock !== '', trace);
   if (clock !== '' || saved !== '') return `.${saved}${clock}`;
   const between = [...past.filter((each) => each.n > first.n && each.n < n), { n, request }];
-  const tick = between.find((each) => isTick(first.request.at, each.request.at));
+  const tick = between.find((each) => isNewSecond(first.request.at, each.request.at));
   if (tick !== undefined) {
     const { at } = tick.request;
     return `, after expire(${at}), when it was only ${at - first.request.at} ms old.${expiredRequestsHint(at, action, past)}`;
   }
-  const crowds = trace
+  const bursts = trace
     ?.all('step')
-    .filter((each) => each.label === CROWD.label && each.index > (first.index ?? 0));
+    .filter((each) => each.label === BURST.label && each.index > (first.index ?? 0));
   const others =
     new Set(between.slice(0, -1).map((each) => each.n)).size +
-    CROWD.requests * (crowds?.length ?? 0);
-  if (others < MANY) return '.';
+    BURST.batchSize * (bursts?.length ?? 0);
+  if (others < MANY_REQUESTS) return '.';
   const last = between.at(-2)?.request;
   const isOvertaken = last?.client === request.client && last.seq < first.request.seq;
   const late = isOvertaken
@@ -165,4 +175,4 @@ function numbersIn(value: unknown, path = ''): readonly (readonly [path: string,
 }
 
 /** So many other requests that a server may have dropped an old reply to make room. */
-const MANY = 10;
+const MANY_REQUESTS = 10;

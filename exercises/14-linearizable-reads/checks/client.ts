@@ -4,10 +4,17 @@ import { RaftClient } from '../../shared/raft-log/client.ts';
 import type { AnyMessage, Of } from './messages.ts';
 
 export const clients = ['alice', 'bob', 'carol'] as const;
-/** The names of the `LoadClient`s. They catch keys like `client + id`: 'kiosk' + 11 equals 'kiosk1' + 1. */
+/**
+ * The names of the two `LoadClient`s. A server that keys reads by `client + id` mixes them up: 'kiosk' + 11 equals
+ * 'kiosk1' + 1.
+ */
 export const KIOSKS = ['kiosk', 'kiosk1'] as const;
 
-/** Reads and writes, one at a time. It asks again until it has an answer, and tries all servers in turn. */
+/**
+ * Reads and writes, one at a time. It asks again until it has an answer, and tries all servers in turn. It inherits
+ * `number`, the id of its last request, and `target`, the server that it asks. `turnsTo` changes the target to the given
+ * server, or else to the next.
+ */
 export class Client extends RaftClient<AnyMessage> {
   request: Of<'Read' | 'Write'> | undefined = undefined;
 
@@ -30,6 +37,7 @@ export class Client extends RaftClient<AnyMessage> {
     this.setTimer('refused', REFUSED_MS);
   }
 
+  /** Sends the open request: for the `first` time, after it was `refused`, or after `silence` to the next server. */
   override timeout(timer: string): void {
     if (this.request === undefined) return;
     if (timer === 'silence') this.turnsTo();
@@ -62,10 +70,12 @@ export class NoTimeoutClient extends Client {
   }
 }
 
+/** When a read is sent again. 'always' is both after a refusal and after silence. */
 export type Retries = 'never' | 'when refused' | 'always';
 
 /** The client of random walks, which has many reads open. The walk chooses their numbers, and when they're retried. */
 export class LoadClient extends Client {
+  /** The reads that may still be retried, by id. Each has a timer whose name is that id. */
   readonly #open = new Map<number, Retries>();
 
   sendRead(id: number, target: ProcessId, retries: Retries): void {
@@ -74,13 +84,13 @@ export class LoadClient extends Client {
     this.timeout(String(id));
   }
 
-  giveUp(ids = [...this.#open.keys()]): void {
+  stopRetrying(ids = [...this.#open.keys()]): void {
     for (const id of ids) if (this.#open.delete(id)) this.cancelTimer(String(id));
   }
 
   override receive(message: AnyMessage): void {
     if (!('id' in message) || !this.#open.has(message.id)) return;
-    if (message.type === 'Value') this.giveUp([message.id]);
+    if (message.type === 'Value') this.stopRetrying([message.id]);
     else this.setTimer(String(message.id), REFUSED_MS);
   }
 
@@ -100,7 +110,7 @@ export const SILENCE_MS = 200;
  * A client and an id for the nth read, chosen to be confused. Of four reads in a row, two have the same id, two are
  * equal as `client + id`, and one has a huge id.
  */
-export function oddRead(nth: number): readonly [ProcessId, number] {
+export function confusableRead(nth: number): readonly [ProcessId, number] {
   const id = nth - (nth % 4);
   if (nth % 4 === 0) return [KIOSKS[1], id];
   if (nth % 4 === 1) return [KIOSKS[0], Number(`1${id}`)];

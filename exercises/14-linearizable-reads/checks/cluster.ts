@@ -7,7 +7,7 @@ import type { ReadRun } from './state.ts';
 
 export const FIVE = ['s1', 's2', 's3', 's4', 's5'];
 export const THREE = FIVE.slice(0, 3);
-/** Enough for thousands of reads. */
+/** The limit on events in a run: enough for thousands of reads. */
 const MAX_EVENTS = 300_000;
 
 export function clusterOf(
@@ -26,13 +26,16 @@ export function clusterOf(
   };
 }
 
-/** The cluster for a table. Its rows `with …` choose the order and the class of the servers. */
+/**
+ * The cluster for a table. Its rows `with …` choose the order and the class of the servers. `with partners`, they act
+ * like another right implementation, which says no to a leader of an old term.
+ */
 export function cluster(size: number, rows: readonly Row[]) {
   const has = (words: string) => rows.some(({ deed }) => deed.endsWith(words));
   const servers = FIVE.slice(0, size);
   if (has('with the servers reversed')) servers.reverse();
   const Server = has('with partners') ? RejectsOldTerms : ScriptedServer;
-  // Where no time passes, not even the shortest lease runs out.
+  // With a row `leads at once`, messages take no time. That catches a leader that relies on a lease, however short.
   return clusterOf(servers, clients, has('leads at once') ? 0 : 1, () => Server);
 }
 

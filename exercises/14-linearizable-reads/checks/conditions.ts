@@ -1,5 +1,5 @@
-// The conditions that a schedule's rows have set so far, such as slow replies or lost messages, and the deadline that
-// the brief gives a read under them.
+// The conditions that a schedule's rows have set so far, such as slow replies or lost messages, and the deadline that the
+// brief gives a read under them. A "question" is a message with which a leader asks a follower whether it still leads.
 import type { ProcessId } from '#harness';
 
 /** An attempt may collect reads for this long before it asks. */
@@ -19,23 +19,24 @@ export const usualConditions = () => ({
   /** What the game's rows have left on a link: `question s1 s2`, or `answer s1 s2` for the way back. */
   onTheWay: new Set<string>(),
 
-  // The rest is for the rows of load-verbs.ts.
+  // The rest is for the rows of load-verbs.ts. A "load" is a series of reads that one row sends to the leader.
   /** The leader's round trip to its followers. */
   replyMs: ROUND_TRIP_MS,
   /** From committing an entry to applying it. */
   applyMs: 0,
   /** How many times faster than true time the leader's clock is. */
   speed: 1,
+  /** How many reads all loads have had so far. The next read takes its id from this. */
   readCount: 0,
   /** By request: the reads that have no value yet, oldest first. */
-  open: new Map<
+  openReads: new Map<
     string,
     { readonly client: ProcessId; readonly id: number; readonly atMs: number }
   >(),
   /** The fault that's going on: messages get lost, or something only takes long. */
-  trouble: undefined as 'loss' | 'stall' | undefined,
-  /** When the last trouble was over. */
-  calmMs: -Infinity,
+  fault: undefined as 'loss' | 'stall' | undefined,
+  /** When the last fault ended. Infinity while one is going on. */
+  faultEndedMs: -Infinity,
   /** The last load lost messages, so the leader may still wait for an answer. */
   isAfterLoss: false,
   /** This load and the one before, in words, for failure messages. */
@@ -46,12 +47,13 @@ export const usualConditions = () => ({
 export type Conditions = ReturnType<typeof usualConditions>;
 
 /** Whether neither replies nor applying are slowed down. */
-export const isQuick = ({ replyMs, applyMs }: Conditions) => replyMs + applyMs === ROUND_TRIP_MS;
+export const hasNoDelays = ({ replyMs, applyMs }: Conditions) =>
+  replyMs + applyMs === ROUND_TRIP_MS;
 
 /** How long a read may take: twice the usual time if it began during a fault, or soon after. */
-export const allowedMs = ({ calmMs }: Conditions, beganMs: number) =>
-  beganMs < calmMs + 2 * ANSWER_MS ? 2 * ANSWER_MS : ANSWER_MS;
+export const allowedMs = ({ faultEndedMs }: Conditions, beganMs: number) =>
+  beganMs < faultEndedMs + 2 * ANSWER_MS ? 2 * ANSWER_MS : ANSWER_MS;
 
 /** When a read's value must have reached its client. The time only counts from the end of the last fault. */
 export const dueMs = (conditions: Conditions, beganMs: number) =>
-  Math.max(beganMs, conditions.calmMs) + allowedMs(conditions, beganMs) + ROUND_TRIP_MS;
+  Math.max(beganMs, conditions.faultEndedMs) + allowedMs(conditions, beganMs) + ROUND_TRIP_MS;

@@ -10,9 +10,9 @@ import type { ReadRun } from './state.ts';
 type Ids = readonly ProcessId[];
 
 /** Round trips in one exchange. Without a limit, an attempt that asks again after each answer would never end. */
-const MAX_TURNS = 8;
-/** Enough batches for the longest log. */
-const MAX_BEATS = 150;
+const MAX_ROUND_TRIPS = 8;
+/** How many batches of entries `replicateAll` sends at most: enough for the longest log. */
+const MAX_BATCHES = 150;
 
 /** The processes that have a cell in a row. */
 export const reached = ({ answers }: PlayedRow) => [...answers.keys()];
@@ -32,11 +32,12 @@ export const campaign = (run: ReadRun, id: ProcessId) =>
 export const sendHeartbeat = (run: ReadRun, id: ProcessId) =>
   fireTimer(run, id, 'a heartbeat is due', TIMERS.heartbeat);
 
+/** Lets time pass in small steps, until `isDone` or for `withinMs`. */
 export function tickUntil(run: ReadRun, withinMs: number, isDone: () => boolean): void {
   for (let ms = 0; ms < withinMs && !isDone(); ms += TICK_MS) run.runFor(TICK_MS);
 }
 
-/** Leaders that don't lag apply what they've committed, and messages to and from clients arrive. */
+/** Leaders apply what they've committed, unless a row `lags` has stopped that. Messages to and from clients arrive. */
 export function applyAndReply(run: ReadRun): void {
   const { behind, conditions } = run.history.state;
   for (const id of behind) if (!conditions.lagging.has(id)) applyAll(run, id);
@@ -79,8 +80,9 @@ export function deliver(
 
 /** Delivers the messages between a server and its peers until none is left: all, or those that `which` accepts. */
 export function exchange(run: ReadRun, id: ProcessId, peers: Ids, which?: typeof isAppend): void {
-  const talks = (peer: ProcessId) => run.holds(id, peer, which) || run.holds(peer, id, which);
-  for (let turn = 0; turn < MAX_TURNS && peers.some(talks); turn++) {
+  const hasHeldMessages = (peer: ProcessId) =>
+    run.holds(id, peer, which) || run.holds(peer, id, which);
+  for (let turn = 0; turn < MAX_ROUND_TRIPS && peers.some(hasHeldMessages); turn++) {
     flow(run, [id], peers, which);
     flow(run, peers, [id], which);
     applyAndReply(run);
@@ -95,7 +97,7 @@ export function replicate(run: ReadRun, id: ProcessId, followers: Ids): void {
 
 /** A leader sends batches until these followers have its whole log. On links that aren't held, each needs `batchMs`. */
 export function replicateAll(run: ReadRun, id: ProcessId, followers: Ids, batchMs = 0): void {
-  for (let beats = 0; beats < MAX_BEATS; beats++) {
+  for (let batches = 0; batches < MAX_BATCHES; batches++) {
     const last = run.history.last('append');
     replicate(run, id, followers);
     if (run.runFor(batchMs).history.last('append') === last) return;
@@ -111,7 +113,8 @@ export function talkUntil(run: ReadRun, followers: Ids, ms: number, isDone: () =
     if (!isDone()) exchange(run, leader, followers);
     if (isDone() || run.nowMs > untilMs) break;
     run.runFor(TICK_MS);
-    // A read through the log needs followers that have caught up. One that answers itself has to hear what's committed.
+    // Once, at half time, the followers catch up. An attempt needs that if its reads go through the log, or if its
+    // followers answer reads themselves.
     if (ticks * TICK_MS !== ms / 2) continue;
     replicateAll(run, leader, followers);
     for (const id of followers) applyAll(run, id);
@@ -152,7 +155,9 @@ export function write(
 
 /** The cells for an answer that arrives. */
 export const ARRIVALS = ['answers', 'twice', 'repeats'];
-/** How often an answer arrives, by its cell. Three make a majority of five. */
+/**
+ * How often an answer arrives, by its cell. To a leader that counts messages, three copies look like a majority of five.
+ */
 export const COPIES: Readonly<Record<string, number>> = { twice: 2, repeats: 3 };
 
 /** A leader gets the answers that are on the way from the row's servers. */

@@ -11,6 +11,7 @@ const verb = verbsFor<ReadRun>({ caption: /\w+(?: \w+)*/ });
 const LINKS = { cells: ['to', 'from', 'both'] };
 /** The drift of a clock that runs at a tenth of the true speed, in parts per million. */
 const SLOW_PPM = -900_000;
+/** A row `rest` ends early after so many events. */
 const MAX_EVENTS_AT_REST = 1_500;
 
 export const faultVerbs = [
@@ -19,8 +20,8 @@ export const faultVerbs = [
   // A long wait. It ends early if an attempt has a timer that ticks all day, and would fill the trace.
   verb('rest {ms:number} ms', (run, { ms }) => {
     const untilMs = run.nowMs + ms;
-    const most = run.trace.length + MAX_EVENTS_AT_REST;
-    for (let stepMs = 500; run.nowMs < untilMs && run.trace.length < most; stepMs *= 2)
+    const maxTraceLength = run.trace.length + MAX_EVENTS_AT_REST;
+    for (let stepMs = 500; run.nowMs < untilMs && run.trace.length < maxTraceLength; stepMs *= 2)
       run.runFor(Math.min(stepMs, untilMs - run.nowMs));
   }),
 

@@ -182,6 +182,7 @@ function describeAnswers({ history, trace }: ReadRun, read: ReadFact, until = In
   const causeOf = (index: number) => trace.at(index).cause ?? index;
   const counts = new Map<string, number>();
   for (const reply of history.since(read).all('got ConfirmReply', { by: read.peer })) {
+    // Three causes back from the arrival of a reply: its sending, the arrival of the question, and the sending of that.
     const older = causeOf(causeOf(reply.cause)) < read.index ? ' to an older question' : '';
     const other = reply.term === won.term ? '' : ` (in term ${reply.term}, not ${won.term})`;
     const words = `a ${reply.yes ? 'yes' : 'no'} from ${reply.peer}${older}${other}`;

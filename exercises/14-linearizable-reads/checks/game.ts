@@ -2,7 +2,8 @@
 // and `[a|b]` a prediction. `own` has the cells of the server that acts, and `answers` those of the others.
 import type { Game } from '#harness';
 
-const READY =
+/** Tells the player how to predict what a read gets. */
+const READ_RULE =
   'A read needs a yes from a majority, the leader included, to a question sent since it began. A server in a later term says no, and that ends the lead. The leader must also have applied its empty entry, and all that was committed when the read began. Then it gives the last write that it has applied. It forgets its reads when it restarts or wins again.';
 
 /** What attendees can draw: `npm run catch 14`. */
@@ -23,10 +24,10 @@ export default {
     { deed: '{*} writes {x|y|z}', means: 'write', answers: ['·', 'stores'] },
     { deed: '{*} replicates', means: 'replicate', answers: ['·', 'stores'] },
     { deed: '{*} reads for {bob|carol}', means: 'read',
-      answers: ['·', 'answers', 'twice', 'late'], own: ['waits', 'gives {x|y|z|null}'], rule: READY },
+      answers: ['·', 'answers', 'twice', 'late'], own: ['waits', 'gives {x|y|z|null}'], rule: READ_RULE },
     { deed: '{*} hears', means: 'late answers arrive', answers: ['·', 'answers'] },
     { deed: '{*} gets through', means: 'lost questions arrive', answers: ['·', 'answers', 'late'] },
-    { deed: '{bob|carol} now [waits|gets x|gets y|gets z|gets null]', means: 'check a read', rule: READY },
+    { deed: '{bob|carol} now [waits|gets x|gets y|gets z|gets null]', means: 'check a read', rule: READ_RULE },
     { deed: '{*} {lags|applies}', means: 'stop or resume applying' },
     { deed: '{*} restarts', means: 'restart a server' },
   ],

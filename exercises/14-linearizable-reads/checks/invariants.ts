@@ -8,8 +8,13 @@ import { marks } from './stale-reads.ts';
 const upToDate: ReadRule = (fact, { state: { reads, committed } }) => {
   if (fact.type !== 'Value') return;
   const read = reads.get(requestKey(fact.peer, fact.id));
-  if (!read || committed.findLastIndex(({ value }) => value === fact.value) >= read.oldest) return;
-  const { value, done } = committed[read.oldest]!;
+  // `committed` lists the register's values in order, and `committedAtArrival` is an index into it.
+  if (
+    !read ||
+    committed.findLastIndex(({ value }) => value === fact.value) >= read.committedAtArrival
+  )
+    return;
+  const { value, done } = committed[read.committedAtArrival]!;
   return [
     `${fact.by} gave ${fact.peer} ${show(fact.value)}, although the committed value was ${show(value)} when this read arrived.`,
     ...marks(done, read.arrival),
@@ -26,12 +31,14 @@ export const leadershipConfirmed: ReadRule = (fact, { members, state }) => {
   if (fact.type !== 'Value') return;
   const { arrival } = state.reads.get(requestKey(fact.peer, fact.id)) ?? {};
   if (!arrival) return;
+  // A vector clock: for each server, the trace index of the newest message that it's known to have got.
   const clock = state.clocks.get(fact.by)!;
-  const fresh = members.filter((id, i) => id !== fact.by && clock[i]! >= arrival.index);
-  if (2 * (fresh.length + 1) >= members.length) return;
-  const who = fresh.length === 0 ? 'no server' : `only ${list(fresh)}`;
+  const confirmers = members.filter((id, i) => id !== fact.by && clock[i]! >= arrival.index);
+  // Half of the servers are enough, the sender included: the rest is then no majority.
+  if (2 * (confirmers.length + 1) >= members.length) return;
+  const who = confirmers.length === 0 ? 'no server' : `only ${list(confirmers)}`;
   const why = `${who} had answered a question that was sent after this read arrived`;
-  const risk = `The other ${members.length - fresh.length - 1} servers may have a new leader, and a newer value.`;
+  const risk = `The other ${members.length - confirmers.length - 1} servers may have a new leader, and a newer value.`;
   const answer = state.received.findLast(
     ({ by, index }) => by === fact.by && index > arrival.index,
   );

@@ -1,7 +1,7 @@
 // The rows that put a leader under load, and check that each read meets its deadline. loads.ts generates them. The reads
 // come from kiosks: clients that have many reads open at once.
 import { ANY, verbsFor } from '#harness';
-import { type Client, KIOSKS, type LoadClient, oddRead } from './client.ts';
+import { type Client, KIOSKS, type LoadClient, confusableRead } from './client.ts';
 import { conditionsOf, others, reached } from './exchange.ts';
 import { expectValues } from './obligations.ts';
 import { type ReadRun, requestKey } from './state.ts';
@@ -38,6 +38,7 @@ export const loadVerbs = [
       conditions.currentLoad = describeLoad(reads, gapMs, writes);
       run.history.state.silence = undefined;
       for (let nth = 0; nth < times; nth++) {
+        // The reads come just when the writes are done, which alice begins `COMMIT_MS` earlier.
         const atMs = run.nowMs + nth * gapMs + (writes > 0 ? COMMIT_MS : 0);
         for (let n = 0; n < writes; n++) {
           const write = (it: object) => (it as Client).writes(`v${atMs}.${n}`, who);
@@ -45,8 +46,8 @@ export const loadVerbs = [
         }
         for (let n = 0; n < reads; n++) {
           const next = conditions.readCount++;
-          const [client, id] = odd ? oddRead(next) : [KIOSKS[1], next];
-          conditions.open.set(requestKey(client, id), { client, id, atMs });
+          const [client, id] = odd ? confusableRead(next) : [KIOSKS[1], next];
+          conditions.openReads.set(requestKey(client, id), { client, id, atMs });
           run.callAt(atMs, client, `turns to ${who}`, (it) =>
             (it as LoadClient).sendRead(id, who, retries),
           );
@@ -62,22 +63,22 @@ export const loadVerbs = [
     const currentLoad = conditions.currentLoad
       ? `${conditions.currentLoad}, and ${description}`
       : description;
-    Object.assign(conditions, { trouble, currentLoad, calmMs: Infinity });
+    Object.assign(conditions, { fault: trouble, currentLoad, faultEndedMs: Infinity });
   }),
 
   // The kiosks don't wait for their reads any more.
   verb('abandon', (run) => {
-    for (const id of KIOSKS) run.call(id, 'gives up', (it) => (it as LoadClient).giveUp());
-    conditionsOf(run).open.clear();
+    for (const id of KIOSKS) run.call(id, 'gives up', (it) => (it as LoadClient).stopRetrying());
+    conditionsOf(run).openReads.clear();
   }),
 
   // Any fault is over. With the row's followers, the leader has to answer all open reads in time.
   verb('{who} serves', { cells: [ANY] }, (run, row) => {
     const conditions = conditionsOf(run);
-    if (conditions.trouble) conditions.calmMs = run.nowMs;
+    if (conditions.fault) conditions.faultEndedMs = run.nowMs;
     expectValues(run, row.who, reached(row));
     conditions.previousLoad = conditions.currentLoad || conditions.previousLoad;
-    conditions.isAfterLoss = conditions.trouble === 'loss';
-    conditions.trouble = undefined;
+    conditions.isAfterLoss = conditions.fault === 'loss';
+    conditions.fault = undefined;
   }),
 ];

@@ -1,11 +1,12 @@
-// Random walks that test whether reads meet the brief's deadline. s1 leads, and messages arrive by themselves. Each
-// move sends a load of reads, often with a fault, using the rows of load-verbs.ts and fault-verbs.ts. The loads
-// differ, to catch a leader that tunes its timeouts or batches to the last one.
+// Random walks that test whether reads meet the brief's deadline. s1 leads, and messages arrive by themselves. Each move
+// sends a load of reads, often with a fault, using the rows of load-verbs.ts and fault-verbs.ts. The loads differ, to
+// catch a leader that tunes its timeouts or batches to the last one. A "question" is a message with which a leader asks a
+// follower whether it still leads.
 import { type Draw, drawFor, effortFromNow, LARGE, type ProcessId, walksOfMoves } from '#harness';
 import { readsThroughTheLog } from './approach.ts';
 import { KIOSKS } from './client.ts';
 import { FIVE } from './cluster.ts';
-import { ANSWER_MS, type Conditions, ROUND_TRIP_MS, TICK_MS } from './conditions.ts';
+import { ANSWER_MS, COLLECT_MS, type Conditions, ROUND_TRIP_MS, TICK_MS } from './conditions.ts';
 import { applyingAfter } from './partners.ts';
 import { type Moves, repeat, SILENCES_MS, startRun } from './runs.ts';
 import { ScriptedServer } from './server.ts';
@@ -28,9 +29,9 @@ type Move = (typeof MIXES)[Mix][number];
 
 /** The sizes that the moves choose from. */
 const USUAL = {
-  /** Reads at once, on a calm network and with trouble. */
+  /** Reads at once, on a calm network and during a fault. */
   bursts: [2, 4, 12, 150],
-  troubled: [1, 1, 8],
+  burstsWithFault: [1, 1, 8],
   /** Between the reads of a steady load. */
   gapsMs: [4, 45, 130],
   writes: [0, 1, 1],
@@ -38,13 +39,20 @@ const USUAL = {
   campaigns: [0, 1],
 };
 const SMALL = { ...USUAL, bursts: [2, 12], gapsMs: [45, 130] };
-const HUGE = { bursts: [LARGE.many], troubled: [300], gapsMs: [0.5], writes: [0], campaigns: [10] };
+const HUGE = {
+  bursts: [LARGE.many],
+  burstsWithFault: [300],
+  gapsMs: [0.5],
+  writes: [0],
+  campaigns: [10],
+};
 
-/** One slow step: past the timeouts that people choose, of up to ten seconds. */
+/** How long a very slow reply or apply takes: longer than the timeouts that people choose, of up to ten seconds. */
 const STALL_MS = 12_000;
-/** Past a month, and past thirty retries. */
+/** How long a long outage lasts: more than a month, and more than thirty retries. */
 const DAYS_AWAY = 40;
 
+/** Delays: the leader's round trip to its followers, and its time from committing an entry to applying it. */
 const QUICK = { replyMs: ROUND_TRIP_MS, applyMs: 0 };
 const SLOW = { replyMs: 196, applyMs: 0 };
 const SLOW_APPLY = { ...QUICK, applyMs: 194 };
@@ -60,9 +68,9 @@ export function loadWalks(
 ) {
   return () => {
     // The given log sends small batches, and only when it's told to. So reads through the log only get small loads.
-    const isSpared = readsThroughTheLog(protocol);
-    const mix = isSpared ? MIXES.loads : mixes.flatMap((name): readonly Move[] => MIXES[name]);
-    const sizes = { ...(isSpared ? SMALL : USUAL), ...(disksRest && { writes: [0] }) };
+    const usesLog = readsThroughTheLog(protocol);
+    const mix = usesLog ? MIXES.loads : mixes.flatMap((name): readonly Move[] => MIXES[name]);
+    const sizes = { ...(usesLog ? SMALL : USUAL), ...(disksRest && { writes: [0] }) };
     const begin = (first: Draw) => {
       const { play, moves } = underLoad(protocol, first.pick([3, 3, 4, 5]), sizes);
       if (disksRest) play('disks rest');
@@ -82,6 +90,7 @@ export const lastingTroubles = (protocol: ReadProtocol) => () => {
   }
 };
 
+/** The moves of `longLife`, in order. */
 // prettier-ignore
 const LIFE: readonly Move[] = [
   'messages get lost', 'messages get lost', 'an outage', 'an outage', 'a steady load', 'other followers are in reach',
@@ -101,6 +110,10 @@ export const longLife = (protocol: ReadProtocol) => () => {
       moves[name](draw);
 };
 
+/**
+ * The row that sends so many writes and reads, `times` times, `gapMs` apart. A patient read is only retried when it's
+ * refused. Odd reads have ids that a server could confuse.
+ */
 function loadRow({
   writes = 0,
   reads = 1,
@@ -122,7 +135,7 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
   const { run, play } = startRun(protocol, FIVE.slice(0, size), ['alice', ...KIOSKS], 1, serverFor);
   const conditions: Conditions = run.history.state.conditions;
   const followers = FIVE.slice(1, size);
-  const needed = Math.floor(size / 2);
+  const followersForMajority = Math.floor(size / 2);
   let inReach = followers;
   play('s1 leads', followers);
   play('s1 replicates', followers);
@@ -130,6 +143,7 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
 
   const wait = (ms: number) => play(`wait ${ms} ms`);
   const away = () => followers.filter((id) => !inReach.includes(id));
+  /** Long enough for what is on its way to arrive and be applied. */
   const drainMs = () => 2 * (conditions.replyMs + conditions.applyMs);
   /** All that's on its way arrives first, so no read meets both the old and the new delays. */
   const setDelays = ({ replyMs, applyMs }: typeof QUICK, afterMs = drainMs()) => {
@@ -164,10 +178,10 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     play('1 days later');
     wait(TICK_MS);
   };
-  /** Starts a load, injects the `trouble`, and checks that all reads are answered in time. */
-  const serve = (load: Load = {}, trouble = () => {}) => {
+  /** Starts a load, injects a fault, and checks that all reads are answered in time. */
+  const serve = (load: Load = {}, injectFault = () => {}) => {
     play(loadRow(load));
-    trouble();
+    injectFault();
     play('s1 serves', inReach);
   };
   const serveWith = (delays: typeof QUICK, load: Load) => {
@@ -180,9 +194,9 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     return { isPatient, writes: draw.pick(sizes.writes), isOdd: draw.chance(2) };
   };
   /** Sets random delays, and returns the load for a move with a fault. */
-  const prepareTroubledLoad = (draw: Draw) => {
+  const prepareLoadForFault = (draw: Draw) => {
     setDelays(sizes === HUGE || draw.chance(2) ? QUICK : draw.pick(DELAYS));
-    return { reads: draw.pick(sizes.troubled) };
+    return { reads: draw.pick(sizes.burstsWithFault) };
   };
   /** For a while, the leader's questions, the answers to it, or its values get lost. */
   const loseMessages = (draw: Draw, forMs: number, meanwhile = () => {}) => {
@@ -204,10 +218,10 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     });
   /** While reads are open, `first` happens, and then s1 is elected again. */
   const electAfter = (draw: Draw, first: () => void) => {
-    serve(prepareTroubledLoad(draw), () => {
+    serve(prepareLoadForFault(draw), () => {
       play('loss: s1 was elected again');
       // The reads have just arrived, or a leader that collects them has asked.
-      wait(sizes === HUGE ? 2 : draw.pick([2, 110]));
+      wait(sizes === HUGE ? 2 : draw.pick([2, COLLECT_MS + 10]));
       first();
       elect();
     });
@@ -244,12 +258,12 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     'a silence': (draw) => play(`rest ${draw.pick(SILENCES_MS)} ms`),
     'other followers are in reach'() {
       serveWith(QUICK, { gapMs: 5, times: 25 });
-      reachOnly([...inReach, ...away()].slice(-needed));
+      reachOnly([...inReach, ...away()].slice(-followersForMajority));
       serveOneMore();
     },
     'messages get lost'(draw) {
       const replay = () => play('s1 replays 20 answers', followers);
-      serve(prepareTroubledLoad(draw), () => loseMessages(draw, draw.pick([150, 450]), replay));
+      serve(prepareLoadForFault(draw), () => loseMessages(draw, draw.pick([150, 450]), replay));
     },
     'messages get lost under load'(draw) {
       setDelays(draw.pick([QUICK, SLOW]));
@@ -270,7 +284,7 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     's1 pauses'(draw) {
       const afterMs = draw.pick([1, 2, 100]);
       const forMs = draw.pick(SILENCES_MS);
-      const load = prepareTroubledLoad(draw);
+      const load = prepareLoadForFault(draw);
       serve();
       stall(load, `s1 was paused for ${forMs} ms`, `wait ${afterMs} ms`, `s1 pauses ${forMs} ms`);
     },
@@ -310,12 +324,12 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
         play('s1 sends a heartbeat');
       }),
     'followers are away for days'() {
-      reachOnly(followers.slice(0, needed));
+      reachOnly(followers.slice(0, followersForMajority));
       repeat(DAYS_AWAY, () => {
         serve();
         passDay();
       });
-      reachOnly(followers.slice(-needed));
+      reachOnly(followers.slice(-followersForMajority));
       serveOneMore();
     },
     // More than a hundred entries wait at any time, but none for 200 ms.

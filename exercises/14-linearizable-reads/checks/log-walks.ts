@@ -18,18 +18,18 @@ export const logWalks = (protocol: ReadProtocol, count: number) => () =>
 
 function logMoves(protocol: ReadProtocol): Moves<(typeof LOG_MIX)[number]> {
   const { run, play } = startRun(protocol, THREE, ['alice'], 1);
-  // Applying would call step 5, and these walks only need step 1.
+  // Applying would call `answerReads`, and these walks only need `onElected`.
   for (const id of THREE) play(`${id} lags`);
   let leader: ProcessId | undefined;
-  const withAll = (verb: string) => leader && play(`${leader} ${verb}`, others(run, leader));
+  const playAsLeader = (verb: string) => leader && play(`${leader} ${verb}`, others(run, leader));
   const elect = (draw: Draw) => {
     leader = draw.pick(THREE);
-    if (!withAll('leads')) leader = undefined;
+    if (!playAsLeader('leads')) leader = undefined;
   };
   return {
     'a write is taken': () => leader && play(`alice writes v${run.nowMs} at ${leader}`),
-    'entries arrive, but no answers': () => withAll('replicates, no ack'),
-    'all is committed and known': () => repeat(2, () => withAll('replicates')),
+    'entries arrive, but no answers': () => playAsLeader('replicates, no ack'),
+    'all is committed and known': () => repeat(2, () => playAsLeader('replicates')),
     'a server restarts'(draw) {
       const id = draw.pick(THREE);
       play(`${id} restarts`);
@@ -38,7 +38,7 @@ function logMoves(protocol: ReadProtocol): Moves<(typeof LOG_MIX)[number]> {
     'a server is elected': elect,
     'a server is elected, and has to commit'(draw) {
       elect(draw);
-      withAll('commits');
+      playAsLeader('commits');
     },
   };
 }

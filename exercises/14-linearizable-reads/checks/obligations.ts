@@ -1,33 +1,39 @@
-// The brief's rules whose violation isn't unsafe, and the checks of progress. A server owes nothing while the schedule
-// holds its messages, so verbs call the `expect…` functions when something is due. A "partner" is a server that
-// somebody else has written.
+// What a Raft server owes for reads, apart from a right value: no disk writes, and replies in time. The two `ReadRule`s see
+// each event, and return a sentence if they object. The `expect…` functions are called by rows of a schedule.
+//
+// A "question" is a `Confirm`, with which a leader asks a follower whether it still leads. Its `round` is a number that the
+// reply repeats. A "load" is a series of reads from clients. A "partner" is a server that somebody else has written.
 import { type ProcessId, violated } from '#harness';
-import { allowedMs, ANSWER_MS, COLLECT_MS, dueMs, isQuick, TICK_MS } from './conditions.ts';
+import { allowedMs, ANSWER_MS, COLLECT_MS, dueMs, hasNoDelays, TICK_MS } from './conditions.ts';
 import { tickUntil } from './exchange.ts';
 import type { ReadFact, ReadRule, ReadRun } from './state.ts';
 import { describeConditions, failUnservedRead } from './stuck-reads.ts';
 
-/** After the row `disks rest`, no server touches its disk. */
+/** No server touches its disk once a schedule has said, with the row `disks rest`, that clients only read. */
 export const noDiskWrites: ReadRule = (fact, { members, state }) => {
   if (!state.conditions.disksRest || !members.includes(fact.by)) return;
-  const did = (what: string) =>
+  const objection = (what: string) =>
     [`${fact.by} ${what} its disk, although clients were only reading.`] as const;
-  if (fact.type === 'flush') return did('flushed');
+  if (fact.type === 'flush') return objection('flushed');
   if (fact.type !== 'write' && fact.type !== 'append') return;
-  return did(fact.key === 'log' ? 'added an entry to the log on' : `wrote '${fact.key}' to`);
+  return objection(fact.key === 'log' ? 'added an entry to the log on' : `wrote '${fact.key}' to`);
 };
 
-/** Under load, a leader soon asks about a read. If anything is slow or lost, it may be waiting for that. */
+/**
+ * A leader may collect reads to confirm them together, but only for `COLLECT_MS`. `silence.from` is the arrival of a read
+ * of a load, and `silence.until` the next message that the leader sends.
+ */
 export const collectsBriefly: ReadRule = (fact, { state: { silence, conditions } }) => {
   if (fact !== silence?.until) return;
-  if (!isQuick(conditions) || conditions.trouble || conditions.isAfterLoss) return;
+  // With delays, during a fault or after lost messages, the leader may be waiting for something else.
+  if (!hasNoDelays(conditions) || conditions.fault || conditions.isAfterLoss) return;
   const ms = fact.at - silence.from.at;
   if (ms <= COLLECT_MS + TICK_MS) return;
   const sentence = `${fact.by} sent nothing for ${ms} ms after a read arrived, but may only collect reads for ${COLLECT_MS} ms.`;
   return [`${sentence} ${describeConditions(conditions)}`.trim(), silence.from];
 };
 
-/** Each read of a load gets its value by its deadline. @throws Broken */
+/** Lets time pass until each read of the load has its value. @throws Broken if the oldest one misses its deadline */
 export function expectValues(
   run: ReadRun,
   leader: ProcessId,
@@ -35,7 +41,7 @@ export function expectValues(
 ): void {
   const { conditions } = run.history.state;
   for (;;) {
-    const [read] = run.runFor(TICK_MS).history.state.conditions.open.values();
+    const [read] = run.runFor(TICK_MS).history.state.conditions.openReads.values();
     if (!read) return;
     if (run.nowMs <= dueMs(conditions, read.atMs)) continue;
     const since = run.trace.events.findIndex(({ at }) => at >= read.atMs);
@@ -48,34 +54,42 @@ export function expectValues(
   }
 }
 
-/** A follower says yes to each of its leader's last questions. An older one gets no answer, or a no. @throws Broken */
-export function expectReplies(run: ReadRun, id: ProcessId): void {
-  const last = run.history.last('Confirm', { peer: id })!;
-  const questions = run.history.all('Confirm', { cause: last.cause });
-  const soFar = () => run.history.since(last).all('ConfirmReply', { by: id });
-  tickUntil(run, ANSWER_MS, () => soFar().length >= questions.length);
-  const replies = soFar();
-  const { term, index: electedAt } = run.history.state.elections.at(-1)!;
+/**
+ * Waits for a follower's replies to the last batch of questions that it was sent. Each question of the current term needs
+ * a yes with its round. One of an earlier term may get a no, or no reply. @throws Broken
+ */
+export function expectReplies(run: ReadRun, follower: ProcessId): void {
+  const lastQuestion = run.history.last('Confirm', { peer: follower })!;
+  // The batch: all questions that were sent by the same handler.
+  const questions = run.history.all('Confirm', { cause: lastQuestion.cause });
+  const repliesSoFar = () => run.history.since(lastQuestion).all('ConfirmReply', { by: follower });
+  tickUntil(run, ANSWER_MS, () => repliesSoFar().length >= questions.length);
+  const replies = repliesSoFar();
+  const { term, index: electionIndex } = run.history.state.elections.at(-1)!;
   const fail = (sentence: string, ...facts: (ReadFact | undefined)[]) =>
     violated(sentence, run.trace, ...facts.map((fact) => fact && run.trace.at(fact.index)));
 
-  if (last.term < term) {
+  // The questions are from before the newest election's term. A follower may still have replied before that election.
+  if (lastQuestion.term < term) {
     for (const reply of replies) {
-      const oldTerm = `${id} is in term ${term}, but answered ${last.by} with term ${reply.term}. An answer has the term of its sender, so a partner learns that it has been replaced.`;
-      const oldYes = `${id} is in term ${reply.term}, but said yes to ${last.by}'s question of term ${last.term}. A partner may use the same round in its next term, and count this yes there.`;
-      if (electedAt < last.index && reply.term !== term) fail(oldTerm, last, reply);
-      if (reply.yes && reply.term !== last.term) fail(oldYes, last, reply);
+      const wrongTermSentence = `${follower} is in term ${term}, but answered ${lastQuestion.by} with term ${reply.term}. An answer has the term of its sender, so a partner learns that it has been replaced.`;
+      const wrongYesSentence = `${follower} is in term ${reply.term}, but said yes to ${lastQuestion.by}'s question of term ${lastQuestion.term}. A partner may use the same round in its next term, and count this yes there.`;
+      if (electionIndex < lastQuestion.index && reply.term !== term)
+        fail(wrongTermSentence, lastQuestion, reply);
+      if (reply.yes && reply.term !== lastQuestion.term)
+        fail(wrongYesSentence, lastQuestion, reply);
     }
     return;
   }
   for (const [nth, question] of questions.entries()) {
-    const fitting = replies.filter(({ round }) => round === question.round);
-    if (fitting.some(({ yes }) => yes)) continue;
-    const own = replies.length === questions.length ? replies[nth] : fitting[0];
-    const did = own
-      ? `said ${own.yes ? 'yes' : 'no'} to round ${own.round}`
+    const ofSameRound = replies.filter(({ round }) => round === question.round);
+    if (ofSameRound.some(({ yes }) => yes)) continue;
+    // The reply to show in the failure. If there are as many replies as questions, they are paired by their order.
+    const wrongReply = replies.length === questions.length ? replies[nth] : ofSameRound[0];
+    const did = wrongReply
+      ? `said ${wrongReply.yes ? 'yes' : 'no'} to round ${wrongReply.round}`
       : 'ignored the question';
-    const sentence = `${last.by} leads and asked about round ${question.round}, but ${id} ${did}. A partner may choose any rounds and repeat them, and needs a yes with the round of each question.`;
-    fail(sentence, question, own);
+    const sentence = `${lastQuestion.by} leads and asked about round ${question.round}, but ${follower} ${did}. A partner may choose any rounds and repeat them, and needs a yes with the round of each question.`;
+    fail(sentence, question, wrongReply);
   }
 }

@@ -9,6 +9,10 @@ import { type Moves, repeat, SILENCES_MS, startRun } from './runs.ts';
 import { ScriptedServer } from './server.ts';
 import type { ReadProtocol } from './state.ts';
 
+/**
+ * The numbers that partners give their questions. A follower has to echo any: falling, repeated, 0, negative, a fraction,
+ * or a clock's time.
+ */
 const ROUNDS = [7, 3, 7, 7, 0, 0, -1, 0.5, LARGE.clockMs];
 // prettier-ignore
 const PARTNER_MIX = [
@@ -32,12 +36,15 @@ function partnerMoves(protocol: ReadProtocol): Moves<(typeof PARTNER_MIX)[number
     play(`${id} leads at once`, others(run, id));
     play(`${id} replicates`, others(run, id));
   };
+  // Sometimes nine campaigns fail first, so that the term has two digits.
   const elect = (draw: Draw) => lead(draw.pick(['s1', 's3']), draw.pick([0, 0, 0, 9]));
+  /** The winner of an election, by default the last, sends s2 a question for each round. s2's replies are checked. */
   const ask = (rounds: number[], { by, term } = elections.at(-1)!, meanwhile = () => {}) => {
     play(`${by} probes term ${term} with rounds ${rounds.join(' ')}`, ['s2']);
     meanwhile();
     play('s2 replies');
-    // The partner would hand the answers to the attempt's step 4.
+    // The replies get lost. Otherwise the partner would run the attempt's `handleConfirmReply`, for rounds that it never
+    // chose.
     play('s2 loses', [by]);
   };
   lead('s1', 0);

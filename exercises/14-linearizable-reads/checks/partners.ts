@@ -1,5 +1,6 @@
-// Variants of the server for single runs. A "partner" stands for a right server that somebody else has written, and
-// that the attendee's has to work with. It only knows the messages of the brief.
+// Variants of the server for single runs. A "partner" stands for a right server that somebody else has written, and that
+// the attendee's has to work with. It only knows the messages of the brief. A "question" is a message with which a leader
+// asks a follower whether it still leads.
 import type { ProcessId } from '#harness';
 import type { AnyMessage } from './messages.ts';
 import { ScriptedServer, TIMERS } from './server.ts';
@@ -43,4 +44,5 @@ export function applyingAfter(applyMs: () => number): typeof ScriptedServer {
   };
 }
 
+/** The start of a timer's name. The index to apply up to follows. */
 const APPLY = `${TIMERS.apply} up to `;

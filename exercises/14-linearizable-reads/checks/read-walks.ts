@@ -1,6 +1,8 @@
 // Random walks that look for stale reads. No message between servers arrives until a row of verbs.ts says so, and the
-// leader s1 only applies entries when it's told to. So reads wait in every state, while answers come late and rivals
-// are elected. `play(text, ids)` plays a row whose messages reach these servers.
+// leader s1 only applies entries when it's told to. So reads wait in every state, while answers come late and rivals are
+// elected. `play(text, ids)` plays a row whose messages reach these servers. A "question" is a message with which a
+// leader asks a follower whether it still leads. A "rival" is another server that has won a later term, and a "kiosk" a
+// client with many open reads. `draw.chance(n)` is true once in n times.
 import { type Draw, LARGE, type ProcessId, shuffled, walksOfMoves } from '#harness';
 import { canHavePartners } from './approach.ts';
 import { KIOSKS } from './client.ts';
@@ -69,7 +71,8 @@ function readMoves(
 
   /** The followers that haven't voted for the rival, and still take s1 for the leader. */
   const loyal = () => followers.filter((id) => id !== rival?.id && !rival?.voters.includes(id));
-  const some = (draw: Draw, n = draw.pick([1, 2, 4])) => shuffled(followers, draw).slice(0, n);
+  const someFollowers = (draw: Draw, n = draw.pick([1, 2, 4])) =>
+    shuffled(followers, draw).slice(0, n);
   const send = (kiosk: ProcessId, id: number) => play(`${kiosk} reads ${id} at s1`);
   const read = (kiosk: ProcessId = KIOSKS[1], id = reads.length + 1) => {
     reads.push([kiosk, id]);
@@ -80,12 +83,13 @@ function readMoves(
       `alice writes ${values.length > 0 ? draw.pick(values) : `v${++writes}`} at ${at}`,
       reaches,
     );
-  const hearRival = () => rival && play(`${rival.id} replicates`, ['s1']);
+  const letRivalReachS1 = () => rival && play(`${rival.id} replicates`, ['s1']);
   const replayAnswers = (draw: Draw) => {
     play(`wait ${draw.pick([0, COLLECT_MS])} ms`);
     play('s1 replays 40 answers', followers);
   };
 
+  // From now on, s1 only applies entries in a row such as `s1 advances …`.
   play('s1 lags');
   play('s1 leads', followers);
   if (!first.chance(4)) {
@@ -97,7 +101,7 @@ function readMoves(
     'a client reads': () => read(),
     'several read': (draw) => repeat(draw.pick([2, 3, 5, 9]), read),
     'several are served'(draw) {
-      const majority = some(draw, Math.ceil(followers.length / 2));
+      const majority = someFollowers(draw, Math.ceil(followers.length / 2));
       repeat(draw.pick([1, 3, 12]), () => {
         read();
         play('s1 asks', majority);
@@ -105,6 +109,7 @@ function readMoves(
     },
     'another client reads with a similar id'(draw) {
       const [, id = 0] = reads.findLast(([kiosk]) => kiosk === KIOSKS[1]) ?? [];
+      // The same id, or one that's the same as `client + id`: 'kiosk' + 17 equals 'kiosk1' + 7.
       read(KIOSKS[0], draw.chance(2) ? id : Number(`1${id}`));
     },
     'a client asks again'(draw) {
@@ -126,28 +131,28 @@ function readMoves(
     'the entries come first'(draw) {
       play('s1 hears', followers);
       play('s1 advances fully');
-      play('s1 asks', some(draw, 1));
+      play('s1 asks', someFollowers(draw, 1));
     },
 
     'a follower answers'(draw) {
       if (draw.chance(2)) read();
-      play('s1 asks', some(draw, 1));
+      play('s1 asks', someFollowers(draw, 1));
       if (draw.chance(2)) play('s1 loses', followers);
     },
     'followers answer late'(draw) {
       if (draw.chance(2)) read();
-      play('s1 asks', some(draw), 'late');
+      play('s1 asks', someFollowers(draw), 'late');
     },
     'late answers arrive'(draw) {
       if (draw.chance(2)) read();
-      play('s1 hears', some(draw), draw.pick(['answers', 'answers', 'twice']));
+      play('s1 hears', someFollowers(draw), draw.pick(['answers', 'answers', 'twice']));
     },
     'old answers come again'(draw) {
       if (draw.chance(3)) moves['time passes'](draw);
       read();
       replayAnswers(draw);
     },
-    'old questions come again': (draw) => play('s1 replays 20 questions', some(draw)),
+    'old questions come again': (draw) => play('s1 replays 20 questions', someFollowers(draw)),
     'all questions get lost': () => play('s1 loses', followers),
 
     'a write is done': (draw) => write(draw, 's1', loyal()),
@@ -171,7 +176,7 @@ function readMoves(
     'an entry is applied': () => play('s1 advances by 1'),
     's1 is elected'(draw) {
       if (draw.chance(3)) play('s1 restarts');
-      if (draw.chance(2)) hearRival();
+      if (draw.chance(2)) letRivalReachS1();
       if (play('s1 leads at once', followers)) rival = undefined;
       if (draw.chance(2)) play('s1 replicates', loyal());
     },
@@ -179,7 +184,7 @@ function readMoves(
     'a read comes again, after others'(draw) {
       const id = reads.length + 1;
       read(KIOSKS[0], id);
-      play('s1 asks', some(draw));
+      play('s1 asks', someFollowers(draw));
       repeat(draw.pick([1, 1, 3]), read);
       send(KIOSKS[0], id);
       replayAnswers(draw);
@@ -194,7 +199,7 @@ function readMoves(
     },
 
     'a rival is elected'(draw) {
-      const [id = '', ...voters] = some(draw, 1 + Math.floor(ids.length / 2));
+      const [id = '', ...voters] = someFollowers(draw, 1 + Math.floor(ids.length / 2));
       if (!play(`${id} leads at once`, voters)) return;
       rival = { id, voters };
       if (!draw.chance(4)) write(draw, id);
@@ -202,10 +207,10 @@ function readMoves(
     },
     'the rival commits'(draw) {
       if (rival) write(draw, rival.id, rival.voters);
-      if (draw.chance(2)) hearRival();
+      if (draw.chance(2)) letRivalReachS1();
     },
     's1 campaigns in vain'(draw) {
-      // Nine more terms have a digit more.
+      // After nine campaigns, the term has at least two digits.
       repeat(draw.pick([1, 2, 9]), () => play('s1 campaigns'));
       play(`rest ${draw.pick([COLLECT_MS, 2_000])} ms`);
       play('s1 asks', followers);
@@ -217,7 +222,7 @@ function readMoves(
       moves[draw.pick(['a client reads', 'several read'] as const)](draw);
       if (draw.chance(3)) play(`rest ${draw.pick([COLLECT_MS, 700, 1_500])} ms`);
       if (draw.chance(3)) moves['s1 campaigns in vain'](draw);
-      hearRival();
+      letRivalReachS1();
       moves['s1 is elected'](draw);
       read();
       if (!draw.chance(4)) moves['the yeses come first'](draw);

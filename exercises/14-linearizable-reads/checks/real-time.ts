@@ -33,21 +33,24 @@ function busyCluster(ids: readonly ProcessId[], faults: FaultPlan, untilMs: numb
   for (let at = FIRST_MS, n = 1; at < untilMs; at += EVERY_MS, n++) {
     const ask = (ms: number, id: ProcessId, act: (client: Client) => void) =>
       world.callAt(at + ms, id, 'goes on', (it) => it instanceof Client && act(it));
+    // If her last write is still open, alice picks a server by turns. Otherwise she stays with hers.
     ask(0, 'alice', (it) => it.writes(`v${n}`, it.request && ids[n % ids.length]));
-    ask(30, 'bob', (it) => it.reads());
-    ask(60, 'carol', (it) => it.reads(ids[n % ids.length]));
+    ask(EVERY_MS / 3, 'bob', (it) => it.reads());
+    ask((2 * EVERY_MS) / 3, 'carol', (it) => it.reads(ids[n % ids.length]));
   }
   return world;
 }
 
 /** When the clients begin. There's hardly a leader before that. */
 const FIRST_MS = 200;
+/** Each client begins a request this often. The three take turns, evenly spaced. */
 const EVERY_MS = 90;
 
 // ── Whatever happens ─────────────────────────────────────────────────────────────────────────────
 
 /** The length of a run of `readAndWrite`. Faults can come at any time in it. */
 export const TROUBLE_MS = 1_300;
+/** When the first leader is cut off, and for how long. */
 const CUT_MS = { from: 450, for: 650 } as const;
 
 /**
@@ -79,9 +82,9 @@ export const covers = percentsOf(situations);
 
 /** When the faults of `readInTheEnd` are over. */
 export const CALM_MS = 700;
-/** Enough for a few elections, and for a client that first asks the servers that are down. */
+/** The wait before the last read. Enough for a few elections, and for a client that first asks the servers that are down. */
 const SETTLED_MS = 1_500;
-/** Too short for a follower to campaign. */
+/** How long the leader's messages get lost during the last read. Too short for a follower to campaign. */
 const LAST_LOSS_MS = 30;
 
 /**

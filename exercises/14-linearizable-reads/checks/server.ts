@@ -32,6 +32,7 @@ export class Server extends Reads {
     votedFor: this.disk.read<ProcessId | null>('votedFor') ?? null,
     leaderId: null as ProcessId | null,
     votes: new Set<ProcessId>(),
+    /** Raft's nextIndex and matchIndex, by follower. */
     next: {} as Record<ProcessId, number>,
     match: {} as Record<ProcessId, number>,
   };
@@ -115,9 +116,10 @@ export class Server extends Reads {
   }
 
   private raftVote({ term, lastIndex, lastTerm }: Of<'RequestVote'>, from: ProcessId): void {
-    const lead = lastTerm - this.raftTermAt(this.log.length) || lastIndex - this.log.length;
+    // Positive if the candidate's log is newer than this one: by its last term, or else by its length.
+    const logAdvantage = lastTerm - this.raftTermAt(this.log.length) || lastIndex - this.log.length;
     const isFree = (this.raft.votedFor ?? from) === from;
-    const voteGranted = term === this.currentTerm && isFree && lead >= 0;
+    const voteGranted = term === this.currentTerm && isFree && logAdvantage >= 0;
     if (voteGranted) {
       this.raft.votedFor = from;
       this.raftSaveVote();

@@ -49,6 +49,7 @@ function threeServers(explain: Explain, calls: NonNullable<Small['calls']>): Sma
     clients: { alice: RetryOnceClient, bob: RetryOnceClient },
     calls,
     timeouts: 1,
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 18,
     firstStates: 100_000,
     watch: {
@@ -110,6 +111,8 @@ class InstantApplyServer extends ScriptedServer {
 
   protected override send(to: ProcessId, message: Message): void {
     const sent = message as AnyMessage;
+    // Not sent: the votes of term 1, which `start` has played, all between s1 and s2 except the entries of term 1, and
+    // the refusals of servers that don't lead.
     const isFirstVote = sent.type.startsWith('RequestVote') && this.currentTerm === 1;
     const isBetweenLeaders = [this.id, to].toSorted().join() === 's1,s2';
     const isLeftOut = isBetweenLeaders && (this.currentTerm > 1 || sent.type !== 'AppendEntries');
@@ -130,6 +133,7 @@ class ManualApplyServer extends InstantApplyServer {
 
 /** A client that only asks again when a leader has refused it, and only once for each read. */
 class RetryOnceClient extends Client {
+  /** The number of the last request that it has repeated. */
   repeated = 0;
 
   protected override setTimer(timer: string): void {

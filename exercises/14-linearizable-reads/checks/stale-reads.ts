@@ -3,7 +3,7 @@
 import { type linearizable, list, type Operation, show } from '#harness';
 import { noted, type ReadFact, type ReadHistory } from './state.ts';
 
-type Why = readonly [sentence: string, ...shownBy: ReadFact[]];
+type Explanation = readonly [sentence: string, ...shownBy: ReadFact[]];
 type Refutation = Exclude<ReturnType<typeof linearizable>, { verdict: 'yes' }>;
 
 /**
@@ -16,6 +16,8 @@ export const marks = (...facts: ({ readonly index: number } | undefined)[]) =>
 /** The sentence and the marks for the read that the linearizability checker couldn't place. */
 export function explainStaleRead(answer: Refutation, history: ReadHistory) {
   if (answer.verdict === 'not decided') throw new Error('a history took too long to judge');
+  // `blocked` is the operation whose result no order explains. `witness` is a small part of the history that's already
+  // wrong.
   const { blocked: read, witness } = answer;
   const newer = witness.findLast(({ op, argument, result, respondedAt = Infinity }) => {
     return respondedAt < read.invokedAt && (op === 'read' ? result : argument) !== read.result;
@@ -43,7 +45,7 @@ function replyTo({ client, respondedAt = Infinity }: Operation, history: ReadHis
 }
 
 /** The earlier read is the wrong one if it saw a write that wasn't committed. */
-function whyTooNew(read: Operation, history: ReadHistory): Why | undefined {
+function whyTooNew(read: Operation, history: ReadHistory): Explanation | undefined {
   if (read.op !== 'read') return;
   const sent = replyTo(read, history);
   const applied = history.all('note').find((note) => noted(note).state === read.result);
@@ -52,29 +54,29 @@ function whyTooNew(read: Operation, history: ReadHistory): Why | undefined {
 }
 
 /** Why the server lacked the newer value: it only followed, was deposed, or hadn't committed or applied enough. */
-function whyTooOld(read: Operation, sent: ReadFact, history: ReadHistory): Why {
+function whyTooOld(read: Operation, sent: ReadFact, history: ReadHistory): Explanation {
   const { by } = sent;
   const { elections } = history.state;
-  const own = elections.findLast((each) => each.by === by && each.index < sent.index);
-  if (!own) return [`${by} is a follower, and hadn't applied that write.`];
-  const next = elections.find(({ term }) => term > own.term);
-  if (next && next.index < read.invokedAt) {
-    const [heard, ...facts] = describeAnswers(own, read.invokedAt, sent.index, history);
-    const deposed = `${by} led term ${own.term}, but ${next.by} had won term ${next.term}.`;
-    return [`${deposed} ${heard}`, next, ...facts];
+  const won = elections.findLast((each) => each.by === by && each.index < sent.index);
+  if (!won) return [`${by} is a follower, and hadn't applied that write.`];
+  const laterElection = elections.find(({ term }) => term > won.term);
+  if (laterElection && laterElection.index < read.invokedAt) {
+    const [heard, ...facts] = describeAnswers(won, read.invokedAt, sent.index, history);
+    const deposed = `${by} led term ${won.term}, but ${laterElection.by} had won term ${laterElection.term}.`;
+    return [`${deposed} ${heard}`, laterElection, ...facts];
   }
-  if (own.index > read.invokedAt)
-    return [`The read is older than ${by}'s election in term ${own.term}.`, own];
-  const notes = history.since(own).all('note', { by });
+  if (won.index > read.invokedAt)
+    return [`The read is older than ${by}'s election in term ${won.term}.`, won];
+  const notes = history.since(won).all('note', { by });
   const commit = notes.findLast((note) => note.index < sent.index && noted(note).commits);
-  if (!commit) return [`${by} had won term ${own.term}, but committed no entry of it yet.`, own];
+  if (!commit) return [`${by} had won term ${won.term}, but committed no entry of it yet.`, won];
   const entry = noted(commit).commits;
   const applied = notes.find((note) => note.index < sent.index && noted(note).applies === entry);
   if (applied) return [`${by} had applied that write, but didn't answer with this.value.`, applied];
   return [`${by} had committed entry ${entry}, but not applied it yet.`, commit];
 }
 
-const says = (fact: ReadFact, yes: boolean) => 'yes' in fact && fact.yes === yes;
+const isReplyWith = (fact: ReadFact, yes: boolean) => 'yes' in fact && fact.yes === yes;
 
 /** The answers that a leader got between the beginning of a read and its reply. */
 function describeAnswers(
@@ -82,24 +84,24 @@ function describeAnswers(
   from: number,
   to: number,
   history: ReadHistory,
-): Why {
+): Explanation {
   const { by } = won;
   const all = history.state.received.filter((each) => each.by === by && each.peer !== by);
   const between = (a: number, b: number) => all.filter(({ index }) => index > a && index < b);
   const answers = between(from, to);
   const last = answers.at(-1);
   if (!last) return [`No server had confirmed ${by} since the read began.`];
-  const old = answers.findLast((each) => each.cause < from && !says(each, false));
+  const old = answers.findLast((each) => each.cause < from && !isReplyWith(each, false));
   if (old) return [`The answer from ${old.peer} is older than the read.`, old];
-  if (says(last, false)) return [`${last.peer} had even said no.`, last];
-  if (says(last, true) && 'term' in last && last.term > won.term)
+  if (isReplyWith(last, false)) return [`${last.peer} had even said no.`, last];
+  if (isReplyWith(last, true) && 'term' in last && last.term > won.term)
     return [`${last.peer} said yes, although it was in term ${last.term} already.`, last];
   const names = [...new Set(answers.map(({ peer }) => peer))];
   const times = answers.length > names.length ? `, in ${answers.length} messages` : '';
   const only = `Since the read began, ${by} had heard only from ${list(names)}`;
   const reads = history.since(won).all('got Read', { by });
   const read = reads.findLast(({ index }) => index < from);
-  const yeses = between(read?.index ?? from, from).filter((each) => says(each, true));
+  const yeses = between(read?.index ?? from, from).filter((each) => isReplyWith(each, true));
   const other = yeses.findLast(({ peer }) => !names.includes(peer));
   if (!read || !other) return [`${only}${times}.`, ...answers.slice(-2)];
   return [`${only}. The yes from ${other.peer} was for ${read.peer}'s earlier read.`, other, last];

@@ -21,8 +21,8 @@ export const initial = (servers: readonly ProcessId[]) => ({
   elections: [] as (ReadFact & { readonly term: number })[],
   /** The leaders that have committed more than they've applied. */
   behind: new Set<ProcessId>(),
-  /** By request: its first arrival, and the place of the value that was committed then. */
-  reads: new Map<string, { readonly arrival: ReadFact; readonly oldest: number }>(),
+  /** By request: its first arrival, and the index in `committed` of the value that was the newest then. */
+  reads: new Map<string, { readonly arrival: ReadFact; readonly committedAtArrival: number }>(),
   /** By request: its value, until it's done. */
   writes: new Map<string, string | undefined>(),
   /** The register's values in order, each with the reply that said its write was done. */
@@ -34,7 +34,7 @@ export const initial = (servers: readonly ProcessId[]) => ({
   clocks: new Map<ProcessId | number, VectorClock>(
     servers.map((id) => [id, servers.map(() => -1)]),
   ),
-  /** The oldest read of a load since s1 last sent anything, and the message that ended that silence. */
+  /** How long the leader sends nothing under load: `from` the arrival of a read, `until` its next message. */
   silence: undefined as { readonly from: ReadFact; until?: ReadFact } | undefined,
 });
 
@@ -47,11 +47,16 @@ export const lastOperation = ({ operations }: State, client: ProcessId) =>
 
 /** What the given log and the clients note. */
 export interface Noted {
+  /** A server has won this term. */
   readonly leads?: number;
+  /** A leader has committed up to this index. */
   readonly commits?: number;
+  /** A server has applied up to this index, and its register now has the value `state`. */
   readonly applies?: number;
   readonly state?: string | null;
+  /** A client begins an operation. */
   readonly invoked?: { readonly op: string; readonly value?: string };
+  /** A client's operation ends. If it's a read, it has got `value`. */
   readonly responded?: true;
   readonly value?: string | null;
 }
@@ -110,8 +115,9 @@ function recordClientMessage(state: State, fact: ReadFact): void {
   }
   if (fact.type !== 'got Read') return;
   clocks.set(fact.by, clocks.get(fact.by)!.with(state.servers.indexOf(fact.by), fact.index));
-  if (!reads.has(request)) reads.set(request, { arrival: fact, oldest: committed.length - 1 });
-  if ((!silence || silence.until) && state.conditions.open.has(request))
+  if (!reads.has(request))
+    reads.set(request, { arrival: fact, committedAtArrival: committed.length - 1 });
+  if ((!silence || silence.until) && state.conditions.openReads.has(request))
     state.silence = { from: fact };
 }
 
@@ -119,6 +125,6 @@ function recordClientMessage(state: State, fact: ReadFact): void {
 function closeAnsweredRead(conditions: Conditions, fact: ReadFact): void {
   if (fact.type !== 'got Value') return;
   const request = requestKey(fact.by, fact.id);
-  const read = conditions.open.get(request);
-  if (read && fact.at <= dueMs(conditions, read.atMs)) conditions.open.delete(request);
+  const read = conditions.openReads.get(request);
+  if (read && fact.at <= dueMs(conditions, read.atMs)) conditions.openReads.delete(request);
 }

@@ -1,7 +1,8 @@
-// Words the failure when a read gets no value in time: whether the leader asked its followers, whether they answered,
-// and what got lost.
+// Words the failure when a read gets no value in time: whether the leader asked its followers, whether they answered, and
+// what got lost. A "question" is a message with which a leader asks a follower whether it still leads. A "kiosk" is a
+// client with many open reads.
 import { count, declareRules, hangs, list, owes, type ProcessId } from '#harness';
-import { type Conditions, isQuick } from './conditions.ts';
+import { type Conditions, hasNoDelays } from './conditions.ts';
 import { noted, type ReadRun } from './state.ts';
 
 declareRules({ rules: ['servesReads'] });
@@ -20,7 +21,10 @@ interface Unserved {
   readonly withinMs: number;
 }
 
-/** Ends a check. The picture marks the read, the leader's first question and its last answer. */
+/**
+ * Fails the test, and appends `more` to its sentence. The diagram marks the read, the leader's first question, and the
+ * last answer that it got.
+ */
 export function failUnservedRead(run: Recording, read: Unserved, more = ''): never {
   const { trace, history } = run;
   const { client: peer, id, leader: by, followers, withinMs } = read;
@@ -70,6 +74,7 @@ function whereItIsStuck(
   const questions = sent.filter(({ index }) => !lost.has(index));
   if (questions.length === 0) return `${leader}'s questions got lost, and it hasn't asked again.`;
   const asked = followers.filter((id) => questions.some(({ peer }) => peer === id));
+  /** A follower's messages to the leader, except those that answer something sent before the read arrived. */
   const repliesOf = (id: ProcessId) =>
     sentBy(run, id, since).filter((reply) => {
       const { kind, cause = 0 } = run.trace.at(reply.cause);
@@ -83,9 +88,10 @@ function whereItIsStuck(
   if (unheard.length > 0)
     return `The answers of ${list(unheard)} got lost, and ${leader} hasn't asked since.`;
   const values = run.history.since({ index: since }).all('Value');
-  const own = values.findLast(({ peer, id }) => peer === client && id === read);
-  if (own && lost.has(own.index)) return `Its value got lost, and ${leader} hasn't sent it again.`;
-  if (own) return 'Its value came too late.';
+  const ownValue = values.findLast(({ peer, id }) => peer === client && id === read);
+  if (ownValue && lost.has(ownValue.index))
+    return `Its value got lost, and ${leader} hasn't sent it again.`;
+  if (ownValue) return 'Its value came too late.';
   const served = values[0]?.peer;
   if (served === client) return `${leader} answered another read of ${client}, but not this one.`;
   if (served) return `${leader} answered ${served}, but not ${client}.`;
@@ -103,9 +109,11 @@ export function describeLoad(reads: number, gapMs: number, writes: number): stri
 
 /** Sentences about the delays, the load and the fault under which a read failed. */
 export function describeConditions(conditions: Conditions): string {
-  const { replyMs, applyMs, currentLoad, previousLoad, trouble } = conditions;
-  const slow = isQuick(conditions) ? '' : `Replies took ${replyMs} ms, and applying ${applyMs}.`;
-  const advice = trouble === 'stall' && 'If s1 gives up on a read, it has to refuse it.';
+  const { replyMs, applyMs, currentLoad, previousLoad, fault } = conditions;
+  const slow = hasNoDelays(conditions)
+    ? ''
+    : `Replies took ${replyMs} ms, and applying ${applyMs}.`;
+  const advice = fault === 'stall' && 'If s1 gives up on a read, it has to refuse it.';
   const past = previousLoad && `Before, ${previousLoad}.`;
   return [slow, currentLoad && `Now, ${currentLoad}.`, advice || past].filter(Boolean).join(' ');
 }
