@@ -6,7 +6,8 @@ import type { Message, WriteReply } from '../replicated-log.ts';
 
 /**
  * Writes one command after the other. It asks any server, and goes on to the leader if that one isn't. If it doesn't
- * know whether a write was done, it says so: trying again might write it twice.
+ * know whether a write was done, it says so: trying again might write it twice. It inherits `number`, the id of its last
+ * request, and `target`, the server that it asks. `turnsTo` changes the target to the given server, or else to the next.
  */
 export class Client extends RaftClient<Message> {
   /** The command that it waits for. */
@@ -69,6 +70,7 @@ export class Client extends RaftClient<Message> {
   }
 }
 
-/** A server gives up after a second. If it's down, the client hears nothing. */
+/** The client gives up on a write after this time. A server gives up after a second, but says nothing if it's down. */
 const OPERATION_MS = 1_500;
+/** The wait before asking the next server, if the last one knew no leader. */
 const RETRY_MS = 50;

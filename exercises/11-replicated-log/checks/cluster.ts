@@ -8,7 +8,10 @@ export const servers = ['s1', 's2', 's3', 's4', 's5'];
 export const clients = ['alice', 'bob'];
 /** The term in which servers begin, unless their logs are empty or have later entries. */
 export const FIRST_TERM = 3;
-/** A right leader may need a million messages for a thousand writes. After so many events, no server has to catch up. */
+/**
+ * After so many events, rows that need a leader count as impossible, because a right leader may need a million messages
+ * for a thousand writes.
+ */
 export const MAX_EVENTS = 60_000;
 
 /** One of each type, with the fields that the brief declares. */

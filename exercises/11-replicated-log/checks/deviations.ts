@@ -5,7 +5,7 @@ import { others } from './exchange.ts';
 import { lastIndexIn, noted, type RaftRun, resigns } from './state.ts';
 
 export const deviatesFromTables = (run: RaftRun) =>
-  hasNoOps(run) || hasResigned(run) || isOutOfStep(run) || commitsWhatAllConfirmed(run);
+  hasNoOps(run) || hasResigned(run) || sendsOtherThanSaved(run) || commitsWhatAllConfirmed(run);
 
 /** A new leader has added an empty entry. */
 export const hasNoOps = ({ history }: RaftRun) =>
@@ -18,9 +18,10 @@ export const hasResigned = ({ history }: RaftRun) =>
   history.all('timer-set').some((fact) => resigns(fact, history.stateBefore(fact)));
 
 /** A leader has sent less than its whole log, or more than it had saved. */
-const isOutOfStep = ({ history }: RaftRun) =>
+const sendsOtherThanSaved = ({ history }: RaftRun) =>
   history
     .all('AppendEntries')
+    // A message that a row has forced with a call, such as `offers entry`, isn't the attempt's choice.
     .filter((request) => !history.causeOf(request, 'call'))
     .some((it) => lastIndexIn(it) !== history.stateBefore(it).logs[it.by]!.length);
 
@@ -31,6 +32,8 @@ function commitsWhatAllConfirmed(run: RaftRun): boolean {
     const { by, cause } = note;
     const { applies = 0, entry } = noted(note);
     const term = history.stateBefore(note).leads[by]!;
+    // Only the last entry that a handler applies counts, and only if it is from an earlier term than the one its server
+    // leads.
     if (!entry || entry.term >= term || history.last('note', { cause }) !== note) return false;
     const yeses = history.all('got AppendEntriesReply', { by, term, success: true });
     return others(run, by).every((id) =>

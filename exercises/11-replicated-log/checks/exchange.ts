@@ -19,7 +19,10 @@ export type Sent = readonly { readonly index: number }[];
 /** Heartbeats without any progress, until a run counts as stuck. */
 export const MAX_IDLE_HEARTBEATS = 20;
 
-/** A leader's disk may lag behind, so its memory tells when a row is over. No invariant looks there. */
+/**
+ * A server's log in memory. Verbs use it to see what a leader has to send, because its disk may lag behind. Invariants
+ * don't.
+ */
 export const logInMemory = (run: RaftRun, id: ProcessId) =>
   (run.machine(id).instance as RaftServer).log;
 export const others = (run: RaftRun, id: ProcessId) =>
@@ -35,6 +38,7 @@ export function requireLeader(run: RaftRun, id: ProcessId): void {
   if (run.trace.length > MAX_EVENTS) impossible('the run is too long');
 }
 
+/** Whether `peer` may be in a later term than the server `than`, and so may refuse its entries. */
 export const knowsLaterTerm = (run: RaftRun, peer: ProcessId, than: ProcessId) =>
   run.history.state.maxTerms[peer]! > run.history.state.terms[than]!;
 
@@ -78,15 +82,15 @@ export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent 
   const rounds: string[] = [];
   for (let idle = 0; idle < MAX_IDLE_HEARTBEATS; idle++) {
     requireLeader(run, leader);
-    const news = history.since({ index: run.trace.length - 1 });
+    const thisRound = history.since({ index: run.trace.length - 1 });
     const answer = deliverNewest(run, leader, peer);
-    const reply = news.last('AppendEntriesReply', { by: peer });
+    const reply = thisRound.last('AppendEntriesReply', { by: peer });
     const lastLogIndex = logInMemory(run, leader).length;
     const hasAll = reply?.success && reply.matchIndex >= lastLogIndex;
     if (hasAll || knowsLaterTerm(run, peer, leader)) return answer;
     deliver(run, answer);
     // Going back or forward through the log is progress. A round that only repeats the last one may need a heartbeat.
-    const place = Math.min(news.last('got AppendEntries')?.prevLogIndex ?? 0, lastLogIndex);
+    const place = Math.min(thisRound.last('got AppendEntries')?.prevLogIndex ?? 0, lastLogIndex);
     const round = `${place} ${reply?.success} ${history.all('crash').length}`;
     if (reply && round === rounds.at(-1)) awaitHeartbeat(run);
     if (!rounds.includes(round)) idle = 0;
@@ -99,8 +103,8 @@ export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent 
 /** Fails the test, and says where replication is stuck: no message, no heartbeat, a missing entry, or no yes. */
 function failNeverCaughtUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never {
   const { history } = run;
-  const [own, its] = [logInMemory(run, leader), history.state.logs[peer]!];
-  const lacks = sharedPrefixLength(own, its) + 1;
+  const [leaderLog, peerLog] = [logInMemory(run, leader), history.state.logs[peer]!];
+  const firstMissing = sharedPrefixLength(leaderLog, peerLog) + 1;
   const last = history.last('AppendEntries', { by: leader, peer });
   if (!last) {
     const due = history.last('timeout', { by: leader, timer: 'heartbeat' });
@@ -117,9 +121,11 @@ function failNeverCaughtUp(run: RaftRun, leader: ProcessId, peer: ProcessId): ne
       leader,
       `${leader} leads, but has sent ${peer} no heartbeat since ${last.at} ms.${whyGivenUp(last, history)}`,
     );
-  const isSent = lacks > own.length || (last.prevLogIndex < lacks && lacks <= lastIndexIn(last));
-  const what = isSent ? `it never gets a yes from` : `it doesn't send entry ${lacks} to`;
-  const sentence = `${leader} leads, and its log is ${showLog(own)}. But ${what} ${peer}, whose log is ${showLog(its)}.`;
+  const isSent =
+    firstMissing > leaderLog.length ||
+    (last.prevLogIndex < firstMissing && firstMissing <= lastIndexIn(last));
+  const what = isSent ? `it never gets a yes from` : `it doesn't send entry ${firstMissing} to`;
+  const sentence = `${leader} leads, and its log is ${showLog(leaderLog)}. But ${what} ${peer}, whose log is ${showLog(peerLog)}.`;
   stuck(
     `${sentence} ${describeLastMessage(leader, peer, history)}`,
     run.trace,

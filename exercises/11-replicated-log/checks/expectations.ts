@@ -1,10 +1,11 @@
 // Compares what a row of a table expects (a log, applied commands, a client's reply) with what the servers have done.
-// Each `expect…` fails the test with a sentence if they differ.
+// Each `expect…` fails the test with a sentence if they differ. A log like `1a 2b` has the command a from term 1, and b
+// from term 2.
 import { ANY, fails, hangs, impossible, type PlayedRow, type ProcessId, violated } from '#harness';
 import { patienceMs } from '../replicated-log.ts';
 import { logOf } from './cluster.ts';
 import { deviatesFromTables, hasNoOps, hasResigned } from './deviations.ts';
-import { isLate, type RaftRun, sharedPrefixLength, withoutNoOps } from './state.ts';
+import { isCopyOrOvertaken, type RaftRun, sharedPrefixLength, withoutNoOps } from './state.ts';
 import { showCommand, showLog, whyUninformed } from './wording.ts';
 
 /** The command for a word of a row, without its quotes. A row such as `x is 0` puts another command behind a letter. */
@@ -16,22 +17,26 @@ export function expectLog(run: RaftRun, id: ProcessId, { who: sender, answers }:
   const cell = answers.get(id) ?? ANY;
   if (!/^\d/.test(cell)) return;
   const { logs } = run.history.state;
-  const drawn = logOf(cell).map(({ term, command }) => ({
+  const expected = logOf(cell).map(({ term, command }) => ({
     term,
     command: commandOf(run, command),
   }));
-  const own = withoutNoOps(logs[id]!);
-  if (sharedPrefixLength(own, drawn) === Math.max(own.length, drawn.length) || hasResigned(run))
+  const actual = withoutNoOps(logs[id]!);
+  if (
+    sharedPrefixLength(actual, expected) === Math.max(actual.length, expected.length) ||
+    hasResigned(run)
+  )
     return;
+  // If the leader itself lacks the expected entries, the failure is about its log, and not the follower's.
   const blamed =
-    sharedPrefixLength(withoutNoOps(logs[sender]!), drawn) < drawn.length &&
+    sharedPrefixLength(withoutNoOps(logs[sender]!), expected) < expected.length &&
     run.history.state.leads[sender]
       ? sender
       : id;
   fails(
     run,
     blamed,
-    `${blamed}'s log should be ${showLog(drawn)} by now, but it's ${showLog(logs[blamed])}.`,
+    `${blamed}'s log should be ${showLog(expected)} by now, but it's ${showLog(logs[blamed])}.`,
   );
 }
 
@@ -42,15 +47,20 @@ export function expectLog(run: RaftRun, id: ProcessId, { who: sender, answers }:
  */
 export function expectApplied(run: RaftRun, id: ProcessId, cell: string): void {
   const { committed, applied, maxTerms } = run.history.state;
-  const own = withoutNoOps(committed.slice(0, applied[id])).map(({ command }) => command);
-  const drawn = cell === 'nothing' ? [] : cell.split(' ').map((word) => commandOf(run, word));
-  const hasAll = drawn.every((command, i) => command === own[i]);
+  const actual = withoutNoOps(committed.slice(0, applied[id])).map(({ command }) => command);
+  const expected = cell === 'nothing' ? [] : cell.split(' ').map((word) => commandOf(run, word));
+  const hasAll = expected.every((command, i) => command === actual[i]);
   const areOld = committed.every(({ term }) => term < maxTerms[id]!);
-  if ((hasAll && (own.length === drawn.length || areOld || hasNoOps(run))) || hasResigned(run))
+  if (
+    (hasAll && (actual.length === expected.length || areOld || hasNoOps(run))) ||
+    hasResigned(run)
+  )
     return;
-  const [did, should] = [own, drawn].map((all) => all.map(showCommand).join(' ') || 'nothing');
+  const [did, should] = [actual, expected].map(
+    (all) => all.map(showCommand).join(' ') || 'nothing',
+  );
   const sentence = `${id} applied ${did}, but it should have applied ${should} by now.`;
-  if (own.length >= drawn.length) fails(run, id, sentence);
+  if (actual.length >= expected.length) fails(run, id, sentence);
   const leader = run.history.last('got AppendEntries', { by: id, term: maxTerms[id]! })?.peer;
   hangs(run, id, sentence + (leader ? whyUninformed(leader, run.history) : ''));
 }
@@ -69,7 +79,7 @@ export function expectPrediction(
 }
 
 /** The writes that a leader has got in its current term. */
-export function writesInOffice({ history }: RaftRun, by: ProcessId) {
+export function writesInTerm({ history }: RaftRun, by: ProcessId) {
   const term = history.state.leads[by];
   return history
     .all('got Write', { by })
@@ -80,34 +90,34 @@ export function writesInOffice({ history }: RaftRun, by: ProcessId) {
 export function expectWrites(run: RaftRun, who: ProcessId, follower = who): void {
   const { logs, leads } = run.history.state;
   const added = logs[follower]!.filter(({ term }) => term === leads[who]);
-  const own = withoutNoOps(added);
+  const actual = withoutNoOps(added);
   const what = `${who} leads term ${leads[who]}, and has added ${showLog(added)} to its log`;
-  const writes = writesInOffice(run, who);
+  const writes = writesInTerm(run, who);
   // How many entries the writes so far may account for. The copy of a write may have one, or not.
   let counts = [0];
   for (const write of writes) {
     const { peer, id, command, index } = write;
     const taken = counts
-      .filter((count) => own[count]?.command === command)
+      .filter((count) => actual[count]?.command === command)
       .map((count) => count + 1);
-    counts = isLate(write, run.history) ? [...new Set([...counts, ...taken])] : taken;
+    counts = isCopyOrOvertaken(write, run.history) ? [...new Set([...counts, ...taken])] : taken;
     if (counts.length > 0) continue;
     const other = writes.find((each) => each.id === id && each.peer !== peer);
     const hint = other ? ` ${other.peer} has a write with the same number.` : '';
     const lost = `${peer}'s write number ${id}, ${showCommand(command)}, isn't in its place`;
     violated(`${what}. But ${lost}.${hint}`, run.trace, run.trace.at(index));
   }
-  if (counts.includes(own.length) && added.length <= own.length + 1) return;
+  if (counts.includes(actual.length) && added.length <= actual.length + 1) return;
   fails(run, who, `${what}. That's more than its clients' writes and one empty entry.`);
 }
 
 /** A client's last write has got this reply: `done`, `unknown`, or `ask s1` from a server that doesn't lead. */
-export function expectReply(run: RaftRun, who: ProcessId, drawn: string): void {
+export function expectReply(run: RaftRun, who: ProcessId, expected: string): void {
   if (hasResigned(run)) impossible('a leader has stepped down');
-  if (drawn === 'unknown') run.runFor(2 * patienceMs).settle();
+  if (expected === 'unknown') run.runFor(2 * patienceMs).settle();
   const { id, peer, command } = run.history.last('Write', { by: who })!;
   const { outcome, leaderId } = run.history.last('WriteReply', { peer: who, id }) ?? {};
   const heard = outcome === 'not leader' ? `ask ${leaderId ?? 'nobody'}` : outcome;
   const asked = `${who} asked ${peer} to write ${showCommand(command)}, and heard ${heard ? `'${heard}'` : 'nothing'}`;
-  if (heard !== drawn) fails(run, peer, `${asked}. She should have heard '${drawn}'.`);
+  if (heard !== expected) fails(run, peer, `${asked}. She should have heard '${expected}'.`);
 }

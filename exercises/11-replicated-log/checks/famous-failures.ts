@@ -25,7 +25,7 @@ const MIX = [
   'a server is back',
   'all servers restart',
 ] as const;
-const END = 'all are back, and agree';
+const LAST_MOVE = 'all are back, and agree';
 
 export function famousFailures(raft: RaftProtocol): void {
   requireAllSteps();
@@ -33,17 +33,18 @@ export function famousFailures(raft: RaftProtocol): void {
     count: 6,
     length: 12,
     mix: MIX,
-    last: END,
+    last: LAST_MOVE,
     begin: (draw) => startWalk(raft, draw),
   });
 }
 
-type MoveName = (typeof MIX)[number] | typeof END;
+type MoveName = (typeof MIX)[number] | typeof LAST_MOVE;
 
 /** Starts a cluster of three or five, and returns the moves that act on it. */
 function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Draw) => void> {
   const ids = servers.slice(0, first.pick([3, 5]));
   const world = simulate<RaftServer | StubPeer<Message>>({
+    // Each log begins with one entry: the command a, from term 1.
     processes: serversWith(ids.map(() => '1a')),
     clients: { alice: StubPeer, bob: StubPeer },
     messages,
@@ -69,12 +70,12 @@ function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Dra
       return last();
     return hangs(world, 's1', `No server leads after ${ELECTED_MS} ms.`);
   };
-  let asked = 0;
-  const sendWrite = (id: ProcessId, command = `w${asked + 1}`) =>
-    says(world, 'bob', id, { type: 'Write', id: ++asked, command });
-  const writeUntilDone = (command = `w${asked + 1}`) => {
-    // An earlier write may be done only now.
-    const [before, { length }] = [asked, world.trace];
+  let lastWriteId = 0;
+  const sendWrite = (id: ProcessId, command = `w${lastWriteId + 1}`) =>
+    says(world, 'bob', id, { type: 'Write', id: ++lastWriteId, command });
+  const writeUntilDone = (command = `w${lastWriteId + 1}`) => {
+    // Only replies to the writes from here on count, because the 'done' for an earlier one may still come.
+    const [before, { length }] = [lastWriteId, world.trace];
     const isDone = () =>
       world.trace.events.slice(length).some((event) => {
         const reply = event.kind === 'send' ? (event.message as WriteReply) : undefined;
@@ -104,7 +105,7 @@ function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Dra
       for (let n = draw.pick([3, 12]); n > 0; n--) sendWrite(id);
       writeUntilDone();
     },
-    // Raft's Figure 8
+    // As in the Raft paper's Figure 8, the entry may have reached only some followers.
     'the leader is cut off right after a write': (draw) => {
       const id = awaitLeader();
       sendWrite(id);
@@ -116,7 +117,7 @@ function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Dra
       // Some code survives its first restart, but not its second.
       for (const id of [...ids, ...ids]) world.crash(id).restart(id);
     },
-    [END]: () => {
+    [LAST_MOVE]: () => {
       while (reconnectOne());
       // A server that's back may depose the leader, and the next one can't commit z without a write of its own.
       world.runFor(REJOINED_MS);
@@ -126,11 +127,12 @@ function startWalk(raft: RaftProtocol, first: Draw): Record<MoveName, (draw: Dra
   };
 }
 
-/** Enough for many split votes. */
+/** How long an election may take: enough for many split votes. */
 const ELECTED_MS = 5_000;
+/** The wait after all servers are reconnected, for the elections that this may cause. */
 const REJOINED_MS = 1_500;
 /** A write is sent so many times, every `TRY_MS`, because its leader may be replaced. */
 const TRIES = 12;
 const TRY_MS = 500;
-/** Enough for a leader that goes back by one entry in each heartbeat. */
+/** How long followers get to catch up in the end: enough for a leader that goes back by one entry in each heartbeat. */
 const SETTLED_MS = 3_000;

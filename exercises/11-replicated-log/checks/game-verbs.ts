@@ -12,23 +12,23 @@ import {
   type Sent,
 } from './exchange.ts';
 import { expectLog, expectPrediction, expectWrites } from './expectations.ts';
-import { isLate, lastIndexIn, type RaftRun } from './state.ts';
+import { isCopyOrOvertaken, lastIndexIn, type RaftRun } from './state.ts';
 import { verb } from './verbs.ts';
 import { showLog } from './wording.ts';
 
 const APPLIED = 'applied {number}';
-const FOLLOWERS = [APPLIED, 'refuses', '{log}'];
+const FOLLOWER_CELLS = [APPLIED, 'refuses', '{log}'];
 
 export const gameVerbs = [
   // A leader sends its log, and the replies arrive.
-  verb('{who} sends', { cells: FOLLOWERS, own: [APPLIED] }, (run, row) => {
+  verb('{who} sends', { cells: FOLLOWER_CELLS, own: [APPLIED] }, (run, row) => {
     deliver(run, sendHeartbeat(run, row));
     // A leader may only commit with its next heartbeat.
     if (predictsApplied(row, row.who)) expectCell(awaitHeartbeat(run), row.who, row);
   }),
 
   // A leader sends its log, but the last replies don't arrive.
-  verb('{who} tells', { cells: FOLLOWERS }, (run, row) => void sendHeartbeat(run, row)),
+  verb('{who} tells', { cells: FOLLOWER_CELLS }, (run, row) => void sendHeartbeat(run, row)),
 ];
 
 const predictsApplied = ({ answers }: PlayedRow, id: ProcessId) =>
@@ -42,7 +42,7 @@ function sendHeartbeat(run: RaftRun, row: PlayedRow): Sent {
   const { who } = row;
   requireLeader(awaitHeartbeat(run), who);
   return reached(row).flatMap((id) => {
-    if (predictsApplied(row, id)) expectOnlyNews(run, who, id);
+    if (predictsApplied(row, id)) expectNoResend(run, who, id);
     const replies = catchUp(run, who, id);
     const isFollowing = run.history.state.leads[who] && !knowsLaterTerm(run, id, who);
     if (predictsApplied(row, id) && isFollowing) expectWrites(run, who, id);
@@ -51,6 +51,7 @@ function sendHeartbeat(run: RaftRun, row: PlayedRow): Sent {
   });
 }
 
+/** Fails unless a server has done what its cell says: it has that log, `refuses`, or has `applied` so many entries. */
 function expectCell(run: RaftRun, id: ProcessId, row: PlayedRow): void {
   const { who, answers } = row;
   const { logs, applied, maxTerms } = run.history.state;
@@ -69,13 +70,13 @@ function expectCell(run: RaftRun, id: ProcessId, row: PlayedRow): void {
 }
 
 /** A follower that has confirmed everything must get no entries. */
-function expectOnlyNews(run: RaftRun, by: ProcessId, peer: ProcessId): void {
+function expectNoResend(run: RaftRun, by: ProcessId, peer: ProcessId): void {
   const request = run.history.last('AppendEntries', { by, peer });
   const reply = run.history.last('got AppendEntriesReply', { by, peer });
   if (!request?.entries.length || !reply?.success || reply.term !== request.term) return;
   if (
     reply.matchIndex < lastIndexIn(request) ||
-    isLate(reply, run.history) ||
+    isCopyOrOvertaken(reply, run.history) ||
     deviatesFromTables(run)
   )
     return;

@@ -3,7 +3,8 @@
 import type { Game } from '#harness';
 
 const APPLIED = 'applied {0|1|2|3|4|5|6|7|8|9|10|11|12}';
-const FOLLOWING =
+/** Tells the player how to predict a follower's cell. */
+const FOLLOWER_RULE =
   'A follower applies what the leader had applied before this row, or refuses if its own term is later.';
 
 /** What attendees can draw: `npm run catch 11`. */
@@ -25,8 +26,8 @@ export default {
       rule: "A server takes a write if it has won an election, and hasn't restarted or heard of a later term since." },
     { deed: '{*} sends', means: 'replicate',
       answers: ['·', APPLIED, 'refuses'], own: [APPLIED],
-      rule: `${FOLLOWING} The leader applies up to the last entry of its own term that a majority has confirmed.` },
-    { deed: '{*} tells', means: 'replicate, lose the acks', answers: ['·', APPLIED, 'refuses'], rule: FOLLOWING },
+      rule: `${FOLLOWER_RULE} The leader applies up to the last entry of its own term that a majority has confirmed.` },
+    { deed: '{*} tells', means: 'replicate, lose the acks', answers: ['·', APPLIED, 'refuses'], rule: FOLLOWER_RULE },
     { deed: '{*} offers entry {1|2|3|4}', means: 'send one entry', answers: ['·', 'yes', 'no'],
       rule: "A server says yes if it isn't in a later term, and has the same entry as the leader right before this one. Entry 1 always fits." },
     { deed: '{*} repeats its {last|first} message', means: 'repeat a message', answers: ['·', 'gets it'] },

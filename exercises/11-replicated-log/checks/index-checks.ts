@@ -22,7 +22,7 @@ export class IndexCheckingServer extends RaftServer {
       // The simulator blames the caller of `send`, which is this wrapper. An infinite loop keeps its own line.
       const isHere =
         error instanceof RuleBroken && (error.where?.includes('index-checks.ts') ?? true);
-      throw isHere ? Object.assign(error, { where: ownLine() }) : error;
+      throw isHere ? Object.assign(error, { where: attemptLine() }) : error;
     }
     if (message.type === 'AppendEntriesReply' && message.success) {
       checkIndex(this, 'said yes with the matchIndex', message.matchIndex);
@@ -34,7 +34,9 @@ export class IndexCheckingServer extends RaftServer {
 
   override apply(index: number): void {
     if (!(index >= 1))
-      failAtOwnLine(`${this.id} applied entry ${show(index)}, but entries are numbered from 1.`);
+      failAtAttemptLine(
+        `${this.id} applied entry ${show(index)}, but entries are numbered from 1.`,
+      );
     // The step that applies is right. The one that moved commitIndex there is to blame.
     if (index > this.lastLogIndex && this.commitIndex >= index) failBeyondTheLog(this);
     checkIndex(this, 'applied entry', index);
@@ -49,11 +51,12 @@ export class IndexCheckingServer extends RaftServer {
 
 function checkIndex({ id, lastLogIndex }: RaftServer, did: string, index: number): void {
   if (index <= lastLogIndex) return;
-  failAtOwnLine(
+  failAtAttemptLine(
     `${id} ${did} ${index}, but its log ${lastLogIndex === 0 ? 'is empty' : `ends at entry ${lastLogIndex}`}.`,
   );
 }
 
+/** Stops the server without pointing at a line: the one that set commitIndex is no longer on the stack. */
 function failBeyondTheLog({ id, commitIndex, lastLogIndex }: RaftServer): never {
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
   const sentence = `${id} set commitIndex to ${commitIndex}, but its log has ${entries}.`;
@@ -66,25 +69,26 @@ function checkEntries(
   entries: readonly (Entry | undefined)[],
 ): void {
   if (!Array.isArray(entries))
-    failAtOwnLine(`${id} ${did} ${show(entries)} instead of a list of entries.`);
+    failAtAttemptLine(`${id} ${did} ${show(entries)} instead of a list of entries.`);
   const at = entries.findIndex((entry) => entry?.term === undefined || entry.command === undefined);
   if (at >= 0)
-    failAtOwnLine(
+    failAtAttemptLine(
       `${id} ${did} ${show(entries[at])} as an entry, but an entry needs a term and a command.`,
     );
 }
 
 /** Stops the server with an error that points at the attendee's line. */
-function failAtOwnLine(sentence: string): never {
-  const at = ownLine();
+function failAtAttemptLine(sentence: string): never {
+  const at = attemptLine();
   throw new FieldMissing(sentence, at === undefined ? 'nowhere' : { at });
 }
 
 /** The attempt's innermost line in the stack. The given `reply` only passes on its arguments. */
-function ownLine(): string | undefined {
+function attemptLine(): string | undefined {
   const frames = (new Error().stack ?? '').split('\n');
   const frame = frames.find(
     (each) => /replicated-log\.ts:\d/.test(each) && !/\breply( \(|@)/.test(each),
   );
+  // Leaves only the location, of `at name (location)` or of `name@location`.
   return frame?.replace(/^\s*at (.*? \()?|^[^@\s]*@|\)$/g, '');
 }

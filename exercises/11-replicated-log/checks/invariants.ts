@@ -1,5 +1,8 @@
-// Raft's safety properties. Each function gets what a server does now, the history before that, and the state after
-// it. For a violation, it returns a sentence, and the earlier facts that show it.
+// Raft's safety properties. Each function gets what a server does now, the history before that, and the state after it.
+// For a violation, it returns a sentence, and the earlier facts that show it. In a fact, `by` is the process that acts
+// and `peer` the other end of its message. `got X` is the arrival of an X. By server, the state has the log on disk
+// (`logs`), the term that it believes it leads or 0 (`leads`), and how many entries it has `applied`. `committed` is all
+// that any server has applied.
 import { list, needsHistory, when } from '#harness';
 import {
   canWin,
@@ -39,23 +42,23 @@ const leaderAppendOnly: RaftRule = (fact, { state }, next) => {
 const logMatching: RaftRule = (fact, { state }, { logs }) => {
   if (logs === state.logs) return;
   const { by } = fact;
-  const own = logs[by]!;
+  const ownLog = logs[by]!;
   // Its own old log counts, too: another server could have a copy of that.
-  for (const [id, its] of Object.entries(state.logs)) {
-    const at = sharedPrefixLength(own, its);
-    if (at === Math.min(own.length, its.length)) continue;
-    const last = own.findLastIndex(({ term }, i) => term === its[i]?.term);
-    if (at > last) continue;
+  for (const [id, otherLog] of Object.entries(state.logs)) {
+    const sharedLength = sharedPrefixLength(ownLog, otherLog);
+    if (sharedLength === Math.min(ownLog.length, otherLog.length)) continue;
+    const lastSameTerm = ownLog.findLastIndex(({ term }, i) => term === otherLog[i]?.term);
+    if (sharedLength > lastSameTerm) continue;
     if (id === by) {
-      const what = `${by} replaced ${showEntryAt(at + 1, its)}, with ${showEntry(own[at])}${when(fact)}`;
-      if (at === last)
+      const what = `${by} replaced ${showEntryAt(sharedLength + 1, otherLog)}, with ${showEntry(ownLog[sharedLength])}${when(fact)}`;
+      if (sharedLength === lastSameTerm)
         return [`${what}. An index and a term must always stand for the same entry.`];
       return [
-        `${what}, but still has an entry of term ${own[last]!.term} at ${last + 1}. Its log went from ${showLog(its)} to ${showLog(own)}. When an entry is replaced, all after it have to go.`,
+        `${what}, but still has an entry of term ${ownLog[lastSameTerm]!.term} at ${lastSameTerm + 1}. Its log went from ${showLog(otherLog)} to ${showLog(ownLog)}. When an entry is replaced, all after it have to go.`,
       ];
     }
-    const both = `Both have an entry of term ${own[last]?.term} at ${last + 1}`;
-    const differ = `at ${at + 1}, ${by} has ${showEntry(own[at])} and ${id} has ${showEntry(its[at])}`;
+    const both = `Both have an entry of term ${ownLog[lastSameTerm]?.term} at ${lastSameTerm + 1}`;
+    const differ = `at ${sharedLength + 1}, ${by} has ${showEntry(ownLog[sharedLength])} and ${id} has ${showEntry(otherLog[sharedLength])}`;
     return [`The logs of ${by} and ${id} don't match${when(fact)}. ${both}, but ${differ}.`];
   }
 };
@@ -64,6 +67,7 @@ const logMatching: RaftRule = (fact, { state }, { logs }) => {
 const leaderCompleteness: RaftRule = (fact, { state, members }, next) => {
   const { type, by } = fact;
   const { logs, committed } = next;
+  // Judged when an entry is committed, and when a disk loses unflushed data in a crash (`forgot`).
   if (committed === state.committed && type !== 'forgot') return;
   const have = holders(committed.length, committed.at(-1), next);
   const rival = members.find((id) => !have.includes(id) && canWin(id, next));
@@ -132,16 +136,18 @@ const removesOnlyConflicts: RaftRule = (fact, history, next) => {
 const confirmsOnlySaved: RaftRule = (reply, history, { logs, leads }) => {
   if (reply.type !== 'AppendEntriesReply' || !reply.success) return;
   const { by, peer, term, matchIndex } = reply;
-  const [own = [], its = []] = [logs[by], logs[peer]];
+  const [ownLog = [], otherLog = []] = [logs[by], logs[peer]];
   const what = `${by} told ${peer}${when(reply)} that their logs are the same up to entry ${matchIndex}`;
-  if (own.length < matchIndex) {
+  if (ownLog.length < matchIndex) {
     const why = whyConfirmed(reply, matchIndex, history);
-    return [`${what}, but its own log on disk ends at entry ${own.length}.${why}`];
+    return [`${what}, but its own log on disk ends at entry ${ownLog.length}.${why}`];
   }
-  const at = sharedPrefixLength(own, its);
-  if (leads[peer] !== term || at >= Math.min(matchIndex, its.length)) return;
-  const differ = `${by} has ${showEntry(own[at])} on disk, and ${peer} has ${showEntry(its[at])}`;
-  return [`${what}. But as entry ${at + 1}, ${differ}.${whyConfirmed(reply, at + 1, history)}`];
+  const sharedLength = sharedPrefixLength(ownLog, otherLog);
+  if (leads[peer] !== term || sharedLength >= Math.min(matchIndex, otherLog.length)) return;
+  const differ = `${by} has ${showEntry(ownLog[sharedLength])} on disk, and ${peer} has ${showEntry(otherLog[sharedLength])}`;
+  return [
+    `${what}. But as entry ${sharedLength + 1}, ${differ}.${whyConfirmed(reply, sharedLength + 1, history)}`,
+  ];
 };
 
 /** 'done' means that the entry for this write is applied, and 'not leader' that there's none. */
@@ -171,6 +177,7 @@ const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) 
 };
 
 // The invariants of each stage of the test file, which adds `staysDone`. A new one usually goes into `all`.
+// The model checker leaves out those with `needsHistory`.
 export const ofLogs = {
   electionSafety: needsHistory(electionSafety),
   leaderAppendOnly,

@@ -4,8 +4,12 @@ import type { ProcessId } from '#harness';
 import type { Message } from '../replicated-log.ts';
 import { IndexCheckingServer } from './index-checks.ts';
 
+/** How many entries further than necessary a `ProbingLeader` goes back. */
+const EXTRA_STEPS_BACK = 2;
+
 /** The usual server of a schedule. A row can make it send only one entry, whatever a follower lacks. */
 export class ScriptedServer extends IndexCheckingServer {
+  /** During `offerOnly`, the index of the one entry to send. */
   #only: number | undefined;
 
   offerOnly(index: number): void {
@@ -37,7 +41,7 @@ class ProbingLeader extends ScriptedServer {
     const last = message.prevLogIndex + message.entries.length;
     const isMany = message.entries.length > 1;
     if ((isMany && !hasAsked) || last === 0) return super.send(to, { ...message, entries: [] });
-    const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - 2);
+    const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - EXTRA_STEPS_BACK);
     for (let prevLogIndex = first; prevLogIndex < last; prevLogIndex++) {
       const entries = this.log.slice(prevLogIndex, prevLogIndex + 1);
       const prevLogTerm = this.termAt(prevLogIndex);
@@ -61,6 +65,8 @@ class SmallBatchLeader extends ScriptedServer {
   protected override send(to: ProcessId, message: Message): void {
     if (message.type !== 'AppendEntries' || message.entries.length === 0)
       return super.send(to, message);
+    // The term chooses the size of the batch, and below how the old entry is repeated. So both vary from leader to
+    // leader.
     const entries = message.entries.slice(0, 1 + (message.term % 2));
     const prevLogIndex = message.prevLogIndex - 1;
     const old = this.log[prevLogIndex];

@@ -6,7 +6,7 @@ import { type Entry, heartbeatMs, type Message, RaftServer } from '../replicated
 export class LiveServer extends RaftServer {
   /** The entries that are on disk. */
   #saved: readonly Entry[] = [...this.log];
-  /** The last large message to each peer, which it hasn't answered yet. */
+  /** The last large message to each peer: its prevLogIndex, and until when its entries aren't sent again. */
   readonly #large = new Map<ProcessId, { readonly after: number; readonly untilMs: number }>();
 
   /**
@@ -51,16 +51,18 @@ export class LiveServer extends RaftServer {
 
 /** The first entries, as many as a message has room for. */
 function firstBatchOf(entries: readonly Entry[]): readonly Entry[] {
-  let room = MAX_BATCH_CHARACTERS;
-  const end = entries.findIndex(({ command }) => (room -= command.length + ENTRY_OVERHEAD) < 0);
+  let charactersLeft = MAX_BATCH_CHARACTERS;
+  const end = entries.findIndex(
+    ({ command }) => (charactersLeft -= command.length + ENTRY_OVERHEAD) < 0,
+  );
   return end < 0 ? entries : entries.slice(0, Math.max(1, end));
 }
 
-/** A larger message would hold up the heartbeats. */
+/** The size of one batch of entries. A larger message would hold up the heartbeats. */
 const MAX_BATCH_CHARACTERS = 200_000;
 /** A message of up to this size fits into a datagram, and is cheap to repeat. */
 const DATAGRAM_CHARACTERS = 8_000;
-/** What a busy peer takes in and saves. */
+/** How fast a busy peer is assumed to receive and save entries. */
 const CHARACTERS_PER_MS = 5_000;
 /** The characters that an entry takes in a message, without its command. */
 const ENTRY_OVERHEAD = 30;

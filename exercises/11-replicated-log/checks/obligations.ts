@@ -1,11 +1,15 @@
-// What the Raft paper's Figure 2 and the brief tell a server to do. Breaking these isn't unsafe by itself. Each
-// function gets a fact, the history and the state, and returns a sentence if it objects.
+// What the Raft paper's Figure 2 and the brief tell a server to do. Breaking these isn't unsafe by itself. Each function
+// gets a fact, the history and the state, and returns a sentence if it objects. In a fact, `by` is the process that acts
+// and `peer` the other end of its message. `got X` is the arrival of an X. By server, the state has the log on disk
+// (`logs`), the term that it believes it leads or 0 (`leads`), and how many entries it has `applied`. `committed` is all
+// that any server has applied. `terms` has the highest term that it has seen since its last crash, and `maxTerms` the
+// highest that it may be in.
 import { list, when } from '#harness';
 import { electionTimeoutMs } from '../replicated-log.ts';
 import {
   firstRemoved,
   holders,
-  isLate,
+  isCopyOrOvertaken,
   isMajority,
   isSameEntry,
   lastIndexIn,
@@ -61,7 +65,7 @@ const confirmsWhatFits: RaftRule = (reply, history) => {
   const log = history.stateBefore(request).logs[by]!;
   const { prevLogIndex, prevLogTerm } = request;
   const fits = prevLogIndex === 0 || log[prevLogIndex - 1]?.term === prevLogTerm;
-  if (!fits || isLate(request, history)) return;
+  if (!fits || isCopyOrOvertaken(request, history)) return;
   return [
     success
       ? `${by} only confirmed up to entry ${matchIndex}, although ${showRequest(request)} goes up to entry ${lastIndexIn(request)}.`
@@ -76,17 +80,20 @@ const staysInOffice: RaftRule = (fact, history) => {
   const term = history.state.leads[by]!;
   const answers = history.all('got AppendEntriesReply', { by, term, success: true });
   const isRecent = ({ at }: RaftFact) => fact.at - at < electionTimeoutMs.min;
-  const recent = answers.filter((each) => isRecent(each) && !isLate(each, history));
+  const recent = answers.filter((each) => isRecent(each) && !isCopyOrOvertaken(each, history));
   const heard = [...new Set(recent.map(({ peer }) => peer))];
-  const isNew = history.all('note', { by, about: { leads: term } }).some(isRecent);
-  if (!isNew && !isMajority([by, ...heard], history.state)) return;
-  const after = isNew ? `it won term ${term}` : `${list(heard)} had answered`;
+  const hasJustWon = history.all('note', { by, about: { leads: term } }).some(isRecent);
+  if (!hasJustWon && !isMajority([by, ...heard], history.state)) return;
+  const after = hasJustWon ? `it won term ${term}` : `${list(heard)} had answered`;
   return [
     `${by} stepped down${when(fact)}, just after ${after}, although it hadn't heard of a higher term.`,
   ];
 };
 
-/** §5.4.2. Counting an old term's entry is wrong even if no rival happens to be left, unless all have it. */
+/**
+ * A leader only commits once a majority has an entry of its own term (§5.4.2), even if no other server could still win
+ * and replace the entry. The exception is an entry that all servers have.
+ */
 const countsOnlyOwnTerm: RaftRule = ({ by }, { state, members }, next) => {
   const { logs, committed, leads } = next;
   if (committed === state.committed) return;
@@ -108,22 +115,24 @@ const namesTheLeader: RaftRule = (reply, history, { terms, leads }) => {
     return [`${by} leads, but it told ${peer} that it's not the leader.${busy}`];
   }
   const term = terms[by]!;
-  const known = history.sinceCrashOf(by).last('got AppendEntries', { by, term })?.peer;
-  if ((leaderId ?? undefined) === known || history.last('AppendEntries', { by, term })) return;
+  const knownLeader = history.sinceCrashOf(by).last('got AppendEntries', { by, term })?.peer;
+  if ((leaderId ?? undefined) === knownLeader || history.last('AppendEntries', { by, term }))
+    return;
   // After a restart, only its answers tell which term it's in.
   const hasAnswered = history.sinceCrashOf(by).last('AppendEntriesReply', { by, term });
-  if (history.last('crash', { by }) && !(known && hasAnswered)) return;
+  if (history.last('crash', { by }) && !(knownLeader && hasAnswered)) return;
   const what = `${by} named ${leaderId ?? 'no server'} as the leader`;
-  return [`${what}, although ${known ?? 'no leader'} has reached it in its term.`];
+  return [`${what}, although ${knownLeader ?? 'no leader'} has reached it in its term.`];
 };
 
 // ── Obligations: what a server owes ──────────────────────────────────────────────────────────────
 
+/** A server replies to each AppendEntries that isn't from an earlier term. */
 const answersItsLeader: RaftRule = (request, history, { maxTerms }) => {
   if (request.type !== 'got AppendEntries' || request.term < maxTerms[request.by]!) return;
   const { by, peer } = request;
   if (history.since(request).last('AppendEntriesReply', { by, peer })) return;
-  if (isLate(request, history)) return;
+  if (isCopyOrOvertaken(request, history)) return;
   return [`${by} didn't answer ${showRequest(request)}, although ${peer} leads its term.`];
 };
 
@@ -133,7 +142,7 @@ const followerApplies: RaftRule = (reply, history, { logs, applied }) => {
   const { by, peer } = reply;
   const request = history.causeOf(reply, 'got AppendEntries');
   if (!request || applied[by]! >= Math.min(request.leaderCommit, lastIndexIn(request))) return;
-  if (isLate(request, history)) return;
+  if (isCopyOrOvertaken(request, history)) return;
   const what = `${by} didn't apply ${showEntryAt(applied[by]! + 1, logs[by])}`;
   const match = `their logs are the same up to entry ${lastIndexIn(request)}`;
   return [`${what}, although ${peer} said that it's committed, and ${match}.`];
@@ -143,24 +152,26 @@ const followerApplies: RaftRule = (reply, history, { logs, applied }) => {
 const leaderCommits: RaftRule = (fact, history, state) => {
   if (fact.type !== 'timeout' || fact.timer !== 'heartbeat') return;
   const { by } = fact;
-  const [term, log, done] = [state.leads[by]!, state.logs[by]!, state.applied[by]!];
-  const index = log.findIndex((entry, i) => i >= done && entry.term === term && entry.command) + 1;
+  const [term, log, appliedCount] = [state.leads[by]!, state.logs[by]!, state.applied[by]!];
+  const index =
+    log.findIndex((entry, i) => i >= appliedCount && entry.term === term && entry.command) + 1;
   if (!index) return;
   const have = history.members.filter((peer) => {
     const last = history.last('got AppendEntriesReply', { by, peer, term });
-    return last?.success && last.matchIndex >= index && !isLate(last, history);
+    return last?.success && last.matchIndex >= index && !isCopyOrOvertaken(last, history);
   });
   if (!isMajority([by, ...have], state)) return;
   return [
-    `${by} leads term ${term}, but hasn't applied ${showEntryAt(done + 1, log)}, although ${list(have)} confirmed entry ${index}, which is from that term. With itself, that's ${have.length + 1} of ${history.members.length}.`,
+    `${by} leads term ${term}, but hasn't applied ${showEntryAt(appliedCount + 1, log)}, although ${list(have)} confirmed entry ${index}, which is from that term. With itself, that's ${have.length + 1} of ${history.members.length}.`,
   ];
 };
 
+/** A server that doesn't lead answers a write with 'not leader'. */
 const redirectsClients: RaftRule = (write, history) => {
   if (write.type !== 'got Write' || history.stateBefore(write).leads[write.by]) return;
   const { by, peer, id } = write;
   if (history.since(write).last('WriteReply', { by, peer, id, outcome: 'not leader' })) return;
-  if (isLate(write, history)) return;
+  if (isCopyOrOvertaken(write, history)) return;
   return [`${by} doesn't lead, but it didn't answer ${peer}'s write with 'not leader'.`];
 };
 

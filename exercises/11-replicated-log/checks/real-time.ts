@@ -1,4 +1,5 @@
-// Runs in which all timers run, and the servers elect their own leaders.
+// Runs in which all timers run, and the servers elect their own leaders. A log like `1a 2b` has the command a from term
+// 1, and b from term 2.
 import {
   covered,
   type FaultPlan,
@@ -15,12 +16,15 @@ import { clients, messages, requireAllSteps, servers, serversWith } from './clus
 import type { RaftProtocol } from './state.ts';
 import { describeLastMessage, showLog, whyUninformed } from './wording.ts';
 
+/** Each client begins a write this often, unless it still waits for its last one. */
+const WRITE_EVERY_MS = 40;
+
 /** s5 led term 1, s1 led term 2, and s2 led term 3. Each of them reached only a few others. */
 const OLD_LOGS = ['1a 1b 2c', '1a 3d', '1a', '1a 3d', '1a 1b'];
 /** When the faults of a liveness run end. */
 export const CALM_MS = 500;
 
-/** A cluster with these logs and faults, in which both clients write every 40 ms, unless they still wait. */
+/** A cluster with these logs and faults, in which both clients keep writing until `untilMs`. */
 function underLoad(
   logs: string[],
   faults: FaultPlan,
@@ -36,13 +40,14 @@ function underLoad(
     maxEvents: 20_000,
     messages,
   });
-  for (let nth = 0; 40 * nth < untilMs; nth++)
-    for (const id of clients) world.callAt(40 * nth, id, ...wants(`${id[0]}${nth + 1}`));
+  for (let nth = 0; WRITE_EVERY_MS * nth < untilMs; nth++)
+    for (const id of clients)
+      world.callAt(WRITE_EVERY_MS * nth, id, ...writeCall(`${id[0]}${nth + 1}`));
   return world;
 }
 
 /** The label and the action of a call that lets a client write. */
-const wants = (command: string) =>
+const writeCall = (command: string) =>
   [`wants ${command}`, (client: unknown) => (client as Client).writes(command)] as const;
 
 /** The least percentage of runs in which each situation must occur. Otherwise a green result wouldn't mean much. */
@@ -60,10 +65,10 @@ export function busyCluster(faults: FaultPlan) {
 export function writeInTheEnd({ faults }: { faults: FaultPlan }, size: number) {
   const settledMs = CALM_MS + 10 * electionTimeoutMs.max;
   const world = underLoad(size === 3 ? ['', '', ''] : OLD_LOGS, faults, CALM_MS, [5, 15]);
-  return world.callAt(settledMs, 'alice', ...wants('z')).runFor(settledMs + 1_000);
+  return world.callAt(settledMs, 'alice', ...writeCall('z')).runFor(settledMs + 1_000);
 }
 
-/** All servers have applied the same log, and z is in it. */
+/** Fails unless all servers have applied the same log, and it has z, the run's last write. */
 export function expectAllApplied(
   raft: RaftProtocol,
   world: Pick<Simulation, 'ids' | 'trace' | 'messages'>,

@@ -12,9 +12,9 @@ import {
   requireLeader,
   type Sent,
 } from './exchange.ts';
-import { expectLog, expectWrites, writesInOffice } from './expectations.ts';
+import { expectLog, expectWrites, writesInTerm } from './expectations.ts';
 import {
-  isLate,
+  isCopyOrOvertaken,
   isMajority,
   lastIndexIn,
   type RaftFact,
@@ -100,6 +100,8 @@ function unapplied({ history }: RaftRun, row: PlayedRow): Complaint {
   const { who } = row;
   const group = [who, ...reached(row)];
   const hasWrites = withoutNoOps(logs[who]!).at(-1)?.term === leads[who];
+  // With a majority and a write of its own term, a leader can commit its whole log. Otherwise followers only have to
+  // apply what it has applied.
   const due = hasWrites && isMajority(group, history.state) ? logs[who]!.length : applied[who]!;
   const late = group.find((id) => applied[id]! < due);
   if (!late) return;
@@ -115,9 +117,12 @@ function unapplied({ history }: RaftRun, row: PlayedRow): Complaint {
 function unanswered(run: RaftRun, row: PlayedRow): Complaint {
   const { history } = run;
   if (!isMajority([row.who, ...reached(row)], history.state)) return;
-  const open = writesInOffice(run, row.who).find((write) => {
+  const open = writesInTerm(run, row.who).find((write) => {
     const { id, peer, at } = write;
-    if (history.last('WriteReply', { id, peer, outcome: 'done' }) || isLate(write, history))
+    if (
+      history.last('WriteReply', { id, peer, outcome: 'done' }) ||
+      isCopyOrOvertaken(write, history)
+    )
       return false;
     const reply = history.last('WriteReply', { id, peer });
     return !reply || reply.at - at < patienceMs;

@@ -1,8 +1,13 @@
 // Generates schedules from the rows of verbs.ts. `row(text, ids)` is a row whose messages reach these servers. Leaders
-// change often, and reach few followers, so that logs diverge.
+// change often, and reach few followers, so that logs diverge. A log like `1a 2b` has the command a from term 1, and b
+// from term 2. In a row, `leader` and `oldest-leader` stand for the server with the latest and the earliest term among
+// those that believe they lead. `draw.chance(n)` is true once in n times.
 import { type AnyRow, anyRow, type Draw, drawFor, LARGE, row, shuffled } from '#harness';
 import { electionTimeoutMs, heartbeatMs } from '../replicated-log.ts';
 import { clients, servers } from './cluster.ts';
+
+/** How long a follower stays away in `silence`: more than a month. */
+const SILENT_DAYS = 40;
 
 const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));
@@ -17,51 +22,59 @@ const COMMANDS = [
 
 /** The moves that schedules are made of, by name. Each returns a few random rows. */
 function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[]) {
-  const any = () => draw.pick(ids);
-  const some = (min: number, max = ids.length) =>
+  const anyServer = () => draw.pick(ids);
+  const someServers = (min: number, max = ids.length) =>
     shuffled(ids, draw).slice(0, draw.integer(min, max));
-  const most = () => some(ids.length - 1);
+  const mostServers = () => someServers(ids.length - 1);
   const leader = () => (draw.chance(5) ? 'oldest-leader' : 'leader');
   const write = (id: string, count = 1) => {
     const all = times(count, () => draw.pick(commands)).join(' and ');
     return row(`${id} gets ${all} from ${draw.pick(clients)}`);
   };
-  const elect = () => row(`${any()} leads`, most());
-  const talk = () => row(`${leader()} sends ${draw.pick(AMOUNTS)}`, some(1, 2));
-  const commit = () => row(`${leader()} replicates until applied`, most());
-  const repeat = (id: string) => row(`${id} repeats`, some(1, 2));
+  const elect = () => row(`${anyServer()} leads`, mostServers());
+  const talk = () => row(`${leader()} sends ${draw.pick(AMOUNTS)}`, someServers(1, 2));
+  const commit = () => row(`${leader()} replicates until applied`, mostServers());
+  const repeat = (id: string) => row(`${id} repeats`, someServers(1, 2));
   return {
     'another server is elected': () => [elect()],
     'a server leads briefly': () => [elect(), write('leader'), talk()],
-    'a server campaigns in vain': () => [row(`${any()} campaigns`, [any()]), write(any())],
+    'a server campaigns in vain': () => [
+      row(`${anyServer()} campaigns`, [anyServer()]),
+      write(anyServer()),
+    ],
     'a leader gets writes': () => [write(leader(), draw.pick([1, 1, 2, 3, 6]))],
     'a leader talks to a follower': () => [talk()],
-    'a follower gets a message': () => [row(`${leader()} sends one message, no ack`, some(1, 2))],
+    'a follower gets a message': () => [
+      row(`${leader()} sends one message, no ack`, someServers(1, 2)),
+    ],
     'a follower gets one entry': () => [
-      row(`${leader()} offers entry ${draw.pick([1, 2, 3, 4, 9, 10])}`, some(1)),
+      row(`${leader()} offers entry ${draw.pick([1, 2, 3, 4, 9, 10])}`, someServers(1)),
     ],
     'a heartbeat is due': () => [row(`wait ${heartbeatMs} ms`)],
-    'a leader comes to rest': () => [row(`${leader()} replicates until idle`, most())],
+    'a leader comes to rest': () => [row(`${leader()} replicates until idle`, mostServers())],
     'old messages arrive': () =>
-      times(3, () => anyRow.oldMessage(draw, draw.pick([any(), any(), 'leader']))),
-    'a server repeats everything': () => [repeat(draw.pick([any(), leader()]))],
+      times(3, () => anyRow.oldMessage(draw, draw.pick([anyServer(), anyServer(), 'leader']))),
+    'a server repeats everything': () => [repeat(draw.pick([anyServer(), leader()]))],
     'a majority catches up': () => [commit()],
     'a leader hands over': () => [write('leader'), commit(), repeat('leader'), elect(), commit()],
-    'a server restarts': () => Array<AnyRow>(draw.pick([1, 1, 2])).fill(row(`${any()} restarts`)),
+    'a server restarts': () =>
+      Array<AnyRow>(draw.pick([1, 1, 2])).fill(row(`${anyServer()} restarts`)),
     'a server will crash between two lines': () => [
       row(
-        `${any()} crashes after ${draw.integer(1, 6)} more effects, and loses ${draw.pick(LOSSES)}`,
+        `${anyServer()} crashes after ${draw.integer(1, 6)} more effects, and loses ${draw.pick(LOSSES)}`,
       ),
     ],
-    'servers get writes': () => some(1).map((id) => write(id)),
+    'servers get writes': () => someServers(1).map((id) => write(id)),
     'a client retries': () => [
       row(`${draw.pick(clients)} retries ${draw.pick([1, 1, 2, 4])} back`),
     ],
-    'clients are served': () => [row(`${leader()} replicates until answered`, most())],
+    'clients are served': () => [row(`${leader()} replicates until answered`, mostServers())],
   };
 }
 
+/** How much a leader sends in a row `sends …`. With `no ack`, the last reply doesn't arrive. */
 const AMOUNTS = ['one message', 'one message', 'its log, no ack', 'its log', 'its log'];
+/** What a disk can lose in a crash. */
 const LOSSES = ['unflushed', 'nothing', 'torn-tail'];
 
 type Move = keyof ReturnType<typeof movesFor>;
@@ -122,21 +135,22 @@ export function rowsOf(moves: readonly { does: Move; seed: number }[]): AnyRow[]
 /** Three leaders in a row have added entries to a part of an earlier log. Each server has a part of one of these. */
 function anyLogs(draw: Draw, ids: readonly string[]): AnyRow[] {
   if (draw.chance(6)) return [row('logs', ids, 'empty')];
-  // Soon, indexes and terms have one more digit.
+  // Lengths and terms just below 10 or 100 get another digit during the run, which catches numbers compared as text.
   const shared = times(draw.pick([0, 0, 1, 7, 8]), () => '1a');
   const lastTerm = draw.pick([4, 4, 8, 11, 98]);
-  const led = [shared];
-  const part = (log: string[]) =>
+  const leaderLogs = [shared];
+  const anyPrefixOf = (log: string[]) =>
     log.slice(0, Math.max(shared.length, log.length - draw.pick([0, 0, 1, 2])));
   for (const term of [lastTerm - 2, lastTerm - 1, lastTerm]) {
     const written = times(draw.integer(1, 4), () => `${term}${draw.pick(['x', 'x', 'y'])}`);
-    led.push([
-      ...part(draw.pick([shared, ...led])),
+    leaderLogs.push([
+      ...anyPrefixOf(draw.pick([shared, ...leaderLogs])),
       ...(draw.chance(3) ? [`${term}''`] : []),
       ...written,
     ]);
   }
-  const logOf = (nth: number) => (draw.chance(10) ? [] : part(led.at(-1 - (nth % 4))!));
+  const logOf = (nth: number) =>
+    draw.chance(10) ? [] : anyPrefixOf(leaderLogs.at(-1 - (nth % 4))!);
   return shuffled(ids, draw).map((id, nth) => row('logs', [id], logOf(nth).join(' ') || 'empty'));
 }
 
@@ -168,22 +182,22 @@ export const flood = (): AnyRow[] => [
   row('s2 replicates until answered', servers),
 ];
 
-/** s3 is silent for a thousand heartbeats, and then for 40 days. Both times, its leader has to keep trying. */
+/** s3 is silent for a thousand heartbeats, and then for weeks. Both times, its leader has to keep trying. */
 export function silence(): AnyRow[] {
   const talk = row('s1 sends one message', ['s2']);
-  const back = [
+  const catchUpRows = [
     row('lose all'),
     row('s1 sends its log', servers),
     row('s1 gets x'),
     row('s1 replicates until answered', servers),
   ];
-  // A leap looks like silence to the leader. After this wait, the rules allow it to step down for that.
+  // A skipped day looks like silence to the leader. After this wait, the rules allow it to step down for that.
   const day = [row(`wait ${electionTimeoutMs.min} ms`), row('1 days later'), talk];
   return [
     row('s1 leads', servers),
     ...times(LARGE.many / 2, () => [row(`wait ${2 * heartbeatMs} ms`), talk]).flat(),
-    ...back,
-    ...times(40, () => day).flat(),
-    ...back,
+    ...catchUpRows,
+    ...times(SILENT_DAYS, () => day).flat(),
+    ...catchUpRows,
   ];
 }

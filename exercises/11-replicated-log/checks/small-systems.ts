@@ -1,4 +1,5 @@
-// Model checking: every order of events, in three Raft clusters that are small enough for that.
+// Model checking: every order of events, in three Raft clusters that are small enough for that. A log like `1a 2b` has
+// the command a from term 1, and b from term 2.
 import { covered, type Exploration, numbered, StubPeer } from '#harness';
 import { RaftServer } from '../replicated-log.ts';
 import { FIRST_TERM, logsOf, requireAllSteps, serversWith } from './cluster.ts';
@@ -39,13 +40,14 @@ function threeServers(
     processes: serversWith(logs, Server),
     clients: { alice: StubPeer },
     ...budgets,
+    // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 6,
     firstStates: 1_000_000,
     watch: { kinds: KINDS, ...numbered({ ...initial(ids), logs: logsOf(logs) }, next) },
   };
 }
 
-/** Heartbeats bring nothing new here, and would use up the budget. As in Figure 8, s2 only votes. */
+/** A server with only its election timer: heartbeats would use up the budget of timeouts. s2 has none, and only votes. */
 class WithoutHeartbeats extends RaftServer {
   protected override setTimer(timer: string, ms: number): void {
     if (timer === 'election' && this.id !== 's2') super.setTimer(timer, ms);

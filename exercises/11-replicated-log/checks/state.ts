@@ -1,4 +1,5 @@
-// The variables that the rules speak about. They follow from what servers save, send and note.
+// The variables that the rules speak about. They follow from what servers save, send and note. In a fact, `by` is the
+// process that acts and `peer` the other end of its message. `got X` is the arrival of an X.
 import type { Fact, History, ProcessId, Protocol, Rule, Run } from '#harness';
 import { willingVoters } from '../../shared/raft-log/elections.ts';
 import type { AppendEntries, Entry, Message } from '../replicated-log.ts';
@@ -58,8 +59,10 @@ export function next(state: State, fact: RaftFact): State {
       return afterSaving(state, by, logs[by], torn[by] + fact.text);
     case 'write':
       if (fact.key === 'log') return afterSaving(state, by, [], String(fact.value));
+      // Only the term that a server begins with is taken from its disk. Later ones follow from its timeouts and messages.
       if (fact.key !== 'currentTerm' || maxTerms[by] !== 0) return state;
       return { ...state, maxTerms: updated(maxTerms, by, Number(fact.value)) };
+    // A crash has taken unflushed data. `left` is what the disk still has.
     case 'forgot': {
       const left = fact.left.find(([key]) => key === 'log');
       return left ? afterSaving(state, by, [], String(left[1])) : state;
@@ -134,6 +137,7 @@ export function sharedPrefixLength(a: Log, b: Log): number {
 
 export const withoutNoOps = (log: Log) => log.filter(({ command }) => command !== '');
 
+/** The index of the last entry that an AppendEntries covers. */
 export const lastIndexIn = (request: Omit<AppendEntries, 'type'>) =>
   request.prevLogIndex + request.entries.length;
 
@@ -161,7 +165,11 @@ export const firstToApply = (index: number, history: RaftHistory) =>
   history.all('note').find((note) => noted(note).applies === index);
 
 /** Whether a message that arrives is a duplicate, or was overtaken by a newer one. A server may ignore those. */
-export function isLate({ type, by, peer, index, cause }: RaftFact, history: RaftHistory): boolean {
+export function isCopyOrOvertaken(
+  { type, by, peer, index, cause }: RaftFact,
+  history: RaftHistory,
+): boolean {
+  // An arrival's `cause` is the index of its sending.
   const sinceSent = history.since({ index: cause }).all(type, { by, peer });
   return sinceSent.some((each) => each.index < index && each.cause >= cause);
 }

@@ -1,11 +1,14 @@
-// The tables have small numbers, plain commands, and s1 as the leader. So each is played in two more variants, with
-// other roles, larger numbers, odd commands and another style of leader, and has to come out the same.
+// The tables have small numbers, plain commands, and s1 as the leader. So each is played in two more variants, with other
+// roles, larger numbers, odd commands and another style of leader, and has to come out the same. A row's `deed` is its
+// text, and `answers` are its cells. A log like `1a 2b` has the command a from term 1, and b from term 2. A row like `x
+// is 0` puts another command behind a letter.
 import { backwards, type Schedule, type ProcessId, type Row } from '#harness';
 
 export function variants({ columns, rows }: Schedule): (readonly Row[])[] {
   const firstLogs = { deed: 'logs', answers: new Map(columns.map((id) => [id, '1a'])) };
   const large = [firstLogs, ...rows].map(withLargerNumbers).map(backwards).flatMap(restartingTwice);
-  // A leader that probes always repeats some entries.
+  // `until idle` waits for heartbeats without entries. With `leaders probe first`, they always repeat some, so it's left
+  // out.
   const probed = rows.filter(({ deed }) => !deed.endsWith('until idle'));
   return [
     // A moment for each row, so that a sentence's times show what came first.

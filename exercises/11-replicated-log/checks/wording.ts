@@ -12,16 +12,25 @@ import {
   type RaftHistory,
 } from './state.ts';
 
+/** Of a longer command, only the start is shown. */
+const MAX_COMMAND_CHARACTERS = 40;
+
+/** Of a longer log, only the end is shown. */
+const MAX_SHOWN_ENTRIES = 12;
+
 /** A command that's a plain word stays as it is. Any other gets quotes, or `4'0'` would look like term 40. */
 export function showCommand(command: string): string {
   if (typeof command !== 'string') return `(${show(command)})`;
-  if (command.length > 40) return `'${command.slice(0, 8)}…' (${command.length} characters)`;
+  if (command.length > MAX_COMMAND_CHARACTERS)
+    return `'${command.slice(0, 8)}…' (${command.length} characters)`;
   return /^[a-z]\w*$/i.test(command) ? command : `'${command}'`;
 }
 
 /** `1a 2b`, as in the tables. Of a long log, it's the end. */
 export function showEntries(log: Log): string {
-  const end = log.slice(-12).map(({ term, command }) => `${term}${showCommand(command)}`);
+  const end = log
+    .slice(-MAX_SHOWN_ENTRIES)
+    .map(({ term, command }) => `${term}${showCommand(command)}`);
   return (log.length > end.length ? `(${log.length - end.length} more) ` : '') + end.join(' ');
 }
 

@@ -1,4 +1,5 @@
-// Generates logs of requests for the servers: new requests and copies, with names, numbers and times that are easy to mix up.
+// Generates logs of requests for the servers: new requests and copies, with names, numbers and times that are easy to mix
+// up.
 import { checkShortest, type Draw, drawFor } from '#harness';
 import type { Request } from '../idempotent-receiver.ts';
 import { RECOGNISABLE_AMOUNT } from './obligations.ts';
@@ -40,7 +41,10 @@ const EACH_ONCE: readonly Step[] = [
 
 /** The kinds of logs: when one starts, the gaps between its requests, their amounts, and its rarer moves in `anyLog`. */
 const PACES = {
-  /** The log ends within the first second, so no server has to forget anything. Replies need all their decimals, or over 32 bits. */
+  /**
+   * The log ends within the first second, so no server has to forget anything. Replies need all their decimals, or over
+   * 32 bits.
+   */
   quick: {
     startsMs: [0],
     gapsMs: [0, 0, 1, 20],

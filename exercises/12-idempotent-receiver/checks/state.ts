@@ -46,7 +46,10 @@ export function actionIn(fact: Fact<Message>): Action | undefined {
 
 export const initial = (): Past => [];
 
-/** Inserts an action, sorted by entry and server. If a server handles an entry again after a crash, the first action stays. */
+/**
+ * Inserts an action, sorted by entry and server. If a server handles an entry again after a crash, the first action
+ * stays.
+ */
 export function next(past: Past, fact: Fact<Message>): Past {
   const action = actionIn(fact);
   if (action === undefined) return past;

@@ -139,5 +139,8 @@ function checkServersAgree(protocol: AccountProtocol, log: readonly Step[], ahea
   }
 }
 
-/** How many entries with different states are probed in each log. If states always differ, a run for each entry would take seconds. */
+/**
+ * How many entries with different states are probed in each log. If states always differ, a run for each entry would take
+ * seconds.
+ */
 const PROBES = 4;

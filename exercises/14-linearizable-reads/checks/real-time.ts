@@ -21,7 +21,10 @@ import { Server } from './server.ts';
 import type { ReadProtocol } from './state.ts';
 import { failUnservedRead } from './stuck-reads.ts';
 
-/** Servers with real timers. Alice writes. Bob stays with the server that answered him last, and carol tries one after the other. */
+/**
+ * Servers with real timers. Alice writes. Bob stays with the server that answered him last, and carol tries one after the
+ * other.
+ */
 function busyCluster(ids: readonly ProcessId[], faults: FaultPlan, untilMs: number) {
   const world = simulate<Server | Client>({
     processes: Object.fromEntries(ids.map((id) => [id, Server])),
