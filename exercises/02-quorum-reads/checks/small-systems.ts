@@ -26,9 +26,8 @@ export const smallSystems = (invariants: ClientMonitor): readonly System[] => [
   ...quorumsOf(2).map((quorum) =>
     systemOf(invariants, quorum, { alice: 'wwr' }, { timeouts: 1, firstStates: 30_000 }),
   ),
-  // With W = 1, a single crash can take the only copy of a write.
   ...quorumsOf(2)
-    .filter(({ W }) => W === 1)
+    .filter(({ R }) => R === 2)
     .map((quorum) => systemOf(invariants, quorum, { alice: 'w', bob: 'r' }, { crashes: 1 })),
 ];
 
