@@ -12,7 +12,10 @@ export interface Numbering {
   drawn: number;
   /** The generation that east really took in that campaign. */
   generation: number;
-  /** The attempt skipped numbers or repeated a promise, so later rows may not apply. */
+  /**
+   * Whether the attempt has left the table in an allowed way: east skipped a number, or a replica promised a repeated
+   * request again where ours rejects it. From then on, a row that doesn't fit ends the table without a failure.
+   */
   hasOwnWay: boolean;
 }
 
@@ -23,6 +26,7 @@ export const isStub = (run: Run<Message, State>, id: ProcessId) =>
 
 /** The numbering at the start of a run. Numbers are only scaled if the attempt plays both east and the replicas. */
 export function firstNumbering(run: Run<Message, State>): Numbering {
+  // A stub east takes the table's numbers as they are, and the rows of stub replicas name no generation.
   const step = isStub(run, 'east') || isStub(run, 'r1') ? 1 : firstGeneration();
   return { step, drawn: 0, generation: 0, hasOwnWay: false };
 }
@@ -30,6 +34,7 @@ export function firstNumbering(run: Run<Message, State>): Numbering {
 /** The generation that the attempt's coordinator asks for in its first campaign. */
 function firstGeneration(): number {
   try {
+    // In a spare cluster whose network holds all messages back, east campaigns. This is the first message that it sends.
     const [first] = simulate(cluster(3, ['east']))
       .hold()
       .call('east', 'runs', calls.runs)

@@ -53,7 +53,8 @@ export function attemptWith(
       }
     };
   classes.set(key, Server);
-  return { Server, messages, refereeOf: (setting) => new Monitor(setting, settings) };
+  // `refereeOf` makes the monitor of one server, from that server's name, cluster and trace.
+  return { Server, messages, refereeOf: (server) => new Monitor(server, settings) };
 }
 
 /**
@@ -64,14 +65,14 @@ const classes = new Map<string, typeof RaftServer>();
 /** The attempt with all three remedies. */
 export const attempt = attemptWith(allRemedies);
 
-/** A client that orders the campaigns which a table needs while PreVote is on. */
+/** A client that sends TimeoutNow when a table needs a campaign. With PreVote on, a timeout would only start a pre-vote. */
 export const OPERATOR = 'operator';
 
 /** What the run of a table keeps from row to row. */
 export interface Context {
   readonly monitors: ReadonlyMap<ProcessId, Monitor>;
   readonly settings: Settings;
-  /** For the game: the first word of each row that the cluster was built from, until that row is played. */
+  /** Rows such as `logs` are read before the run begins. The game ticks their first words off here, to refuse a repeated one. */
   readonly pendingSetUpRows: Set<string>;
 }
 

@@ -48,6 +48,7 @@ function replyTo({ client, respondedAt = Infinity }: Operation, history: ReadHis
 function whyTooNew(read: Operation, history: ReadHistory): Explanation | undefined {
   if (read.op !== 'read') return;
   const sent = replyTo(read, history);
+  // A server notes the register's new value as `state` when it applies a write.
   const applied = history.all('note').find((note) => noted(note).state === read.result);
   if (applied && applied.index < sent.index) return;
   return [`${sent.by} had answered with ${show(read.result)} before any server applied it.`];
@@ -78,7 +79,7 @@ function whyTooOld(read: Operation, sent: ReadFact, history: ReadHistory): Expla
 
 const isReplyWith = (fact: ReadFact, yes: boolean) => 'yes' in fact && fact.yes === yes;
 
-/** The answers that a leader got between the beginning of a read and its reply. */
+/** Guesses what a deposed leader mistook for a confirmation. `from` and `to` are the trace indexes of a read and its reply. */
 function describeAnswers(
   won: ReadFact & { term: number },
   from: number,
@@ -91,6 +92,7 @@ function describeAnswers(
   const answers = between(from, to);
   const last = answers.at(-1);
   if (!last) return [`No server had confirmed ${by} since the read began.`];
+  // The `cause` of a message that arrives is its sending, so this one was sent before the read began.
   const old = answers.findLast((each) => each.cause < from && !isReplyWith(each, false));
   if (old) return [`The answer from ${old.peer} is older than the read.`, old];
   if (isReplyWith(last, false)) return [`${last.peer} had even said no.`, last];
@@ -99,6 +101,7 @@ function describeAnswers(
   const names = [...new Set(answers.map(({ peer }) => peer))];
   const times = answers.length > names.length ? `, in ${answers.length} messages` : '';
   const only = `Since the read began, ${by} had heard only from ${list(names)}`;
+  // Too few servers answered. The leader may have kept another server's yes from the read before this one.
   const reads = history.since(won).all('got Read', { by });
   const read = reads.findLast(({ index }) => index < from);
   const yeses = between(read?.index ?? from, from).filter((each) => isReplyWith(each, true));

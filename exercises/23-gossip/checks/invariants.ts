@@ -1,4 +1,5 @@
 // The two properties of gossip: no server knows a number that no client told, and in the end all servers know all numbers.
+// A failure with a name is thrown, by `violates` or `breaksRule`. One that's returned to `property` counts as stuck.
 import {
   breaksRule,
   declareRules,
@@ -12,7 +13,7 @@ import { type Cluster, type News, REPAIR_MS } from './cluster.ts';
 
 export const NO_CREATION = 'No creation';
 
-declareRules({ invariants: [NO_CREATION] });
+declareRules({ invariants: [NO_CREATION], rules: ['No flood'] });
 
 /** No creation: a server only knows numbers that a client has told. Only a small cluster has a diagram. */
 export function noCreation({ invented, trace }: Cluster, isDrawn = true): void {
@@ -32,6 +33,7 @@ export function noCreation({ invented, trace }: Cluster, isDrawn = true): void {
 /** Eventual delivery: when the time for repairs is over, each running server knows each number that has survived. */
 export function allKnowAll(cluster: Cluster): Violation {
   const { trace, world, meter } = cluster;
+  // A server that sent far too much has stopped the run early, so delivery can't be judged.
   if (meter.flood !== undefined) {
     const last = trace.events.findLast(({ kind }) => kind === 'deliver' || kind === 'timeout');
     breaksRule('No flood', meter.flood, trace, last);
@@ -40,6 +42,7 @@ export function allKnowAll(cluster: Cluster): Violation {
   if (news === undefined) return undefined;
   const id = cluster.running.find((each) => !cluster.knows(each, news.n))!;
   const since = trace.events.slice(news.index);
+  // The diagram marks the likeliest cause: this server's restart, or else another one's death, or else a lost message.
   const restart = since.findLast(({ kind, process }) => kind === 'restart' && process === id);
   const death = trace.all('crash').findLast(({ process }) => !cluster.running.includes(process));
   const lost = since.find((event) => event.kind === 'lose' && event.to === id);
