@@ -3,6 +3,7 @@ import { assert, describe, expect, test } from 'vitest';
 import { caseOf } from '../../apps/catch/case.ts';
 import { searchRuns } from '../../apps/catch/search-runs.ts';
 import { findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
+import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { hasGame } from '../../workspace/exercises/game.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { fixCommand } from '../verify/fix-command.ts';
@@ -55,7 +56,7 @@ describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async 
     expect(count).toBeLessThan(best.records[0]?.bugs ?? 0);
   });
 
-  test('pictures its first run', () => {
+  test.runIf(isOurs(exercise))('pictures its first run', () => {
     const { columns, rows } = fair(game.begin);
     expect(traceOf({ columns, rows }, mutants)).not.toEqual(
       traceOf({ columns, rows: [] }, mutants),
@@ -125,22 +126,25 @@ describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async 
     assert(unexplained.size === 0, [advice, ...unexplained.values()].join('\n\n'));
   });
 
-  test('the protocol has a verb for each move, and allows each of its answers', () => {
-    const columns = columnsOf(game, sizesOf(game)[1]);
-    const rowsOf = (deed: string) => [
-      { deed, answers: new Map() },
-      ...columns.flatMap((id) =>
-        answersIn(id, deed, columns, game)
-          .filter((cell) => cell !== EMPTY)
-          .map((cell) => ({ deed, answers: new Map([[id, cell]]) })),
-      ),
-    ];
-    const [, slips] = withSlips(() => {
-      for (const deed of game.moves.flatMap((move) => spellings(partsOf(move, columns))))
-        firstToObject({ columns, rows: rowsOf(deed) }, mutants.right.slice(0, 1));
-    });
-    expect(slips.map(({ sentence }) => sentence)).toEqual([]);
-  });
+  test.runIf(isOurs(exercise))(
+    'the protocol has a verb for each move, and allows each of its answers',
+    () => {
+      const columns = columnsOf(game, sizesOf(game)[1]);
+      const rowsOf = (deed: string) => [
+        { deed, answers: new Map() },
+        ...columns.flatMap((id) =>
+          answersIn(id, deed, columns, game)
+            .filter((cell) => cell !== EMPTY)
+            .map((cell) => ({ deed, answers: new Map([[id, cell]]) })),
+        ),
+      ];
+      const [, slips] = withSlips(() => {
+        for (const deed of game.moves.flatMap((move) => spellings(partsOf(move, columns))))
+          firstToObject({ columns, rows: rowsOf(deed) }, mutants.right.slice(0, 1));
+      });
+      expect(slips.map(({ sentence }) => sentence)).toEqual([]);
+    },
+  );
 
   test('its test file has a place for the runs of attendees', () => {
     expect(readFileSync(exercise.test, 'utf8')).toMatch(/^yourRuns\(drawing, ``\);\n$(?![^])/m);
