@@ -1,7 +1,8 @@
+import { isBuiltin } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { outside } from '../../workspace/exercises/compiled-tests.ts';
+import { testImports } from '../../workspace/exercises/test-imports.ts';
 
 export interface CompiledLab {
   /** The body of an async function of `$require` and `$exports`, with its source map. */
@@ -11,7 +12,7 @@ export interface CompiledLab {
 }
 
 /** Bundles a `lab.ts`. CommonJS has no top-level `await`, so the result is an ES module without imports and exports. */
-export async function compileLab({ id, file }: Exercise, input: string): Promise<CompiledLab> {
+export async function compileLab(exercise: Exercise, input: string): Promise<CompiledLab> {
   const { rolldown } = await import('rolldown');
   const build = await rolldown({
     input: ENTRY,
@@ -23,8 +24,8 @@ export async function compileLab({ id, file }: Exercise, input: string): Promise
         name: 'kata:lab',
         async resolveId(source, importer = '') {
           if (source === ENTRY || source === input) return source;
-          if (PROVIDED.includes(source)) return REQUIRED + source;
-          const found = outside(source, importer, file) ?? (await this.resolve(source, importer));
+          if (isBuiltin(source)) return REQUIRED + source;
+          const found = await this.resolve(source, importer);
           if (found) return found.external ? REQUIRED + found.id : found;
           return source.startsWith('.') ? undefined : REQUIRED + source;
         },
@@ -36,6 +37,7 @@ export async function compileLab({ id, file }: Exercise, input: string): Promise
         },
         transform: (code, path) => ({ code: withMeta(code, path), map: null }),
       },
+      testImports(exercise),
     ],
   });
   const { output } = await build.generate({
@@ -45,7 +47,10 @@ export async function compileLab({ id, file }: Exercise, input: string): Promise
     sourcemapPathTransform: (source, map) => pathToFileURL(resolve(dirname(map), source)).href,
   });
   await build.close();
-  return { code: output[0].code, path: fileURLToPath(new URL(`../../${id}.js`, import.meta.url)) };
+  return {
+    code: output[0].code,
+    path: fileURLToPath(new URL(`../../${exercise.id}.js`, import.meta.url)),
+  };
 }
 
 /** Gives a file its own `import.meta`. Every line stays where it is. */
@@ -58,4 +63,3 @@ function withMeta(code: string, filename: string): string {
 
 const ENTRY = '\0lab';
 const REQUIRED = '\0required:';
-const PROVIDED = ['#harness', 'fast-check', 'vitest'];

@@ -47,6 +47,7 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { CLASS_PAGE, writeFeedback } from '../../apps/grade/feedback/feedback.ts';
 import { type Course, course } from '../../workspace/exercises/course.ts';
+import { ownTestsLeftOut } from '../../workspace/exercises/own-test-files.ts';
 
 export const command = new Command()
   .description('Adds up the points of every exercise, in this checkout or in others.')
@@ -146,6 +147,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const counted = earlier
     ? exercises().filter(({ id }) => earlier.checkouts[0]?.exercises.some((each) => each.id === id))
     : countedBy(options.only ?? (modules.length > 0 ? undefined : taughtTo(all)), modules);
+  for (const sentence of await ownTestsLeftOut(earlier ? [] : counted))
+    process.stderr.write(`${paragraph(sentence)}\n`);
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
   const corrections = correctionsFor(people, counted, options);
   // Nobody should wait ten minutes to hear that a file can't be written.

@@ -1,14 +1,15 @@
-import { join } from 'node:path';
 import { ROOM_KEYS, type RoomKey } from '../../apps/room/room-link.ts';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { type Exercise, exercisesAndOutages, numberOf } from '../../workspace/exercises/catalog.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
+import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
+import { filesAround, testFilesBeside } from '../../workspace/exercises/own-test-files.ts';
+import { indexedSharedFiles } from '../../workspace/exercises/test-imports.ts';
 import { typeErrorIn } from '../../workspace/exercises/type-error.ts';
 import { nextBet } from '../../workspace/progress/bets.ts';
 import { type Failure, failureIn, rememberFailure } from '../../workspace/progress/last-failure.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { record } from '../../workspace/runner/record.ts';
-import { testFilesBeside } from '../../workspace/runner/own-tests.ts';
 import { type ExerciseResult, withOwnTests } from '../../workspace/runner/run.ts';
 import { watchFile } from '../../workspace/system/watch-file.ts';
 import { readKeys } from '../../workspace/terminal/keyboard.ts';
@@ -22,7 +23,7 @@ import { commandsFor, footerOf, keysFor, keysPage } from './keys.ts';
 import { boardAt, launch, type Session, test } from './session.ts';
 
 /** Why the watching of an exercise ends. If it's another exercise, that one was saved. */
-type End = 'green' | 'next' | 'update' | 'quit' | Exercise;
+type End = 'green' | 'next' | 'update' | 'restart' | 'quit' | Exercise;
 
 /**
  * Tests an exercise, and again after every save, until somebody wants another one or none. What's green from
@@ -66,7 +67,9 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const result = await test(exercise, session, { signal, onJudged, onProgress });
       const holds = result.verdict === 'holds';
       const bet = holds ? (await nextBet(exercise))?.bet : undefined;
+      const imported = await filesOfTests(exercise);
       if (signal.aborted) return;
+      watchImports(imported);
       const movesOn = holds && runs === 1 && !isAsked;
       if (movesOn && !result.awaitsOwnTests) return leave('green');
       await showRecorded({ result, focus: focusOf(result.guarantees), bet, code });
@@ -78,14 +81,25 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const whole = await withOwnTests(result, { signal });
       if (signal.aborted) return;
       if (movesOn && whole.verdict === 'holds') return leave('green');
-      if (whole !== result) showOwnTests(whole, judged);
+      if (whole !== result) await showOwnTests(whole, judged);
       if (whole.verdict === 'holds') await keepLooking(whole, signal);
     };
+    const watched = new Set([exercise.test]);
+    /** Watches what the tests import from other folders, too. */
+    const watchImports = (files: readonly string[]) => {
+      for (const file of filesAround(exercise)) watched.add(file);
+      for (const file of files.filter(
+        (each) => !watched.has(each) && !each.includes('node_modules'),
+      )) {
+        watched.add(file);
+        watchers.push(watchFile(file, () => rerun('saved')));
+      }
+    };
     /** A counterexample that somebody is reading stays on the screen. */
-    const showOwnTests = (result: ExerciseResult, before: Judged) => {
+    const showOwnTests = async (result: ExerciseResult, before: Judged) => {
       const focus = before.focus && isRed(before.focus) ? before.focus : focusOf(result.guarantees);
       rememberFailure([result], {}, focus);
-      show({ ...before, result, focus });
+      await (focus === before.focus ? show : showRecorded)({ ...before, result, focus });
     };
     const keepLooking = async (green: ExerciseResult, signal: AbortSignal) => {
       const { rounds } = idleSoakOf(exercise);
@@ -148,10 +162,21 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const saved = () => (isShown ? rerun('saved') : leave(each));
       return [
         watchFile(each.stub, saved),
-        watchFile(each.test, saved, () => [each.test, ...testFilesBeside(each)]),
-        ...(isShown ? [watchFile(join(each.test, '../checks'), saved)] : []),
+        watchFile(each.test, saved, () => [
+          each.test,
+          ...(isShown ? filesAround(each) : testFilesBeside(each)),
+        ]),
       ];
     });
+    const shared = [...indexedSharedFiles()];
+    // This process and its workers have loaded them.
+    watchers.push(
+      watchFile(
+        exercise.test,
+        () => leave('restart'),
+        () => shared,
+      ),
+    );
     process.stdout.on('resize', resized);
   });
 }

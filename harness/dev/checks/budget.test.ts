@@ -39,6 +39,7 @@ test('npm test loads few packages', () => {
   expect(
     packagesOf('harness/cli/commands/test.ts', 'harness/workspace/runner/judge-worker.ts'),
   ).toEqual([
+    '@jridgewell',
     '@sveltejs',
     'acorn',
     'chalk',

@@ -9,11 +9,16 @@ import { comparesWithBrowser } from './asked.ts';
  * For the checks: an attempt gets the same verdicts, points and states in the browser (`npm run playground`) as here.
  * Without Chromium, nothing is compared. Call this before an attempt runs, because that freezes built-ins.
  *
- * @returns a function that compares outcomes of an attempt with those in the browser. If a generated run has failed,
+ * @returns a function that compares outcomes of an attempt with those in the browser, and returns the latter. If a generated run has failed,
  *   only that run is repeated.
  */
 export async function withBrowser(): Promise<
-  (exercise: Exercise, code: string, outcomes: readonly Outcome[], quick?: boolean) => Promise<void>
+  (
+    exercise: Exercise,
+    code: string,
+    outcomes: readonly Outcome[],
+    quick?: boolean,
+  ) => Promise<readonly Outcome[] | void>
 > {
   const executablePath = findChromium();
   if (executablePath === undefined || !comparesWithBrowser) return async () => {};
@@ -40,6 +45,7 @@ export async function withBrowser(): Promise<
     const job = { attempt: { code, path: exercise.file }, again: Object.fromEntries(again) };
     const there = await page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`);
     expect(numbersOf(there), 'in a browser').toEqual(numbersOf(outcomes));
+    return there;
   };
 }
 

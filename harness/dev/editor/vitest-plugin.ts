@@ -5,6 +5,7 @@ import MagicString from 'magic-string';
 import type { Plugin } from 'vite';
 import { type Node, visit } from '../../attempt/syntax.ts';
 import { attemptFile } from '../../workspace/exercises/attempt-file.ts';
+import { idleAssertions } from '../../workspace/exercises/idle-assertions.ts';
 import { readAttempt } from '../../workspace/exercises/load-attempt.ts';
 
 const ROOT = normalizePath(fileURLToPath(new URL('../../../', import.meta.url)));
@@ -41,6 +42,7 @@ export function attempt(): Plugin[] {
         return { code: text.toString(), map: text.generateMap({ hires: 'boundary', source: id }) };
       },
     },
+    { ...idleAssertions((id) => attempts.has(id)), enforce: 'pre' },
     {
       name: 'kata:released-paths',
       // Vite only asks for what it hasn't found.

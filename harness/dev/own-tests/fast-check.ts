@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { assertProperty } from '../../engine/guarantee/assert-property.ts';
 
-// The `fast-check` of the given test file. Its guarantees get the same one.
+// The `fast-check` of people's own tests. The given guarantees get the same one.
 export * from 'fast-check';
 export { assertProperty as assert };
 export default { ...fc, assert: assertProperty };

@@ -5,16 +5,17 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { BroadcastChannel } from 'node:worker_threads';
 import { normalizePath, type Plugin } from 'vite';
-import type { SerializedError } from 'vitest';
+import type { ParsedStack, SerializedError } from 'vitest';
 import { createVitest, type TestCase, type TestModule } from 'vitest/node';
 import { markedIn } from '../../engine/guarantee/attempted.ts';
 import { ensureCompiled } from '../../workspace/build/compiled.js';
 import { attemptFile } from '../../workspace/exercises/attempt-file.ts';
+import { indexedSharedFiles } from '../../workspace/exercises/test-imports.ts';
 import type { Began, OwnResult, OwnTask } from '../../workspace/runner/own-tests.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { attempt } from '../editor/vitest-plugin.ts';
 
-// The program that runs people's own tests in vitest. Nothing collects the guarantees here, so none is judged twice.
+// The program that runs people's own tests in vitest.
 
 const task = JSON.parse(process.env['KATA_OWN_TESTS'] as string) as OwnTask;
 /** The compiled harness under a plain name. vitest imports paths as if they were URLs, which fails with a % in them. */
@@ -23,6 +24,7 @@ symlinkSync(fileURLToPath(new URL('..', await ensureCompiled())), link, 'junctio
 const compiled = (path: string) => `${link}/${path.replace(/\.ts$/, '.js')}`;
 const stub = normalizePath(task.stub);
 const given = normalizePath(task.test);
+const shared = indexedSharedFiles();
 const printed = new Map<string | undefined, readonly string[]>();
 /** The output shares a screen with the failure. */
 const MAX_LINES = 8;
@@ -35,38 +37,46 @@ const modules: Plugin = {
   enforce: 'pre',
   async resolveId(source, importer) {
     if (source.includes(link)) return source.slice(source.indexOf(link));
-    if (source === 'fast-check' && importer === given)
+    if (source === 'node:test')
+      throw new Error("Tests of node:test don't run here. Import them from 'vitest'.");
+    if (source === 'fast-check' && importer?.startsWith(dirname(given)) && importer !== stub)
       return compiled('harness/dev/own-tests/fast-check.ts');
     const found = await this.resolve(source, importer);
     if (found?.id === stub) return this.resolve(`./${basename(stub)}`, given);
     const path = normalizePath(relative(ROOT, found?.id ?? ROOT));
     if (path === 'harness/engine/guarantee/attempted.ts')
       return compiled('harness/dev/own-tests/attempted.ts');
-    return /^(harness|exercises\/shared)\/.*\.ts$/.test(path) ? compiled(path) : found;
+    const isCompiled = /^harness\/.*\.ts$/.test(path) || shared.has(join(ROOT, path));
+    return isCompiled ? compiled(path) : found;
   },
   load: (id) => (id === stub ? attemptFile(task.attempt) : undefined),
 };
 
 function resultsOf(file: TestModule): readonly OwnResult[] {
   const outside = [file, ...file.children.allSuites()].flatMap((suite) => {
-    const title = suite.type === 'module' ? basename(file.moduleId) : suite.name;
+    const title = suite.type === 'module' ? undefined : suite.name;
     return suite
       .errors()
       .slice(0, 1)
-      .map((error) => errorOutside(title, error));
+      .map((error) => errorOutside(file.moduleId, error, title));
   });
   return [...outside, ...Array.from(file.children.allTests(), resultOf)];
 }
 
-function errorOutside(title: string, error: SerializedError): OwnResult {
+function errorOutside(file: string, error: SerializedError, title = basename(file)): OwnResult {
   const promise = `${title} failed while it loaded, or outside of its tests.`;
-  return { title, promise, verdict: 'error', ...described([error]) };
+  return { file, title, promise, verdict: 'error', ...described([error]) };
 }
 
 function resultOf(test: TestCase): OwnResult {
   const { state, errors = [] } = test.result();
   const { location, module } = test;
+  const { told, judged, declaredAt } = test.meta() as Partial<OwnResult> & {
+    readonly told?: Partial<OwnResult>;
+  };
   const result = {
+    file: module.moduleId,
+    declaredAt,
     test: test.id,
     title: test.name,
     promise: test.fullName,
@@ -74,18 +84,24 @@ function resultOf(test: TestCase): OwnResult {
     ms: Math.round(test.diagnostic()?.duration ?? 0),
     printed: printed.get(test.id),
   };
+  if (state === 'passed' && judged) return { ...result, verdict: judged.verdict, judged };
   if (state !== 'failed') return { ...result, verdict: state === 'passed' ? 'holds' : 'skipped' };
-  const { told } = test.meta() as { readonly told?: Partial<OwnResult> };
   const verdict = errors[0]?.name === 'AssertionError' ? 'violated' : 'error';
   return { ...result, verdict, ...described(errors), ...told };
 }
 
 /** The messages, and the first place in the exercise's folder. */
 function described(errors: readonly SerializedError[]): Pick<OwnResult, 'sentence' | 'where'> {
-  const at = errors[0]?.stacks?.find(({ file }) => file.startsWith(dirname(stub)));
+  const at = placeOf(errors[0]);
   const file = at?.file === stub ? resolve(task.attempt) : at?.file;
   const sentence = errors.map(messageOf).join('; ');
   return { sentence, ...(at && { where: `${file}:${at.line}:${at.column}` }) };
+}
+
+/** Where an error was thrown. `fc.assert` wraps the error of a property, so the cause's place comes first. */
+function placeOf(error: SerializedError | undefined): ParsedStack | undefined {
+  if (!error) return undefined;
+  return placeOf(error.cause) ?? error.stacks?.find(({ file }) => file.startsWith(dirname(stub)));
 }
 
 function messageOf({ name, message, cause, actual, expected }: SerializedError): string {
@@ -141,6 +157,6 @@ for (const file of task.files.map(normalizePath)) {
   const { testModules, unhandledErrors } = await vitest.runTestSpecifications([specification]);
   results.push(...testModules.filter(({ moduleId }) => moduleId === file).flatMap(resultsOf));
   const [error] = unhandledErrors as SerializedError[];
-  if (error !== undefined) results.push(errorOutside(basename(file), error));
+  if (error !== undefined) results.push(errorOutside(file, error));
 }
 process.send?.(results);

@@ -1,15 +1,18 @@
 import inspector from 'node:inspector';
+import { join } from 'node:path';
 import { BroadcastChannel } from 'node:worker_threads';
 import fc from 'fast-check';
-import { type RunnerTestCase, type RunnerTestFile, TestRunner } from 'vitest';
-import { example, registerWith } from '../../engine/guarantee/guarantee.ts';
+import { it, type RunnerTestCase, type RunnerTestFile, TestRunner } from 'vitest';
+import { type Guarantee, failingWith, registerWith } from '../../engine/guarantee/guarantee.ts';
 import { judge } from '../../engine/guarantee/judge.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
-import { ownId } from '../../workspace/runner/own-id.ts';
+import { checkLineIn } from '../../engine/simulator/stack.ts';
+import { isAskedFor, ownId } from '../../workspace/runner/own-id.ts';
 import type { Began, OwnTask } from '../../workspace/runner/own-tests.ts';
 import { HERE } from '../../workspace/system/localhost.ts';
+import { ROOT } from '../../workspace/system/paths.js';
 
-const { hung, only, debugPort, options } = JSON.parse(
+const { given, hung, only, debugPort, options } = JSON.parse(
   process.env['KATA_OWN_TESTS'] as string,
 ) as OwnTask;
 fc.configureGlobal({ seed: options.seed });
@@ -20,6 +23,28 @@ const channel = new BroadcastChannel('kata:own-tests');
 channel.unref();
 const tell = (began: Began) => channel.postMessage(began);
 
+/** Each guarantee that `npm test` hasn't judged yet becomes a test. One that's declared in a test is a part of that. */
+registerWith((guarantee) => {
+  const declaredAt = checkLineIn(new Error('declared').stack) ?? '';
+  const current = TestRunner.getCurrentTest();
+  if (current && explain(current, guarantee)) throw new Error(`${guarantee.id} doesn't hold.`);
+  if (current || isGiven(guarantee, declaredAt.replace(/:\d+$/, ''))) return;
+  const meta: object = { declaredAt };
+  it(`${guarantee.id}`, { timeout: GUARANTEE_TIMEOUT_MS, meta }, ({ task }) => {
+    Object.assign(task.meta, { judged: judge(guarantee, options) });
+  });
+});
+
+/** Whether a guarantee belongs to the given tests, of this exercise or of another one that somebody imports from. */
+function isGiven({ id }: Guarantee, file: string): boolean {
+  const path = join(ROOT, file);
+  if (given.files.includes(path)) return given.ids.includes(id);
+  return /\/\d\d-([^/]+)\/\1\.test\.ts$/.test(file);
+}
+
+/** As long as a level of a project may take. */
+const GUARANTEE_TIMEOUT_MS = 90_000;
+
 /** vitest's own runner. It also says what's running, skips what has hung, and tells the story of the harness's errors. */
 export default class Runner extends TestRunner {
   override onCollectStart(file: RunnerTestFile): void {
@@ -28,7 +53,7 @@ export default class Runner extends TestRunner {
   }
 
   override onBeforeRunTask(test: RunnerTestCase): Promise<void> {
-    const isAsked = only === undefined || only.startsWith(ownId(test.name));
+    const isAsked = isAskedFor(only, 'declaredAt' in test.meta ? test.name : ownId(test.name));
     if (!isAsked || hung.some((each) => each.test === test.id)) test.mode = 'skip';
     else if (test.mode === 'run')
       tell({ file: test.file.filepath, test: test.id, title: test.name, timeoutMs: test.timeout });
@@ -50,7 +75,11 @@ export default class Runner extends TestRunner {
       await TestRunner.getTestFn(test)();
     } catch (error) {
       // The harness's errors have classes such as `ToDo` and `Violation`. vitest explains the others.
-      if (error instanceof Error && !error.constructor.name.endsWith('Error')) explain(test, error);
+      if (error instanceof Error && !error.constructor.name.endsWith('Error'))
+        explain(
+          test,
+          failingWith(error, { id: 'own', kind: 'example', promise: test.name, points: 0 }),
+        );
       throw error;
     } finally {
       if (debugPort !== undefined) inspector.close();
@@ -58,12 +87,10 @@ export default class Runner extends TestRunner {
   }
 }
 
-function explain(test: RunnerTestCase, error: Error): void {
-  registerWith((guarantee) => {
-    const { verdict, story, picture } = judge(guarantee, options);
-    Object.assign(test.meta, { told: { verdict, story, picture } });
-  });
-  example('own', test.name, { points: 0 }, () => {
-    throw error;
-  });
+/** Judges a guarantee, and gives a test the story of its failure. Returns whether there is one. */
+function explain(test: RunnerTestCase, guarantee: Guarantee): boolean {
+  const { verdict, story, picture } = judge(guarantee, options);
+  if (verdict === 'holds') return false;
+  Object.assign(test.meta, { told: { verdict, story, picture } });
+  return true;
 }

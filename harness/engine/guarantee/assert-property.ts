@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { beginCase } from '../simulator/redirect-console.ts';
 import { settings } from '../simulator/run-settings.ts';
+import { running } from '../simulator/running.ts';
 import { show } from '../simulator/show.ts';
 import { Falsified } from './verdict.ts';
 
@@ -9,6 +10,8 @@ export function assertProperty(
   property: fc.IProperty<unknown[]>,
   options: fc.Parameters<unknown[]> = {},
 ): void {
+  if (property.isAsync() && running.check !== '')
+    throw new Error("A guarantee can't wait for fc.asyncProperty(). Use fc.property().");
   const reporter = (details: fc.RunDetails<unknown[]>) => {
     const { failed, counterexample, errorInstance: cause } = details;
     if (counterexample !== null && !property.isAsync()) {

@@ -9,12 +9,12 @@ import { forgetBroken, inCheck, running } from '../simulator/running.ts';
 import { show } from '../simulator/show.ts';
 import { OffScript } from '../simulator/simulation.ts';
 import { RunStopped } from '../simulator/event-loop.ts';
-import { blamed, whereIn } from '../simulator/stack.ts';
+import { blamed, blamedCheck, checkLineIn, whereIn } from '../simulator/stack.ts';
 import { STEPS, type Trace } from '../simulator/trace.ts';
 import { CannotLoad } from './attempted.ts';
 import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './todo.ts';
-import { BadSchedule, Broken, BrokenRule, Falsified } from './verdict.ts';
+import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion } from './verdict.ts';
 
 /** What went wrong in one run of a check. */
 export interface RunFailure extends Pick<
@@ -99,9 +99,19 @@ export function failureFrom(error: unknown): RunFailure {
     if (cause.trace) return { how: 'stuck', sentence: cause.message, trace: cause.trace, marks };
     return withoutRun('error', `There's a mistake in a table of the tests. ${cause.message}`);
   }
-  if (cause instanceof OffScript || (cause instanceof Error && cause.name === 'AssertionError')) {
-    return { how: 'violated', sentence: cause.message, trace, marks };
-  }
+  if (cause instanceof OffScript) return { how: 'violated', sentence: cause.message, trace, marks };
+  if (isAssertion(cause))
+    return {
+      how: 'violated',
+      isViolation: true,
+      sentence: cause.message,
+      where: checkLineIn(cause.stack),
+      // An assertion names no run, so it's most likely about the one that was just played.
+      trace: trace ?? (worlds.made > 0 ? worlds.last : undefined),
+      marks,
+    };
+  const ofCheck = errorOfCheck(cause);
+  if (ofCheck !== undefined) return { how: 'error', ...ofCheck, trace, marks };
   const sentence = errorText(cause, stopped?.process);
   // Such code runs, but it fails on real machines, or for those who read its messages.
   const how = cause instanceof Shared || cause instanceof FieldMissing ? 'violated' : 'error';
@@ -109,12 +119,31 @@ export function failureFrom(error: unknown): RunFailure {
   return { how, sentence, where, trace, marks, ranAway: cause instanceof Runaway };
 }
 
+/** What to say about an error that a check has thrown itself, while no code under test was running. */
+function errorOfCheck(error: unknown): Pick<RunFailure, 'sentence' | 'where'> | undefined {
+  if (!(error instanceof Error) || error instanceof CannotLoad) return undefined;
+  const where = blamedCheck(error.stack);
+  if (where === undefined) return undefined;
+  if (error instanceof RuleBroken) {
+    // The simulator checks most of its rules after a handler has returned, so their stacks say nothing.
+    const sentence = error.message.replace(/^Your code called/, 'The check called');
+    return sentence === error.message ? undefined : { sentence, where };
+  }
+  const doubt = error instanceof TypeError && !error.message.endsWith('.') ? `. ${UNEXPECTED}` : '';
+  return { sentence: `The check threw ${error.name}: ${error.message}${doubt}`, where };
+}
+
 function withCounterexample({ message, cause }: Falsified): RunFailure {
   const isFalse = cause instanceof Error && cause.message === 'Property failed by returning false';
   const failure = isFalse
     ? withoutRun('violated', 'The property returned false.')
     : failureFrom(cause);
-  if (failure.how === 'to do' || failure.trace || cause instanceof CannotLoad) return failure;
+  if (
+    failure.how === 'to do' ||
+    (failure.trace && !isAssertion(cause)) ||
+    cause instanceof CannotLoad
+  )
+    return failure;
   return { ...failure, sentence: `${failure.sentence}\nCounterexample: ${message}` };
 }
 
@@ -146,4 +175,6 @@ function fromHere(where: string | undefined): string | undefined {
   return where?.startsWith(here) ? where.slice(here.length) : where;
 }
 
+const UNEXPECTED =
+  "Either the check has a mistake, or it didn't expect what it got from your code.";
 const FROZEN = 'Received messages and built-ins are frozen, so change a copy: { ...message }.';

@@ -1,6 +1,7 @@
 import type { Exploration, UntimedEvent } from '../model-checker/exploration.ts';
 import type { AnyFormatter, Formatter } from '../story/formatter.ts';
 import type { Process } from '../simulator/process.ts';
+import { running } from '../simulator/running.ts';
 import type { Check } from './given.ts';
 import type { Topic } from './heading.ts';
 import { type Proof, proofIn } from './proof.ts';
@@ -152,6 +153,17 @@ export async function collect(load: () => Promise<unknown>): Promise<readonly Gu
   }));
 }
 
+/** A guarantee that only reports an error, such as that of a test file that didn't load. */
+export function failingWith(
+  error: unknown,
+  about: Pick<Guarantee, 'id' | 'kind' | 'promise' | 'points'>,
+): Guarantee {
+  const fail = () => {
+    throw error;
+  };
+  return { ...about, runs: 1, covers: {}, check: { kind: 'once', scripts: [fail] } };
+}
+
 function register(
   kind: GuaranteeKind,
   id: string,
@@ -166,6 +178,10 @@ function register(
   }: GuaranteeOptions,
   check: Check,
 ): void {
+  if (running.check !== '')
+    throw new Error(
+      `The guarantee ${id} is declared inside ${running.check}, so it would never run. Move it out.`,
+    );
   (receiver ?? fallback)({
     id,
     kind,

@@ -47,6 +47,17 @@ export class Broken extends Error {
   }
 }
 
+/** Whether an error is a failed assertion of `expect` or `node:assert`. A custom matcher's has another name. */
+export function isAssertion(error: unknown): error is Error {
+  if (!(error instanceof Error)) return false;
+  return error.name === 'AssertionError' || ('actual' in error && 'expected' in error);
+}
+
+/** Whether a check threw an error to object to a run. Any other error is a mistake in the check or in the code. */
+export function isObjection(error: unknown): error is Error {
+  return error instanceof Broken || isAssertion(error);
+}
+
 /** A check found that the code breaks a rule of the brief, or owes something. No safety property broke. */
 export class BrokenRule extends Broken {
   readonly rule: string;

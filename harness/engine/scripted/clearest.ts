@@ -1,4 +1,4 @@
-import { Broken } from '../guarantee/verdict.ts';
+import { isObjection } from '../guarantee/verdict.ts';
 import { beginInput } from '../simulator/runaway.ts';
 
 /**
@@ -11,12 +11,12 @@ export function checkClearest(check: () => void, clearer: () => void): void {
   try {
     check();
   } catch (error) {
-    if (!(error instanceof Broken)) throw error;
+    if (!isObjection(error)) throw error;
     beginInput();
     try {
       clearer();
     } catch (other) {
-      if (other instanceof Broken) throw other;
+      if (isObjection(other)) throw other;
     }
     throw error;
   }

@@ -44,19 +44,58 @@ export function packageIn(
   return at && name ? { name, at } : undefined;
 }
 
+/** The innermost line of a stack that's in an exercise's tests or checks: `exercises/01-name/checks/runs.ts:12`. */
+export function checkLineIn(stack: string | undefined): string | undefined {
+  return allFramesIn(stack).map(checkLineOf).find(Boolean);
+}
+
+/** The line of the check that an error comes from. Undefined if any code under test was running. */
+export function blamedCheck(stack: string | undefined): string | undefined {
+  return framesIn(stack).every(checkLineOf) ? checkLineIn(stack) : undefined;
+}
+
+/** Says that a file in stacks has compiled checks. `find` leads from its lines and columns to their source. */
+export function declareCompiledChecks(path: string, find: FindLine): void {
+  compiledChecks.set(toPath(path), find);
+}
+
+type FindLine = (line: number, column: number) => string | undefined;
+const compiledChecks = new Map<string, FindLine>();
+
+function checkLineOf({ at }: Frame): string | undefined {
+  const [, file = '', line, column] = /^(.*):(\d+):(\d+)$/.exec(at) ?? [];
+  const find = compiledChecks.get(file);
+  if (find) return find(Number(line), Number(column));
+  // vitest runs checks from their source.
+  const path = file.slice(ROOT.length);
+  return file.startsWith(ROOT) && CHECK.test(path) && !ATTEMPT.test(path)
+    ? `${path}:${line}`
+    : undefined;
+}
+
+const CHECK = /^exercises\/(\d\d-|outages\/)|^(exercises|solutions)\/.*\.test\.ts$/;
+/** An attempt has the name of its folder. */
+const ATTEMPT = /\/(?:\d\d-)?([^/]+)\/\1\.ts$/;
+
+interface Frame {
+  readonly name: string;
+  readonly at: string;
+}
+
 /** The lines of a stack that are neither in the harness nor `skipped`, the innermost first. */
-function framesIn(
-  stack = '',
-  skipped = NEVER_BLAMED,
-): readonly { readonly name: string; readonly at: string }[] {
+function framesIn(stack: string | undefined, skipped = NEVER_BLAMED): readonly Frame[] {
+  const isOurs = (at: string) =>
+    OURS.some((folder) => at.startsWith(folder)) && !/\.test\.ts:\d+:\d+$/.test(at);
+  return allFramesIn(stack).filter(({ at }) => !skipped.test(at) && !isOurs(at));
+}
+
+function allFramesIn(stack = ''): readonly Frame[] {
   return stack.split('\n').flatMap((line) => {
     // The first parenthesis counts: folders may be called `kata (1)`.
     const frame =
       /^\s*at (?:(.*?) \((.+)\)|(?:async )?(.+))$/.exec(line) ?? IN_OTHER_BROWSERS.exec(line);
     const file = toPath(frame?.[2] ?? frame?.[3] ?? '');
-    if (!/:\d+:\d+$/.test(file) || skipped.test(file)) return [];
-    if (OURS.some((folder) => file.startsWith(folder)) && !/\.test\.ts(\?.*)?:\d+:\d+$/.test(file))
-      return [];
+    if (!/:\d+:\d+$/.test(file)) return [];
     return [{ name: frame?.[1] ?? '', at: file.replace(/\?.*(?=:\d+:\d+$)/, '') }];
   });
 }
@@ -80,3 +119,4 @@ const url = import.meta.url;
 const OURS = ['../../', '../../../exercises/shared/'].map((folder) =>
   toPath(new URL(folder, url).href),
 );
+const ROOT = toPath(new URL('../../../', url).href);

@@ -7,7 +7,8 @@ export function checkFiles({ test }: Pick<Exercise, 'test'>): readonly string[] 
   return [test, ...filesAt(join(dirname(test), 'checks'))];
 }
 
-function filesAt(path: string): readonly string[] {
+/** All files in a folder and below. */
+export function filesAt(path: string): readonly string[] {
   if (!existsSync(path)) return [];
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path)

@@ -15,7 +15,7 @@ export interface GuaranteeInfo extends Pick<
 /** What this checkout's tests state about an exercise's guarantees. No attempt has a say in it. */
 export async function listedGuarantees(exercise: Exercise): Promise<readonly GuaranteeInfo[]> {
   try {
-    return await cachedWithTests(exercise, exercise.test, 'guarantees', () => list(exercise));
+    return await cachedWithTests(exercise, 'guarantees', () => list(exercise));
   } catch {
     // The tests don't load. A worker will say why, and the brief knows what's lost.
     const { guaranteeTable } = await import('./guarantee-table.ts');

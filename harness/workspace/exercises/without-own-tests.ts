@@ -5,6 +5,7 @@ import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
 /**
  * Takes people's own tests out of the test file, so that its guarantees load without vitest. A table for `it.each` may
  * call an unwritten step, and CommonJS has no top-level `await`. Each becomes a bare `it()`, which does nothing.
+ * A `describe` around guarantees stays, as a plain call of its body.
  */
 export function withoutOwnTests(): Plugin {
   return {
@@ -19,15 +20,36 @@ export function withoutOwnTests(): Plugin {
         return undefined;
       }
       const names = declarersIn(program);
-      const parts = ownParts(program, names);
-      if (parts.every(isAwait) && !/['"]vitest['"]/.test(code)) return undefined;
+      const found = ownParts(program, names);
+      if (found.every(isAwait) && !/['"]vitest['"]/.test(code)) return undefined;
       const text = new MagicString(code).append("\nimport { it as $it } from 'vitest';");
+      const parts = found.flatMap((part) => openGroups(text, part, names));
       for (const { type, start, end } of parts)
         text.overwrite(start, end, type === 'ForOfStatement' ? '$it();' : '$it()');
       if (parts.length > 0) guardSetup(text, program);
-      return { code: text.toString(), map: null };
+      return { code: text.toString(), map: text.generateMap({ hires: 'boundary', source: id }) };
     },
   };
+}
+
+/**
+ * Turns a `describe` around guarantees into a call of its body, and returns the own tests that are left. A group that has
+ * hooks or options, or that waits, needs vitest for its guarantees, too.
+ */
+function openGroups(text: MagicString, part: Node, names: ReadonlySet<unknown>): readonly Node[] {
+  const callee = part.callee as Node | undefined;
+  const [, group] = (part.arguments ?? []) as readonly Node[];
+  if (!GROUPS.includes(callee?.name) || !group?.type.includes('Function') || group.async)
+    return [part];
+  const called: string[] = [];
+  visit(group, (node) => {
+    const target = node.callee as Node | undefined;
+    if (target) called.push(String(target.name ?? (target.property as Node | undefined)?.name));
+  });
+  if (!called.some((name) => GUARANTEE.test(name)) || called.some((name) => HOOK.test(name)))
+    return [part];
+  text.overwrite(part.start, callee!.end, 'void ((_title, body) => body())');
+  return ownParts(group.body as Node, names).flatMap((inner) => openGroups(text, inner, names));
 }
 
 /**
@@ -37,7 +59,9 @@ export function withoutOwnTests(): Plugin {
 function guardSetup(text: MagicString, program: Node): void {
   const statements = program.body as readonly Node[];
   const given = statements
-    .filter(({ source }) => /^#harness|\/(checks|shared)\//.test(String((source as Node)?.value)))
+    .filter(({ source }) =>
+      /^#harness|\/(checks|shared|harness)\//.test(String((source as Node)?.value)),
+    )
     .flatMap(namesIn);
   for (const node of statements) {
     if (namesIn(node).some((name) => given.includes(name))) {
@@ -95,4 +119,7 @@ function rootOf(node: Node): Node {
   return inner === undefined ? node : rootOf(inner);
 }
 
-const DECLARERS = ['it', 'test', 'describe', 'suite'];
+const GROUPS: readonly unknown[] = ['describe', 'suite'];
+const DECLARERS = ['it', 'test', ...GROUPS];
+const GUARANTEE = /^(example|safety|liveness|exhaustive|yourRuns)$/;
+const HOOK = /^(before|after|around)(Each|All)$/;

@@ -1,6 +1,5 @@
 import { fork } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/judge.ts';
@@ -9,24 +8,28 @@ import { report, sentenceIn } from '../../engine/story/report.ts';
 import { programFile } from '../build/programs.js';
 import { attemptIn } from '../exercises/attempts-folder.ts';
 import type { Exercise } from '../exercises/catalog.ts';
-import { compileTests } from '../exercises/compiled-tests.ts';
+import { filesOfTests } from '../exercises/compiled-tests.ts';
+import { listedGuarantees } from '../exercises/listed-guarantees.ts';
+import { ownTestFiles } from '../exercises/own-test-files.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { isPlain, width } from '../terminal/plain.ts';
 import { visible } from '../terminal/visible.ts';
-import { ownId } from './own-id.ts';
+import { isAskedFor, ownId } from './own-id.ts';
 import { endWithThisProcess } from './prefork.ts';
 import { isForeign } from './sandbox.ts';
 
 /** What `dev/own-tests/program.ts` has to run. */
 export interface OwnTask extends Pick<Exercise, 'stub' | 'test'> {
   readonly files: readonly string[];
+  /** The guarantees that are judged without vitest, and the files that declare them. */
+  readonly given: { readonly ids: readonly string[]; readonly files: readonly string[] };
   /** The file that the tests get in place of the stub. */
   readonly attempt: string;
   readonly only: string | undefined;
   readonly debugPort: number | undefined;
   /** What never finished in earlier processes. */
   readonly hung: readonly Began[];
-  readonly options: Pick<JudgeOptions, 'telling' | 'trace'> & { readonly seed: number };
+  readonly options: Pick<JudgeOptions, 'telling' | 'trace' | 'runs'> & { readonly seed: number };
 }
 
 /** What vitest is running: a test, by vitest's id, or else the code around the tests of a file. */
@@ -39,7 +42,11 @@ export interface Began {
 
 /** A test's result, or an error outside of tests. Only the harness's errors come with a story. */
 export interface OwnResult extends Partial<Pick<Outcome, 'ms' | 'printed' | 'story' | 'picture'>> {
+  readonly file: string;
   readonly test?: string;
+  /** If the test is a guarantee: its line, and its outcome. */
+  readonly declaredAt?: string | undefined;
+  readonly judged?: Outcome | undefined;
   readonly title: string;
   readonly promise: string;
   readonly verdict: Verdict | 'skipped';
@@ -47,7 +54,7 @@ export interface OwnResult extends Partial<Pick<Outcome, 'ms' | 'printed' | 'sto
   readonly where?: string | undefined;
 }
 
-export interface OwnOptions extends Pick<JudgeOptions, 'seed' | 'trace'> {
+export interface OwnOptions extends Pick<JudgeOptions, 'seed' | 'trace' | 'runs'> {
   readonly from?: string | undefined;
   readonly only?: string | undefined;
   /** Waits for a debugger at this port, before the test. */
@@ -55,56 +62,75 @@ export interface OwnOptions extends Pick<JudgeOptions, 'seed' | 'trace'> {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The test files that somebody has put beside the given one. */
-export function testFilesBeside({ test }: Exercise): readonly string[] {
-  // While `npm start` watches, git may remove the folder.
-  if (!existsSync(test)) return [];
-  return readdirSync(dirname(test))
-    .filter((name) => /^[^.].*\.test\.ts$/.test(name) && name !== basename(test))
-    .toSorted()
-    .map((name) => join(dirname(test), name));
-}
-
-/** The files with own tests. There are none for a stranger's code, because vitest has no sandbox. */
-export async function ownTestFiles(exercise: Exercise, from?: string): Promise<readonly string[]> {
-  if (from !== undefined && isForeign(from)) return [];
-  // The run of the guarantees says why a file doesn't compile.
-  const { code } = await compileTests(exercise).catch(() => ({ code: '' }));
-  const hasSome = /\bvitest\.(it|test|describe|suite)\b/.test(code);
-  return [...(hasSome ? [exercise.test] : []), ...testFilesBeside(exercise)];
-}
-
-/** Runs people's own tests in vitest. Each becomes an example without points, unless it's skipped. */
+/**
+ * Runs people's own tests in vitest, and with them each guarantee that the given tests lack. None has points. A
+ * stranger's code meets none, because vitest has no sandbox. The `remarks` say what didn't run.
+ */
 export async function runOwnTests(
   exercise: Exercise,
-  { from, only, signal, debugPort, trace = false, seed = DEFAULT_SEED }: OwnOptions,
-): Promise<{ readonly outcomes: readonly Outcome[]; readonly skipped: number }> {
+  { from, only, signal, debugPort, trace = false, seed = DEFAULT_SEED, runs }: OwnOptions,
+): Promise<{ readonly outcomes: readonly Outcome[]; readonly remarks: readonly string[] }> {
   const { stub, test } = exercise;
-  const files = await ownTestFiles(exercise, from);
-  const options = { seed, trace, telling: { plain: isPlain(), width: width() } };
+  const files = from !== undefined && isForeign(from) ? [] : await ownTestFiles(exercise);
+  const options = { seed, runs, trace, telling: { plain: isPlain(), width: width() } };
+  const ids = (await listedGuarantees(exercise)).map(({ id }) => id);
   const task = {
     stub,
     test,
     files,
+    given: { ids, files: await filesOfTests(exercise) },
     attempt: attemptIn(from, exercise),
     only,
     debugPort,
     hung: [],
     options,
   };
-  const counts = new Map<string, number>();
   const results = await runAroundHangs(task, signal);
   // The test that was asked for may be in a file that doesn't load.
-  const isFound = results.some(({ title }) => only?.startsWith(ownId(title)));
-  const outcomes = results.flatMap((result) => {
-    const name = ownId(result.title);
+  const isFound = results.some((result) => isAskedFor(only, nameOf(result)));
+  const counts = new Map(ids.map((id) => [id, 1]));
+  const outcomes = withoutRepeats(results).flatMap((result) => {
     if (result.verdict === 'skipped') return [];
+    const name = nameOf(result);
     const nth = (counts.get(name) ?? 0) + 1;
     counts.set(name, nth);
     const id = nth === 1 ? name : `${name}:${nth}`;
-    return !isFound || only === id ? outcomeOf(id, result.verdict, result, options) : [];
+    return !isFound || (only ?? id) === id ? outcomeOf(id, result.verdict, result, options) : [];
   });
-  return { outcomes, skipped: results.filter(({ verdict }) => verdict === 'skipped').length };
+  return { outcomes, remarks: remarksOn(results, task) };
+}
+
+function nameOf({ declaredAt, title }: OwnResult): string {
+  return declaredAt === undefined ? ownId(title) : title;
+}
+
+/** vitest runs a guarantee once for each test file that imports it. */
+function withoutRepeats(results: readonly OwnResult[]): readonly OwnResult[] {
+  const isSame = (a: OwnResult, b: OwnResult) =>
+    a.declaredAt === b.declaredAt && a.title === b.title && a.verdict === b.verdict;
+  return results.filter(
+    (each) =>
+      each.declaredAt === undefined ||
+      results.find((other) => isSame(each, other))?.file === each.file,
+  );
+}
+
+function remarksOn(results: readonly OwnResult[], { files, test }: OwnTask): readonly string[] {
+  const skipped = results.filter(({ verdict }) => verdict === 'skipped').length;
+  const empty = files.filter((path) => !results.some(({ file }) => resolve(file) === path));
+  const uncounted = results.filter(({ file, judged }) => resolve(file) === test && judged?.of);
+  return [
+    ...(skipped > 0 ? [`Own tests that vitest skipped: ${skipped}.`] : []),
+    ...empty.map((path) =>
+      path === test
+        ? `${basename(path)} has no it(), and vitest's hooks and mocks don't apply to its guarantees.`
+        : `${basename(path)} has no test, so it checks nothing.`,
+    ),
+    ...uncounted.map(
+      ({ title }) =>
+        `The points of ${title} don't count, because only vitest can run it. Move it to the top level of ${basename(test)}.`,
+    ),
+  ];
 }
 
 /** After a hang, a new process runs everything else. A second hang in a file ends that file. */
@@ -120,10 +146,10 @@ async function runAroundHangs(task: OwnTask, signal?: AbortSignal): Promise<read
     return runAroundHangs({ ...task, hung: [...task.hung, last] }, signal);
   const name = basename(last.file);
   const promise = `The other tests of ${name} have no result.`;
-  const files = task.files.filter((file) => basename(file) !== name);
+  const files = task.files.filter((file) => file !== resolve(last.file));
   return [
     ...(await runAroundHangs({ ...task, files }, signal)),
-    ...[...before, last].map(({ title = name }) => ({ title, promise, ...HUNG })),
+    ...[...before, last].map(({ file, title = name }) => ({ file, title, promise, ...HUNG })),
   ];
 }
 
@@ -144,7 +170,7 @@ async function runInProcess(
   });
   endWithThisProcess(child);
   const stop = () => child.kill('SIGKILL');
-  let last: readonly OwnResult[] | Began = [NO_START];
+  let last: readonly OwnResult[] | Began = task.files.map((file) => ({ file, ...NO_START }));
   let limit = setTimeout(stop, START_MS);
   child.on('message', (said: typeof last) => {
     last = said;
@@ -161,24 +187,23 @@ async function runInProcess(
 function outcomeOf(
   id: string,
   verdict: Verdict,
-  { promise, where, ms = 0, printed, picture, story = '', sentence = '' }: OwnResult,
+  { file, judged, promise, where, ms = 0, printed, picture, story = '', sentence = '' }: OwnResult,
   { seed, telling }: OwnTask['options'],
 ): Outcome {
+  const own = { id, ownFile: resolve(file), points: 0, of: 0, printed: printed?.map(visible) };
+  if (judged !== undefined) return { ...judged, ...own };
   const said = sentenceIn(story) || stripVTControlCharacters(sentence).replaceAll(/\s+/g, ' ');
   const finding = { id, promise, sentence: said, where, marks: [], schedule: [] };
   const head = verdict === 'holds' ? '' : report({ ...finding, how: verdict }, telling);
   return {
-    id,
+    ...own,
     kind: 'example',
     promise,
     verdict,
-    points: 0,
-    of: 0,
     runs: 1,
     ms,
     seed,
     story: [head, ...story.split('\n\n').slice(2)].join('\n\n'),
-    printed: printed?.map(visible),
     shrunk: undefined,
     covered: {},
     failing: undefined,
@@ -197,7 +222,7 @@ const HUNG = {
   verdict: 'error',
   sentence: 'This never finished, so we stopped it. Look for work without an end.',
 } as const;
-const NO_START: OwnResult = {
+const NO_START: Omit<OwnResult, 'file'> = {
   title: 'vitest',
   promise: 'Your own tests run in vitest.',
   verdict: 'error',

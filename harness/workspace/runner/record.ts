@@ -8,7 +8,6 @@ import { listedGuarantees } from '../exercises/listed-guarantees.ts';
 import { isPlain, width } from '../terminal/plain.ts';
 import { isRed } from './focus.ts';
 import { foreignAttempt } from './load-result.ts';
-import { isOwnId } from './own-id.ts';
 import type { WorkerOutcome } from './printed.ts';
 import type { RunOptions } from './run.ts';
 import { isForeign } from './sandbox.ts';
@@ -27,24 +26,30 @@ export async function record(
   // Without a run, the code has hung, or taken its process down.
   if (outcome === undefined || !isRed(outcome) || outcome.runs === 0 || outcome.ranAway)
     return undefined;
-  if (isOwnId(outcome.id)) return undefined;
+  const { ownFile } = outcome;
+  // A file that needs vitest may not compile here, or lack the guarantee.
+  const tests = await compileTests(exercise, ownFile).catch(() => undefined);
+  if (tests === undefined) return undefined;
+  const listed = ownFile ? [outcome] : await listedGuarantees(exercise);
   const { id, options } = replayOf(outcome);
   const attempt = attemptIn(from, exercise);
-  const stub = await cachedWithTests(exercise, exercise.test, 'stub', async () =>
+  const stub = await cachedWithTests(exercise, 'stub', async () =>
     (await import('../exercises/stub-in-git.ts')).unwrittenStub(exercise),
   );
   const task = {
-    tests: await compileTests(exercise),
+    tests,
     attempt,
     isInBackground,
     foreign: from !== undefined && isForeign(from) ? foreignAttempt(attempt) : undefined,
-    guarantees: (await listedGuarantees(exercise)).filter((each) => each.id === id),
+    guarantees: listed.filter((each) => each.id === id),
     given: { stub, steps: exercise.steps.flat(), isProject: isProject(exercise) },
     options: { ...options, skipsTodo: true, telling: { plain: isPlain(), width: width() } },
   };
   // The pool's processes are warm, and stay for the next save.
   const pooled =
-    task.foreign || isInBackground ? undefined : await judgeInPool(task, TIMEOUT_MS, { signal });
+    task.foreign || isInBackground || ownFile
+      ? undefined
+      : await judgeInPool(task, TIMEOUT_MS, { signal });
   const [replay] = pooled ?? (await judgeInWorker(task, { limitMs: TIMEOUT_MS, signal })).outcomes;
   return recordingIn(replay, outcome);
 }

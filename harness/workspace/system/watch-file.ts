@@ -1,10 +1,9 @@
-import { type FSWatcher, readdirSync, readFileSync, statSync, watch } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { type FSWatcher, readFileSync, statSync, watch } from 'node:fs';
+import { basename, dirname } from 'node:path';
 
 /**
  * Calls back when a file is saved. The system tells us at once, unless it has no watchers left, or the file is on a
  * network disk or shared with WSL or Docker. So we also look at it every second. Returns a function that ends it.
- * For a folder, only that look notices that one of its TypeScript files was saved.
  *
  * @param filesOf the files that count, if not the path itself. It's asked at each look
  */
@@ -52,10 +51,6 @@ export function watcherOf(
 /** What a save changes: the modification time, and the content, because on a network disk the time may be too coarse. */
 function versionOf(path: string): string | undefined {
   try {
-    if (statSync(path).isDirectory()) {
-      const names = readdirSync(path).filter((name) => /^[^.].*\.ts$/.test(name));
-      return names.map((name) => versionOf(join(path, name))).join();
-    }
     return `${statSync(path).mtimeMs} ${readFileSync(path, 'latin1')}`;
   } catch {
     return undefined;

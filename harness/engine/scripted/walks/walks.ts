@@ -1,5 +1,5 @@
 import { type Draw, drawWith } from '../../faults/lists.ts';
-import { Broken } from '../../guarantee/verdict.ts';
+import { isObjection } from '../../guarantee/verdict.ts';
 import { RandomStream } from '../../simulator/random.ts';
 import { beginCase } from '../../simulator/redirect-console.ts';
 import { settings } from '../../simulator/run-settings.ts';
@@ -47,13 +47,13 @@ export function checkSmallest(size: number, check: (size: number) => void): void
 }
 
 /** A failure shows the logs and calls of the last try. So whoever shrinks has to try the result once more. */
-function failureOf(check: () => void): Broken | undefined {
+function failureOf(check: () => void): Error | undefined {
   beginInput();
   beginCase();
   try {
     return void check();
   } catch (error) {
-    if (error instanceof Broken) return error;
+    if (isObjection(error)) return error;
     throw error;
   }
 }

@@ -1,0 +1,138 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { remove } from '../../base/platform/files.js';
+import { copyCheckout } from './copied-checkout.ts';
+
+// People add checks of their own to an exercise. None of them may be green without having checked.
+
+const kata = copyCheckout();
+afterAll(() => kata.remove());
+const FOLDER = 'exercises/01-lamport-clock';
+const given = kata.read(`${FOLDER}/lamport-clock.test.ts`);
+writeFileSync(
+  join(kata.root, FOLDER, 'lamport-clock.ts'),
+  kata.read('solutions/01-lamport-clock/lamport-clock.ts'),
+);
+
+const HEAD = `import * as h from '#harness'; const mine = (id, run) => h.example(id, 'Mine.', { points: 5 }, run);`;
+
+/** Writes a file for one test. The first of the `lines` is line 2. */
+function write(name: string, ...lines: readonly string[]): void {
+  const path = join(kata.root, FOLDER, name);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, [HEAD, ...lines].join('\n'));
+  onTestFinished(() => remove(path));
+}
+
+function addToGiven(...lines: readonly string[]): void {
+  write('lamport-clock.test.ts', ...lines, given);
+}
+
+/** The verdict, the points and the story of each guarantee, by its id. */
+function judged(...args: readonly string[]): Record<string, string> {
+  const [{ guarantees }] = JSON.parse(kata.told('test', '01', ...args, '--json').stdout).exercises;
+  return Object.fromEntries(
+    guarantees.map(({ id, verdict, of, story }: Record<string, string>) => [
+      id,
+      `${verdict} ${of} ${story}`.replaceAll(/\s+/g, ' '),
+    ]),
+  );
+}
+
+const CHECKS: readonly (readonly [code: string, result: RegExp])[] = [
+  ['expect({ a: [1] }).toEqual({ a: expect.any(Array) })', /^holds/],
+  ['expect(1).toBe(2)', /^violated.*expected 1 to be 2/],
+  ['expect.soft(1).toBeOneOf([2])', /^violated/],
+  ['assert.equal(1, 2)', /^violated.*expected 1 to equal 2/],
+  ['strict.deepEqual([1], [1])', /^holds/],
+  ["strict.equal(1, '1')", /^violated.*expected 1 to be '1'/],
+  ['expect(false)', /^error.*until a matcher is called/],
+  ['{ expect(false).toBeTruthy; }', /^error.*until a matcher is called/],
+  ['console.assert(false)', /^error.*only prints/],
+  ['{ expect(1).resolves.toBe(2); }', /^error.*resolves doesn't work/],
+  ['vi.useFakeTimers()', /^error.*vi\.useFakeTimers\(\) doesn't work/],
+  ["it('inside', () => {})", /^error.*it\(\) doesn't work/],
+  ["h.example('inner', 'Mine.', {}, () => {})", /^error.*would never run/],
+  ["readFileSync('a')", /^error.*can't import node:fs/],
+  ['[][0].push(1)', /^error.*The check threw TypeError/],
+  ['Math.random()', /^error.*The check called Math\.random/],
+];
+
+test('an assertion works or is refused, and a failure has its line', () => {
+  addToGiven(
+    ...CHECKS.map(([code], i) => `mine('check-${i}', () => ${code});`),
+    "import strict from 'node:assert/strict'; import { readFileSync } from 'node:fs';",
+  );
+  const all = judged();
+  for (const [i, [code, result]] of CHECKS.entries()) {
+    expect(all[`check-${i}`], code).toMatch(result);
+    expect(all[`check-${i}`], code).toMatch(
+      new RegExp(`^holds|at ${FOLDER}/lamport-clock.test.ts:${i + 2}\\b`),
+    );
+  }
+  expect(kata.told('grade', '.', '--only', '01').said).toContain(`110/${100 + 5 * CHECKS.length}`);
+});
+
+const NO_CRASH = `h.safety('no-crash', 'Mine.', {}, h.given(h.faultPlans({ processes: ['a', 'b'], kinds: ['crash'] }), (faults) => {
+  const { trace } = h.simulate({ processes: { a: h.StubPeer, b: h.StubPeer }, faults }).run();
+  expect(trace.all('crash').length).toBe(0); }));`;
+
+test('a failed assertion has a shrunk counterexample and a diagram, in any file', () => {
+  addToGiven(NO_CRASH);
+  write('mine.test.ts', NO_CRASH);
+  const all = judged();
+  expect(all['no-crash']).toMatch(
+    /^violated 10.*expected 1 to be.*clock\.test\.ts:4 Counterexample.* ms a /,
+  );
+  expect(all['no-crash:2']).toMatch(
+    /^violated 0.*expected 1 to be.*mine\.test\.ts:4 Counterexample.* ms a /,
+  );
+});
+
+test('a guarantee runs once, wherever it stands', () => {
+  const fails = (id: string) => `h.example('${id}', 'Mine.', {}, () => h.violated('It broke.'));`;
+  addToGiven(
+    `describe('a', () => { it('passes', () => {}); describe('b', () => { ${fails('grouped')} }); });`,
+    `describe.each([1])('c', () => { ${fails('each')} });`,
+    "import { example as byPath } from '../../harness/engine/guarantee/guarantee.ts';",
+    "byPath('by-path', 'Mine.', {}, () => h.violated('It broke.'));",
+  );
+  write(
+    'mine.test.ts',
+    "import './lamport-clock.test.ts';",
+    `it('around', () => { ${fails('inner')} });`,
+  );
+  write('more/deep.spec.ts', fails('deep'));
+  write('checks/forgotten.ts', fails('forgotten'));
+  write('empty.test.ts');
+  const red = Object.entries(judged()).filter(([, result]) => !result.startsWith('holds'));
+  expect(red.map(([id, result]) => `${id} ${result.split(' ', 2).join(' ')}`)).toEqual([
+    'grouped violated 10',
+    'by-path violated 10',
+    'each violated 0',
+    'forgotten violated 0',
+    'it:around violated 0',
+    'deep violated 0',
+  ]);
+  expect(Object.keys(judged('deep'))).toEqual(['deep']);
+  const { said } = kata.told('test', '01');
+  expect(said).not.toContain('own-events:2');
+  expect(said).toContain(
+    "empty.test.ts has no test, so it checks nothing. The points of each don't count",
+  );
+  expect(kata.told('grade', '.', '--only', '01').said).toMatch(/deep\.spec\.ts don't run here/);
+});
+
+test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', (path) => {
+  addToGiven(`import '${path}';`);
+  write(path, "mine('edited', () => {});");
+  expect(judged('edited')['edited']).toMatch(/^holds 5/);
+  write(path, "h.example('edited', 'Mine.', { points: 7 }, () => h.violated('It broke.'));");
+  expect(judged('edited')['edited']).toMatch(/^violated 7/);
+});
+
+test('tests that throw while they load are blamed, with their line', () => {
+  addToGiven("exampel('mine');");
+  expect(judged()['own-events']).toMatch(/The check threw ReferenceError.*clock\.test\.ts:2\b/);
+});

@@ -1,0 +1,88 @@
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { rolldown } from 'rolldown';
+import type { CompiledTests } from '../../attempt/load.ts';
+// oxlint-disable-next-line no-restricted-imports -- an exercise's files enter here
+import { withTests } from '../../compat/with-tests.ts';
+import { ROOT } from '../system/paths.js';
+import type { Exercise } from './catalog.ts';
+import { idleAssertions } from './idle-assertions.ts';
+import { testImports } from './test-imports.ts';
+import { withoutOwnTests } from './without-own-tests.ts';
+
+export interface Bundle extends CompiledTests {
+  /** Whether the file uses vitest's runner, so that vitest has to run it, too. */
+  readonly needsVitest: boolean;
+}
+
+/**
+ * Compiles a file of an exercise, with all that it imports, to one CommonJS module.
+ *
+ * @param onRead gets each file just before it's read
+ */
+export async function bundleTests(
+  exercise: Exercise,
+  input: string,
+  onRead: (path: string) => void,
+): Promise<Bundle> {
+  const { id, file, test } = exercise;
+  const build = await rolldown({
+    input,
+    platform: 'neutral',
+    // CommonJS has none, and a list of right answers may read other solutions.
+    transform: {
+      define: { 'import.meta.url': JSON.stringify(pathToFileURL(input).href) },
+      inject: VITEST_GLOBALS,
+    },
+    // Tests that assert nothing with `expect` go without its library.
+    treeshake: { moduleSideEffects: (path) => !isLibrary(path) },
+    tsconfig: false,
+    logLevel: 'silent',
+    plugins: [
+      withTests(input, test),
+      {
+        name: 'kata:files',
+        load: (path) => void (isAbsolute(path) && onRead(path)),
+        // Without a run, the tests don't need the game's stage, and the browser page would grow by it.
+        transform: (code) => ({ code: code.replace(NO_RUNS, ''), map: null }),
+      },
+      withoutOwnTests(),
+      idleAssertions(),
+      testImports(exercise),
+    ],
+  });
+  const { output } = await build.generate({
+    format: 'cjs',
+    exports: 'named',
+    dynamicImportInCjs: false,
+    codeSplitting: false,
+    sourcemap: 'hidden',
+    sourcemapPathTransform: (source, map) => resolve(dirname(map), source),
+  });
+  await build.close();
+  const [{ code, map }] = output;
+  const [, attempt = ''] = new RegExp(`(\\w+) = require\\("\\.\\.?/${file}"\\)`).exec(code) ?? [];
+  const names = code.matchAll(new RegExp(`\\b${attempt}\\.(\\w+)`, 'g'));
+  const sources = (map?.sources ?? []).map((path) =>
+    isLibrary(path) ? '' : relative(ROOT, path).replaceAll(sep, '/'),
+  );
+  return {
+    code,
+    path: join(ROOT, 'harness', `${id}.${basename(input, '.ts')}.js`),
+    names: [...new Set([...names].map(([, name = '']) => name))],
+    lines: { sources, mappings: map?.mappings ?? '' },
+    needsVitest: code.includes('.leftToVitest'),
+  };
+}
+
+function isLibrary(path: string): boolean {
+  return /^harness[\\/]|node_modules/.test(relative(ROOT, path));
+}
+
+/** Many people are used to these without an import. */
+const VITEST_GLOBALS = Object.fromEntries(
+  'it test describe suite expect expectTypeOf assert assertType chai vi beforeEach afterEach aroundEach beforeAll afterAll aroundAll'
+    .split(' ')
+    .map((name) => [name, ['vitest', name] as [string, string]]),
+);
+const NO_RUNS = 'yourRuns(drawing, ``);';

@@ -1,0 +1,54 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import { ROOT } from '../system/paths.js';
+import type { Exercise } from './catalog.ts';
+import { filesAt } from './check-files.ts';
+import { compileTests, filesOfTests } from './compiled-tests.ts';
+
+/**
+ * The files that vitest has to run for an exercise: each test file in its folder or its solution's, and each other file
+ * there with a guarantee that the given tests don't import. The given test file counts if it has ordinary tests.
+ */
+export async function ownTestFiles(exercise: Exercise): Promise<readonly string[]> {
+  // The run of the guarantees says why the given tests don't compile.
+  const given = await compileTests(exercise).catch(() => undefined);
+  const imported = await filesOfTests(exercise);
+  const others = filesAround(exercise).filter(
+    (file) =>
+      !imported.includes(file) &&
+      (TEST_FILE.test(file) || DECLARES_GUARANTEE.test(readFileSync(file, 'utf8'))),
+  );
+  return [...(given?.needsVitest ? [exercise.test] : []), ...others];
+}
+
+/** The code in the folders of an exercise and of its solution, except for the attempt and the given test file. */
+export function filesAround({ test, stub, solution }: Exercise): readonly string[] {
+  return [test, solution]
+    .flatMap((file) => filesAt(dirname(file)))
+    .filter((file) => /[\\/][^.\\/][^\\/]*\.m?[jt]s$/.test(file) && file !== test && file !== stub);
+}
+
+/** The test files right beside the given one. That's quick enough to ask of all exercises every second. */
+export function testFilesBeside({ test }: Exercise): readonly string[] {
+  // While `npm start` watches, git may remove the folder.
+  if (!existsSync(test)) return [];
+  const files = readdirSync(dirname(test)).map((name) => join(dirname(test), name));
+  return files.filter((file) => TEST_FILE.test(file) && file !== test);
+}
+
+/** For a command that goes without people's own tests: a sentence for each exercise that has some. */
+export async function ownTestsLeftOut(exercises: readonly Exercise[]): Promise<readonly string[]> {
+  const sentences: string[] = [];
+  for (const exercise of exercises) {
+    const files = await ownTestFiles(exercise);
+    const names = files.map((file) => relative(ROOT, file).replaceAll(sep, '/')).join(', ');
+    if (names)
+      sentences.push(
+        `Your own tests in ${names} don't run here, because they need vitest. To run them: npm test ${exercise.id}`,
+      );
+  }
+  return sentences;
+}
+
+const TEST_FILE = /\.(test|spec)\.m?[jt]s$/;
+const DECLARES_GUARANTEE = /^(\w+\.)?(example|safety|liveness|exhaustive|yourRuns)\(/m;
