@@ -126,12 +126,11 @@ function fits(error: unknown, expected: unknown): boolean {
   if (expected === undefined) return true;
   if (expected instanceof RegExp) return expected.test(String(error));
   if (typeof expected === 'function') {
-    const { prototype } = expected;
-    if (prototype && Object(error) instanceof expected) return true;
-    return !(prototype instanceof Error) && expected(error) === true;
+    if (expected.prototype && error instanceof expected) return true;
+    return !Error.isPrototypeOf(expected) && expected(error) === true;
   }
   const inherited = expected instanceof Error && { name: expected.name, message: expected.message };
-  return Object.entries({ ...inherited, ...expected }).every(([key, wanted]) => {
+  return Object.entries<unknown>({ ...inherited, ...expected }).every(([key, wanted]) => {
     const value: unknown = Object(error)[key];
     return wanted instanceof RegExp && typeof value === 'string'
       ? wanted.test(value)

@@ -132,6 +132,18 @@ test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', 
   expect(judged('edited')['edited']).toMatch(/^violated 7/);
 });
 
+test('an assertion in a property is blamed, and not fc.assert', () => {
+  addToGiven();
+  write(
+    'mine.test.ts',
+    "import fc from 'fast-check'; it('small', () => fc.assert(fc.property(fc.nat(), (n) => {",
+    'expect(n).toBeLessThan(7); })));',
+  );
+  expect(judged('it:small')['it:small']).toMatch(
+    /^violated.*Counterexample: 7 at .*mine\.test\.ts:3/,
+  );
+});
+
 test('tests that throw while they load are blamed, with their line', () => {
   addToGiven("exampel('mine');");
   expect(judged()['own-events']).toMatch(/The check threw ReferenceError.*clock\.test\.ts:2\b/);

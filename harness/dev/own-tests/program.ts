@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { BroadcastChannel } from 'node:worker_threads';
 import { normalizePath, type Plugin } from 'vite';
-import type { ParsedStack, SerializedError } from 'vitest';
+import type { SerializedError } from 'vitest';
 import { createVitest, type TestCase, type TestModule } from 'vitest/node';
 import { markedIn } from '../../engine/guarantee/attempted.ts';
 import { ensureCompiled } from '../../workspace/build/compiled.js';
@@ -92,16 +92,10 @@ function resultOf(test: TestCase): OwnResult {
 
 /** The messages, and the first place in the exercise's folder. */
 function described(errors: readonly SerializedError[]): Pick<OwnResult, 'sentence' | 'where'> {
-  const at = placeOf(errors[0]);
+  const at = errors[0]?.stacks?.find(({ file }) => file.startsWith(dirname(stub)));
   const file = at?.file === stub ? resolve(task.attempt) : at?.file;
   const sentence = errors.map(messageOf).join('; ');
   return { sentence, ...(at && { where: `${file}:${at.line}:${at.column}` }) };
-}
-
-/** Where an error was thrown. `fc.assert` wraps the error of a property, so the cause's place comes first. */
-function placeOf(error: SerializedError | undefined): ParsedStack | undefined {
-  if (!error) return undefined;
-  return placeOf(error.cause) ?? error.stacks?.find(({ file }) => file.startsWith(dirname(stub)));
 }
 
 function messageOf({ name, message, cause, actual, expected }: SerializedError): string {

@@ -61,8 +61,9 @@ export async function bundleTests(
   });
   await build.close();
   const [{ code, map }] = output;
-  const [, attempt = ''] = new RegExp(`(\\w+) = require\\("\\.\\.?/${file}"\\)`).exec(code) ?? [];
-  const names = code.matchAll(new RegExp(`\\b${attempt}\\.(\\w+)`, 'g'));
+  const [, attempt] = new RegExp(`(\\w+) = require\\("\\.\\.?/${file}"\\)`).exec(code) ?? [];
+  const names =
+    attempt === undefined ? [] : code.matchAll(new RegExp(`\\b${attempt}\\.(\\w+)`, 'g'));
   const sources = (map?.sources ?? []).map((path) =>
     isLibrary(path) ? '' : relative(ROOT, path).replaceAll(sep, '/'),
   );

@@ -193,7 +193,9 @@ function outcomeOf(
   const own = { id, ownFile: resolve(file), points: 0, of: 0, printed: printed?.map(visible) };
   if (judged !== undefined) return { ...judged, ...own };
   const said = sentenceIn(story) || stripVTControlCharacters(sentence).replaceAll(/\s+/g, ' ');
-  const finding = { id, promise, sentence: said, where, marks: [], schedule: [] };
+  // The story knows the line inside a property, and vitest only that of its `fc.assert`.
+  const [, at = where] = /^ +at (.+:\d+)$/m.exec(story) ?? [];
+  const finding = { id, promise, sentence: said, where: at, marks: [], schedule: [] };
   const head = verdict === 'holds' ? '' : report({ ...finding, how: verdict }, telling);
   return {
     ...own,

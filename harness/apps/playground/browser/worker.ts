@@ -5,6 +5,7 @@ import type { Link } from '../link.ts';
 import { type Attempt, type Evaluate, exportsOf, testsOf } from '../../../attempt/load.ts';
 import { nameOf, place } from '../../../attempt/syntax.ts';
 import { markedIn } from '../../../engine/guarantee/attempted.ts';
+import { failureFrom } from '../../../engine/guarantee/failure.ts';
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
 import {
   type FailingRun,
@@ -114,7 +115,11 @@ async function work(job: Job): Promise<void> {
       throw error;
     }
   };
-  const guarantees = await testOf(tests)(attempt, load);
+  const guarantees = await testOf(tests)(attempt, load).catch((error) => {
+    const { sentence, where } = failureFrom(error);
+    unreadable ??= [`The tests can't be loaded. ${sentence}${where ? ` (${where})` : ''}`, ''];
+    return [];
+  });
   explored = guarantees.find(({ check }) => check.kind === 'explored');
   if (unreadable !== undefined) {
     const [sentence, where] = flawed(attempt, unreadable[0]) ?? unreadable;
