@@ -163,3 +163,17 @@ test.each([
   const { trace } = simulated(`${code}\nthis.note(this.#own.join())`, 1);
   expect(trace.all('note')).toMatchObject([{ text }]);
 });
+
+test.each([
+  ['this.send(this.id, text)', 'Your code sends too much'],
+  ["this.disk.write('all', text)", 'Your code writes too much'],
+  ['this.note(text)', 'Your code prints too much'],
+  ['this.text = text; this.send(this.id, 1)', 'Your code used more than 200 MB'],
+])('if the memory is full after %s, the message is: %s', (code, sentence) => {
+  beginRun(false);
+  const p = processWith(`const text = 'x'.repeat(1e7); ${code}`);
+  const world = new Simulation({ processes: { p } });
+  world.runFor(20);
+  meterWith(1e9, 0);
+  expect(stopped(() => world.run())).toContain(sentence);
+});

@@ -57,7 +57,7 @@ export class Cluster {
     // The meter stops a flood, however long the run is.
     this.world = simulate({ ...options, processes, latencyMs: LATENCY_MS, maxEvents: Infinity });
     this.meter = new Meter(this.ids, this.world);
-    this.#countCosts = costsOf(this.world.trace, this.meter);
+    this.#countCosts = costsOf(this.world.trace, this.meter, isDrawn ? Infinity : KEPT_BYTES);
     this.world.boot();
   }
 
@@ -134,5 +134,7 @@ export class Cluster {
   }
 }
 
+/** A large run's trace keeps this much of what's sent and written. All of it could fill the design's memory. */
+const KEPT_BYTES = 20_000_000;
 /** How often `settle` checks whether a number is still missing. */
 const LOOK_EVERY_MS = 50;

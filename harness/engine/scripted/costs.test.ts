@@ -33,3 +33,21 @@ test('each cost is told once, with its size', () => {
   catchUp();
   expect(heard).toEqual(['anna save', 'anna 5', 'anna 3', 'anna']);
 });
+
+test("beyond its limit, the trace drops a payload, but only once it's counted and delivered", () => {
+  const heard: unknown[] = [];
+  class Hearer extends Spender {
+    override receive(message?: unknown): void {
+      heard.push(message);
+    }
+  }
+  const world = simulate({ processes: { anna: Spender, ben: Hearer } }).boot();
+  const writes = (_: string, bytes: number) => heard.push(bytes);
+  const catchUp = costsOf(world.trace, { sends() {}, writes, flushes() {}, timesOut() {} }, 6);
+  catchUp();
+  world.run();
+  catchUp();
+  expect(heard).toEqual([{ n: 7 }, 5, 3]);
+  expect(world.trace.all('send')).toMatchObject([{ message: '(not recorded)' }]);
+  expect(world.trace.all('write')).toMatchObject([{ key: 'all', value: '(not recorded)' }]);
+});

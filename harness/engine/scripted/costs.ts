@@ -11,9 +11,18 @@ export interface CostListener {
 /**
  * Returns a function that tells the listener what the trace has gained since the last call. It doesn't build
  * `trace.events`, which a run under load has no memory for.
+ *
+ * @param keptBytes after so many bytes, the trace drops the contents of further writes, and of messages that have
+ * arrived or are lost. Only for runs in which no message is duplicated
  */
-export function costsOf(trace: Trace, listener: CostListener): () => void {
+export function costsOf(trace: Trace, listener: CostListener, keptBytes = Infinity): () => void {
   let next = 0;
+  let total = 0;
+  const weigh = (value: unknown) => {
+    const bytes = bytesOf(value);
+    total += bytes;
+    return bytes;
+  };
   return () => {
     while (next < trace.length) {
       const index = next++;
@@ -21,12 +30,14 @@ export function costsOf(trace: Trace, listener: CostListener): () => void {
       const id = trace.processes[trace.whereAt(index)]!;
       const data = trace.dataAt(index);
       if (code === CODES.send)
-        listener.sends(id, trace.processes[trace.numberAt(index)]!, bytesOf(data));
+        listener.sends(id, trace.processes[trace.numberAt(index)]!, weigh(data));
       else if (code === CODES.timeout) listener.timesOut(id, data as string);
-      else if (code === CODES.write)
-        listener.writes(id, bytesOf((data as { value: unknown }).value));
+      else if (code === CODES.write) listener.writes(id, weigh((data as { value: unknown }).value));
       else if (code === CODES.append) listener.writes(id, (data as { text: string }).text.length);
       else if (code === CODES.flush) listener.flushes(id);
+      if (total <= keptBytes) continue;
+      if (code === CODES.write) trace.dropPayload(index);
+      if (code === CODES.deliver || code === CODES.lose) trace.dropPayload(trace.causeAt(index));
     }
   };
 }

@@ -133,3 +133,18 @@ describe('a crash', () => {
     expect(disk.read('term')).toBe(1);
   });
 });
+
+test("unflushed writes don't pile up, and a crash can still take only the last one", () => {
+  const disk = new DiskContents();
+  const crashed = new DiskContents();
+  disk.write('term', 0);
+  disk.append('log', 'a');
+  for (let term = 1; term < 500; term++) {
+    disk.write('term', term);
+    crashed.load(disk.save());
+    crashed.crash('torn-tail');
+    expect([crashed.read('term'), crashed.read('log')]).toEqual([term - 1, 'a']);
+  }
+  expect(disk.save().unflushed.length).toBeLessThan(110);
+  expect(disk.crash('unflushed')).toEqual(['term', 'log']);
+});

@@ -67,6 +67,8 @@ export class DiskContents {
   #durable = new Map<string, unknown>();
   #current = new Map<string, unknown>();
   #unflushed: Write[] = [];
+  /** The number of unflushed writes at which the overwritten ones are dropped. */
+  #compactsAt = MANY_WRITES;
 
   read(key: string): unknown {
     return this.#current.get(key);
@@ -80,6 +82,22 @@ export class DiskContents {
   write(key: string, value: unknown): void {
     const copy = copyPlain(value, `disk '${key}'`, this.freezes);
     this.#apply(this.#current, { kind: 'write', key, value: copy });
+    if (this.#unflushed.length >= this.#compactsAt) this.#dropOverwritten();
+  }
+
+  /** Frees the values that no crash can bring back. Otherwise a process that never flushes would fill the memory. */
+  #dropOverwritten(): void {
+    // A crash may take the last write alone, so that one overwrites nothing for sure.
+    const last = this.#unflushed.splice(-1);
+    const newest = new Map<string, number>();
+    this.#unflushed.forEach(({ kind, key }, i) => kind === 'write' && newest.set(key, i));
+    // A crash lists the lost keys in the order of their first writes, so those stay.
+    const first = new Map(this.#unflushed.map(({ key }, i) => [key, i] as const).toReversed());
+    const needed = this.#unflushed.filter(
+      ({ key }, i) => i === first.get(key) || i >= (newest.get(key) ?? 0),
+    );
+    this.#unflushed = [...needed, ...last];
+    this.#compactsAt = MANY_WRITES + 2 * needed.length;
   }
 
   append(key: string, text: string): void {
@@ -151,6 +169,7 @@ export class DiskContents {
     this.#durable = new Map(durable);
     this.#current = new Map(current);
     this.#unflushed = [...unflushed];
+    this.#compactsAt = MANY_WRITES;
   }
 
   #apply(cells: Map<string, unknown>, write: Write): void {
@@ -159,6 +178,9 @@ export class DiskContents {
     if (cells === this.#current) this.#unflushed.push(write);
   }
 }
+
+/** Fewer unflushed writes take too little memory to look through them. */
+const MANY_WRITES = 100;
 
 /** The middle one of the appends that a later one can overtake. So there can be whole ones on both sides. */
 function holeIn(unflushed: readonly Write[]): Append | undefined {

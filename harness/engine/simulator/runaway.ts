@@ -1,7 +1,9 @@
+import { excessIn } from './payloads.ts';
 import { culprit, inHandler, offer, running } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { count } from './show.ts';
 import { here } from './stack.ts';
+import type { Trace } from './trace.ts';
 
 /** The code under test doesn't come to an end, or keeps growing. Each try is expensive, so it's not tried again. */
 export class Runaway extends RuleBroken {
@@ -39,6 +41,7 @@ export function beginRun(isSearch: boolean): void {
   forgetStep();
   linesLeft = MAX_LINES;
   largest = NOTHING_LARGE;
+  trace = undefined;
   maxBytes = isSearch ? SEARCH_BYTES : RUN_BYTES;
 }
 
@@ -99,7 +102,8 @@ export function repeatingPlace(): ConstructorParameters<typeof Runaway>[1] {
 }
 
 /** Called between two steps. @throws Runaway if the memory is full, with the line where a value grew most */
-export function checkMemory(): void {
+export function checkMemory(ofRun?: Trace): void {
+  if (meter !== undefined) trace = ofRun;
   step = undefined;
   if (readMeter(FIRST_PAUSE_MS) && isFull())
     throw outOfMemory('Your code', largest.at ? { at: largest.at } : 'nowhere');
@@ -212,6 +216,8 @@ function keepsCalling(stopped: string): Runaway {
 }
 
 function outOfMemory(who: string, place: ConstructorParameters<typeof Runaway>[1]): Runaway {
+  const excess = trace && excessIn(trace, maxBytes * TRACE_SHARE);
+  if (excess !== undefined) return new Runaway(excess, 'nowhere');
   const sentence = `${who} used more than ${maxBytes / MB} MB of memory${inHandler()}.`;
   return new Runaway(`${sentence} ${KEEPS_GROWING}`, place);
 }
@@ -246,6 +252,8 @@ const RUN_BYTES = 200 * MB;
 const SEARCH_BYTES = 500 * MB;
 /** Without this margin, code just below the limit would wait for the garbage collector at every look. */
 const GARBAGE_BYTES = 80 * MB;
+/** With this share of the limit, the trace is what fills the memory. Its estimate leaves out the engine's overhead. */
+const TRACE_SHARE = 0.25;
 const TOO_MANY_CALLS = () => `We stopped it after ${count(MAX_CALLS)} calls.`;
 const TOO_LONG = 'We stopped it, because it took too long.';
 const KEEPS_GROWING = 'Look for something that keeps growing.';
@@ -253,6 +261,8 @@ const KEEPS_GROWING = 'Look for something that keeps growing.';
 const NOTHING_LARGE = { size: 32, at: undefined };
 
 let meter: Meter | undefined;
+/** The trace of this run, which shares the memory with the code under test. */
+let trace: Trace | undefined;
 /** In this step: the turns and calls that were counted. */
 let turns = 0;
 let calls = 0;
