@@ -42,6 +42,10 @@ describe('an attempt is told, with its line, that it cannot', () => {
     ['reach Node by a function', "Function('return process')();", 'uses Function', outside],
     ['reach Node by a string', "eval('process');", 'uses eval', outside],
     ['draw its own chance', 'const ms = 150 * Math.random();', 'Call this.random() in a handler'],
+    ['dispose', '{ using lock = null; }', "'using'", "Node 20 can't run"],
+    ['use a modifier', '/(?i:a)b/;', 'has a modifier'],
+    ['use a modifier in a string', "new RegExp('(?i:a)/b');", 'has a modifier'],
+    ['name two groups alike', '/(?<n>a)|(?<n>b)/;', 'two groups of one name'],
     ['wait', 'const wait = async () => {};', 'says async'],
   ])('%s', (_, line, ...sentence) => {
     const told = refusal(`// A clock\nexport let time = 0;\n${line}\n`);
@@ -122,6 +126,7 @@ describe('a variable that all processes would share', () => {
       'const votes = { yes: 0 };',
       'const own = { votes }; own.votes.yes = 1',
     ],
+    ['a map', 'const votes = new Map();', "votes.getOrInsert('r1', 1)"],
     ['a list', 'const votes = [];', "votes.push('r1')"],
     ['a name in a pattern', 'let { votes } = { votes: 0 };', 'votes++'],
     ['a name that an inner block has, too', 'let votes = 0;', '{ let votes; } votes++'],
@@ -155,6 +160,7 @@ test.each([
   ['all of that', "import * as kata from '#harness'; export const { show } = kata;"],
   ['a type of Node', "import type { Stats } from 'node:fs'; export type { Stats };"],
   ['a variable called process', 'for (const process of [1, 2]) console.log(process);'],
+  ['what Node 20 has in regular expressions', '/(?<n>[[a-z]--b])(?:c)/dv;'],
   ['a field called global', 'export const votes = { global: 1 }.global;'],
   ['a type called Function', 'export type Act = Function | typeof globalThis;'],
 ])('an attempt may use %s', (_, code) => {

@@ -1,6 +1,7 @@
 import MagicString from 'magic-string';
 import { cannotLoad } from '../engine/guarantee/attempted.ts';
 import { countWork } from './count-work.ts';
+import { hideGlobal, isHostsOwn, newerSyntaxIn } from './portable.ts';
 import { visitInScope } from './scopes.ts';
 import { guardShared } from './shared-variables.ts';
 import { childrenOf, nameOf, type Node, place, visit } from './syntax.ts';
@@ -28,19 +29,21 @@ export function instrument(
   visit(program, (node) => {
     refuseImport(node, code, path);
     refuseWaiting(node, code, path);
+    refuseNewerSyntax(node, code, path);
     // It's parsed as a module, but runs as a script. There, `<!--` would begin a comment, and change what's code.
     if (node.operator === '!' && code.startsWith('<!--', node.start - 1))
       text.appendLeft(node.start, ' ');
   });
   refuseWhileLoading(program, code, path);
-  refuseGlobals(program, code, path);
+  refuseGlobals(text, program, code, path);
   guardShared(text, program);
   if (text.hasChanged()) text.prepend(GUARDS);
+  text.prepend("globalThis[Symbol.for('kata.supply')]();");
   return text;
 }
 
 const GUARDS = [
-  ...['turn', 'call', 'grew'].map(
+  ...['turn', 'call', 'grew', 'absent'].map(
     (name) => `const $${name} = globalThis[Symbol.for('kata.${name}')];`,
   ),
   "const { changesShared: $changes, shared: $shared } = globalThis[Symbol.for('kata.shared')];",
@@ -127,19 +130,32 @@ function refuseWhileLoading(node: Node, code: string, path: string): void {
   for (const child of childrenOf(node)) refuseWhileLoading(child, code, path);
 }
 
-/** Refuses Node's globals. An attempt may have variables with their names, as it often does with `process`. */
-function refuseGlobals(program: Node, code: string, path: string): void {
+/**
+ * Refuses Node's globals, and hides those that only some hosts have. An attempt may have variables with their names, as it
+ * often does with `process`.
+ */
+function refuseGlobals(text: MagicString, program: Node, code: string, path: string): void {
+  const shorthands = new Set<number>();
   visitInScope(program, (node, lookUp, parent) => {
     const { type, name, start } = node;
-    if (type !== 'Identifier' || !GLOBALS.includes(name as string)) return;
+    if (node.shorthand === true) shorthands.add(start);
+    if (type !== 'Identifier') return;
+    const isRefused = GLOBALS.includes(name as string);
+    if (!isRefused && !isHostsOwn(name as string)) return;
     if (isLabel(node, parent as Node) || lookUp(name) !== undefined) return;
+    if (!isRefused) return hideGlobal(text, node, shorthands.has(start), parent as Node);
     throw cannotLoad(`${nameOf(path)} uses ${String(name)}, ${OUTSIDE}`, place(path, code, start));
   });
 }
 
-/** Whether a name is that of a property, a label or an export, and not of a variable. */
-function isLabel(name: Node, { computed, key, property, label, exported, value }: Node): boolean {
-  return computed !== true && name !== value && [key, property, label, exported].includes(name);
+/** Whether a name is that of a property, a label, an import or an export, and not of a variable. */
+function isLabel(
+  name: Node,
+  { computed, key, property, label, imported, exported, value }: Node,
+): boolean {
+  return (
+    computed !== true && name !== value && [key, property, label, imported, exported].includes(name)
+  );
 }
 
 /** Refuses `async` and `await`, with their line. The simulator would never resume such a handler. */
@@ -147,6 +163,12 @@ function refuseWaiting(node: Node, code: string, path: string): void {
   if (node.type !== 'AwaitExpression' && node.async !== true) return;
   const word = node.async === true ? 'async' : 'await';
   throw cannotLoad(`${nameOf(path)} says ${word}: ${NO_WAITING}`, place(path, code, node.start));
+}
+
+function refuseNewerSyntax(node: Node, code: string, path: string): void {
+  const trouble = newerSyntaxIn(node);
+  if (trouble === undefined) return;
+  throw cannotLoad(`${nameOf(path)} ${trouble}`, place(path, code, node.start));
 }
 
 const NO_WAITING =

@@ -83,7 +83,7 @@ test.each([
   ['', '+x'],
   ['x => ', ''],
 ])('%s…%s is refused with a depth, where the stack is too small', (open, close) => {
-  expect(refusalOf(open, close, 30_000)).toContain(
+  expect(refusalOf(open, close, 100_000)).toContain(
     'nested too deeply. It has more than 300 levels',
   );
 });

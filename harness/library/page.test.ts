@@ -50,7 +50,11 @@ test('the command installs this version', () => {
 
 test('their types are right', () => {
   const compilerOptions = { noImplicitOverride: false, exactOptionalPropertyTypes: false };
-  const config = { extends: join(ROOT, 'tsconfig.json'), compilerOptions, include: ['*.ts'] };
+  const config = {
+    extends: join(ROOT, 'harness/tsconfig.json'),
+    compilerOptions,
+    include: ['*.ts'],
+  };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder];
   expect(spawnSync(process.execPath, tsc, { encoding: 'utf8' }).stdout).toBe('');

@@ -101,7 +101,7 @@ describe('the examples in docstrings', () => {
   let complaints = '';
 
   beforeAll(() => {
-    const config = { extends: join(root, 'tsconfig.json'), include: ['*.ts'] };
+    const config = { extends: join(root, 'harness/tsconfig.json'), include: ['*.ts'] };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
     for (const example of examples) writeFileSync(fileOf(example), moduleOf(example));
     const tsc = join(root, 'node_modules/typescript/bin/tsc');

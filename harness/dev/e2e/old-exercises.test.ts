@@ -44,7 +44,7 @@ describe.each(known)('the exercises of release %s', (release) => {
       .toSorted();
 
   test('type-check', () => {
-    const config = { extends: './tsconfig.json', include: ['exercises', 'solutions'] };
+    const config = { extends: './harness/tsconfig.json', include: ['exercises', 'solutions'] };
     save(join(checkout.root, 'old.json'), JSON.stringify(config));
     expect(run('typescript/bin/tsc', '-p', 'old.json')).toMatchObject({ stdout: '', status: 0 });
   });

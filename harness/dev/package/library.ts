@@ -50,13 +50,21 @@ function writeTypes(): void {
   };
   // bun builds below node_modules, where tsc only declares the files that are named.
   const include = ['library', 'engine'].map((folder) => join(ROOT, 'harness', folder));
-  const exclude = [join(ROOT, '**/*.test.ts')];
-  const settings = { extends: join(ROOT, 'tsconfig.json'), compilerOptions, include, exclude };
+  const exclude = [join(ROOT, '**/*.test.ts'), join(ROOT, '**/for-attempts.d.ts')];
+  const settings = {
+    extends: join(ROOT, 'harness/tsconfig.json'),
+    compilerOptions,
+    include,
+    exclude,
+  };
   writeFileSync(config, JSON.stringify(settings));
   const tsc = join(ROOT, 'node_modules/typescript/bin/tsc');
   const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', config], { encoding: 'utf8' });
   if (status !== 0)
-    throw new UserError(`The library's types can't be built:\n${stdout.trim()}`, 'npx tsc -p .');
+    throw new UserError(
+      `The library's types can't be built:\n${stdout.trim()}`,
+      'npx tsc -p harness',
+    );
   // A set also visits what's added on the way.
   const needed = new Set([join('library', 'index.d.ts')]);
   for (const file of needed) {

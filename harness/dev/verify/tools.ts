@@ -12,7 +12,13 @@ const OXFMT = 'oxfmt/bin/oxfmt';
 /** Checks types, lint and format. */
 export async function runTools(only: Exercise | undefined): Promise<readonly Check[]> {
   return [
-    await run('types', TSC, ['-p', '.', '--incremental', '--tsBuildInfoFile', '.kata/types.json']),
+    await run('types', TSC, [
+      '-p',
+      'harness',
+      '--incremental',
+      '--tsBuildInfoFile',
+      '.kata/types.json',
+    ]),
     await run('types in the browser', TSC, [
       '-p',
       'harness/web',

@@ -1,12 +1,21 @@
 // Its guards have to be in place before the built-ins are frozen.
 import '../simulator/forbid-clock-and-random.ts';
+import { fixLocale } from './language/locale.ts';
+import { supplyBuiltIns } from './language/supplied.ts';
+import { withholdBuiltIns } from './language/withheld.ts';
 
 // The tests rely on the same built-ins as the attempt. Freezing all of them would make V8 slower, and would refuse
 // harmless code, such as a polyfill or a field called `toString`. So the rest are only compared with what they were.
 
-/** From now on, code that changes a frozen built-in gets an error at that line, and `restoreBuiltIns` finds other changes. */
+/**
+ * Makes the built-ins the same on every host. From now on, code that changes a frozen one gets an error at that line, and
+ * `restoreBuiltIns` finds other changes.
+ */
 export function protectBuiltIns(): void {
   if (originals !== undefined) return;
+  supplyBuiltIns();
+  withholdBuiltIns();
+  fixLocale();
   // A frozen Array.prototype makes every array slower. Its methods alone don't. But once anything touches its
   // `constructor`, V8 gives up its quick map, filter and slice for good, and they take six times as long.
   for (const name of Object.getOwnPropertyNames(Array.prototype)) {

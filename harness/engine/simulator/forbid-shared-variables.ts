@@ -46,7 +46,8 @@ function shared(what: string, value: object): object {
 export const constants = new WeakSet<object>();
 
 /** Methods that change a collection. */
-const CHANGES = ['set', 'add', 'delete', 'clear', 'push', 'pop', 'shift', 'unshift', 'splice'];
+const CHANGES =
+  'set getOrInsert getOrInsertComputed add delete clear push pop shift unshift splice'.split(' ');
 const ONE_MACHINE = 'All processes share it here, but real ones run on different machines.';
 
 offer('shared', { changesShared, shared });

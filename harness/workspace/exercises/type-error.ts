@@ -38,7 +38,7 @@ async function compilerOn(attempt: string): Promise<string> {
     extends: join(ROOT, 'exercises', 'tsconfig.json'),
     // The attempt may lie outside of the kata, where no package.json says that it's a module.
     compilerOptions: { module: 'preserve', typeRoots: [join(ROOT, 'node_modules', '@types')] },
-    files: [attempt],
+    files: [attempt, join(ROOT, 'harness/engine/guarantee/language/for-attempts.d.ts')],
     include: [],
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));

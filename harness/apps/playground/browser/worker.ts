@@ -1,5 +1,6 @@
 // The program of the thread that judges attempts, one after the other. An infinite loop ends with it.
 // A second thread with the same program only records.
+import { Buffer } from 'buffer/index.js';
 import { flawIn } from '../../../attempt/flaws.ts';
 import type { Link } from '../link.ts';
 import { type Attempt, type Evaluate, exportsOf, testsOf } from '../../../attempt/load.ts';
@@ -65,6 +66,9 @@ export type ThreadMessage = { readonly number: number } & (
   /** Another attempt came, or nobody wants to know any more. */
   | { readonly kind: 'stopped' }
 );
+
+// Attempts that were written in Node use it for checksums and encodings.
+Object.assign(globalThis, { Buffer });
 
 const thread = globalThis as unknown as {
   onmessage: (event: { readonly data: Job | Path | Replay | undefined }) => void;

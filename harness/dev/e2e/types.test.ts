@@ -1,0 +1,47 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { typeErrorIn } from '../../workspace/exercises/type-error.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+
+/** Each line runs in an attempt, and may not stand in the kata's own code. */
+const LINES = [
+  'enum Kind { Own }',
+  'class Letter { constructor(readonly kind: Kind) {} }',
+  'namespace Limits { export const most = 1; }',
+  'new Set([1]).union(new Set([2]));',
+  'new Set([1]).values().map(String).join();',
+  'new Map<number, number>().getOrInsert(1, 2);',
+  'Object.groupBy([1], String);',
+  'Map.groupBy([1], String);',
+];
+const folder = makeTemporaryFolder();
+const attempt = join(folder, 'attempt.ts');
+writeFileSync(attempt, [...LINES, 'Math.f16round(1);'].join('\n'));
+const WITHHELD = LINES.length + 1;
+
+function refusedLines(project: string): readonly number[] {
+  const config = {
+    extends: join(ROOT, project, 'tsconfig.json'),
+    compilerOptions: { module: 'preserve', types: [] },
+    include: ['attempt.ts'],
+  };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
+  const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder, '--pretty', 'false'];
+  const { stdout } = spawnSync(process.execPath, tsc, { encoding: 'utf8' });
+  return Array.from(stdout.matchAll(/\((\d+),\d+\): error/g), ([, line]) => Number(line));
+}
+
+test.each(['.', 'exercises'])('tsc -p %s accepts what runs in an attempt', (project) => {
+  expect(refusedLines(project)).toEqual([WITHHELD]);
+});
+
+test('so does npm test', async () => {
+  expect(await typeErrorIn(attempt)).toMatchObject({ line: WITHHELD, more: 0 });
+});
+
+test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) => {
+  expect(refusedLines(project)).toEqual([...LINES.map((_, i) => i + 1), WITHHELD]);
+});

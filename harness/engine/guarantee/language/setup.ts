@@ -1,0 +1,4 @@
+import { supplyBuiltIns } from './supplied.ts';
+
+// A setup file of vitest. Somebody's own test file may import an attempt as it is, without its instrumentation.
+supplyBuiltIns();
