@@ -269,5 +269,6 @@ exhaustive(
   () => smallSystems(generationClock),
 );
 
-// Have you caught bugs with `npm run catch 04`? Paste your run between the backticks.
+// Have you caught bugs with `npm run catch 04`? Paste your runs into mine.test.ts in this
+// folder. That file is for all tests of your own, and no update touches it.
 yourRuns(drawing, ``);

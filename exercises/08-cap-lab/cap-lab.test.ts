@@ -268,5 +268,6 @@ example(
     atomic          a round trip    a round trip`),
 );
 
-// Have you caught bugs with `npm run catch 08`? Paste your run between the backticks.
+// Have you caught bugs with `npm run catch 08`? Paste your runs into mine.test.ts in this
+// folder. That file is for all tests of your own, and no update touches it.
 yourRuns(drawing, ``);

@@ -295,5 +295,6 @@ exhaustive(
   () => smallSystem(wal),
 );
 
-// Have you caught bugs with `npm run catch 10`? Paste your run between the backticks.
+// Have you caught bugs with `npm run catch 10`? Paste your runs into mine.test.ts in this
+// folder. That file is for all tests of your own, and no update touches it.
 yourRuns(drawing, ``);

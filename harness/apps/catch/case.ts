@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { readBestRuns } from './best-runs.ts';
 import type { Case } from './mutants.ts';
 import { UserError } from '../../base/user-error.js';
+import { OWN_TESTS } from '../../engine/contracts/game.ts';
 import { type Exercise, exercises, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { gameOf, hasGame } from '../../workspace/exercises/game.ts';
@@ -25,7 +26,7 @@ export async function caseOf(exercise: Exercise): Promise<Case> {
   return {
     number: numberOf(exercise),
     title: exercise.title,
-    test: relative(ROOT, exercise.test).replaceAll('\\', '/'),
+    test: relative(ROOT, join(dirname(exercise.test), OWN_TESTS)).replaceAll('\\', '/'),
     game,
     figures: await testsOnPage(exercise, join(dirname(exercise.test), 'checks', 'figures.ts')),
     solution: solution?.code ?? '',

@@ -13,7 +13,7 @@ export interface Case {
   /** `05` */
   readonly number: string;
   readonly title: string;
-  /** The path of its test file, from the kata's folder. */
+  /** The path of the file for people's own tests, from the kata's folder. */
   readonly test: string;
   readonly game: Game;
   /** `checks/figures.ts`, compiled. */

@@ -46,6 +46,17 @@ export interface Part {
 
 /** The id of the guarantee that's made of the runs in a test file. */
 export const YOUR_RUNS = 'your-runs';
+
+/** The file in an exercise's folder that people are invited to. We never ship one, so no update touches it. */
+export const OWN_TESTS = 'mine.test.ts';
+
+/** A drawn run as code for that file. Only its first run brings the imports, because a second copy is a syntax error. */
+export function asTest(run: string, which: 'first' | 'further'): string {
+  const imports = `import { yourRuns } from '#harness';\nimport { drawing } from './checks/figures.ts';\n\n`;
+  // A run may come from somebody's link, and mustn't become code.
+  const quoted = run.replaceAll(/[\\`$]/g, '\\$&');
+  return `${which === 'first' ? imports : ''}yourRuns(drawing, \`\n${quoted}\n\`);\n`;
+}
 /** A prediction that nobody has made yet. */
 export const OPEN = '?';
 export const EMPTY = '·';

@@ -116,6 +116,22 @@ describe.skipIf(executablePath === undefined)(`npm run catch 05${told}`, () => {
       .waitFor({ state: 'attached' });
   });
 
+  test('a run is copied as code for mine.test.ts, with or without its imports', async () => {
+    await page.evaluate(
+      'void (navigator.clipboard.writeText = async (text) => (globalThis.clip = text))',
+    );
+    await page.getByText('Make this run a test').click();
+    expect(await page.locator('#file').textContent()).toBe(
+      'exercises/05-single-value-paxos/mine.test.ts',
+    );
+    await button('Copy it').click();
+    expect(await page.evaluate('clip')).toMatch(
+      /^\nimport [^]*yourRuns\(drawing, `[^]*p1 prepares/,
+    );
+    await button('copy without the imports').click();
+    expect(await page.evaluate('clip')).toMatch(/^\nyourRuns\(drawing, `[^]*p1 prepares/);
+  });
+
   test.each(['light', 'dark'] as const)(
     'on a telephone, everything fits and can be read: %s',
     async (colorScheme) => {

@@ -1,4 +1,4 @@
-import { actionOf, columnsOf, drawn, moveIn } from '../../../engine/contracts/game.ts';
+import { actionOf, asTest, columnsOf, drawn, moveIn } from '../../../engine/contracts/game.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
 import { closest, element, fill, render } from '../../../web/dom.ts';
 import { listenForLarge, siteLinks } from '../../../web/header.ts';
@@ -72,15 +72,8 @@ const actions: Readonly<Record<string, (schedule: Schedule, control: Control) =>
     session.change(run.rows.slice(0, -1), run.columns);
     element('add-0').focus();
   },
-  copy(schedule) {
-    const say = (words: string) => () => (element('copied').textContent = words);
-    // Without HTTPS, as in a room, there's no clipboard.
-    const copying = navigator.clipboard?.writeText(`\n${drawn(schedule)}\n`);
-    void (copying ?? Promise.reject()).then(
-      say('Copied.'),
-      say('Select it, and copy it yourself.'),
-    );
-  },
+  copy: (schedule) => copy(asTest(drawn(schedule), 'first')),
+  copyFurther: (schedule) => copy(asTest(drawn(schedule), 'further')),
 };
 
 for (const [type, control] of Object.entries({ click: 'button', change: 'select' })) {
@@ -109,3 +102,10 @@ document
 fill('wanted', list(wanted, []));
 window.addEventListener('hashchange', () => session.open());
 session.open();
+
+function copy(code: string): void {
+  const say = (words: string) => () => (element('copied').textContent = words);
+  // Without HTTPS, as in a room, there's no clipboard.
+  const copying = navigator.clipboard?.writeText(`\n${code}`);
+  void (copying ?? Promise.reject()).then(say('Copied.'), say('Select it, and copy it yourself.'));
+}

@@ -1,4 +1,4 @@
-import { drawn, MAX_ROWS } from '../../../engine/contracts/game.ts';
+import { asTest, drawn, MAX_ROWS } from '../../../engine/contracts/game.ts';
 import { plural } from '../../../engine/text/plural.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { html } from '../../../web/html.ts';
@@ -28,7 +28,7 @@ function showRows({ schedule, played, earlier }: Session): void {
   element('clear').hidden = rows.length === 0;
   element('undo').hidden = earlier.length === 0;
   element('full').hidden = rows.length < MAX_ROWS;
-  element('text').textContent = drawn(schedule);
+  element('text').textContent = asTest(drawn(schedule), 'first');
   element('copied').textContent = '';
 }
 
