@@ -5,6 +5,11 @@ import { join } from 'node:path';
 /** Work that a command has replaced is kept here, in folders with numbers. From the root of a checkout. */
 export const COPIES = '.kata/attempts';
 
+/** A file in such a folder: what people had added to our files has been carried over from there. */
+export const CARRIED = '.carried';
+/** A file in such a folder: what couldn't be carried over. Each command prints it. */
+export const LEFT_OUT = 'left-out.txt';
+
 /** The names of those folders, the oldest first. */
 export function copyNumbers(/** @type {string} */ root) {
   try {

@@ -37,6 +37,9 @@ async function run(/** @type {readonly string[]} */ args) {
   const { hasPackages, install } = await import('../base/packages.js');
   // The doctor says what's missing, and changes as little as it can.
   if (name !== 'doctor' || !hasPackages(root)) install(root);
+  const told = (await import('../updater/carry-over.js')).carryOver(root);
+  // At the end, because a command may clear the screen, or fill it.
+  if (told) process.once('exit', () => process.stderr.write(`\n${told}`));
   const { ensureCompiled, QUICK } = await import('../workspace/build/compiled.js');
   const { PROGRAMS } = await import('../workspace/build/programs.js');
   const harness = new URL(QUICK.includes(name) ? 'quick/' : './', await ensureCompiled());

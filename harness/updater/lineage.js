@@ -139,3 +139,5 @@ function noted(/** @type {string} */ root, /** @type {string} */ head, /** @type
 /** A trailer of an update's merge. The commit stays in the history, and mustn't be the base again. */
 export const WITHDRAWN = 'Kata-Withdrawn';
 const WITHOUT_ANSWERS = 'Kata-Without-Answers';
+/** The subject of an update's merge, in every release. */
+export const MERGE_SUBJECT = 'Update the kata';

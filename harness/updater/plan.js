@@ -10,7 +10,7 @@ import {
 import { dirname, join } from 'node:path';
 import { commitTree, fillIndex, git, gitKnows, linesOf, treeOf } from '../base/git.js';
 import { digestOf, FILES } from './journal.js';
-import { lineageOf, WITHDRAWN } from './lineage.js';
+import { lineageOf, MERGE_SUBJECT, WITHDRAWN } from './lineage.js';
 import { isAttempt, newsBetween } from './news.js';
 import { forgetFetched } from './source.js';
 import { hasConflict, ownSide } from './stuck.js';
@@ -154,7 +154,7 @@ function commitMerge(
     else files.set(path, mine);
   }
   const trailer = withdrawn === undefined ? '' : `\n\n${WITHDRAWN}: ${withdrawn}`;
-  return commitTree(root, files, [head, newest], `Update the kata${trailer}`, index);
+  return commitTree(root, files, [head, newest], `${MERGE_SUBJECT}${trailer}`, index);
 }
 
 /** What git would call each of these files as they are now. Line ends don't count. */

@@ -3,10 +3,11 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UserError, reportError } from '../base/user-error.js';
 import { commitNamed, git, gitKnows, isAncestor, linesOf } from '../base/git.js';
+import { carryOver } from './carry-over.js';
 import * as journal from './journal.js';
 import { HAND_OUT } from '../base/hand-out.js';
 import { moveOutages } from './move-outages.js';
-import { exerciseOf, isAttempt } from './news.js';
+import { exerciseOf, inLines, isAttempt } from './news.js';
 import { install } from '../base/packages.js';
 import { planUpdate } from './plan.js';
 import { addressOf, trackingRef } from './remote.js';
@@ -32,7 +33,7 @@ export function update(root, named) {
   const next = finish(root);
   moveOutages(root);
   install(root, 'npm start');
-  process.stdout.write(` Next: ${next}\n`);
+  process.stdout.write(`${carryOver(root)} Next: ${next}\n`);
 }
 
 /** Fetches the newest version, and writes down the plan for it. A folder without git gets its history, too. */
@@ -147,12 +148,10 @@ function finish(
     news.exercises.length > 0 && `New exercises: ${news.exercises.join(', ')}.`,
     news.commands.length > 0 && `New for npm run: ${news.commands.join(', ')}.`,
   ].filter((line) => line !== false);
-  screen.write(`\n${lines.map((line) => line.replace(LINE, ' $1\n')).join('')}\n`);
+  screen.write(`\n${inLines(lines)}\n`);
   journal.end(root);
   return copy === undefined ? 'npm start' : ASK_ORIGINAL;
 }
 
-/** As many words as fit into a line. A command stays in one piece. */
-const LINE = /(.{1,78}|\S+)(?:(?<!npm|npm test) |$)/g;
 const ASK_ORIGINAL = "npm start, or npm run update with the original's address at its end";
 const NO_SOURCE = "This folder doesn't know where new versions of the kata come from.";

@@ -1,0 +1,36 @@
+// @ts-check
+import { gitKnows, linesOf } from '../../base/git.js';
+import { HAND_OUT } from '../../base/hand-out.js';
+import { MERGE_SUBJECT } from '../../updater/lineage.js';
+
+/**
+ * The version of our file that somebody has edited. Updaters don't write that down, so it's the one that differs in the
+ * fewest lines. Their own commits don't count: an update's merge has ours as its second parent.
+ */
+export function baseVersion(
+  /** @type {string} */ root,
+  /** @type {string} */ path,
+  /** @type {string} */ edited,
+) {
+  const ask = (/** @type {string[]} */ ...args) => linesOf(gitKnows(root, ...args));
+  const merges = ask('rev-list', '--merges', `--grep=^${MERGE_SUBJECT}$`, 'HEAD');
+  const tips = [
+    ...(merges.length > 0 ? merges.map((each) => `${each}^2`) : ['HEAD']),
+    ...ask('rev-list', '--fixed-strings', `--grep=${HAND_OUT}`, 'HEAD'),
+    '--glob=refs/kata/withdrawn',
+  ];
+  const theirs = wordsByLine(edited);
+  const versions = ask('rev-list', '--full-history', ...tips, '--', path)
+    .flatMap((commit) => gitKnows(root, 'cat-file', 'blob', `${commit}:${path}`) ?? [])
+    .map((text) => {
+      const ours = wordsByLine(text);
+      const shared = [...ours].filter((line) => theirs.has(line)).length;
+      return { text, distance: ours.size + theirs.size - 2 * shared };
+    });
+  return versions.toSorted((a, b) => a.distance - b.distance)[0]?.text;
+}
+
+/** Without what a formatter changes. */
+function wordsByLine(/** @type {string} */ text) {
+  return new Set(text.replaceAll(/[ \t\r'";,]/g, '').split('\n'));
+}

@@ -1,0 +1,137 @@
+// @ts-check
+import MagicString from 'magic-string';
+import { partsOf } from './parts.js';
+
+/** @import { Part } from './parts.js' */
+
+/**
+ * @typedef {object} Merged
+ * @property {string} text The new file with the additions
+ * @property {readonly { line: number, why: string }[]} leftOut Additions that don't fit, by their line in `edited`
+ * @property {boolean} hasChanges Whether they had also changed or removed code of ours
+ */
+
+/**
+ * A three-way merge of statements, which takes only additions. A merge of lines would conflict on most imports, and
+ * wouldn't notice that a name has gone. Merging twice adds nothing twice.
+ *
+ * @param {{ base: string, edited: string, current: string, elsewhere?: readonly Part[] }} versions `elsewhere` is what
+ *   their own files have, so it needn't come back
+ * @param {(from: NonNullable<Part['from']>) => boolean} exists whether an import works today
+ * @returns {Merged}
+ * @throws if a version isn't TypeScript
+ */
+export function mergeAdditions(versions, exists) {
+  const base = partsOf(versions.base);
+  const edited = partsOf(versions.edited);
+  const current = partsOf(versions.current);
+  const { additions, hasChanges } = compare(base, edited);
+  const text = new MagicString(versions.current);
+  /** @type {Map<Part, string>} The statements to add, with their code. */
+  const taken = new Map();
+  /** @type {Map<Part, number>} Where a statement goes, if not at the end. */
+  const places = new Map();
+  const leftOut = [];
+
+  /** Adds a part and what it uses to `needed`. @returns {string | undefined} why that's impossible */
+  function gather(
+    /** @type {Part} */ part,
+    /** @type {Map<Part, string>} */ needed,
+    /** @type {readonly Part[]} */ neighbours = current,
+  ) {
+    if (needed.has(part) || has(neighbours, part)) return undefined;
+    if (withId(neighbours, part) || part.declares.some((name) => declaring(current, name)))
+      return `the new file has another ${part.id}`;
+    if (part.from && !exists(part.from)) {
+      const { name = '', source } = part.from;
+      if (!TABLE_PLAYERS.includes(name) || !declaring(current, 'drawing'))
+        return name ? `${source} has no ${name} any more` : `${source} is gone`;
+      needed.set(part, `const ${part.id} = (text: string) => () => drawing(text);`);
+      return undefined;
+    }
+    needed.set(part, part.code);
+    for (const name of part.uses) {
+      const used = declaring(edited, name);
+      if (!used || (declaring(base, name) && declaring(current, name))) continue;
+      const why = gather(used, needed);
+      if (why) return why;
+    }
+    return undefined;
+  }
+
+  for (const { part, list } of additions) {
+    if (has(versions.elsewhere ?? [], part)) continue;
+    const items = list && withId(current, list)?.items;
+    const last = items?.at(-1);
+    /** @type {Map<Part, string>} */
+    const needed = new Map();
+    const why = list && !last ? `the new file has no ${list.id}` : gather(part, needed, items);
+    if (why) {
+      leftOut.push({ line: part.line, why });
+      continue;
+    }
+    if (last && needed.delete(part)) {
+      text.appendLeft(last.end, `,\n  ${part.code}`);
+      // What an item uses has to be declared above its list.
+      const above = current[current.findIndex((each) => each.items === items) - 1]?.end ?? 0;
+      for (const each of needed.keys())
+        places.set(each, Math.min(above, places.get(each) ?? above));
+    }
+    for (const [each, code] of needed) taken.set(each, code);
+  }
+  for (const part of edited.filter((each) => taken.has(each))) {
+    const comments = versions.base.includes(part.comments) ? '' : `${part.comments}\n`;
+    const place = places.get(part);
+    if (place === undefined) text.append(`\n${comments}${taken.get(part)}\n`);
+    else text.appendLeft(place, `\n\n${comments}${taken.get(part)}`);
+  }
+  return { text: text.toString(), leftOut, hasChanges };
+}
+
+/** What somebody has done to a file. An import counts only through the code that uses it. */
+function compare(/** @type {readonly Part[]} */ base, /** @type {readonly Part[]} */ edited) {
+  const counts = (/** @type {Part} */ part) => !(part.from && part.declares.length > 0);
+  // With a run between its backticks, our `yourRuns` is their statement.
+  const missing = base.filter(
+    (each) => counts(each) && !each.uses.includes('yourRuns') && !has(edited, each),
+  );
+  const changed = new Set(missing);
+  /** @type {{ part: Part, list?: Part }[]} */
+  const additions = [];
+  for (const part of edited.filter((each) => counts(each) && !has(base, each))) {
+    const original = missing.find((each) => beginningOf(each) === beginningOf(part));
+    if (original === undefined) {
+      additions.push({ part });
+      continue;
+    }
+    const { items } = original;
+    const isWhole = items.length > 0 && items.every((each) => has(part.items, each));
+    if (isWhole) changed.delete(original);
+    // Without an id, only its place tells a new item from a changed one.
+    const added = part.items.filter((each, i) =>
+      each.id ? !withId(items, each) : !has(items, each) && (isWhole || i >= items.length),
+    );
+    additions.push(...added.map((each) => ({ part: each, list: part })));
+  }
+  return { additions, hasChanges: changed.size > 0 };
+}
+
+/** What a changed statement is recognised by. */
+function beginningOf(/** @type {Part} */ { id, code }) {
+  return id ?? code.split(/[,\n]/)[0];
+}
+
+function has(/** @type {readonly Part[]} */ parts, /** @type {Part} */ { shape }) {
+  return parts.some((each) => each.shape === shape);
+}
+
+function withId(/** @type {readonly Part[]} */ parts, /** @type {Part} */ { id }) {
+  return id === undefined ? undefined : parts.find((each) => each.id === id);
+}
+
+function declaring(/** @type {readonly Part[]} */ parts, /** @type {string} */ name) {
+  return parts.find(({ declares }) => declares.includes(name));
+}
+
+/** What older releases' checks call the function that makes an example of a table. `drawing` plays such a table. */
+const TABLE_PLAYERS = ['figure', 'schedule'];

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { mergeAdditions } from './merge.js';
+import { partsOf } from './parts.js';
+
+const base = `import { example, same, yourRuns } from '#harness';
+import { drawing, figure, gone } from './checks/old.ts';
+const size = 3;
+example('given', 'Old.', { points: 5 }, figure('a'));
+yourRuns(drawing, \`\`);
+`;
+const current = `import { example, yourRuns } from '#harness';
+const drawing = () => {};
+const taken = 1;
+example('given', 'New.', { points: 5 }, table('a'));
+yourRuns(drawing, \`\`);
+`;
+const merge = (edited: string, more = {}) =>
+  mergeAdditions({ base, edited, current, ...more }, ({ source }) => !source.includes('old'));
+const added = (edited: string) => merge(edited).text.replace(current, '').trim().split(/\n+/);
+
+test('an addition brings its comment, and the imports and constants that the new file has dropped', () => {
+  const mine = ['// Why.', "example('mine', '', { points: 7 }, () => same(size, 3));"];
+  expect(added(base + mine.join('\n'))).toEqual([
+    "import { same } from '#harness';",
+    'const size = 3;',
+    ...mine,
+  ]);
+});
+
+test('a pasted run is an addition, and no change', () => {
+  const edited = base.replace('``', '`run`');
+  expect(added(edited)).toEqual(['yourRuns(drawing, `run`);']);
+  expect(merge(edited).hasChanges).toBe(false);
+});
+
+test('a table goes back into our example, below what it uses', () => {
+  const { text, hasChanges } = merge(base.replace("figure('a')", "figure('b'), figure('a')"));
+  expect(text).toMatch(
+    /const figure = .*drawing\(text\);\n.*'New.*table\('a'\),\s+figure\('b'\)\);/,
+  );
+  expect(hasChanges).toBe(false);
+});
+
+test.each([
+  ['gone();', './checks/old.ts has no gone any more'],
+  ['const taken = 2;', 'the new file has another taken'],
+])('%s is left out with its line, and the rest comes', (code, why) => {
+  const { text, leftOut } = merge(`${base}${code}\nit('a', (gone) => gone.size);`);
+  expect(leftOut).toEqual([{ line: 6, why }]);
+  expect(text).toBe(`${current}\nit('a', (gone) => gone.size);\n`);
+});
+
+test("a test doesn't get our constant in place of its own", () => {
+  const { text, leftOut } = merge(`${base}const taken = 2;\nit('a', () => taken);`);
+  expect([text, leftOut.map(({ line }) => line)]).toEqual([current, [6, 7]]);
+});
+
+test.each([
+  ['other points', base.replace('5', '9'), true],
+  ['a removed guarantee', base.replace(/^example.*/m, ''), true],
+  ['another layout', base.replaceAll("'", '"').replaceAll(', ', ',\n').replaceAll(';', ''), false],
+])('%s adds nothing', (_, edited, hasChanges) => {
+  expect(merge(edited)).toEqual({ text: current, leftOut: [], hasChanges });
+});
+
+test('nothing comes twice, also if they have moved it to a file of their own', () => {
+  const mine = "example('mine', '', {}, figure(size));";
+  const { text } = merge(base + mine);
+  expect(merge(base + mine, { current: text })).toEqual({ text, leftOut: [], hasChanges: false });
+  expect(merge(base + mine, { elsewhere: partsOf(mine) }).text).toBe(current);
+});

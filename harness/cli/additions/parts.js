@@ -1,0 +1,128 @@
+// @ts-check
+import { parseAst } from 'rolldown/parseAst';
+
+/** @typedef {{ type: string, start: number, end: number, [key: string]: any }} Node An ESTree node */
+
+/**
+ * @typedef {object} Part The unit of a merge: a top-level statement, one name of an import or export, or a list's item
+ * @property {string} code
+ * @property {string} comments Those above it
+ * @property {string} shape Equal for parts that differ only in layout, quotes and comments
+ * @property {string | undefined} id What a file may have only once: a guarantee's id, a mistake's title, a name
+ * @property {readonly string[]} declares
+ * @property {readonly string[]} uses The names that it doesn't declare itself
+ * @property {number} line
+ * @property {number} end Its end in the file, in characters
+ * @property {readonly Part[]} items The arguments of an `example`, or the entries of `mistakes`
+ * @property {{ source: string, name: string | undefined }} [from] What it takes from another file
+ */
+
+/** @returns {Part[]} @throws if the text isn't TypeScript */
+export function partsOf(/** @type {string} */ text) {
+  const statements = statementsOf(text);
+  return statements.flatMap((node, i) => {
+    const part = partOf(text, node, statements[i - 1]?.end ?? 0);
+    if (!node.source) return [part];
+    if (!node.specifiers?.length)
+      return [{ ...part, uses: [], from: { source: node.source.value, name: undefined } }];
+    return node.specifiers.map((/** @type {Node} */ each) => ({
+      ...part,
+      ...specifierOf(text, node, each),
+    }));
+  });
+}
+
+/** Whether a file may export a name. With `export *`, it may export any. */
+export function mayExport(/** @type {string} */ text, /** @type {string} */ name) {
+  return statementsOf(text).some(
+    (node) =>
+      node.type === 'ExportAllDeclaration' ||
+      (node.type === 'ExportNamedDeclaration' &&
+        (declaredBy(node).includes(name) ||
+          node.specifiers.some((/** @type {Node} */ each) => each.exported.name === name))),
+  );
+}
+
+function statementsOf(/** @type {string} */ text) {
+  return /** @type {Node[]} */ (parseAst(text, { lang: 'ts', preserveParens: false }).body);
+}
+
+/** @returns {Part} */
+function partOf(/** @type {string} */ text, /** @type {Node} */ node, after = node.start) {
+  const call = node.expression ?? node.declaration;
+  const [callee, first] = [call?.callee?.name, call?.arguments?.[0]];
+  const declares = declaredBy(node);
+  /** @type {Node[]} */
+  const items =
+    callee === 'example' ? call.arguments : (callee === 'mistakes' && first?.properties) || [];
+  const title = GUARANTEES.includes(callee) ? first?.value : (node.key?.value ?? node.key?.name);
+  return {
+    code: text.slice(node.start, node.end),
+    comments: text.slice(after, node.start).trim(),
+    shape: JSON.stringify(node, (key, value) =>
+      LAYOUT.includes(key) ? undefined : typeof value === 'bigint' ? `${value}` : value,
+    ),
+    id: title ? `'${title}'` : callee === 'mistakes' ? 'list of mistakes' : declares[0],
+    declares,
+    uses: [...new Set(usedBy(node))].filter((name) => !declares.includes(name)),
+    line: text.slice(0, node.start).split('\n').length,
+    end: node.end,
+    items: items.map((each) => partOf(text, each)),
+  };
+}
+
+/** One name of an import or export, as a statement of its own. */
+function specifierOf(
+  /** @type {string} */ text,
+  /** @type {Node} */ statement,
+  /** @type {Node} */ { start, end, local, imported, exported },
+) {
+  const source = statement.source.value;
+  const name = exported ? local.name : imported?.name;
+  const kind = (statement.importKind ?? statement.exportKind) === 'type' ? 'type ' : '';
+  const what = name ? `{ ${text.slice(start, end)} }` : text.slice(start, end);
+  const rest = text.slice(statement.source.start, statement.end);
+  const id = exported ? `export ${exported.name}` : local.name;
+  return {
+    code: `${exported ? 'export' : 'import'} ${kind}${what} from ${rest}`,
+    comments: '',
+    shape: `${id} ${name} ${source}`,
+    id,
+    declares: exported ? [] : [local.name],
+    uses: [],
+    from: { source, name },
+  };
+}
+
+/** The names that a declaration or a pattern binds. @returns {string[]} */
+function declaredBy(/** @type {Node | null | undefined} */ node) {
+  if (!node) return [];
+  if (node.type === 'Identifier') return [node.name];
+  return [node[BINDINGS[node.type] ?? 'id']].flat().flatMap(declaredBy);
+}
+
+/** The free variables of a node. @returns {string[]} */
+function usedBy(/** @type {Node} */ node) {
+  if (node.type === 'Identifier')
+    return [node.name, ...(node.typeAnnotation ? usedBy(node.typeAnnotation) : [])];
+  const children = Object.entries(node)
+    .filter(([key]) => node.computed || !['key', 'property', 'label'].includes(key))
+    .flatMap(([, value]) => value)
+    .filter((child) => child?.type);
+  const declarations = children.filter(({ type }) => type.endsWith('Declaration'));
+  const bound = [node.params, node.param, declarations].flat().flatMap(declaredBy);
+  return children.flatMap(usedBy).filter((name) => !bound.includes(name));
+}
+
+const GUARANTEES = ['example', 'safety', 'liveness', 'exhaustive'];
+const LAYOUT = ['start', 'end', 'raw'];
+/** Where a node has the names that it binds, unless that's `id`. @type {Record<string, string>} */
+const BINDINGS = {
+  ExportNamedDeclaration: 'declaration',
+  VariableDeclaration: 'declarations',
+  ObjectPattern: 'properties',
+  Property: 'value',
+  ArrayPattern: 'elements',
+  AssignmentPattern: 'left',
+  RestElement: 'argument',
+};

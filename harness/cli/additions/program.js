@@ -1,0 +1,117 @@
+// @ts-check
+// Carries people's additions from the named folders of `.kata/attempts` into today's files, and prints what it did.
+// It's plain JavaScript, because the shared index is among those files, and the harness is compiled with that.
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join, posix } from 'node:path';
+import { CARRIED, LEFT_OUT } from '../../base/copies.js';
+import { gitKnows } from '../../base/git.js';
+import { inLines } from '../../updater/news.js';
+import { ownSide } from '../../updater/stuck.js';
+import { baseVersion } from './base-version.js';
+import { mergeAdditions } from './merge.js';
+import { mayExport, partsOf } from './parts.js';
+
+/** The files of ours that people are invited to add code to, or once were. */
+const EXTENDED = /^exercises\/(.*\.test|shared\/index)\.ts$|^solutions\/.*\/mistakes\.ts$/;
+
+for (const folder of process.argv.slice(2)) {
+  const problems = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => EXTENDED.test(path))
+    .flatMap((path) => carry(folder, path));
+  if (problems.length > 0) {
+    const last = `To end this reminder, delete ${folder}/${LEFT_OUT}`;
+    writeFileSync(join(folder, LEFT_OUT), `${inLines([...problems, last])}\n`);
+  }
+  writeFileSync(join(folder, CARRIED), '');
+}
+
+/** @returns {string[]} sentences about what stays behind in the copy */
+function carry(/** @type {string} */ folder, /** @type {string} */ path) {
+  const copy = `${folder}/${path}`;
+  // Release 811bf451 has its outages among the exercises.
+  const file = [path, path.replace('/', '/outages/')].find((each) => existsSync(each));
+  const home = file?.endsWith('.test.ts') ? `${dirname(file)}/mine.test.ts` : file;
+  const leaving = (/** @type {string[]} */ ...reasons) => [
+    `The update couldn't carry over some code of yours, so that doesn't run, and gives no points. Your whole file is ${copy}`,
+    ...reasons.map((each) => `- ${each}.`),
+    `Copy what you still need to ${home ?? 'a file of your own'}, and mend it there.${home === file ? '' : ' Points only count in the given test file.'}`,
+  ];
+  const edited = ownSide(textOf(copy));
+  const base = baseVersion('.', path, edited);
+  if (base?.trim() === edited.trim()) return [];
+  if (file === undefined) return leaving(`The kata has no ${path} any more`);
+  if (base === undefined) return leaving("git doesn't have the version that you began with");
+  const current = textOf(file);
+  if (!parsed(edited)) return leaving('It has a syntax error');
+  if (!parsed(current) || !parsed(base)) return leaving(`${file} has a syntax error`);
+
+  const { text, leftOut, hasChanges } = mergeAdditions(
+    { base, edited, current, elsewhere: ownTestsBeside(file) },
+    (from) => exists(file, from),
+  );
+  if (!parsed(text)) return leaving("It doesn't fit into the new file");
+  const news = [];
+  if (text !== current) {
+    const unfinished = join(dirname(folder), `unfinished-${process.pid}`);
+    writeFileSync(unfinished, text, { flush: true });
+    renameSync(unfinished, file);
+    news.push(`${leftOut.length > 0 ? 'Some of what' : 'What'} you had added is back in ${file}.`);
+    // A hand-out is made from the last commit.
+    if (wasCommitted(copy, path)) news.push('You had committed it, so commit it again.');
+  }
+  if (hasChanges)
+    news.push(
+      `You had changed or removed code of ours in ${basename(file)}. That isn't carried over. To do it again, see ${copy}`,
+    );
+  if (news.length > 0) process.stdout.write(`${inLines(news)}\n`);
+  const reasons = leftOut.map(({ line, why }) => `Line ${line}: ${why}`);
+  return reasons.length > 0 ? leaving(...reasons) : [];
+}
+
+/** Whether a file could import this. Packages and `#harness` keep their exports. */
+function exists(
+  /** @type {string} */ file,
+  /** @type {{ source: string, name: string | undefined }} */ { source, name },
+) {
+  if (!source.startsWith('.')) return true;
+  const path = posix.join(dirname(file), source);
+  const released = path.replace('exercises/shared/', 'harness/compat/shared/');
+  return [path.replace(/(\.[jt]s)?$/, '.ts'), `${path}/index.ts`, path, released]
+    .filter((each) => existsSync(each) && statSync(each).isFile())
+    .map(textOf)
+    .some((text) => name === undefined || !parsed(text) || mayExport(text, name));
+}
+
+function ownTestsBeside(/** @type {string} */ file) {
+  return readdirSync(dirname(file))
+    .filter((name) => name.endsWith('.test.ts') && name !== basename(file))
+    .flatMap((name) => parsed(textOf(join(dirname(file), name))) ?? [])
+    .filter(({ code }) =>
+      /^(it|test|describe|example|safety|liveness|exhaustive|yourRuns)\b/.test(code),
+    );
+}
+
+function wasCommitted(/** @type {string} */ copy, /** @type {string} */ path) {
+  const blob = gitKnows('.', 'hash-object', `--path=${path}`, copy);
+  return Boolean(gitKnows('.', 'log', '--full-history', `--find-object=${blob}`, '--', path));
+}
+
+function parsed(/** @type {string} */ text) {
+  try {
+    return partsOf(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function textOf(/** @type {string} */ file) {
+  return readFileSync(file, 'utf8').replaceAll(/^\ufeff|\r(?=\n)/g, '');
+}

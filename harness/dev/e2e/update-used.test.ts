@@ -1,0 +1,189 @@
+import { mkdtempSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { gitKnows } from '../../base/git.js';
+import { remove } from '../../base/platform/files.js';
+import { ROOT } from '../../workspace/system/paths.js';
+import { Folder, killUpdate } from './small-kata.ts';
+
+// Whole checkouts, with edits wherever a screen or a document invites them, and each with the updater that it has.
+
+const RELEASES = [
+  '35043ce',
+  '811bf451',
+  'bdac3c2a',
+  'ebc46307',
+  '2dda2f04',
+  'd500612b',
+  '2e3d4b83',
+];
+const FOLDER = 'exercises/01-lamport-clock';
+const TESTS = `${FOLDER}/lamport-clock.test.ts`;
+const INDEX = 'exercises/shared/index.ts';
+const MISTAKES = 'solutions/01-lamport-clock/mistakes.ts';
+const BEST_RUNS = 'solutions/01-lamport-clock/best-runs.txt';
+const COPY = '.kata/attempts/001';
+
+const ADDED = `
+import { expect, it } from 'vitest';
+import { twice } from '../shared/twice.ts';
+const four = () => twice(2);
+example('my-guarantee', 'Mine.', { points: 7 }, () => void four());
+it('my test', () => expect(four()).toBe(4));
+`;
+const MISTAKE = `  'my mistake': { edit: ['return this.tick();', 'return this;'], breaks: 'sending-is-an-event', lesson: 'Mine.' },\n`;
+const OWN_FILES = {
+  [`${FOLDER}/mine.test.ts`]: "import { it } from 'vitest';\nit('my file', () => {});\n",
+  'exercises/shared/twice.ts': 'export const twice = (n: number) => 2 * n;\n',
+  'exercises/course.txt': '01\n50\n',
+  'exercises/50-double/double.ts': 'export const one = 1;\n',
+  'exercises/50-double/double.test.ts': `import { example } from '#harness';
+import { twice } from '../shared/twice.ts';
+import { one } from './double.ts';
+example('uses-helper', 'Mine.', { points: 100 }, () => void twice(one));\n`,
+};
+
+const around = new Folder(mkdtempSync(join(tmpdir(), 'used ')));
+const ours = new Folder(join(around.root, 'ours'));
+afterAll(() => remove(around.root));
+
+/** Publishes a version that changes each of our files that people have edited. */
+function publish(): void {
+  for (const path of [TESTS, INDEX, MISTAKES])
+    ours.write({ [path]: `// Newer.\n${ours.read(path)}` });
+  for (const path of ['WORKSHOP.md', BEST_RUNS]) ours.write({ [path]: `${ours.read(path)}\n` });
+  ours.commit();
+}
+
+function checkoutOf(version: string): Folder {
+  const checkout = new Folder(mkdtempSync(join(around.root, 'clone ')));
+  checkout.git('clone', '--quiet', '--shared', '--no-checkout', ours.root, '.');
+  checkout.git('reset', '--hard', version);
+  symlinkSync(join(ROOT, 'node_modules'), join(checkout.root, 'node_modules'), 'junction');
+  return checkout.write({ '.git/info/exclude': 'node_modules' });
+}
+
+/** Early releases lack some of the files. */
+function edit(checkout: Folder, path: string, change: (text: string) => string): void {
+  const text = checkout.read(path);
+  if (text !== undefined) checkout.write({ [path]: change(text) });
+}
+
+/** Adds tests, and pastes the file's first table as a run. */
+function withAdditions(tests: string): string {
+  const [run] = /(?<=\()`\n[^`]+`/.exec(tests) ?? [];
+  return tests.replace('drawing, ``', `drawing, ${run}`) + ADDED;
+}
+
+// A copy of the repository may lack the history.
+describe.runIf(RELEASES.every((each) => gitKnows(ROOT, 'cat-file', '-t', each)))(
+  'a used checkout',
+  () => {
+    beforeAll(() => {
+      around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
+      ours.git('symbolic-ref', 'HEAD', 'refs/heads/published');
+      ours.git('reset', gitKnows(ROOT, 'rev-parse', 'HEAD') as string);
+      ours.git(`--work-tree=${ROOT}`, 'add', '--all');
+      ours.git('checkout-index', '--all');
+      publish();
+    });
+
+    test.each(
+      [...RELEASES, 'HEAD'].map((each, i) => [each, i % 2 ? 'committed' : 'saved with CRLF']),
+    )('of %s still runs all that was %s', (release, how) => {
+      const checkout = checkoutOf(release);
+      const own = {
+        ...OWN_FILES,
+        'exercises/50-double/README.md': checkout.read(`${FOLDER}/README.md`),
+        [`${FOLDER}/lamport-clock.ts`]: checkout.read(
+          'solutions/01-lamport-clock/lamport-clock.ts',
+        ),
+      };
+      checkout.write(own);
+      edit(checkout, TESTS, withAdditions);
+      edit(checkout, INDEX, (text) => `${text}export { twice } from './twice.ts';\n`);
+      edit(checkout, MISTAKES, (text) => text.replace(/\}\);\n$/, `${MISTAKE}$&`));
+      edit(checkout, BEST_RUNS, (text) => `${text}mine\n`);
+      edit(checkout, 'WORKSHOP.md', (text) => `${text}\n### My day\n`);
+      if (how === 'committed') checkout.commit();
+      else edit(checkout, TESTS, (text) => text.replaceAll('\n', '\r\n'));
+      const before = new Map(
+        [TESTS, INDEX, MISTAKES, BEST_RUNS, 'WORKSHOP.md'].map((path) => [
+          path,
+          checkout.read(path),
+        ]),
+      );
+      publish();
+
+      const updated =
+        release === '35043ce'
+          ? checkout.run(process.execPath, [join(ours.root, 'harness/updater/create.js')])
+          : checkout.kata(['update']);
+      const said = `${updated} ${checkout.kata(['test', '01', '--runs', '1'])}`;
+      expect(said).toContain(`What you had added is back in ${TESTS}.`);
+      expect(said).not.toMatch(/couldn't carry|isn't carried/);
+      expect(said.includes('commit it again')).toBe(how === 'committed');
+      for (const id of ['my-guarantee', 'it:my-test', 'it:my-file'])
+        expect(said).toContain(`✓ ${id}`);
+      expect(said.includes('✓ your-runs')).toBe(release !== '35043ce');
+      expect(checkout.read(TESTS)).toContain(ours.read(TESTS));
+      expect(checkout.read(TESTS)).toContain("'Mine.', { points: 7 }");
+      expect(checkout.read(INDEX)?.includes('twice')).toBe(release !== '35043ce');
+      expect(checkout.read(MISTAKES)).toContain(MISTAKE);
+      expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
+      for (const [path, text] of Object.entries(own)) expect(checkout.read(path)).toBe(text);
+      for (const [path, text] of before) expect(checkout.read(`${COPY}/${path}`)).toBe(text);
+      remove(checkout.root);
+    });
+
+    test.skipIf(process.platform === 'win32')(
+      'has its additions once after a killed update and a second one, and not after removing them',
+      () => {
+        const checkout = checkoutOf('HEAD').write(OWN_FILES);
+        const additions = () => checkout.read(TESTS)?.replace(ours.read(TESTS) as string, '');
+        edit(checkout, TESTS, withAdditions);
+        publish();
+        killUpdate(checkout, 3);
+        checkout.kata(['update']);
+        const first = additions();
+        expect(first).toMatch(/^\nyourRuns[^]*my-guarantee/);
+        publish();
+        checkout.commit().kata(['update']);
+        expect(additions()).toBe(first);
+        checkout.write({ [TESTS]: ours.read(TESTS) }).kata(['update']);
+        expect(additions()).toBe('');
+      },
+    );
+
+    test('gets back what an earlier update has set aside', () => {
+      const checkout = checkoutOf('HEAD').write(OWN_FILES);
+      checkout.write({ [`${COPY}/${TESTS}`]: checkoutOf('bdac3c2a').read(TESTS) + ADDED });
+      checkout.kata(['update']);
+      expect(checkout.read(TESTS)).toContain('my-guarantee');
+    });
+
+    test.each([
+      [
+        "import { old } from './checks/old.ts';\nold();",
+        /Line \d+: .\/checks\/old.ts has no old any more/,
+      ],
+      ["it('unfinished', (", /It has a syntax error/],
+    ])("is reminded of what can't be carried over: %j", (code, why) => {
+      const checkout = checkoutOf('HEAD');
+      const edited = checkout.read(TESTS) + code;
+      publish();
+      const said = checkout.write({ [TESTS]: edited }).kata(['update']);
+      expect(said).toMatch(why);
+      expect(said).toContain(`Your whole file is ${COPY}/${TESTS}`);
+      expect([checkout.read(`${COPY}/${TESTS}`), checkout.read(TESTS)]).toEqual([
+        edited,
+        ours.read(TESTS),
+      ]);
+      expect(checkout.kata(['update'])).toMatch(why);
+      expect(checkout.write({ [`${COPY}/left-out.txt`]: undefined }).kata(['update'])).not.toMatch(
+        why,
+      );
+    });
+  },
+);

@@ -1,0 +1,40 @@
+// @ts-check
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CARRIED, COPIES, copyNumbers, LEFT_OUT } from '../base/copies.js';
+import { inLines } from './news.js';
+
+/**
+ * Puts back what people had added to the files that an update has replaced. Older updaters only keep a copy of such a
+ * file, so every command calls this first. The work needs packages and the new version's code, so it has its own process.
+ *
+ * @returns {string} what to tell them, as a command's last lines
+ */
+export function carryOver(/** @type {string} */ root) {
+  const folders = copyNumbers(root).map((number) => `${COPIES}/${number}`);
+  const having = (/** @type {string} */ name) => (/** @type {string} */ folder) =>
+    existsSync(join(root, folder, name));
+  const due = folders.filter(
+    (each) => (having('exercises')(each) || having('solutions')(each)) && !having(CARRIED)(each),
+  );
+  // Of two versions of one test, the newer one gets the place.
+  const news = due.length > 0 && existsSync(join(root, PROGRAM)) ? run(root, due.toReversed()) : '';
+  const reminders = folders
+    .filter(having(LEFT_OUT))
+    .map((each) => readFileSync(join(root, each, LEFT_OUT), 'utf8'));
+  return news + reminders.join('');
+}
+
+function run(/** @type {string} */ root, /** @type {readonly string[]} */ folders) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...folders], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  if (status === 0) return stdout;
+  const [, why = 'it was stopped'] = /^\w*Error.*?: (.*)/m.exec(stderr ?? '') ?? [];
+  const failed = `What you had added to our files isn't back yet, so it doesn't run (${why}). It's in ${folders.join(', ')}, and the next command tries again.`;
+  return `${stdout ?? ''}${inLines([failed])}\n`;
+}
+
+const PROGRAM = 'harness/cli/additions/program.js';
