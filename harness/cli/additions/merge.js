@@ -18,10 +18,11 @@ import { partsOf } from './parts.js';
  * @param {{ base: string, edited: string, current: string, elsewhere?: readonly Part[] }} versions `elsewhere` is what
  *   their own files have, so it needn't come back
  * @param {(from: NonNullable<Part['from']>) => boolean} exists whether an import works today
+ * @param {(part: Part) => string | undefined} [misfit] why a part that rests on our checks or solution doesn't fit them
  * @returns {Merged}
  * @throws if a version isn't TypeScript
  */
-export function mergeAdditions(versions, exists) {
+export function mergeAdditions(versions, exists, misfit = () => undefined) {
   const base = partsOf(versions.base);
   const edited = partsOf(versions.edited);
   const current = partsOf(versions.current);
@@ -32,6 +33,14 @@ export function mergeAdditions(versions, exists) {
   /** @type {Map<Part, number>} Where a statement goes, if not at the end. */
   const places = new Map();
   const leftOut = [];
+
+  /** Whether a name is one of ours, and not public. */
+  function mayHaveChanged(/** @type {string} */ name) {
+    const source = declaring(edited, name)?.from?.source;
+    return (
+      name !== 'drawing' && (source?.includes('checks/') ?? declaring(base, name) !== undefined)
+    );
+  }
 
   /** Adds a part and what it uses to `needed`. @returns {string | undefined} why that's impossible */
   function gather(
@@ -49,6 +58,8 @@ export function mergeAdditions(versions, exists) {
       needed.set(part, `const ${part.id} = (text: string) => () => drawing(text);`);
       return undefined;
     }
+    const objection = (part.edits.length > 0 || part.uses.some(mayHaveChanged)) && misfit(part);
+    if (objection) return objection;
     needed.set(part, part.code);
     for (const name of part.uses) {
       const used = declaring(edited, name);

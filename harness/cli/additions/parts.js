@@ -14,6 +14,7 @@ import { parseAst } from 'rolldown/parseAst';
  * @property {number} line
  * @property {number} end Its end in the file, in characters
  * @property {readonly Part[]} items The arguments of an `example`, or the entries of `mistakes`
+ * @property {readonly string[][]} edits What an entry of `mistakes` replaces, and by what
  * @property {{ source: string, name: string | undefined }} [from] What it takes from another file
  */
 
@@ -67,8 +68,21 @@ function partOf(/** @type {string} */ text, /** @type {Node} */ node, after = no
     uses: [...new Set(usedBy(node))].filter((name) => !declares.includes(name)),
     line: text.slice(0, node.start).split('\n').length,
     end: node.end,
+    edits: editsIn(
+      node.value?.properties?.find((/** @type {Node} */ { key }) => key?.name === 'edit')?.value,
+    ),
     items: items.map((each) => partOf(text, each)),
   };
+}
+
+/** Only those that are written as plain strings. @returns {string[][]} */
+function editsIn(/** @type {Node | undefined} */ list) {
+  /** @type {Node[]} */
+  const elements = list?.elements ?? [];
+  const texts = elements.map((each) =>
+    each?.quasis?.length === 1 ? each.quasis[0].value.cooked : each?.value,
+  );
+  return typeof texts[0] === 'string' ? [texts] : elements.flatMap(editsIn);
 }
 
 /** One name of an import or export, as a statement of its own. */

@@ -16,6 +16,7 @@ import { inLines } from '../../updater/news.js';
 import { ownSide } from '../../updater/stuck.js';
 import { baseVersion } from './base-version.js';
 import { mergeAdditions } from './merge.js';
+import { mistypedParts, staleMistakes } from './misfits.js';
 import { mayExport, partsOf } from './parts.js';
 
 /** The files of ours that people are invited to add code to, or once were. */
@@ -53,11 +54,17 @@ function carry(/** @type {string} */ folder, /** @type {string} */ path) {
   if (!parsed(edited)) return leaving('It has a syntax error');
   if (!parsed(current) || !parsed(base)) return leaving(`${file} has a syntax error`);
 
+  const versions = { base, edited, current, elsewhere: ownTestsBeside(file) };
+  const trial = mergeAdditions(versions, (from) => exists(file, from)).text;
+  if (!parsed(trial)) return leaving("It doesn't fit into the new file");
+  const findMisfits = basename(file) === 'mistakes.ts' ? staleMistakes : mistypedParts;
+  /** @type {import('./misfits.js').Misfits | undefined} */
+  let misfits;
   const { text, leftOut, hasChanges } = mergeAdditions(
-    { base, edited, current, elsewhere: ownTestsBeside(file) },
+    versions,
     (from) => exists(file, from),
+    ({ shape }) => (misfits ??= findMisfits(file, trial)).get(shape),
   );
-  if (!parsed(text)) return leaving("It doesn't fit into the new file");
   const news = [];
   if (text !== current) {
     const unfinished = join(dirname(folder), `unfinished-${process.pid}`);

@@ -156,6 +156,16 @@ describe.runIf(RELEASES.every((each) => gitKnows(ROOT, 'cat-file', '-t', each)))
       },
     );
 
+    test('goes without a mistake that would keep the game from loading', () => {
+      const checkout = checkoutOf('HEAD');
+      edit(checkout, MISTAKES, (text) =>
+        text.replace(/\}\);\n$/, `${MISTAKE.replace('tick', 'gone')}$&`),
+      );
+      publish();
+      expect(checkout.kata(['update'])).toContain("its edit doesn't fit today's solution");
+      expect(checkout.read(MISTAKES)).toBe(ours.read(MISTAKES));
+    });
+
     test('gets back what an earlier update has set aside', () => {
       const checkout = checkoutOf('HEAD').write(OWN_FILES);
       checkout.write({ [`${COPY}/${TESTS}`]: checkoutOf('bdac3c2a').read(TESTS) + ADDED });
@@ -168,6 +178,7 @@ describe.runIf(RELEASES.every((each) => gitKnows(ROOT, 'cat-file', '-t', each)))
         "import { old } from './checks/old.ts';\nold();",
         /Line \d+: .\/checks\/old.ts has no old any more/,
       ],
+      ["example('mine', '', {}, lamport.gone());", /Line \d+: it doesn't fit the types/],
       ["it('unfinished', (", /It has a syntax error/],
     ])("is reminded of what can't be carried over: %j", (code, why) => {
       const checkout = checkoutOf('HEAD');

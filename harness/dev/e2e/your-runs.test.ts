@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { asTest, OWN_TESTS } from '../../engine/contracts/game.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -42,4 +43,27 @@ test('a run that has lost its first line is no pass', () => {
   const { said, exitCode } = checkout.told('test', '05', 'your-runs', '--from', 'solutions');
   expect(said).toContain('Copy run 1 from the game again, with its first line.');
   expect(exitCode).toBe(1);
+});
+
+const WRONG = RUN.replace('p2 proposes x', 'p2 proposes y');
+const given = join(checkout.root, relative(ROOT, original));
+const mine = join(given, '..', OWN_TESTS);
+
+test.each([
+  ['first', WRONG, RUN],
+  ['second', RUN, WRONG],
+])('of two calls in the given file, the %s counts', (_, first, second) => {
+  paste(first);
+  writeFileSync(given, asTest(second, 'further'), { flag: 'a' });
+  const { said, exitCode } = checkout.told('test', '05', 'your-runs', '--from', 'solutions');
+  expect(said).toContain('✗ your-runs');
+  expect(exitCode).toBe(1);
+});
+
+test("the game's code works in a file of their own, also for a third run", () => {
+  paste('');
+  writeFileSync(mine, asTest(RUN, 'first') + asTest(RUN, 'further') + asTest(WRONG, 'further'));
+  const told = (id: string) => checkout.told('test', '05', id, '--from', 'solutions').said;
+  expect(told('your-runs')).toContain('✓ your-runs');
+  expect(told('your-runs:3')).toContain('✗ your-runs:3');
 });

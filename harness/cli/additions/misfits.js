@@ -1,0 +1,60 @@
+// @ts-check
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { removeFile } from '../../base/platform/files.js';
+import { partsOf } from './parts.js';
+
+// An addition may find all its names, and still not fit. It could then keep a whole exercise or its game from loading.
+
+/** @typedef {Map<string, string>} Misfits Why a part doesn't fit, by its shape */
+
+/** The parts of a merged file that call or read something in a way that its type doesn't allow. @returns {Misfits} */
+export function mistypedParts(/** @type {string} */ file, /** @type {string} */ text) {
+  // Beside the file, so that its imports work.
+  const trial = join(dirname(file), `.merged-${process.pid}.ts`);
+  writeFileSync(trial, text);
+  const { stdout } = spawnSync(process.execPath, [...TSC, trial], { encoding: 'utf8' });
+  removeFile(trial);
+  const errors = [...stdout.matchAll(/\.merged-\d+\.ts\((\d+),\d+\): error TS(\d+)/g)];
+  const lines = errors.flatMap(([, line, code]) =>
+    MISUSES.includes(Number(code)) ? Number(line) : [],
+  );
+  return new Map(
+    partsOf(text)
+      .flatMap((part) => [part, ...part.items])
+      .filter(({ line, code }) =>
+        lines.some((at) => at >= line && at < line + code.split('\n').length),
+      )
+      .map(({ shape }) => [shape, "it doesn't fit the types of today's checks"]),
+  );
+}
+
+/** The entries of a `mistakes.ts` that edit code which the solution doesn't have. @returns {Misfits} */
+export function staleMistakes(/** @type {string} */ file, /** @type {string} */ text) {
+  const path = join(dirname(file), `${basename(dirname(file)).replace(/^\d\d-/, '')}.ts`);
+  if (!existsSync(path)) return new Map();
+  const solution = bare(readFileSync(path, 'utf8'));
+  const isStale = (/** @type {import('./parts.js').Part} */ { edits }) => {
+    let code = solution;
+    for (const [from = '', to = ''] of edits) {
+      if (!code.includes(bare(from))) return true;
+      code = code.replace(bare(from), () => bare(to));
+    }
+    return false;
+  };
+  const stale = partsOf(text).flatMap(({ items }) => items.filter(isStale));
+  return new Map(stale.map(({ shape }) => [shape, "its edit doesn't fit today's solution"]));
+}
+
+/** An edit may quote the solution with or without the comments that mark its steps. */
+function bare(/** @type {string} */ code) {
+  return code.replaceAll(/\/\/.*|\s/g, '');
+}
+
+const TSC =
+  'node_modules/typescript/bin/tsc --ignoreConfig --noEmit --pretty false --module nodenext --allowImportingTsExtensions --skipLibCheck'.split(
+    ' ',
+  );
+/** A wrong value, member, call or number of arguments. Working code often has other errors, such as a missing type. */
+const MISUSES = [2322, 2339, 2345, 2349, 2551, 2554, 2555, 2559, 2739, 2740, 2741, 2769];
