@@ -67,6 +67,7 @@ export function cluster(size: number, rows: readonly Row[]) {
  * unfinished, not as wrong. @throws ToDo
  */
 export function requireAllSteps(): void {
+  // No slip: only this call matters, so no time has to pass.
   simulate({ processes: { s1: RaftServer } }).call('s1', 'commits', (server) => {
     server.advanceCommitIndex?.();
     server.applyCommitted?.();

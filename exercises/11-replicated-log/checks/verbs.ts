@@ -89,6 +89,7 @@ export const verbs = [
 
   // Old AppendEntries and their replies arrive: all that a server has sent, the oldest last, or only one.
   verb(
+    // No slip: a cell is compared if old messages change a log, and they never change the solution's.
     '{who} repeats[ its {which:first|last} message]',
     { cells: ['{log}', 'gets it'] },
     (run, row) => repeatMessages(run, row, row.which),

@@ -39,7 +39,9 @@ export function scheduleWith(invariants: NamedInvariants) {
   const plain = new Protocol({ ...definition, invariants, variants: asDrawn });
   return (text: string) => () => {
     // `isWritten` plays the table, and returns false if it reaches a step that the attendee hasn't written yet.
-    if (!isWritten(reading.schedule(text))) plain.schedule(text)();
+    if (isWritten(reading.schedule(text))) return;
+    // No slip: the solution and its mistakes can all read.
+    plain.schedule(text)();
   };
 }
 

@@ -15,6 +15,7 @@ export const marks = (...facts: ({ readonly index: number } | undefined)[]) =>
 
 /** The sentence and the marks for the read that the linearizability checker couldn't place. */
 export function explainStaleRead(answer: Refutation, history: ReadHistory) {
+  // No slip: no known history is that long.
   if (answer.verdict === 'not decided') throw new Error('a history took too long to judge');
   // `blocked` is the operation whose result no order explains. `witness` is a small part of the history that's already
   // wrong.

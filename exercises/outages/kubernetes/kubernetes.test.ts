@@ -57,7 +57,7 @@ function system(versions: [number, number, number], before: string[], after: str
       start: false,
       next: (wasNew: boolean, { about }: { about: unknown }) =>
         String(about) === String(after) || (wasNew && violated(wentBack)),
-      end: (isNew: boolean) => isNew || violated("worker never follows anna's new list."),
+      end: (isNew: boolean) => void (isNew || violated("worker never follows anna's new list.")),
     },
   };
 }

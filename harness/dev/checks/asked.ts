@@ -11,6 +11,9 @@ export const isAll = only === undefined;
 /** Not in the quick tier. For a single exercise neither, because a difference in a browser is the harness's fault. */
 export const comparesWithBrowser = isAll && process.env['KATA_NO_BROWSER'] === undefined;
 
+/** Whether this is a plain `npm run verify`, which leaves out what's slow. */
+export const isQuick = isAll && !comparesWithBrowser;
+
 /** With `--fix`, a check records what it would otherwise compare. */
 export const records = process.env['KATA_UPDATE'] !== undefined;
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { assert, describe, test } from 'vitest';
 import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { placeOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { askedExercises } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
@@ -23,7 +24,7 @@ describe.each(askedExercises)('doing nothing in $id', (exercise) => {
     ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
     assert(
       holding.length === 0,
-      `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => id).join(', ')}.\n` +
+      `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => `${id} in ${placeOf(exercise, id)}`).join(', ')}.\n` +
         'Make each ask for something that only a written step can do, such as an answer: with `covers`, or in its check.',
     );
   });

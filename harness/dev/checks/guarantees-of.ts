@@ -7,6 +7,7 @@ import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type * as judging from '../../engine/guarantee/judge.ts';
 import type * as walking from '../../engine/guarantee/walk-through.ts';
+import type * as using from '../../engine/slips/usage.ts';
 import type { TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
@@ -15,6 +16,7 @@ const asCompiled = async (file: string): Promise<unknown> =>
   import(/* @vite-ignore */ new URL(file, await ensureCompiled()).href);
 const { testsOf } = (await asCompiled('attempt/load.js')) as typeof loading;
 export const { judge } = (await asCompiled('engine/guarantee/judge.js')) as typeof judging;
+export const { Usage } = (await asCompiled('engine/slips/usage.js')) as typeof using;
 export const { routeOf, walkThrough } = (await asCompiled(
   'engine/guarantee/walk-through.js',
 )) as typeof walking;
@@ -28,10 +30,14 @@ export async function guaranteesOf(
   path: string,
   code = readFileSync(path, 'utf8'),
 ): Promise<readonly Guarantee[]> {
-  const tests =
-    tried.get(exercise.id) ?? compileTests(exercise).then((each) => testsOf(each, evaluate));
+  const tests = tried.get(exercise.id) ?? compileTests(exercise).then(loaderOf);
   tried.set(exercise.id, tests);
   return (await tests)({ code, path });
+}
+
+/** Returns the function that collects the guarantees of compiled tests for an attempt. */
+export function loaderOf(tests: loading.CompiledTests): ReturnType<typeof testsOf> {
+  return testsOf(tests, evaluate);
 }
 
 /** The guarantee that has to catch a mistake, for the solution with that mistake in it. @throws Error if there's none */

@@ -9,6 +9,8 @@ import { applyMistake, type Edit } from '../../engine/guarantee/mistakes.ts';
 import type { Route } from '../../engine/guarantee/walk-through.ts';
 import { allOutages, askedOutages } from './asked.ts';
 import { guaranteesOf, judge, routeOf, walkThrough } from './guarantees-of.ts';
+import { expectNoSlips } from './no-slips.ts';
+import { vacuityOf } from './vacuity.ts';
 
 /** In all files of an outage. It's read and fixed in ten minutes. */
 const MAX_LINES = 180;
@@ -97,6 +99,18 @@ describe.each(askedOutages.map((each) => [each.id, each] as const))(
         verdict === 'violated',
         `The README calls this wrong, but its verdict is "${verdict}". Either the answer is right, or the test has to notice it.\n${story}`,
       );
+    });
+
+    test('has no slip in its checks', async ({ annotate }) => {
+      const code = readFileSync(exercise.stub, 'utf8');
+      const [fixed = code, ...others] = [...diffsIn(right), ...diffsIn(wrong)].map((edit) =>
+        edited(edit)(code),
+      );
+      const answers = {
+        right: fixed,
+        wrong: [code, idle(code), ...others].map((each) => ({ code: each })),
+      };
+      await expectNoSlips(exercise, await vacuityOf(exercise, answers, 'names'), annotate);
     });
 
     test('is small', () => {

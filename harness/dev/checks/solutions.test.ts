@@ -4,11 +4,13 @@ import { assert, describe, expect, test } from 'vitest';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { run } from '../../workspace/runner/run.ts';
 import { filesOf } from '../verify/files.ts';
-import { slipsWithPlaces } from '../verify/slip-places.ts';
+import { placeOf, slipsOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
-import { askedExercises } from './asked.ts';
+import { askedExercises, isQuick } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
+import { expectNoSlips } from './no-slips.ts';
+import { answersTo, vacuityOf } from './vacuity.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 const sameInBrowser = await withBrowser();
@@ -30,11 +32,15 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
     });
 
     test('has no slip in its checks', async ({ annotate }) => {
-      const slips = slipsWithPlaces(exercise, outcomes);
-      // An instructor's exercise for an older release has no declared verbs, and must stay green.
-      const isStrict = isOurs(exercise) || unwritten[0]?.names?.isStrict;
-      assert(!isStrict || slips.length === 0, slips.join('\n'));
-      for (const slip of slips) await annotate(slip, 'warning');
+      // The mistakes of all our exercises take too long for the quick tier.
+      if (isQuick && isOurs(exercise))
+        return expectNoSlips(exercise, slipsOf(exercise, outcomes), annotate);
+      const slips = await vacuityOf(
+        exercise,
+        await answersTo(exercise),
+        isOurs(exercise) ? 'names' : 'lines',
+      );
+      await expectNoSlips(exercise, slips, annotate);
     });
 
     test('is worth 100 points', () => {
@@ -45,7 +51,7 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
       const { verdict, story } = judge(guarantee);
       // The solution's test has already failed with this error.
       if (outcomes.some((each) => each.id === guarantee.id && each.verdict === 'error')) return;
-      const advice = `Its verdict is "${verdict}" for the stub. In ${testFile}, let each guarantee reach a step before it judges.`;
+      const advice = `Its verdict is "${verdict}" for the stub. In ${placeOf(exercise, guarantee.id)}, let the guarantee reach a step before it judges.`;
       assert(verdict === 'to do', `${advice}\n${story}`);
     });
 

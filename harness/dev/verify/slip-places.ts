@@ -1,43 +1,118 @@
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Slip } from '../../engine/slips/slips.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { checkFiles } from '../../workspace/exercises/check-files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
-/** The slips of some outcomes, each once: `exercises/…/runs.ts:19, in repair: A row names …`. */
-export function slipsWithPlaces(
+export interface PlacedSlip {
+  /** `exercises/…/runs.ts:19` */
+  readonly place: string;
+  /** The guarantees whose runs show it. */
+  readonly ids: readonly string[];
+  readonly sentence: string;
+}
+
+export function slipsOf(exercise: Exercise, outcomes: readonly Outcome[]): readonly PlacedSlip[] {
+  return outcomes.flatMap(({ id, slips = [] }) => slips.map((slip) => placed(exercise, id, slip)));
+}
+
+export function placed(
   exercise: Exercise,
-  outcomes: readonly Outcome[],
-): readonly string[] {
+  id: string,
+  { sentence, quotes, related }: Slip,
+): PlacedSlip {
+  const place = placeOf(exercise, id, quotes);
+  const all = linesOf(exercise);
+  const begin = all.findIndex((line) => placeText(line) === place);
+  const near = [
+    ...all.slice(begin, begin + LINES_AFTER),
+    ...all.slice(0, begin).slice(-LINES_BEFORE),
+  ];
+  const other =
+    related && near.find(({ file, text }) => file === all[begin]?.file && text.includes(related));
+  const also = other && placeText(other) !== place ? ` Also look at ${placeText(other)}.` : '';
+  return { place, ids: [id], sentence: sentence + also };
+}
+
+/** A related line is in the body of a guarantee or a verb, or in the generator just above it. */
+const LINES_AFTER = 25;
+const LINES_BEFORE = 10;
+
+/** Each slip once: `exercises/…/runs.ts:19, in repair: A row names …`. */
+export function slipLines(slips: readonly PlacedSlip[]): readonly string[] {
   const told = new Map<string, string>();
-  for (const { id, slips = [] } of outcomes) {
-    for (const { sentence, quotes } of slips) {
-      const place = placeOf(exercise, id, quotes);
-      if (!told.has(place + sentence))
-        told.set(place + sentence, `${place}, in ${id}: ${sentence}`);
-    }
+  for (const { place, ids, sentence } of slips) {
+    const where = [place, ...ids.slice(0, MAX_IDS)].join(', in ');
+    if (!told.has(place + sentence)) told.set(place + sentence, `${where}: ${sentence}`);
   }
   return [...told.values()];
 }
 
-/** Searches from the guarantee on, for a line with all quotes, or else with the first. Default: the guarantee's line. */
-function placeOf(exercise: Exercise, id: string, quotes: readonly string[]): string {
-  const all = checkFiles(exercise).flatMap((file) =>
-    readFileSync(file, 'utf8')
-      .split('\n')
-      .map((text, i) => ({ text, file, number: i + 1 })),
+/** An invariant is in the runs of nearly all guarantees. */
+const MAX_IDS = 3;
+
+/**
+ * Searches from the guarantee on, for a line with all quotes, or else with the first. Default: the guarantee's line.
+ *
+ * @param nth which of the guarantees with this id, from 0
+ */
+export function placeOf(
+  exercise: Exercise,
+  id: string,
+  quotes: readonly string[] = [],
+  nth = 0,
+): string {
+  const all = linesOf(exercise);
+  const heads = all.filter(({ text }) =>
+    text.replace(/^\s*([\w.]+\()?/, '').startsWith(`'${id}',`),
   );
-  const declares = (text: string) => text.replace(/^\s*(\w+\()?/, '').startsWith(`'${id}',`);
-  const begin = Math.max(
-    0,
-    all.findIndex(({ text }) => declares(text)),
-  );
+  const begin = Math.max(0, all.indexOf(heads[nth]!));
   const lines = [...all.slice(begin), ...all.slice(0, begin)];
   const find = (some: readonly string[]) =>
     lines.find(({ text }) => some.every((quote) => hasWords(text, quote)));
-  const { file, number } = find(quotes) ?? find(quotes.slice(0, 1)) ?? lines[0]!;
-  return `${relative(ROOT, file).replaceAll('\\', '/')}:${number}`;
+  return placeText(find(quotes) ?? find(quotes.slice(0, 1)) ?? lines[0]!);
+}
+
+/** The first line of an exercise's known mistakes that has this text. */
+export function placeInMistakes({ solution }: Exercise, quote: string): string {
+  const file = join(dirname(solution), 'mistakes.ts');
+  const [before = ''] = readFileSync(file, 'utf8').split(quote);
+  return placeText({ file, line: before.split('\n').length });
+}
+
+export function placesWith(exercise: Exercise, pattern: RegExp): readonly string[] {
+  return linesOf(exercise)
+    .filter(({ text }) => pattern.test(text))
+    .map(placeText);
+}
+
+/** The lines with such a comment above them. */
+export function placesBelow(exercise: Exercise, comment: RegExp): readonly string[] {
+  return linesOf(exercise)
+    .filter(({ above }) => comment.test(above))
+    .map(placeText);
+}
+
+export function placeText({
+  file,
+  line,
+}: {
+  readonly file: string;
+  readonly line: number;
+}): string {
+  return `${relative(ROOT, file).replaceAll('\\', '/')}:${line}`;
+}
+
+/** The lines of an exercise's checks, without those that are comments. */
+function linesOf(exercise: Exercise) {
+  return checkFiles(exercise).flatMap((file) =>
+    readFileSync(file, 'utf8')
+      .split('\n')
+      .map((text, i, all) => ({ text, file, line: i + 1, above: all[i - 1] ?? '' }))
+      .filter(({ text }) => !/^\s*(\/\/|\/?\*)/.test(text)),
+  );
 }
 
 /** A misspelt word is often a part of the right one, so only whole words count. */

@@ -1,6 +1,7 @@
 import type { DiskLoss } from '../simulator/disk.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
+import { usage } from '../slips/usage.ts';
 import type { Links } from '../simulator/trace.ts';
 
 /**
@@ -83,6 +84,7 @@ export function inflict(plan: FaultPlan, world: Simulation<never>): void {
     // Check this now. Otherwise a wrong name would only show up when its fault is due, if ever.
     const stranger = namedIn(fault).find((id) => !world.ids.includes(id));
     if (stranger !== undefined) {
+      declareProcess(stranger);
       throw new RangeError(
         `fault '${describeFault(fault)}': there is no process ${stranger}; there are ${world.ids.join(', ')}`,
       );
@@ -258,11 +260,22 @@ const LENGTHS = new Set(['forMs', 'downMs', 'byMs', 'afterMs']);
 
 /** The faults that only concern these processes. So one generated plan works for clusters of several sizes. */
 export function within(ids: readonly ProcessId[], plan: FaultPlan): FaultPlan {
+  if (usage) {
+    plan.flatMap(namedIn).forEach(declareProcess);
+    for (const id of ids) usage.use(`process ${id}`);
+  }
   return plan.flatMap((fault): FaultPlan => {
     if (fault.kind === 'partition') {
       const groups = fault.groups.map((group) => group.filter((id) => ids.includes(id)));
       return [{ ...fault, groups }];
     }
     return namedIn(fault).every((id) => ids.includes(id)) ? [fault] : [];
+  });
+}
+
+function declareProcess(id: ProcessId): void {
+  usage?.declare(`process ${id}`, {
+    sentence: `A fault names '${id}', but no cluster has that process, so the fault never happens.`,
+    quotes: [`'${id}'`],
   });
 }

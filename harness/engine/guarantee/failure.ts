@@ -12,6 +12,7 @@ import { RunStopped } from '../simulator/event-loop.ts';
 import { blamed, blamedCheck, checkLineIn, whereIn } from '../simulator/stack.ts';
 import { STEPS, type Trace } from '../simulator/trace.ts';
 import { CannotLoad } from './attempted.ts';
+import { refusePromise } from '../slips/results.ts';
 import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './todo.ts';
 import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion } from './verdict.ts';
@@ -47,10 +48,8 @@ export function failureIn(
   try {
     const returned = withSettings({ seed }, () => inCheck(id, run));
     if (running.broken !== undefined) throw running.broken;
-    // Anything that it finds after an await comes too late, so it would always hold.
-    if (!(returned instanceof Promise)) return undefined;
-    returned.catch(() => {});
-    return withoutRun('error', 'The check returned a promise. Remove async and await from it.');
+    refusePromise(returned, 'The check');
+    return undefined;
   } catch (error) {
     return {
       ...failureFrom(error),

@@ -6,6 +6,7 @@ import type { Check } from './given.ts';
 import type { Topic } from './heading.ts';
 import { type Proof, proofIn } from './proof.ts';
 import { beginRuleNames, type RuleNames } from '../slips/rule-names.ts';
+import { refusePromise } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
 
 export type GuaranteeKind = 'example' | 'safety' | 'liveness' | 'exhaustive';
@@ -107,7 +108,8 @@ export function exhaustive<
     | readonly (Exploration<P, Seen, Kind> & KnownOnly<InList>)[],
 ): void {
   const covers = Object.fromEntries((options.covers ?? []).map((name) => [name, 1]));
-  const explorations = () => [systems()].flat() as unknown as readonly Exploration<never>[];
+  const explorations = () =>
+    [refusePromise(systems(), 'The check')].flat() as unknown as readonly Exploration<never>[];
   register(
     'exhaustive',
     id,

@@ -1,5 +1,7 @@
 import type { Lists } from '../faults/lists.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { objectionIn, refusePromise } from '../slips/results.ts';
+import { refuseSlip } from '../slips/slips.ts';
 import { type Check, given } from './given.ts';
 import { stuck, violated } from './verdict.ts';
 
@@ -53,16 +55,17 @@ export function property<
     const generated = Object.fromEntries(
       names.map((name, i) => [name, values[i] ?? []]),
     ) as Generated<G>;
+    if (sizes?.length === 0) refuseSlip('Its sizes are empty, so nothing is played.', 'sizes');
     for (const size of sizes ?? [undefined as Size]) {
-      const played = run(generated, size);
-      report(violated, invariant?.(played), played.trace);
-      report(stuck, eventually?.(played), played.trace);
+      const played = refusePromise(run(generated, size), "The function 'run'");
+      report(violated, objectionIn(invariant?.(played), 'invariant'), played.trace);
+      report(stuck, objectionIn(eventually?.(played), 'eventually'), played.trace);
     }
   });
 }
 
-function report(fail: typeof stuck, violation: Violation, trace: Trace): void {
+function report(fail: typeof stuck, violation: Exclude<Violation, string>, trace: Trace): void {
   if (!violation) return;
-  const [sentence, ...at] = typeof violation === 'string' ? [violation] : violation;
+  const [sentence, ...at] = violation;
   fail(sentence, trace, ...at);
 }

@@ -1,3 +1,4 @@
+import { discardResult, refusePromise } from '../slips/results.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import type { UntimedEvent, StateMonitor } from './exploration.ts';
 import { copyFields } from './fields.ts';
@@ -34,7 +35,7 @@ export class MonitorStates {
   /** Whether a run may end like this. */
   mayEnd(seen: number): boolean {
     try {
-      this.#watch.end?.(this.#seen.all[seen]);
+      discardResult(this.#watch.end?.(this.#seen.all[seen]), "The watch's end");
       return true;
     } catch {
       forgetBroken();
@@ -54,7 +55,7 @@ export class MonitorStates {
     let value = Array.isArray(kept) ? [...kept] : kept;
     try {
       for (const event of this.#eventLists[happened] as readonly UntimedEvent[]) {
-        value = this.#watch.next(value, event);
+        value = refusePromise(this.#watch.next(value, event), "The watch's next");
       }
     } catch {
       // The monitor throws again when the counterexample is replayed.

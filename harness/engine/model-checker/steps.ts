@@ -1,3 +1,4 @@
+import { discardResult } from '../slips/results.ts';
 import type { DiskLoss, SavedDisk } from '../simulator/disk.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
@@ -177,7 +178,10 @@ export class Steps {
     const processes = all.map((local, i) => [this.ids[i], this.#sandboxes[i]?.at(local)]);
     // A run that has only used up its timeouts isn't over.
     const isWaiting = all.some(({ timers }) => timers.length > 0);
-    watch.state(Object.fromEntries(processes), isWaiting ? 'any' : moment);
+    discardResult(
+      watch.state(Object.fromEntries(processes), isWaiting ? 'any' : moment),
+      "The watch's state",
+    );
   }
 
   /** The timers that may run out next: all but those that are certainly due after another one. */

@@ -19,6 +19,7 @@ import {
 import { collect, type GuaranteeOptions } from '../guarantee/guarantee.ts';
 import { judge } from '../guarantee/judge.ts';
 import { withSlips } from './slips.ts';
+import { Usage } from './usage.ts';
 
 type Ping = { readonly type: 'ping' };
 type Definition = ProtocolDefinition<Ping, string>;
@@ -85,8 +86,10 @@ const naming =
 
 async function judged(verbs: Definition['verbs'], file: TestFile) {
   const [guarantee] = await collect(async () => file(pings(verbs)));
-  const { verdict, slips = [] } = judge(guarantee!);
-  return [verdict, slips[0]?.sentence];
+  const usage = new Usage();
+  const { verdict, slips = [] } = usage.during('it', () => judge(guarantee!));
+  const unused = usage.unused.filter(({ key }) => key.startsWith('rows'));
+  return [verdict, [...slips, ...unused][0]?.sentence];
 }
 
 test.each([
@@ -138,10 +141,10 @@ test.each([
 test.each([
   ['has no rows', drawn(HEAD)],
   ['never called', (protocol: Pings) => example('it', '', {}, () => protocol.schedule(HEAD))],
-  ['played no row in 40', generated()],
-  ['played no row in 40', generated(row('s1 flies'))],
-  ['played no row in 40', inProperty(row('s3 pings'))],
-  ["40 rows like 's1 flies'", generated(row('s1 pings'), row('s1 flies'))],
+  ['played no row', generated()],
+  ['played no row', generated(row('s1 flies'))],
+  ['played no row', inProperty(row('s3 pings'))],
+  ["rows like 's1 flies'", generated(row('s1 pings'), row('s1 flies'))],
 ])('a run that tests nothing is recorded: %s', async (words, file) => {
   expect(await judged(DECLARED, file)).toEqual(['holds', expect.stringContaining(words)]);
 });

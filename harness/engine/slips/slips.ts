@@ -5,6 +5,8 @@ export interface Slip {
   readonly sentence: string;
   /** Texts that stand in the line with the slip, the most telling one first. Compiled checks have no line numbers. */
   readonly quotes: readonly string[];
+  /** A text of a second line that may be the cause, which `verify` names if it finds one. */
+  readonly related?: string | undefined;
 }
 
 /** Ends a check that has a slip. Its verdict is *error*. */
@@ -12,7 +14,12 @@ export class SlipError extends Error {}
 
 /** Records a slip, and lets the check go on. Checks that were written for an older release keep their verdicts that way. */
 export function noteSlip(sentence: string, ...quotes: readonly string[]): void {
-  noted?.set(sentence, { sentence, quotes });
+  recordSlip({ sentence, quotes });
+}
+
+/** Records a slip that has more than `noteSlip` takes. */
+export function recordSlip(slip: Slip): void {
+  noted?.set(slip.sentence, slip);
 }
 
 /** Records a slip, and ends the check. @throws SlipError always */

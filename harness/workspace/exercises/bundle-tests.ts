@@ -19,11 +19,13 @@ export interface Bundle extends CompiledTests {
  * Compiles a file of an exercise, with all that it imports, to one CommonJS module.
  *
  * @param onRead gets each file just before it's read
+ * @param replaced the code to take in place of a file's own, by its path
  */
 export async function bundleTests(
   exercise: Exercise,
   input: string,
   onRead: (path: string) => void,
+  replaced?: ReadonlyMap<string, string>,
 ): Promise<Bundle> {
   const { id, file, test } = exercise;
   const build = await rolldown({
@@ -40,6 +42,7 @@ export async function bundleTests(
     logLevel: 'silent',
     plugins: [
       withTests(input, test),
+      replaced && { name: 'kata:replaced', load: (path) => replaced.get(resolve(path)) },
       {
         name: 'kata:files',
         load: (path) => void (isAbsolute(path) && onRead(path)),

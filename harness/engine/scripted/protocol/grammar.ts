@@ -12,6 +12,8 @@ export interface ParsedRow<R> {
   /** The names of the arguments that are processes or roles. */
   readonly actors: readonly string[];
   readonly play: Play<R>;
+  /** The verb, unless it's a plain function of an older release. */
+  readonly declared?: Verb<R>;
 }
 
 /** Which rows and cells a protocol has. */

@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../simulator/process.ts';
 import type { Trace } from '../../simulator/trace.ts';
+import { usage } from '../../slips/usage.ts';
 import type { Happened } from '../invariants.ts';
 import { same } from '../same.ts';
 
@@ -169,6 +170,7 @@ export function factIn<M extends Typed>(
   observes?: readonly string[],
 ) {
   const { kind } = event;
+  if (usage?.isSolution) countType(event, messages, observes);
   if (observes?.includes(kind) === false) return undefined;
   if (kind === 'step') return stamped<M>('call', event, event);
   if (kind !== 'send' && kind !== 'deliver')
@@ -178,6 +180,21 @@ export function factIn<M extends Typed>(
   const fields = type === 'other' ? { ...message, ownType: message?.type } : message;
   if (kind === 'send') return stamped<M>(type, event, fields, event.to);
   return stamped<M>((GOT[type] ??= `got ${type}`), event, fields, event.from);
+}
+
+/** Tells `verify` which types of facts the rules see, and which ones `messages` or `observes` hides from them. */
+function countType(
+  { kind, message }: Happened,
+  messages: readonly Typed[],
+  observes?: readonly string[],
+): void {
+  const own =
+    kind === 'send' || kind === 'deliver' ? (message as Typed | undefined)?.type : undefined;
+  const type = kind === 'step' ? 'call' : kind === 'deliver' ? `got ${own}` : (own ?? kind);
+  const isListed = own === undefined || messages.some((each) => each.type === own);
+  usage?.use(
+    `${isListed && observes?.includes(kind) !== false ? 'seen' : 'hidden'} ${usage.guarantee} ${type}`,
+  );
 }
 
 /** Each name is built once, because a new string is slow to compare. */

@@ -1,11 +1,13 @@
 // oxlint-disable-next-line no-restricted-imports -- the verbs of released exercises enter here
 import { undeclaredGrammar, type Verbs } from '../../../compat/undeclared-verbs.ts';
-import { currentTally } from '../../slips/row-tally.ts';
+import { discardResult } from '../../slips/results.ts';
 import { noteSlip, refuseSlip } from '../../slips/slips.ts';
+import { usage } from '../../slips/usage.ts';
 import { BadSchedule, Broken } from '../../guarantee/verdict.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { readTable, type Row, type Schedule } from '../schedule.ts';
 import { list } from '../wording.ts';
+import { declareDrawnRow } from './declared.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import type { AnyRow } from './generated-rows.ts';
 import { type Grammar, grammarOf, type ParsedRow } from './grammar.ts';
@@ -31,6 +33,10 @@ export class Interpreter<M extends Typed, S, C> {
 
   get isStrict(): boolean {
     return this.#grammar.isStrict;
+  }
+
+  parse(row: string): ParsedRow<Run<M, S, C>> {
+    return this.#grammar.parse(row);
   }
 
   /** Reads a table, and checks all of it at once, because right code may end it early. @throws SlipError */
@@ -66,9 +72,15 @@ export class Interpreter<M extends Typed, S, C> {
     try {
       // What a row sets off is judged in the next one, which is where a table draws it.
       run.settle();
-      return parsed.play(run, this.#rowFor(run, parsed, answers, this.isStrict)) !== false;
+      const isOn = goesOn(
+        parsed,
+        parsed.play(run, this.#rowFor(run, parsed, answers, this.isStrict)),
+      );
+      if (usage) declareDrawnRow(usage, parsed.verb, deed, isOn);
+      return isOn;
     } catch (error) {
       if (!(error instanceof Impossible)) throw error;
+      if (usage && this.#definition.isExcused) declareDrawnRow(usage, parsed.verb, deed, false);
       if (this.#definition.isExcused?.(run)) return false;
       throw new BadSchedule(deed, error.why, run.trace);
     }
@@ -87,7 +99,7 @@ export class Interpreter<M extends Typed, S, C> {
     let isPlayed = this.#absentActor(parsed, text, run.ids, run.values) === undefined;
     if (isPlayed) {
       try {
-        parsed.play(run.settle(), this.#rowFor(run, parsed, answers, true));
+        goesOn(parsed, parsed.play(run.settle(), this.#rowFor(run, parsed, answers, true)));
       } catch (error) {
         const isStuck = error instanceof Broken && error.stuck;
         if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;
@@ -95,7 +107,6 @@ export class Interpreter<M extends Typed, S, C> {
       }
       run.settle();
     }
-    currentTally()?.countRow(parsed.verb, text, isPlayed);
     return isPlayed;
   }
 
@@ -153,4 +164,10 @@ export class Interpreter<M extends Typed, S, C> {
     const { processes, clients } = this.#definition.cluster(size, rows, columns);
     return Object.keys({ ...processes, ...clients });
   }
+}
+
+/** Whether a table goes on after a verb has returned this. */
+function goesOn({ verb }: ParsedRow<never>, result: unknown): boolean {
+  if (result && result !== true) discardResult(result, `The verb '${verb}'`);
+  return result !== false;
 }

@@ -5,6 +5,8 @@ import type { Process, ProcessId } from '../../simulator/process.ts';
 import { show } from '../../simulator/show.ts';
 import { Simulation } from '../../simulator/simulation.ts';
 import type { Timer } from '../../simulator/timers.ts';
+import { objectionIn } from '../../slips/results.ts';
+import { usage } from '../../slips/usage.ts';
 import { fails } from '../blame.ts';
 import { type ShowDisk, tell } from '../invariants.ts';
 import { leap } from '../leap.ts';
@@ -142,8 +144,10 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     this.#rules.onSettle?.();
     for (const fact of this.#unsettled.splice(0)) {
       for (const obligation of this.#rules.obligations) {
-        if (!obligation(fact, this.history, this.history.state)) continue;
-        const owed = () => obligation(fact, this.history, this.history.state);
+        const found = obligation(fact, this.history, this.history.state);
+        if (!found || !objectionIn(found, obligation.name)) continue;
+        const owed = () =>
+          objectionIn(obligation(fact, this.history, this.history.state), obligation.name);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
         if (this.until(() => hasCrashed() || !owed())) continue;
         const [sentence = '', ...shownBy] = owed() ?? [];
@@ -188,6 +192,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
 
   /** A rule's objection waits for the end of the step, which may go on to break an invariant. */
   #judgeNews(): void {
+    if (usage && this.#rules.scriptedTimers?.length)
+      for (const event of this.trace.events.slice(this.#judged))
+        if (event.kind === 'timer-set') usage.use(`timer ${event.timer}`);
     // Reading `trace.events` builds an object for each entry, and a run under load has 100,000.
     if (this.#rules.observes?.length === 0) return;
     const { history } = this.#rules;
@@ -202,7 +209,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
       if (fact === undefined) continue;
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {
-        const found = rule(fact, history, next, this.trace);
+        const result = rule(fact, history, next, this.trace);
+        const found = result ? objectionIn(result, rule.name) : undefined;
         objection ??= found && [{ rule: rule.name }, found, fact];
       }
       history.add(fact, next);

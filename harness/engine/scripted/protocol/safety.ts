@@ -1,9 +1,12 @@
+import { objectionIn } from '../../slips/results.ts';
 import { noteSlip } from '../../slips/slips.ts';
+import { usage } from '../../slips/usage.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { settings } from '../../simulator/run-settings.ts';
 import { show } from '../../simulator/show.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import { type Happened, tell } from '../invariants.ts';
+import { declareRule } from './declared.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import {
   type Fact,
@@ -65,16 +68,18 @@ export class Safety<M extends Typed, Name extends string, S> {
     wrap?: (name: Name, invariant: Rule<M, S>) => Rule<M, S>,
   ): FactJudge<M, S> {
     const { state, invariants, showDisk = show } = this.#definition;
+    if (usage) for (const name of this.#names) usage.use(`has ${usage.guarantee} ${name}`);
     const chosen = names.map((name) => {
       if (!invariants[name]) noteSlip(`The protocol has no invariant '${name}'.`, `'${name}'`);
-      return { name, invariant: wrap?.(name, invariants[name]) ?? invariants[name] };
+      const invariant = wrap?.(name, invariants[name]) ?? invariants[name];
+      return { name, invariant: usage ? declareRule(usage, invariant, name) : invariant };
     });
     return (fact, history, trace) => {
       const next = state?.next(history.state, fact) as S;
       const { onlyInvariant } = settings;
       for (const { name, invariant } of chosen) {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
-        const violation = invariant(fact, history, next, trace);
+        const violation = objectionIn(invariant(fact, history, next, trace), name);
         if (!violation) continue;
         const broken = onlyRules.has(invariants[name]) ? { rule: name } : name;
         tell(broken, violation, fact, trace, showDisk);

@@ -1,0 +1,163 @@
+import { readFileSync } from 'node:fs';
+import { dirname, sep } from 'node:path';
+import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { checkFiles } from '../../workspace/exercises/check-files.ts';
+import { bundleTests } from '../../workspace/exercises/bundle-tests.ts';
+import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
+import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { withMistake } from '../../workspace/runner/run-mistake.ts';
+import { byNames, type Grain } from '../verify/grain.ts';
+import { idleOptions, unjudged, whereItFails } from '../verify/guarantee-slips.ts';
+import { EXCUSE, PROBE, type Site, withProbes } from '../verify/probes.ts';
+import { SiteUsage } from '../verify/site-usage.ts';
+import {
+  type PlacedSlip,
+  placed,
+  placesBelow,
+  placesWith,
+  slipsOf,
+} from '../verify/slip-places.ts';
+import { unusedSites } from '../verify/unused-sites.ts';
+import { contrivedFor } from './contrived-mistakes.ts';
+import { judge, loaderOf, Usage } from './guarantees-of.ts';
+
+/** The code whose verdicts are known. */
+export interface Answers {
+  readonly right: string;
+  /** Each with the guarantee that's meant to catch it. */
+  readonly wrong: readonly { readonly code: string; readonly breaks?: string }[];
+}
+
+/** An exercise's solution and its known mistakes. */
+export async function answersTo(exercise: Exercise): Promise<Answers> {
+  const wrong = (await knownMistakes(exercise)).flatMap((mistake) => {
+    try {
+      return { code: withMistake(exercise, mistake), breaks: mistake.breaks };
+    } catch {
+      return []; // The mistake's own test says why its edit doesn't fit.
+    }
+  });
+  const right = readFileSync(exercise.solution, 'utf8');
+  return { right, wrong };
+}
+
+/**
+ * Judges the right answer with probes in the checks, and then wrong ones until everything has been used. Returns the
+ * slips of those runs, and what none of them has used.
+ */
+export async function vacuityOf(
+  exercise: Exercise,
+  answers: Answers,
+  grain: Grain,
+): Promise<readonly PlacedSlip[]> {
+  const { sites, load } = await probed(exercise);
+  const usage = new Usage();
+  const siteUsage = new SiteUsage(sites, usage);
+  Reflect.set(globalThis, PROBE, siteUsage.probe);
+  const slips: PlacedSlip[] = [];
+  const judged = (guarantee: Guarantee): Outcome => {
+    const outcome = siteUsage.during(() =>
+      usage.during(guarantee.id, () => judge(guarantee, { shrinks: false })),
+    );
+    slips.push(...slipsOf(exercise, [outcome]));
+    return outcome;
+  };
+  const counts =
+    grain === 'lines' ? () => true : byNames(exercise, answers.right, usage, siteUsage);
+
+  let holds = true;
+  const guarantees = await load(answers.right);
+  slips.push(...idleOptions(exercise, guarantees));
+  for (const guarantee of guarantees) {
+    const outcome = judged(guarantee);
+    if (outcome.verdict === 'holds') {
+      slips.push(...unjudged(exercise, guarantee, usage));
+      continue;
+    }
+    holds = false;
+    if (outcome.verdict !== 'error' || !outcome.slips)
+      slips.push(whereItFails(exercise, outcome, siteUsage));
+  }
+  // Runs that end early leave much unused that's fine.
+  if (!holds)
+    return [
+      ...slips,
+      ...undone(exercise, usage, false),
+      ...unusedSites(
+        exercise,
+        siteUsage.visits,
+        (each) => each.site.kind === 'search' && counts(each),
+      ),
+    ];
+
+  usage.isSolution = false;
+  for (const { rule, code } of contrivedFor(exercise.id, answers.right)) {
+    usage.isOn = (name) => name === rule;
+    for (const guarantee of await load(code)) if (!usage.isUsed(`rule ${rule}`)) judged(guarantee);
+  }
+  const unused = () => [
+    ...undone(exercise, usage),
+    ...unusedSites(exercise, siteUsage.visits, counts),
+  ];
+  for (const { isCatcher, isUnmasking } of PASSES)
+    for (const { code, breaks } of answers.wrong.slice(
+      0,
+      isCatcher ? undefined : MAX_JUDGED_IN_FULL,
+    )) {
+      if (unused().length === 0) return slips;
+      const open = new Set(usage.unused.map(({ key }) => key));
+      usage.isOn = (name) => !isUnmasking || open.has(`rule ${name}`);
+      for (const guarantee of await load(code))
+        if (((breaks ?? guarantee.id) === guarantee.id) === isCatcher) judged(guarantee);
+    }
+  return [...slips, ...unused()];
+}
+
+/** So many mistakes also meet the guarantees that aren't meant to catch them. Each takes as long as the solution. */
+const MAX_JUDGED_IN_FULL = 20;
+
+/** The cheapest first: a mistake's own guarantee fails early. Unmasking switches off the rules that have objected. */
+const PASSES = [true, false].flatMap((isCatcher) =>
+  [false, true].map((isUnmasking) => ({ isCatcher, isUnmasking })),
+);
+
+/** What the engine was told of, and no run has used. A rule only counts for the exercise that defines it. */
+function undone(
+  exercise: Exercise,
+  usage: InstanceType<typeof Usage>,
+  withRules = true,
+): readonly PlacedSlip[] {
+  const excused = placesBelow(exercise, EXCUSE);
+  return usage.unused
+    .flatMap(({ key, guarantee, ...slip }) => {
+      if (!key.startsWith('rule ')) return placed(exercise, guarantee, slip);
+      const name = slip.quotes[0]!.replaceAll(/\W/g, '.');
+      const [place] = [
+        `^(export )?(const|function) ${name}\\b`,
+        `(^|[{,]|const) +'?${name}'?( =|:|\\()`,
+      ].flatMap((definition) => placesWith(exercise, new RegExp(definition)));
+      return place && withRules ? { place, ids: [], sentence: slip.sentence } : [];
+    })
+    .filter(({ place }) => !excused.includes(place));
+}
+
+/** Also has the sites of files that the test file doesn't import. */
+async function probed(exercise: Exercise) {
+  const sites: Site[] = [];
+  const imported = (await filesOfTests(exercise)).filter((file) =>
+    file.startsWith(dirname(exercise.test) + sep),
+  );
+  const files = [...new Set([...checkFiles(exercise), ...imported])].filter(
+    (file) => file.endsWith('.ts') && !NO_GUARANTEE.test(file),
+  );
+  const codes = new Map(
+    files.map((file) => [file, withProbes(file, readFileSync(file, 'utf8'), sites)]),
+  );
+  const loader = loaderOf(await bundleTests(exercise, exercise.test, () => {}, codes));
+  return { sites, load: (code: string) => loader({ code, path: exercise.stub }) };
+}
+
+/** The files that only serve a game, a live run, a picture or a blank class. */
+const NO_GUARANTEE = /[\\/](game|game-verbs|figures|live|formatter|wording|blank)\.ts$/;

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import type { Usage } from '../../engine/slips/usage.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { checkFiles } from '../../workspace/exercises/check-files.ts';
+import type { SiteUsage, Visits } from './site-usage.ts';
+
+/**
+ * With `lines`, each objection and each search has to be used. With `names`, each invariant, rule and obligation has to,
+ * but not each of its lines: large checks have many that word a rare case, or allow for another right answer.
+ */
+export type Grain = 'lines' | 'names';
+
+/** Picks the sites of the grain `names`. A search counts if it's for a hidden fact, or for a text that stands nowhere else. */
+export function byNames(exercise: Exercise, solution: string, usage: Usage, { visits }: SiteUsage) {
+  const all = [solution, ...checkFiles(exercise).map((file) => readFileSync(file, 'utf8'))].join();
+  const isAlone = (word: string) =>
+    word
+      .replace(/^got /, '')
+      .split('…')
+      .some((part) => all.indexOf(part) === all.lastIndexOf(part));
+  return ({ site: { kind, words, within }, guarantees }: Visits): boolean => {
+    const was = (how: 'seen' | 'hidden', word: string) =>
+      [...guarantees].some((id) => usage.isUsed(`${how} ${id} ${word}`));
+    if (kind === 'search')
+      return words.some((word) => !was('seen', word) && (was('hidden', word) || isAlone(word)));
+    if (kind !== 'objection') return kind !== 'assertion';
+    // The engine only counts the functions of a protocol. Those of a watch or a property are known by their names.
+    const check = within.findLast(({ name = '' }) =>
+      /^(next|end|state|invariant|eventually)$/.test(name),
+    );
+    return (
+      !!check &&
+      !visits.some(
+        ({ site, isUsed }) => isUsed && site.kind === kind && site.within.includes(check),
+      )
+    );
+  };
+}

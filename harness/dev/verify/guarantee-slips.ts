@@ -1,0 +1,73 @@
+// Slips that concern a guarantee as a whole.
+import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { sentenceIn } from '../../engine/story/report.ts';
+import type { Usage } from '../../engine/slips/usage.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import type { SiteUsage } from './site-usage.ts';
+import { type PlacedSlip, placed, placeOf, placeText } from './slip-places.ts';
+
+/** What a guarantee's head shows without any run. */
+export function idleOptions(
+  exercise: Exercise,
+  guarantees: readonly Guarantee[],
+): readonly PlacedSlip[] {
+  return guarantees.flatMap(({ id, covers }, nth) => {
+    const slips = Object.keys(covers)
+      .filter((name) => !(covers[name]! > 0))
+      .map((name) =>
+        placed(exercise, id, {
+          sentence: `It needs '${name}' in 0% of the runs, which asks for nothing.`,
+          quotes: [name],
+        }),
+      );
+    const twins = guarantees.slice(0, nth).filter((each) => each.id === id).length;
+    const sentence =
+      'An earlier guarantee has the same id, so known mistakes and hints only find that one.';
+    return twins === 0
+      ? slips
+      : [...slips, { place: placeOf(exercise, id, [], twins), ids: [id], sentence }];
+  });
+}
+
+/** The invariants that a guarantee states, if its runs leave all of them out. */
+export function unjudged(
+  exercise: Exercise,
+  { id, invariants = [] }: Guarantee,
+  usage: Usage,
+): readonly PlacedSlip[] {
+  if (invariants.some((name) => usage.isUsed(`judges ${id} ${name}`))) return [];
+  return invariants
+    .filter((name) => usage.isUsed(`has ${id} ${name}`))
+    .map((name) =>
+      placed(exercise, id, {
+        sentence: `It states ${name}, but none of its runs judges that.`,
+        quotes: [`'${name}'`],
+        related: '.play(',
+      }),
+    );
+}
+
+/** The place that objects to the solution, or has the name that the failure quotes. */
+export function whereItFails(
+  exercise: Exercise,
+  { id, verdict, story, runs, covered }: Outcome,
+  { lastObjection: objection, visits }: SiteUsage,
+): PlacedSlip {
+  const said = sentenceIn(story);
+  const sentence = `The verdict for the solution is "${verdict}": ${said}`;
+  const isSaid = (words: string) => words.split('…').every((part) => said.includes(part));
+  if (objection?.words.some(isSaid)) {
+    const guard = visits.findLast(
+      ({ site }) =>
+        site.kind === 'condition' &&
+        site.line <= objection.line &&
+        site.within.at(-1) === objection.within.at(-1),
+    );
+    const also = guard ? ` The last condition before that is in ${placeText(guard.site)}.` : '';
+    return { place: placeText(objection), ids: [id], sentence: sentence + also };
+  }
+  const rare = Object.keys(covered).find((name) => said.includes(` ${name}`));
+  const quoted = rare ? [`covered('${rare}')`] : (/(?<!\w)'[^']+'/.exec(said) ?? []);
+  return placed(exercise, id, { sentence, quotes: runs === 0 ? ['runs'] : quoted });
+}
