@@ -67,10 +67,11 @@ test('a slip in a subfolder of checks/ fails, with its place', () => {
   expect(exitCode).toBe(1);
 });
 
-test('with the plain verbs of an older release, that slip is a warning', () => {
+test('with the verbs and the brief of an older release, that slip is a warning', () => {
   const plain = (nth: number) =>
     `(run, line) => verbs[${nth}]!.play(run, { ...line, version: Number(line.what) } as never)`;
   edit(TEST, '  verbs,', `  verbs: {\n    sends: ${plain(0)},\n    gets: ${plain(1)},\n  },`);
+  edit('exercises/99-prices/README.md', 'slips: fail\n', '');
   const { said, exitCode } = checkout.told('verify', '99');
   expect(said).toContain(`Warning: ${SLIP}`);
   expect(exitCode, said).toBe(0);
