@@ -25,7 +25,7 @@ p2 proposes x    ·           ·            ·
 
 test('without a run, it says where to get one', () => {
   expect(checkout.told('test', '05', 'your-runs').said).toBe(
-    "There's no run of yours at the end of single-value-paxos.test.ts yet. Next: npm run catch 05 ",
+    "There's no run of yours in exercises/05-single-value-paxos/mine.test.ts yet. Next: npm run catch 05 ",
   );
 });
 
@@ -64,6 +64,14 @@ test("the game's code works in a file of their own, also for a third run", () =>
   paste('');
   writeFileSync(mine, asTest(RUN, 'first') + asTest(RUN, 'further') + asTest(WRONG, 'further'));
   const told = (id: string) => checkout.told('test', '05', id, '--from', 'solutions').said;
-  expect(told('your-runs')).toContain('✓ your-runs');
+  expect(told('your-runs')).toMatch(/✓ your-runs .*✓ your-runs:2 .*✗ your-runs:3/);
   expect(told('your-runs:3')).toContain('✗ your-runs:3');
+});
+
+test('a run in their own file catches a bug that the run in the given file misses', () => {
+  paste(RUN.replaceAll(/^p2.*\n/gm, ''));
+  writeFileSync(mine, asTest(RUN, 'first'));
+  const caught = checkout.told('mistake', '05', 'insists on its own value', '--only', 'your-runs');
+  expect(caught.said).toContain("p2 proposed 'y'");
+  expect(caught.exitCode).toBe(0);
 });

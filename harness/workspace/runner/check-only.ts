@@ -1,5 +1,4 @@
-import { basename } from 'node:path';
-import { YOUR_RUNS } from '../../engine/contracts/game.ts';
+import { OWN_TESTS, YOUR_RUNS } from '../../engine/contracts/game.ts';
 import { UserError } from '../../base/user-error.js';
 import { numberOf } from '../exercises/catalog.ts';
 import { hasGame } from '../exercises/game.ts';
@@ -11,7 +10,7 @@ export async function checkOnly(only: string, results: readonly ExerciseResult[]
   const { exercise } = results[0] as ExerciseResult;
   if (only === YOUR_RUNS && hasGame(exercise)) {
     throw new UserError(
-      `There's no run of yours at the end of ${basename(exercise.test)} yet.`,
+      `There's no run of yours in exercises/${exercise.id}/${OWN_TESTS} yet.`,
       `npm run catch ${numberOf(exercise)}`,
     );
   }

@@ -1,6 +1,7 @@
 import { fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { YOUR_RUNS } from '../../engine/contracts/game.ts';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/judge.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
@@ -95,7 +96,8 @@ export async function runOwnTests(
     const nth = (counts.get(name) ?? 0) + 1;
     counts.set(name, nth);
     const id = nth === 1 ? name : `${name}:${nth}`;
-    return !isFound || (only ?? id) === id ? outcomeOf(id, result.verdict, result, options) : [];
+    const isAsked = (only ?? id) === id || (only === YOUR_RUNS && name === only);
+    return !isFound || isAsked ? outcomeOf(id, result.verdict, result, options) : [];
   });
   return { outcomes, remarks: remarksOn(results, task) };
 }

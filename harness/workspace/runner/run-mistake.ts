@@ -37,7 +37,8 @@ export async function runMistake(exercise: Exercise, mistake: TitledMistake): Pr
   const results = await run([exercise], { from: MISTAKE_FOLDER, only: mistake.breaks });
   await checkOnly(mistake.breaks, results);
   const [result] = results;
-  const outcome: Outcome | undefined = result?.guarantees[0];
+  const outcome: Outcome | undefined =
+    result?.guarantees.find(({ verdict }) => verdict === 'violated') ?? result?.guarantees[0];
   const story = outcome?.story || (result?.troubles ?? []).join('\n');
   return { isCaught: outcome?.verdict === 'violated', story, file };
 }
