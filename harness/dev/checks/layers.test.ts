@@ -52,7 +52,7 @@ describe.runIf(isAll)('the linter', () => {
     ['exercises/01-lamport-clock', `import { Puppet } from '#harness';`],
     ['exercises/01-lamport-clock', `import '../shared/whiteboards.ts';`],
     ['exercises/shared', `import '#harness';`],
-    ['exercises/05-paxos', `import 'vitest';`],
+    ['exercises/05-paxos', `import 'node:fs';`],
     ['exercises/05-paxos', `import '../06-raft/raft.ts';`],
     ['exercises/05-paxos', `import '../../harness/engine/simulator/a.ts';`],
     ['solutions/05-paxos', `import 'node:crypto';`],

@@ -93,3 +93,14 @@ test.for([
 ] as const)('a check that plays nothing is an error: %s', async ([words, place]) => {
   expect(await judged(place)).toEqual(says('error', words));
 });
+
+test.each([...THROWING, ...RETURNING])(
+  'a failed assertion in %s is a violation',
+  async (where, place) => {
+    const [guarantee] = await collect(async () => place((() => expect(1).toBe(2)) as never));
+    const { verdict, story, broke } = judge(guarantee!);
+    expect(verdict).toBe('violated');
+    expect(story).toContain('expected 1 to be 2');
+    expect(broke).toBe(where === "a protocol's invariant" ? 'check' : undefined);
+  },
+);

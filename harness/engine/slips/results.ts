@@ -14,7 +14,7 @@ export function refusePromise<T>(result: T, who: string): T {
  * because `() => isBad && violated(…)` returns false when all is well.
  */
 export function discardResult(result: unknown, who: string): void {
-  if (refusePromise(result, who) === undefined || isAssertion(result)) return;
+  if (refusePromise(result, who) === undefined || isPassedAssertion(result)) return;
   // A verb is found by its pattern.
   const quotes = /'.*'/.exec(who) ?? [];
   const report = (sentence: string) =>
@@ -24,7 +24,7 @@ export function discardResult(result: unknown, who: string): void {
   // A predicate is only ever true for the solution, so `verify` has to report that, too.
   else if (result === false || (result === true && usage))
     report(`${who} returns true or false, ${UNREAD}`);
-  else if (typeof result === 'string' || isObjection(result))
+  else if (typeof result === 'string' || hasSentence(result))
     report(`${who} returns a sentence, ${UNREAD}`);
   else if (typeof Object(result).run === 'function' && Object(result).kind === 'given')
     report(`${who} returns a property, which never runs. Pass that to safety() or liveness().`);
@@ -41,19 +41,19 @@ export function objectionIn<Evidence>(
   result: string | readonly [string, ...Evidence[]] | undefined | void,
   name: string,
 ): readonly [string, ...Evidence[]] | undefined {
-  if (!result || isAssertion(result)) return undefined;
+  if (!result || isPassedAssertion(result)) return undefined;
   if (typeof result === 'string') return [result];
-  if (isObjection(result)) return result;
+  if (hasSentence(result)) return result;
   const who = name === '' ? 'A rule' : `The function '${name}'`;
   refusePromise(result, who);
   refuseSlip(`${who} has to return a sentence if it objects, and otherwise nothing.`, name);
 }
 
-function isObjection(result: unknown): boolean {
+function hasSentence(result: unknown): boolean {
   return Array.isArray(result) && typeof result[0] === 'string';
 }
 
 /** What `expect(x).toBe(y)` returns once it has passed. */
-function isAssertion(result: unknown): boolean {
+function isPassedAssertion(result: unknown): boolean {
   return '__flags' in Object(result);
 }

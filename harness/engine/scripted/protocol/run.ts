@@ -5,7 +5,6 @@ import type { Process, ProcessId } from '../../simulator/process.ts';
 import { show } from '../../simulator/show.ts';
 import { Simulation } from '../../simulator/simulation.ts';
 import type { Timer } from '../../simulator/timers.ts';
-import { objectionIn } from '../../slips/results.ts';
 import { usage } from '../../slips/usage.ts';
 import { fails } from '../blame.ts';
 import { type ShowDisk, tell } from '../invariants.ts';
@@ -20,6 +19,7 @@ import {
   type Stamp,
   type Typed,
 } from './history.ts';
+import { objectionOf } from './objection.ts';
 
 /** A cell that any answer satisfies. */
 export const ANY = 'any answer';
@@ -144,10 +144,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     this.#rules.onSettle?.();
     for (const fact of this.#unsettled.splice(0)) {
       for (const obligation of this.#rules.obligations) {
-        const found = obligation(fact, this.history, this.history.state);
-        if (!found || !objectionIn(found, obligation.name)) continue;
-        const owed = () =>
-          objectionIn(obligation(fact, this.history, this.history.state), obligation.name);
+        if (!objectionOf(obligation, fact, this.history, this.history.state)) continue;
+        const owed = () => objectionOf(obligation, fact, this.history, this.history.state);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
         if (this.until(() => hasCrashed() || !owed())) continue;
         const [sentence = '', ...shownBy] = owed() ?? [];
@@ -209,8 +207,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
       if (fact === undefined) continue;
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {
-        const result = rule(fact, history, next, this.trace);
-        const found = result ? objectionIn(result, rule.name) : undefined;
+        const found = objectionOf(rule, fact, history, next, this.trace);
         objection ??= found && [{ rule: rule.name }, found, fact];
       }
       history.add(fact, next);

@@ -1,4 +1,3 @@
-import { objectionIn } from '../../slips/results.ts';
 import { noteSlip } from '../../slips/slips.ts';
 import { usage } from '../../slips/usage.ts';
 import type { ProcessId } from '../../simulator/process.ts';
@@ -17,6 +16,7 @@ import {
   type Stamp,
   type Typed,
 } from './history.ts';
+import { objectionOf } from './objection.ts';
 
 /**
  * Marks an invariant that the state alone can't decide. The model checker leaves it out, because a history would make
@@ -79,7 +79,7 @@ export class Safety<M extends Typed, Name extends string, S> {
       const { onlyInvariant } = settings;
       for (const { name, invariant } of chosen) {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
-        const violation = objectionIn(invariant(fact, history, next, trace), name);
+        const violation = objectionOf(invariant, fact, history, next, trace, name);
         if (!violation) continue;
         const broken = onlyRules.has(invariants[name]) ? { rule: name } : name;
         tell(broken, violation, fact, trace, showDisk);

@@ -1,0 +1,24 @@
+import { isAssertion } from '../../guarantee/verdict.ts';
+import { checkLineIn } from '../../simulator/stack.ts';
+import type { Trace } from '../../simulator/trace.ts';
+import { objectionIn } from '../../slips/results.ts';
+import type { Fact, History, Rule, Typed } from './history.ts';
+
+/** Asks an invariant, a rule or an obligation about a fact. A failed assertion counts like a sentence that it returns. */
+export function objectionOf<M extends Typed, S>(
+  rule: Rule<M, S>,
+  fact: Fact<M>,
+  history: History<M, S>,
+  next: S,
+  trace?: Trace,
+  name?: string,
+): ReturnType<Rule<M, S>> {
+  try {
+    const result = rule(fact, history, next, trace);
+    return result ? objectionIn(result, name ?? rule.name) : undefined;
+  } catch (error) {
+    if (!isAssertion(error)) throw error;
+    const line = checkLineIn(error.stack);
+    return [`${error.message}${line ? ` (${line})` : ''}.`];
+  }
+}
