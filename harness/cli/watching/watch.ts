@@ -3,7 +3,11 @@ import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { type Exercise, exercisesAndOutages, numberOf } from '../../workspace/exercises/catalog.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
-import { filesAround, testFilesBeside } from '../../workspace/exercises/own-test-files.ts';
+import {
+  filesAround,
+  ownTestFiles,
+  testFilesBeside,
+} from '../../workspace/exercises/own-test-files.ts';
 import { indexedSharedFiles } from '../../workspace/exercises/test-imports.ts';
 import { typeErrorIn } from '../../workspace/exercises/type-error.ts';
 import { nextBet } from '../../workspace/progress/bets.ts';
@@ -67,9 +71,10 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const result = await test(exercise, session, { signal, onJudged, onProgress });
       const holds = result.verdict === 'holds';
       const bet = holds ? (await nextBet(exercise))?.bet : undefined;
-      const imported = await filesOfTests(exercise);
+      const tests = [exercise.test, ...(result.awaitsOwnTests ? await ownTestFiles(exercise) : [])];
+      const imported = await Promise.all(tests.map((file) => filesOfTests(exercise, file)));
       if (signal.aborted) return;
-      watchImports(imported);
+      watchImports([...new Set(imported.flat())]);
       const movesOn = holds && runs === 1 && !isAsked;
       if (movesOn && !result.awaitsOwnTests) return leave('green');
       await showRecorded({ result, focus: focusOf(result.guarantees), bet, code });

@@ -22,9 +22,15 @@ describe.each(askedExercises)('doing nothing in $id', (exercise) => {
     const holding = reconciled(
       guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
     ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
+    const tooEasy = holding.flatMap(({ id, covered }) =>
+      Object.keys(covered).map(
+        (name) => `${placeOf(exercise, id, [`covered('${name}')`])} reports '${name}' even then.\n`,
+      ),
+    );
     assert(
       holding.length === 0,
       `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => `${id} in ${placeOf(exercise, id)}`).join(', ')}.\n` +
+        tooEasy.join('') +
         'Make each ask for something that only a written step can do, such as an answer: with `covers`, or in its check.',
     );
   });

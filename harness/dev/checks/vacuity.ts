@@ -73,7 +73,7 @@ export async function vacuityOf(
   for (const guarantee of guarantees) {
     const outcome = judged(guarantee);
     if (outcome.verdict === 'holds') {
-      slips.push(...unjudged(exercise, guarantee, usage));
+      slips.push(...unjudged(exercise, guarantee, usage, grain));
       continue;
     }
     holds = false;

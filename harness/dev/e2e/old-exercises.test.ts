@@ -11,7 +11,7 @@ import { outsideOfVitest } from './command.ts';
 import { type CopiedCheckout, copyCheckout } from './copied-checkout.ts';
 
 // The exercises of a release stand for those that instructors wrote against it. Add to this list at a release.
-const RELEASES = ['811bf451', 'bdac3c2a', '2dda2f04', 'd500612b'];
+const RELEASES = ['811bf451', 'bdac3c2a', '2dda2f04', 'd500612b', '2e3d4b83'];
 
 const known = RELEASES.filter((release) => commitNamed(ROOT, release) !== undefined);
 

@@ -90,6 +90,13 @@ test('a failed assertion has a shrunk counterexample and a diagram, in any file'
   );
 });
 
+test('trace and hint are about an own guarantee, if only that fails', () => {
+  addToGiven();
+  write('mine.test.ts', NO_CRASH);
+  expect(kata.told('trace', '01').said).toContain('of no-crash, violated');
+  expect(kata.told('hint', '01').said).toContain("That's your own test");
+});
+
 test('a guarantee runs once, wherever it stands', () => {
   const fails = (id: string) => `h.example('${id}', 'Mine.', {}, () => h.violated('It broke.'));`;
   addToGiven(

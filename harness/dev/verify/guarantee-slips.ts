@@ -4,6 +4,7 @@ import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import type { Usage } from '../../engine/slips/usage.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import type { Grain } from './grain.ts';
 import type { SiteUsage } from './site-usage.ts';
 import { type PlacedSlip, placed, placeOf, placeText } from './slip-places.ts';
 
@@ -30,15 +31,17 @@ export function idleOptions(
   });
 }
 
-/** The invariants that a guarantee states, if its runs leave all of them out. */
+/** The invariants that a guarantee states and that its runs leave out. With the grain `names`, judging one of them is enough. */
 export function unjudged(
   exercise: Exercise,
   { id, invariants = [] }: Guarantee,
   usage: Usage,
+  grain: Grain,
 ): readonly PlacedSlip[] {
-  if (invariants.some((name) => usage.isUsed(`judges ${id} ${name}`))) return [];
+  const isJudged = (name: string) => usage.isUsed(`judges ${id} ${name}`);
+  if (grain === 'names' && invariants.some(isJudged)) return [];
   return invariants
-    .filter((name) => usage.isUsed(`has ${id} ${name}`))
+    .filter((name) => !isJudged(name) && usage.isUsed(`has ${id} ${name}`))
     .map((name) =>
       placed(exercise, id, {
         sentence: `It states ${name}, but none of its runs judges that.`,

@@ -81,12 +81,15 @@ export function failureFrom(error: unknown): RunFailure {
   if (cause instanceof Broken) {
     const at = cause.evidence?.at.flatMap((event) => (event === undefined ? [] : [event.index]));
     const rule = cause instanceof BrokenRule ? cause.rule : undefined;
+    // A rule that objects with an assertion passes its line on in its sentence.
+    const [line = '', where] = /\nat (.+?:\d+)/.exec(cause.message) ?? [];
     return {
+      where,
       invariant: cause.invariant,
       rule,
       isViolation: !cause.stuck && rule === undefined,
       how: cause.stuck ? 'stuck' : 'violated',
-      sentence: cause.message,
+      sentence: cause.message.replace(line, ''),
       trace: cause.evidence?.trace ?? trace,
       marks: at ?? marks,
       chart: cause.chart,

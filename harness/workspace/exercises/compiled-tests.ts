@@ -14,9 +14,9 @@ export async function compileTests(exercise: Exercise, file = exercise.test): Pr
   return (await bundled(exercise, file)).value;
 }
 
-/** The files that an exercise's tests are compiled from. None if they don't compile. */
-export function filesOfTests(exercise: Exercise): Promise<readonly string[]> {
-  return bundled(exercise, exercise.test).then(
+/** The files that a test file is compiled from. None if it doesn't compile. */
+export function filesOfTests(exercise: Exercise, file = exercise.test): Promise<readonly string[]> {
+  return bundled(exercise, file).then(
     ({ stamps }) => Object.keys(stamps),
     () => [],
   );

@@ -19,6 +19,6 @@ export function objectionOf<M extends Typed, S>(
   } catch (error) {
     if (!isAssertion(error)) throw error;
     const line = checkLineIn(error.stack);
-    return [`${error.message}${line ? ` (${line})` : ''}.`];
+    return [`${error.message.replace(/\.?$/, '.')}${line ? `\nat ${line}` : ''}`];
   }
 }
