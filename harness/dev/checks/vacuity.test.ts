@@ -78,6 +78,8 @@ const SLIPS: readonly (readonly [what: string, from: string, to: string, words: 
   ['an async invariant', '= (fact, history)', '= async (fact, history)', 'a promise'],
   ['a cell that is compared with itself', '(id, cell, ', '(id, cell, cell, ', 'whatever its cells say'],
   ['a verb that ends each table', "    const shown =", "    return false; const shown =", 'ends a table'],
+  ['a fraction for a chance', 'chance(20)', 'chance(0.2)', 'once in n times'],
+  ['a second assertion that always holds', "  if (fact.type !== 'note' ||", "expect(fact.type === 'note' && fact.about < before?.about).toBe(false); expect([]).toBeDefined(); if (fact.type !== 'note' ||", 'fails this assertion'],
   ['a generator without rows', 'length: 20', 'length: 0', 'played no row'],
   ['a swallowed violation', PLAY, `try { prices.play(generated, 1); } catch { return; } ${PLAY}`, 'swallows'],
   ['a misspelt situation', "covered('a price", "covered('a prize", "doesn't declare"],

@@ -23,11 +23,14 @@ function slipAt(
   const isReached = guarantees.size > 0;
   if (site.kind === 'catch')
     return isUsed ? 'This catch swallows a violation. Throw it again.' : undefined;
-  // The first assertion that fails hides those after it, so one in each function is enough.
+  // In a script, the first assertion that fails hides those after it, so one is enough. An invariant has a name.
+  const isInScript = site.within.at(-1)?.name === undefined;
   const hasFailed = (each: Visits) =>
-    each.site.kind === 'assertion' && each.wasFalse && isBeside(site, each.site);
+    each.site.kind === 'assertion' &&
+    each.wasFalse &&
+    (isInScript ? isBeside(site, each.site) : each.site === site);
   if (site.kind === 'assertion' && isUsed && site.within.length > 0 && !all.some(hasFailed))
-    return 'No known mistake fails this assertion, or another in its function. Correct it, or add a mistake that it catches.';
+    return 'No known mistake fails this assertion. Correct it, or add a mistake that it catches.';
   if (isUsed) return undefined;
   switch (site.kind) {
     case 'condition':
@@ -82,7 +85,7 @@ function adviceFor(exercise: Exercise, { text }: Site): string {
   const lists = /\b(type|kind|history)\b/.test(text)
     ? placesWith(exercise, /\b(observes|kinds|messages):/)
     : [];
-  return `Is it misspelt${lists.length > 0 ? `, or left out in ${lists.slice(0, MAX_PLACES).join(' or ')}` : ''}?`;
+  return `Is it misspelt${lists.length > 0 ? `, or left out in ${lists.slice(0, MAX_PLACES).join(' or ')}` : ''}? If not, add a mistake that leads there.`;
 }
 
 function quoted({ text }: Site): string {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import type { ProcessId } from '../simulator/process.ts';
 import { show } from '../simulator/show.ts';
+import { noteSlip } from '../slips/slips.ts';
 
 /** Draws random values one by one, where a choice depends on an earlier one or on the state of a run. */
 export interface Draw {
@@ -140,6 +141,13 @@ export function drawWith(integer: Draw['integer']): Draw {
   return {
     integer,
     pick: <T>(choices: readonly T[]) => choices[integer(0, choices.length - 1)] as T,
-    chance: (oneIn) => integer(1, oneIn) === 1,
+    chance(oneIn) {
+      if (oneIn > 0 && oneIn < 1)
+        noteSlip(
+          `chance(n) is true once in n times, so it can't take ${oneIn}.`,
+          `chance(${oneIn})`,
+        );
+      return integer(1, oneIn) === 1;
+    },
   };
 }
