@@ -19,8 +19,18 @@ import {
 import { chartOf, formatter } from './checks/formatter.ts';
 import { allKnowAll, NO_CREATION, noCreation } from './checks/invariants.ts';
 import { Load } from './checks/load.ts';
+import { checkOneAmongTwenty, OPENINGS } from './checks/openings.ts';
 import { OUR_FIGURES } from './checks/our-figures.ts';
-import { death, eventsWith, losses, partition, play, restarts, SIZES } from './checks/runs.ts';
+import {
+  death,
+  type Event,
+  eventsWith,
+  losses,
+  partition,
+  play,
+  restarts,
+  SIZES,
+} from './checks/runs.ts';
 import { measure } from './checks/scorecard.ts';
 import { Server } from './gossip.ts';
 
@@ -28,8 +38,9 @@ drawnAs(formatter);
 
 // ── Three or four servers, and generated faults ──────────────────────────────────────────────────
 
-const spreadsDespite = (...troubles: Parameters<typeof eventsWith>) =>
+const spreadsDespite = (opening: readonly Event[], ...troubles: Parameters<typeof eventsWith>) =>
   property({
+    examples: [{ events: opening }],
     generate: { events: eventsWith(...troubles) },
     sizes: SIZES,
     run: play,
@@ -40,29 +51,29 @@ const spreadsDespite = (...troubles: Parameters<typeof eventsWith>) =>
 liveness(
   'loss',
   'Each server learns each number, and no other, though messages get lost.',
-  { points: 15, runs: 80, invariants: [NO_CREATION] },
-  spreadsDespite(losses),
+  { points: 15, runs: 81, invariants: [NO_CREATION] },
+  spreadsDespite(OPENINGS.loss, losses),
 );
 
 liveness(
   'partition',
   'After a long partition, both sides catch up.',
-  { points: 15, runs: 12 },
-  spreadsDespite(partition(30_000), losses),
+  { points: 15, runs: 13 },
+  spreadsDespite(OPENINGS.partition, partition(30_000), losses),
 );
 
 liveness(
   'death',
   'When a server dies, the others still share all that they know.',
-  { points: 15, runs: 60 },
-  spreadsDespite(death, losses, partition(500, 2_000)),
+  { points: 15, runs: 61 },
+  spreadsDespite(OPENINGS.death, death, losses, partition(500, 2_000)),
 );
 
 liveness(
   'restart',
   'A server that restarts catches up, and its new numbers spread.',
-  { points: 15, runs: 120 },
-  spreadsDespite(restarts, losses, partition(500, 2_000), death),
+  { points: 15, runs: 121 },
+  spreadsDespite(OPENINGS.restart, restarts, losses, partition(500, 2_000), death),
 );
 
 // ── Twenty servers, and a hundred numbers a second ───────────────────────────────────────────────
@@ -81,6 +92,7 @@ example(
   'twenty-servers',
   'Twenty servers spread news fast, in few messages, and three may die.',
   { points: 20 },
+  () => checkOneAmongTwenty(Server),
   () => checkSpread(new Load(Server, drawFor('calm')).tellFor(5)),
   () => {
     const load = new Load(Server, drawFor('deaths')).tellFor(2);

@@ -28,7 +28,7 @@ interface Restart {
   readonly n?: number;
 }
 
-type Event = Tell | Restart | Fault;
+export type Event = Tell | Restart | Fault;
 /** Draws some events. `fresh` returns a number that this run hasn't used. */
 type DrawEvents = (draw: Draw, fresh: () => number) => readonly Event[];
 

@@ -37,7 +37,7 @@ type ValuesOf<L extends readonly Lists<object>[]> = {
  */
 export function given<const L extends readonly [Lists<object>, ...Lists<object>[]]>(
   ...args: [...lists: L, run: (...values: ValuesOf<L>) => void]
-): Check {
+): Extract<Check, { kind: 'given' }> {
   const lists = args.slice(0, -1) as unknown as readonly Lists<object>[];
   const run = args.at(-1) as (...values: readonly (readonly object[])[]) => void;
   return {

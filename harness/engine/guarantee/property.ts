@@ -20,6 +20,8 @@ type Generated<G extends Generators> = {
 interface Property<G extends Generators, Run, Size> {
   /** What fast-check generates and shrinks. Stored replays have these lists in this order, so add new ones last. */
   readonly generate: G;
+  /** Fixed runs, which are played before the generated ones. */
+  readonly examples?: readonly NoInfer<Generated<G>>[];
   /** The same lists are played once for each of these, such as clusters of 3, 4 and 5. */
   readonly sizes?: readonly Size[];
   /** Plays them in the simulator. */
@@ -46,12 +48,12 @@ export function property<
   G extends Generators,
   Run extends { readonly trace: Trace },
   const Size = undefined,
->({ generate, sizes, run, invariant, eventually }: Property<G, Run, Size>): Check {
+>({ generate, examples, sizes, run, invariant, eventually }: Property<G, Run, Size>): Check {
   if (invariant === undefined && eventually === undefined)
     throw new TypeError("A property needs an invariant or an eventually. Otherwise it can't fail.");
   const names = Object.keys(generate);
   const lists = Object.values(generate) as [Lists<object>, ...Lists<object>[]];
-  return given(...lists, (...values) => {
+  const check = given(...lists, (...values) => {
     const generated = Object.fromEntries(
       names.map((name, i) => [name, values[i] ?? []]),
     ) as Generated<G>;
@@ -62,6 +64,7 @@ export function property<
       report(stuck, objectionIn(eventually?.(played), 'eventually'), played.trace);
     }
   });
+  return { ...check, examples: examples?.map((each) => names.map((name) => each[name] ?? [])) };
 }
 
 function report(fail: typeof stuck, violation: Exclude<Violation, string>, trace: Trace): void {
