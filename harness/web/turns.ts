@@ -1,9 +1,6 @@
-import {
-  callsOfTurn,
-  type RecordedCall,
-  type Recording,
-} from '../engine/story/recording/recording.ts';
-import type { TurnData } from '../engine/story/turn-data.ts';
+import type { RecordedCall, Recording } from '../engine/story/recording/recording.ts';
+import { callsOfTurn } from '../engine/story/recording/turn-calls.ts';
+import type { TurnData, TurnPart } from '../engine/story/turn-data.ts';
 import { type Html, html } from './html.ts';
 
 /**
@@ -26,10 +23,7 @@ export function turnsHtml(
       </label>
       <div class="turn" role="group" tabindex="0" aria-label="Turn ${nth + 1}">
         ${turn.parts.map(partHtml)}
-        <div class="calls">
-          <b>${calls.length > 0 ? 'Your code, as it ran' : 'No code was recorded.'}</b>
-          ${calls.map(callHtml)}
-        </div>
+        ${calls.length > 0 ? folded('Your code, as it ran', calls.map(callHtml)) : ''}
       </div>`;
   });
   return html`<div class="turns" role="group" aria-label="The turns of the counterexample">
@@ -37,13 +31,20 @@ export function turnsHtml(
   </div>`;
 }
 
-function partHtml({ title, facts }: TurnData['parts'][number]): Html {
+function partHtml({ title, facts, isDetail }: TurnPart): Html {
   const rows = facts.flatMap(({ about, text }) => [
     html`<dt>${about}</dt>`,
     html`<dd>${text}</dd>`,
   ]);
-  return html`<b>${title}</b>
-    <dl>${rows}</dl>`;
+  const table = html`<dl>${rows}</dl>`;
+  return isDetail ? folded(title, [table]) : html`<b>${title}</b>${table}`;
+}
+
+function folded(title: string, content: readonly Html[]): Html {
+  return html`<details>
+    <summary>${title}</summary>
+    ${content}
+  </details>`;
 }
 
 /** A call with its lines and their values, for an element that keeps white space. */
@@ -72,6 +73,8 @@ export const TURNS_STYLE = `
 .turn { padding: 0 10px 8px; overflow: auto; background: var(--panel); }
 .turn b { display: block; margin-top: 6px; }
 .turn dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px 12px; margin: 0; }
+.turn details { margin: 6px 0 0; }
+.turn summary { font-weight: bold; cursor: pointer; }
 .turn dd { margin: 0; }
 .turn pre { margin: 0; padding: 0; font-size: 12px; white-space: pre-wrap; }
 .turn i { display: inline-block; margin-left: 6ch; color: var(--accent); }
@@ -84,4 +87,4 @@ export const TURNS_STYLE = `
     .turn { grid-area: 1 / 2 / -1; margin: 0; }
   }
 }
-@media print { .turns > div { display: block; } .turn .calls { display: none; } }`;
+@media print { .turns > div { display: block; } .turn details:not([open]) { display: none; } }`;

@@ -22,7 +22,7 @@ import {
 const CHECK_EVERY_MS = 500;
 
 /** A message takes 10 ms, so one that takes longer than this was delayed by a fault. */
-const MAX_UNDELAYED_MS = 11;
+export const MAX_UNDELAYED_MS = 11;
 
 /** Returns a check that fails once a request has waited `PATIENCE_MS` without a fault. The library would wait longer. */
 function progressCheck(): (world: Simulation) => void {
@@ -56,8 +56,7 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
     ...cluster(Server, size),
     calls: { clients: { ask: fc.array(request, { minLength: 4, maxLength: 16, size: 'max' }) } },
     faults,
-    eventually: ({ clients }: { clients: Clients }) =>
-      clients.open === 0 || 'a majority can talk, but a request gets no answer.',
+    eventually: ({ clients }: { clients: Clients }) => clients.open === 0,
   } as never;
   const options = { durationMs: 1_500, maxFaultMs: 3_000 };
   // `values` generates and plays the storms. `plain` is the library's ordinary check, parts of which are replaced below. A
@@ -68,11 +67,18 @@ export function storms(Server: ServerClass, size: number, faults: readonly Fault
     `${SERVERS[argument.server]} is asked to ${argument.type} ${argument.key} at ${atMs} ms`;
   const run: typeof plain.run = (generated) => {
     const checkProgress = progressCheck();
-    for (const { world } of values.events(generated)) {
-      if (world.nowMs === 0) world.allowWorkFor(Math.max(1, generated[0]?.length ?? 0));
-      world.checkFlood();
-      checkProgress(world);
-      checkAnswers(world);
+    let world: Simulation | undefined;
+    try {
+      for ({ world } of values.events(generated)) {
+        if (world.nowMs === 0) world.allowWorkFor(Math.max(1, generated[0]?.length ?? 0));
+        world.checkFlood();
+        checkProgress(world);
+        checkAnswers(world);
+      }
+    } catch (error) {
+      // The library's sentence names no request, and takes a client's timer for a sign of life.
+      if (world && String(error).includes('eventually failed')) failUnanswered(world, 'in the end');
+      throw error;
     }
   };
   // Every fault of a storm ends, so a store without failover would only have to wait. These first runs kill each

@@ -1,12 +1,14 @@
 import type { Room } from '../../engine/story/fit.ts';
 import { fitting, listing } from '../../engine/story/recording/listing.ts';
 import type { RecordedCall, Recording } from '../../engine/story/recording/recording.ts';
-import { turnPages } from './turn-pages.ts';
+import { turnPages, type TurnView } from './turn-pages.ts';
 
 /** Where somebody is in a recording. If that has turns, a step is a turn, and a call is one of its pages. */
 export interface Position {
   readonly step: number;
   readonly call: number;
+  /** Of a turn. Default: its summary. */
+  readonly view?: TurnView | undefined;
 }
 
 export const ARROWS = ['up', 'down', 'left', 'right'];
@@ -19,8 +21,9 @@ export function moved(
   room: Room,
 ): Position | undefined {
   const { steps, turns } = recording;
-  const parts = turns?.map((_, nth) => turnPages(recording, nth, room)) ?? steps.map(shownOf);
-  const all = parts.flatMap((calls, step) => calls.map((_, call) => ({ step, call })));
+  const view = from?.view;
+  const parts = turns?.map((_, nth) => turnPages(recording, nth, room, view)) ?? steps.map(shownOf);
+  const all = parts.flatMap((calls, step) => calls.map((_, call) => ({ step, call, view })));
   const byEvent = arrow === 'up' || arrow === 'down';
   const stops = [undefined, ...all.filter(({ call }) => !byEvent || call === 0)];
   // A window that has grown has fewer pages.
@@ -33,13 +36,13 @@ export function moved(
 /** A page of a turn, or the code that one event ran: the chosen call, and the later ones that fit whole. */
 export function stepLines(
   recording: Recording,
-  { step, call }: Position,
+  { step, call, view }: Position,
   room: Room,
 ): readonly string[] {
   const { steps, turns } = recording;
   if (turns)
     return (
-      turnPages(recording, step, room)
+      turnPages(recording, step, room, view)
         .slice(0, call + 1)
         .at(-1) ?? []
     );

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import { moved, stepLines } from './stepping.ts';
+import type { TurnView } from './turn-pages.ts';
 
-const texts = (word: string) => Array.from({ length: 30 }, (_, i) => `${word}${i}`);
+const texts = (word: string) => Array.from({ length: 60 }, (_, i) => `${word}${i}`);
 const facts = texts('fact').map((text) => ({ about: 's1', text }));
 const lines = texts('code').map((code, line) => ({ line, code, values: '' }));
 const recording: Recording = {
@@ -17,10 +18,10 @@ const recording: Recording = {
 };
 const ROOM = { rows: 23, columns: 80 };
 
-function pagesBy(arrow: string): readonly (readonly string[])[] {
+function pagesBy(arrow: string, view?: TurnView): readonly (readonly string[])[] {
   const pages = [];
   for (
-    let at = moved(recording, undefined, arrow, ROOM);
+    let at = view ? { step: 0, call: 0, view } : moved(recording, undefined, arrow, ROOM);
     at;
     at = moved(recording, at, arrow, ROOM)
   )
@@ -34,8 +35,19 @@ test('up and down go from turn to turn, also to one that ran no code', () => {
   expect(pagesBy('up').map(([title]) => title)).toEqual(titles.toReversed());
 });
 
-test('the pages fit, and have every fact and then every line of code', () => {
-  const pages = pagesBy('right');
+test('a turn has two pages without code, which count what they leave out', () => {
+  const pages = pagesBy('right').slice(0, -1);
+  const shown = pages.join().match(/(fact|code)\d+/g) ?? [];
+  expect(pages.map(({ length }) => length)).toEqual([ROOM.rows, ROOM.rows]);
+  expect([shown[0], shown.at(-1)]).toEqual(['fact0', 'fact59']);
+  expect(pages.join()).toContain(`… ${facts.length - shown.length} more, which v shows`);
+});
+
+test.each([
+  ['values', 'fact'],
+  ['code', 'code'],
+] as const)('the pages of its %s fit, and leave out nothing', (view, word) => {
+  const pages = pagesBy('right', view);
   expect(Math.max(...pages.map(({ length }) => length))).toBe(ROOM.rows);
-  expect(pages.join().match(/(fact|code)\d+/g)).toEqual([...texts('fact'), ...texts('code')]);
+  expect(pages.join().match(/(fact|code)\d+/g)).toEqual(texts(word));
 });

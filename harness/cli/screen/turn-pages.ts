@@ -1,15 +1,25 @@
 import type { Room } from '../../engine/story/fit.ts';
 import { listing } from '../../engine/story/recording/listing.ts';
-import { callsOfTurn, type Recording } from '../../engine/story/recording/recording.ts';
-import type { TurnData } from '../../engine/story/turn-data.ts';
-import { wrap, wrapInto } from '../../engine/text/wrap.ts';
+import type { Recording } from '../../engine/story/recording/recording.ts';
+import { callsOfTurn } from '../../engine/story/recording/turn-calls.ts';
+import type { TurnPart } from '../../engine/story/turn-data.ts';
+import { shorten, wrap, wrapInto } from '../../engine/text/wrap.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 
 /** Lines that stay on one page, if they fit on one. */
 type Block = readonly string[];
 
-/** One turn as pages that fit the room: what changed and its messages, and from a new page on, the code that ran. */
-export function turnPages(recording: Recording, nth: number, room: Room): readonly Block[] {
+/** What a key shows of a turn, in place of its summary. */
+export type TurnView = 'code' | 'values';
+export const TURN_KEYS: Readonly<Record<string, TurnView>> = { c: 'code', v: 'values' };
+
+/** One turn as pages that fit the room. Without a view, it's the summary: what changed, and the messages. */
+export function turnPages(
+  recording: Recording,
+  nth: number,
+  room: Room,
+  view?: TurnView,
+): readonly Block[] {
   const { turns = [] } = recording;
   const turn = turns[nth];
   if (turn === undefined) return [];
@@ -17,21 +27,45 @@ export function turnPages(recording: Recording, nth: number, room: Room): readon
   const title = wrapInto(`Turn ${nth + 1} of ${turns.length}: ${turn.text}`, columns - 2, 3);
   const head = title.map((line) => ` ${paint().bold(line)}`);
   const rows = Math.max(1, room.rows - head.length - 1);
-  const facts = turn.parts.flatMap((part) => blocksOf(part, columns));
-  const code = callsOfTurn(recording, turn).map((call) =>
-    listing([call], { columns, rows: Infinity }),
-  );
-  const first = paged(facts.length > 0 ? facts : [[' Nothing happened.']], rows);
-  const pages = [...first, ...paged(code, rows)];
-  const where =
-    code.length > 0 ? `Your code begins on page ${first.length + 1}.` : 'No code was recorded.';
+  const blocks = {
+    summary: () => summaryOf(turn.parts, { columns, rows }),
+    values: () => turn.parts.flatMap((part) => blocksOf(part, columns)),
+    code: () =>
+      callsOfTurn(recording, turn).map((it) => listing([it], { columns, rows: Infinity })),
+  }[view ?? 'summary']();
+  const nothing = view === 'code' ? ' No code was recorded.' : ' Nothing happened.';
+  const pages = paged(blocks.length > 0 ? blocks : [[nothing]], rows);
   return pages.map((lines, i) => {
-    const place = `Page ${i + 1} of ${pages.length}. ${i < first.length ? where : ''}`;
-    return [...head, ...lines, ` ${paint().dim(place.trim())}`];
+    const place = `Page ${i + 1} of ${pages.length}${view ? ` of its ${view}` : ''}.`;
+    return [...head, ...lines, ` ${paint().dim(place)}`];
   });
 }
 
-function blocksOf({ title, facts }: TurnData['parts'][number], columns: number): readonly Block[] {
+/** The longest parts give up rows until all fit on `SUMMARY_PAGES`. */
+function summaryOf(all: readonly TurnPart[], { columns, rows }: Room): readonly Block[] {
+  const parts = all.filter(({ isDetail }) => !isDetail).map((part) => blocksOf(part, columns));
+  for (let most = Math.max(MIN_PART_ROWS, SUMMARY_PAGES * rows); ; most--) {
+    const blocks = parts.flatMap((part) => abridged(part, most, columns));
+    if (most <= MIN_PART_ROWS || paged(blocks, rows).length <= SUMMARY_PAGES) return blocks;
+  }
+}
+
+/** A part in so many rows. Long facts are cut first, and then those in the middle go. */
+function abridged(part: readonly Block[], rows: number, columns: number): readonly Block[] {
+  const cut = (block: Block, most: number) =>
+    block.length > most
+      ? [...block.slice(0, most - 1), shorten(`${block[most - 1]} …`, columns - 1)]
+      : block;
+  let kept = part;
+  for (let most = rows; most >= MIN_FACT_ROWS && kept.flat().length > rows; most--)
+    kept = part.map((block, nth) => cut(block, most + (nth === 0 ? TITLE_ROWS : 0)));
+  if (kept.flat().length <= rows) return kept;
+  while (kept.flat().length >= rows) kept = kept.toSpliced(kept.length >> 1, 1);
+  const gap = `   … ${part.length - kept.length} more, which v shows`;
+  return kept.toSpliced((kept.length + 1) >> 1, 0, [gap]);
+}
+
+function blocksOf({ title, facts }: TurnPart, columns: number): readonly Block[] {
   const left = Math.max(...facts.map(({ about }) => about.length));
   return facts.map(({ about, text }, nth) => [
     ...(nth === 0 ? ['', ` ${title}:`] : []),
@@ -60,3 +94,9 @@ function paged(blocks: readonly Block[], rows: number): readonly Block[] {
   }
   return pages;
 }
+
+const SUMMARY_PAGES = 2;
+const TITLE_ROWS = 2;
+/** With fewer rows, a fact or a part says nothing. A very small window has more pages instead. */
+const MIN_FACT_ROWS = 2;
+const MIN_PART_ROWS = 8;

@@ -1,4 +1,6 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Room } from '../../engine/story/fit.ts';
+import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
@@ -8,6 +10,7 @@ import { type Source, typeErrorLines } from './explanation.ts';
 import { Pager } from './pager.ts';
 import { screen } from './screen.ts';
 import { moved, type Position, stepLines } from './stepping.ts';
+import type { TurnView } from './turn-pages.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 
 /** A finished run, and the failure in it that somebody looks at. */
@@ -91,13 +94,28 @@ export class WatchView {
     }
     const { recording } = this.#shown;
     if (recording === undefined) return;
-    const room = windowSize() ?? { rows: Infinity, columns: width() };
-    const position = moved(recording, this.#shown.position, arrow, roomForTurns(room));
+    this.#goTo(recording, moved(recording, this.#shown.position, arrow, roomForTurns(roomNow())));
+  }
+
+  /** Switches between a view of the shown turn and its summary. Returns false if no turn is shown. */
+  toggle(view: TurnView): boolean {
+    const { recording, position } = this.#shown;
+    if (!recording?.turns || position === undefined || this.#pager !== undefined) return false;
+    this.#goTo(recording, {
+      ...position,
+      call: 0,
+      view: position.view === view ? undefined : view,
+    });
+    return true;
+  }
+
+  #goTo(recording: Recording, position: Position | undefined): void {
     this.#shown = { ...this.#shown, position };
     if (this.hasWindow) return this.#draw();
-    const lines = position && stepLines(recording, position, room);
+    const lines = position && stepLines(recording, position, roomNow());
     const end = ` There are no more ${recording.turns ? 'turns' : 'events'}.`;
     process.stdout.write(`\n${lines?.join('\n') ?? end}\n`);
+    if (position && recording.turns) process.stdout.write(`${paragraph(turnKeys(position))}\n`);
   }
 
   /** Shows the result again, if a step or other text has taken its place. Returns whether one had. */
@@ -155,7 +173,7 @@ export class WatchView {
 
   #draw(): void {
     const { position, recording, result } = this.#shown;
-    const keys = recording?.turns ? TURNING : STEPPING;
+    const keys = recording?.turns ? turnKeys(position) : STEPPING;
     const last = recording && !result ? [`${this.#footer.join(' ')} ${MEANWHILE}`] : this.#footer;
     const footer = position ? [keys] : [...this.#news.values(), ...last];
     const shown = { ...this.#shown, exercise: this.#exercise as Exercise, footer };
@@ -163,7 +181,16 @@ export class WatchView {
   }
 }
 
+function roomNow(): Room {
+  return windowSize() ?? { rows: Infinity, columns: width() };
+}
+
+function turnKeys({ view }: Partial<Position> = {}): string {
+  const c = view === 'code' ? 'summary' : 'your code';
+  const v = view === 'values' ? 'summary' : 'all values';
+  return `Keys: ↑↓ turn, ←→ page, c ${c}, v ${v}, Enter back`;
+}
+
 const TOP_LEFT = '\x1b[H';
 const STEPPING = 'Keys: ↑↓ event, ←→ call, Enter back to the failure';
-const TURNING = 'Keys: ↑↓ turn, ←→ page, Enter back';
 const MEANWHILE = 'Keys: ↑↓ step';

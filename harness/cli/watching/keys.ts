@@ -5,13 +5,14 @@ import { hasGame } from '../../workspace/exercises/game.ts';
 import { keyList } from '../../workspace/terminal/keyboard.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { ARROWS } from '../screen/stepping.ts';
+import { TURN_KEYS } from '../screen/turn-pages.ts';
 import type { Judged } from '../screen/watch-view.ts';
 import { course } from '../../workspace/exercises/course.ts';
 
 /** All keys that do something while an exercise is watched. */
 export function keysFor(exercise: Exercise): readonly string[] {
   return [
-    ...Object.keys({ ...meaningsFor(exercise), ...ROOM_KEYS }),
+    ...Object.keys({ ...meaningsFor(exercise), ...ROOM_KEYS, ...TURN_KEYS }),
     ...ARROWS,
     'return',
     'escape',
@@ -42,6 +43,7 @@ function meaningsFor(exercise: Exercise): Readonly<Record<string, string>> {
     h: 'show the next hint',
     '↑↓': isProject(exercise) ? 'step through turns or events' : 'step through the events',
     '←→': isProject(exercise) ? 'step through their pages or calls' : 'step through the calls',
+    ...(isProject(exercise) && { c: 'in a turn: show your code', v: 'in a turn: show all values' }),
     f: 'show the next failure',
     e: 'show all guarantees, the whole run',
     r: 'replay the failure',

@@ -21,6 +21,7 @@ import { width } from '../../workspace/terminal/plain.ts';
 import { codeIn } from '../screen/explanation.ts';
 import { shareCommand } from '../screen/screen.ts';
 import { ARROWS } from '../screen/stepping.ts';
+import { TURN_KEYS } from '../screen/turn-pages.ts';
 import type { Judged } from '../screen/watch-view.ts';
 import { idleSoakOf, rechecked, soakedWhileIdle } from '../soaking.ts';
 import { commandsFor, footerOf, keysFor, keysPage } from './keys.ts';
@@ -140,6 +141,8 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
     };
     const commands = commandsFor(exercise);
     const pressed = (key: string) => {
+      const turnView = TURN_KEYS[key];
+      if (turnView && view.toggle(turnView)) return;
       if (key === 'q') leave('quit');
       else if (key === 'n') leave('next');
       else if (key === 'u') leave('update');
@@ -158,7 +161,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
         view.goBack();
         showRecorded(withNextFailure(judged)).catch(reject);
       } else if (key === 'e') view.showAll();
-      else view.aside(() => printToken(judged as Judged));
+      else if (key === 'k') view.aside(() => printToken(judged as Judged));
     };
     const keys = readKeys(keysFor(exercise), pressed);
     rerun('again');

@@ -280,6 +280,8 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await screen.says(/survives-restarts +One server[^]*Counterexample,.* turns:[^]*↑↓/);
     screen.press('Down');
     await screen.says(/Turn 1 of[^]*s1 disk +\(not flushed\)/);
+    screen.press('c');
+    await screen.says(/Turn 1 of[^]* ran \w+\([^]*c summary/);
     screen.press('Down');
     await screen.says('Turn 2 of');
   });

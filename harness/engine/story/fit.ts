@@ -1,5 +1,6 @@
 import { plural } from '../text/plural.ts';
 import { wrap } from '../text/wrap.ts';
+import { isTimerList } from './timer-list.ts';
 import { fitTurnList, hasTurnList } from './turn-list.ts';
 
 /** The room for a story, in characters. */
@@ -26,15 +27,16 @@ interface Row {
 
 /**
  * As much of a story as fits. The guarantee, the sentence and the row that breaks always stay, and the run then ends
- * at that row. A list of turns matters more than that row. It works on the text, so a window
+ * at that row. Turns and timers matter more than that row. It works on the text, so a window
  * can be resized without another run.
  */
 export function fitStory(story: string, room: Room, code?: Code): string[] {
   const [title = [], sentence = [], ...all] = story.split('\n\n').map((it) => it.split('\n'));
   const turns = hasTurnList(all[0]?.join('\n') ?? '') ? (all.shift() as string[]) : [];
+  const timers = isTimerList(all[0] ?? []) ? (all.shift() as string[]) : [];
   const rest = all.filter(([first = '']) => code === undefined || !CHANGED.test(first));
   const said = [widened(title, room.columns), widened(sentence, room.columns)];
-  const top = [...said, turns];
+  const top = [...said, turns, timers];
   const spare = (paragraphs: readonly (readonly string[])[]) =>
     room.rows - spaced(paragraphs).length;
   const whole = [...top, code?.lines(Infinity) ?? [], ...rest];
@@ -79,8 +81,8 @@ export function fitStory(story: string, room: Room, code?: Code): string[] {
   if (spare(paragraphs()) >= 0) return spaced(paragraphs());
   if (turns.length === 0) return paragraphs().flat().slice(0, Math.max(0, room.rows));
   if (spare(top) >= 0) return spaced(top);
-  const list = fitTurnList(turns, room.rows - said.flat().length, room.columns);
-  return [...said.flat(), ...list].slice(0, Math.max(0, room.rows));
+  const list = fitTurnList(turns, room.rows - said.flat().length - timers.length, room.columns);
+  return [...said.flat(), ...list, ...timers].slice(0, Math.max(0, room.rows));
 }
 
 /** The number of events that led to a failure, but that its story has no room for. Turns tell all, as does one round of a cycle. */

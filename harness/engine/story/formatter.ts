@@ -12,6 +12,8 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly stands?: (seen: Seen<Message>) => ProcessView | undefined;
   /** What tokens mean: `entries, with their terms. ✓ committed` */
   readonly legend?: string;
+  /** Divides a counterexample into turns, unless it was played in turns. See `atRequestsAndFaults`. */
+  readonly divides?: (trace: Trace, marks: readonly number[]) => NonNullable<Trace['turns']>;
   /** A paragraph for a counterexample, with a line for each process. */
   readonly overview?: {
     readonly title: string;

@@ -8,6 +8,7 @@ import { type Focus, focusOn } from './folding.ts';
 import { overviewOf } from './overview.ts';
 import { plural } from '../text/plural.ts';
 import { sentences } from './sentences.ts';
+import { timerList } from './timer-list.ts';
 import { turnList, turnsIn } from './turn-list.ts';
 import { bulleted, wrap, wrapInto } from '../text/wrap.ts';
 
@@ -62,8 +63,10 @@ export function report(finding: Finding, telling: Telling = {}): string {
   // A check may add faults and actions of its own, so an empty list doesn't mean that the run has none.
   const needed = joined(schedule).filter(({ after }) => after.length > 0);
   const turns = trace ? turnsIn(trace, marks) : [];
-  if (turns.length > 0) paragraphs.push(turnList(turns, needed[0]?.before ?? 0, width));
+  const played = needed.find(({ noun }) => noun === 'turn');
+  if (turns.length > 0) paragraphs.push(turnList(turns, played?.before ?? 0, width));
   else if (needed.length > 0) paragraphs.push(scheduleLines(needed, width, isLong).map(indent));
+  if (trace?.turns && how === 'stuck') paragraphs.push(timerList(trace, width));
   if (chart !== undefined) {
     paragraphs.push(
       plain || width < WIDTH

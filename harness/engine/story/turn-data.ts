@@ -5,12 +5,20 @@ import { plural } from '../text/plural.ts';
 import { oneLine, shorten } from '../text/wrap.ts';
 import { differences } from './changed.ts';
 import { sentenceFor } from './label.ts';
+import { serversOf, timersAtEnd } from './timer-list.ts';
 import { type TurnSpan, turnsIn } from './turn-list.ts';
 import { words } from './words.ts';
 
 /** A turn of a counterexample with all that came of it, as plain data. Terminals and pages show the same parts. */
 export interface TurnData extends TurnSpan {
-  readonly parts: readonly { readonly title: string; readonly facts: readonly Fact[] }[];
+  readonly parts: readonly TurnPart[];
+}
+
+export interface TurnPart {
+  readonly title: string;
+  readonly facts: readonly Fact[];
+  /** It's only shown to those who ask for it. */
+  readonly isDetail?: boolean;
 }
 
 /** A row of a table: `s1 disk` and `term: 1 → 2`. */
@@ -19,36 +27,40 @@ interface Fact {
   readonly text: string;
 }
 
-/** The messages and calls of so many entries of a turn are told. Only a turn in which the cluster runs freely has more. */
-const TURN_ENTRIES = 400;
+/** Of a long turn, the messages and calls of so many entries are told, at its start and again at its end. */
+const EDGE_ENTRIES = 200;
 
-export function isToldInTurn({ turns = [] }: Trace, index: number): boolean {
-  return turns.some(({ from }) => index >= from && index < from + TURN_ENTRIES);
+export function isToldInTurn({ turns = [], length }: Trace, index: number): boolean {
+  const edges = [...turns.map(({ from }) => from), length];
+  return edges.some((edge) => index >= edge - EDGE_ENTRIES && index < edge + EDGE_ENTRIES);
 }
 
-/** Undefined unless the run was played in turns. */
+/** Undefined unless the run is told in turns. */
 export function turnData(trace: Trace, marks: readonly number[]): readonly TurnData[] | undefined {
   const turns = turnsIn(trace, marks);
   if (turns.length === 0) return undefined;
-  const servers = trace.processes
-    .filter((id) => trace.underTest.size === 0 || trace.underTest.has(id))
-    .map((id) => new ServerState(id, trace));
+  const servers = serversOf(trace).map((id) => new ServerState(id, trace));
   return turns.map((turn) => {
     const { from, to } = turn;
-    const end = Math.min(to, from + TURN_ENTRIES);
     const events = trace.events.slice(from, to);
     const active = servers.filter(({ id }) => events.some(({ process }) => process === id));
-    const rest = { about: '…', text: `the messages and code of ${plural(to - end, 'more event')}` };
+    const messages = events.flatMap((event, i) => {
+      if (isToldInTurn(trace, event.index)) return messageFacts(event, trace, turns);
+      if (i > EDGE_ENTRIES) return [];
+      return fact('…', `${plural(events.length - 2 * EDGE_ENTRIES, 'event')} not shown`);
+    });
+    const changes = active.map((server) => server.changesIn(from, to));
+    const fields = active.flatMap((server) => server.allFields());
+    const summary = folded(messages);
+    const isFolded = summary.length < messages.length;
+    // Only a run that is stuck, or that never rests, has no marked event.
+    const hasTimers = marks.length === 0 && turn === turns.at(-1);
     const parts = [
-      { title: 'What changed', facts: active.flatMap((server) => server.changesIn(from, to)) },
-      {
-        title: 'Messages',
-        facts: counted(
-          events.slice(0, TURN_ENTRIES).flatMap((event) => messageFacts(event, trace, turns)),
-        ),
-      },
-      { title: 'All fields afterwards', facts: active.flatMap((server) => server.allFields()) },
-      { title: 'Not shown', facts: end < to ? [rest] : [] },
+      ...(hasTimers ? [timersAtEnd(trace)] : []),
+      { title: 'What changed', facts: withoutTwins(changes) },
+      { title: 'Messages', facts: summary },
+      { title: 'All fields afterwards', facts: fields, isDetail: true },
+      { title: 'Messages, one by one', facts: isFolded ? messages : [], isDetail: true },
     ];
     return { ...turn, parts: parts.filter(({ facts }) => facts.length > 0) };
   });
@@ -144,7 +156,7 @@ function messageFacts(event: TraceEvent, trace: Trace, turns: readonly TurnSpan[
   if (first === undefined) return told("doesn't arrive");
   const [sentIn, arrivesIn] = [turnOf(sent), turnOf(first.index)];
   if (event.kind === 'send')
-    return sentIn === arrivesIn ? [] : told(`delayed until turn ${arrivesIn}`);
+    return sentIn === arrivesIn ? [] : told(`arrives in turn ${arrivesIn}`);
   const origin = sentIn === 0 ? 'sent at the start' : `sent in turn ${sentIn}`;
   const hasCrashed = trace
     .all('crash')
@@ -170,12 +182,45 @@ function written(value: unknown, says: Sentences, depth = 0): string {
   return `{${fields.join(' ')}}`;
 }
 
-/** Equal facts in a row become one, with their number. */
-function counted(facts: readonly Fact[]): readonly Fact[] {
-  const firsts = [...facts.entries()].filter(([i, each]) => show(each) !== show(facts[i - 1]));
-  return firsts.map(([i, { about, text }], nth) => {
-    const times = (firsts[nth + 1]?.[0] ?? facts.length) - i;
-    return { about, text: times > 1 ? `${text} (${times} times)` : text };
+/** A repeat is counted where it first happened. Then a broadcast becomes one row, and so do equal replies to it. */
+function folded(facts: readonly Fact[]): readonly Fact[] {
+  const repeats = new Map<string, Fact & { readonly times: number }>();
+  let lives = 0;
+  for (const each of facts) {
+    // The same message means something else after a crash.
+    if (each.text === 'crashes' || each.text === 'restarts') lives++;
+    const key = [lives, each.about, each.text].join();
+    repeats.set(key, { ...each, times: (repeats.get(key)?.times ?? 0) + 1 });
+  }
+  const rows: Fact[] = [];
+  for (const { about, times, ...once } of repeats.values()) {
+    const text = times > 1 ? `${once.text} (${times} times)` : once.text;
+    const last = rows.at(-1);
+    const both = last?.text === text ? joinedLinks(last.about, about) : undefined;
+    if (both !== undefined) rows.pop();
+    rows.push({ about: both ?? about, text });
+  }
+  return rows;
+}
+
+/** `s1 → s2` and `s1 → s3` are `s1 → s2,s3`. Undefined unless both are links with one end in common. */
+function joinedLinks(first: string, second: string): string | undefined {
+  const [from, to] = first.split(' → ');
+  const [nextFrom, nextTo] = second.split(' → ');
+  if (to === undefined || nextTo === undefined) return undefined;
+  if (from === nextFrom) return `${first},${nextTo}`;
+  return to === nextTo ? `${from},${second}` : undefined;
+}
+
+/** The changes of all servers. A long row that an earlier server has, too, only refers to that one. */
+function withoutTwins(byServer: readonly (readonly Fact[])[]): readonly Fact[] {
+  return byServer.flatMap((facts, nth) => {
+    const earlier = byServer.slice(0, nth).flat();
+    const unique = earlier.filter((a) => earlier.every((b) => a === b || a.about !== b.about));
+    return facts.map((each) => {
+      const twin = unique.find(({ text }) => text === each.text && text.length > MAX_REPEATED);
+      return twin ? fact(each.about, `the same as ${twin.about}`) : each;
+    });
   });
 }
 
@@ -183,7 +228,11 @@ function fact(about: string, text: string): Fact {
   return { about, text: shorten(oneLine(text), MAX_FACT) };
 }
 
-const BETWEEN_MESSAGES = new Set(['timeout', 'crash', 'restart', 'log', 'throw']);
+const BETWEEN_MESSAGES = new Set(
+  'timeout crash restart pause resume cut heal log throw'.split(' '),
+);
+/** In characters. A row of one line is easier to read again than to look up. */
+const MAX_REPEATED = 60;
 /** In characters: a log of five entries, and half a window. */
 const [MAX_VALUE, MAX_FACT] = [200, 800];
 const MAX_DEPTH = 6;

@@ -11,7 +11,7 @@ export interface TurnSpan {
   readonly isMarked: boolean;
 }
 
-/** None unless the run was played in turns. */
+/** None unless the run is told in turns. */
 export function turnsIn(trace: Trace, marks: readonly number[]): readonly TurnSpan[] {
   const { turns = [] } = trace;
   return turns.map(({ from, text }, i) => {

@@ -49,7 +49,7 @@ test('a value that one turn sets and loses again is told twice, for fields and d
 test('a message says whether it arrives, and in which turn', () => {
   expect(factsOf(0, 'Messages')).toEqual([
     'a | timer elect runs out',
-    'a → b | (delayed until turn 2) {term=1}',
+    'a → b | (arrives in turn 2) {term=1}',
     "a → c | (doesn't arrive) {term=1} (2 times)",
   ]);
   expect(factsOf(1, 'Messages')).toContain('a → b | (sent in turn 1) {term=1}');
@@ -83,4 +83,52 @@ test.each([9, 14, 18])('a small window has all of %i long turns', (length) => {
 
 test('turns that no row is left for are counted', () => {
   expect(fitStory(storyOf(20, 'a asks'), ROOM).at(-1)).toContain('… and 3 more turns');
+});
+
+class Beater extends Process<string> {
+  override start(): void {
+    if (this.id !== 'd') this.setTimer('beat', 30);
+  }
+  override timeout(): void {
+    if (this.id !== 'a') return;
+    for (const peer of ['b', 'd']) this.send(peer, 'beat');
+    this.setTimer('beat', 30);
+  }
+  receive(): void {}
+}
+
+/** Only a goes on beating, c is down and e is paused. */
+function beating(turns: number, forMs = 100) {
+  const world = simulate({ processes: { a: Beater, b: Beater, c: Beater, d: Beater, e: Beater } });
+  const { trace } = world.runFor(5).crash('c').pause('e').runFor(forMs);
+  const turn = { from: 0, text: 'a beats '.repeat(15) };
+  return Object.assign(trace, { turns: Array.from({ length: turns }, () => turn) });
+}
+
+test("a stuck run has each server's timers, even in a small window", () => {
+  const said = { id: 'live', promise: 'It goes on.', sentence: 'It stopped.' };
+  const story = report({ ...said, how: 'stuck', trace: beating(8), marks: [], schedule: [] });
+  const lines = fitStory(story, ROOM).map((line) => line.trim());
+  expect(lines.filter((line) => /\d\. a beats/.test(line))).toHaveLength(8);
+  expect(lines.slice(-6)).toEqual([
+    'Timers after 100 ms:',
+    "a  'beat' due in 20 ms",
+    "b  no timer since 'beat' ran out at 30 ms",
+    'c  down since 5 ms',
+    'd  no timer since it started',
+    "e  paused, 'beat' held back by the test since 30 ms",
+  ]);
+  expect(turnData(beating(1), [])?.[0]?.parts[0]?.title).toBe('Timers after 100 ms');
+});
+
+test('a repeated broadcast is one row', () => {
+  const facts = turnData(beating(1), [])?.[0]?.parts.flatMap((part) => part.facts);
+  expect(facts).toContainEqual({ about: 'a → b,d', text: "'beat' (3 times)" });
+});
+
+test('of a long turn, the middle is left out', () => {
+  const trace = beating(1, 3_010);
+  const facts = turnData(trace, [])?.[0]?.parts.at(-1)?.facts;
+  expect(facts).toContainEqual({ about: '…', text: `${trace.length - 400} events not shown` });
+  expect(facts?.at(-1)?.about).toBe('a → d');
 });

@@ -1,6 +1,6 @@
 // Connects the playground to the browser: it turns clicks, keys and the worker's reports into events for
 // `update`, and performs the effects that come back.
-import { callsOfTurn } from '../../../engine/story/recording/recording.ts';
+import { callsOfTurn } from '../../../engine/story/recording/turn-calls.ts';
 import { callsAt } from '../../../web/calls-at.ts';
 import { closest, element } from '../../../web/dom.ts';
 import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';

@@ -54,7 +54,10 @@ describe.skipIf(executablePath === undefined)(`arrow keys go through the turns${
       await page.keyboard.press('ArrowDown');
     }
     expect(read).toMatch(/s1 restart\s+values.x: 'A' → undefined/);
-    expect(read).toMatch(/What changed.*Messages.*ran receive\(/s);
+    expect(read).toMatch(/What changed.*Messages.*Your code, as it ran/s);
+    expect(read).not.toContain('ran receive(');
+    await page.locator('.turn:visible').getByText('Your code, as it ran').press('Enter');
+    expect(await page.locator('.turn:visible').innerText()).toMatch(/ran receive\(/);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
     expect(problems).toEqual([]);
     await page.close();

@@ -30,11 +30,14 @@ export interface RecordedCall {
   readonly nth: number;
   /** Whether the attendee wrote the function. */
   readonly isOwn: boolean;
+  /** In a run of turns: the process on which it had an effect, or '' if it had none. */
+  readonly affects?: string;
   readonly lines: readonly AnnotatedLine[];
 }
 
 export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<Site>): Recording {
   const { trace, marks } = run;
+  const effective = trace?.turns && withEffects(calls);
   const told = (call: Call): RecordedCall => {
     const { name = '', params } = call.site;
     const event = trace && eventOf(call, trace);
@@ -47,6 +50,7 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
       entry: event?.index,
       nth: calls.indexOf(call),
       isOwn: own.has(call.site),
+      ...(effective && { affects: effective.has(call) ? call.process : '' }),
       lines: annotated(call),
     };
   };
@@ -70,12 +74,14 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
   };
 }
 
-/** The calls that ran in a turn, in their order. */
-export function callsOfTurn(
-  { steps }: Pick<Recording, 'steps'>,
-  { from, to }: TurnData,
-): readonly RecordedCall[] {
-  return steps.flat().filter(({ entry = -1 }) => entry >= from && entry < to);
+/** The calls that added to the trace or changed an object, by themselves or in a function that they called. */
+function withEffects(calls: readonly Call[]): ReadonlySet<Call> {
+  const changesObject = ({ statements, site }: Call) =>
+    site.params === undefined ||
+    [...statements.values()]
+      .flatMap(({ values }) => [...values.keys()])
+      .some(({ role, text }) => (role === 'sets' || role === 'was') && /[.[]/.test(text));
+  return new Set(calls.filter((it) => it.to > it.from || changesObject(it)).flatMap(chainOf));
 }
 
 function eventOf({ from }: Call, { events }: Trace) {

@@ -1,0 +1,34 @@
+import type { TurnSpan } from '../turn-list.ts';
+import type { RecordedCall, Recording } from './recording.ts';
+
+/**
+ * The calls of a turn that are worth reading, in their order. Of those that take the same branches on one server, or have
+ * the same values on several, only the first stays. A call without effects may be a wrong refusal or a wrong sum, so it stays
+ * once for all servers. But it goes if it only returns an expression, whose value its caller shows.
+ */
+export function callsOfTurn(
+  { steps }: Pick<Recording, 'steps'>,
+  { from, to }: Pick<TurnSpan, 'from' | 'to'>,
+): readonly RecordedCall[] {
+  const alike = new Map<string, { readonly first: RecordedCall; times: number }>();
+  for (const call of steps.flat()) {
+    const { entry = -1, name, lines, affects } = call;
+    if (entry < from || entry >= to || (affects === '' && isGetter(call))) continue;
+    const branches = lines.map(({ line, values }) => [line, BRANCH.exec(values)?.[1]]);
+    const key = [affects, name, branches].join();
+    const exact = JSON.stringify([name, lines]);
+    const group = alike.get(key) ?? alike.get(exact) ?? { first: call, times: 0 };
+    group.times++;
+    alike.set(key, group).set(exact, group);
+  }
+  return [...new Set(alike.values())].map(({ first, times }) =>
+    times > 1 ? { ...first, title: `(1st of ${times}) ${first.title}` } : first,
+  );
+}
+
+function isGetter({ lines }: RecordedCall): boolean {
+  return lines.every(({ values }) => values.startsWith('returns '));
+}
+
+/** The result of a line's condition, as `annotated` writes it. */
+const BRANCH = /(?:^|; )(yes|no)\b/;

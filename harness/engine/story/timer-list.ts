@@ -1,0 +1,69 @@
+import { count } from '../simulator/show.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { oneLine, wrapInto } from '../text/wrap.ts';
+
+/** The processes that run the attempt, or all of them if that wasn't recorded. */
+export function serversOf({ processes, underTest }: Trace): readonly string[] {
+  return processes.filter((id) => underTest.size === 0 || underTest.has(id));
+}
+
+/** Each server's timers when a run ends. They show why a stuck cluster does nothing, or always the same. */
+export function timersAtEnd(trace: Trace) {
+  const endMs = trace.events.at(-1)?.at ?? 0;
+  const facts = serversOf(trace).map((about) => {
+    const events = trace.events.filter(({ process }) => process === about);
+    return { about, text: oneLine(timersAfter(events, endMs)) };
+  });
+  return { title: `${TITLE} ${inMs(endMs)}`, facts };
+}
+
+/** The paragraph of a story that lists each server's timers. */
+export function timerList(trace: Trace, width: number): readonly string[] {
+  const { title, facts } = timersAtEnd(trace);
+  const rows = facts.flatMap(({ about, text }) =>
+    wrapInto(text, Math.max(1, width - about.length - 7), MAX_LINES).map(
+      (line, i) => `     ${(i === 0 ? about : '').padEnd(about.length)}  ${line}`,
+    ),
+  );
+  return [`   ${title}:`, ...rows];
+}
+
+export function isTimerList([first = '']: readonly string[]): boolean {
+  return first.startsWith(`   ${TITLE} `);
+}
+
+function timersAfter(events: readonly TraceEvent[], endMs: number): string {
+  const dueMs = new Map<string, number>();
+  let since = 'it started';
+  for (const event of events) {
+    if (event.kind === 'timer-set') dueMs.set(event.timer, event.at + event.ms);
+    if (event.kind === 'timeout' || event.kind === 'timer-cancel') {
+      dueMs.delete(event.timer);
+      const how = event.kind === 'timeout' ? 'ran out' : 'was cancelled';
+      since = `'${event.timer}' ${how} at ${inMs(event.at)}`;
+    }
+    if (event.kind !== 'restart') continue;
+    dueMs.clear();
+    since = `it restarted at ${inMs(event.at)}`;
+  }
+  const state = events.findLast(({ kind }) => STATES.includes(kind));
+  if (state?.kind === 'crash') return `down since ${inMs(state.at)}`;
+  const timers = [...dueMs]
+    .toSorted(([, a], [, b]) => a - b)
+    .map(([name, atMs]) =>
+      atMs < endMs
+        ? `'${name}' held back by the test since ${inMs(atMs)}`
+        : `'${name}' due in ${inMs(atMs - endMs)}`,
+    );
+  const paused = state?.kind === 'pause' ? 'paused, ' : '';
+  return paused + (timers.join(', ') || `no timer since ${since}`);
+}
+
+function inMs(ms: number): string {
+  return `${count(Math.round(ms))} ms`;
+}
+
+const TITLE = 'Timers after';
+const STATES = ['crash', 'restart', 'pause', 'resume'];
+/** For one server. A design may have a timer for each request. */
+const MAX_LINES = 2;

@@ -1,0 +1,123 @@
+import { list } from '../scripted/wording.ts';
+import { count } from '../simulator/show.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { type Incident, incidentsIn } from './incidents.ts';
+import { CLIENTS, type Service } from './turn.ts';
+
+export interface Division extends Pick<Service, 'says'> {
+  /** A message that takes longer was delayed by a fault. */
+  readonly maxLatencyMs: number;
+}
+
+/** The entries of a turn. `to` is the first one after them. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
+  readonly incidents: readonly Incident[];
+}
+
+/** For a formatter's `divides`: tells a run with real timers in a few turns, which begin at its requests and faults. */
+export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
+  return (trace: Trace, marks: readonly number[]): NonNullable<Trace['turns']> => {
+    const spans = spansOf(trace, incidentsIn(trace, maxLatencyMs));
+    return fewer(spans, marks).map(({ from, to, incidents }) => {
+      const deeds = abridged(deedsOf(incidents, says), MAX_DEEDS) || 'the servers start';
+      const news = abridged(newsIn(trace.events.slice(from, to), marks, says), MAX_NEWS);
+      const text = `at ${count(Math.round(trace.timeAt(from)))} ms, ${deeds}`;
+      return { from, text: news === '' ? text : `${text} → ${news}` };
+    });
+  };
+}
+
+/** Incidents share a span if no message arrived and no timer ran out between them. */
+function spansOf(trace: Trace, all: readonly Incident[]): readonly Span[] {
+  const hasRun = (from: number, to: number) =>
+    trace.events.slice(from, to).some(({ kind }) => kind === 'deliver' || kind === 'timeout');
+  const first = all[0]?.from;
+  const groups: Incident[][] = first === undefined || hasRun(0, first) ? [[]] : [];
+  for (const [i, incident] of all.entries()) {
+    const before = all[i - 1];
+    if (before === undefined || hasRun(before.from, incident.from)) groups.push([]);
+    groups.at(-1)?.push(incident);
+  }
+  return groups.map((incidents, i) => ({
+    from: incidents[0]?.from ?? 0,
+    to: groups[i + 1]?.[0]?.from ?? trace.length,
+    incidents,
+  }));
+}
+
+/** Joins neighbours: plain requests first, then faults, and last of all the marked turns and the final one. */
+function fewer(all: readonly Span[], marks: readonly number[]): readonly Span[] {
+  const end = all.at(-1)?.to ?? 0;
+  const matters = ({ from, to }: Span) => to === end || marks.some((it) => it >= from && it < to);
+  const costOf = (left: Span, right: Span) =>
+    (matters(left) || matters(right) ? 2 : 0) +
+    (right.incidents[0]?.kind === 'request' ? 0 : 1) +
+    (right.to - left.from) / end;
+  const spans = [...all];
+  while (spans.length > MAX_TURNS) {
+    const costs = spans.slice(1).map((right, i) => costOf(spans[i] as Span, right));
+    const at = costs.indexOf(Math.min(...costs));
+    const [left, right] = spans.slice(at, at + 2) as [Span, Span];
+    const incidents = [...left.incidents, ...right.incidents];
+    spans.splice(at, 2, { from: left.from, to: right.to, incidents });
+  }
+  return spans;
+}
+
+/** Incidents of one kind in a row are told as one. */
+function deedsOf(incidents: readonly Incident[], says: Division['says']): readonly string[] {
+  const keyOf = (incident?: Incident) =>
+    incident?.kind === 'fault' ? incident.text : incident?.kind;
+  const firsts = [...incidents.entries()].filter(
+    ([i, it]) => keyOf(it) !== keyOf(incidents[i - 1]),
+  );
+  return firsts.map(([i, first], nth) => {
+    const row = incidents.slice(i, firsts[nth + 1]?.[0]);
+    if (first.kind === 'fault')
+      return first.text + (row.length > 1 ? ` (${row.length} times)` : '');
+    const servers = [...new Set(row.flatMap((each) => ('server' in each ? each.server : [])))];
+    if (first.kind !== 'request')
+      return `${list(servers)} ${servers.length > 1 ? first.kind : VERBS[first.kind]}`;
+    const requests = row.filter((each) => each.kind === 'request');
+    const named = new Set(requests.map(({ message }) => `"${says(message as never)}"`));
+    const what = row.length > MAX_NAMED ? `${row.length} times` : list([...named]);
+    return `${list(servers)} ${servers.length > 1 ? 'are' : 'is'} asked ${what}`;
+  });
+}
+
+/** The servers' own notes, lost writes, and the marked answers or else the last ones. */
+function newsIn(
+  events: readonly TraceEvent[],
+  marks: readonly number[],
+  says: Division['says'],
+): readonly string[] {
+  const toClients = events.filter((event) => 'to' in event && event.to === CLIENTS);
+  const answers = toClients.filter(({ kind }) => kind === 'deliver');
+  const marked = toClients.filter(({ index }) => marks.includes(index));
+  const isLastOnly = marked.length === 0 && answers.length > 2;
+  const told = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
+  const news = events.flatMap((event) => {
+    const { kind, process } = event;
+    if (kind === 'note') return event.about === undefined ? `${process} ${event.text}` : [];
+    if (kind === 'forgot') return `${process} loses unflushed writes`;
+    if (!('message' in event) || !told.includes(event)) return [];
+    return `${isLastOnly ? 'last answer' : 'answer'} ${says(event.message as never)}`;
+  });
+  return [...new Set(news)];
+}
+
+/** Of too many items, the first and the last ones. */
+function abridged(items: readonly string[], most: number): string {
+  const gone = items.length - most + 1;
+  return (gone > 1 ? items.toSpliced(1, gone, `… ${gone} more`) : items).join(', ');
+}
+
+const VERBS = { crash: 'crashes', restart: 'restarts', pause: 'pauses', resume: 'resumes' };
+/** So many fit into a window of 24 rows, with the sentence and the timers of five servers. */
+const MAX_TURNS = 8;
+/** These keep a turn within about three lines. */
+const MAX_DEEDS = 6;
+const MAX_NEWS = 4;
+const MAX_NAMED = 3;

@@ -1,0 +1,86 @@
+import { LOST } from '../simulator/network.ts';
+import { count } from '../simulator/show.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { typeOf } from './stage.ts';
+import { CLIENTS } from './turn.ts';
+
+/** What a test did to a cluster with real timers: a request, a fault, or the end of a fault. */
+export type Incident = { readonly from: number } & (
+  | { readonly kind: 'request'; readonly server: string; readonly message: unknown }
+  | { readonly kind: 'crash' | 'restart' | 'pause' | 'resume'; readonly server: string }
+  | { readonly kind: 'fault'; readonly text: string }
+);
+
+type Carried = Extract<TraceEvent, { kind: 'send' | 'deliver' | 'lose' }>;
+
+/** The incidents of a finished run, oldest first. A message that took more than `maxLatencyMs` was delayed by a fault. */
+export function incidentsIn(trace: Trace, maxLatencyMs: number): readonly Incident[] {
+  const { events } = trace;
+  const endMs = events.at(-1)?.at ?? 0;
+  const arrivals = firstByCause(trace.all('deliver'));
+  const losses = firstByCause(trace.all('lose'));
+  const pauses = events.filter(({ kind }) => ['pause', 'resume', 'crash'].includes(kind));
+  /** A message that waits for a paused process isn't a fault of its own. */
+  const isDelayed = ({ to, at: sentMs }: Carried, untilMs: number) =>
+    untilMs - sentMs > maxLatencyMs &&
+    pauses.findLast(({ process, at }) => process === to && at < untilMs)?.kind !== 'pause';
+
+  const faultIn = (event: TraceEvent): string | undefined => {
+    const { process, index, at } = event;
+    switch (event.kind) {
+      case 'crash':
+        return crashAfter(events[index - 1], event);
+      case 'cut':
+        return event.text;
+      case 'heal':
+        return `the network heals (was: ${event.text})`;
+      case 'send': {
+        if (arrivals.has(index)) return undefined;
+        const loss = losses.get(index);
+        if (loss?.why === LOST) return `${nameOf(event)} to ${event.to} is lost`;
+        if (!isDelayed(event, loss?.at ?? endMs)) return undefined;
+        return `${nameOf(event)} to ${event.to} is delayed`;
+      }
+      case 'deliver': {
+        const sent = trace.at(event.cause as number) as Carried;
+        const gets = `${process === CLIENTS ? 'a client' : process} gets ${nameOf(event)}`;
+        if (arrivals.get(sent.index) !== event) return `${gets} again`;
+        if (!isDelayed(sent, at)) return undefined;
+        return `${gets} after ${count(Math.round(at - sent.at))} ms`;
+      }
+      default:
+        return undefined;
+    }
+  };
+
+  return events.flatMap((event): Incident[] => {
+    const { kind, process, index, cause } = event;
+    const next = events[index + 1];
+    if (kind === 'step' && process === CLIENTS && next?.kind === 'send')
+      return [{ kind: 'request', from: index, server: next.to, message: next.message }];
+    const text = faultIn(event);
+    // No turn begins in the middle of a handler.
+    const from = kind === 'send' ? (cause ?? index) : index;
+    if (text !== undefined) return [{ kind: 'fault', from, text }];
+    const isOfServer =
+      kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume';
+    return isOfServer ? [{ kind, from, server: process }] : [];
+  });
+}
+
+function firstByCause<Event extends TraceEvent>(events: readonly Event[]) {
+  return new Map(events.toReversed().map((event) => [event.cause, event]));
+}
+
+function nameOf({ from, message }: Carried): string {
+  return `${from === CLIENTS ? 'a client' : from}'s '${typeOf(message)}'`;
+}
+
+/** Undefined unless the crash followed an effect at once, and so may have cut a handler short. */
+function crashAfter(last: TraceEvent | undefined, { process, at }: TraceEvent): string | undefined {
+  if (last?.process !== process || last.at !== at) return undefined;
+  const crashes = `${process} crashes right after`;
+  if (last.kind === 'send') return `${crashes} sending '${typeOf(last.message)}'`;
+  if (last.kind === 'flush') return `${crashes} a flush`;
+  return last.kind === 'write' || last.kind === 'append' ? `${crashes} a write` : undefined;
+}
