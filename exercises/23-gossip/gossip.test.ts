@@ -48,31 +48,34 @@ const spreadsDespite = (opening: readonly Event[], ...troubles: Parameters<typeo
     eventually: allKnowAll,
   });
 
+/** One slip can fail all four levels. The cap on `loss` is for designs without any repair, which pass those under load. */
+const marking = { partialCredit: true, capIfUnsafe: 75 };
+
 liveness(
   'loss',
   'Each server learns each number, and no other, though messages get lost.',
-  { points: 15, runs: 81, invariants: [NO_CREATION] },
+  { points: 15, marking: { ...marking, capIfZero: 40 }, runs: 81, invariants: [NO_CREATION] },
   spreadsDespite(OPENINGS.loss, losses),
 );
 
 liveness(
   'partition',
   'After a long partition, both sides catch up.',
-  { points: 15, runs: 13 },
+  { points: 15, marking, runs: 13 },
   spreadsDespite(OPENINGS.partition, partition(30_000), losses),
 );
 
 liveness(
   'death',
   'When a server dies, the others still share all that they know.',
-  { points: 15, runs: 61 },
+  { points: 15, marking, runs: 61 },
   spreadsDespite(OPENINGS.death, death, losses, partition(500, 2_000)),
 );
 
 liveness(
   'restart',
   'A server that restarts catches up, and its new numbers spread.',
-  { points: 15, runs: 121 },
+  { points: 15, marking, runs: 121 },
   spreadsDespite(OPENINGS.restart, restarts, losses, partition(500, 2_000), death),
 );
 

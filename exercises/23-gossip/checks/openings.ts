@@ -1,4 +1,4 @@
-// The fixed run with which a level opens: a single number, and the plainest fault of that level's kind.
+// The fixed run with which a level opens: a number or two, and the plainest fault of that level's kind.
 import { drawFor, list } from '#harness';
 import { checkDelivery } from './budgets.ts';
 import { Load } from './load.ts';
@@ -19,6 +19,8 @@ export const OPENINGS = {
     TELL,
     { kind: 'cut', from: 's1', to: 's3', atMs: 0, forMs: 2_000 },
     { kind: 'crash', process: 's1', atMs: 2_000 },
+    // A number may die with the only server that knows it, so servers that never talk would pass without this one.
+    { ...TELL, process: 's2', atMs: 2_000, n: 7 },
   ],
   restart: [TELL, { kind: 'restart', process: 's2', atMs: 2_000, downMs: 100 }],
 } satisfies Record<string, readonly Event[]>;

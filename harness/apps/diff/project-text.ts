@@ -13,6 +13,7 @@ export function projectText(review: Review, layout: Layout): string {
   return [
     ...(result.verdict === 'holds' ? scorecards(result, layout) : failingLevel(review)),
     ...result.troubles.map((trouble) => paragraph(trouble)),
+    ...result.why.map((reason) => paragraph(reason)),
     ` ${markText(result)}`,
   ].join('\n\n');
 }

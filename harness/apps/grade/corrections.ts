@@ -3,7 +3,7 @@ import { type Exercise, fitting, numberOf } from '../../workspace/exercises/cata
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { columnsOf } from './corrections-columns.ts';
-import { type ExerciseGrade, type Graded, sumOf } from './grade-checkout.ts';
+import { type ExerciseGrade, type Graded, reasonsOfTests, sumOf } from './grade-checkout.ts';
 import { rowsIn } from './sheet.ts';
 
 /** The instructor's last word on one exercise of one person. */
@@ -129,12 +129,18 @@ export function corrected(
     // Saved results may have been changed before.
     const { how, from = grade.points } = grade.changed ?? {};
     if (points !== undefined) {
-      const why = [`The tests gave ${from}, and the instructor has corrected that to ${points}.`];
+      const why = [
+        ...reasonsOfTests(grade),
+        `The tests gave ${from}, and the instructor has corrected that to ${points}.`,
+      ];
       return { ...grade, points, why, changed: { how: 'corrected', from } };
     }
     const most = Math.floor((grade.of * cap) / 100);
     if (grade.unsafe === undefined || from <= most || how === 'corrected') return grade;
-    const why = [`The tests gave ${from}, but in this course unsafe code gets at most ${most}.`];
+    const why = [
+      ...reasonsOfTests(grade),
+      `The tests gave ${from}, but in this course unsafe code gets at most ${most}.`,
+    ];
     return { ...grade, points: most, why, changed: { how: 'capped', from } };
   });
   return { ...person, ...sumOf(exercises) };

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { passes } from '../../engine/guarantee/marking.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
@@ -35,7 +36,7 @@ export interface ExerciseGrade {
   readonly of: number;
   /** How often its points count in the total. Default: once. */
   readonly weight?: number | undefined;
-  /** Why its points differ from the sum of those of its guarantees, if they do. */
+  /** Why its points differ from the sum of the guarantees that pass, if they do. */
   readonly why?: readonly string[];
   /** The id of the guarantee whose invariant broke, if one did. */
   readonly unsafe?: string | undefined;
@@ -141,18 +142,28 @@ export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight
   return { points: sum('points'), of: sum('of'), exercises: parts };
 }
 
-/** For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones. */
+/**
+ * For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones. Where a score
+ * doesn't follow from the verdict, the story ends with the reason.
+ */
 export function scoresOf(
   grade: ExerciseGrade,
 ): readonly (GuaranteeGrade & { readonly passed: boolean })[] {
-  const { weight = 1 } = grade;
+  const { weight = 1, why = [] } = grade;
   let left = grade.points;
   return grade.guarantees.map((each) => {
     const points = Math.min(each.points, left);
     left -= points;
-    const passed = each.verdict === 'holds' || each.points > 0;
-    return { ...each, points: points * weight, of: each.of * weight, passed };
+    const passed = passes(each);
+    const isPlain = points === (passed ? each.of : 0);
+    const story = [each.story, ...(isPlain ? [] : why)].filter(Boolean).join('\n');
+    return { ...each, points: points * weight, of: each.of * weight, passed, story };
   });
+}
+
+/** The tests' own reasons for a mark. If the instructor has changed the mark, the last of `why` is about that. */
+export function reasonsOfTests({ why = [], changed }: ExerciseGrade): readonly string[] {
+  return changed === undefined ? why : why.slice(0, -1);
 }
 
 /** The first guarantee for which the code couldn't run, or came to no end. */

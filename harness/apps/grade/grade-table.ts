@@ -4,7 +4,14 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { NOT_HANDED_IN } from './checkouts.ts';
 import { copiedSteps, type Copy, remarksOn } from './copies.ts';
-import { errorIn, type ExerciseGrade, type Graded, hangIn, hasMark } from './grade-checkout.ts';
+import {
+  errorIn,
+  type ExerciseGrade,
+  type Graded,
+  hangIn,
+  reasonsOfTests,
+  hasMark,
+} from './grade-checkout.ts';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
 
 /** For the screen: a row for each checkout, what its marks mean, and with `copies`, who has the same code. */
@@ -26,12 +33,17 @@ export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | 
     );
   const broken = ({ exercises }: Graded) =>
     exercises.flatMap(({ id, unsafe }) => (unsafe ? `${numberOf({ id })}: ${unsafe}` : []));
+  const reasons = ({ exercises }: Graded) =>
+    exercises
+      .filter((each) => reasonsOfTests(each).length > 0)
+      .map((each) => `${numberOf(each)}: ${reasonsOfTests(each).join(' ')}`);
   const parts = [
     ...blocksOf(grades),
     [...new Set(notes)].join('\n'),
     weightsIn(grades[0]) && paragraph(weightsIn(grades[0])),
     titled('Late, which costs no points here:', grades.filter(({ isLate }) => isLate).map(nameOf)),
     titled('Unsafe code, and the invariant that it breaks:', byPerson(broken)),
+    titled("Marks that aren't the sum of what holds:", byPerson(reasons)),
     copies && titled(SAME, copies.map(sameCode)),
     copies &&
       titled(
@@ -78,6 +90,7 @@ export function remarksOnMarks({ exercises, trouble }: Graded): readonly string[
     return [
       hangIn(grade) ?? (errorIn(grade) && "couldn't run"),
       unsafe && `unsafe: ${unsafe}`,
+      reasonsOfTests(grade).join(' ').replace(/\.$/, ''),
       changed && `${changed.how} from ${changed.from} to ${points}`,
       comment,
     ].flatMap((remark) => (remark ? `${numberOf({ id })}: ${remark}` : []));

@@ -5,10 +5,20 @@ import { reconciled } from '../../engine/guarantee/reconcile.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
+import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
+import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
+import { marked } from './marked.ts';
 
 const ID = '22-key-value-store';
+const GOSSIP = '23-gossip';
+
+async function pointsWith(mistake: string, id: string): Promise<number> {
+  const exercise = findExercise(id);
+  return (await marked(withMistake(exercise, await findMistake(exercise, mistake)), exercise))
+    .points;
+}
 
 describe.runIf(isAsked(ID))('designs of a key-value store', async () => {
   const exercise = findExercise(ID);
@@ -25,15 +35,21 @@ describe.runIf(isAsked(ID))('designs of a key-value store', async () => {
   test.for([
     { file: 'one-server.ts', points: 20, isUnsafe: false },
     { file: 'fixed-leader.ts', points: 30, isUnsafe: false },
-    { file: 'primary-backup.ts', points: 40, isUnsafe: true },
+    { file: 'primary-backup.ts', points: 50, isUnsafe: true },
   ])('$file gets $points points', async ({ file, ...mark }) => {
-    const all = await judged(
+    const { points, unsafe } = await marked(
       readFileSync(join(dirname(exercise.solution), 'designs', file), 'utf8'),
+      exercise,
     );
-    expect({
-      points: all.reduce((sum, { points }) => sum + points, 0),
-      isUnsafe: all.some(({ isViolation }) => isViolation),
-    }).toEqual(mark);
+    expect({ points, isUnsafe: unsafe !== undefined }).toEqual(mark);
+  });
+
+  test.for([
+    ['never flushes', 45],
+    ['applies each retry', 55],
+    ['counts a vote twice', 75],
+  ] as const)('a Raft that %s gets %i points', async ([mistake, points]) => {
+    expect(await pointsWith(mistake, ID)).toBe(points);
   });
 
   test.for([
@@ -50,5 +66,17 @@ describe.runIf(isAsked(ID))('designs of a key-value store', async () => {
     );
     expect(sentenceIn(all[0]?.story ?? '')).toContain(sentence);
     expect(all.filter(({ points, isViolation }) => points > 0 || isViolation)).toEqual([]);
+  });
+});
+
+describe.runIf(isAsked(GOSSIP))('designs of gossip', () => {
+  test.for([
+    ['never answers', 0],
+    ['answers each pull with pulls', 0],
+    ['sends each number to all, once', 0],
+    ['appends a repeated answer again', 28],
+    ["doesn't flush its generation", 92],
+  ] as const)('one that %s gets %i points', async ([mistake, points]) => {
+    expect(await pointsWith(mistake, GOSSIP)).toBe(points);
   });
 });

@@ -4,6 +4,7 @@ import type { Process } from '../simulator/process.ts';
 import { running } from '../simulator/running.ts';
 import type { Check } from './given.ts';
 import type { Topic } from './heading.ts';
+import type { Marking } from './marking.ts';
 import { type Proof, proofIn } from './proof.ts';
 import { beginRuleNames, type RuleNames } from '../slips/rule-names.ts';
 import { refusePromise } from '../slips/results.ts';
@@ -14,6 +15,8 @@ export type GuaranteeKind = 'example' | 'safety' | 'liveness' | 'exhaustive';
 export interface GuaranteeOptions {
   /** Its points in the grade. Default: 10. */
   readonly points?: number;
+  /** Partial credit, and caps on the exercise's mark. Default: all of its points or none, and no cap. */
+  readonly marking?: Marking;
   /** The invariants that it states. If one breaks in another guarantee's run, this one fails, too. */
   readonly invariants?: readonly string[];
   /**
@@ -40,6 +43,7 @@ export interface GuaranteeOptions {
 export interface Guarantee extends Topic {
   readonly kind: GuaranteeKind;
   readonly points: number;
+  readonly marking?: Marking | undefined;
   readonly restsOn?: readonly string[] | undefined;
   /** The same for all guarantees of a file. */
   readonly proof?: Proof<Guarantee> | undefined;
@@ -172,6 +176,7 @@ function register(
   promise: string,
   {
     points = DEFAULT_POINTS,
+    marking,
     runs = DEFAULT_RUNS,
     covers = {},
     invariants,
@@ -189,6 +194,7 @@ function register(
     kind,
     promise,
     points,
+    marking,
     invariants,
     explains: explains?.map((rule) => (typeof rule === 'string' ? rule : rule.name)),
     restsOn,

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { markOf, stepsNamed } from './mark.ts';
 
-const holds = { id: 'first', kind: 'example', verdict: 'holds', points: 60 } as const;
+const holds = { id: 'first', kind: 'example', verdict: 'holds', points: 60, of: 60 } as const;
 const fails = {
   id: 'second',
   kind: 'example',
   verdict: 'violated',
   points: 0,
+  of: 20,
   isViolation: true,
 } as const;
 const safety = { ...fails, kind: 'safety' } as const;
@@ -15,6 +16,7 @@ const states = {
   kind: 'safety',
   verdict: 'violated',
   points: 0,
+  of: 20,
   invariants: ['terms'],
 } as const;
 
@@ -40,6 +42,22 @@ test('a violation without a name is only unsafe in a guarantee whose own steps a
   const ifItNeeds = (second: string) =>
     markOf([holds, safety], { written: [true, false], needs: { second } });
   expect([ifItNeeds('1').unsafe, ifItNeeds('1, 2').unsafe]).toEqual(['second', undefined]);
+});
+
+const HALF = 'Half points, because the fixed opening runs pass: second.';
+
+test.each([
+  [{ ...fails, points: 10 }, 70, [HALF]],
+  [
+    { ...safety, points: 10 },
+    50,
+    [HALF, 'The points add up to 70, but unsafe code gets at most 50.'],
+  ],
+  [safety, 40, ['The points add up to 60, but code without points for second gets at most 40.']],
+])('the lowest cap that applies counts, and the mark says why: %#', (red, points, why) => {
+  const marking = { partialCredit: true, capIfUnsafe: 50, capIfZero: 40 };
+  const mark = markOf([holds, { ...red, marking }], { written: [true], needs: {} });
+  expect(mark).toMatchObject({ points, why });
 });
 
 test('a stub gets 0, even if a guarantee holds for it', () => {

@@ -1,18 +1,20 @@
 import type { Outcome } from './judge.ts';
+import { passes } from './marking.ts';
 
 /** For people. `--fix` writes it into solutions/GRADING.md. */
 export const RULE = [
   'A guarantee that holds earns its points, and the mark is their sum.',
   'A todo() counts as an empty body, and a stub gets 0.',
   'Nothing holds that rests on something violated. In exercise 15, a test that rejects a correct bank gets 0.',
+  "In a project, some red levels earn half if their fixed opening runs pass, and a basic fault caps the mark. The project's brief says which.",
 ];
 
 /** The points of an attempt for a whole exercise, by `RULE`. */
 export interface Mark {
   readonly points: number;
-  /** Why they aren't the sum of the guarantees' points, if they aren't. */
+  /** Why they aren't the sum of the guarantees that pass, if they aren't. */
   readonly why: readonly string[];
-  /** The id of the guarantee whose invariant broke, if one did. It costs no extra points. */
+  /** The id of the guarantee whose invariant broke, if one did. Only a cap makes that cost extra points. */
   readonly unsafe?: string | undefined;
 }
 
@@ -26,18 +28,50 @@ export interface Work {
 
 type Judged = Pick<
   Outcome,
-  'id' | 'kind' | 'verdict' | 'points' | 'isViolation' | 'broke' | 'invariants'
+  'id' | 'kind' | 'verdict' | 'points' | 'of' | 'marking' | 'isViolation' | 'broke' | 'invariants'
 >;
 
 /** Marks an attempt, given the reconciled outcomes of all its guarantees. */
 export function markOf(outcomes: readonly Judged[], work: Work): Mark {
-  const points = outcomes.reduce((total, outcome) => total + outcome.points, 0);
+  const points = sumOf(outcomes);
   // An outage has no steps, and is unsafe on purpose.
-  if (work.written.length === 0) return { points, why: [] };
+  if (work.written.length === 0) return capped(outcomes, false);
   // In an instructor's own exercise, a guarantee may hold for the stub.
   if (!work.written.some(Boolean) && outcomes.some((each) => each.points === 0))
     return { points: 0, why: points === 0 ? [] : ['No step is written yet.'] };
-  return { points, why: [], unsafe: unsafeIn(outcomes, work)?.id };
+  const unsafe = unsafeIn(outcomes, work)?.id;
+  return { ...capped(outcomes, unsafe !== undefined), unsafe };
+}
+
+/** The sum of the points, or the lowest cap that applies, with a sentence for partial credit and one for that cap. */
+function capped(outcomes: readonly Judged[], isUnsafe: boolean): Mark {
+  const sum = sumOf(outcomes);
+  const red = outcomes.filter((each) => !passes(each));
+  const halved = red.filter(({ points }) => points > 0).map(({ id }) => id);
+  const why =
+    halved.length === 0
+      ? []
+      : [`Half points, because the fixed opening runs pass: ${halved.join(', ')}.`];
+  const caps = [
+    ...red
+      .filter(({ points }) => points === 0)
+      .map(({ id, marking }) => ({
+        most: marking?.capIfZero ?? Infinity,
+        who: `code without points for ${id}`,
+      })),
+    ...(isUnsafe ? outcomes : []).map(({ marking }) => ({
+      most: marking?.capIfUnsafe ?? Infinity,
+      who: 'unsafe code',
+    })),
+  ];
+  const [cap] = caps.filter(({ most }) => most < sum).toSorted((a, b) => a.most - b.most);
+  if (cap === undefined) return { points: sum, why };
+  const reason = `The points add up to ${sum}, but ${cap.who} gets at most ${cap.most}.`;
+  return { points: cap.most, why: [...why, reason] };
+}
+
+function sumOf(outcomes: readonly Judged[]): number {
+  return outcomes.reduce((total, { points }) => total + points, 0);
 }
 
 /** `55 of 100 points, unsafe: agreement` */

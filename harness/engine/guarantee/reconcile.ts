@@ -1,5 +1,6 @@
 import { type Finding, report, sentenceIn, type Telling } from '../story/report.ts';
 import type { Outcome } from './judge.ts';
+import { partialCreditOf, passes } from './marking.ts';
 
 /**
  * Takes the tick from each guarantee that was only lucky: its invariant broke in the run of another one, or a guarantee
@@ -9,11 +10,11 @@ export function reconciled(outcomes: readonly Outcome[], telling?: Telling): rea
   const seeing = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
     const { id, promise } = outcome;
     const story = report({ id, promise, sentence, how, marks: [], schedule: [] }, telling);
+    const points = partialCreditOf(outcome);
     // A guarantee that's still to do stays so. It only loses its points.
-    if (outcome.verdict === 'to do') return { ...outcome, points: 0 };
-    return { ...outcome, verdict: how, points: 0, story, shownBy: other.id } as Outcome;
+    if (outcome.verdict === 'to do') return { ...outcome, points };
+    return { ...outcome, verdict: how, points, story, shownBy: other.id } as Outcome;
   };
-  const passes = ({ verdict, points }: Outcome) => verdict === 'holds' || points > 0;
 
   const byInvariants = outcomes.map((outcome) => {
     const { invariants = [] } = outcome;
@@ -31,7 +32,7 @@ export function reconciled(outcomes: readonly Outcome[], telling?: Telling): rea
       ...outcome,
       ...further.consequence,
       verdict: 'violated',
-      points: 0,
+      points: partialCreditOf(outcome),
       isViolation: true,
     } as Outcome;
   });

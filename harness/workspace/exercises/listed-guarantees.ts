@@ -6,7 +6,7 @@ import { cachedWithTests } from './compiled-tests.ts';
 /** A guarantee before it's judged, as plain data. */
 export interface GuaranteeInfo extends Pick<
   Guarantee,
-  'id' | 'kind' | 'promise' | 'points' | 'invariants' | 'restsOn'
+  'id' | 'kind' | 'promise' | 'points' | 'marking' | 'invariants' | 'restsOn'
 > {
   /** Whether it's model checking. All other checks may depend on the seed. */
   readonly isExplored?: boolean;
@@ -29,12 +29,13 @@ async function list(exercise: Exercise): Promise<readonly GuaranteeInfo[]> {
     declaredGuarantees(exercise, readFileSync(exercise.solution, 'utf8'));
   // Outages have no such file, and a kata may be handed out without any.
   const all = await withSolution().catch(() => declaredGuarantees(exercise));
-  return all.map(({ id, kind, promise, points, invariants, restsOn, check }) => {
+  return all.map(({ id, kind, promise, points, marking, invariants, restsOn, check }) => {
     return {
       id,
       kind,
       promise,
       points,
+      marking,
       invariants,
       restsOn,
       isExplored: check.kind === 'explored',

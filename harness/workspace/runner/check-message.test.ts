@@ -9,9 +9,9 @@ const STATED = {
 } as const;
 const HONEST = { id: 'agreement', verdict: 'holds', points: 10, runs: 1, ms: 1, seed: 1 };
 
-function believed(changes: object) {
+function believed(changes: object, marking = {}) {
   const outcome = { ...HONEST, story: '', covered: {}, ...changes };
-  const said = checkedMessage({ kind: 'judged', outcome }, [{ ...STATED, points: 10 }]);
+  const said = checkedMessage({ kind: 'judged', outcome }, [{ ...STATED, points: 10, marking }]);
   return said?.kind === 'judged' ? said.outcome : undefined;
 }
 
@@ -37,6 +37,17 @@ test.each([
   ['violated', 10, 0],
 ])('a guarantee that is %s, and claims %i points, gets %i', (verdict, points, given) => {
   expect(believed({ verdict, points })?.points).toBe(given);
+});
+
+test('a red guarantee gets no more partial credit than the tests state', () => {
+  const marking = { partialCredit: true };
+  const outcomes = [
+    believed({ verdict: 'violated', points: 10 }, marking),
+    believed({ verdict: 'to do', points: 5 }, marking),
+    believed({ verdict: 'violated', points: 0 }, marking),
+    believed({ verdict: 'violated', points: 5, marking }),
+  ];
+  expect(outcomes.map((each) => each?.points)).toEqual([5, 5, 0, 0]);
 });
 
 test('a chart arrives as it is, and only with numbers for its values', () => {

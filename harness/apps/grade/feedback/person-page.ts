@@ -1,5 +1,6 @@
 import type { Achievement } from '../../../engine/guarantee/achievement.ts';
 import { markText, RULE } from '../../../engine/guarantee/mark.ts';
+import { passes } from '../../../engine/guarantee/marking.ts';
 import { listing as callListing } from '../../../engine/story/recording/listing.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import { promiseIn, sentenceIn } from '../../../engine/story/report.ts';
@@ -109,17 +110,15 @@ function guarantees({ exercise, grade }: Reviewed): Html {
         <td>
           ${kind === 'safety' || kind === 'exhaustive' ? html`<b>Safety:</b>` : ''}
           ${promises.get(id) ?? ''}
-          ${story === '' || points > 0 ? '' : folded('Why not', storyOf(story))}
+          ${story === '' || passes({ verdict, points, of }) ? '' : folded('Why not', storyOf(story))}
         </td>
         <td class="number ${verdict}">
-          ${verdict === 'to do' && points > 0 ? 'holds so far' : verdict}
+          ${verdict === 'to do' && passes({ verdict, points, of }) ? 'holds so far' : verdict}
         </td>
         <td class="number">${points}/${of}</td>
       </tr>`,
   );
-  const holding = grade.guarantees.filter(
-    ({ verdict, points }) => verdict === 'holds' || points > 0,
-  );
+  const holding = grade.guarantees.filter(passes);
   return folded(
     `${holding.length} of ${rows.length} guarantees hold`,
     html`<table class="rows">

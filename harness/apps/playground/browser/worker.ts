@@ -193,7 +193,14 @@ function judged(
     return { outcome, shortest: routeOf(guarantee, failing?.trace) };
   }
   const { seed, runs, failing } = replay ?? {};
-  const outcome = judge(guarantee, { telling, seed, runs, skipsTodo, replay: failing });
+  const outcome = judge(guarantee, {
+    telling,
+    seed,
+    runs,
+    skipsTodo,
+    replay: failing,
+    creditsReplay: true,
+  });
   // One run that holds earns no points.
   if (outcome.verdict !== 'violated' && outcome.verdict !== 'error')
     return replay === undefined ? { outcome } : judged(guarantee, undefined, skipsTodo);
