@@ -49,6 +49,10 @@ test("a turn's code has a wrong function without effects, but no getter and no r
   expect(callsOf('ofMajority')).toEqual([expect.stringMatching(/^\(1st of \d+\) s1 /)]);
   expect(callsOf('replicate')).toHaveLength(1);
   expect(callsOf('length')).toEqual([]);
+  const changed = recording.turns!.at(-1)!.parts.find(({ title }) => title === 'What changed');
+  expect(changed?.facts[0]?.text).toMatch(
+    /^log: added \d+ × \{term=2 request="x \+= G"\};.* match/,
+  );
 });
 
 test.each([

@@ -185,11 +185,11 @@ function written(value: unknown, says: Sentences, depth = 0): string {
 /** A repeat is counted where it first happened. Then a broadcast becomes one row, and so do equal replies to it. */
 function folded(facts: readonly Fact[]): readonly Fact[] {
   const repeats = new Map<string, Fact & { readonly times: number }>();
-  let lives = 0;
+  let section = 0;
   for (const each of facts) {
-    // The same message means something else after a crash.
-    if (each.text === 'crashes' || each.text === 'restarts') lives++;
-    const key = [lives, each.about, each.text].join();
+    // The same message means something else after a crash, and no count spans the events that aren't shown.
+    if (each.text === 'crashes' || each.text === 'restarts' || each.about === '…') section++;
+    const key = [section, each.about, each.text].join();
     repeats.set(key, { ...each, times: (repeats.get(key)?.times ?? 0) + 1 });
   }
   const rows: Fact[] = [];
@@ -218,6 +218,8 @@ function withoutTwins(byServer: readonly (readonly Fact[])[]): readonly Fact[] {
     const earlier = byServer.slice(0, nth).flat();
     const unique = earlier.filter((a) => earlier.every((b) => a === b || a.about !== b.about));
     return facts.map((each) => {
+      // Texts that were cut may differ in their rest.
+      if (each.text.includes('…')) return each;
       const twin = unique.find(({ text }) => text === each.text && text.length > MAX_REPEATED);
       return twin ? fact(each.about, `the same as ${twin.about}`) : each;
     });
@@ -225,9 +227,15 @@ function withoutTwins(byServer: readonly (readonly Fact[])[]): readonly Fact[] {
 }
 
 function fact(about: string, text: string): Fact {
-  return { about, text: shorten(oneLine(text), MAX_FACT) };
+  const short = text.replaceAll(
+    EQUAL_OBJECTS,
+    (all, one) => `${all.split(one).length - 1} × ${one}`,
+  );
+  return { about, text: shorten(oneLine(short), MAX_FACT) };
 }
 
+/** Three or more in a row, such as the retries of one request in a log. */
+const EQUAL_OBJECTS = /(\{(?:[^{}]|\{[^{}]*\}){1,200}\})(?:, ?\1){2,}/g;
 const BETWEEN_MESSAGES = new Set(
   'timeout crash restart pause resume cut heal log throw'.split(' '),
 );

@@ -1,6 +1,6 @@
 // Connects the playground to the browser: it turns clicks, keys and the worker's reports into events for
 // `update`, and performs the effects that come back.
-import { callsOfTurn } from '../../../engine/story/recording/turn-calls.ts';
+import { allCallsIn } from '../../../engine/story/recording/turn-calls.ts';
 import { callsAt } from '../../../web/calls-at.ts';
 import { closest, element } from '../../../web/dom.ts';
 import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
@@ -59,7 +59,7 @@ function lightLines(): void {
   showSuspect(current?.suspects[0]);
   showCodeOfTurns(current);
   const turn = element('history').ariaPressed === 'true' ? undefined : chosenTurn();
-  if (current && turn) return editor?.light(callsOfTurn(current, turn));
+  if (current && turn) return editor?.light(allCallsIn(current, turn));
   if (current === undefined || picture === undefined || hidden)
     return editor?.light(current?.suspects ?? []);
   editor?.light(callsAt(current, picture, playOf(state)?.spanAt(picture.cursor)));

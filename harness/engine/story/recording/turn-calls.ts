@@ -1,19 +1,22 @@
 import type { TurnSpan } from '../turn-list.ts';
 import type { RecordedCall, Recording } from './recording.ts';
 
+type Steps = Pick<Recording, 'steps'>;
+
+export function allCallsIn({ steps }: Steps, { from, to }: TurnSpan): readonly RecordedCall[] {
+  return steps.flat().filter(({ entry = -1 }) => entry >= from && entry < to);
+}
+
 /**
  * The calls of a turn that are worth reading, in their order. Of those that take the same branches on one server, or have
  * the same values on several, only the first stays. A call without effects may be a wrong refusal or a wrong sum, so it stays
  * once for all servers. But it goes if it only returns an expression, whose value its caller shows.
  */
-export function callsOfTurn(
-  { steps }: Pick<Recording, 'steps'>,
-  { from, to }: Pick<TurnSpan, 'from' | 'to'>,
-): readonly RecordedCall[] {
+export function callsOfTurn(recording: Steps, turn: TurnSpan): readonly RecordedCall[] {
   const alike = new Map<string, { readonly first: RecordedCall; times: number }>();
-  for (const call of steps.flat()) {
-    const { entry = -1, name, lines, affects } = call;
-    if (entry < from || entry >= to || (affects === '' && isGetter(call))) continue;
+  for (const call of allCallsIn(recording, turn)) {
+    const { name, lines, affects } = call;
+    if (affects === '' && isGetter(call)) continue;
     const branches = lines.map(({ line, values }) => [line, BRANCH.exec(values)?.[1]]);
     const key = [affects, name, branches].join();
     const exact = JSON.stringify([name, lines]);
