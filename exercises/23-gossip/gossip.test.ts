@@ -16,21 +16,14 @@ import {
   checkMessages,
   checkRunning,
 } from './checks/budgets.ts';
+import { type Event, sizesOf } from './checks/events.ts';
 import { chartOf, formatter } from './checks/formatter.ts';
+import { death, eventsWith, losses, partition, restarts } from './checks/generators.ts';
 import { allKnowAll, NO_CREATION, noCreation } from './checks/invariants.ts';
 import { Load } from './checks/load.ts';
 import { checkOneAmongTwenty, OPENINGS } from './checks/openings.ts';
 import { OUR_FIGURES } from './checks/our-figures.ts';
-import {
-  death,
-  type Event,
-  eventsWith,
-  losses,
-  partition,
-  play,
-  restarts,
-  SIZES,
-} from './checks/runs.ts';
+import { play } from './checks/runs.ts';
 import { measure } from './checks/scorecard.ts';
 import { Server } from './gossip.ts';
 
@@ -38,11 +31,14 @@ drawnAs(formatter);
 
 // ── Three or four servers, and generated faults ──────────────────────────────────────────────────
 
+const anyPartition = partition(500, 500, 2_000, 2_000, 2_000, 6_000, 6_000, 30_000);
+
 const spreadsDespite = (opening: readonly Event[], ...troubles: Parameters<typeof eventsWith>) =>
   property({
     examples: [{ events: opening }],
     generate: { events: eventsWith(...troubles) },
-    sizes: SIZES,
+    sizes: sizesOf,
+    workPerRun: 8_000,
     run: play,
     invariant: noCreation,
     eventually: allKnowAll,
@@ -54,29 +50,29 @@ const marking = { partialCredit: true, capIfUnsafe: 75 };
 liveness(
   'loss',
   'Each server learns each number, and no other, though messages get lost.',
-  { points: 15, marking: { ...marking, capIfZero: 40 }, runs: 81, invariants: [NO_CREATION] },
+  { points: 15, marking: { ...marking, capIfZero: 40 }, runs: 100, invariants: [NO_CREATION] },
   spreadsDespite(OPENINGS.loss, losses),
 );
 
 liveness(
   'partition',
   'After a long partition, both sides catch up.',
-  { points: 15, marking, runs: 13 },
+  { points: 15, marking, runs: 20 },
   spreadsDespite(OPENINGS.partition, partition(30_000), losses),
 );
 
 liveness(
   'death',
   'When a server dies, the others still share all that they know.',
-  { points: 15, marking, runs: 61 },
-  spreadsDespite(OPENINGS.death, death, losses, partition(500, 2_000)),
+  { points: 15, marking, runs: 80 },
+  spreadsDespite(OPENINGS.death, death, losses, anyPartition),
 );
 
 liveness(
   'restart',
   'A server that restarts catches up, and its new numbers spread.',
-  { points: 15, marking, runs: 121 },
-  spreadsDespite(OPENINGS.restart, restarts, losses, partition(500, 2_000), death),
+  { points: 15, marking, runs: 300 },
+  spreadsDespite(OPENINGS.restart, restarts, losses, anyPartition, death),
 );
 
 // ── Twenty servers, and a hundred numbers a second ───────────────────────────────────────────────

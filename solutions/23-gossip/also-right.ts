@@ -29,6 +29,7 @@ export default alsoRight(
     this.known.add(n);
   }`,
     ],
+    'catches up eight numbers at a time': ['log.slice(index)]', 'log.slice(index, index + 8)]'],
     'sends a bigint': ["{ type: 'pull', has }", "{ type: 'pull', has, version: 1n }"],
   },
 );

@@ -89,6 +89,25 @@ export default mistakes({
     breaks: 'restart',
     lesson: 'The crash takes the generation, so the server uses the name of its old log again.',
   },
+  'appends an answer that leaves a gap': {
+    edit: [
+      'if (index <= length) this.append(name, numbers.slice(length - index));',
+      'this.append(name, numbers.slice(Math.max(0, length - index)));',
+    ],
+    breaks: 'restart',
+    keeps: ['loss', 'partition', 'death'],
+    lesson:
+      'A message can outlive a restart. This answer fits the log of an earlier life, so its numbers land in the wrong places.',
+  },
+  'answers with at most the last hundred numbers': {
+    edit: [
+      'const index = has[name] ?? 0;',
+      'const index = Math.max(has[name] ?? 0, log.length - 100);',
+    ],
+    breaks: 'restart',
+    lesson:
+      'Under load, a fault leaves a server far behind. To limit a message, send the oldest part of what it lacks.',
+  },
   'also sends each number to all at once': {
     edit: [TELLS, SENDS_TO_ALL],
     breaks: 'twenty-servers',

@@ -30,6 +30,8 @@ interface Options {
   readonly seed?: number;
   /** Whether a failure is shown as a diagram. Runs under load are too large for that. */
   readonly isDrawn: boolean;
+  /** Whether the run has load that a design doesn't have to afford. */
+  readonly mayOverload?: boolean;
 }
 
 /** Servers of any design, seen from outside: what they were told, what they know, and what that costs. */
@@ -41,16 +43,23 @@ export class Cluster {
   /** The first value that a server knew although no client had told it. */
   invented: { readonly id: ProcessId; readonly n: unknown } | undefined;
   readonly #isDrawn: boolean;
+  readonly #mayOverload: boolean;
+  /** When a server last learned a number. */
+  #learnedMs = 0;
   /** Passes the trace's new events to the meter. */
   readonly #countCosts: () => void;
 
-  constructor(Attempt: ServerClass, { size, isDrawn, ...options }: Options) {
+  constructor(Attempt: ServerClass, { size, isDrawn, mayOverload = false, ...options }: Options) {
     const onLearn = (id: ProcessId, n: number) => {
       const news = this.told.get(n);
       if (news === undefined) this.invented ??= { id, n };
-      else news.delaysMs.push(this.world.nowMs - news.atMs);
+      else {
+        this.#learnedMs = this.world.nowMs;
+        news.delaysMs.push(this.#learnedMs - news.atMs);
+      }
     };
     this.#isDrawn = isDrawn;
+    this.#mayOverload = mayOverload;
     this.ids = serverIds(size);
     const maker = watched(Attempt, { isDrawn, onLearn });
     const processes = Object.fromEntries(this.ids.map((id) => [id, maker]));
@@ -70,9 +79,15 @@ export class Cluster {
     return this.ids.filter((id) => this.#server(id) !== undefined);
   }
 
-  /** A flood or an invented number ends the run. */
+  /** Whether the load makes the design flood, or send and write more than a trace should hold. */
+  get isOverloaded(): boolean {
+    const { flood, totalBytes } = this.meter;
+    return this.#mayOverload && (flood !== undefined || totalBytes > OVERLOAD_BYTES);
+  }
+
+  /** A flood, an overload or an invented number ends the run. */
   get isStopped(): boolean {
-    return this.invented !== undefined || this.meter.flood !== undefined;
+    return this.invented !== undefined || this.meter.flood !== undefined || this.isOverloaded;
   }
 
   /** Does nothing if that server is down. */
@@ -107,10 +122,15 @@ export class Cluster {
     return undefined;
   }
 
-  /** Runs until no number is missing, or the time for repairs is over. `calmMs` tells when that time begins. */
-  settle(calmMs: () => number): void {
+  /**
+   * Runs until no number is missing, or the time for repairs is over. `calmMs` tells when that time begins.
+   *
+   * @param isPatient whether it begins again whenever a server learns a number, so that a backlog may take long
+   */
+  settle(calmMs: () => number, isPatient = false): void {
+    const endMs = () => Math.max(calmMs(), isPatient ? this.#learnedMs : 0) + REPAIR_MS;
     let news: News | undefined;
-    while (!this.isStopped && this.world.nowMs < calmMs() + REPAIR_MS) {
+    while (!this.isStopped && this.world.nowMs < endMs()) {
       // Messages of a crashed server may still be on their way.
       if (this.world.nowMs > calmMs() + LATENCY_MS[1]) {
         news = (news && this.missing([news])) ?? this.missing();
@@ -136,5 +156,7 @@ export class Cluster {
 
 /** A large run's trace keeps this much of what's sent and written. All of it could fill the design's memory. */
 const KEPT_BYTES = 20_000_000;
+/** In a small cluster's run. Each of 600 numbers can be sent or written 500 times. */
+const OVERLOAD_BYTES = 3_000_000;
 /** How often `settle` checks whether a number is still missing. */
 const LOOK_EVERY_MS = 50;

@@ -1,19 +1,21 @@
 // How failures are drawn: a small cluster as a diagram, and a run under load as a chart.
-import { byFieldNames, type Chart, chart, count, type Formatter, show } from '#harness';
+import { byFieldNames, type Chart, chart, count, type Formatter } from '#harness';
+import { highlights } from './highlights.ts';
 import { type Load, SERVERS } from './load.ts';
+import { inShort } from './watched.ts';
 
 export const formatter: Formatter<{ type: string }> = {
   says: byFieldNames(),
+  highlights,
   stands({ fields }) {
     const known: unknown = fields['known'];
     if (!(known instanceof Set)) return undefined;
     return {
-      is: `knows ${known.size > MAX_LISTED ? `${known.size} numbers` : [...known].map(show).join(', ') || 'nothing'}`,
+      is: `knows ${inShort([...known]) || 'nothing'}`,
     };
   },
 };
 
-const MAX_LISTED = 7;
 const CHART_MS = 2_000;
 const COLUMNS = 50;
 /** The curve is an average over so many of the latest numbers. */

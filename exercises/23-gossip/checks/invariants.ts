@@ -10,6 +10,7 @@ import {
   type Violation,
 } from '#harness';
 import { type Cluster, type News, REPAIR_MS } from './cluster.ts';
+import { highlightLack } from './highlights.ts';
 
 export const NO_CREATION = 'No creation';
 
@@ -48,6 +49,7 @@ export function allKnowAll(cluster: Cluster): Violation {
   const lost = since.find((event) => event.kind === 'lose' && event.to === id);
   // This empty step gives the diagram its last row.
   world.call(id, `still lacks ${news.n}`, () => {});
+  highlightLack(trace, id, news.n);
   return [
     `${whoLacks(cluster, news)}${silenceOf(cluster, id)}`,
     since[0],

@@ -21,6 +21,8 @@ const MAX_BYTES_PER_SECOND = 25_000;
 export class Meter {
   /** A sentence about the first server that floods, or never comes to rest. */
   flood: string | undefined;
+  /** All bytes that any server has sent or written. */
+  totalBytes = 0;
   readonly #ids: readonly ProcessId[];
   readonly #clock: { readonly nowMs: number };
   readonly #seconds: Map<ProcessId, Usage>[] = [];
@@ -34,6 +36,7 @@ export class Meter {
 
   sends(from: ProcessId, to: ProcessId, bytes: number): void {
     const usage = this.#currentUsage(from);
+    this.totalBytes += bytes;
     const sentTo = this.#sentTo.get(from)!;
     sentTo.set(to, (sentTo.get(to) ?? 0) + 1);
     usage[from === to ? 'toItself' : 'messages']++;
@@ -54,6 +57,7 @@ export class Meter {
 
   writes(id: ProcessId, bytes: number): void {
     this.#currentUsage(id).written += bytes;
+    this.totalBytes += bytes;
   }
 
   flushes(id: ProcessId): void {

@@ -2,7 +2,7 @@
 import { drawFor, list } from '#harness';
 import { checkDelivery } from './budgets.ts';
 import { Load } from './load.ts';
-import type { Event } from './runs.ts';
+import type { Event } from './events.ts';
 import type { ServerClass } from './watched.ts';
 
 const TELL = { kind: 'tell', process: 's1', atMs: 0, n: 41 } as const;

@@ -49,12 +49,18 @@ function subclassOf(Attempt: ServerClass): new (watcher: Watcher) => Server {
       if (!(known instanceof Set)) throw new RuleBroken(NO_SET, 'nowhere');
       const fresh = this.#additions.to(known);
       if (fresh.length > 0 && this.#watcher.isDrawn)
-        Process.prototype['note'].call(this, `learns ${fresh.map(show).join(', ')}`);
+        Process.prototype['note'].call(this, `learns ${inShort(fresh)}`, { learned: fresh });
       for (const n of fresh) this.#watcher.onLearn(id, n);
     }
   };
 }
 
+/** A few numbers, or else how many they are. */
+export function inShort(numbers: readonly number[]): string {
+  return numbers.length > MAX_LISTED ? `${numbers.length} numbers` : numbers.map(show).join(', ');
+}
+
+const MAX_LISTED = 7;
 const NO_SET = 'The tests read the field known. Keep it as it was: known = new Set<number>();';
 
 /** Finds what's new in a set without reading all of it: an iterator that hasn't ended also sees later additions. */

@@ -22,8 +22,10 @@ interface Property<G extends Generators, Run, Size> {
   readonly generate: G;
   /** Fixed runs, which are played before the generated ones. */
   readonly examples?: readonly NoInfer<Generated<G>>[];
-  /** The same lists are played once for each of these, such as clusters of 3, 4 and 5. */
-  readonly sizes?: readonly Size[];
+  /** The same lists are played once for each of these, such as clusters of 3, 4 and 5. A function chooses them for each run. */
+  readonly sizes?: readonly Size[] | ((generated: Generated<G>) => readonly Size[]);
+  /** A budget of simulator steps for the average run. Code that needs more gets fewer runs. Default: none. */
+  readonly workPerRun?: number;
   /** Plays them in the simulator. */
   readonly run: (generated: Generated<G>, size: Size) => Run;
   /** Safety: what must never happen in a run. It may also throw, as `violated` does. */
@@ -48,7 +50,15 @@ export function property<
   G extends Generators,
   Run extends { readonly trace: Trace },
   const Size = undefined,
->({ generate, examples, sizes, run, invariant, eventually }: Property<G, Run, Size>): Check {
+>({
+  generate,
+  examples,
+  sizes,
+  workPerRun,
+  run,
+  invariant,
+  eventually,
+}: Property<G, Run, Size>): Check {
   if (invariant === undefined && eventually === undefined)
     throw new TypeError("A property needs an invariant or an eventually. Otherwise it can't fail.");
   const names = Object.keys(generate);
@@ -57,14 +67,19 @@ export function property<
     const generated = Object.fromEntries(
       names.map((name, i) => [name, values[i] ?? []]),
     ) as Generated<G>;
-    if (sizes?.length === 0) refuseSlip('Its sizes are empty, so nothing is played.', 'sizes');
-    for (const size of sizes ?? [undefined as Size]) {
+    const chosen = typeof sizes === 'function' ? sizes(generated) : sizes;
+    if (chosen?.length === 0) refuseSlip('Its sizes are empty, so nothing is played.', 'sizes');
+    for (const size of chosen ?? [undefined as Size]) {
       const played = refusePromise(run(generated, size), "The function 'run'");
       report(violated, objectionIn(invariant?.(played), 'invariant'), played.trace);
       report(stuck, objectionIn(eventually?.(played), 'eventually'), played.trace);
     }
   });
-  return { ...check, examples: examples?.map((each) => names.map((name) => each[name] ?? [])) };
+  return {
+    ...check,
+    workPerRun,
+    examples: examples?.map((each) => names.map((name) => each[name] ?? [])),
+  };
 }
 
 function report(fail: typeof stuck, violation: Exclude<Violation, string>, trace: Trace): void {

@@ -1,10 +1,12 @@
 // What a story tells of a run, and what it folds away. A stuck run is cut to one round of its cycle (`focusOn`).
 // Entries that can't have influenced the marks are only counted (`fold`). The rest is cut to the screen (`fit`).
+// If an exercise chooses highlights, only those are told.
 import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
 import { culpritOf } from './culprit.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
+import { highlightsIn } from './highlights.ts';
 import { LIFE_AFTER } from './life.ts';
 import { leadingTo, pollsIn } from './polls.ts';
 import { plural } from '../text/plural.ts';
@@ -19,6 +21,8 @@ export interface Focus {
   readonly foldsPolls?: boolean;
   /** Also tells the entries that can't have influenced the marks. */
   readonly isWhole?: boolean;
+  /** Indexes of the only entries to tell, the most important first. */
+  readonly highlights?: ReadonlySet<number> | undefined;
 }
 
 export interface Folded {
@@ -34,6 +38,8 @@ export interface Folded {
   readonly aside: number;
   /** The number of involved entries that were left out as idle polling. */
   readonly polls: number;
+  /** If highlights are told: their indexes, the most important first. */
+  readonly ranking?: readonly number[];
 }
 
 /** An entry, as it's told. */
@@ -44,6 +50,8 @@ export interface Row {
 
 /** For a run without progress, the part that it repeats says most. */
 export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean): Focus {
+  const highlights = highlightsIn(trace, marks);
+  if (highlights !== undefined) return { marks, highlights };
   if (!isStuck) return { marks };
   const shown = trace.events.filter((event) => isShown(event, trace));
   const cycle = cycleIn(shown, trace.timeAt(trace.length - 1));
@@ -52,11 +60,28 @@ export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean
 
 /** Chooses the entries for a story of at most `height` lines. */
 export function fold(trace: Trace, focus: Focus, height: number): Folded {
-  const { marks, cycle, foldsPolls, isWhole = trace.isAllNeeded } = focus;
+  const { marks, cycle, foldsPolls, highlights, isWhole = trace.isAllNeeded } = focus;
   const ends = marks.length > 0 ? [...marks, ...aftermath(trace, Math.max(...marks))] : [];
   const shown = trace.events
     .slice(0, ends.length > 0 ? Math.max(...ends) + 1 : trace.length)
     .filter((event) => marks.includes(event.index) || isShown(event, trace));
+  if (highlights !== undefined) {
+    const involved = withLives(
+      shown,
+      shown.filter(({ index }) => highlights.has(index)),
+    );
+    const told = new Set(involved.filter(({ index }) => highlights.has(index)));
+    const aside = shown.length - told.size;
+    return {
+      involved,
+      told,
+      kept: highlights,
+      earlier: 0,
+      aside,
+      polls: 0,
+      ranking: [...highlights],
+    };
+  }
   const isAll = ends.length === 0 || isWhole || foldsPolls;
   const past = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
   const idle = foldsPolls && past.length > height / 2 ? pollsIn(trace, marks) : undefined;
@@ -84,15 +109,20 @@ export function fold(trace: Trace, focus: Focus, height: number): Folded {
 }
 
 /**
- * As many rows as there's room for: the latest ones, and before them those to keep. Lines that begin with `margin`
- * say how many entries are missing.
+ * As many rows as there's room for: the most important highlights, or else the latest rows, and before them those to
+ * keep. Lines that begin with `margin` say how many entries are missing.
  */
 export function fit(
   rows: readonly Row[],
-  { kept, earlier, aside, polls }: Folded,
+  { kept, earlier, aside, polls, ranking }: Folded,
   room: number,
   margin = '',
 ): readonly string[] {
+  if (ranking !== undefined) {
+    const best = bestOf(rows, ranking, room - 1);
+    const others = aside + rows.length - best.length;
+    return [...best.flatMap(({ lines }) => lines), ...counted(margin, others, 'other event')];
+  }
   const foot = [
     ...counted(margin, polls, 'event', ' of idle polling'),
     ...counted(margin, aside, 'event', ' not involved'),
@@ -114,6 +144,15 @@ export function fit(
     ...rows.slice(late).flatMap(({ lines }) => lines),
     ...foot,
   ];
+}
+
+/** The most important rows that fit in so many lines, in their own order. */
+function bestOf(rows: readonly Row[], ranking: readonly number[], room: number): readonly Row[] {
+  let used = 0;
+  return ranking
+    .flatMap((index) => rows.find((row) => row.index === index) ?? [])
+    .filter(({ lines }) => (used += lines.length) <= room)
+    .toSorted((a, b) => a.index - b.index);
 }
 
 /** `… 2 events not involved`, or nothing if there are none. */

@@ -14,6 +14,8 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly legend?: string;
   /** Divides a counterexample into turns, unless it was played in turns. See `atRequestsAndFaults`. */
   readonly divides?: (trace: Trace, marks: readonly number[]) => NonNullable<Trace['turns']>;
+  /** For a run that's mostly idle traffic: the entries to tell and to step through, the most important first. */
+  readonly highlights?: (trace: Trace) => readonly TraceEvent[] | undefined;
   /** A paragraph for a counterexample, with a line for each process. */
   readonly overview?: {
     readonly title: string;

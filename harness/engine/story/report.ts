@@ -8,7 +8,7 @@ import { type Focus, focusOn } from './folding.ts';
 import { overviewOf } from './overview.ts';
 import { plural } from '../text/plural.ts';
 import { sentences } from './sentences.ts';
-import { timerList } from './timer-list.ts';
+import { hasSilentServer, timerList } from './timer-list.ts';
 import { turnList, turnsIn } from './turn-list.ts';
 import { bulleted, wrap, wrapInto } from '../text/wrap.ts';
 
@@ -81,6 +81,9 @@ export function report(finding: Finding, telling: Telling = {}): string {
       ? { marks: how === 'stuck' ? [] : marks, foldsPolls: true }
       : focusOn(trace, marks, how === 'stuck');
     const { cycle } = focus;
+    // Highlights leave the idle timeouts out, so they don't show which process has stopped.
+    if (focus.highlights && how === 'stuck' && hasSilentServer(trace))
+      paragraphs.push(timerList(trace, width));
     const overview = overviewOf(trace, focus.marks, width - 3);
     if (overview.length > 0) paragraphs.push(overview.map(indent));
     const changes = overview.length > 0 || turns.length > 0 ? [] : changed(trace, marks, width - 3);

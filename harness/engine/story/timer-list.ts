@@ -28,6 +28,16 @@ export function timerList(trace: Trace, width: number): readonly string[] {
   return [`   ${title}:`, ...rows];
 }
 
+/** Whether a server that's up has had no timeout in the last seconds of a run. */
+export function hasSilentServer(trace: Trace): boolean {
+  const sinceMs = (trace.events.at(-1)?.at ?? 0) - SILENT_MS;
+  return serversOf(trace).some((id) => {
+    const events = trace.events.filter(({ process }) => process === id);
+    const isDown = events.findLast(({ kind }) => STATES.includes(kind))?.kind === 'crash';
+    return !isDown && !events.some(({ kind, at }) => kind === 'timeout' && at >= sinceMs);
+  });
+}
+
 export function isTimerList([first = '']: readonly string[]): boolean {
   return first.startsWith(`   ${TITLE} `);
 }
@@ -63,6 +73,8 @@ function inMs(ms: number): string {
   return `${count(Math.round(ms))} ms`;
 }
 
+/** Longer than the pause between two usual rounds or retries. */
+const SILENT_MS = 2_000;
 const TITLE = 'Timers after';
 const STATES = ['crash', 'restart', 'pause', 'resume'];
 /** For one server. A design may have a timer for each request. */

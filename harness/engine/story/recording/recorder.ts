@@ -2,6 +2,7 @@ import type { Host } from '../../simulator/host.ts';
 import { withSettings, worlds } from '../../simulator/run-settings.ts';
 import { running } from '../../simulator/running.ts';
 import { STEPS, type Trace } from '../../simulator/trace.ts';
+import { highlightsIn } from '../highlights.ts';
 import { isToldInTurn } from '../turn-data.ts';
 import { preview } from './preview.ts';
 
@@ -58,14 +59,16 @@ export class Recorder {
   }
 
   /**
-   * The last calls in one run, up to an entry of its trace. Of a run in turns, the first calls of each turn, and the last
-   * handler. `play` has to play that run again.
+   * The calls of a run's highlights, or else its last calls up to the last mark. Of a run in turns, the first calls of
+   * each turn, and the last handler. `play` has to play that run again.
    */
-  callsIn(trace: Trace, last: number, play: () => unknown): readonly Call[] {
+  callsIn(trace: Trace, marks: readonly number[], play: () => unknown): readonly Call[] {
+    const last = marks.length > 0 ? Math.max(...marks) : trace.length;
+    const highlights = highlightsIn(trace, marks);
     const isWanted = (length: number) =>
       trace.turns
         ? isToldInTurn(trace, length - 1) || length > lastStep
-        : length > last - MAX_ENTRIES && length <= last + 1;
+        : (highlights?.has(length - 1) ?? (length > last - MAX_ENTRIES && length <= last + 1));
     const lastStep = trace.events.findLastIndex(({ kind }) => STEPS.has(kind));
     let isLatest = false;
     const onWorld = (made: Trace, hosts?: readonly unknown[]) => {

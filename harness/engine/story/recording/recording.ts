@@ -1,6 +1,7 @@
 import { STEPS, type Trace } from '../../simulator/trace.ts';
 import { drawn } from '../diagram.ts';
 import type { Row } from '../folding.ts';
+import { highlightsIn } from '../highlights.ts';
 import { type TurnData, turnData } from '../turn-data.ts';
 import { annotated, type AnnotatedLine } from './annotated.ts';
 import type { Call, Site } from './recorder.ts';
@@ -10,7 +11,7 @@ import { chainOf, type Run, suspectsAmong } from './suspects.ts';
 export interface Recording {
   /** The calls to show beside the failure, the likeliest one first. */
   readonly suspects: readonly RecordedCall[];
-  /** The events that ran code, up to the violation. Of a long run, only the last ones. */
+  /** The events that ran code, up to the violation. Of a long run, only the highlights or the last ones. */
   readonly steps: readonly (readonly RecordedCall[])[];
   /** The diagram of those events, with nothing folded away. Turns need none. */
   readonly head: readonly string[];
@@ -63,7 +64,12 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
   const height = marks.length > 0 ? Math.max(...marks) : (trace?.length ?? 0);
   const { head = [], rows = [] } =
     trace && !trace.turns
-      ? drawn(trace, { marks, isWhole: true, height: height - (calls[0]?.from ?? height) + 2 })
+      ? drawn(trace, {
+          marks,
+          highlights: highlightsIn(trace, marks),
+          isWhole: true,
+          height: height - (calls[0]?.from ?? height) + 2,
+        })
       : {};
   return {
     suspects: suspectsAmong(calls, run, own).map(told),
