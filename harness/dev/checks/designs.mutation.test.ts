@@ -58,6 +58,10 @@ describe.runIf(isAsked(ID))('designs of a key-value store', async () => {
       'never comes to rest',
       "receive() { this.timeout(); } timeout() { this.disk.write('log', Array(5_000).fill({})); this.setTimer('t', 20); }",
     ],
+    [
+      'grows without end',
+      "log = [{}]; receive() { this.log = [...this.log, ...this.log]; this.disk.write('log', this.log); }",
+    ],
     ['floods the network', "receive() { this.broadcast({ type: 'echo' }); }"],
     ['runs out too often', "receive() { this.timeout(); } timeout() { this.setTimer('t', 0); }"],
   ])('a hopeless one gets no points, and reads "%s"', async ([sentence, body]) => {

@@ -18,6 +18,11 @@ export type Check =
        * says how many. Shrinking then has a budget, too.
        */
       readonly workPerRun?: number | undefined;
+      /**
+       * The search goes on past so many stuck runs, and only reports one of them if it finds nothing worse. A safety bug
+       * often leaves a cluster stuck, too, but its wrong answer says more. Default: 0.
+       */
+      readonly stuckRuns?: number | undefined;
       readonly run: (values: readonly (readonly object[])[]) => void;
     };
 

@@ -74,6 +74,11 @@ export class DiskContents {
     return this.#current.get(key);
   }
 
+  /** The values that no crash takes. */
+  flushed(): Iterable<unknown> {
+    return this.#durable.values();
+  }
+
   /** The values under some keys. */
   under(keys: readonly string[]): readonly (readonly [key: string, value: unknown])[] {
     return keys.filter((key) => this.#current.has(key)).map((key) => [key, this.read(key)]);

@@ -11,6 +11,7 @@ export function* smaller(all: Turns): Shrinking {
     before = turns;
     turns = yield* withoutChunks(turns);
     turns = yield* withPlainerTurns(turns);
+    turns = yield* withMergedTurns(turns);
     if (before === turns) turns = yield* withoutAPair(turns);
   }
   return turns;
@@ -45,15 +46,63 @@ function* withPlainerTurns(all: Turns): Shrinking {
 
 function* plainer(turn: Turn): Iterable<Turn> {
   const { others, times = 1 } = turn;
-  for (const field of ['crash', 'stutters', 'losesAnswers', 'next', 'back'] as const)
-    if (turn[field] !== undefined) yield { ...turn, [field]: undefined };
-  if (turn.hops !== undefined) yield { ...turn, hops: undefined, next: undefined };
+  for (const field of DETAILS) if (turn[field] !== undefined) yield { ...turn, [field]: undefined };
+  for (const cut of CUTS)
+    if (turn[cut] !== undefined) yield { ...turn, [cut]: undefined, next: undefined };
+  if (turn.skips && turn.skips.length > 1)
+    for (const i of turn.skips.keys()) yield { ...turn, skips: turn.skips.toSpliced(i, 1) };
   for (let less = times - 1; less > 0; less >>= 1) yield { ...turn, times: times - less };
   if (turn.isFree) {
     yield { id: turn.id, who: turn.who, act: 'wake', others };
     yield { ...turn, isFree: undefined };
   }
   for (const other of others) yield { ...turn, others: others.filter((id) => id !== other) };
+}
+
+const DETAILS = [
+  'crash',
+  'stutters',
+  'skips',
+  'losesAnswers',
+  'next',
+  'back',
+  'endsAtAnswer',
+  'atOnce',
+] as const;
+const CUTS = ['hops', 'arrivals', 'reactions'] as const;
+
+function* withMergedTurns(turns: Turns): Shrinking {
+  for (const candidate of merged(turns))
+    if (yield candidate) return yield* withMergedTurns(candidate);
+  return turns;
+}
+
+/** Runs in which one turn does the work of several. */
+function* merged(turns: Turns): Iterable<Turns> {
+  // A request is first made where it was repeated.
+  for (const [i, turn] of turns.entries()) {
+    const first = turn.act === 'retry' && turns.find(({ id }) => id === turn.of);
+    if (first)
+      yield turns
+        .with(i, { ...turn, act: first.act, of: undefined })
+        .filter((each) => each !== first);
+  }
+  // A turn gets the audience of the next one, which only passed its news on.
+  for (const [i, turn] of turns.slice(0, -1).entries()) {
+    const { who, others } = turns[i + 1] as Turn;
+    const heard = new Set([...turn.others, who, ...others].filter((id) => id !== turn.who));
+    if (heard.size > turn.others.length)
+      yield turns.toSpliced(i, 2, { ...turn, others: [...heard] });
+  }
+  // Some turns only fill the log. Free requests do that, too, and others stand in for a new leader's own entries.
+  for (let to = turns.length - 1; to > 1; to--) {
+    const some = turns.slice(0, to);
+    const writes = some.reduce((sum, { act, times = 1 }) => sum + (act === 'write' ? times : 0), 0);
+    const { id, who, others } = some[to - 1] as Turn;
+    if (writes < 2 || others.length === 0) continue;
+    for (const times of [writes, writes + 1, writes + 2])
+      yield turns.toSpliced(0, to, { id, who, act: 'write', others, times, isFree: true });
+  }
 }
 
 /** Two servers that each time out once less are still in step. */

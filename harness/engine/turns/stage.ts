@@ -28,14 +28,16 @@ export class Stage {
   readonly starts: number[] = [];
   /** All messages between servers. */
   readonly posted: Posted[] = [];
+  /** The same by their receivers. */
+  readonly inboxes = new Map<ProcessId, Posted[]>();
   /** The last request of each turn, by the turn's id. */
   readonly asked = new Map<number, number>();
-  /** Of the last turn: who sent an answer, the message delays of its talk, and the messages that were about to arrive. */
+  /** Of the last turn: who sent an answer, how many messages of its talk arrived, and whether it got to its cut. */
   answerer: ProcessId | undefined;
-  hops = 0;
-  cutOff: readonly Posted[] = [];
-  /** A server has saved a write and told no other. So this design waits for its next heartbeat. */
-  isLazy = false;
+  arrivals = 0;
+  wasCut = false;
+  /** For each turn whose talk was cut or ended at an answer: the last message that had arrived. */
+  readonly cutAfter: (Posted | undefined)[] = [];
   readonly #clients: TurnClients;
   #taken = 0;
 
@@ -48,6 +50,7 @@ export class Stage {
     this.world.boot().settle();
     this.#clients = this.world.machine(CLIENTS).instance as unknown as TurnClients;
     this.servers = this.world.ids.slice(0, -1);
+    for (const id of this.servers) this.inboxes.set(id, []);
     while (this.#take(-1));
   }
 
@@ -59,19 +62,26 @@ export class Stage {
     this.turns.push(turn);
     this.starts.push(world.trace.length);
     this.answerer = undefined;
-    this.cutOff = [];
-    this.hops = 0;
+    this.arrivals = 0;
+    this.wasCut = false;
     if (turn.isFree) return this.#runFreely(turn);
     if (crash) {
       const { id, crashes, effects } = world.machine(crash.server);
       world.loseAtCrash(id, crashes + 1, crash.loss);
       world.crashAfterEffect(id, effects + crash.afterEffect);
     }
-    for (let i = 0; i < times; i++) this.#talk(turn, this.#begin(turn));
+    if (turn.atOnce)
+      this.#talk(turn, Array.from({ length: times }, () => this.#begin(turn)).flat());
+    else for (let i = 0; i < times; i++) this.#talk(turn, this.#begin(turn));
     if (!crash) return;
     world.machine(crash.server).mishaps.crashAfter.clear();
     world.restart(crash.server).settle();
     this.#collect(turn);
+  }
+
+  /** Whether the last request of a turn has its answer. */
+  isAnswered(turn: number): boolean {
+    return this.#clients.isAnswered?.(this.asked.get(turn) as number) ?? this.#clients.open === 0;
   }
 
   hasTimer(server: ProcessId): boolean {
@@ -91,16 +101,13 @@ export class Stage {
     const { world } = this;
     const { who, act, of = 0 } = turn;
     const machine = world.machine(who);
-    const { effects } = machine;
     if (act === 'wake') return this.#wake(turn, machine);
     if (act === 'restart') {
       world.loseAtCrash(who, machine.crashes + 1, 'unflushed');
       world.crash(who).runFor(1).restart(who).settle();
     } else if (act === 'late') {
-      const alike = this.posted.filter(
-        (it) => it.turn <= of && it.to === who && it.from === turn.from && it.type === turn.type,
-      );
-      const message = alike.at(-1 - (turn.back ?? 0)) ?? alike[0];
+      if (turn.type === undefined) return this.#leftOver(turn);
+      const message = this.#lateMessage(turn);
       if (message) this.#deliver(message);
     } else if (act === 'retry') {
       const request = this.asked.get(of);
@@ -109,10 +116,33 @@ export class Stage {
     } else {
       this.#ask(turn, who);
     }
-    const sent = this.#collect(turn);
-    if (act === 'write' && !turn.crash && !this.answerer && sent.length === 0)
-      this.isLazy ||= machine.effects > effects;
-    return sent;
+    return this.#collect(turn);
+  }
+
+  /** If shrinking has removed the message that a turn means, it's the nearest one of its kind. */
+  #lateMessage({ who, of = 0, from, type, back = 0 }: Turn): Posted | undefined {
+    const inbox = this.inboxes.get(who) ?? [];
+    let found: Posted | undefined;
+    for (let i = inbox.length - 1, left = back; i >= 0 && left >= 0; i--) {
+      const message = inbox[i] as Posted;
+      if (message.turn > of || message.from !== from || message.type !== type) continue;
+      found = message;
+      left--;
+    }
+    return found;
+  }
+
+  /** The messages with which a turn resumes a talk: those that were sent at the same time as the last that didn't arrive. */
+  #leftOver({ who, others, of = 0, from }: Turn): readonly Posted[] {
+    const { trace } = this.world;
+    const batch: Posted[] = [];
+    for (let i = this.posted.length - 1; i >= 0; i--) {
+      const it = this.posted[i] as Posted;
+      if (batch[0] && trace.timeAt(it.index) < trace.timeAt(batch[0].index)) break;
+      const fits = from === undefined ? it.to === who : it.from === from && others.includes(it.to);
+      if (fits && it.turn <= of && !it.hasArrived) batch.unshift(it);
+    }
+    return batch;
   }
 
   #ask({ id, act }: Turn, server: ProcessId | undefined): void {
@@ -133,27 +163,54 @@ export class Stage {
     return [];
   }
 
+  /** Delivers messages hop by hop: first these, then those that they cause, and so on. */
   #talk(turn: Turn, first: readonly Posted[]): void {
-    const { who, next, hops = MAX_HOPS } = turn;
-    let { others } = turn;
+    const { world } = this;
+    const { who, next, skips } = turn;
+    let { others, hops, arrivals = Infinity, reactions = Infinity } = turn;
+    let isOver = turn.endsAtAnswer === true && this.answerer !== undefined;
+    let last: Posted | undefined;
+    let place = 0;
     const isHeard = ({ to }: Posted) => to === who || others.includes(to);
-    let sent = first;
-    for (let hop = 0; sent.length > 0; hop++) {
-      if (hop === hops && next) others = next;
-      const flying = sent.filter(isHeard);
-      if (flying.length === 0 || hop === (next ? MAX_HOPS : hops)) {
-        this.cutOff = flying;
-        return;
+    const cut = (audience: typeof next) => {
+      this.wasCut = true;
+      this.cutAfter[this.turns.length - 1] ??= last;
+      hops = arrivals = reactions = Infinity;
+      if (audience) others = audience;
+      else isOver = true;
+    };
+    for (
+      let hop = 0, sent = first;
+      sent.length > 0 && hop < Math.max(MAX_HOPS, turn.hops ?? 0);
+      hop++
+    ) {
+      if (hop === hops) cut(next);
+      const flying = sent;
+      for (const message of flying) {
+        if (isOver || !isHeard(message) || skips?.includes(place++)) continue;
+        const before = world.sent.length;
+        this.#deliver((last = message));
+        this.arrivals++;
+        if (message.to === who && world.sent.length > before) reactions--;
+        if (turn.endsAtAnswer && this.#hasAnswered(before)) cut(undefined);
+        else if (--arrivals <= 0 || reactions <= 0) cut(next);
       }
-      this.hops++;
-      for (const message of flying) this.#deliver(message);
       sent = this.#collect(turn);
+      if (isOver) return;
       if (!turn.stutters) continue;
-      for (const message of flying) this.#deliver(message);
+      for (const message of flying) if (message.hasArrived) this.#deliver(message);
       // If the replies to both copies arrived, each hop would have twice the messages of the last.
       const more = this.#collect(turn);
       if (!sent.some(isHeard)) sent = more;
     }
+  }
+
+  /** Whether one of the world's messages, from this place on, is for the clients. */
+  #hasAnswered(from: number): boolean {
+    const { trace, sent } = this.world;
+    for (let i = from; i < sent.length; i++)
+      if (trace.numberAt(sent[i] as number) === this.servers.length) return true;
+    return false;
   }
 
   /** An ordinary simulation of the turn's servers and the clients. The other servers stand still. */
@@ -164,7 +221,7 @@ export class Stage {
     const flying: Posted[] = [];
     for (let i = 0; i < (turn.times ?? 1); i++) {
       this.#ask(turn, i === 0 ? turn.who : undefined);
-      while (this.#clients.open > 0) {
+      while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
         if (this.#awaitAnswer(turn, machines, flying)) continue;
         if (2 * group.length > this.servers.length) service.onStuck?.(world);
         return;
@@ -176,8 +233,10 @@ export class Stage {
   #awaitAnswer(turn: Turn, machines: readonly Machine[], flying: Posted[]): boolean {
     const { world, service } = this;
     const { open } = this.#clients;
-    const untilMs = world.nowMs + service.patienceMs;
     world.allowWorkFor(1);
+    const start = this.starts.at(-1) as number;
+    const olderFromMs = turn.leavesOlder ? Math.ceil(world.trace.timeAt(start)) + OLDER_WAIT_MS : 0;
+    const untilMs = Math.max(world.nowMs, olderFromMs) + service.patienceMs;
     const punctualUntilMs = world.nowMs + PUNCTUAL_MS;
     while (this.#clients.open === open) {
       for (let sent = this.#take(turn.id); sent; sent = this.#take(turn.id)) {
@@ -187,7 +246,8 @@ export class Stage {
       let atMs = flying[0] ? world.arrivalMs(flying[0].index) : Infinity;
       let first: Timer | undefined;
       for (const machine of machines) {
-        const timer = world.nextTimer(machine);
+        const skipsOlder = machine.id === CLIENTS && world.nowMs < olderFromMs;
+        const timer = world.nextTimer(machine, Infinity, skipsOlder ? start : 0);
         if (timer === undefined) continue;
         let dueMs = world.dueMs(timer);
         if (dueMs > punctualUntilMs)
@@ -196,8 +256,10 @@ export class Stage {
         first = timer;
         atMs = dueMs;
       }
-      if (atMs > untilMs) return false;
-      if (first) world.waitFor(first, atMs);
+      if (atMs > olderFromMs && world.nowMs < olderFromMs)
+        world.runFor(Math.ceil(olderFromMs - world.nowMs));
+      else if (atMs > untilMs) return false;
+      else if (first) world.waitFor(first, atMs);
       else this.#arrive(flying.shift() as Posted);
     }
     return true;
@@ -235,7 +297,10 @@ export class Stage {
     const to = ids[trace.numberAt(index)] as ProcessId;
     const message = { index, from, to, type: typeOf(trace.dataAt(index)), turn, hasArrived: false };
     if (to === CLIENTS) this.answerer = from;
-    else if (from !== CLIENTS) this.posted.push(message);
+    else if (from !== CLIENTS) {
+      this.posted.push(message);
+      this.inboxes.get(to)?.push(message);
+    }
     return message;
   }
 }
@@ -245,6 +310,8 @@ export function typeOf(message: unknown): string {
   return typeof type === 'string' ? type : 'message';
 }
 
+/** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
+const OLDER_WAIT_MS = 1_500;
 /** A design may talk for ever. */
 const MAX_HOPS = 16;
 /** A server that says nothing for so long has nothing to say. */

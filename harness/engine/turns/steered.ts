@@ -2,7 +2,7 @@ import type { SimulationOptions } from '../simulator/event-loop.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { Process } from '../simulator/process.ts';
 import { Simulation } from '../simulator/simulation.ts';
-import { NOT_RUNNING, type Timer } from '../simulator/timers.ts';
+import type { Timer } from '../simulator/timers.ts';
 
 /**
  * A world in which no message arrives and no timer runs out until a script says so. A message is the index of its send.
@@ -34,11 +34,11 @@ export class Steered extends Simulation {
     return this.network.arrival(0, sent);
   }
 
-  /** The timer that's due first, among those that were set for less than `belowMs`. */
-  nextTimer(machine: Machine, belowMs = Infinity): Timer | undefined {
+  /** The timer that's due first, among those that were set for less than `belowMs`, and from an entry of the trace on. */
+  nextTimer(machine: Machine, belowMs = Infinity, since = 0): Timer | undefined {
     let next: Timer | undefined;
     for (const timer of machine.timers.all()) {
-      if (timer.setBy === NOT_RUNNING || this.trace.numberAt(timer.setBy) >= belowMs) continue;
+      if (timer.setBy < since || this.trace.numberAt(timer.setBy) >= belowMs) continue;
       if (next === undefined || this.dueMs(timer) < this.dueMs(next)) next = timer;
     }
     return next;

@@ -89,10 +89,34 @@ test.for<[string, ...Partial<Turn>[]]>([
   ['a is asked "take", alone', {}],
   ['a is asked "take", talks to b → answer 1', { others: ['b'] }],
   ['a is asked "take", talks to b → answer 1 (lost)', { others: ['b'], losesAnswers: true }],
-  [`a is asked "take", talks to b up to 'claim'`, { others: ['b'], hops: 1 }],
+  [`a is asked "take", talks to b until b gets 'claim'`, { others: ['b'], hops: 1 }],
   [
     'a is asked 5 tickets, runs freely with c → last answer 5',
     { others: ['c'], times: 5, isFree: true },
+  ],
+  [`a is asked "take", talks to b and c until c gets 'claim'`, { others: ['b', 'c'], arrivals: 2 }],
+  [
+    `a is asked "take", talks to b until a gets 'grant' → answer 1`,
+    { others: ['b'], reactions: 1 },
+  ],
+  [
+    `a is asked "take", talks to b and c until a gets 'grant' → answer 1`,
+    { others: ['b', 'c'], endsAtAnswer: true },
+  ],
+  ['a is asked "take", talks to b (a message is lost)', { others: ['b'], skips: [1] }],
+  [
+    'a is asked 3 tickets at once, talks to b → answer 3',
+    { others: ['b'], times: 3, atOnce: true },
+  ],
+  [
+    "a goes on with its 'claim' of turn 1, talks to c → answer 1",
+    {},
+    { act: 'late', of: 0, from: 'a', others: ['c'] },
+  ],
+  [
+    "a gets the 'grant' of turn 1 → answer 1",
+    { others: ['b'], arrivals: 1 },
+    { act: 'late', of: 0 },
   ],
   ['a times out, talks to c → answer 2', {}, { act: 'wake', others: ['c'] }],
   ['b is asked "take" again, alone', {}, { who: 'b', act: 'retry', of: 0 }],
@@ -146,6 +170,20 @@ test('a missing flush takes a crash, is told in a few turns, and is replayed fro
   expect(judged(turnRuns(service), { replay: JSON.parse(JSON.stringify(failing)) }).story).toBe(
     story,
   );
+});
+
+test('a stuck run is only reported if no run has a wrong answer', () => {
+  const storyOf = (Server: typeof Dispenser) => {
+    const service: Service = {
+      ...serviceOf(Server),
+      patienceMs: 0,
+      onStuck: ({ trace }) => stuck('silence', trace),
+    };
+    const examples = [[{ who: 'a', act: 'write', others: ['b'], isFree: true }] as const];
+    return judged(turnRuns(service, { examples })).story;
+  };
+  expect(storyOf(Dispenser)).toContain('silence');
+  expect(storyOf(Unflushed)).toContain('came twice');
 });
 
 test('shrinking leaves only the turns and details that a failure needs', () => {

@@ -3,7 +3,8 @@ import { drawWith, Lists } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
 import { scramble } from '../simulator/random.ts';
 import type { Simulation } from '../simulator/simulation.ts';
-import { Adversary, type Temper } from './adversary.ts';
+import { Adversary } from './adversary.ts';
+import type { Temper } from './odds.ts';
 import { type Shrinking, smaller } from './shrink.ts';
 import { Stage } from './stage.ts';
 import type { Service, Turn } from './turn.ts';
@@ -27,6 +28,7 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
     values: fc.tuple(runs),
     examples: options.examples?.map((turns) => [turns.map((turn, id) => ({ ...turn, id }))]),
     workPerRun: options.workPerRun,
+    stuckRuns: STUCK_RUNS,
     run([list]) {
       const turns = list as Turn[];
       const seed = runs.takeSeed(turns);
@@ -43,6 +45,9 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
     },
   };
 }
+
+/** A safety bug shows in a wrong answer far more often than once in so many stuck runs. */
+const STUCK_RUNS = 30;
 
 /** A new list is empty, because the adversary makes up each turn from the last. Its first run fills it, if it fails. */
 class TurnLists extends Lists<Turn> {

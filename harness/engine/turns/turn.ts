@@ -7,21 +7,36 @@ export interface Turn {
   /** Grows from turn to turn. Shrinking leaves gaps. */
   readonly id: number;
   readonly who: ProcessId;
-  /** `wake`: its timers run out until it sends something. `retry` repeats a request, and `late` delivers an old message. */
+  /**
+   * `wake`: its timers run out until it sends something. `retry` repeats a request. `late` delivers an old message of a
+   * `type`. Without a type, it resumes an earlier talk: the last messages that didn't arrive then arrive now.
+   */
   readonly act: RequestKind | 'wake' | 'retry' | 'late' | 'restart';
   /** The servers that hear and are heard, besides `who`. */
   readonly others: readonly ProcessId[];
   /** The number of requests, one after the other. Default: 1. */
   readonly times?: number | undefined;
+  /** The requests all arrive before the talk begins. */
+  readonly atOnce?: true | undefined;
   /** For a request: the timers of these servers and of the clients run, too, until all requests are answered. */
   readonly isFree?: true | undefined;
-  /** The talk stops after so many message delays. Default: when all is said. */
+  /** A free turn ends when its own requests are answered. Older ones are repeated only after a while. */
+  readonly leavesOlder?: true | undefined;
+  /** The talk is cut after so many messages between servers. Without any cut, it ends when all is said. */
+  readonly arrivals?: number | undefined;
+  /** The talk is cut when so many messages have made `who` send something. */
+  readonly reactions?: number | undefined;
+  /** The talk is cut after so many message delays. Only examples and stored runs have this. */
   readonly hops?: number | undefined;
-  /** After `hops`, `who` talks to these servers instead. */
+  /** After the cut, `who` talks to these servers instead. */
   readonly next?: readonly ProcessId[] | undefined;
+  /** The talk ends as soon as a server sends an answer. */
+  readonly endsAtAnswer?: true | undefined;
+  /** The messages of the talk that don't arrive, by their places in it, from 0. */
+  readonly skips?: readonly number[] | undefined;
   /** For `retry` and `late`: the id of the turn that sent the message. */
   readonly of?: number | undefined;
-  /** For `late`: the last such message up to that turn, or the one that's `back` places before it. */
+  /** For `late`: the last such message up to that turn, or the one that's `back` places before it. A talk resumes with the messages `from` a server, or else with those to `who`. */
   readonly from?: ProcessId | undefined;
   readonly type?: string | undefined;
   readonly back?: number | undefined;
@@ -35,7 +50,7 @@ export interface Turn {
 export interface Crash {
   readonly server: ProcessId;
   readonly afterEffect: number;
-  readonly loss: 'nothing' | 'unflushed';
+  readonly loss: 'nothing' | 'unflushed' | 'torn-tail';
 }
 
 export type RequestKind = 'read' | 'write';
@@ -47,6 +62,8 @@ export interface TurnClients extends Process<never> {
   /** Makes a request, and returns its number. Without a server, the clients choose one. */
   request(kind: RequestKind, server?: ProcessId): number;
   repeat(request: number, server: ProcessId): void;
+  /** Without this, a request counts as answered once all are. */
+  isAnswered?(request: number): boolean;
 }
 
 export const CLIENTS = 'clients';
@@ -61,6 +78,8 @@ export interface Service {
   readonly writes: string;
   /** Called after each answer, with the turns so far. It throws if the run is wrong. */
   readonly check: (world: Simulation, turns: readonly Turn[]) => void;
+  /** Whether a server's disk seems to have the last answered write. It only says when an audit is worth it. */
+  readonly keepsLastAnswer?: (world: Simulation, server: ProcessId) => boolean;
   /** A free turn ends after so long without an answer. */
   readonly patienceMs: number;
   /** Called if a majority ran freely for `patienceMs` in vain. It throws if progress is promised. */

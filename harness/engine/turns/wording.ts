@@ -1,6 +1,6 @@
 import { list } from '../scripted/wording.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import { type Stage, typeOf } from './stage.ts';
+import { type Posted, type Stage, typeOf } from './stage.ts';
 import { CLIENTS, type Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
@@ -11,13 +11,13 @@ export function toldTurns(stage: Stage): NonNullable<Trace['turns']> {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
     const news = newsIn(turn, events, stage).join(', ');
-    const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, events, stage)}`;
+    const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, stage.cutAfter[nth], stage)}`;
     return { from, text: news === '' ? deed : `${deed} → ${news}` };
   });
 }
 
 function deedOf(
-  { act, from, type }: Turn,
+  { act, from, type, atOnce }: Turn,
   events: Events,
   { service, starts, world }: Stage,
 ): string {
@@ -25,9 +25,15 @@ function deedOf(
   if (act === 'restart') return 'restarts';
   if (act === 'late') {
     const sentIn = starts.findLastIndex((start) => start <= (events[0]?.cause ?? 0)) + 1;
+    const then = sentIn === 0 ? 'the start' : `turn ${sentIn}`;
+    if (type === undefined) {
+      const resumed = events.find((event) => event.kind === 'deliver');
+      const what = `'${typeOf(resumed?.message)}' of ${then}`;
+      return from === undefined ? `gets the ${what}` : `goes on with its ${what}`;
+    }
     const first = world.trace.all('deliver').find(({ cause }) => cause === events[0]?.cause);
     const again = first?.index === events[0]?.index ? '' : ' again';
-    return `gets ${from}'s '${type}' of ${sentIn === 0 ? 'the start' : `turn ${sentIn}`}${again}`;
+    return `gets ${from}'s '${type}' of ${then}${again}`;
   }
   const requests = events.flatMap((event, i) =>
     event.kind === 'send' && events[i - 1]?.kind === 'step'
@@ -35,23 +41,20 @@ function deedOf(
       : [],
   );
   if (requests.length > 2)
-    return `is asked ${requests.length} ${act === 'write' ? service.writes : 'reads'}`;
+    return `is asked ${requests.length} ${act === 'write' ? service.writes : 'reads'}${atOnce ? ' at once' : ''}`;
   return `is asked ${requests.join(' and ') || 'nothing'}${act === 'retry' ? ' again' : ''}`;
 }
 
-function talkOf(turn: Turn, events: Events, { servers }: Stage): string {
-  const { who, act, others, next } = turn;
+function talkOf(turn: Turn, last: Posted | undefined, { servers }: Stage): string {
+  const { act, next, skips } = turn;
+  const others = turn.others.toSorted();
   if (turn.isFree) return `, runs freely${others.length > 0 ? ` with ${list(others)}` : ''}`;
   if (others.length === 0)
     return act === 'restart' || act === 'late' || servers.length === 1 ? '' : ', alone';
-  const arrivals = events
-    .filter((event) => event.kind === 'deliver')
-    .filter(({ from, to }) => from !== to && from !== CLIENTS && to !== CLIENTS);
-  const switched = arrivals.findIndex(({ to }) => to !== who && !others.includes(to));
-  const last = arrivals.at(Math.max(0, switched) - 1);
-  const until = turn.hops !== undefined && last ? ` up to '${typeOf(last.message)}'` : '';
-  const then = next ? `, then to ${list(next)}` : '';
-  return `, talks to ${list(others)}${until}${then}${turn.stutters ? ' (all arrives twice)' : ''}`;
+  const until = last ? ` until ${last.to} gets '${last.type}'` : '';
+  const then = next?.length ? `, then to ${list(next.toSorted())}` : '';
+  const lost = skips ? ` (${skips.length === 1 ? 'a message is' : 'some messages are'} lost)` : '';
+  return `, talks to ${list(others)}${until}${then}${turn.stutters ? ' (all arrives twice)' : ''}${lost}`;
 }
 
 /** Answers, crashes, and the servers' own notes. Of many, only the first and the last ones. */
