@@ -57,6 +57,7 @@ export class Adversary {
       const resumes = switches && moves.is(odds.resumes) && moves.resumeOwn();
       if (!resumes)
         this.#move(switches && (odds.isDuel || !moves.is(4)) ? 'lead' : draw.pick(choice));
+      if (switches && moves.is(odds.retries)) moves.retry(1);
       if (switches && moves.is(odds.strands)) this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
       if (!moves.is(odds.echoes)) continue;
       // After an answer, its witnesses have something to forget. Before it, the server in charge waits for replies.
@@ -81,7 +82,7 @@ export class Adversary {
       case 'restart':
         return moves.restart(moves.is(2) ? moves.who : this.#draw.pick(this.#stage.servers));
       case 'retry':
-        return moves.retry();
+        return moves.retry(1);
       case 'free':
         return moves.is(3) ? this.#writeMany() : moves.runFreely(moves.anyKind());
     }
@@ -97,7 +98,8 @@ export class Adversary {
   #switch(): void {
     const moves = this.#moves;
     const { who, half } = moves;
-    if (half === 0) return;
+    // A server without rivals can only take over from its earlier life.
+    if (half === 0) return void (moves.is(this.#odds.amnesia) && moves.restart(who));
     const outsiders = moves.outsiders();
     const others = this.#stage.servers.filter((id) => id !== who);
     const strays = moves.is(this.#odds.strays);
@@ -138,6 +140,7 @@ export class Adversary {
       servers.filter(isOther),
     );
     if (moves.is(2) || !this.#getAnswer()) moves.runFreely(moves.is(4) ? 'read' : 'write');
+    if (moves.is(odds.retries)) this.#repeatWrites();
     if (moves.is(4)) this.#shakeWitnesses();
     this.#rival = moves.who;
     moves.audience = moves.outsiders().filter(isOther);
@@ -167,6 +170,16 @@ export class Adversary {
     moves.ask(times > 1 ? 'write' : moves.anyKind(), times);
   }
 
+  /** The server in charge may have got the old writes' effects, but not the knowledge that they're done. */
+  #repeatWrites(): void {
+    const moves = this.#moves;
+    moves.endsAtAnswer = false;
+    moves.fuel = Infinity;
+    moves.retry(AUDITED_WRITES);
+    moves.ask('read');
+    moves.endsAtAnswer = true;
+  }
+
   /** The witnesses of an answer get each chance to forget it. */
   #shakeWitnesses(): void {
     const moves = this.#moves;
@@ -180,6 +193,8 @@ export class Adversary {
 /** The moves of a walk. */
 const MOVES = [4, 5, 6, 7, 8, 9, 10, 11];
 const DUEL_MOVES = [2, 3, 3, 4, 4, 5];
+/** An audit repeats so many writes. That's all of most runs. */
+const AUDITED_WRITES = 6;
 /** The writes that a long run begins with take as long as a few walks, so several share them. */
 const LONG_RUN_WALKS = 3;
 /** The most writes of a free turn, unless the temper has its own `bulk`. */

@@ -69,10 +69,16 @@ export class Moves {
     return this.is(this.#odds.reads) ? 'read' : 'write';
   }
 
-  /** A request arrives again, whether it has its answer or not. */
-  retry(): void {
-    const asked = [...this.#stage.asked.keys()].slice(-this.#draw.pick([2, 6, Infinity]));
-    if (asked.length > 0) this.talk('retry', { of: this.#draw.pick(asked) });
+  /** Up to so many writes arrive again, whether they have their answers or not: the last, a recent one, or any. */
+  retry(times: number): void {
+    const writes = this.#stage.turns.filter(({ act }) => act === 'write');
+    for (let left = times; left > 0 && writes.length > 0 && this.fuel > 0; left--) {
+      const back = this.#draw.integer(
+        1,
+        Math.min(writes.length, this.#draw.pick([1, 4, Infinity])),
+      );
+      this.talk('retry', { of: writes.splice(-back, 1)[0]?.id });
+    }
   }
 
   /**

@@ -30,6 +30,8 @@ export function drawOdds(draw: Draw, { crashes = true }: Temper, hasRivals: bool
     resumes: pick([0, 1, 1, 2], preempts ? [0, 1, 1, 2] : [0, 0, 2]),
     /** After it has taken charge, it gets requests that only a minority hears of. */
     strands: pick([0, 0, 3], preempts ? [0, 0, 2] : [1, 2, 2]),
+    /** After it has taken charge, an earlier request arrives again. */
+    retries: pick([0, 0, 1]),
     /** A move is cut at any message. */
     cuts: pick([0, 0, 2, 4], [0, 0, 0, 3]),
     /** Just when a reply has made the server in charge send, it's cut off, or gets another audience. */

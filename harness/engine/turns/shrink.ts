@@ -99,7 +99,7 @@ function* merged(turns: Turns): Iterable<Turns> {
     const some = turns.slice(0, to);
     const writes = some.reduce((sum, { act, times = 1 }) => sum + (act === 'write' ? times : 0), 0);
     const { id, who, others } = some[to - 1] as Turn;
-    if (writes < 2 || others.length === 0) continue;
+    if (writes < 2 || (others.length === 0 && some.some((each) => each.who !== who))) continue;
     for (const times of [writes, writes + 1, writes + 2])
       yield turns.toSpliced(0, to, { id, who, act: 'write', others, times, isFree: true });
   }
