@@ -11,7 +11,8 @@ export function* smaller(all: Turns): Shrinking {
     before = turns;
     turns = yield* withoutChunks(turns);
     turns = yield* withPlainerTurns(turns);
-    turns = yield* withMergedTurns(turns);
+    turns = yield* rewritten(turns, withRestarts);
+    turns = yield* rewritten(turns, merged);
     if (before === turns) turns = yield* withoutAPair(turns);
   }
   return turns;
@@ -71,10 +72,21 @@ const DETAILS = [
 ] as const;
 const CUTS = ['hops', 'arrivals', 'reactions'] as const;
 
-function* withMergedTurns(turns: Turns): Shrinking {
-  for (const candidate of merged(turns))
-    if (yield candidate) return yield* withMergedTurns(candidate);
+/** Takes the first of a run's variants that still fails, again and again. */
+function* rewritten(turns: Turns, variantsOf: (turns: Turns) => Iterable<Turns>): Shrinking {
+  for (const variant of variantsOf(turns))
+    if (yield variant) return yield* rewritten(variant, variantsOf);
   return turns;
+}
+
+/** Runs with a restart after a talk, in place of a crash within it. A crash suggests that its moment matters. */
+function* withRestarts(turns: Turns): Iterable<Turns> {
+  for (const [i, { crash, ...turn }] of turns.entries()) {
+    if (crash === undefined) continue;
+    const restart = { id: turn.id, who: crash.server, act: 'restart', others: [] } as const;
+    for (const reactions of [turn.reactions, 1, 2])
+      yield turns.toSpliced(i, 1, { ...turn, reactions }, restart);
+  }
 }
 
 /** Runs in which one turn does the work of several. */

@@ -4,7 +4,7 @@ import type { Simulation } from '../simulator/simulation.ts';
 
 /** One thing happens to one server, and then some servers talk about it. A turn has no time, so it survives shrinking. */
 export interface Turn {
-  /** Grows from turn to turn. Shrinking leaves gaps. */
+  /** Grows from turn to turn. Shrinking leaves gaps, and may split a turn into two with one id. */
   readonly id: number;
   readonly who: ProcessId;
   /**
