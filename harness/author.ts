@@ -2,6 +2,10 @@
  * Everything an attempt can import: `#harness` is this file there, and `index.ts` in tests. Only tests give
  * points, so nothing here may register a guarantee.
  */
+// An instrumented attempt needs these guards, wherever it runs.
+import './engine/guarantee/language/supplied.ts';
+import './engine/guarantee/language/withheld.ts';
+
 export { Process, type ProcessId } from './engine/simulator/process.ts';
 export { type Disk, FlushFailed } from './engine/simulator/disk.ts';
 export { show } from './engine/simulator/show.ts';

@@ -28,7 +28,7 @@ export async function cachedWithTests<Value>(
   what: string,
   make: () => Promise<Value>,
 ): Promise<Value> {
-  const kept = await cached(`${exercise.id}.${what}`, async () => ({
+  const kept = await cached(`${nameFor(exercise, exercise.test)}.${what}`, async () => ({
     stamps: (await bundled(exercise, exercise.test)).stamps,
     value: await make(),
   }));
@@ -42,13 +42,16 @@ interface Kept<Value> {
 }
 
 function bundled(exercise: Exercise, file: string): Promise<Kept<Bundle>> {
-  const digest = createHash('sha256').update(file).digest('hex').slice(0, 16);
-  return cached(`${exercise.id}.${digest}`, async () => {
+  return cached(nameFor(exercise, file), async () => {
     const { bundleTests } = await import('./bundle-tests.ts');
     const stamps: Record<string, string> = {};
     const value = await bundleTests(exercise, file, (path) => (stamps[path] = stampOf(path)));
     return { stamps, value };
   });
+}
+
+function nameFor({ id }: Exercise, file: string): string {
+  return `${id}.${createHash('sha256').update(file).digest('hex').slice(0, 16)}`;
 }
 
 async function cached<Value>(name: string, make: () => Promise<Kept<Value>>): Promise<Kept<Value>> {
