@@ -73,6 +73,7 @@ export function fitStory(story: string, room: Room, code?: Code): string[] {
   addEach(rest.filter(([first = '']) => CHART.test(first)));
   if (bare < spare(paragraphs())) addCode(bare);
   addEach([...marked, ...told.slice(1, 2), ...lastRestarts(told)]);
+  addEach(told.filter(({ lines }) => LOSES_DATA.test(lines.join())).slice(0, 1));
   addEach(rest.filter((paragraph) => !lists.includes(paragraph)));
   addCode(Math.max(annotated, MAX_CODE));
   addWhileTheyFit(told.slice(0, FIRST_ROWS));
@@ -155,6 +156,7 @@ const CYCLE = /^ +From \d+ ms on, this repeated /m;
 const SCHEDULE = /^ +Counterexample, /;
 const CHART = /^ {3}\S.* [\d,]+ \|/;
 const BEGINS_ROW = /^ {2}[ ✗] +\d+ {2}|^ {3}(Look here: at|At) \d+ ms (?!this changed)/;
+const LOSES_DATA = / loses .* from its disk/;
 const MARKED = /^ {2}✗|^ {3}Look here:/;
 const COUNTS = /^ +… (\d+) (?:earlier|other) events?$/;
 /** So many rows of the run matter more than the list of faults. */

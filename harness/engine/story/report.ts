@@ -86,7 +86,10 @@ export function report(finding: Finding, telling: Telling = {}): string {
       paragraphs.push(timerList(trace, width));
     const overview = overviewOf(trace, focus.marks, width - 3);
     if (overview.length > 0) paragraphs.push(overview.map(indent));
-    const changes = overview.length > 0 || turns.length > 0 ? [] : changed(trace, marks, width - 3);
+    const changes =
+      overview.length > 0 || turns.length > 0 || focus.highlights
+        ? []
+        : changed(trace, marks, width - 3);
     const before = cycle === undefined ? changes : wrap(repeating(cycle), width - 3);
     if (before.length > 0) paragraphs.push(before.map(indent));
     const lines = paragraphs.reduce((sum, { length }) => sum + length + 1, 0);
