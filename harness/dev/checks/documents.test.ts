@@ -281,7 +281,6 @@ const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->\s*```\w*\n(.*?)```/gs;
 const REFRESH =
   "The story is written from that mistake's run, which has changed. If a line with … leaves something out, cut it again by hand.";
 
-test('the README has at most 1,000 words', () => {
-  const text = read('README.md').replaceAll(/\]\([^)]*\)|<!--.*?-->/g, '');
-  expect(text.match(/\S*\p{L}\S*/gu)?.length).toBeLessThanOrEqual(1_000);
+test('the README has at most 1,000 words, as wc counts them', () => {
+  expect(read('README.md').match(/\S+/g)?.length).toBeLessThanOrEqual(1_000);
 });

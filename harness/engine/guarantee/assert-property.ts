@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beginCase } from '../simulator/redirect-console.ts';
-import { settings } from '../simulator/run-settings.ts';
+import { settings, worlds } from '../simulator/run-settings.ts';
 import { running } from '../simulator/running.ts';
 import { show } from '../simulator/show.ts';
 import { Falsified } from './verdict.ts';
@@ -14,6 +14,7 @@ export function assertProperty(
     throw new Error("A guarantee can't wait for fc.asyncProperty(). Use fc.property().");
   const reporter = (details: fc.RunDetails<unknown[]>) => {
     const { failed, counterexample, errorInstance: cause } = details;
+    const before = worlds.last;
     if (counterexample !== null && !property.isAsync()) {
       // Shrinking may have ended with a case that passes, and its output would mislead.
       beginCase();
@@ -24,13 +25,16 @@ export function assertProperty(
         endOnFailure: true,
       });
     }
+    const trace = worlds.last === before ? undefined : worlds.last;
     try {
       if (options.reporter) return options.reporter(details);
     } catch (error) {
       if (error !== cause) throw error;
     }
     if (counterexample !== null)
-      throw new Falsified(counterexample.map(show).join(', '), { cause });
+      throw Object.assign(new Falsified(counterexample.map(show).join(', '), { cause }), {
+        traceOf: () => trace,
+      });
     if (failed) throw new Error(fc.defaultReportMessage(details));
   };
   return fc.assert(property, { seed: settings.walkSeed, ...options, reporter });

@@ -15,7 +15,7 @@ import { CannotLoad } from './attempted.ts';
 import { refusePromise } from '../slips/results.ts';
 import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './todo.ts';
-import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion } from './verdict.ts';
+import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion, sentenceOf } from './verdict.ts';
 
 /** What went wrong in one run of a check. */
 export interface RunFailure extends Pick<
@@ -106,7 +106,7 @@ export function failureFrom(error: unknown): RunFailure {
     return {
       how: 'violated',
       isViolation: true,
-      sentence: cause.message,
+      sentence: sentenceOf(cause),
       where: checkLineIn(cause.stack),
       // An assertion names no run, so it's most likely about the one that was just played.
       trace: trace ?? (worlds.made > 0 ? worlds.last : undefined),
@@ -135,7 +135,7 @@ function errorOfCheck(error: unknown): Pick<RunFailure, 'sentence' | 'where'> | 
   return { sentence: `The check threw ${error.name}: ${error.message}${doubt}`, where };
 }
 
-function withCounterexample({ message, cause }: Falsified): RunFailure {
+function withCounterexample({ message, cause, traceOf }: Falsified): RunFailure {
   const isFalse = cause instanceof Error && cause.message === 'Property failed by returning false';
   const failure = isFalse
     ? withoutRun('violated', 'The property returned false.')
@@ -146,7 +146,8 @@ function withCounterexample({ message, cause }: Falsified): RunFailure {
     cause instanceof CannotLoad
   )
     return failure;
-  return { ...failure, sentence: `${failure.sentence}\nCounterexample: ${message}` };
+  const trace = isFalse || isAssertion(cause) ? traceOf() : undefined;
+  return { ...failure, trace, sentence: `${failure.sentence}\nCounterexample: ${message}` };
 }
 
 /** Nobody expects a message from themselves, but `broadcast` also reaches its sender. */

@@ -53,6 +53,11 @@ export function isAssertion(error: unknown): error is Error {
   return error.name === 'AssertionError' || ('actual' in error && 'expected' in error);
 }
 
+/** The message of a failed assertion, with a full stop in place of vitest's remark about `toBe`. */
+export function sentenceOf({ message }: Error): string {
+  return message.replace(/( \/\/ Object\.is equality|\.)?$/, '.');
+}
+
 /** Whether a check threw an error to object to a run. Any other error is a mistake in the check or in the code. */
 export function isObjection(error: unknown): error is Error {
   return error instanceof Broken || isAssertion(error);
@@ -164,4 +169,7 @@ export class BadSchedule extends Error {
 }
 
 /** A property of fast-check failed. The message is the counterexample, and the cause is what it threw. */
-export class Falsified extends Error {}
+export class Falsified extends Error {
+  /** Returns the last run that the property played for the counterexample. vitest would copy a field. */
+  traceOf: () => Trace | undefined = () => undefined;
+}

@@ -1,4 +1,4 @@
-import { isAssertion } from '../../guarantee/verdict.ts';
+import { isAssertion, sentenceOf } from '../../guarantee/verdict.ts';
 import { checkLineIn } from '../../simulator/stack.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import { objectionIn } from '../../slips/results.ts';
@@ -19,6 +19,6 @@ export function objectionOf<M extends Typed, S>(
   } catch (error) {
     if (!isAssertion(error)) throw error;
     const line = checkLineIn(error.stack);
-    return [`${error.message.replace(/\.?$/, '.')}${line ? `\nat ${line}` : ''}`];
+    return [`${sentenceOf(error)}${line ? `\nat ${line}` : ''}`];
   }
 }
