@@ -18,6 +18,8 @@ interface About {
   /** The whole story as text; empty if there is none. */
   readonly story: string;
   readonly recording?: Recording | undefined;
+  /** Opens at the first event, and not at the last mark. */
+  readonly opensAtStart?: boolean;
 }
 
 /** Writes a failure under load, or an achievement, as a page. Its run has too many events to step through. */
@@ -57,10 +59,10 @@ export function tracePage(data: TraceData, about: About, script: string): string
 <title>${escape(title)}</title>
 <style>${STYLE}${COLUMNS}${data.turns ? TURNS_STYLE + BELOW_TURNS : ''}</style>
 </head>
-<body id="page">
+<body id="page"${about.opensAtStart ? ' data-start' : ''}>
 <header>
 <h1>${escape(title)}</h1>
-<p id="promise">${escape(promise)}</p>
+<p id="promise">${promise === sentence ? '' : escape(promise)}</p>
 <p id="sentence">${escape(sentence)}</p>
 <div id="extras">${told}<details id="filter"><summary>What is shown</summary><div id="filters"></div></details><details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
 </header>

@@ -23,12 +23,12 @@ export const command = new Command()
         'A hand-out is made from this checkout, so update that first.',
         `npm run update ${pasted(source)}`,
       );
-    handOutTo(typed);
+    return handOutTo(typed);
   });
 
-function handOutTo(typed: string): void {
+async function handOutTo(typed: string): Promise<void> {
   const folder = resolve(workingDirectory(), typed);
-  const { isNew, before } = handOut(folder);
+  const { isNew, before } = await handOut(folder);
   const { modules, isCustom } = course(folder);
   const only = isCustom ? ` Its exercises are ${modules.map(numberOf).join(', ')}.` : '';
   const said = [

@@ -1,6 +1,7 @@
 import { ROOM_KEYS } from '../../apps/room/room-link.ts';
 import { type Exercise, isOutage, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
+import { NO_GOOD_RUN } from '../../workspace/exercises/facts.ts';
 import { hasGame } from '../../workspace/exercises/game.ts';
 import { keyList } from '../../workspace/terminal/keyboard.ts';
 import { width } from '../../workspace/terminal/plain.ts';
@@ -10,9 +11,14 @@ import type { Judged } from '../screen/watch-view.ts';
 import { course } from '../../workspace/exercises/course.ts';
 
 /** All keys that do something while an exercise is watched. */
-export function keysFor(exercise: Exercise): readonly string[] {
+export function keysFor(exercise: Exercise, isInRoom: boolean): readonly string[] {
   return [
-    ...Object.keys({ ...meaningsFor(exercise), ...ROOM_KEYS, ...TURN_KEYS }),
+    ...Object.keys({
+      ...meaningsFor(exercise),
+      ...commandsFor(exercise, isInRoom),
+      ...ROOM_KEYS,
+      ...TURN_KEYS,
+    }),
     ...ARROWS,
     'return',
     'escape',
@@ -20,11 +26,15 @@ export function keysFor(exercise: Exercise): readonly string[] {
 }
 
 /** The keys of commands that run in this terminal, as far as an exercise has them. */
-export function commandsFor(exercise: Exercise): Readonly<Record<string, string>> {
+export function commandsFor(
+  exercise: Exercise,
+  isInRoom = false,
+): Readonly<Record<string, string>> {
   return {
     h: 'hint',
     r: 'replay',
     t: 'trace',
+    [watchKey(isInRoom)]: 'trace -- --good',
     d: 'diff',
     ...(isOutage(exercise) ? {} : { b: 'bet' }),
     ...(hasGame(exercise) ? { c: 'catch' } : {}),
@@ -33,11 +43,11 @@ export function commandsFor(exercise: Exercise): Readonly<Record<string, string>
 
 /** The page that `?` shows. */
 export function keysPage(exercise: Exercise, isInRoom: boolean): string {
-  const all = Object.entries({ ...meaningsFor(exercise), ...(isInRoom && ROOM_KEYS) });
+  const all = Object.entries({ ...meaningsFor(exercise, isInRoom), ...(isInRoom && ROOM_KEYS) });
   return `\n${all.map(([key, meaning]) => ` ${key.padEnd(4)}${meaning}`).join('\n')}\n`;
 }
 
-function meaningsFor(exercise: Exercise): Readonly<Record<string, string>> {
+function meaningsFor(exercise: Exercise, isInRoom = false): Readonly<Record<string, string>> {
   const { b, c } = commandsFor(exercise);
   return {
     h: 'show the next hint',
@@ -48,6 +58,9 @@ function meaningsFor(exercise: Exercise): Readonly<Record<string, string>> {
     e: 'show all guarantees, the whole run',
     r: 'replay the failure',
     t: 'open its trace in the browser',
+    ...(offersGoodRun(exercise, true) && {
+      [watchKey(isInRoom)]: "watch it work: your code, once it's green",
+    }),
     k: 'print a token to share it',
     d: 'compare with the solution',
     ...(b && { b: 'take a bet' }),
@@ -59,6 +72,15 @@ function meaningsFor(exercise: Exercise): Readonly<Record<string, string>> {
     '?': 'show these keys',
     q: 'quit',
   };
+}
+
+/** In a room, `w` asks the instructor for help. */
+function watchKey(isInRoom: boolean): string {
+  return isInRoom ? 'o' : 'w';
+}
+
+function offersGoodRun(exercise: Exercise, isGreen: boolean): boolean {
+  return exercise.watch !== NO_GOOD_RUN && !isOutage(exercise) && (isGreen || !isProject(exercise));
 }
 
 /** One row, with as many of these keys as fit. The first ones matter most. */
@@ -73,14 +95,18 @@ function keyRow(keys: Readonly<Record<string, string>>): string {
 export function footerOf(
   { result, focus, recording }: Judged,
   isFirst: boolean,
+  isInRoom: boolean,
 ): readonly string[] {
   const { exercise, verdict } = result;
   const { b, c } = commandsFor(exercise);
   const arrows = recording?.steps.length ? { '↑↓': recording.turns ? 'turn' : 'step' } : {};
+  const watch = offersGoodRun(exercise, verdict === 'holds') && {
+    [watchKey(isInRoom)]: verdict === 'to do' ? 'watch it work' : 'watch',
+  };
   const keys =
     verdict === 'holds'
-      ? { n: 'next', ...(b && { b }), ...(c && { c }), d: 'diff', l: 'list' }
-      : { h: 'hint', ...arrows, f: 'next failure', e: 'whole run' };
+      ? { n: 'next', ...watch, ...(b && { b }), ...(c && { c }), d: 'diff', l: 'list' }
+      : { h: 'hint', ...watch, ...arrows, f: 'next failure', e: 'whole run' };
   const offers = [b && 'b to take the bet', c && 'c to catch bugs in other programs'];
   const press = `Press ${[...offers.filter(Boolean), 'n for the next exercise'].join(', ')}.`;
   const isNew = isFirst && focus?.verdict === 'to do';

@@ -36,6 +36,7 @@ type End = 'green' | 'next' | 'update' | 'restart' | 'quit' | Exercise;
  */
 export function watch(exercise: Exercise, isAsked: boolean, session: Session): Promise<End> {
   const { view, room } = session;
+  const isInRoom = room !== undefined;
   return new Promise((resolve, reject) => {
     let runs = 0;
     let judged: Judged | undefined;
@@ -43,7 +44,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
     let judgedWidth = width();
     /** The soak's last counterexample. It's kept here, because a red save replaces the remembered failure. */
     let soaked: Failure | undefined;
-    const show = (now: Judged) => view.show((judged = now), footerOf(now, runs === 1));
+    const show = (now: Judged) => view.show((judged = now), footerOf(now, runs === 1, isInRoom));
     const showRecorded = async (now: Judged) => {
       const { signal } = running;
       judged = now;
@@ -139,7 +140,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       process.stdout.off('resize', resized);
       resolve(how);
     };
-    const commands = commandsFor(exercise);
+    const commands = commandsFor(exercise, isInRoom);
     const pressed = (key: string) => {
       const turnView = TURN_KEYS[key];
       if (turnView && view.toggle(turnView)) return;
@@ -147,12 +148,12 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       else if (key === 'n') leave('next');
       else if (key === 'u') leave('update');
       else if (key === 'l') view.page(boardAt(exercise));
-      else if (key === '?') view.page(keysPage(exercise, room !== undefined));
+      else if (key === '?') view.page(keysPage(exercise, isInRoom));
       else if (key === 'escape') view.goBack();
       else if (key === 'return' && view.goBack()) return;
       else if (key === 'a' || key === 'return') rerun('again');
       else if (ARROWS.includes(key)) view.step(key);
-      else if (key in ROOM_KEYS) room?.press(key as RoomKey).catch(reject);
+      else if (room && key in ROOM_KEYS) room.press(key as RoomKey).catch(reject);
       else if (key in commands) {
         keys.during(() => view.aside(() => runCommand(commands[key] as string, exercise)));
         if (key === 'b') offerNextBet().catch(reject);
@@ -163,7 +164,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       } else if (key === 'e') view.showAll();
       else if (key === 'k') view.aside(() => printToken(judged as Judged));
     };
-    const keys = readKeys(keysFor(exercise), pressed);
+    const keys = readKeys(keysFor(exercise, isInRoom), pressed);
     rerun('again');
     const watchers = exercisesAndOutages().flatMap((each) => {
       const isShown = each.id === exercise.id;
@@ -207,9 +208,9 @@ function printToken({ result, focus }: Judged): void {
 }
 
 function runCommand(command: string, exercise: Exercise): void {
-  const args = [command, numberOf(exercise)];
+  const args = command.split(' ').toSpliced(1, 0, numberOf(exercise));
   process.stdout.write(`\n Running npm run ${args.join(' ')} …\n`);
-  launch(...args);
+  launch(...args.filter((each) => each !== '--'));
 }
 
 const LOOKING = (rounds: number) =>

@@ -10,10 +10,13 @@ export interface Facts {
   readonly rank: number;
   /** The functions of each step. `--fix` writes them from the solution: `steps: isNewer newest, Replica.fetch`. */
   readonly steps: StepFunctions;
+  /** The guarantee whose first run shows the pattern at work, or `none`. */
+  readonly watch: string;
   /** The first words below the heading, in bold. In an outage, they're the symptom. */
   readonly question: string;
 }
 
+export const NO_GOOD_RUN = 'none';
 export const UNRANKED = Number.MAX_SAFE_INTEGER;
 
 /** Reads the lines `title: …` between the dashes at the top, and the question. What's missing is empty, or 0. */
@@ -27,6 +30,7 @@ export function factsIn(readme: string): Facts {
     pattern: field('pattern'),
     rank: Number(field('rank')) || UNRANKED,
     steps: (field('steps').match(/[^,]+/g) ?? []).map((names) => names.trim().split(/\s+/)),
+    watch: field('watch'),
     question: question.replaceAll(/\s+/g, ' '),
   };
 }

@@ -10,6 +10,7 @@ import { remember, remembered } from '../progress/state-dir.ts';
 import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
 import { course } from './course.ts';
+import { goodRunOf, saveGoodRun } from './good-run.ts';
 import { writePages } from './hand-out-pages.ts';
 import { stubInGit } from './stub-in-git.ts';
 
@@ -21,10 +22,10 @@ import { stubInGit } from './stub-in-git.ts';
  * @returns whether anything has changed, and what the hand-out was before, if there was one
  * @throws UserError if the folder has other files or changes that aren't committed, or an exercise isn't committed
  */
-export function handOut(folder: string): {
+export async function handOut(folder: string): Promise<{
   readonly isNew: boolean;
   readonly before: Earlier | undefined;
-} {
+}> {
   const taught = course();
   const [unsaved] = taught.modules.filter((each) => !isCommitted(each));
   if (unsaved !== undefined && taught.isCustom)
@@ -37,6 +38,8 @@ export function handOut(folder: string): {
     const code = each.isBlank ? needBlank(each) : stubInGit(each, AGAIN);
     return [join(folder, each.folder, each.file), code] as const;
   });
+  const goodRuns = [];
+  for (const each of modules) goodRuns.push([each, await goodRunOf(each)] as const);
   const isLeftOut = (path: string) =>
     taught.isCustom &&
     /^exercises\/\d\d-/.test(path) &&
@@ -54,6 +57,7 @@ export function handOut(folder: string): {
     .join('\0');
   git(ROOT, ['checkout-index', '--force', '-z', '--stdin', `--prefix=${folder}/`], { env, input });
   for (const [path, stub] of stubs) writeFileSync(path, stub);
+  for (const [each, run] of goodRuns) if (run) saveGoodRun(folder, each, run);
   // The file that chose the exercises, even if it isn't committed.
   removeFile(join(folder, COURSE_FILE));
   if (existsSync(join(ROOT, COURSE_FILE))) copy(join(ROOT, COURSE_FILE), join(folder, COURSE_FILE));

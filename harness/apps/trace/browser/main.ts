@@ -15,6 +15,7 @@ const data = JSON.parse(element('data').textContent ?? '') as TraceData;
 const recording = JSON.parse(element('recording').textContent ?? '');
 const { entries, marks } = data;
 const moments = new Moments(data);
+const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
 
 let isLarge = false;
 /** How much larger the picture is on a projector. */
@@ -47,7 +48,7 @@ function chosen(): Filter {
 function toggleLarge(): void {
   isLarge = !isLarge;
   for (const id of ['page', 'run']) element(id).classList.toggle('large', isLarge);
-  show(marks.at(-1) ?? entries.length - 1);
+  show(opening);
 }
 
 function show(cursor: number): void {
@@ -132,7 +133,7 @@ customElements.define('space-time', SpaceTime);
 const run = element<SpaceTime>('run');
 run.addEventListener('moved', () => drawMoment(run.picture as Picture));
 run.addEventListener('moved', () => drawCode(run.picture as Picture));
-show(askedFor() ?? marks.at(-1) ?? entries.length - 1);
+show(askedFor() ?? opening);
 // It's another one after each change to the large letters and back.
 const picture = (): Picture => run.picture as Picture;
 if (marks.includes(picture().cursor)) run.togglePast();
