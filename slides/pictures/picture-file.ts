@@ -1,3 +1,4 @@
+import { firstRuns } from './first-runs.ts';
 import { pictures } from './pictures.ts';
 import { runScene, untouched } from '../scenes/scene.ts';
 import { scenes } from '../scenes/scenes.ts';
@@ -11,7 +12,7 @@ import { tell } from '../../harness/web/stage/storyboard.ts';
  * of `raft-split-vote-4`. `deckStyle` is the text of `colours.css`. It brings its own ground, because GitHub's theme can differ from the system's.
  */
 export function pictureFile(name: string, deckStyle: string): string {
-  const inside = pictures[name] ?? stopOf(name);
+  const inside = pictures[name] ?? firstRuns[name]?.() ?? stopOf(name);
   const [width, height] = [WIDTH + 2 * MARGIN, HEIGHT + 2 * MARGIN];
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${SHOWN_WIDTH}" height="${Math.round((SHOWN_WIDTH * height) / width)}" viewBox="${-MARGIN} ${-MARGIN} ${width} ${height}">
 <style>${deckStyle.match(COLOURS)?.join('\n')}${STAGE_STYLE}${STILL_STYLE}</style>

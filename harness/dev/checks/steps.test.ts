@@ -31,3 +31,15 @@ for (const exercise of askedExercises.filter(({ id }) => !CALLS_AHEAD.test(id)))
     },
   );
 }
+
+// The brief of Paxos first asks for the obvious code, and says which guarantee objects to it.
+for (const exercise of askedExercises.filter(({ id }) => id === '05-single-value-paxos')) {
+  test.for([
+    { right: 'this.highest.value', obvious: 'this.wanted', red: 'latecomer' },
+    { right: 'retryMs * (1 + this.random())', obvious: 'retryMs', red: 'duel' },
+  ])('with $obvious, the first red guarantee of Paxos is $red', async ({ right, obvious, red }) => {
+    const code = readFileSync(exercise.solution, 'utf8').replace(right, obvious);
+    const all = await guaranteesOf(exercise, exercise.solution, code);
+    assert.equal(all.find((each) => judge(each, { quick: true }).verdict !== 'holds')?.id, red);
+  });
+}
