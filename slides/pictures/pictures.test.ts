@@ -1,12 +1,18 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Exercise, exercises } from '../../harness/workspace/exercises/catalog.ts';
+import {
+  type Exercise,
+  exercises,
+  findExercise,
+} from '../../harness/workspace/exercises/catalog.ts';
 import { isAsked, records } from '../../harness/dev/checks/asked.ts';
-import { catcherOf, judge } from '../../harness/dev/checks/guarantees-of.ts';
-import type { EntryData } from '../../harness/engine/story/trace-data.ts';
+import { catcherOf, guaranteesOf, judge } from '../../harness/dev/checks/guarantees-of.ts';
+import { type EntryData, traceData } from '../../harness/engine/story/trace-data.ts';
 import { pictureFile } from './picture-file.ts';
-import { STORM_SERIES } from './storm-chart.ts';
+import { stagedRuns } from './staged-runs.ts';
+import { workingRuns } from './working-runs.ts';
+import { RECOVERY, STORM_SERIES } from './storm-chart.ts';
 import { mistakes } from './mistakes.ts';
 import type { Still } from '../../harness/web/stage/still.ts';
 import type { TimeLine } from '../../harness/web/stage/time-line.ts';
@@ -74,6 +80,38 @@ test.runIf(isAsked('19'))('the chart of the retry storm has the figures of its r
     series: STORM_SERIES.map(({ label, most }) => ({ label, most })),
   });
 });
+
+test.for(Object.entries(workingRuns).filter(([, { from }]) => isAsked(from?.[0] ?? '')))(
+  '%s shows what the solution does',
+  async ([name, { from, events, ...drawn }]) => {
+    const { entries } = from
+      ? judge(await solved(...from), { trace: true }).picture!.trace
+      : traceData(stagedRuns[name]!(), []);
+    const happened = entries.map(({ process, words }) => `${process} ${words}`);
+    let last = -1;
+    for (const event of events) {
+      last = happened.findIndex((each, at) => at > last && each.startsWith(event));
+      expect(last, `${event}, in: ${happened.join(' | ')}`).toBeGreaterThanOrEqual(0);
+    }
+    // The words of the spans are among the events.
+    const [found, promised] =
+      'rows' in drawn
+        ? [missingIn(entries, { ...drawn, spans: [] }), []]
+        : [endOf(entries, drawn), { has: drawn.has, heard: drawn.heard }];
+    expect(found).toEqual(promised);
+  },
+);
+
+test.runIf(isAsked('19'))('the chart of the recovery has the figures of its run', async () => {
+  const { achieved } = judge(await solved('19-retry-storm', 'recovers'));
+  expect(achieved?.chart).toMatchObject({ series: [{ values: RECOVERY }, {}] });
+});
+
+/** One guarantee of an exercise, for its solution. */
+async function solved(name: string, guarantee: string) {
+  const exercise = findExercise(name);
+  return (await guaranteesOf(exercise, exercise.solution)).find(({ id }) => id === guarantee)!;
+}
 
 /** The arrows and operations of a time line that the run doesn't have, or not in this order. */
 function missingIn(entries: readonly EntryData[], { letters = [], spans = [] }: TimeLine): unknown {

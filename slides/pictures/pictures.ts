@@ -8,6 +8,7 @@ import { networks } from './networks.ts';
 import { protocols } from './protocols.ts';
 import { quorums } from './quorums.ts';
 import { requests } from './requests.ts';
+import { workingRuns } from './working-runs.ts';
 import { questions } from '../../harness/apps/playground/browser/questions.ts';
 import { still } from '../../harness/web/stage/still.ts';
 import { timeLine } from '../../harness/web/stage/time-line.ts';
@@ -27,6 +28,12 @@ export const pictures: Readonly<Record<string, string>> = {
     Object.entries(mistakes).map(([name, { also = '', ...picture }]) => [
       name,
       ('rows' in picture ? timeLine(picture) : still(picture)) + also,
+    ]),
+  ),
+  ...Object.fromEntries(
+    Object.entries(workingRuns).map(([name, run]) => [
+      name,
+      'rows' in run ? timeLine(run) : still(run),
     ]),
   ),
   ...Object.fromEntries(

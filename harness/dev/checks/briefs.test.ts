@@ -4,6 +4,7 @@ import { betsOf } from '../../workspace/progress/bets.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { hintsOf } from '../../workspace/exercises/hints.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
+import { guaranteesOf, judge } from './guarantees-of.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
 /** Words before the first line of code: one screen. */
@@ -47,6 +48,22 @@ describe.each(askedExercises.map((each) => [each.id, each] as const))(
       const advice = `In solutions/${id}/mistakes.ts, ${needed} of the mistakes must have a question, such as bet: 'What if …?'`;
       assert((await betsOf(exercise)).length >= needed, advice);
     });
+  },
+);
+
+test.for(askedExercises.filter(({ id }) => id === '15-write-the-test'))(
+  'the whole test in the brief of $id passes the right banks, and catches a few wrong ones',
+  async (exercise) => {
+    const [, example] = /### A whole test[^]*?```ts\n([^]*?)```/.exec(
+      readFileSync(exercise.readme, 'utf8'),
+    )!;
+    const [given] = readFileSync(exercise.solution, 'utf8').split('export function calls');
+    const all = await guaranteesOf(exercise, exercise.solution, `${given}${example}`);
+    const green = all.filter((each) => judge(each).verdict === 'holds').map(({ id }) => id);
+    expect(green).toContain('no-false-alarm');
+    const caught = green.length - 1;
+    expect(caught).toBeGreaterThan(0);
+    expect(caught).toBeLessThan((all.length - 1) / 2);
   },
 );
 
