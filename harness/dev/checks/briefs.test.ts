@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
 import { betsOf } from '../../workspace/progress/bets.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { hintsOf } from '../../workspace/exercises/hints.ts';
+import { filesOf } from '../verify/files.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
@@ -30,6 +32,10 @@ describe.each(askedExercises.map((each) => [each.id, each] as const))(
 
     test.runIf(isOurs(exercise))('the brief is short enough to read', () => {
       expect(wordsIn(brief)).toBeLessThanOrEqual(MAX_WORDS);
+    });
+
+    test.runIf(taughtExercises.includes(exercise))('the brief links its deck', () => {
+      expect(brief).toContain(`](../../slides/${basename(filesOf(exercise).deck)})`);
     });
 
     test.for(guaranteeTable(exercise))('has three hints for $id', ({ id }) => {
