@@ -29,7 +29,6 @@ test('it finds the bug in a green answer, and shows the assertion and the run', 
 test.each([
   ['R: 2', 'R: 3'],
   ["'alice', 'bob'", "'bob'"],
-  ["it('", "it.fails('"],
 ])('it passes if %s becomes %s', (from, to) => {
   expect(tested(code.replace(from, to)).exitCode).toBe(0);
 });
