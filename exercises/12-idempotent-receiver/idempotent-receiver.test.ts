@@ -52,8 +52,12 @@ example(
   account.schedule(`
                               s1
     alice adds 10 as 1        10
-    alice adds 10 as 1        10        she heard nothing, so she asks again
-    alice adds 10 as 1        10        and again
+    alice adds 10 as 1        10        she heard nothing, so she asks again`),
+  account.schedule(`
+                              s1
+    alice adds 10 as 1        10
+    alice adds 10 as 1        10
+    alice adds 10 as 1        10        she may ask any number of times
     alice adds 10 as 2        20        that's a new one
     alice adds -20 as 3       0
     bob adds 5 as 7           5
