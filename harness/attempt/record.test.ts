@@ -100,3 +100,44 @@ test('a function that is higher than the room keeps its end, and says so', () =>
   expect(shown(3)).toMatch(/3 earlier lines not shown:\n.*no: votes.size 2\n.*$/);
   expect(shown(1)).toBe('');
 });
+
+test.each([
+  ['n === 5', 'yes only in pass 1 of 3: n 5'],
+  ['n < 7', 'yes 2 of 3 times, in pass 2: n 6'],
+  ['n > 0', 'yes 3 of 3 times, in pass 3: n 7'],
+  ['n < 0', 'no 3 of 3 times, in pass 3: n 7'],
+])('in a loop, the answer to %s covers all passes', (condition, said) => {
+  for (const gap of ['\n', ' ']) {
+    const { shown } = ran(`for (const n of [5, 6, 7])${gap}if (${condition}) continue;\n`);
+    expect(shown().split('// ').at(-1)).toBe(said);
+  }
+});
+
+test('a list that is made and filled in one statement is shown filled', () => {
+  const { shown, result } = ran('const logs: any = {};\n(logs.a ??= []).push(7);\nreturn logs;');
+  expect(shown()).toMatch(/push\(7\); +\/\/ logs.a = \[7\]\n/);
+  expect(result).toEqual({ a: [7] });
+});
+
+test.each(['for (const k of [1])', 'while (n < 1)', 'if (n < 1)'])(
+  'the body of %s is shown once without braces, too',
+  (head) => {
+    const { shown } = ran(`let n = 0;\n${head}\n  n += 1;\n`);
+    expect(shown().match(/n \+= 1/g)).toHaveLength(1);
+  },
+);
+
+test('a function is shown once for each branch that ran', () => {
+  const { shown } = ran(`receive('accept'); receive('prepare'); receive('prepare');}
+    function receive(type: string) {
+      if (type === 'prepare') {
+        const promised = 1;
+      } else {
+        const accepted = 2;
+      }`);
+  expect(
+    shown()
+      .match(/const \w+/g)
+      ?.toSorted(),
+  ).toEqual(['const accepted', 'const promised']);
+});

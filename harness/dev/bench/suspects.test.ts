@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { withSuspects } from '../../engine/story/recording/listing.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
-import { shownOf } from './suspects.ts';
+import { findMistake, knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { recorded, shownOf } from './suspects.ts';
 
 test.each([
   ['that sent the marked message', '02', 'uses the clock as a version', 'store'],
@@ -14,4 +16,46 @@ test.each([
   expect(screen.match(/(?<= ms ran )\w+/g)?.join(' ')).toMatch(new RegExp(`^${first}`));
   expect(screen).not.toContain('not shown');
   expect(found).toBe('at once');
+});
+
+test('a receiver that only takes the next number fails at its first request', async () => {
+  const exercise = findExercise('12');
+  const [head] = /^  handle\(.*\n/m.exec(solutionOf(exercise))!;
+  const refusal = `const last = ((this.state as any).last ??= {});
+    if (seq > (last[client] ?? 0) + 1) return NaN;
+    last[client] = seq;`;
+  const known = await findMistake(exercise, 'carries out whatever comes');
+  const { story } = await recorded(exercise, { ...known, edit: [[head, head + refusal]] });
+  expect(story).toContain("didn't add the 10 of alice's request 9");
+});
+
+test('with one receive for all messages, each window leads to the branch that loses the vote', async () => {
+  const exercise = findExercise('05');
+  const [acceptor] = /^export class Acceptor.*?^}/ms.exec(solutionOf(exercise))!;
+  const own = `export class Acceptor extends Process<Message> {
+    promised = this.disk.read('promised') ?? lowest;
+    accepted = this.disk.read('accepted');
+    receive({ type, ballot, value }, from) {
+      if (compare(ballot, this.promised) < 0) return;
+      if (type === 'prepare') {
+        this.promised = ballot;
+        this.disk.write('promised', ballot);
+        this.disk.flush();
+        this.send(from, { type: 'promise', ballot, accepted: this.accepted });
+      } else if (type === 'accept') {
+        this.accepted = { ballot, value };
+        this.send(from, { type: 'accepted', ballot, value });
+      }
+    }
+  }`;
+  const [known] = await knownMistakes(exercise);
+  const { story, recording } = await recorded(exercise, {
+    ...known!,
+    breaks: 'restart',
+    edit: [[acceptor, own]],
+  });
+  const shown = (rows: number, columns: number) =>
+    withSuspects(story, recording, { rows, columns }).join('\n');
+  expect(shown(27, 100)).toContain('this.accepted = { ballot, value };');
+  expect(shown(21, 80)).toMatch(/Also read lines \d+ to \d+: a1 .* ran receive\(type 'accept'/);
 });

@@ -32,6 +32,13 @@ class Voter extends Process<string> {
         this.leader.since.ms = 20;
         this.log.push('b');
         break;
+      case 'write':
+        this.disk.write('vote', 'p2');
+        this.disk.append('log', 'b');
+        break;
+      case 'flush':
+        this.disk.flush();
+        break;
       case 'fill':
         for (const key of 'abcdef') this.store.set(key, {});
         this.log.push('b');
@@ -94,6 +101,13 @@ test('if nothing changed, the current fields', () => {
     Set{}, counter.count 0, store Map{'x' => { version: 1.alice, value: '…,
     leader { id: 'p2', since: { term: 1, ms: 10 } }, log ['a']."
   `);
+});
+
+test.each([
+  ['write', "wrote 'vote', 'log' to disk"],
+  ['flush', 'flushed the disk'],
+])('a %s to the disk is a change', (message, said) => {
+  expect(after(message, 200)).toContain(`step ${said}, and changed no field in p1: term 1,`);
 });
 
 test('keeps to the width', () => {

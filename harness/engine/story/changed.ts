@@ -11,13 +11,14 @@ export function changed(trace: Trace, marks: readonly number[], width: number): 
   const { index, cause, at, process, kind } = culprit;
   // A handler that threw got only halfway.
   if (kind === 'throw') return [];
-  const changes = trace.changes?.get(index) ?? trace.changes?.get(cause ?? -1);
+  const handled = trace.changes?.has(index) ? index : (cause ?? -1);
+  const changes = trace.changes?.get(handled);
   // After a restart, all fields are new.
   if (changes === undefined || changes.before.size === 0) return [];
   const byField = changedFields(changes).map((change) => differences(change));
   const different = byField.flat();
   if (different.length === 0) {
-    // Nothing changed, so list every field. Shorten the values so that all fit.
+    // No field changed, so list them all. Shorten the values so that all fit.
     const fields = [...changes.after].map(
       ([name, value]) => `${name} ${shorten(brief(value), SHORT)}`,
     );
@@ -25,7 +26,9 @@ export function changed(trace: Trace, marks: readonly number[], width: number): 
     const step = marks.includes(index)
       ? 'The last marked step'
       : `The step at ${Math.round(at)} ms`;
-    const told = `${step} changed nothing in ${process}: ${fields.join(', ')}.`;
+    const disk = diskUseIn(trace, handled);
+    const did = disk === undefined ? 'changed nothing' : `${disk}, and changed no field`;
+    const told = `${step} ${did} in ${process}: ${fields.join(', ')}.`;
     return wrapInto(told, width, MAX_LINES);
   }
   // One field with many entries mustn't hide the others.
@@ -38,6 +41,15 @@ export function changed(trace: Trace, marks: readonly number[], width: number): 
     ...told.flatMap((text) => bulleted(text, width, 2)),
     ...(rest === 0 ? [] : [`  … and ${rest} more`]),
   ];
+}
+
+/** What the handler of an event did to its disk, if anything. */
+function diskUseIn({ events }: Trace, handled: number): string | undefined {
+  const effects = events.filter(({ cause }) => cause === handled);
+  const keys = effects.flatMap((it) => (it.kind === 'write' || it.kind === 'append' ? it.key : []));
+  if (keys.length > 0)
+    return `wrote ${shorten([...new Set(keys)].map(show).join(', '), SHORT)} to disk`;
+  return effects.some(({ kind }) => kind === 'flush') ? 'flushed the disk' : undefined;
 }
 
 /**

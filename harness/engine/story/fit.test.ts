@@ -23,7 +23,7 @@ const story = `\
           … 2 events not involved`;
 
 const codeOf = (height: number) => ({
-  bare: height,
+  bare: [height],
   annotated: height,
   lines: (rows: number) => Array<string>(height).fill('   7  vote()').slice(0, Math.max(0, rows)),
 });

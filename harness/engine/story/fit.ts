@@ -11,8 +11,8 @@ export interface Room {
 
 /** The code for below a story's sentence. It takes the place of what changed. */
 export interface Code {
-  /** The rows that its first function needs to be whole. */
-  readonly bare: number;
+  /** The rows that its first function needs without values: with all its branches, and then with less. */
+  readonly bare: readonly number[];
   /** The rows that its first function needs with all values. */
   readonly annotated: number;
   /** Returns at most so many lines. */
@@ -68,10 +68,10 @@ export function fitStory(story: string, room: Room, code?: Code): string[] {
   };
   const marked = told.filter(({ lines: [first = ''] }) => MARKED.test(first));
   const lists = rest.filter(([first = '']) => SCHEDULE.test(first));
-  const { bare = 0, annotated = 0 } = code ?? {};
+  const { bare = [], annotated = 0 } = code ?? {};
   // The room is given away in this order. A function that can't be whole anyway waits for the marked rows.
   addEach(rest.filter(([first = '']) => CHART.test(first)));
-  if (bare < spare(paragraphs())) addCode(bare);
+  addCode(bare.find((height) => height < spare(paragraphs())) ?? 0);
   addEach([...marked, ...told.slice(1, 2), ...lastRestarts(told)]);
   addEach(told.filter(({ lines }) => LOSES_DATA.test(lines.join())).slice(0, 1));
   addEach(rest.filter((paragraph) => !lists.includes(paragraph)));
@@ -151,7 +151,7 @@ function widened(lines: readonly string[], columns: number): string[] {
 }
 
 // As the parts of a report write them.
-const CHANGED = / this changed in | changed nothing in /;
+const CHANGED = / this changed in | changed nothing in |\schanged\s+no\s+field\s/;
 const CYCLE = /^ +From \d+ ms on, this repeated /m;
 const SCHEDULE = /^ +Counterexample, /;
 const CHART = /^ {3}\S.* [\d,]+ \|/;

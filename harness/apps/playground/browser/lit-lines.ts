@@ -14,7 +14,13 @@ export const litLines = StateField.define<DecorationSet>({
 /** Lights the calls, and scrolls to the first. For somebody who's typing, nothing scrolls and values take no room. */
 export function light(view: EditorView, calls: readonly RecordedCall[]): void {
   const { state, hasFocus } = view;
-  const distinct = calls.filter((call) => call === calls.find(({ name }) => name === call.name));
+  // Several calls of a function may take different branches. A line has the values of the first that ran it.
+  const taken = new Set<number>();
+  const distinct = calls.map(({ title, lines }) => {
+    const own = lines.filter(({ line }) => !taken.has(line));
+    for (const { line } of own) taken.add(line);
+    return { title, lines: own };
+  });
   const ranges = distinct.flatMap(({ title, lines }) =>
     lines.flatMap(({ line, values }, i) => {
       const attributes = {

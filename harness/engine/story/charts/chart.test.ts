@@ -58,7 +58,7 @@ test('in a small window, the chart stays and the code goes', () => {
   const code = (rows: number) => ['one', 'two', 'three'].slice(0, Math.max(0, rows));
   const { story } = judge(recovers);
   expect(
-    fitStory(story, { columns: 80, rows: 12 }, { bare: 3, annotated: 3, lines: code }).join('\n'),
+    fitStory(story, { columns: 80, rows: 12 }, { bare: [3], annotated: 3, lines: code }).join('\n'),
   ).toBe(story);
 });
 

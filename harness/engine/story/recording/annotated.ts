@@ -7,7 +7,7 @@ export interface AnnotatedLine {
   readonly line: number;
   /** Its statement in one line, indented as in its function. */
   readonly code: string;
-  /** `no: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last turn. */
+  /** `no: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
   readonly values: string;
 }
 
@@ -19,14 +19,24 @@ export function annotated({ statements, site: owner }: Call): readonly Annotated
   const all = lines.map((line) => {
     const here = sites.filter((site) => site.line === line);
     const [whole] = here.toSorted((a, b) => b.text.length - a.text.length) as [Site];
-    // In `if (…) count++`, the second part may have run only in an earlier turn.
-    const lastTurn = here.slice(here.indexOf(whole));
-    const said = lastTurn.map((site) => valuesIn(site, statements.get(site)!, owner, known));
-    const { times } = statements.get(whole)!;
+    // In `if (…) count++`, the second part may have run only in an earlier pass.
+    const from = here.indexOf(whole);
+    const column = ({ text }: Site) => (whole.text + text).indexOf(text);
+    const parts = here
+      .filter(({ text }, i) => i >= from || whole.text.includes(text))
+      .toSorted((a, b) => column(a) - column(b));
+    let timesTold = 1;
+    const said = parts.flatMap((site) => {
+      const statement = statements.get(site)!;
+      const { times, held } = statement;
+      const isCounted = times === 1 || times === timesTold || isCondition(statement);
+      timesTold = held?.times ?? times;
+      return [!isCounted && `last of ${times}`, valuesIn(site, statement, owner, known)];
+    });
     return {
       line,
       code: ' '.repeat(whole.indent - margin) + oneLine(whole.text.replaceAll(/\s\/\/ .*/g, '')),
-      values: [times > 1 && `last of ${times}`, ...said].filter(Boolean).join('; '),
+      values: said.filter(Boolean).join('; '),
     };
   });
   return all.filter((line) => !all.some((other) => isPassedOver(line, other)));
@@ -42,16 +52,17 @@ function isPassedOver(line: AnnotatedLine, other: AnnotatedLine): boolean {
 const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?: && [^|]*)?\)/;
 
 /** Only a condition repeats what's `known` from the arguments and the lines above. */
-function valuesIn(site: Site, statement: Statement, owner: Site, known: Set<string>): string {
+function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>): string {
+  const statement = latest.held?.last ?? latest;
   if (statement.isAfterCrash) return 'not reached: it had crashed';
   const all = [...statement.values].map(([probe, value]) => {
     // `undefined` and `Infinity` are names, too.
     const last = statement.repeated.has(probe) && probe.text !== value ? 'last ' : '';
     return { role: probe.role, value, name: last + nameOf(probe.text, owner) };
   });
-  const isTest = all.some(({ role }) => role === 'tests');
+  const isTest = isCondition(statement);
   const results = all.flatMap(({ role, name, value }) => {
-    if (role === 'tests') return FALSY.test(value) ? 'no' : 'yes';
+    if (role === 'tests') return answerOf(latest);
     if (role === 'returns' && value !== 'undefined') return `returns ${value}`;
     if (role === 'sets' && !site.text.endsWith(` = ${value};`)) return `${name} = ${value}`;
     return role === 'was' ? `${name} was ${value}` : [];
@@ -66,7 +77,21 @@ function valuesIn(site: Site, statement: Statement, owner: Site, known: Set<stri
   });
   for (const { name, value } of all) known.add(`${name} ${value}`);
   const parts = [results, [...new Set(reads)]].map((each) => each.join(', '));
-  return parts.filter(Boolean).join(isTest ? ': ' : ' ← ');
+  const isOneOfMany = (latest.held ?? latest).times > 1;
+  const colon = isOneOfMany ? `, in pass ${statement.times}: ` : ': ';
+  return parts.filter(Boolean).join(isTest ? colon : ' ← ');
+}
+
+function isCondition({ values }: Statement): boolean {
+  return [...values.keys()].some(({ role }) => role === 'tests');
+}
+
+/** Whether a condition held. In a loop, the answer covers all passes. */
+function answerOf({ times, held }: Statement): string {
+  if (times === 1) return held ? 'yes' : 'no';
+  if (held === undefined) return `no ${times} of ${times} times`;
+  if (held.times === 1) return `yes only in pass ${held.last.times} of ${times}`;
+  return `yes ${held.times} of ${times} times`;
 }
 
 /** An expression in short. `this.` only stays if a variable has the same name. */
@@ -82,4 +107,3 @@ function nameOf(expression: string, { params = [], text: body }: Site): string {
 /** Of one call, with up to two more levels of brackets in them. */
 const ARGUMENTS = /(?<=\w)\((?:[^()]|\((?:[^()]|\([^()]*\))*\))+\)/g;
 const LONG_NAME = 22;
-const FALSY = /^(false|undefined|null|-?0|NaN|'')$/;

@@ -13,26 +13,57 @@ export function withSuspects(
   const { suspects = [] } = recording ?? {};
   const [first] = suspects;
   if (first === undefined) return fitStory(story, room);
+  const branch = otherBranchIn(suspects);
+  const bare = bareHeight(first, room);
+  const both = bare + (branch ? bareHeight(branch, room) : 0);
   return fitStory(story, room, {
-    bare: bareHeight(first, room),
-    annotated: callRows(first, { ...room, rows: Infinity }).length,
+    bare: branch ? [both, bare + 1, bare] : [bare],
+    annotated: Math.max(both, callRows(first, { ...room, rows: Infinity }).length),
     lines: (rows) => listing(suspects, { ...room, rows }),
   });
 }
 
-/** Calls with their lines and values. The first gets all the room that it needs. Each other is whole, or left out. */
-export function listing(
-  [first, ...others]: readonly RecordedCall[],
-  room: Room,
-): readonly string[] {
+/**
+ * Calls with their lines and values. The first gets all the room that its code needs. Each other is whole, or left out.
+ * Another branch of the first function may as well have the bug, so without room it's at least named.
+ */
+export function listing(calls: readonly RecordedCall[], room: Room): readonly string[] {
+  const [first, ...others] = calls;
   if (first === undefined) return [];
-  const rows = [...callRows(first, room)];
-  if (bareHeight(first, room) > room.rows) return rows;
+  const spare = room.rows - bareHeight(first, room);
+  if (spare <= 0) return callRows(first, room);
+  const branch = otherBranchIn(calls);
+  const reserved = branch ? bareHeight(branch, room) : 0;
+  if (branch && reserved > spare)
+    return [
+      ...callRows(first, { ...room, rows: room.rows - 1 }),
+      shorten(mentionOf(branch, first), room.columns - 1),
+    ];
+  const rows = [...callRows(first, { ...room, rows: room.rows - reserved })];
   for (const call of others) {
     const left = room.rows - rows.length;
     if (bareHeight(call, room) <= left) rows.push(...callRows(call, { ...room, rows: left }));
   }
   return rows;
+}
+
+/** The second call, if it ran other lines of the first one's function. */
+function otherBranchIn([first, second]: readonly RecordedCall[]): RecordedCall | undefined {
+  return first && second?.name === first.name && linesBeyond(second, first).length > 0
+    ? second
+    : undefined;
+}
+
+function linesBeyond({ lines }: RecordedCall, shown: RecordedCall): readonly number[] {
+  return lines
+    .map(({ line }) => line)
+    .filter((line) => shown.lines.every((it) => it.line !== line));
+}
+
+function mentionOf(branch: RecordedCall, shown: RecordedCall): string {
+  const [from, ...rest] = linesBeyond(branch, shown);
+  const span = rest.length > 0 ? `lines ${from} to ${rest.at(-1)}` : `line ${from}`;
+  return `   Also read ${span}: ${branch.title}`;
 }
 
 /** The rows of a call's title and code, if no values stand below their line. */

@@ -39,6 +39,8 @@ export interface Statement {
   /** Those that had other values before, in a callback. */
   readonly repeated: Set<Site>;
   readonly times: number;
+  /** Of an `if`: how often its condition held, and the last pass in which it did. */
+  held?: { readonly times: number; readonly last: Statement } | undefined;
   /** After a crash, the rest of a handler still runs, but has no effect. */
   readonly isAfterCrash: boolean;
 }
@@ -131,9 +133,15 @@ export class Recorder {
     if (frame === undefined) return;
     const { statements } = frame.call;
     const site = this.sites[index] as Site;
-    const times = (statements.get(site)?.times ?? 0) + 1;
+    const { times = 0, held } = statements.get(site) ?? {};
     const isAfterCrash = running.handler !== '' && (running.host as Host).hasCrashed;
-    frame.statement = { values: new Map(), repeated: new Set(), times, isAfterCrash };
+    frame.statement = {
+      values: new Map(),
+      repeated: new Set(),
+      times: times + 1,
+      held,
+      isAfterCrash,
+    };
     statements.delete(site);
     statements.set(site, frame.statement);
   }
@@ -143,6 +151,8 @@ export class Recorder {
     const site = this.sites[index] as Site;
     if (statement?.values.has(site)) statement.repeated.add(site);
     statement?.values.set(site, preview(value));
+    if (statement && site.role === 'tests' && value)
+      statement.held = { times: (statement.held?.times ?? 0) + 1, last: statement };
     return value;
   }
 

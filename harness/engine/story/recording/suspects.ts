@@ -6,7 +6,7 @@ import type { Call, Site } from './recorder.ts';
 export type Run = Pick<Finding, 'trace' | 'marks'>;
 
 /**
- * The attendee's calls that explain a failure, one for each function. The first decided a marked event, and the
+ * The attendee's calls that explain a failure, one for each branch of a function. The first decided a marked event, and the
  * others gave it what it decided on. Only what the calls did counts, never their names.
  */
 export function suspectsAmong(
@@ -31,8 +31,9 @@ export function suspectsAmong(
   const damaging = marks
     .map((mark) => trace?.at(mark))
     .flatMap((entry) => (entry?.kind === 'deliver' && deciderOf(entry, mine)) || [])
-    .findLast((call) => call.site !== main.site && writers.includes(call));
+    .findLast((call) => addsTo([main], call) && addsTo([call], main) && writers.includes(call));
   const others = [
+    ...marked.filter(({ site }) => site === main.site),
     ...(trace ? saversAmong(local, trace, main) : []),
     ...callers.filter(decides),
     ...writers.filter((call) => inHandler.includes(call)),
@@ -44,8 +45,16 @@ export function suspectsAmong(
     ...mine,
   ];
   const all = [damaging ?? main, main, ...others.filter(works), ...others];
-  const functions = [...new Set(all.map(({ site }) => site))].slice(0, MAX_SUSPECTS);
-  return functions.map((site) => all.find((call) => call.site === site)!);
+  const kept: Call[] = [];
+  for (const call of all) if (kept.length < MAX_SUSPECTS && addsTo(kept, call)) kept.push(call);
+  return kept;
+}
+
+/** Whether a call shows code that the others don't. One `receive` may handle all types of message, each in a branch. */
+function addsTo(shown: readonly Call[], call: Call): boolean {
+  const same = shown.filter(({ site }) => site === call.site);
+  const isNew = (site: Site) => !same.some(({ statements }) => statements.has(site));
+  return same.length === 0 || workOf(call).some(isNew);
 }
 
 /**
@@ -92,7 +101,7 @@ function workOf({ statements }: Call): readonly Site[] {
 }
 
 const PASSES_ON =
-  /^switch\b|^(} )?(else\s*)?(if \((?!this\.)[\w.]+ === ['"][^'"]*['"]\)\s*)?({|break|return|(return )?this\.#?\w+\([\w\s.,]*\));?$/;
+  /^switch\b|^(} )?(else\s*)?(if \((?!this\.)[\w.]+ === ['"][^'"]*['"]\)\s*)?({|break|return|(return )?this\.#?\w+\([\w\s.,]*\))?;?$/;
 
 function fieldsOf({ statements }: Call, role: 'reads' | 'sets'): readonly string[] {
   return [...statements.values()]
