@@ -66,8 +66,16 @@ export function outlineOf(code: string): Outline {
   return { declarations, isBalanced };
 }
 
+/** A declaration with all its words. */
+export interface Part {
+  readonly name: string;
+  /** The class of a member. */
+  readonly owner: string | undefined;
+  readonly words: readonly Word[];
+}
+
 /** A declaration begins with a name at the top of the file or of a class, where the one before has ended. */
-function split(all: readonly Word[]) {
+export function split(all: readonly Word[]): { parts: readonly Part[]; isBalanced: boolean } {
   const parts: { owner: string | undefined; words: Word[] }[] = [];
   let owner: string | undefined;
   for (const [i, word] of all.entries()) {

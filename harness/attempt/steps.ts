@@ -26,7 +26,7 @@ function functionsIn(code: string, steps: StepFunctions) {
 }
 
 /** Searching such a text could take minutes, in the process that grades everybody. */
-function isTooOdd(code: string): boolean {
+export function isTooOdd(code: string): boolean {
   return code.length > MAX_CHARACTERS || code.split('\n').some(({ length }) => length > MAX_LINE);
 }
 

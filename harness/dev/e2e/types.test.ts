@@ -45,3 +45,9 @@ test('so does npm test', async () => {
 test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) => {
   expect(refusedLines(project)).toEqual([...LINES.map((_, i) => i + 1), WITHHELD]);
 });
+
+test("an attempt isn't told to write override, which would hide a collision of names", async () => {
+  const file = join(folder, 'helper.ts');
+  writeFileSync(file, 'class A { start() {} }\nclass B extends A { start() {} }\nnew B().stop();');
+  expect(await typeErrorIn(file)).toMatchObject({ line: 3, more: 0 });
+});

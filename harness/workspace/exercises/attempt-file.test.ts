@@ -97,3 +97,16 @@ test('an invisible character is mentioned if the code is red, and only then', as
     expect.stringContaining('zero-width joiner (U+200D) at line 20, column 14'),
   ]);
 });
+
+test("a name that's in use is mentioned, and changes no verdict", async () => {
+  const code = `${solution}
+import { Process } from '#harness';
+abstract class Own extends Process {
+  random = 0;
+}`;
+  const [result] = await run([clock], { from: dirname(dirname(saved(code))), only: 'own-events' });
+  expect(result).toMatchObject({
+    verdict: 'holds',
+    troubles: [expect.stringMatching(/^Line \d+: your field 'random' hides/)],
+  });
+});

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { collisionsIn } from '../../attempt/collisions.ts';
 import { type Flaw, flawIn, flawOfFormat, invisibleIn } from '../../attempt/flaws.ts';
 import { savedText } from '../../attempt/saved-text.ts';
 import { place } from '../../attempt/syntax.ts';
@@ -41,6 +42,12 @@ export function invisibleInFile(path: string): readonly string[] {
   const read = readAt(path);
   const sentence = typeof read === 'string' ? invisibleIn(read, basename(path)) : undefined;
   return sentence === undefined ? [] : [sentence];
+}
+
+/** Advice for the file's methods and fields whose names are already in use. */
+export function collisionsInFile(path: string): readonly string[] {
+  const read = readAt(path);
+  return typeof read === 'string' ? collisionsIn(read) : [];
 }
 
 interface FileProblem {

@@ -51,6 +51,6 @@ async function compilerOn(attempt: string): Promise<string> {
   }).finally(() => remove(folder));
 }
 
-/** Possibly undefined, no type, no `override`. Working code often has these, so others come first. */
-const STRICT: ReadonlySet<string> = new Set(['2532', '18047', '18048', '7006', '4114']);
+/** Possibly undefined, or no type. Working code often has these, so others come first. */
+const STRICT: ReadonlySet<string> = new Set(['2532', '18047', '18048', '7006']);
 const TIMEOUT_MS = 10_000;

@@ -1,0 +1,114 @@
+import { type Part, split } from './outline.ts';
+import { wordsIn } from './scanner.ts';
+import { isTooOdd } from './steps.ts';
+
+/**
+ * Advice for each method or field of a process that takes a name which is already in use. `override` or a call of `super`
+ * shows that it's meant. Such code may be right, so no verdict depends on this.
+ */
+export function collisionsIn(code: string): readonly string[] {
+  const { parts, isBalanced } = split(isTooOdd(code) ? [] : wordsIn(code));
+  if (!isBalanced) return [];
+  const members = parts.flatMap(memberOf);
+  const parents = new Map(parts.map((part) => [part.name, PARENT.exec(textOf(part))?.[1]]));
+  const lineage = (name: string) => {
+    const all = new Set([name]);
+    for (const each of all) all.add(parents.get(each) ?? each);
+    return all;
+  };
+  const sentences: string[] = [];
+  for (const member of members) {
+    const classes = lineage(member.owner);
+    if (!classes.has('Process')) continue;
+    const advice = adviceFor(
+      member,
+      members.filter(({ owner }) => classes.has(owner)),
+    );
+    if (advice !== undefined) sentences.push(`Line ${member.line}: ${advice}`);
+    if (sentences.length === MAX_TOLD) break;
+  }
+  return sentences;
+}
+
+interface Member {
+  readonly owner: string;
+  readonly name: string;
+  readonly line: number;
+  readonly kind: 'method' | 'field';
+  readonly modifiers: readonly string[];
+  /** Its words after its name, with blanks between them. */
+  readonly rest: string;
+}
+
+/** @param family the members of its class, and of the file's classes that it extends */
+function adviceFor(member: Member, family: readonly Member[]): string | undefined {
+  const { owner, name, kind, modifiers, rest } = member;
+  const namesakes = family.filter((it) => it.name === name && it !== member);
+  const twin = namesakes.find((it) => it.owner === owner && it.line < member.line);
+  if (twin !== undefined && !modifiers.some((it) => it === 'get' || it === 'set'))
+    return `${owner} has '${name}' in line ${twin.line}, too, and only one of them counts. Rename the one that you added.`;
+  if (modifiers.includes('override') || rest.includes(`super . ${name} `)) return undefined;
+
+  const rename = `Rename your ${kind}`;
+  const when = HANDLERS.get(name);
+  if (when !== undefined && (kind === 'method' || FUNCTION.test(rest))) {
+    // Every process has to write receive, and a handler that only the world calls is no helper.
+    const isHelper =
+      name !== 'receive' && family.some((it) => it.rest.includes(`this . ${name} (`));
+    if (!isHelper) return undefined;
+    return `${name}() also runs ${when}, not only when you call it. ${rename}, unless you want that.`;
+  }
+  const inherited = namesakes.find((it) => it.owner !== owner);
+  if (inherited === undefined && when === undefined && !SERVICES.has(name)) return undefined;
+  return `your ${kind} '${name}' hides the '${name}' that ${owner} inherits from ${inherited?.owner ?? 'Process'}. ${rename}.`;
+}
+
+/** None for what can't hide anything, such as a static member or a signature without a body. */
+function memberOf(part: Part): readonly Member[] {
+  const { owner, words } = part;
+  if (owner === undefined) return [];
+  const name = part.name.slice(owner.length + 1);
+  const texts = words.map(({ text }) => text);
+  const at = texts.indexOf(name);
+  const modifiers = texts.slice(0, at);
+  const rest = texts.slice(at + 1).join(' ');
+  if (name === 'constructor') return parameterFieldsOf(owner, part);
+  const kind = /^[(<]/.test(rest) ? 'method' : 'field';
+  const isSignature = kind === 'method' && !/\}( ;)?$/.test(rest);
+  if (at < 0 || isSignature || [...modifiers, name].some((it) => HIDES_NOTHING.test(it))) return [];
+  return [{ owner, name, line: words[at]!.line, kind, modifiers, rest }];
+}
+
+/** The fields of `constructor(readonly timeout: number)`. */
+function parameterFieldsOf(owner: string, { words }: Part): readonly Member[] {
+  return words.flatMap(({ text, line, within }, i) => {
+    const isField =
+      within === '(' &&
+      ACCESS.test(words[i - 1]?.text ?? '') &&
+      /^[:=?]$/.test(words[i + 1]?.text ?? '');
+    return isField
+      ? { owner, name: text, line, kind: 'field', modifiers: [words[i - 2]?.text ?? ''], rest: '' }
+      : [];
+  });
+}
+
+function textOf({ words }: Part): string {
+  return words.map(({ text }) => text).join(' ');
+}
+
+/** When the world calls each handler of a `Process`. */
+const HANDLERS = new Map([
+  ['start', 'at boot and after every restart'],
+  ['receive', 'for every message'],
+  ['timeout', 'whenever a timer runs out'],
+]);
+/** The other members of `Process`. Importing that class would install the simulator's guards in the page. */
+const SERVICES = new Set(
+  'id everyone peers send broadcast setTimer cancelTimer now random disk note'.split(' '),
+);
+const PARENT = /\bclass \S+ (?:< .*? > )?extends (\S+)/;
+const FUNCTION = /^(: [^=]*)?= (function|(\(.*?\)[^=]*|\S+ )=>)/;
+const HIDES_NOTHING = /^(static|abstract|declare)$|^#/;
+const ACCESS = /^(private|protected|public|readonly)$/;
+/** More would push the counterexample out of a small window. */
+const MAX_TOLD = 3;
