@@ -3,6 +3,7 @@ import { progressText } from '../../../engine/story/progress.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { html } from '../../../web/html.ts';
 import { type Exercise, markFor, stepsIn } from './exercise.ts';
+import { lineOfStep, stepPlaces } from './step-places.ts';
 import { markText } from '../../../engine/guarantee/mark.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 
@@ -47,14 +48,20 @@ export function showBoard(
 }
 
 /** Shows the steps of an exercise. While something is broken, nobody should go on to the next one. */
-export function showSteps(stub: string, text: string, goesOn: boolean): void {
+export function showSteps(
+  exercise: Pick<Exercise, 'stub' | 'steps'>,
+  text: string,
+  goesOn: boolean,
+): void {
   const left = new Set(stepsIn(text).map(({ number }) => number));
   const [next] = goesOn ? left : [];
-  const steps = stepsIn(stub).map(({ number, what }) => {
+  const places = stepPlaces(text, exercise.steps);
+  const steps = stepsIn(exercise.stub).map(({ number, what }) => {
     const now = number === next ? html`aria-current="step"` : '';
     const written = left.has(number) ? '' : html`<span class="said">, written</span>`;
+    const gone = left.has(number) || lineOfStep(places, number) ? '' : html`disabled`;
     return html`<li>
-      <button type="button" data-step="${number}" title="${what}" ${now}>
+      <button type="button" data-step="${number}" title="${what}" ${now} ${gone}>
         <b>${number}</b> <span>${what}</span>${written}
       </button>
     </li>`;

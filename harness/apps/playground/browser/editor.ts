@@ -106,12 +106,15 @@ export class Editor {
   /**
    * Selects the call of `todo` in a step, or in the first one that's left, so that typing replaces it. In a
    * method that's the whole statement, and in a function only the value that it returns.
+   *
+   * @returns whether there's such a call
    */
-  goToStep(number = '[\\w.]+', takesFocus = true): void {
+  goToStep(number = '[\\w.]+', takesFocus = true): boolean {
     const call = `\\btodo\\(\\s*'${number}',\\s*(?:'[^']*'|"[^"]*"),?\\s*\\)`;
     const text = this.#view.state.doc.toString();
     const found = new RegExp(`(?<=^ {4})(?:return )?${call};|${call}`, 'm').exec(text);
     if (found !== null) this.#select(found.index, found.index + found[0].length, takesFocus);
+    return found !== null;
   }
 
   /** Replaces what's selected, as typing would. */

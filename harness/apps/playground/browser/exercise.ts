@@ -86,12 +86,6 @@ export function stepsIn(text: string): readonly TodoStep[] {
   return [...steps].map(([number, what]) => ({ number, what }));
 }
 
-/** The step whose `TODO` comment is the last one up to a line. */
-export function stepAt(text: string, line: number): string | undefined {
-  const above = text.split('\n').slice(0, line).join('\n');
-  return [...above.matchAll(/\bTODO (\w+)/g)].at(-1)?.[1];
-}
-
 /** All exercises, with a list for each field. Briefs next to briefs, and tests next to tests, pack a sixth smaller. */
 export type Columns = Readonly<Record<string, readonly unknown[]>>;
 

@@ -19,6 +19,7 @@ import { askedOf, showNavigation } from './navigation.ts';
 import { Recordings } from './recordings.ts';
 import { cluster, isNarrow, run, showCluster, showSuspect } from './run-view.ts';
 import { asksInField, hasAnswerField, hasCode, initialState, linkOf, playOf } from './state.ts';
+import { lineOfStep, stepPlaces } from './step-places.ts';
 import { Tests } from './tests.ts';
 import { chosenTurn, focusTurns, showCodeOfTurns } from './turns-view.ts';
 import { type Effect, type PageEvent, update } from './update.ts';
@@ -81,7 +82,7 @@ function perform(effect: Effect): void {
     case 'edit':
       return editor?.replace(effect.text);
     case 'go to step':
-      return editor?.goToStep(effect.step);
+      return goToStep(effect.step);
     case 'save':
       element('linked').textContent = '';
       return draft.write(effect.text);
@@ -258,6 +259,13 @@ onClick('read', (button) => {
   dispatch({ kind: 'show brief', isWanted: button.getAttribute('aria-pressed') !== 'true' });
 });
 onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
+/** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */
+function goToStep(step: string | undefined): void {
+  if (editor === undefined || editor.goToStep(step)) return;
+  const line = lineOfStep(stepPlaces(state.text, state.exercise.steps), step);
+  if (line !== undefined) editor.goToLine(line, 1);
+}
+
 onClick('steps', ({ dataset }) => dispatch({ kind: 'write step', step: dataset['step'] }));
 onClick('next', ({ dataset: { step, line, column, link } }) => {
   if (link !== undefined) void share();

@@ -185,6 +185,33 @@ describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
     await button('Write step 2').waitFor();
   });
 
+  test('the button of a written step leads to it, with or without its comment', async () => {
+    await begin('05');
+    const step = (n: number) => page.locator(`#steps [data-step="${n}"]`);
+    const solved = solutionOf(findExercise('05'));
+    const bare = solved.replaceAll(/TODO \d/g, '');
+    const write = async (code: string) => {
+      await page.locator('.cm-content').press('ControlOrMeta+a');
+      await page.keyboard.insertText(code);
+    };
+    for (const code of [solved, bare]) {
+      await write(code);
+      for (const n of [6, 1]) {
+        await step(n).click();
+        await page.locator('#task', { hasText: `Step ${n}.` }).waitFor();
+      }
+    }
+    await write(bare.replaceAll('onPrepare', 'prepared'));
+    await step(1).and(page.locator(':disabled')).waitFor();
+  });
+
+  test('a helper named start gets the advice to rename it', async () => {
+    await begin('05');
+    await page.locator('#steps [data-step="1"]').click();
+    await page.keyboard.insertText('this.start();\n}\nstart() {');
+    await page.getByText(/^Line \d+: start\(\) also runs at boot.* Rename/).waitFor();
+  });
+
   test('one key leads to the next step and its part of the brief, and an old answer looks old', async () => {
     await begin('00');
     await type('4');
@@ -277,9 +304,12 @@ describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
     await button('Show me').click();
     const marked = page.locator('.cm-line.ran');
     await states("That's the outage.");
-    await marked.getByText('has no addresses').waitFor();
+    const alarm = marked.getByText('has no addresses');
+    await alarm.waitFor();
     const cause = marked.getByText('this.plan = message.plan;');
-    for (let back = 0; back < 3 && (await cause.count()) === 0; back++)
+    expect(await cause.count()).toBe(1);
+    const isAtCause = async () => (await cause.count()) > (await alarm.count());
+    for (let back = 0; back < 3 && !(await isAtCause()); back++)
       await button('Entry before').click();
     expect(await cause.count()).toBe(1);
     expect((await marked.allTextContents()).join()).not.toContain('has no addresses');

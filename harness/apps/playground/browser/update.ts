@@ -4,7 +4,7 @@ import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import type { Route } from '../../../engine/guarantee/walk-through.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
 import type { Link } from '../link.ts';
-import { type Exercise, markFor, stepAt, stepsIn } from './exercise.ts';
+import { type Exercise, markFor, stepsIn } from './exercise.ts';
 import { Play } from './play.ts';
 import {
   hasAnswerField,
@@ -23,6 +23,7 @@ import {
   type CodeProblem,
 } from './state.ts';
 import type { Job, ThreadMessage } from './worker.ts';
+import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from '../../../attempt/steps.ts';
 
 /** `word` is the word before the editor's cursor, and `line` the cursor's line. */
@@ -133,7 +134,7 @@ export function update(state: State, event: PageEvent): Update {
         { kind: 'go to step', step: event.step },
       ];
     case 'write next step': {
-      const step = stepAfter(state.text, event.line);
+      const step = stepAfter(state, event.line);
       if (step === undefined) return [state, { kind: 'note', sentence: NO_STEP }];
       return update(state, { kind: 'write step', step });
     }
@@ -227,8 +228,8 @@ function answerInCode(state: State, answer: string): Update {
 }
 
 /** The next step that's left after the one at a line, or else the first that's left. */
-function stepAfter(text: string, line: number): string | undefined {
-  const here = Number.parseInt(stepAt(text, line) ?? '0');
+function stepAfter({ text, exercise }: State, line: number): string | undefined {
+  const here = Number.parseInt(stepAt(stepPlaces(text, exercise.steps), line) ?? '0');
   const left = stepsIn(text)
     .map(({ number }) => number)
     .toSorted((a, b) => Number.parseInt(a) - Number.parseInt(b));

@@ -1,9 +1,10 @@
 // Draws the state. The board, the navigation, the task and the run have files of their own.
+import { collisionsIn } from '../../../attempt/collisions.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
 import { isDone } from './progress.ts';
 import { showBoard, showSteps } from './board.ts';
-import { type Exercise, numberOf, stepAt, stepsIn } from './exercise.ts';
+import { type Exercise, numberOf, stepsIn } from './exercise.ts';
 import { headlineOf } from './headline.ts';
 import { showRun } from './run-view.ts';
 import {
@@ -19,6 +20,7 @@ import {
   shownOutcome,
   type State,
 } from './state.ts';
+import { stepAt, stepPlaces } from './step-places.ts';
 import { showTask, showTodo } from './task.ts';
 import { briefWithoutSteps, hasOwnStructure, namesStep } from './without-steps.ts';
 
@@ -52,7 +54,11 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   fill('again', pane === 'green' ? offerOfBlank(exercise, exercises, isOwn) : '');
   showHeadline(state);
   showNext(state, exercises, line);
-  showSteps(isOwn ? '' : exercise.stub, state.text, !isBroken(outcome));
+  fill(
+    'collisions',
+    collisionsIn(state.text).map((advice) => html`<p>${advice}</p>`),
+  );
+  showSteps(isOwn ? { stub: '', steps: [] } : exercise, state.text, !isBroken(outcome));
   showBoard(exercise, state.text, state.outcomes, state.judging, outcome?.id);
   showStale(state);
   showTaskAt(state, line);
@@ -86,7 +92,7 @@ export function showTaskAt(state: State, line: number): void {
   const { exercise, text } = state;
   if (hasOwnStructure(exercise, text)) return showTodo(stepsIn(text)[0], text === exercise.blank);
   const isAsking = !state.isWriting && isStub(state);
-  showTask(isAsking ? undefined : stepAt(state.text, line));
+  showTask(isAsking ? undefined : stepAt(stepPlaces(text, exercise.steps), line));
 }
 
 export function hasKeyboard(): boolean {
