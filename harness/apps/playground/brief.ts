@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { Marked, type Token } from 'marked';
+import type { Token } from 'marked';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { repository } from '../../workspace/system/repository.ts';
+import { markdownIn, type Site } from './markdown.ts';
 import type { Module } from '../../workspace/exercises/course.ts';
 
 /** An exercise's README as HTML: all that people read first, and the hints for each guarantee. */
@@ -13,28 +12,24 @@ export interface Brief {
 }
 
 /** Renders an exercise's README for a page without a terminal. */
-export function briefOf({ readme, minutes, needs = [] }: Exercise & Partial<Module>): Brief {
+export function briefOf(
+  { readme, folder, minutes, needs = [] }: Exercise & Partial<Module>,
+  site: Site,
+  hasRun: boolean,
+): Brief {
   const builds = needs.length > 0 ? `, needs ${needs.join(' and ')}` : '';
-  const text = readFileSync(readme, 'utf8').replaceAll(
-    /`npm run hint \d+`/g,
-    '_Hints_, below a failure,',
-  );
+  const text = readFileSync(readme, 'utf8')
+    .replaceAll(WATCH_COMMAND, (command) => (hasRun ? WATCH_BUTTON : command))
+    .replaceAll(/`npm run hint \d+`/g, '_Hints_, below a failure,');
   // The addresses of links stand at the end, for all parts.
   const links = (text.match(/^\[[^\]]+\]: .*$/gm) ?? []).join('\n');
-  const marked = new Marked({
-    renderer: {
-      image: ({ href, text }) => {
-        const svg = encodeURIComponent(readFileSync(join(dirname(readme), href), 'utf8'));
-        return `<img alt="${text.replaceAll('"', '&quot;')}" src="data:image/svg+xml,${svg}">`;
-      },
-    },
+  const marked = markdownIn(folder, site).use({
     walkTokens: (token) => {
       if (token.type === 'codespan' && (token['text'] as string).startsWith('npm '))
         Object.assign(token, {
           type: 'html',
           text: `<code>${escape(token['text'] as string)}</code> (in a checkout)`,
         });
-      if (token.type === 'link') token['href'] = addressOf(token['href'] as string);
     },
     hooks: { processAllTokens: withoutCommands },
   });
@@ -53,13 +48,6 @@ export function briefOf({ readme, minutes, needs = [] }: Exercise & Partial<Modu
   };
 }
 
-/** Other briefs are on this page, too. Everything else is in the repository. */
-function addressOf(href: string): string {
-  const [, exercise] = /^\.\.\/(\d\d-[\w-]+)/.exec(href) ?? [];
-  if (exercise !== undefined) return `#${exercise}`;
-  return href.startsWith('http') ? href : repository() || '#';
-}
-
 /** There's no terminal on the page. The sentence before a command goes with it. */
 function withoutCommands(tokens: readonly Token[]): Token[] {
   const isCommand = (token: Token | undefined) => token?.type === 'code' && token['lang'] === 'sh';
@@ -75,6 +63,9 @@ function cut(part: string): readonly [string, string] {
   return [part.slice(0, end), part.slice(end)];
 }
 
+/** In a block of its own, or in a sentence. */
+const WATCH_COMMAND = /(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`)/g;
+const WATCH_BUTTON = '<button type="button" data-watch>Watch it work</button>';
 /** What people read first. */
 const OPEN = new Set(['Story', 'Pattern', 'Your task']);
 /** The guarantees are on the board, and their hints next to a failure. */

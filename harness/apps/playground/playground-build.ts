@@ -12,6 +12,12 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { versionOf } from '../../workspace/progress/last-failure.ts';
 import { UserError } from '../../base/user-error.js';
 import { briefOf } from './brief.ts';
+import { guidesOf, type Site } from './markdown.ts';
+import { TRACE_SCRIPT } from '../trace/trace-page.ts';
+import { bundleScript } from '../../workspace/build/page-script.ts';
+import { goodRunOf } from '../../workspace/exercises/good-run.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { repository } from '../../workspace/system/repository.ts';
 import { givenDeclarations } from './given-declarations.ts';
 import { writePages } from '../../workspace/build/page-file.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
@@ -21,7 +27,7 @@ import { CORE, isOurs, isProject } from '../../workspace/exercises/curriculum.ts
 
 /**
  * Writes all exercises and outages as one page. The outages also get a page of their own, which loads sooner. The
- * games are next to them. For a hand-out, they have its exercises, and nothing that comes from the solutions.
+ * games are next to them. For a hand-out, they have its exercises, and of the solutions only the runs to watch.
  *
  * @returns the paths of the three
  */
@@ -32,12 +38,13 @@ export async function buildPlayground(
   const all: OnPage[] = [];
   const best = outages().toSorted((a, b) => a.rank - b.rank);
   const { modules } = course(handOut);
-  for (const exercise of [...modules, ...best]) {
+  const site = siteOf([...modules, ...best], handOut);
+  for (const exercise of site.exercises) {
     try {
       const { group, needs } = exercise as Partial<Module>;
       const extras = handOut ? { bets: [] } : { hasGame: hasGame(exercise) };
       all.push({
-        ...(await onPage(exercise)),
+        ...(await onPage(exercise, site)),
         group,
         needs,
         isCore: group === CORE,
@@ -59,8 +66,14 @@ export async function buildPlayground(
   await writePages(
     'playground',
     [
-      { file: files.playground, data: dataOf(all) },
-      { file: files.outages, data: dataOf(all.filter(({ outage }) => outage !== undefined)) },
+      { file: files.playground, data: await dataOf(all, site) },
+      {
+        file: files.outages,
+        data: await dataOf(
+          all.filter(({ outage }) => outage !== undefined),
+          site,
+        ),
+      },
     ],
     true,
   );
@@ -69,22 +82,35 @@ export async function buildPlayground(
 
 /** Writes a page with one exercise, which opens with what's in a link. */
 export async function buildPageOf(exercise: Exercise, hash: string, file: string): Promise<void> {
-  await writePages('playground', [{ file, data: dataOf([await onPage(exercise)]), hash }]);
+  const site = siteOf([exercise]);
+  const data = await dataOf([await onPage(exercise, site)], site);
+  await writePages('playground', [{ file, data, hash }]);
 }
 
-function onPage(exercise: Exercise): Promise<OnPage> {
-  return isOutage(exercise) ? outageOnPage(exercise) : exerciseOnPage(exercise);
+function siteOf(exercises: readonly Exercise[], root = ROOT): Site {
+  return { exercises, root, repository: repository(root) };
 }
 
-function dataOf(all: readonly OnPage[]): PageData {
+function onPage(exercise: Exercise, site: Site): Promise<OnPage> {
+  return isOutage(exercise) ? outageOnPage(exercise) : exerciseOnPage(exercise, site);
+}
+
+async function dataOf(all: readonly OnPage[], site: Site): Promise<PageData> {
   const fields = new Set(all.flatMap((each) => Object.keys(each) as (keyof OnPage)[]));
   const columns = [...fields].map((field) => [field, all.map((each) => each[field])]);
-  return { ...Object.fromEntries(columns), given: givenDeclarations() };
+  return {
+    ...Object.fromEntries(columns),
+    given: givenDeclarations(),
+    guides: all.every(({ outage }) => outage) ? {} : guidesOf(site),
+    player: all.some(({ goodRun }) => goodRun) ? await bundleScript(TRACE_SCRIPT) : '',
+  };
 }
 
-async function exerciseOnPage(exercise: Exercise): Promise<OnPage> {
+async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
+  const goodRun = await goodRunOf(exercise);
   return {
-    ...briefOf(exercise),
+    ...briefOf(exercise, site, goodRun?.trace !== undefined),
+    goodRun,
     promises: guaranteeTable(exercise).map(({ id, promise, steps }) => ({ id, promise, steps })),
     blank: blankOf(exercise),
     bets: (await betsOf(exercise)).map(({ bet }) => bet),

@@ -62,8 +62,8 @@ export function tracePage(data: TraceData, about: About, script: string): string
 <body id="page"${about.opensAtStart ? ' data-start' : ''}>
 <header>
 <h1>${escape(title)}</h1>
-<p id="promise">${promise === sentence ? '' : escape(promise)}</p>
-<p id="sentence">${escape(sentence)}</p>
+<p id="promise">${escape(promise)}</p>
+<p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
 <div id="extras">${told}<details id="filter"><summary>What is shown</summary><div id="filters"></div></details><details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
 </header>
 ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
@@ -82,6 +82,21 @@ ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
 </body>
 </html>
 `;
+}
+
+/** Writes a run that works as such a page, without any code. */
+export function goodRunPage(
+  data: TraceData,
+  { heading, promise, isOwn }: { heading: string; promise: string; isOwn: boolean },
+  script: string,
+): string {
+  const title = `${heading}: ${whoseWork(isOwn)}`;
+  const sentence = 'Press → or ▶ for the next event, or Space to play.';
+  return tracePage(data, { title, promise, sentence, story: '', opensAtStart: true }, script);
+}
+
+export function whoseWork(isOwn: boolean): string {
+  return `${isOwn ? 'your code' : 'our solution'} at work`;
 }
 
 function inScript(data: object): string {

@@ -20,6 +20,15 @@ export interface TraceData {
   readonly turns?: readonly TurnData[];
 }
 
+/** The run that shows an exercise's pattern at work. It has events and states, and no code. */
+export interface GoodRun {
+  /** The guarantee whose first run it is. */
+  readonly id: string;
+  readonly promise: string;
+  /** The solution's run. A project has none, because it would give away a design. */
+  readonly trace?: TraceData;
+}
+
 /** An entry of a trace, with everything that the picture of the run needs. */
 export type EntryData = {
   readonly index: number;

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../../base/user-error.js';
 import { judge } from '../../engine/guarantee/judge.ts';
-import type { TraceData } from '../../engine/story/trace-data.ts';
+import type { GoodRun } from '../../engine/story/trace-data.ts';
 import { ROOT } from '../system/paths.js';
 import { save } from '../system/save.ts';
 import { type Exercise, hasSolutions, numberOf } from './catalog.ts';
@@ -10,15 +10,6 @@ import { isProject } from './curriculum.ts';
 import { declaredGuarantees } from './declared-guarantees.ts';
 import { NO_GOOD_RUN } from './facts.ts';
 import { solutionOf } from './solution.ts';
-
-/** The run that shows an exercise's pattern at work. It has events and states, and no code. */
-export interface GoodRun {
-  /** The guarantee whose first run it is. */
-  readonly id: string;
-  readonly promise: string;
-  /** The solution's run. A project has none, because it would give away a design. */
-  readonly trace?: TraceData;
-}
 
 /**
  * Plays the guarantee that the brief names after `watch:`, or else the first one that has a short run with a message.

@@ -1,10 +1,13 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { unescape } from 'node:querystring';
+import { marked } from 'marked';
+import { git } from '../../base/git.js';
 import { RULE } from '../../engine/guarantee/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
 
-/** Gives a hand-out its grading rule, and a README that lists its course and links to nothing that it lacks. */
+/** Gives a hand-out its grading rule, a README that lists its course, and pages that link to nothing that it lacks. */
 export function writePages(handOut: string, { modules, cap, isCustom }: Course): void {
   const rows = modules.map(
     (each) =>
@@ -21,13 +24,43 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
     if (!existsSync(page)) continue;
     const text = readFileSync(page, 'utf8')
       .replace('solutions/GRADING.md', GRADING)
-      .replace(LISTS, (lists) => (isCustom ? `## Your course\n\n${table}\n\n` : lists))
-      .replaceAll(/!?\[([^\]]*)\]\(((?:\.\.\/)?\w[\w./-]*)(?:#[\w-]*)?\)/g, (link, words, path) => {
-        if (existsSync(join(dirname(page), path))) return link;
-        return link.startsWith('!') ? '' : words;
-      });
+      .replace(LISTS, (lists) => (isCustom ? `## Your course\n\n${table}\n\n` : lists));
     writeFileSync(page, text);
   }
+  const pages = git(handOut, [
+    'ls-files',
+    '-z',
+    '--cached',
+    '--others',
+    '--exclude-standard',
+    '*.md',
+  ]);
+  for (const page of pages.split('\0').filter(Boolean)) removeDeadLinks(join(handOut, page));
+}
+
+/** A link to a file that isn't there becomes its words, and such a picture goes. */
+function removeDeadLinks(page: string): void {
+  const isDead = (href: string) =>
+    !/^(\w+:|\/)/.test(href) &&
+    !existsSync(join(dirname(page), unescape(href.replace(/[#?].*/, ''))));
+  const dead = new Map<string, string>();
+  const text = readFileSync(page, 'utf8');
+  void marked.walkTokens(marked.lexer(text), (token) => {
+    if ('href' in token && isDead(token.href))
+      dead.set(token.raw, token.type === 'link' ? token.text : '');
+  });
+  // `[name]` is a part of its own definition, so the longest go first.
+  const sorted = [...dead].toSorted(([a], [b]) => b.length - a.length);
+  writeFileSync(
+    page,
+    sorted.reduce((rest, [raw, words]) => rest.replaceAll(asWritten(raw), () => words), text),
+  );
+}
+
+/** The parser has normalized line ends, and has taken the indentation of lists and quotes away. */
+function asWritten(raw: string): RegExp {
+  const literal = raw.trim().replaceAll(/[^\w\s]/g, '\\$&');
+  return new RegExp(literal.replaceAll(/\s+/g, '[\\s>]+'), 'g');
 }
 
 const GRADING = 'exercises/GRADING.md';

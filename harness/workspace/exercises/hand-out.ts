@@ -10,8 +10,6 @@ import { remember, remembered } from '../progress/state-dir.ts';
 import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
 import { course } from './course.ts';
-import { goodRunOf, saveGoodRun } from './good-run.ts';
-import { writePages } from './hand-out-pages.ts';
 import { stubInGit } from './stub-in-git.ts';
 
 /**
@@ -26,6 +24,9 @@ export async function handOut(folder: string): Promise<{
   readonly isNew: boolean;
   readonly before: Earlier | undefined;
 }> {
+  // An update loads this file, too, and shouldn't wait for the engine.
+  const { goodRunOf, saveGoodRun } = await import('./good-run.ts');
+  const { writePages } = await import('./hand-out-pages.ts');
   const taught = course();
   const [unsaved] = taught.modules.filter((each) => !isCommitted(each));
   if (unsaved !== undefined && taught.isCustom)

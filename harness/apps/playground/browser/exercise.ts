@@ -2,13 +2,18 @@ import type { CompiledTests } from '../../../attempt/load.ts';
 import { type StepFunctions, writtenSteps } from '../../../attempt/steps.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import { type Mark, markOf } from '../../../engine/guarantee/mark.ts';
+import type { GoodRun } from '../../../engine/story/trace-data.ts';
 import type { Declaration } from '../outline.ts';
 
 /** What the build puts into the page. */
-export interface PageData extends Columns {
+export type PageData = Columns & {
+  /** Pages such as `exercises/PROCESS.md`, as HTML. */
+  readonly guides: Readonly<Record<string, string>>;
+  /** The script of the trace page. */
+  readonly player: string;
   /** What the editor completes beyond the open file. */
   readonly given: readonly Declaration[];
-}
+};
 
 /** An exercise as the page gets it. `harness/apps/playground/playground-build.ts` reads it from its folder. */
 export interface Exercise {
@@ -47,6 +52,7 @@ export interface Exercise {
   readonly bets: readonly string[];
   /** Whether `catch.html`, next to the page, has a game for it. */
   readonly hasGame?: boolean;
+  readonly goodRun?: GoodRun | undefined;
   readonly tests: CompiledTests;
   /** A digest of the tests. A run in a link only fits those that it came from. */
   readonly version: string;

@@ -14,6 +14,8 @@ import { Draft } from './draft.ts';
 import { earlyKeys } from './early-keys.ts';
 import type { Editor } from './editor.ts';
 import { type Exercise, fromColumns, numberOf, type PageData } from './exercise.ts';
+import { watchGoodRun } from './good-run.ts';
+import { showGuide } from './guide.ts';
 import { fromFile, fromLink, redirected } from './incoming.ts';
 import { askedOf, showNavigation } from './navigation.ts';
 import { Recordings } from './recordings.ts';
@@ -30,7 +32,7 @@ const tests = new Tests((report) =>
   dispatch({ kind: 'reported', report, word: editor?.word ?? '' }),
 );
 const recordings = new Recordings();
-const { given, ...columns } = JSON.parse(element('data').textContent) as PageData;
+const { given, guides, player, ...columns } = JSON.parse(element('data').textContent) as PageData;
 const exercises = fromColumns(columns);
 const answerField = element<HTMLInputElement>('answer');
 const fileField = element<HTMLInputElement>('files');
@@ -139,6 +141,7 @@ function navigate(isAnew: boolean): void {
   if (isOther) openExercise();
   showNavigation(exercises, state.exercise);
   if (isOther || element('main').hidden !== wasList) window.scrollTo(0, 0);
+  showGuide(guides[location.hash.slice(1)]);
   void takeFromLink();
 }
 
@@ -257,6 +260,15 @@ function onClick(id: string, act: (button: HTMLButtonElement) => void): void {
 onClick('exercises', () => openChooser(exercises, state.exercise));
 onClick('read', (button) => {
   dispatch({ kind: 'show brief', isWanted: button.getAttribute('aria-pressed') !== 'true' });
+});
+document.addEventListener('click', (event) => {
+  closest(event, '.sheet > button, .sheet a[href^="#"]')?.closest('dialog')?.close();
+  if (closest(event, '[data-watch]')) void watchGoodRun(state, player);
+  const link = closest<HTMLAnchorElement>(event, '[data-guide]');
+  if (link === null) return;
+  // The address goes on naming the open exercise.
+  event.preventDefault();
+  showGuide(guides[link.hash.slice(1)]);
 });
 onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
 /** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */

@@ -48,6 +48,12 @@ export class Tests {
     this.#thread.postMessage(undefined);
   }
 
+  /** Ends the thread for good. */
+  close(): void {
+    this.#timeout?.close();
+    this.#thread.terminate();
+  }
+
   #give(job: Job): void {
     this.#open++;
     this.#thread.postMessage(job);

@@ -5,6 +5,7 @@ import { Html, html } from '../../../web/html.ts';
 import { isDone } from './progress.ts';
 import { showBoard, showSteps } from './board.ts';
 import { type Exercise, numberOf, stepsIn } from './exercise.ts';
+import { hasGoodRun } from './good-run.ts';
 import { headlineOf } from './headline.ts';
 import { showRun } from './run-view.ts';
 import {
@@ -66,6 +67,7 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   element('how').className = trouble?.isHalfTyped ? 'trouble' : '';
   showHints(state, pane, isOwn);
 
+  element('watch').hidden = !hasGoodRun(state);
   element('read').setAttribute('aria-pressed', String(pane === 'brief'));
   element('brief').hidden = pane !== 'brief';
   element('next').hidden = pane === 'brief' || state.isWhatIf;

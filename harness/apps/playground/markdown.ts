@@ -1,0 +1,68 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { Marked } from 'marked';
+import { escape } from '../../engine/text/escape.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+
+/** What the links of a page can lead to. */
+export interface Site {
+  /** The exercises and outages on the page. */
+  readonly exercises: readonly Exercise[];
+  /** The checkout or hand-out that the page is for. */
+  readonly root: string;
+  /** Its web address, or ''. */
+  readonly repository: string;
+}
+
+/** Renders the Markdown of a folder with its pictures inside. A link that would lead nowhere becomes its words. */
+export function markdownIn(folder: string, site: Site): Marked {
+  return new Marked({
+    renderer: {
+      image({ href, text }) {
+        // Escaping no more than it takes keeps the page small.
+        const svg = readFileSync(join(ROOT, folder, href), 'utf8').replaceAll(
+          /[%#'&\t\r\n]/g,
+          (sign) => `%${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
+        );
+        return `<img alt="${text.replaceAll('"', '&quot;')}" src='data:image/svg+xml,${svg}'>`;
+      },
+      link({ href, tokens }) {
+        const [words, target] = [this.parser.parseInline(tokens), targetOf(href, folder, site)];
+        return target === undefined ? words : `<a ${target}>${words}</a>`;
+      },
+    },
+  });
+}
+
+/** The guides as HTML, by their paths. */
+export function guidesOf(site: Site): Readonly<Record<string, string>> {
+  const markdown = markdownIn('exercises', site);
+  const html = (path: string) => String(markdown.parse(readFileSync(join(ROOT, path), 'utf8')));
+  return Object.fromEntries(guides().map((path) => [path, html(path)]));
+}
+
+/** The pages that briefs rely on, so they have to be readable without a network. */
+function guides(): readonly string[] {
+  return ['exercises/PROCESS.md', 'exercises/PROPERTY-TEST.md'].filter((path) =>
+    existsSync(join(ROOT, path)),
+  );
+}
+
+/** The attributes of a link: to an exercise or a guide on this page, or else into the repository. */
+function targetOf(
+  href: string,
+  folder: string,
+  { exercises, root, repository }: Site,
+): string | undefined {
+  const outside = (address: string) => `href="${escape(address)}" target="_blank"`;
+  if (/^(https?|mailto):/.test(href)) return outside(href);
+  const [file = ''] = href.split('#');
+  if (file === '') return undefined;
+  const path = posix.join(folder, file);
+  const exercise = exercises.find((each) => each.folder === path.replace(/\/(README\.md)?$/, ''));
+  if (exercise !== undefined) return `href="#${escape(exercise.id)}"`;
+  if (guides().includes(path)) return `href="#${path}" data-guide`;
+  if (repository === '' || !existsSync(join(root, path))) return undefined;
+  return outside(`${repository}/blob/HEAD/${path}${href.slice(file.length)}`);
+}
