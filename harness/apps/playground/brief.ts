@@ -64,7 +64,8 @@ function cut(part: string): readonly [string, string] {
 }
 
 /** In a block of its own, or in a sentence. */
-const WATCH_COMMAND = /(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`)/g;
+const WATCH_COMMAND =
+  /(?:Watch it work:\s+)?(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`\.?)/g;
 const WATCH_BUTTON = '<button type="button" data-watch>Watch it work</button>';
 /** What people read first. */
 const OPEN = new Set(['Story', 'Pattern', 'Your task']);

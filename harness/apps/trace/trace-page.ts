@@ -119,6 +119,7 @@ const COLUMNS = `
   #page main:has([data-summary]), #page.large main { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
 }
 @media screen and (max-width: 860px) { #page { display: block; height: auto; } #page main { display: block; } #cluster, #run { height: 65dvh; } }
+@media screen and (max-width: 860px) { [data-start] #cluster { height: 50dvh; } [data-start] #run { flex-direction: column-reverse; } [data-start] #moment { display: block; } }
 @media print { #cluster { display: none; } #ran { height: auto; } }`;
 
 /** Turns come first, and the page scrolls on to the picture. */

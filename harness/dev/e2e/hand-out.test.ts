@@ -14,6 +14,7 @@ import { git } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { deadLinksIn } from './dead-links.ts';
 
 const instructor = copyCheckout({ git: true });
 const folder = mkdtempSync(join(tmpdir(), 'hand out '));
@@ -58,6 +59,16 @@ test('neither its files nor its history have a solution', () => {
   expect(readFileSync(join(handOut, attempt), 'utf8')).toBe(stub);
 });
 
+test('no link in its pages is dead', () => {
+  expect(deadLinksIn(handOut)).toEqual([]);
+  expect(git(handOut, ['grep', '-lF', '](../PROCESS.md'])).toContain('README.md');
+});
+
+test("it has no run of a project's solution", () => {
+  const file = join(handOut, 'exercises/22-key-value-store/checks/good-run.json');
+  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')))).toEqual(['id', 'promise']);
+});
+
 test.each([
   'bet 01',
   'catch 05',
@@ -82,6 +93,7 @@ test.each([
   ['hint 01', /hint 1 of 3/],
   ['replay', /✗/],
   ['trace 01', /\.html/],
+  ['trace 05 --good', /one-proposer, our solution at work/],
   ['diff 01 --stub', /\+ this.time \+= 0/],
   ['diff chatgpt --reveal', /\+\+\+ solution/],
   ['lab 07 --runs 1', /to do/],
@@ -134,4 +146,12 @@ test("a folder with other files isn't touched", () => {
     expect(instructor.told('update', '--hand-out', other).said).toMatch(
       /has other files, so nothing was done/,
     );
+});
+
+test('no link leads to a brief that the course lacks', () => {
+  writeFileSync(join(instructor.root, 'exercises/course.txt'), '05\n20\n');
+  const small = join(folder, 'small');
+  expect(instructor.told('update', '--hand-out', small).exitCode).toBe(0);
+  expect(existsSync(join(small, attempt))).toBe(false);
+  expect(deadLinksIn(small)).toEqual([]);
 });

@@ -177,6 +177,18 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     expect(screen.visible().join('\n')).not.toContain('01 Lamport clock ');
   });
 
+  test('the footer offers a run to watch', async () => {
+    await started({ args: '01' }).says('w watch it work');
+  });
+
+  test('w says so if there is no run to watch', async () => {
+    const screen = started({ args: '19' });
+    await screen.says(KEYS);
+    expect(screen.visible().join('\n')).not.toContain('w watch');
+    screen.press('w');
+    await screen.says('has no short run to watch');
+  });
+
   test('the keys take one row, long pages scroll, and a hint has the screen to itself', async () => {
     const screen = started({ rows: 24 });
     await screen.says(/Keys: h hint.*\? all keys, q quit/);

@@ -70,6 +70,40 @@ describe('npm run trace', () => {
     expect(text).toContain('ran majority(n 4)');
   });
 
+  test("--good draws the solution's run without its code, and one's own once it's green", () => {
+    const clock = '01-lamport-clock/lamport-clock.ts';
+    const stub = checkout.read('exercises', clock);
+    onTestFinished(() => writeFileSync(join(checkout.root, 'exercises', clock), stub));
+    expect(checkout.told('trace', '01', '--good').stdout).toContain('our solution at work');
+    expect(readFileSync(page, 'utf8')).toContain('{"suspects":[],"steps":[]}');
+    const own = checkout
+      .read('solutions', clock)
+      .replaceAll(/(?<=this\.)time\b|time(?= = 0)/g, 'myTicks');
+    writeFileSync(join(checkout.root, 'exercises', clock), own);
+    expect(checkout.told('test', '01').exitCode).toBe(0);
+    expect(checkout.told('trace', '01', '--good').stdout).toContain('your code at work');
+    expect(readFileSync(page, 'utf8')).toContain('myTicks');
+  });
+
+  test.each([
+    ['22', 'leaves the design to you', 1],
+    ['19', 'has no short run to watch', 1],
+    ['05 promise', 'only takes an exercise', 2],
+  ])('--good for %s says that it %s', (args, sentence, code) => {
+    const { exitCode, stdout, stderr } = checkout.told('trace', ...args.split(' '), '--good');
+    expect(stdout + stderr).toContain(sentence);
+    expect(exitCode).toBe(code);
+  });
+
+  test('a passing run states its guarantee once', () => {
+    const text = tracePage(
+      { processes: [], entries: [], marks: [] },
+      { ...about, sentence: about.promise },
+      '',
+    );
+    expect(text.split(about.promise)).toHaveLength(2);
+  });
+
   test('draws the chart of a failure under load', () => {
     const storm = '19-retry-storm/retry-storm.ts';
     const wrong = checkout.read('solutions', storm).replace('this.tokens -= 1;', '');

@@ -22,7 +22,9 @@ export async function goodRunOf(exercise: Exercise): Promise<GoodRun | undefined
   if (watch === NO_GOOD_RUN) return undefined;
   if (!hasSolutions()) return recorded(exercise);
   if (!existsSync(exercise.solution)) return undefined;
-  const all = await declaredGuarantees(exercise, solutionOf(exercise));
+  // A half-written exercise mustn't stop a page or a hand-out. `verify` says why it doesn't load.
+  const all = await declaredGuarantees(exercise, solutionOf(exercise)).catch(() => undefined);
+  if (all === undefined) return undefined;
   const candidates = all.filter(({ id, kind }) => (watch ? id === watch : kind !== 'exhaustive'));
   if (watch && candidates.length === 0)
     throw new UserError(

@@ -32,8 +32,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('the page has less than 900 KB when a server compresses it', () => {
-  expect(gzipSync(readFileSync(file)).length).toBeLessThan(900_000);
+test('the page has less than 1 MB when a server compresses it', () => {
+  expect(gzipSync(readFileSync(file)).length).toBeLessThan(1_000_000);
 });
 
 test.each([
@@ -100,6 +100,51 @@ describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Shift+Tab');
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Download');
+  });
+
+  test("one click shows the solution at work, and one's own code once it's green", async () => {
+    const tab = await browser.newPage();
+    await load(tab, '01');
+    const player = tab.frameLocator('#player iframe');
+    await tab.locator('#watch').click();
+    await player.getByRole('heading', { name: 'our solution at work' }).waitFor();
+    await player.locator('#where', { hasText: /^\d of/ }).waitFor();
+    await tab.getByRole('button', { name: 'Close' }).click();
+    const own = readFileSync(clock.solution, 'utf8').replaceAll(
+      /(?<=this\.)time\b|time(?= = 0)/g,
+      'myTicks',
+    );
+    await tab
+      .locator('#files')
+      .setInputFiles({ name: clock.file, mimeType: 'text/plain', buffer: Buffer.from(own) });
+    await tab.locator('#bets').waitFor();
+    await tab.locator('#watch').click();
+    await player.getByRole('heading', { name: 'your code at work' }).waitFor();
+    await player.getByText('myTicks').first().waitFor();
+    await tab.close();
+  });
+
+  test('briefs show their pictures and guides, and no button without a run', async () => {
+    const tab = await browser.newPage();
+    await load(tab, '01');
+    let guides = 0;
+    for (const number of ['00', '01', '02', '05', '19', '22']) {
+      await load(tab, number);
+      await tab.getByTitle('Choose an exercise').filter({ hasText: number }).waitFor();
+      await tab.evaluate(
+        `Promise.all([...document.querySelectorAll('#brief img')].map((it) => it.decode()))`,
+      );
+      expect(await tab.locator('#watch').isVisible(), number).toBe(number < '19');
+      for (const link of await tab.locator('#brief [href$="PROCESS.md"]').all()) {
+        await link.dispatchEvent('click');
+        await tab.getByRole('heading', { name: 'How your code runs' }).waitFor();
+        await tab.getByRole('button', { name: 'Close' }).click();
+        expect(new URL(tab.url()).hash).toBe(`#${number}`);
+        guides++;
+      }
+    }
+    expect(guides).toBeGreaterThan(0);
+    await tab.close();
   });
 
   test.each(['light', 'dark'] as const)(

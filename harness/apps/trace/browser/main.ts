@@ -94,8 +94,8 @@ function drawMoment({ causes, cursor }: Picture): void {
   element('entry').innerHTML = entryPanel(data, causes, cursor);
   const now = element('now');
   now.innerHTML = momentPanel(data, moments.after(cursor), cursor);
-  // That would scroll the page away from the turns.
-  if (document.activeElement?.closest('.turns')) return;
+  // That would scroll the page away from the turns, or on a phone from the picture.
+  if (document.activeElement?.closest('.turns') || now.scrollHeight <= now.clientHeight) return;
   for (const card of now.querySelectorAll('.active')) card.scrollIntoView({ block: 'nearest' });
 }
 
