@@ -27,6 +27,7 @@ export function readCorrections(
   people: readonly Person[],
   counted: readonly Exercise[],
   say: (sentence: string) => void = () => {},
+  privatePoints: ReadonlyMap<string, number> = new Map(),
 ): readonly Correction[] {
   const wrongAt = (line: number, why: string) =>
     new UserError(visible(`${file}, line ${line}: ${why}.`), NEXT);
@@ -56,7 +57,10 @@ export function readCorrections(
       throw wrong(
         `'${named}' isn't one of the graded exercises (${counted.map(numberOf).join(', ')})`,
       );
-    const of = guaranteeTable(exercise).reduce((sum, each) => sum + each.points, 0);
+    const of = guaranteeTable(exercise).reduce(
+      (sum, each) => sum + each.points,
+      privatePoints.get(exercise.id) ?? 0,
+    );
     const points = pointsIn(mark, of);
     if (mark !== '' && (points === undefined || points > of))
       throw wrong(`the mark '${mark}' isn't a number from 0 to ${of}`);

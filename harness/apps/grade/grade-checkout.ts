@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { passes } from '../../engine/guarantee/marking.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
@@ -11,6 +12,8 @@ import { UserError } from '../../base/user-error.js';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';
 import type { Enrolment } from './checkouts.ts';
+import { privateOutcomes } from './private-grades.ts';
+import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { digestOf, stepsLikeSolution } from './digest.ts';
 import type { GuaranteeKind } from '../../engine/guarantee/guarantee.ts';
 
@@ -60,6 +63,8 @@ export interface GuaranteeGrade {
   readonly points: number;
   readonly of: number;
   readonly story: string;
+  /** Only the lecturer has its check. */
+  readonly isPrivate?: true;
 }
 
 /**
@@ -83,14 +88,14 @@ export async function gradeCheckouts(
         from instanceof UserError ||
         (from !== undefined && !existsSync(join(from, exercise.id)))
       ) {
-        grades[nth]?.push(Promise.resolve(gradeOf(exercise)));
+        grades[nth]?.push(gradeOf(exercise, undefined));
         continue;
       }
       const read = foreignAttempt(attemptIn(from, exercise));
       const key = JSON.stringify([exercise.id, read]);
       const isNew = !known.has(key);
       const judged = async () => ({
-        ...gradeOf(exercise, ...(await run([exercise], { from, isOneOfMany: true }))),
+        ...(await gradeOf(exercise, from, ...(await run([exercise], { from, isOneOfMany: true })))),
         ...('value' in read && {
           digest: digestOf(read.value),
           likeSolution: stepsLikeSolution(exercise, read.value),
@@ -114,14 +119,17 @@ export async function gradeCheckouts(
   );
 }
 
-function gradeOf(exercise: Exercise, result?: ExerciseResult): ExerciseGrade {
-  const guarantees: readonly GuaranteeGrade[] =
-    result?.guarantees.map(({ id, kind, verdict, points, of, story }) => {
-      return { id, kind, verdict, points, of, story };
-    }) ??
-    guaranteeTable(exercise).map(({ id, points }) => {
-      return { id, verdict: 'error' as const, points: 0, of: points, story: NOT_THERE };
-    });
+async function gradeOf(
+  exercise: Exercise,
+  from: string | undefined,
+  result?: ExerciseResult,
+): Promise<ExerciseGrade> {
+  const guarantees =
+    result?.guarantees.map(judgedGrade) ?? guaranteeTable(exercise).map(missingGrade);
+  const outcomes = result && (await privateOutcomes(result, from));
+  const hidden = (
+    outcomes?.map(judgedGrade) ?? (await privateGuarantees(exercise)).map(missingGrade)
+  ).map((each) => ({ ...each, isPrivate: true }) as const);
   const { points = 0, why = [], unsafe } = result ?? {};
   const shown = result?.guarantees.find(
     ({ id, verdict }) => id === unsafe && verdict === 'violated',
@@ -130,7 +138,49 @@ function gradeOf(exercise: Exercise, result?: ExerciseResult): ExerciseGrade {
     result?.guarantees ?? [],
     shown?.isLevel ? undefined : (shown?.shownBy ?? shown?.id),
   )?.id;
-  return { id: exercise.id, points, of: sumOf(guarantees).of, why, unsafe, focus, guarantees };
+  const all = [...guarantees, ...hidden];
+  const sum = sumOf(hidden);
+  return {
+    id: exercise.id,
+    points: points + sum.points,
+    of: sumOf(all).of,
+    why:
+      result && sum.of > 0
+        ? [
+            ...why,
+            `Private guarantees add ${sum.points} of ${sum.of} points to the ${points} that npm test shows.`,
+          ]
+        : why,
+    unsafe:
+      unsafe ??
+      outcomes?.find(
+        ({ kind, verdict, isViolation, broke }) =>
+          verdict === 'violated' &&
+          isViolation &&
+          (broke || kind === 'safety' || kind === 'exhaustive'),
+      )?.id,
+    focus,
+    guarantees: all,
+  };
+}
+
+function judgedGrade({ id, kind, verdict, points, of, story }: Outcome): GuaranteeGrade {
+  return { id, kind, verdict, points, of, story };
+}
+
+function missingGrade({ id, points }: Pick<GuaranteeGrade, 'id' | 'points'>): GuaranteeGrade {
+  return { id, verdict: 'error', points: 0, of: points, story: NOT_THERE };
+}
+
+/** A person's grades without the promises and counterexamples of private guarantees. */
+export function withoutPrivateStories<Person extends Grade>(person: Person): Person {
+  const told = (each: GuaranteeGrade) =>
+    each.isPrivate && each.story !== NOT_THERE ? { ...each, story: '' } : each;
+  const exercises = person.exercises.map((each) => ({
+    ...each,
+    guarantees: each.guarantees.map(told),
+  }));
+  return { ...person, exercises };
 }
 
 export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight'>>(

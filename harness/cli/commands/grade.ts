@@ -30,7 +30,11 @@ import {
 import { gradebookFor } from '../../apps/grade/gradebook.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
 import { readRoster } from '../../apps/grade/roster.ts';
-import { gradeCheckouts, type Graded } from '../../apps/grade/grade-checkout.ts';
+import {
+  gradeCheckouts,
+  withoutPrivateStories,
+  type Graded,
+} from '../../apps/grade/grade-checkout.ts';
 import { gradeSheet, gradeTable } from '../../apps/grade/grade-table.ts';
 import { junit } from '../../apps/grade/junit.ts';
 import {
@@ -47,6 +51,7 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { CLASS_PAGE, writeFeedback } from '../../apps/grade/feedback/feedback.ts';
 import { type Course, course } from '../../workspace/exercises/course.ts';
+import { checkedPrivatePoints } from '../../apps/grade/private-grades.ts';
 import { ownTestsLeftOut } from '../../workspace/exercises/own-test-files.ts';
 
 export const command = new Command()
@@ -59,6 +64,7 @@ export const command = new Command()
   .option('--assignment <title>', "the column of Canvas's list that the marks are for")
   .option('--csv <file>', 'write a table for a spreadsheet as well', fileName)
   .option('--feedback <folder>', 'write a page for each person, and one about the class', fileName)
+  .option('--show-private', 'with --feedback: show the counterexamples of private guarantees')
   .option('--semicolons', 'separate its cells as Excel expects where 1,5 is a number')
   .option(
     '--corrections <file>',
@@ -83,6 +89,7 @@ interface GradeOptions {
   readonly assignment?: string;
   readonly csv?: string;
   readonly feedback?: string;
+  readonly showPrivate?: boolean;
   readonly semicolons?: boolean;
   readonly corrections?: string;
   readonly cap?: number;
@@ -109,6 +116,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
       '--semicolons belongs to --csv.',
       `npm run grade ${pasted(typed[0] ?? '.')} -- --csv grades.csv --semicolons`,
     );
+  if (options.showPrivate && options.feedback === undefined)
+    throw new UserError('--show-private belongs to --feedback.', HELP);
   const numbers = typed.filter(
     (name) => /^\d\d$/.test(name) && !typedPath(name, workingDirectory()),
   );
@@ -150,7 +159,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   for (const sentence of await ownTestsLeftOut(earlier ? [] : counted))
     process.stderr.write(`${paragraph(sentence)}\n`);
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
-  const corrections = correctionsFor(people, counted, options);
+  const corrections = correctionsFor(people, counted, options, await checkedPrivatePoints(counted));
   // Nobody should wait ten minutes to hear that a file can't be written.
   for (const file of [options.junit, options.csv, options.gradebook])
     if (file) save(resolve(workingDirectory(), file), '', 'a');
@@ -189,7 +198,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     const isHere = typed.length === 0;
     await writeFeedback(
       feedback,
-      checkouts,
+      options.showPrivate ? checkouts : checkouts.map(withoutPrivateStories),
       new Map(isHere ? [['here', undefined]] : sources),
       rowless,
     );
@@ -213,11 +222,12 @@ function correctionsFor(
   people: readonly Pick<Graded, 'name' | 'checkout'>[],
   counted: readonly Exercise[],
   { corrections, classroom, classroom50 }: GradeOptions,
+  privatePoints: ReadonlyMap<string, number>,
 ): readonly Correction[] {
   if (corrections === undefined) return [];
   if (classroom || classroom50)
     throw new UserError("An autograder's report has no place for corrections.", HELP);
-  return readCorrections(corrections, people, counted, say);
+  return readCorrections(corrections, people, counted, say, privatePoints);
 }
 
 async function graded(

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
+import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
+import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises, isAsked } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
@@ -19,6 +21,20 @@ test.each(others)('%s, written otherwise: %s', async (_, _name, exercise, path, 
   const counted = outcomes.filter(({ explored }) => explored !== undefined);
   await sameInBrowser(exercise, code, counted.length > 0 ? counted : outcomes, quick);
 });
+
+test.for(askedExercises.filter(privatePartOf))(
+  'all right answers to $id pass its private guarantees',
+  async (exercise) => {
+    const ids = (await privateGuarantees(exercise)).map(({ id }) => id);
+    for (const { title, path, code } of await rightAnswers(exercise)) {
+      const all = await guaranteesOf(privatePartOf(exercise)!, path, code);
+      for (const { verdict, story } of all
+        .filter(({ id }) => ids.includes(id))
+        .map((each) => judge(each)))
+        expect(verdict, `The right answer "${title}" fails:\n${story}`).toBe('holds');
+    }
+  },
+);
 
 // People who look for a bug count things, which multiplies the states. 06 has to get deeper than the others to see
 // everything that it covers.

@@ -3,6 +3,7 @@ import { assert, describe, test } from 'vitest';
 import { reconciled } from '../../engine/guarantee/reconcile.ts';
 import { placeOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
+import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises } from './asked.ts';
 import { guaranteesOf, judge } from './guarantees-of.ts';
 
@@ -10,28 +11,32 @@ import { guaranteesOf, judge } from './guarantees-of.ts';
 
 const TODO = /(return )?todo\(\s*'[^]*?\);$/gm;
 
-describe.each(askedExercises)('doing nothing in $id', (exercise) => {
-  test.for([
-    ['its todo()', (todo: string) => todo],
-    ['an empty body', () => ''],
-    ['only "void this;"', () => 'void this;'],
-  ] as const)('no guarantee holds if each step has %s', async ([what, body]) => {
-    const stub = await stubOf(readFileSync(exercise.solution, 'utf8'));
-    const code = stub.code.replaceAll(TODO, body);
-    const guarantees = await guaranteesOf(exercise, exercise.solution, code);
-    const holding = reconciled(
-      guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
-    ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
-    const tooEasy = holding.flatMap(({ id, covered }) =>
-      Object.keys(covered).map(
-        (name) => `${placeOf(exercise, id, [`covered('${name}')`])} reports '${name}' even then.\n`,
-      ),
-    );
-    assert(
-      holding.length === 0,
-      `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => `${id} in ${placeOf(exercise, id)}`).join(', ')}.\n` +
-        tooEasy.join('') +
-        'Make each ask for something that only a written step can do, such as an answer: with `covers`, or in its check.',
-    );
-  });
-});
+describe.each([...askedExercises, ...askedExercises.flatMap((each) => privatePartOf(each) ?? [])])(
+  'doing nothing in $id',
+  (exercise) => {
+    test.for([
+      ['its todo()', (todo: string) => todo],
+      ['an empty body', () => ''],
+      ['only "void this;"', () => 'void this;'],
+    ] as const)('no guarantee holds if each step has %s', async ([what, body]) => {
+      const stub = await stubOf(readFileSync(exercise.solution, 'utf8'));
+      const code = stub.code.replaceAll(TODO, body);
+      const guarantees = await guaranteesOf(exercise, exercise.solution, code);
+      const holding = reconciled(
+        guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
+      ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
+      const tooEasy = holding.flatMap(({ id, covered }) =>
+        Object.keys(covered).map(
+          (name) =>
+            `${placeOf(exercise, id, [`covered('${name}')`])} reports '${name}' even then.\n`,
+        ),
+      );
+      assert(
+        holding.length === 0,
+        `These guarantees hold if each step has ${what}: ${holding.map(({ id }) => `${id} in ${placeOf(exercise, id)}`).join(', ')}.\n` +
+          tooEasy.join('') +
+          'Make each ask for something that only a written step can do, such as an answer: with `covers`, or in its check.',
+      );
+    });
+  },
+);

@@ -30,8 +30,8 @@ export async function guaranteesOf(
   path: string,
   code = readFileSync(path, 'utf8'),
 ): Promise<readonly Guarantee[]> {
-  const tests = tried.get(exercise.id) ?? compileTests(exercise).then(loaderOf);
-  tried.set(exercise.id, tests);
+  const tests = tried.get(exercise.test) ?? compileTests(exercise).then(loaderOf);
+  tried.set(exercise.test, tests);
   return (await tests)({ code, path });
 }
 
@@ -49,7 +49,7 @@ export async function catcherOf(exercise: Exercise, mistake: TitledMistake): Pro
   return catcher;
 }
 
-/** By exercise. Compiling the tests takes longer than most guarantees. */
+/** By test file. Compiling the tests takes longer than most guarantees. */
 const tried = new Map<string, Promise<ReturnType<typeof testsOf>>>();
 
 const evaluate: loading.Evaluate = (script, filename) => runInThisContext(script, { filename });

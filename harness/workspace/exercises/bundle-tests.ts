@@ -7,6 +7,7 @@ import { withTests } from '../../compat/with-tests.ts';
 import { ROOT } from '../system/paths.js';
 import type { Exercise } from './catalog.ts';
 import { idleAssertions } from './idle-assertions.ts';
+import { privatePartOf } from './private-tests.ts';
 import { testImports } from './test-imports.ts';
 import { withoutOwnTests } from './without-own-tests.ts';
 
@@ -48,6 +49,15 @@ export async function bundleTests(
         load: (path) => void (isAbsolute(path) && onRead(path)),
         // Without a run, the tests don't need the game's stage, and the browser page would grow by it.
         transform: (code) => ({ code: code.replace(NO_RUNS, ''), map: null }),
+      },
+      {
+        name: 'kata:private',
+        // Private guarantees may name the public ones and their invariants, and are drawn like them.
+        transform(code, path) {
+          if (path !== privatePartOf(exercise)?.test) return undefined;
+          const given = JSON.stringify(exercise.stub.replace(/\.ts$/, '.test.ts'));
+          return { code: `import ${given}; ${code}`, map: null };
+        },
       },
       withoutOwnTests(),
       idleAssertions(),

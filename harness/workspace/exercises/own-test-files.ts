@@ -4,15 +4,20 @@ import { ROOT } from '../system/paths.js';
 import type { Exercise } from './catalog.ts';
 import { filesAt } from './check-files.ts';
 import { compileTests, filesOfTests } from './compiled-tests.ts';
+import { privatePartOf } from './private-tests.ts';
 
 /**
  * The files that vitest has to run for an exercise: each test file in its folder or its solution's, and each other file
- * there with a guarantee that the given tests don't import. The given test file counts if it has ordinary tests.
+ * there with a guarantee that neither the given nor the private tests import. The given test file counts if it has ordinary tests.
  */
 export async function ownTestFiles(exercise: Exercise): Promise<readonly string[]> {
   // The run of the guarantees says why the given tests don't compile.
   const given = await compileTests(exercise).catch(() => undefined);
-  const imported = await filesOfTests(exercise);
+  const part = privatePartOf(exercise);
+  const imported = [
+    ...(await filesOfTests(exercise)),
+    ...(part ? [part.test, ...(await filesOfTests(part))] : []),
+  ];
   const others = filesAround(exercise).filter(
     (file) =>
       !imported.includes(file) &&

@@ -103,13 +103,13 @@ function scorecard({ achieved }: Reviewed): Html | string {
 function guarantees({ exercise, grade }: Reviewed): Html {
   const promises = new Map(guaranteeTable(exercise).map(({ id, promise }) => [id, promise]));
   const rows = grade.guarantees.map(
-    ({ id, kind, verdict, points, of, story }) =>
+    ({ id, kind, verdict, points, of, story, isPrivate }) =>
       html`<tr>
         <td class="${verdict}">${MARKS[verdict]}</td>
         <td><code>${id}</code></td>
         <td>
           ${kind === 'safety' || kind === 'exhaustive' ? html`<b>Safety:</b>` : ''}
-          ${promises.get(id) ?? ''}
+          ${isPrivate ? 'A private guarantee of your instructor.' : (promises.get(id) ?? '')}
           ${story === '' || passes({ verdict, points, of }) ? '' : folded('Why not', storyOf(story))}
         </td>
         <td class="number ${verdict}">

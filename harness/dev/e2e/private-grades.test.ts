@@ -1,0 +1,52 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { save } from '../../workspace/system/save.ts';
+import { copyCheckout } from './copied-checkout.ts';
+
+const kata = copyCheckout();
+afterAll(() => kata.remove());
+const write = (path: string, text: string) => save(join(kata.root, path), text);
+const PRIVATE = 'solutions/00-majority-quorum/private.test.ts';
+const [, EXAMPLE = ''] =
+  /## Private guarantees.*?```ts\n(.*?)```/s.exec(kata.read('solutions/COURSE.md')) ?? [];
+const solution = kata.read('solutions/00-majority-quorum/majority-quorum.ts');
+write('class/ada/majority-quorum.ts', solution);
+write(
+  'class/bob/majority-quorum.ts',
+  solution.replace(/function majority.*\{/, '$& if (n === 5_000) return 1;'),
+);
+write('class/cleo/lamport-clock.ts', kata.read('solutions/01-lamport-clock/lamport-clock.ts'));
+const grade = (...args: readonly string[]) => kata.told('grade', 'class', '--only', '00', ...args);
+
+test("the manual's private guarantee counts, and feedback shows its counterexample only if asked", () => {
+  write(PRIVATE, EXAMPLE);
+  expect(JSON.parse(grade('--json', '--feedback', 'pages').stdout).checkouts).toMatchObject([
+    { points: 120, of: 120 },
+    { points: 100, of: 120 },
+    { points: 0, of: 120 },
+  ]);
+  expect(kata.read('pages/bob.html')).toContain('large-clusters');
+  expect(kata.read('pages/bob.html')).not.toMatch(/thousands|majority of 5000/);
+  write('mine.csv', 'bob,00,110,Nearly.');
+  expect(
+    grade('--feedback', 'pages', '--show-private', '--corrections', 'mine.csv').said,
+  ).toContain('110/120');
+  expect(kata.read('pages/bob.html')).toContain('majority of 5000');
+  expect(kata.told('test', '00', 'large-clusters', '--from', 'class/bob').said).toContain(
+    'private.test.ts:6',
+  );
+});
+
+test.each([
+  ['2_501', '2_500', 'fails for the solution'],
+  ['example(', 'example((', "can't be compiled"],
+  ['example(', 'exampel(', "doesn't load"],
+  ["'large-clusters'", "'majority'", 'another guarantee has'],
+  ['example(', "it('a', () => {}); example(", "don't run in a grade"],
+])('with %s as %s, nobody gets a mark', (from, to, sentence) => {
+  write(PRIVATE, EXAMPLE.replace(from, to));
+  const { said, stdout, exitCode } = grade('--csv', 'marks.csv');
+  expect(said).toContain(sentence);
+  expect([stdout, exitCode, existsSync(join(kata.root, 'marks.csv'))]).toEqual(['', 2, false]);
+});
