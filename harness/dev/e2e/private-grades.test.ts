@@ -33,9 +33,9 @@ test("the manual's private guarantee counts, and feedback shows its counterexamp
     grade('--feedback', 'pages', '--show-private', '--corrections', 'mine.csv').said,
   ).toContain('110/120');
   expect(kata.read('pages/bob.html')).toContain('majority of 5000');
-  expect(kata.told('test', '00', 'large-clusters', '--from', 'class/bob').said).toContain(
-    'private.test.ts:6',
-  );
+  expect(
+    kata.told('test', '00', 'large-clusters', '--from', 'class/bob/majority-quorum.ts').said,
+  ).toContain('private.test.ts:6');
 });
 
 test.each([
