@@ -4,70 +4,135 @@ import { numberOf } from '../../workspace/exercises/catalog.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { type Graded, hasMark } from './grade-checkout.ts';
 import type { Roster, Student } from './roster.ts';
+import { indexOfTitle } from './roster-columns.ts';
+import { isSameName } from './roster-index.ts';
 
-/** Makes the file that a course platform imports, and names those who get no mark in it. */
+/** Makes the file that a course platform imports, and sentences about what it changes and keeps. */
 export type Gradebook = (grades: readonly Graded[]) => {
   readonly text: string;
-  readonly unmarked: readonly string[];
+  readonly sentences: readonly string[];
 };
 
-/** A student's total, scaled to `most` points. Undefined if they have no mark at all. */
-type MarkOf = (student: Student, most?: number) => number | undefined;
-type Layout = (markOf: MarkOf, first: Graded | undefined) => (string | number)[][];
+export interface GradebookOptions {
+  /** The title of a column in Canvas's list, or a part of it. */
+  readonly assignment?: string;
+  /** Whose marks may be replaced, by name or id. `true` is everybody who isn't excused. */
+  readonly overwrite?: true | readonly string[];
+}
+
+type Row = (string | number)[];
+type Layout = (first: Graded | undefined) => {
+  readonly head: readonly Row[];
+  /** The column that the marks go to, in words. */
+  readonly target: string;
+  /** What that column holds in the class list. */
+  readonly oldOf: (student: Student) => string;
+  /** The points that a total is scaled to. */
+  readonly mostOf: (student: Student) => number | undefined;
+  readonly rowOf: (student: Student, mark: number) => Row;
+};
 
 /**
- * @param assignment The title of a column in Canvas's list, or a part of it
- * @throws UserError if the list lacks something that the platform's importer needs
+ * The file only has rows for the marks that change. A copied cell would undo what was entered since the export.
+ *
+ * @throws UserError if the list lacks something that the platform's importer needs, or somebody to overwrite
  */
-export function gradebookFor(roster: Roster | undefined, assignment?: string): Gradebook {
+export function gradebookFor(
+  roster: Roster | undefined,
+  { assignment, overwrite = [] }: GradebookOptions = {},
+): Gradebook {
   if (roster?.platform !== 'Canvas' && roster?.platform !== 'Moodle')
     throw new UserError(
       "--gradebook needs --roster with Canvas's gradebook export or Moodle's grading worksheet.",
       NEXT,
     );
   const layout = roster.platform === 'Canvas' ? canvas(roster, assignment) : moodle(roster);
+  const named = overwrite === true ? [] : overwrite.map((typed) => studentCalled(typed, roster));
   return (grades) => {
+    const { head, target, oldOf, mostOf, rowOf } = layout(grades[0]);
     const marked = new Map(
       grades.filter((it) => it.exercises.some(hasMark)).map((it) => [it.id, it]),
     );
-    const markOf: MarkOf = ({ id }, most) => {
-      const grade = marked.get(id);
-      const scale = most && grade?.of ? most / grade.of : 1;
-      return grade && Math.round(grade.points * scale * 100) / 100;
-    };
-    return {
-      // To Ruby's CSV parser, a quote after a byte order mark is in the middle of a cell.
-      text: spreadsheet(layout(markOf, grades[0])).replace(/^\uFEFF/, ''),
-      unmarked: roster.students
-        .filter(({ id }) => !marked.has(id))
-        .map(({ name, id }) => `${name} (${id})`),
-    };
+    const differences = roster.students.flatMap((student) => {
+      const grade = marked.get(student.id);
+      if (!grade) return [];
+      const mark = scaled(grade, mostOf(student));
+      const old = oldOf(student).replace(/^-$/, '');
+      const isAsked = named.includes(student) || (overwrite === true && !EXCUSED.test(old));
+      return numberIn(old) === mark ? [] : [{ student, old, mark, isKept: old !== '' && !isAsked }];
+    });
+    const rows = differences.filter((it) => !it.isKept).map((it) => rowOf(it.student, it.mark));
+    const sentences = [
+      `The upload has ${rows.length === 1 ? '1 mark' : `${rows.length} marks`} for ${target}.`,
+    ];
+    for (const { student, old, mark, isKept } of differences.filter((it) => it.old !== ''))
+      sentences.push(
+        isKept
+          ? `Kept: ${called(student)} has ${old}, and would get ${mark}.`
+          : `Replaced: ${called(student)} had ${old}, and gets ${mark}.`,
+      );
+    if (differences.some((it) => it.isKept))
+      sentences.push("To replace a kept mark, add --overwrite and that student's id.");
+    const unmarked = roster.students.filter(({ id }) => !marked.has(id));
+    if (unmarked.length > 0)
+      sentences.push(
+        `The upload gives no mark, not even 0, to ${unmarked.map(called).join('; ')}.`,
+      );
+    // To Ruby's CSV parser, a quote after a byte order mark is in the middle of a cell.
+    return { text: spreadsheet([...head, ...rows]).replace(/^\uFEFF/, ''), sentences };
   };
+}
+
+function scaled({ points, of }: Graded, most: number | undefined): number {
+  return Math.round(points * (most && of ? most / of : 1) * 100) / 100;
+}
+
+function called({ name, id }: Student): string {
+  return `${name} (${id})`;
+}
+
+function studentCalled(typed: string, { students, file }: Roster): Student {
+  const fitting = students.filter(({ id, name }) => id === typed || isSameName(name, typed));
+  if (fitting[0] && fitting.length === 1) return fitting[0];
+  const who = fitting.map(called).join(' and ') || 'nobody';
+  throw new UserError(
+    visible(`--overwrite '${typed}' fits ${who} in ${file}, so give the student's id.`),
+    NEXT,
+  );
 }
 
 /** Canvas's lib/gradebook_importer.rb wants Student, ID and Section first. An unknown title is a new assignment. */
 function canvas(roster: Roster, assignment: string | undefined): Layout {
-  const { titles, students, pointsPossible } = roster;
-  const column = assignment === undefined ? -1 : columnOf(assignment, roster);
-  const most = numberIn(pointsPossible?.[column]);
-  if (column >= 0 && !most)
+  const { titles, pointsPossible } = roster;
+  const chosen = assignment === undefined ? undefined : columnOf(assignment, roster);
+  if (chosen !== undefined && !numberIn(pointsPossible?.[chosen]))
     throw new UserError(`${roster.file} has no Points Possible for '${assignment}'.`, NEXT);
-  return (markOf, first) => [
-    [
-      'Student',
-      'ID',
-      'Section',
-      titles[column] ?? `Kata ${first?.exercises.map(numberOf).join(' ')}`,
-    ],
-    ['Points Possible', '', '', most ?? first?.of ?? ''],
-    ...students.map((student) => [
-      student.name,
-      student.id,
-      student.cells[titles.indexOf('Section')] ?? '',
-      // An empty cell would erase what's there, such as EX for excused.
-      markOf(student, most) ?? student.cells[column] ?? '',
-    ]),
-  ];
+  return (first) => {
+    const ours = `Kata ${first?.exercises.map(numberOf).join(' ')}`;
+    // An earlier upload may have made that assignment, whose marks have to stay too.
+    const column =
+      chosen ??
+      indexOfTitle(
+        titles.map((it) => it.replace(ASSIGNMENT_ID, '')),
+        ours,
+      );
+    const most = numberIn(pointsPossible?.[column]) || first?.of;
+    return {
+      head: [
+        ['Student', 'ID', 'Section', titles[column] ?? ours],
+        ['Points Possible', '', '', most ?? ''],
+      ],
+      target: column < 0 ? `the new assignment '${ours}'` : `'${titles[column]}'`,
+      oldOf: ({ cells }) => cells[column] ?? '',
+      mostOf: () => most,
+      rowOf: ({ name, id, cells }, mark) => [
+        name,
+        id,
+        cells[indexOfTitle(titles, 'Section')] ?? '',
+        mark,
+      ],
+    };
+  };
 }
 
 function columnOf(assignment: string, { titles, file }: Roster): number {
@@ -86,8 +151,7 @@ function columnOf(assignment: string, { titles, file }: Roster): number {
 
 /** Moodle's mod/assign/feedback/offline/importgradeslib.php wants Identifier, Grade and Last modified (grade). */
 function moodle({ file, titles, students }: Roster): Layout {
-  const cell = ({ cells }: Student, title: string) =>
-    cells[titles.findIndex((it) => it.toLowerCase() === title.toLowerCase())] ?? '';
+  const cell = ({ cells }: Student, title: string) => cells[indexOfTitle(titles, title)] ?? '';
   const mostOf = (student: Student) => numberIn(cell(student, 'Maximum grade'));
   const without = students.find((student) => !mostOf(student));
   if (without)
@@ -95,22 +159,28 @@ function moodle({ file, titles, students }: Roster): Layout {
       `${file}, line ${without.line}: it has no Maximum grade, so let the assignment count points.`,
       NEXT,
     );
-  return (markOf) => [
-    ['Identifier', 'Full name', 'Grade', MODIFIED],
-    ...students.map((student) => [
+  return () => ({
+    head: [['Identifier', 'Full name', 'Grade', MODIFIED]],
+    target: "'Grade'",
+    oldOf: (student) => cell(student, 'Grade'),
+    mostOf,
+    rowOf: (student, mark) => [
       cell(student, 'Identifier'),
       student.name,
-      markOf(student, mostOf(student)) ?? cell(student, 'Grade'),
+      mark,
       cell(student, MODIFIED).replace(/^-$/, ''),
-    ]),
-  ];
+    ],
+  });
 }
 
 /** `100.00`, `100,00` or `1,000.00` */
 function numberIn(cell = ''): number | undefined {
-  return Number(cell.replaceAll(/[,.](?=.*[,.])/g, '').replace(',', '.')) || undefined;
+  const number = Number(cell.replaceAll(/[,.](?=.*[,.])/g, '').replace(',', '.'));
+  return cell === '' || Number.isNaN(number) ? undefined : number;
 }
 
+/** Canvas writes N/A for a student who doesn't have the assignment. */
+const EXCUSED = /^(?:ex|excused|n\/a)$/i;
 const ASSIGNMENT_ID = / \(\d+\)$/;
 const MODIFIED = 'Last modified (grade)';
 const NEXT = 'npm run grade -- --help';

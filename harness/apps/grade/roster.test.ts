@@ -9,7 +9,7 @@ import { checkoutsAmong } from './checkouts.ts';
 import { exerciseByExports } from './exports.ts';
 import { gradebookFor } from './gradebook.ts';
 import { itemAt } from './item.ts';
-import { readRoster, type Roster } from './roster.ts';
+import { describeRoster, readRoster, type Roster } from './roster.ts';
 
 function rosterOf(...lines: readonly string[]): Roster {
   const file = join(makeTemporaryFolder(), 'list.csv');
@@ -32,7 +32,7 @@ const worksheet = rosterOf(
   'Identifier,Full name,Status,Group,Grade,Maximum Grade,Last modified (grade)',
   'Participant 1,Ada Lee,Submitted for grading - 2 hours late,,,10.00,-',
   'Participant 2,Ada Lee,No submission,,,10.00,-',
-  'Participant 3,Bo,,Red,,10.00,-',
+  'Participant 3,Bo,,Red,7.00,10.00,-',
 );
 
 test("Moodle's id decides, but a group's id isn't a person's", () => {
@@ -45,22 +45,75 @@ test("Moodle's id decides, but a group's id isn't a person's", () => {
   ]);
 });
 
-test("Moodle's worksheet comes back scaled, with the columns that its importer needs", () => {
+/** Each of these students has 85 of 100 points. */
+function gradesOf(...ids: readonly string[]) {
   const mark = { points: 85, of: 100 };
   const exercise = {
     ...mark,
-    id: '01',
+    id: '01-lamport-clock',
     guarantees: [],
     changed: { how: 'corrected', from: 0 },
   } as const;
-  const { text } = gradebookFor(worksheet)([
-    { ...mark, id: '2', name: '', checkout: '', exercises: [exercise] },
-  ]);
-  expect(text.split('\n').slice(0, 3)).toEqual([
+  return ids.map((id) => ({ ...mark, id, name: '', checkout: '', exercises: [exercise] }));
+}
+
+test("Moodle's worksheet comes back scaled, with the columns that its importer needs", () => {
+  const { text, sentences } = gradebookFor(worksheet)(gradesOf('2', '3'));
+  expect(text.trim().split('\n')).toEqual([
     '"Identifier","Full name","Grade","Last modified (grade)"',
-    '"Participant 1","Ada Lee","",""',
     '"Participant 2","Ada Lee",8.5,""',
   ]);
+  expect(sentences).toContain('Kept: Bo (3) has 7.00, and would get 8.5.');
+});
+
+test.each([
+  [{}, ['Cleo'], 'Kept: Bo (2) has 0.00, and would get 8.5.'],
+  [{ assignment: 'kata' }, ['Cleo'], 'Kept: Ada (1) has EX, and would get 8.5.'],
+  [{ overwrite: true }, ['Bo', 'Cleo'], 'Replaced: Bo (2) had 0.00, and gets 8.5.'],
+  [{ overwrite: ['1'] }, ['Ada', 'Cleo'], 'Replaced: Ada (1) had EX, and gets 8.5.'],
+  [
+    { overwrite: ['bo', 'eve'] },
+    ['Bo', 'Cleo'],
+    'The upload gives no mark, not even 0, to Eve (5).',
+  ],
+] as const)("with %j, Canvas's upload only has %j", (options, names, sentence) => {
+  const roster = rosterOf(
+    'Student,ID,Section,Kata 01 (7)',
+    'Points Possible,,,10',
+    'Ada,1,A,EX',
+    'Bo,2,A,0.00',
+    'Cleo,3,A,',
+    'Dan,4,A,"8,50"',
+    'Eve,5,A,3',
+  );
+  const { text, sentences } = gradebookFor(roster, options)(gradesOf('1', '2', '3', '4'));
+  expect(text.match(/(?<=^")\w+(?=","\d)/gm)).toEqual(names);
+  expect(sentences).toContain(sentence);
+  expect(sentences.join()).not.toContain('Dan');
+});
+
+test.each([
+  ['Ada Lee', 'fits Ada Lee (1) and Ada Lee (2)'],
+  ['9', 'fits nobody'],
+])('refuses --overwrite %s', (typed, why) => {
+  expect(() => gradebookFor(worksheet, { overwrite: [typed] })).toThrow(why);
+});
+
+test.each([
+  ['Surname,Forename,Student No.\nLee,Ada,1001', undefined],
+  ['Name;Vorname;Matrikelnummer\nLee;Ada;1.001', undefined],
+  ['Students\nNachname;Vorname;ID\nLee;Ada;1001\nTotal;;1', undefined],
+  ['```csv\nAda\u00A0Lee,1001\n```', undefined],
+  ['section,id,STUDENT\n,,Points\u00A0Possible\nA,1001.0,Ada Lee', 'Canvas'],
+  ['IDENTIFIER,FULL_NAME,GRADE\nParticipant 1001,Ada Lee,', 'Moodle'],
+])('reads the list %j', (text, platform) => {
+  expect(rosterOf(text)).toMatchObject({ platform, students: [{ name: 'Ada Lee', id: '1001' }] });
+});
+
+test('says what it recognised and ignored', () => {
+  expect(describeRoster(rosterOf('Surname,Called', 'Lee,Ada', 'Total,1'))).toContain(
+    "a plain list, with 1 student. Recognised columns: 'Surname' (last name). Ignored in matching hand-ins: 'Called'. Line 3 ('Total') is skipped.",
+  );
 });
 
 test("GitHub Classroom's clones end in a login or a team", () => {
@@ -99,6 +152,9 @@ test("a tutorial group shares nobody's own work", () => {
 test.each([
   ['Ada\nAda', "line 2: 'Ada' is in line 1 too"],
   ['a,b,c', 'line 1: a table needs a header'],
+  ['Student,Name\nAda,Bo', "both 'Student' and 'Name' could be the name"],
+  ['name,id\nAda,2.02E+07', 'line 2: a spreadsheet has rounded the id'],
+  ['Student,ID\nPoints Possible,', 'needs the columns Student, ID and Section'],
   ['name,id', 'lists nobody'],
 ])('refuses the list %j', (text, why) => {
   expect(() => rosterOf(text)).toThrow(why);

@@ -1,5 +1,6 @@
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../../workspace/terminal/visible.ts';
+import { indexOfTitle, type Role, roleOf } from './roster-columns.ts';
 import { rowsIn, type SheetRow } from './sheet.ts';
 
 /** A class list. */
@@ -12,6 +13,8 @@ export interface Roster {
   /** The cells of Canvas's row "Points Possible". */
   readonly pointsPossible: readonly string[] | undefined;
   readonly students: readonly Student[];
+  /** The rows above the header, and those with sums. */
+  readonly skipped: readonly SheetRow[];
 }
 
 export interface Student extends SheetRow {
@@ -24,18 +27,27 @@ export interface Student extends SheetRow {
   readonly isLate: boolean;
 }
 
-/** @throws UserError if it has nobody, no column of names, or somebody twice */
+/** @throws UserError if it has nobody, no column of names, somebody twice, or is ambiguous */
 export function readRoster(file: string): Roster {
   const wrong = (line: number, why: string) =>
     new UserError(visible(`${file}, line ${line}: ${why}.`), NEXT);
-  const all = rowsIn(file, NEXT);
-  const isTitle = (cell: string) =>
-    [FULL_NAME, LAST_NAME, IDENTIFIER, GITHUB].some((title) => title.test(cell));
-  const header = all.find(({ cells }) => cells.some(isTitle));
+  const all = rowsIn(file, NEXT).map(({ line, cells }) => ({ line, cells: cells.map(tidied) }));
+  const header = headerAmong(all);
   const titles = header?.cells ?? [];
   const platform = platformOf(titles);
-  const rows = all.filter(({ line }) => line > (header?.line ?? 0));
-  const points = rows.find(({ cells }) => cells[0] === 'Points Possible');
+  const skipped = all.filter((row) => row.line < (header?.line ?? 0) || isSum(row));
+  const rows = all.filter((row) => row !== header && !skipped.includes(row));
+  const points = rows.find(({ cells }) => indexOfTitle(cells, 'Points Possible') >= 0);
+  for (const role of ['name', 'first name', 'last name', 'id'] as const) {
+    const [one, other] = titles.filter((title) => roleOf(title) === role);
+    if (header && other)
+      throw wrong(header.line, `both '${one}' and '${other}' could be the ${role}, so rename one`);
+  }
+  if (points && platform !== 'Canvas')
+    throw wrong(
+      points.line,
+      "this row is Canvas's, whose list needs the columns Student, ID and Section",
+    );
   const students = new Map<string, Student>();
   for (const row of rows) {
     const isPlain = titles.filter(Boolean).length < 2;
@@ -47,6 +59,11 @@ export function readRoster(file: string): Roster {
     // Below its header, Canvas has rows about the assignments.
     if (platform === 'Canvas' && (row === points || student.name === '')) continue;
     if (student.name === '') throw wrong(row.line, 'it has no name');
+    if (/^\d[.,]\d+E\+\d+$/i.test(student.id))
+      throw wrong(
+        row.line,
+        `a spreadsheet has rounded the id to ${student.id}, so format that column as text`,
+      );
     const key = student.id || student.name;
     const twin = students.get(key);
     if (twin)
@@ -63,19 +80,62 @@ export function readRoster(file: string): Roster {
     titles,
     pointsPossible: points?.cells,
     students: [...students.values()],
+    skipped,
   };
 }
 
+/** Sentences that say which platform and columns were recognised, and what was ignored. */
+export function describeRoster({ file, platform, titles, students, skipped }: Roster): string {
+  const used = titles.filter(roleOf).map((title) => `'${title}' (${roleOf(title)})`);
+  const ignored = titles.filter((title) => title && !roleOf(title)).map((title) => `'${title}'`);
+  const count = students.length === 1 ? '1 student' : `${students.length} students`;
+  return [
+    `${file} is ${platform ? `${platform}'s` : 'a plain'} list, with ${count}.`,
+    used.length > 0
+      ? `Recognised columns: ${used.join(', ')}.`
+      : `It has no header such as 'name', so '${students[0]?.name}' is the first student.`,
+    ...(ignored.length > 0 ? [`Ignored in matching hand-ins: ${ignored.join(', ')}.`] : []),
+    ...skipped.map(({ line, cells }) => `Line ${line} ('${cells.find(Boolean)}') is skipped.`),
+  ].join(' ');
+}
+
+/** The row with the most known titles, because a heading such as "Students" may stand above it. */
+function headerAmong(rows: readonly SheetRow[]): SheetRow | undefined {
+  const known = ({ cells }: SheetRow) => cells.filter(roleOf).length;
+  return rows
+    .filter(({ cells }) => cells.some((cell) => NAMING.has(roleOf(cell))))
+    .toSorted((a, b) => known(b) - known(a))[0];
+}
+
+/** A word such as "Total", with nothing but numbers beside it. */
+function isSum({ cells }: SheetRow): boolean {
+  return /^\P{L}*(?:(?:grand )?totals?|sum|average|summe|gesamt)\P{L}*$/iu.test(cells.join(' '));
+}
+
+/** Pasted text has no-break and zero-width spaces. */
+function tidied(cell: string): string {
+  return cell.normalize('NFC').replaceAll('\u200B', '').replaceAll(/\s+/g, ' ').trim();
+}
+
+/** A spreadsheet may save the id 1001 as `1001.0`, `1,001` or `="1001"`. */
+function idIn(cell: string): string {
+  const id = cell.replace(/^="(.*)"$/, '$1');
+  const whole = /^(\d+|\d{1,3}(?:[,. ']\d{3})+)(?:[.,]00?)?$/.exec(id)?.[1];
+  return whole?.replaceAll(/\D/g, '') ?? id;
+}
+
 function platformOf(titles: readonly string[]): Roster['platform'] {
-  if (titles.some((title) => GITHUB.test(title))) return 'GitHub';
-  if (titles.includes('Identifier') && titles.includes('Grade')) return 'Moodle';
-  const isCanvas = /^(Student|LastName)$/.test(titles[0] ?? '') && titles.includes('Section');
-  return isCanvas && titles.includes('ID') ? 'Canvas' : undefined;
+  const has = (title: string) => indexOfTitle(titles, title) >= 0;
+  if (has('github_username')) return 'GitHub';
+  if (has('Identifier') && has('Grade')) return 'Moodle';
+  // "Last name, ID, Section" is a typed list, whose ids aren't Canvas's.
+  const isCanvas = has('Student') || titles.some((title) => /^lastname$/i.test(title));
+  return isCanvas && has('ID') && has('Section') ? 'Canvas' : undefined;
 }
 
 /** `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001` */
 function plainStudent(row: SheetRow): Student {
-  const cells = row.cells.filter(Boolean);
+  const cells = row.cells.filter(Boolean).map(idIn);
   const id = (cells.length > 1 && cells.findLast((cell) => /[\d@]/.test(cell))) || '';
   const name = cells.filter((cell) => cell !== id).join(', ');
   return { ...row, name, id, group: '', aliases: [id], isLate: false };
@@ -86,31 +146,25 @@ function studentIn(
   titles: readonly string[],
   platform: Roster['platform'],
 ): Student {
-  const under = (...columns: readonly RegExp[]) =>
-    columns.flatMap((column) => row.cells.filter((it, i) => it && column.test(titles[i] ?? '')));
-  const [id = ''] = platform === 'GitHub' ? under(GITHUB) : under(ID, IDENTIFIER, LOGIN);
-  const [fullName] = platform === 'GitHub' ? under(IDENTIFIER) : under(FULL_NAME);
-  const [lastName] = under(LAST_NAME, FULL_NAME);
-  const [firstName] = under(FIRST_NAME, FULL_NAME).filter((it) => it !== lastName);
+  const under = (...roles: readonly Role[]) =>
+    roles.flatMap((role) => row.cells.filter((it, i) => it && roleOf(titles[i] ?? '') === role));
+  const ids =
+    platform === 'GitHub' ? under('GitHub login') : under('id', 'identifier', 'number or login');
+  const id = idIn(ids[0] ?? '');
+  const [fullName] = platform === 'GitHub' ? under('identifier') : under('name');
+  const [lastName] = under('last name', 'name');
+  const [firstName] = under('first name', 'name').filter((it) => it !== lastName);
   const hasParts = firstName !== undefined && lastName !== undefined;
   return {
     ...row,
     name: hasParts ? `${firstName} ${lastName}` : (fullName ?? lastName ?? firstName ?? id),
     // Moodle writes "Participant 101".
     id: platform === 'Moodle' ? id.replace(/^\D+/, '') : id,
-    group: under(GROUP)[0] ?? '',
-    aliases: [id, ...under(LOGIN)],
-    isLate: under(/^status$/i).some((status) => /\blate\b/.test(status)),
+    group: under('group')[0] ?? '',
+    aliases: [id, ...under('number or login').map(idIn)],
+    isLate: under('status').some((status) => /\blate\b/i.test(status)),
   };
 }
 
-const FULL_NAME = /^(?:(?:full |student )?names?|students?|person)$/i;
-const IDENTIFIER = /^(?:roster_)?identifier$/i;
-const FIRST_NAME = /^(?:first|given)[ _]?name$/i;
-const LAST_NAME = /^(?:last|family|sur)[ _]?name$/i;
-const GITHUB = /^github_username$/i;
-const ID = /^(?:id|canvas_user_id)$/i;
-const LOGIN =
-  /^(?:sis (?:user|login) id|id number|student (?:id|number)|username|login|e-?mail(?: address)?)$/i;
-const GROUP = /^(?:groups?|group_name|team)$/i;
+const NAMING = new Set<Role | undefined>(['name', 'last name', 'identifier', 'GitHub login']);
 const NEXT = 'mend that list (name, id, group), and run this again';

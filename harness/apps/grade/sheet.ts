@@ -22,7 +22,7 @@ export function rowsIn(file: string, next = MEND): readonly SheetRow[] {
   try {
     const text = savedText(readFileSync(resolve(workingDirectory(), file)));
     if (text.includes('\0')) throw new Error('it looks like a workbook, so save it as CSV');
-    const table = text.replace(/^sep=.$/m, '');
+    const table = text.replace(/^(?:sep=.|```\w*)$/gm, '');
     const delimiter = delimiterOf(table);
     const line = lineOfOpenQuote(table, delimiter);
     if (line) throw new UserError(`${file}, line ${line}: a quote (") isn't closed.`, next);

@@ -27,9 +27,9 @@ import {
   readCorrections,
   uncapped,
 } from '../../apps/grade/corrections.ts';
-import { gradebookFor } from '../../apps/grade/gradebook.ts';
+import { gradebookFor, type GradebookOptions } from '../../apps/grade/gradebook.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
-import { readRoster } from '../../apps/grade/roster.ts';
+import { describeRoster, readRoster } from '../../apps/grade/roster.ts';
 import {
   gradeCheckouts,
   withoutPrivateStories,
@@ -62,6 +62,7 @@ export const command = new Command()
   .option('--roster <file>', 'the class list: everybody on it gets one row', fileName)
   .option('--gradebook <file>', 'write the marks for Canvas or Moodle to import', fileName)
   .option('--assignment <title>', "the column of Canvas's list that the marks are for")
+  .option('--overwrite [ids...]', "replace these students' marks there, or all but the excused")
   .option('--csv <file>', 'write a table for a spreadsheet as well', fileName)
   .option('--feedback <folder>', 'write a page for each person, and one about the class', fileName)
   .option('--show-private', 'with --feedback: show the counterexamples of private guarantees')
@@ -81,12 +82,11 @@ export const command = new Command()
     process.exitCode = (await grade([...checkouts, ...(options.from ?? [])], options)) ? 0 : 1;
   });
 
-interface GradeOptions {
+interface GradeOptions extends GradebookOptions {
   readonly from?: readonly string[];
   readonly only?: readonly string[];
   readonly roster?: string;
   readonly gradebook?: string;
-  readonly assignment?: string;
   readonly csv?: string;
   readonly feedback?: string;
   readonly showPrivate?: boolean;
@@ -133,7 +133,10 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
       `npm run grade ../class -- --roster ${pasted(options.roster)}`,
     );
   const roster = options.roster === undefined ? undefined : readRoster(options.roster);
-  const gradebook = options.gradebook && gradebookFor(roster, options.assignment);
+  if (roster) say(describeRoster(roster));
+  const gradebook = options.gradebook && gradebookFor(roster, options);
+  if (options.overwrite && !gradebook)
+    throw new UserError('--overwrite belongs to --gradebook.', HELP);
   if (options.assignment !== undefined && !(gradebook && roster?.platform === 'Canvas'))
     throw new UserError("--assignment belongs to --gradebook, with Canvas's list.", HELP);
   if (isJoined && roster && !gradebook)
@@ -184,10 +187,10 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   write(options.csv, () => gradeSheet(grades, copies, rowless, options.semicolons ? ';' : ','));
   if (options.csv && !options.semicolons && (1.5).toLocaleString() === '1,5') say(SEMICOLONS);
   if (gradebook) {
-    const { text, unmarked } = gradebook(grades);
+    const { text, sentences } = gradebook(grades);
     write(options.gradebook, () => text);
     say(`Import ${options.gradebook} into ${roster?.platform}.`);
-    if (unmarked.length > 0) say(`It gives no mark, not even 0, to ${unmarked.join('; ')}.`);
+    for (const sentence of sentences) say(sentence);
   }
   write(options.junit, () => junit(first));
   if (submission) write('result.json', () => json(classroom50(first, submission, new Date())));

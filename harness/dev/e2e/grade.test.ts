@@ -47,7 +47,7 @@ describe('npm run grade', () => {
       '王伟;103;A;;Project 1',
       '=Bo;104;A;;Project 1',
       'Cleo;105;A;EX;',
-      'Dan;106;A;;',
+      'Dan;106;A;3;',
     ];
     save(
       at('list.csv'),
@@ -78,6 +78,8 @@ describe('npm run grade', () => {
       at('up.csv'),
       '--assignment',
       'clocks',
+      '--overwrite',
+      '106',
       '--csv',
       at('all.csv'),
     );
@@ -88,7 +90,6 @@ describe('npm run grade', () => {
       '"Lee, Ada","102","A",20',
       '"王伟","103","A",20',
       `"'=Bo","104","A",20`,
-      '"Cleo","105","A","EX"',
       '"Dan","106","A",10',
       '',
     ]);
