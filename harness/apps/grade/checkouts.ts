@@ -8,9 +8,10 @@ import { save } from '../../workspace/system/save.ts';
 import { UserError } from '../../base/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { ARCHIVE, isArchive } from './archive.ts';
+import { type ReturnAddress, returnAddressOf } from './feedback/return-address.ts';
 import { itemAt } from './item.ts';
 import { LeftOut, pathOf, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
-import { uploadNamed, uploadOn } from './platforms.ts';
+import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
 import type { Roster, Student } from './roster.ts';
 import { isSameName, RosterIndex } from './roster-index.ts';
 import { hasHandIns, Search } from './search.ts';
@@ -22,6 +23,7 @@ export interface Enrolment {
   readonly isLate?: boolean | undefined;
   /** The group that handed the work in. */
   readonly group?: string | undefined;
+  readonly returnTo?: ReturnAddress | undefined;
 }
 
 /** Somebody's work. */
@@ -67,17 +69,19 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
       }));
   const names = numbered(rows.map(namerOf(rows)));
   const paths = numbered(rows.map(({ way }) => pathOf(way)));
+  const accounts = new Set(handIns.flatMap(({ upload }) => (upload ? accountOf(upload) : [])));
   const checkouts = rows.map((row: Row, nth): Checkout => {
     const folder = row.trouble ?? row.folder ?? assembled(row, leftOut);
+    const ways = [row, ...row.attempts].map(({ way }) => way);
     return {
       checkout: paths[nth] as string,
       name: names[nth] as string,
       folder,
       taught: row.taught,
       id: row.id || undefined,
-      isLate:
-        row.isLate || [row, ...row.attempts].some(({ way }) => uploadOn(way)?.isLate) || undefined,
+      isLate: row.isLate || ways.some((way) => uploadOn(way)?.isLate) || undefined,
       group: row.group,
+      returnTo: returnAddressOf(ways, accounts, row.group),
     };
   });
   return {

@@ -7,6 +7,7 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
 import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports } from './exports.ts';
+import { ZIP_NAMES } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { type Item, itemsIn, refuse, tried } from './item.ts';
 import { EMPTY, LeftOut, pathOf, TOO_LARGE, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
@@ -193,6 +194,7 @@ function isStray({ isLink, path = '' }: Item, around: Way): boolean {
 
 function isOurs({ name, list }: Item): boolean {
   if (list) return name === 'checks' || name === 'also-right';
+  if (Object.values(ZIP_NAMES).includes(name)) return true;
   return /\.(json|csv|test\.ts)$/.test(name) && uploadNamed(name) === undefined;
 }
 

@@ -199,13 +199,14 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
       typeof folder === 'string' ? [[checkout, folder] as const] : [],
     );
     const isHere = typed.length === 0;
-    await writeFeedback(
+    const aboutZip = await writeFeedback(
       feedback,
       options.showPrivate ? checkouts : checkouts.map(withoutPrivateStories),
       new Map(isHere ? [['here', undefined]] : sources),
       rowless,
     );
     say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
+    for (const sentence of aboutZip) say(sentence);
   }
   return !isIncomplete && grades.every(({ trouble = NOT_HANDED_IN }) => trouble === NOT_HANDED_IN);
 }
@@ -248,8 +249,8 @@ async function graded(
     if (process.stderr.isTTY) say(`grading ${nth + 1} of ${chosen.length}: ${chosen[nth]?.name} …`);
   });
   return chosen.map(
-    ({ checkout, name, id, isLate, group }, nth) =>
-      ({ checkout, name, id, isLate, group, ...grades[nth] }) as Graded,
+    ({ checkout, name, id, isLate, group, returnTo }, nth) =>
+      ({ checkout, name, id, isLate, group, returnTo, ...grades[nth] }) as Graded,
   );
 }
 

@@ -2,6 +2,7 @@ import { sentenceIn } from '../../../engine/story/report.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { knownFailures } from '../../../workspace/exercises/known-failures.ts';
+import type { Mend } from '../../diff/mend.ts';
 import { NOT_HANDED_IN } from '../checkouts.ts';
 import { errorIn, type ExerciseGrade, type Graded } from '../grade-checkout.ts';
 import { markCell, remarksOnMarks, weightsIn } from '../grade-table.ts';
@@ -13,12 +14,12 @@ export interface Listed extends Graded {
   readonly remarks: readonly string[];
 }
 
-/** Code that gets far more points with one step of the solution. */
+/** Code that gets far more points with a few steps of the solution, or might. */
 export interface NearMiss {
   readonly person: Listed;
   readonly grade: ExerciseGrade;
-  readonly step: number;
-  readonly points: number;
+  /** Undefined if our steps can't be tried in it. */
+  readonly mend?: Mend;
 }
 
 /** For the instructor: what needs a look, who has what, and the commonest mistakes. */
@@ -45,7 +46,7 @@ export function classPage(
   return page(
     'The class',
     html`<p>This page has everybody's marks. Each person gets only their own page.</p>
-      ${toLookAt(people, leftOut)} ${nearly(nearMisses, exercises)}
+      ${toLookAt(people, nearMisses, leftOut)} ${nearly(nearMisses, exercises)}
       <h2>Marks</h2>
       <table class="rows">
         <tr>
@@ -66,7 +67,11 @@ export function classPage(
 }
 
 /** The tests can't say what code is worth that doesn't run. */
-function toLookAt(people: readonly Listed[], leftOut: readonly string[]): Html | string {
+function toLookAt(
+  people: readonly Listed[],
+  misses: readonly NearMiss[],
+  leftOut: readonly string[],
+): Html | string {
   const errors = people.flatMap((person) =>
     person.exercises.flatMap((grade) => {
       const error = errorIn(grade);
@@ -79,34 +84,47 @@ function toLookAt(people: readonly Listed[], leftOut: readonly string[]): Html |
   const unread = people
     .filter(({ trouble = NOT_HANDED_IN }) => trouble !== NOT_HANDED_IN)
     .map((person) => html`<li>${linkTo(person)}: ${person.trouble ?? ''}</li>`);
-  if (errors.length + unread.length + leftOut.length === 0) return '';
+  const untried = misses
+    .filter(({ mend }) => mend === undefined)
+    .map(
+      ({ person, grade }) =>
+        html`<li>
+          ${linkTo(person, grade)} has ${markCell(grade)} in ${grade.id}: It may be a near miss, but
+          our steps can't be tried in it.
+        </li>`,
+    );
+  if (errors.length + untried.length + unread.length + leftOut.length === 0) return '';
   return html`<h2>Look at these first</h2>
     <p>
-      This work couldn't run, or was left out. If it's worth more, give it a mark with
+      This work couldn't run, was left out, or has a low mark that one slip may explain. If it's
+      worth more, give it a mark with
       <code>--corrections</code>.
     </p>
     <ul>
-      ${errors}${unread}${leftOut.map((sentence) => html`<li>${sentence}</li>`)}
+      ${errors}${unread}${leftOut.map((sentence) => html`<li>${sentence}</li>`)}${untried}
     </ul>`;
 }
 
 /** The largest gain comes first. */
-function nearly(misses: readonly NearMiss[], exercises: readonly Exercise[]): Html | string {
+function nearly(all: readonly NearMiss[], exercises: readonly Exercise[]): Html | string {
+  const misses = all.flatMap(({ mend, ...miss }) => (mend ? [{ ...miss, ...mend }] : []));
   if (misses.length === 0) return '';
-  const gain = ({ points, grade }: NearMiss) => points - grade.points;
+  const gain = ({ points, grade }: NearMiss & Mend) => points - grade.points;
   const items = misses
     .toSorted((a, b) => gain(b) - gain(a))
-    .map(({ person, grade, step, points }) => {
-      const names = exercises.find(({ id }) => id === grade.id)?.steps[step - 1] ?? [];
+    .map(({ person, grade, steps, points }) => {
+      const exercise = exercises.find(({ id }) => id === grade.id);
+      const names = steps.flatMap((step) => exercise?.steps[step - 1] ?? []);
       return html`<li>
-        ${linkTo(person, grade)} in ${grade.id}: ${grade.points} points, and ${points} with our step
-        ${step}, <code>${names.join(', ')}</code>
+        ${linkTo(person, grade)} in ${grade.id}: ${grade.points} points, and ${points} with our
+        ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}, <code>${names.join(', ')}</code>
       </li>`;
     });
   return html`<h2>Near misses</h2>
     <p>
-      One step costs this work many points. There may be more, because our steps don't fit into all
-      code. Read the step, and if it's only a slip, give a mark with <code>--corrections</code>.
+      This work loses many points in one step, or in steps that share code. There may be more,
+      because our steps don't fit into all code. Read the step, and if it's only a slip, give a mark
+      with <code>--corrections</code>.
     </p>
     <ul>
       ${items}

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import AdmZip from 'adm-zip';
 import { beforeAll, expect, test } from 'vitest';
 import { command } from '../../../dev/e2e/command.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
@@ -111,4 +112,50 @@ test('the page of unfinished work names the steps that are missing', () => {
   expect(textOf(read('Cy.html', folder))).toMatch(
     /aren't written Step 3: QuorumCollector.onTimeout A guarantee/,
   );
+});
+
+test.each([
+  ['canvas', 'ada_101_9001_', 'bobby_102_9002_'],
+  ['moodle', 'Ada_101_assignsubmission_file_/', 'Bobby_102_assignsubmission_file_/'],
+])("the ZIP for %s has each person's own page, and nothing stale", (platform, ada, bobby) => {
+  const folder = makeTemporaryFolder();
+  const grade = (words: string) =>
+    command(['grade', ...words.split(' '), '--feedback', 'in/pages'], { standing: folder });
+  const zip = () => new AdmZip(join(folder, `in/pages/feedback-for-${platform}.zip`));
+  const names = () =>
+    zip()
+      .getEntries()
+      .map(({ entryName }) => entryName);
+  for (const each of [ada, bobby]) save(join(folder, 'in', each + quorum.file), ceil);
+  save(join(folder, 'list.csv'), 'name\nAda\nBobby\nCleo\n');
+  const first = grade('in --only 00 --roster list.csv --json');
+  expect(textOf(first.stderr)).toMatch(/upload feedback-for-.* No page goes through \w+ to Cleo\./);
+  expect(names()).toEqual([`${ada}feedback.html`, `${bobby}feedback.html`]);
+  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 10 of 100');
+  expect(zip().readAsText(`${ada}feedback.html`)).not.toMatch(/bobby|cleo/i);
+
+  rmSync(join(folder, 'in', bobby.endsWith('/') ? bobby : bobby + quorum.file), {
+    recursive: true,
+  });
+  save(join(folder, 'in', ada + quorum.file), right);
+  grade('in --only 00 --roster list.csv');
+  expect(names()).toEqual([`${ada}feedback.html`]);
+  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 100 of 100');
+
+  save(join(folder, 'results.json'), first.stdout);
+  grade('results.json');
+  expect(names()).toHaveLength(2);
+  expect(textOf(read('in/pages/class.html', folder))).toMatch(
+    /Look at these first .* Ada has 10 unsafe in 00-majority-quorum: It may be a near miss/,
+  );
+});
+
+test('a near miss may need several steps that share a helper', () => {
+  const folder = makeTemporaryFolder();
+  const tied = right
+    .replaceAll('resolve(', 'settle(')
+    .replace('return outcome;', 'return undefined;');
+  save(join(folder, 'Di', quorum.id, quorum.file), tied);
+  command(['grade', folder, '--only', '00', '--feedback', folder]);
+  expect(textOf(read('class.html', folder))).toContain('100 with our steps 2, 3');
 });

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { DEFAULT_SEED } from '../../../engine/guarantee/guarantee.ts';
+import { hasSteps } from '../../../attempt/steps.ts';
 import { gitKnows } from '../../../base/git.js';
 import { attemptIn } from '../../../workspace/exercises/attempts-folder.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
@@ -14,14 +15,15 @@ import { mendOf } from '../../diff/mend.ts';
 import { reviewJudged } from '../../diff/review.ts';
 import { likeliestOf } from '../../diff/suspects.ts';
 import { isComparable } from '../digest.ts';
-import { type ExerciseGrade, hangIn, isThere } from '../grade-checkout.ts';
+import { errorIn, type ExerciseGrade, hangIn, isThere } from '../grade-checkout.ts';
 import { classPage, type Listed, type NearMiss } from './class-page.ts';
 import { personPage, type Reviewed } from './person-page.ts';
+import { type Recipient, writeReturnZip } from './return-zip.ts';
 
 export const CLASS_PAGE = 'class.html';
 
 /**
- * Writes a page for each person, and one about the class.
+ * Writes a page for each person, one about the class, and the ZIP for a course platform. Returns what to say about the ZIP.
  *
  * @param sources Where each checkout's attempts are, by its `checkout`. Undefined stands for this one. Results that were
  *   only read from files have none, so their pages lack the code and the picture.
@@ -31,14 +33,15 @@ export async function writeFeedback(
   grades: readonly Omit<Listed, 'file'>[],
   sources: ReadonlyMap<string, string | undefined>,
   leftOut: readonly string[],
-): Promise<void> {
+): Promise<readonly string[]> {
   const version = versionOfKata();
   const taken = new Set([CLASS_PAGE]);
   const people = grades.map((each) => ({ ...each, file: freeName(each.name, taken) }));
   const misses = new Map<Listed, readonly NearMiss[]>(people.map((each) => [each, []]));
-  const waiting = people.values();
+  const recipients: Recipient[] = [];
+  const waiting = people.entries();
   const work = async () => {
-    for (const person of waiting) {
+    for (const [nth, person] of waiting) {
       const reviewed: Reviewed[] = [];
       for (const grade of person.exercises) {
         const isAtHand = sources.has(person.checkout) && isThere(grade);
@@ -48,6 +51,8 @@ export async function writeFeedback(
         );
       }
       save(join(folder, person.file), personPage(person, reviewed, version));
+      const page = personPage({ ...person, name: person.group ?? person.name }, reviewed, version);
+      recipients[nth] = { ...person, page };
       misses.set(person, await nearMissesOf(person, reviewed));
     }
   };
@@ -57,6 +62,7 @@ export async function writeFeedback(
     join(folder, CLASS_PAGE),
     classPage(people, exercises, [...misses.values()].flat(), leftOut, version),
   );
+  return writeReturnZip(folder, recipients);
 }
 
 /** Only for the class page. A project's steps are whole designs, and a corrected mark has had its look. */
@@ -68,9 +74,19 @@ async function nearMissesOf(
   for (const { exercise, grade, code } of all) {
     if (grade.of - grade.points < grade.of * MIN_GAIN || grade.changed?.how === 'corrected')
       continue;
-    if (code === undefined || isProject(exercise) || !isComparable(exercise, code)) continue;
-    const mend = await mendOf(exercise, code, grade.guarantees);
-    if (mend) misses.push({ person, grade, step: mend.step, points: mend.points });
+    if (
+      code === undefined ||
+      isProject(exercise) ||
+      !isComparable(exercise, code) ||
+      !hasSteps(code, exercise.steps)
+    ) {
+      // Unwritten code is no slip, and code that couldn't run is listed anyway.
+      const isViolated = grade.guarantees.some(({ verdict }) => verdict === 'violated');
+      if (isViolated && !errorIn(grade)) misses.push({ person, grade });
+      continue;
+    }
+    const mend = await mendOf(exercise, code, grade.guarantees, { orTied: true });
+    if (mend) misses.push({ person, grade, mend });
   }
   return misses;
 }

@@ -1,0 +1,45 @@
+import type { Way } from '../left-out.ts';
+import { accountOf, uploadNamed } from '../platforms.ts';
+
+/** Where somebody's page has to be in a ZIP, so that a platform's importer gives it to them. Sources: solutions/FEEDBACK.md */
+export interface ReturnAddress {
+  readonly platform: keyof typeof ZIP_NAMES;
+  readonly path: string;
+}
+
+export const ZIP_NAMES = { Canvas: 'feedback-for-canvas.zip', Moodle: 'feedback-for-moodle.zip' };
+
+/**
+ * Undefined if the importer would skip the page, or might give it to somebody else.
+ *
+ * @param ways To all files of one person
+ * @param accounts The ones that are believed to come from a platform
+ */
+export function returnAddressOf(
+  ways: readonly Way[],
+  accounts: ReadonlySet<string>,
+  group: string | undefined,
+): ReturnAddress | undefined {
+  const uploads = ways.flatMap(([, ...names]) => {
+    const whole = names.find(uploadNamed)?.normalize('NFC') ?? '';
+    const upload = uploadNamed(whole);
+    return upload && accounts.has(accountOf(upload)) ? [{ ...upload, whole }] : [];
+  });
+  // Canvas only takes the id of a file in the latest submission.
+  const [latest] = uploads.toSorted((a, b) => b.serial - a.serial);
+  if (latest === undefined || new Set(uploads.map(accountOf)).size > 1) return undefined;
+  const { platform, name, id, file, whole } = latest;
+  if (platform === 'Canvas' && file !== '') {
+    // Canvas shows the feedback under the submitted file's name, so a ZIP has to be answered with a ZIP.
+    const ending = /\.zip$/i.test(file) ? 'zip' : 'html';
+    return { platform, path: `${whole.slice(0, -file.length)}feedback.${ending}` };
+  }
+  // Moodle would read a group's id as some participant's.
+  const isGroupsId = group !== undefined && !name.startsWith(`${group}-`);
+  if (platform !== 'Moodle' || id === '' || isGroupsId) return undefined;
+  // The id has to follow the first underscore. Moodle before 4.1 needs the last one.
+  return {
+    platform,
+    path: `${name.replaceAll('_', ' ')}_${id}_assignsubmission_file_/feedback.html`,
+  };
+}

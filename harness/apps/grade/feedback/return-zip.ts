@@ -1,0 +1,63 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import AdmZip from 'adm-zip';
+import { removeFile } from '../../../base/platform/files.js';
+import { save } from '../../../workspace/system/save.ts';
+import type { Graded } from '../grade-checkout.ts';
+import { ZIP_NAMES } from './return-address.ts';
+
+/** Somebody, and the page that goes back to them. It's headed with their group's name, if they have one. */
+export interface Recipient extends Pick<Graded, 'name' | 'group' | 'returnTo'> {
+  readonly page: string;
+}
+
+/** Writes the ZIP for a platform's importer, in place of an earlier one. Returns what the instructor has to hear. */
+export function writeReturnZip(folder: string, people: readonly Recipient[]): readonly string[] {
+  return Object.entries(ZIP_NAMES).flatMap(([platform, file]) => {
+    const addressed = people.filter(({ returnTo }) => returnTo?.platform === platform);
+    const included = addressed.filter((one) =>
+      people.every((other) => !reaches(one, other) || other.page === one.page),
+    );
+    const missing = people.filter((each) => !included.includes(each)).map(({ name }) => name);
+    const sentences: string[] = [];
+    if (included.length > 0) {
+      save(join(folder, file), zipped(new Map(included.map(entryOf))));
+      sentences.push(`To return the pages, upload ${file} from that folder to ${platform}.`);
+      if (included.some((each) => needsRenaming(each))) sentences.push(RENAME);
+    } else if (existsSync(join(folder, file))) {
+      removeFile(join(folder, file));
+      sentences.push(`${file} had the pages of an earlier run, so it was removed.`);
+    }
+    if (addressed.length > 0 && missing.length > 0)
+      sentences.push(
+        `No page goes through ${platform} to ${missing.join('; ')}. solutions/FEEDBACK.md says why.`,
+      );
+    return sentences;
+  });
+}
+
+/** Whether the other person would get this page too. Canvas gives a comment to the whole group. */
+function reaches({ returnTo, group }: Recipient, other: Recipient): boolean {
+  if (returnTo?.path === other.returnTo?.path) return true;
+  return returnTo?.platform === 'Canvas' && group !== undefined && group === other.group;
+}
+
+function entryOf(person: Recipient): readonly [path: string, content: Buffer] {
+  const { path } = person.returnTo!;
+  const page = Buffer.from((needsRenaming(person) ? FIRST_LINE : '') + person.page);
+  return [path, path.endsWith('.zip') ? zipped(new Map([['feedback.html', page]])) : page];
+}
+
+function needsRenaming({ returnTo }: Recipient): boolean {
+  return returnTo?.platform === 'Canvas' && returnTo.path.endsWith('.html');
+}
+
+function zipped(files: ReadonlyMap<string, Buffer>): Buffer {
+  const zip = new AdmZip();
+  for (const [path, content] of files) zip.addFile(path, content);
+  return zip.toBuffer();
+}
+
+const FIRST_LINE = '<!-- Your feedback: rename this file to feedback.html, and open it. -->\n';
+const RENAME =
+  "Canvas names each page after the file that was handed in. Tell students to rename it to feedback.html, unless it's a ZIP.";
