@@ -7,6 +7,7 @@ import { otherInstaller } from '../base/packages.js';
 import { UserError, reportError } from '../base/user-error.js';
 import { isSamePath } from '../base/platform/real-path.js';
 import { BUNDLE } from './source.js';
+import { hasPrivateHistory } from '../base/private-file.js';
 
 const { npm_command: command, npm_config_local_prefix: project = '.' } = process.env;
 
@@ -27,6 +28,11 @@ try {
 function bundleHistory() {
   if (git('.', ['rev-parse', '--is-shallow-repository']) === 'true')
     throw new UserError("This clone doesn't have all commits.", 'git fetch --unshallow');
+  if (hasPrivateHistory('.'))
+    throw new UserError(
+      "A package has git's history, and yours has private guarantees.",
+      'npm run update -- --hand-out ../for-class, and give people that',
+    );
   mkdirSync('.kata', { recursive: true });
   git('.', ['bundle', 'create', BUNDLE, 'HEAD']);
 }

@@ -4,6 +4,8 @@ import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { markdownIn, type Site } from './markdown.ts';
 import type { Module } from '../../workspace/exercises/course.ts';
+import { withPrivateNotice } from '../../workspace/exercises/private-notice.ts';
+import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 
 /** An exercise's README as HTML: all that people read first, and the hints for each guarantee. */
 export interface Brief {
@@ -12,13 +14,11 @@ export interface Brief {
 }
 
 /** Renders an exercise's README for a page without a terminal. */
-export function briefOf(
-  { readme, folder, minutes, needs = [] }: Exercise & Partial<Module>,
-  site: Site,
-  hasRun: boolean,
-): Brief {
+export function briefOf(exercise: Exercise & Partial<Module>, site: Site, hasRun: boolean): Brief {
+  const { readme, folder, minutes, needs = [] } = exercise;
+  const written = readFileSync(readme, 'utf8');
   const builds = needs.length > 0 ? `, needs ${needs.join(' and ')}` : '';
-  const text = readFileSync(readme, 'utf8')
+  const text = (privatePartOf(exercise) ? withPrivateNotice(written) : written)
     .replaceAll(WATCH_COMMAND, (command) => (hasRun ? WATCH_BUTTON : command))
     .replaceAll(/`npm run hint \d+`/g, '_Hints_, below a failure,');
   // The addresses of links stand at the end, for all parts.

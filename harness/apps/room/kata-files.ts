@@ -5,17 +5,26 @@ import { git } from '../../workspace/exercises/git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { json, type Reply } from './http.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { hasPrivateHistory } from '../../base/private-file.js';
+import { UserError } from '../../base/user-error.js';
 
 /**
  * Everything that a laptop needs to install the kata, for a room without internet: `/kata.git` has the commits of this
  * branch, also later ones, and `/npm/` the packages, as far as npm's cache on this machine has them. Nothing else can be asked for.
  * `root` may be a hand-out. Undefined if it doesn't have all its commits, or git distrusts it.
+ *
+ * @throws UserError if its history has private guarantees
  */
 export function kataFiles(
   root = ROOT,
 ): ((asked: string, host: string) => Reply | undefined) | undefined {
   const repository = distrustOf(root) ? undefined : bareRepository(root);
   if (repository === undefined) return undefined;
+  if (hasPrivateHistory(root))
+    throw new UserError(
+      "People could clone git's history, which has private guarantees.",
+      'npm run update -- --hand-out ../a-new-folder, then npm run room',
+    );
   const refresh = follow(repository, root);
   // npm names it to the scripts that it runs.
   const cache = join(process.env['npm_config_cache'] ?? '', '_cacache', 'content-v2');
@@ -37,7 +46,8 @@ export function kataFiles(
 /** Git can clone it from any server for files, unless some commits are missing. */
 function bareRepository(root: string): string | undefined {
   const folder = join(makeTemporaryFolder(), 'kata.git');
-  const clone = ['clone', '--quiet', '--bare', '--single-branch', '--no-hardlinks', root, folder];
+  // A local clone would copy all objects, also those of other branches and of stashes.
+  const clone = ['clone', '--quiet', '--bare', '--single-branch', '--no-local', root, folder];
   for (const args of [clone, ['--git-dir', folder, 'update-server-info']]) {
     if (git(args, NEXT).exitCode !== 0) return undefined;
   }
@@ -48,17 +58,24 @@ function bareRepository(root: string): string | undefined {
 function follow(repository: string, root: string): () => void {
   const branch = gitKnows(root, 'symbolic-ref', '--quiet', 'HEAD');
   const name = branch ?? 'refs/heads/main';
-  let served: string | undefined;
+  let handled: string | undefined;
   return () => {
     const commit = commitNamed(root, branch ?? 'HEAD') ?? commitNamed(root, 'HEAD');
-    if (commit === served) return;
+    if (commit === handled) return;
+    if (hasPrivateHistory(root, commit)) {
+      handled = commit;
+      process.stderr.write(
+        " Your new commits have private guarantees, so the room doesn't serve them.\n",
+      );
+      return;
+    }
     const steps = [
       ['fetch', '--quiet', '--no-tags', root, `+${commit}:${name}`],
       ['symbolic-ref', 'HEAD', name],
       ['update-server-info'],
     ];
     if (steps.every((args) => git(['--git-dir', repository, ...args], NEXT).exitCode === 0))
-      served = commit;
+      handled = commit;
   };
 }
 

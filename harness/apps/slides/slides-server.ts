@@ -4,6 +4,7 @@ import { createServer } from 'vite';
 import { mine } from './mine.ts';
 import { slidesConfig } from './slides-build.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { PRIVATE_FILE } from '../../base/private-file.js';
 
 export interface SlidesServer {
   readonly url: string;
@@ -25,8 +26,7 @@ export async function serveSlides({
     optimizeDeps: { noDiscovery: true },
     server: {
       port,
-      // Scenes also load reveal.js, the harness and the solutions.
-      fs: { allow: [ROOT, attempts] },
+      fs: { allow: [...SERVED.map((folder) => join(ROOT, folder)), attempts], deny: DENIED },
       // A scene shows why somebody's code doesn't load. Vite would cover the whole deck.
       hmr: { overlay: false },
     },
@@ -36,3 +36,16 @@ export async function serveSlides({
   const { port: own } = (server.httpServer as Server).address() as AddressInfo;
   return { url: `http://localhost:${own}/`, port: own, close: () => server.close() };
 }
+
+/** What decks and scenes load. Other folders may have compiled private guarantees, or people's feedback. */
+const SERVED = ['slides', 'harness', 'exercises', 'solutions', 'node_modules'];
+/** This replaces Vite's own list, so it repeats that. The stars cover an editor's backups. */
+const DENIED = [
+  `*${PRIVATE_FILE}*`,
+  '.env',
+  '.env.*',
+  '*.{crt,pem,key,p12,pfx,cer,der}',
+  '.npmrc',
+  '.yarnrc.yml',
+  '**/.git/**',
+];

@@ -10,6 +10,7 @@ import { serveSlides } from '../../apps/slides/slides-server.ts';
 import { from } from '../options.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { refuseLeaks } from '../../workspace/exercises/private-leaks.ts';
 
 export const command = new Command()
   .description('Shows the decks in the browser.')
@@ -28,6 +29,7 @@ interface SlidesOptions {
 /** Serves the decks until Ctrl-C, or builds or prints them. */
 async function slides({ from, build, pdf }: SlidesOptions): Promise<void> {
   needSolutions();
+  refuseLeaks();
   if (ROOT.includes('#')) throw new UserError(NO_HASH, 'rename it, then npm run slides');
   if (build) {
     await buildSlides(FOLDER);

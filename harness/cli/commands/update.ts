@@ -11,6 +11,7 @@ import { COURSE_FILE } from '../../base/hand-out.js';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
 import { giveAways } from '../../workspace/exercises/give-aways.ts';
+import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 
 export const command = new Command()
   .description('Brings the new kata, and keeps your exercises as you wrote them.')
@@ -34,6 +35,11 @@ async function handOutTo(typed: string): Promise<void> {
   const said = [
     `${typed} ${isNew ? 'has' : 'already has'} your last commit, without the solutions and the slides.${only} From now on, npm run room serves it.`,
   ];
+  const withPrivate = modules.filter((each) => privatePartOf(each)).map(numberOf);
+  if (withPrivate.length > 0)
+    said.push(
+      `The private guarantees of ${withPrivate.join(', ')} stay here. Students are only told that there are some.`,
+    );
   const leaks = giveAways(folder, modules);
   if (leaks.length > 0) {
     const undo =

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { save } from '../system/save.ts';
 import { bundleScript } from './page-script.ts';
 import { ROOT } from '../system/paths.js';
+import { refuseLeaks } from '../exercises/private-leaks.ts';
 
 /**
  * Writes a page as one file that opens from the disk and from any web server. The application's `browser/` folder has its text, its
@@ -16,6 +17,7 @@ export async function writePages(
   pages: readonly { readonly file: string; readonly data: object; readonly hash?: string }[],
   isSite = false,
 ): Promise<void> {
+  refuseLeaks();
   const read = (name: string) => readFileSync(join(ROOT, 'harness', name), 'utf8');
   const folder = `apps/${app}/browser`;
   const [thread, page] = await Promise.all([

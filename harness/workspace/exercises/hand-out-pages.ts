@@ -6,6 +6,8 @@ import { git } from '../../base/git.js';
 import { RULE } from '../../engine/guarantee/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
+import { withPrivateNotice } from './private-notice.ts';
+import { privatePartOf } from './private-tests.ts';
 
 /** Gives a hand-out its grading rule, a README that lists its course, and pages that link to nothing that it lacks. */
 export function writePages(handOut: string, { modules, cap, isCustom }: Course): void {
@@ -14,8 +16,15 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
       `| [${headingOf(each)}](${each.folder}/README.md)${each.isBlank ? ', from a blank class' : ''} | ${each.minutes} | ${each.weight} |`,
   );
   const table = ['| exercise | minutes | weight |', '|---|---|---|', ...rows].join('\n');
+  const withPrivate = modules.filter((each) => privatePartOf(each));
+  for (const { folder } of withPrivate) {
+    const brief = join(handOut, folder, 'README.md');
+    writeFileSync(brief, withPrivateNotice(readFileSync(brief, 'utf8')));
+  }
+  const onTop = `Your instructor also grades ${withPrivate.map(({ id }) => id).join(', ')} with private guarantees, whose points come on top of the public ones.`;
   const rules = [
     ...RULE,
+    ...(withPrivate.length > 0 ? [onTop] : []),
     ...(cap === undefined ? [] : [`Unsafe code gets at most ${cap} % of its exercise's points.`]),
     ...(isCustom ? ["The total is the sum of each exercise's mark times its weight."] : []),
   ].map((line, i) => `${i + 1}. ${line}`);

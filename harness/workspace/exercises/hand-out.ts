@@ -11,6 +11,7 @@ import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
 import { course } from './course.ts';
 import { stubInGit } from './stub-in-git.ts';
+import { refuseCommittedLeaks, refuseLeaks } from './private-leaks.ts';
 
 /**
  * Makes a repository with this checkout's last commit, but only with the course's exercises, and without the answers.
@@ -18,7 +19,8 @@ import { stubInGit } from './stub-in-git.ts';
  * this adds a commit.
  *
  * @returns whether anything has changed, and what the hand-out was before, if there was one
- * @throws UserError if the folder has other files or changes that aren't committed, or an exercise isn't committed
+ * @throws UserError if the folder has other files or changes that aren't committed, an exercise isn't committed, or
+ *   private guarantees would get out
  */
 export async function handOut(folder: string): Promise<{
   readonly isNew: boolean;
@@ -27,6 +29,8 @@ export async function handOut(folder: string): Promise<{
   // An update loads this file, too, and shouldn't wait for the engine.
   const { goodRunOf, saveGoodRun } = await import('./good-run.ts');
   const { writePages } = await import('./hand-out-pages.ts');
+  refuseCommittedLeaks();
+  refuseLeaks();
   const taught = course();
   const [unsaved] = taught.modules.filter((each) => !isCommitted(each));
   if (unsaved !== undefined && taught.isCustom)

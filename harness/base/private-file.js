@@ -1,0 +1,12 @@
+// @ts-check
+import { git } from './git.js';
+
+/** A lecturer's private guarantees, beside a solution. */
+export const PRIVATE_FILE = 'private.test.ts';
+
+/** Whether a clone of this commit would have private guarantees, even deleted ones. */
+export function hasPrivateHistory(/** @type {string} */ folder, commit = 'HEAD') {
+  const paths = `:(glob,icase)**/${PRIVATE_FILE}`;
+  const search = ['rev-list', '-1', '--full-history', '--ignore-missing', commit, '--', paths];
+  return git(folder, search) !== '';
+}
