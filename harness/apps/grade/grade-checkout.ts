@@ -172,15 +172,12 @@ function missingGrade({ id, points }: Pick<GuaranteeGrade, 'id' | 'points'>): Gu
   return { id, verdict: 'error', points: 0, of: points, story: NOT_THERE };
 }
 
-/** A person's grades without the promises and counterexamples of private guarantees. */
-export function withoutPrivateStories<Person extends Grade>(person: Person): Person {
-  const told = (each: GuaranteeGrade) =>
-    each.isPrivate && each.story !== NOT_THERE ? { ...each, story: '' } : each;
-  const exercises = person.exercises.map((each) => ({
-    ...each,
-    guarantees: each.guarantees.map(told),
-  }));
-  return { ...person, exercises };
+/** A grade without the promises and counterexamples of private guarantees. */
+export function withoutPrivateStories(grade: ExerciseGrade): ExerciseGrade {
+  const guarantees = grade.guarantees.map((each) =>
+    each.isPrivate && isThere(grade) ? { ...each, story: '' } : each,
+  );
+  return { ...grade, guarantees };
 }
 
 export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight'>>(

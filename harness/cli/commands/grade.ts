@@ -30,11 +30,7 @@ import {
 import { gradebookFor, type GradebookOptions } from '../../apps/grade/gradebook.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
 import { describeRoster, readRoster } from '../../apps/grade/roster.ts';
-import {
-  gradeCheckouts,
-  withoutPrivateStories,
-  type Graded,
-} from '../../apps/grade/grade-checkout.ts';
+import { gradeCheckouts, type Graded } from '../../apps/grade/grade-checkout.ts';
 import { gradeSheet, gradeTable } from '../../apps/grade/grade-table.ts';
 import { junit } from '../../apps/grade/junit.ts';
 import {
@@ -201,9 +197,10 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     const isHere = typed.length === 0;
     const aboutZip = await writeFeedback(
       feedback,
-      options.showPrivate ? checkouts : checkouts.map(withoutPrivateStories),
+      checkouts,
       new Map(isHere ? [['here', undefined]] : sources),
       rowless,
+      options.showPrivate,
     );
     say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
     for (const sentence of aboutZip) say(sentence);

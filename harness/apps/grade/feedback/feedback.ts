@@ -15,7 +15,13 @@ import { mendOf } from '../../diff/mend.ts';
 import { reviewJudged } from '../../diff/review.ts';
 import { likeliestOf } from '../../diff/suspects.ts';
 import { isComparable } from '../digest.ts';
-import { errorIn, type ExerciseGrade, hangIn, isThere } from '../grade-checkout.ts';
+import {
+  errorIn,
+  type ExerciseGrade,
+  hangIn,
+  isThere,
+  withoutPrivateStories,
+} from '../grade-checkout.ts';
 import { classPage, type Listed, type NearMiss } from './class-page.ts';
 import { personPage, type Reviewed } from './person-page.ts';
 import { type Recipient, writeReturnZip } from './return-zip.ts';
@@ -33,6 +39,7 @@ export async function writeFeedback(
   grades: readonly Omit<Listed, 'file'>[],
   sources: ReadonlyMap<string, string | undefined>,
   leftOut: readonly string[],
+  showsPrivate = false,
 ): Promise<readonly string[]> {
   const version = versionOfKata();
   const taken = new Set([CLASS_PAGE]);
@@ -43,7 +50,9 @@ export async function writeFeedback(
   const work = async () => {
     for (const [nth, person] of waiting) {
       const reviewed: Reviewed[] = [];
-      for (const grade of person.exercises) {
+      for (const grade of showsPrivate
+        ? person.exercises
+        : person.exercises.map(withoutPrivateStories)) {
         const isAtHand = sources.has(person.checkout) && isThere(grade);
         const exercise = findExercise(grade.id);
         reviewed.push(
@@ -85,7 +94,7 @@ async function nearMissesOf(
       if (isViolated && !errorIn(grade)) misses.push({ person, grade });
       continue;
     }
-    const mend = await mendOf(exercise, code, grade.guarantees, { orTied: true });
+    const mend = await mendOf(exercise, code, publicOf(grade), { orTied: true });
     if (mend) misses.push({ person, grade, mend });
   }
   return misses;
@@ -108,7 +117,7 @@ async function review(grade: ExerciseGrade, from: string | undefined): Promise<R
   }
   if (first === undefined || code === undefined) return { exercise, grade, code };
   const step = isComparable(exercise, code)
-    ? likeliestOf((await reviewJudged(exercise, code, grade.guarantees)).steps)
+    ? likeliestOf((await reviewJudged(exercise, code, publicOf(grade))).steps)
     : undefined;
   // A guarantee may need all others to fail again, and with them the one that hangs.
   if (first.verdict !== 'violated' || hangIn(grade)) return { exercise, grade, code, step };
@@ -116,6 +125,11 @@ async function review(grade: ExerciseGrade, from: string | undefined): Promise<R
   const outcome = again?.guarantees[0];
   const recording = await record(exercise, outcome, { from });
   return { exercise, grade, code, step, trace: outcome?.picture?.trace, recording };
+}
+
+/** The brief only knows the steps of these guarantees. */
+function publicOf({ guarantees }: ExerciseGrade): ExerciseGrade['guarantees'] {
+  return guarantees.filter(({ isPrivate }) => !isPrivate);
 }
 
 /** A file name that any system takes, and that differs from the taken ones in more than its case. */
