@@ -144,13 +144,7 @@ async function gradeOf(
     id: exercise.id,
     points: points + sum.points,
     of: sumOf(all).of,
-    why:
-      result && sum.of > 0
-        ? [
-            ...why,
-            `Private guarantees add ${sum.points} of ${sum.of} points to the ${points} that npm test shows.`,
-          ]
-        : why,
+    why,
     unsafe:
       unsafe ??
       outcomes?.find(

@@ -72,7 +72,9 @@ export function gradebookFor(
           : `Replaced: ${called(student)} had ${old}, and gets ${mark}.`,
       );
     if (differences.some((it) => it.isKept))
-      sentences.push("To replace a kept mark, add --overwrite and that student's id.");
+      sentences.push(
+        "To replace a kept mark, add --overwrite and that student's id. Feedback pages show the new mark either way.",
+      );
     const unmarked = roster.students.filter(({ id }) => !marked.has(id));
     if (unmarked.length > 0)
       sentences.push(

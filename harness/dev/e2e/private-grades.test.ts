@@ -38,6 +38,28 @@ test("the manual's private guarantee counts, and feedback shows its counterexamp
   ).toContain('private.test.ts:6');
 });
 
+test('grading a late submission leaves the pages of the others', () => {
+  write(PRIVATE, EXAMPLE);
+  write('list.csv', 'name\nada\nbob\n');
+  const gradeOnly = (name: string) => {
+    write(`only-${name}/${name}/majority-quorum.ts`, solution);
+    return kata.told(
+      'grade',
+      `only-${name}`,
+      '--only',
+      '00',
+      '--roster',
+      'list.csv',
+      '--feedback',
+      'both',
+    );
+  };
+  gradeOnly('ada');
+  expect(gradeOnly('bob').said).toContain('This run has no work of ada.');
+  for (const name of ['ada', 'bob'])
+    expect(kata.read(`both/${name}.html`)).toContain('gave 20 of 20 points');
+});
+
 test.each([
   ['2_501', '2_500', 'fails for the solution'],
   ['example(', 'example((', "can't be compiled"],

@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { DEFAULT_SEED } from '../../../engine/guarantee/guarantee.ts';
@@ -45,6 +46,7 @@ export async function writeFeedback(
   const taken = new Set([CLASS_PAGE]);
   const people = grades.map((each) => ({ ...each, file: freeName(each.name, taken) }));
   const misses = new Map<Listed, readonly NearMiss[]>(people.map((each) => [each, []]));
+  const kept = people.filter((each) => wouldLoseWork(each, join(folder, each.file)));
   const recipients: Recipient[] = [];
   const waiting = people.entries();
   const work = async () => {
@@ -59,19 +61,34 @@ export async function writeFeedback(
           isAtHand ? await review(grade, sources.get(person.checkout)) : { exercise, grade },
         );
       }
-      save(join(folder, person.file), personPage(person, reviewed, version));
+      if (!kept.includes(person))
+        save(join(folder, person.file), personPage(person, reviewed, version));
       const page = personPage({ ...person, name: person.group ?? person.name }, reviewed, version);
       recipients[nth] = { ...person, page };
       misses.set(person, await nearMissesOf(person, reviewed));
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
+  if (kept.length > 0)
+    return [
+      `This run has no work of ${kept.map(({ name }) => name).join('; ')}. So their earlier pages and ${CLASS_PAGE} stay as they were.`,
+      ...(await writeReturnZip(folder, recipients)),
+    ];
   const exercises = grades[0]?.exercises.map(({ id }) => findExercise(id)) ?? [];
   save(
     join(folder, CLASS_PAGE),
     classPage(people, exercises, [...misses.values()].flat(), leftOut, version),
   );
   return writeReturnZip(folder, recipients);
+}
+
+/** Whether a page about somebody's work would become an empty one, as when only a late submission is graded. */
+function wouldLoseWork({ exercises }: Listed, file: string): boolean {
+  return (
+    !exercises.some(isThere) &&
+    existsSync(file) &&
+    readFileSync(file, 'utf8').includes('guarantees hold')
+  );
 }
 
 /** Only for the class page. A project's steps are whole designs, and a corrected mark has had its look. */

@@ -10,7 +10,7 @@ import { Html, html } from '../../../web/html.ts';
 import { turnsHtml } from '../../../web/turns.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
-import { type ExerciseGrade, type Graded, hasMark, isThere } from '../grade-checkout.ts';
+import { type ExerciseGrade, type Graded, hasMark, isThere, sumOf } from '../grade-checkout.ts';
 import type { Step } from '../../diff/suspects.ts';
 import { page, picture } from './page.ts';
 import { NOT_HANDED_IN } from '../checkouts.ts';
@@ -74,12 +74,21 @@ function section(reviewed: Reviewed): Html {
     .map((text, i) => ({ number: i + 1, text }));
   return html`<section id="${exercise.id}">
     <h2>${headingOf(exercise)} <span>${markText(grade)}</span></h2>
-    <p>${grade.why?.join(' ') ?? ''}</p>
+    <p>${[...(grade.why ?? []), ...aboutPrivate(grade)].join(' ')}</p>
     ${grade.comment ? html`<p class="comment"><b>Your instructor:</b> ${grade.comment}</p>` : ''}
     ${unwritten(reviewed)} ${suspect(reviewed)} ${failure(reviewed)} ${scorecard(reviewed)}
     ${isThere(grade) ? guarantees(reviewed) : ''}
     ${lines ? folded(`Your ${exercise.file}`, listing(lines)) : ''}
   </section>`;
+}
+
+function aboutPrivate({ guarantees }: ExerciseGrade): readonly string[] {
+  const { points, of } = sumOf(guarantees.filter(({ isPrivate }) => isPrivate));
+  return of > 0
+    ? [
+        `Your instructor's private guarantees, which npm test doesn't have, gave ${points} of ${of} points.`,
+      ]
+    : [];
 }
 
 /** Only their own lines: the page must not give the solution away. */
