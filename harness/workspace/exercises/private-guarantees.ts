@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
+import { PRIVATE_FILE } from '../../base/private-file.js';
 import { UserError } from '../../base/user-error.js';
 import type { Exercise } from './catalog.ts';
 import { cachedWithTests, compileTests } from './compiled-tests.ts';
@@ -20,7 +21,7 @@ export async function privateGuarantees(exercise: Exercise): Promise<readonly Gu
 /** `what` continues a sentence about the file. */
 export function privateError({ id }: Exercise, what: string): UserError {
   return new UserError(
-    `solutions/${id}/private.test.ts ${what}`,
+    `solutions/${id}/${PRIVATE_FILE} ${what}`,
     `correct it, then npm run grade solutions -- --only ${id}`,
   );
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { PRIVATE_FILE } from '../../base/private-file.js';
 import type { Exercise } from './catalog.ts';
 
 /**
@@ -7,6 +8,6 @@ import type { Exercise } from './catalog.ts';
  * so no hand-out has them.
  */
 export function privatePartOf(exercise: Exercise): Exercise | undefined {
-  const test = join(dirname(exercise.solution), 'private.test.ts');
+  const test = join(dirname(exercise.solution), PRIVATE_FILE);
   return existsSync(test) ? { ...exercise, test } : undefined;
 }
