@@ -46,6 +46,7 @@ export class Connections {
   /** By the client's name and the request's id. */
   readonly #all = new Map<string, Connection>();
   readonly #servers = new Map<Machine, { readonly crashes: number; readonly answer: Server }>();
+  readonly #intercepted = new Set<Machine>();
   /** The number of entries in the trace that `observe` has seen. */
   #observed = 0;
 
@@ -82,8 +83,7 @@ export class Connections {
         else resolve(outcome);
       };
       this.#all.set(client.id + id, connection);
-      for (const end of [client, server])
-        end.intercept ??= (message, from) => this.#receive(message, from, end.id);
+      for (const end of [client, server]) this.#intercept(end);
       client.send(server.id, { type: line, ...preview(request), $request: id });
       this.#fail(connection, 'headers timeout', HEADERS_TIMEOUT_MS);
     });
@@ -109,6 +109,15 @@ export class Connections {
       ? `no process serves that host: add one named '${host}' that calls serve(app)`
       : 'only http: and https: are simulated';
     throw new RuleBroken(`${running.host?.id} called fetch() for ${href}, but ${why}.`);
+  }
+
+  /** Takes HTTP messages out of a machine's inbox, and leaves the rest to other protocols. */
+  #intercept(machine: Machine): void {
+    if (this.#intercepted.has(machine)) return;
+    this.#intercepted.add(machine);
+    const next = machine.intercept;
+    machine.intercept = (message, from) =>
+      this.#receive(message, from, machine.id) || (next?.(message, from) ?? false);
   }
 
   #connectionOf(message: unknown, from: ProcessId, to: ProcessId): Connection | undefined {
