@@ -5,6 +5,7 @@ export { serve } from './http/serve.ts';
 export type { FaultName, System } from '../engine/guarantee/system.ts';
 export { fuzz } from './fuzz.ts';
 export type { FuzzOptions, KeptRun } from './fuzz-options.ts';
+export { isolate } from './isolate.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';
 export type { Operation } from '../engine/linearizability/history.ts';

@@ -20,6 +20,7 @@ import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
 import { count } from '../engine/simulator/show.ts';
 import { checkCounts, messageFor, outcomeOf, passed, test } from './outcome.ts';
+import { Progress } from './progress.ts';
 
 export interface ModelCheckOptions {
   /** How often each kind of fault may happen in one run. Default: 1. */
@@ -63,6 +64,8 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
     const budget = (...some: FaultKind[]) =>
       some.some((kind) => kinds.includes(kind)) ? faults : 0;
     const unseen = new Set(Object.keys(sometimes));
+    const progress = new Progress();
+    let judged = 0;
     let hasEnded = false;
     const model: Exploration = {
       processes,
@@ -80,6 +83,8 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         next: () => 0,
         ...(eventually && { end: () => {} }),
         state(all, moment) {
+          if (++judged % CHECKS_PER_LOOK === 0)
+            progress.report(() => `modelCheck: ${count(judged)} checks`);
           demand(system, 'invariant', [all, []]);
           tickOff(system, unseen, [all, []]);
           if (moment !== 'any') demand(system, 'eventually', [all, []]);
@@ -108,6 +113,9 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
     return { states: explored.states, tried: passed('modelCheck', tried) };
   });
 }
+
+/** A look at the clock for each state would slow the search. */
+const CHECKS_PER_LOOK = 100;
 
 function callsOf(system: AnySystem): NonNullable<Exploration['calls']> {
   const calls = methodsOf(system).flatMap(({ args, callsWith }) => {

@@ -48,7 +48,8 @@ let queue: Promise<unknown> = Promise.resolve();
 export const remarks = new Set<string>();
 
 function withRemarks(text: string): string {
-  return [text, ...[...remarks].flatMap((remark) => wrap(remark, 80))].join('\n');
+  const lines = [...remarks].flatMap((remark) => remark.split('\n'));
+  return [text, ...lines.map((line) => wrap(line, 80).join('\n'))].join('\n');
 }
 
 export function outcomeOf(check: Check): Outcome {

@@ -1,0 +1,148 @@
+import { Hono } from 'hono';
+import { describe, expect, test, vi } from 'vitest';
+import { fuzz, type FuzzOptions, modelCheck, Process, serve, Service } from './index.ts';
+
+type Handler = (request: Request, charge: () => void) => Response | Promise<Response>;
+
+const post = (body = 'tea') => fetch('http://billing/charges', { method: 'POST', body });
+const ok = () => new Response();
+const down = () => Promise.reject(new Error('down'));
+
+/** What fuzz prints or throws, in one line. */
+async function told(pay: () => unknown, handler: Handler = ok, more = {}, options?: FuzzOptions) {
+  class Shop extends Service {
+    pay = async () => void (await pay());
+    health(): void {}
+  }
+  class Billing extends Service {
+    charges = 0;
+    override start(): void {
+      serve((request: Request) => handler(request, () => this.charges++));
+    }
+  }
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const text: string = await fuzz(
+    {
+      processes: { shop: Shop, billing: Billing },
+      calls: { shop: { pay: [undefined], health: [undefined] } },
+      mayReject: () => true,
+      invariant: ({ billing }) => billing.charges <= 1 || 'charged twice',
+      ...more,
+    },
+    { runs: 20, storms: 0, ...options },
+  ).then(
+    () => log.mock.lastCall?.[0],
+    (error: Error) => error.message,
+  );
+  log.mockRestore();
+  return text.replaceAll(/\s+/g, ' ');
+}
+
+function deduplicating(seen = new Set<string>()): Handler {
+  return async (request, charge) => {
+    const key = await request.text();
+    if (!seen.has(key)) charge();
+    seen.add(key);
+    return ok();
+  };
+}
+
+const QUIET_PASS = /^fuzz passed(?!.*Warning)/;
+
+describe('state that outlives a run', () => {
+  test('a limit that is reached late is refused, with the event and the remedy', async () => {
+    let left = 15;
+    expect(await told(() => (left-- > 0 ? post() : down()))).toMatch(
+      /^A run went differently.*First: .*shop sends billing.*Again: .*pay fails: down.*isolate\(\)/,
+    );
+  });
+
+  test('a memoized token is refused', async () => {
+    let token: unknown;
+    const pay = async () => post(`${(token ??= (await post('login')).status)}`);
+    expect(await told(pay)).toMatch(/^A run went differently.*First: .*login/);
+  });
+
+  const calls = [{ id: 'shop', method: 'pay', atMs: 0 }];
+  const replay = { seed: 1, isStorm: true, durationMs: 100, calls, faults: [] };
+  test.each([{}, { replay }])('a set of random keys is refused (%#)', async (options) => {
+    expect(await told(() => post(crypto.randomUUID()), deduplicating(), {}, options)).toMatch(
+      /^A run went differently.*charges is 1 Again: .*charges is 0/,
+    );
+  });
+
+  test('a violation that only comes from earlier runs is no counterexample', async () => {
+    let paid = 0;
+    expect(await told(() => paid++, ok, { invariant: () => paid < 10 })).toMatch(
+      /^A run passed, but failed when we repeated it.*outlives a run/,
+    );
+  });
+
+  test('a failure that vanishes shows what differed', async () => {
+    expect(await told(() => post('a').then(() => post('b')), deduplicating())).toMatch(
+      /^A run failed, but not when we repeated it.*First: .*Again: /,
+    );
+  });
+
+  test('a logged metric and a lazily built router pass', async () => {
+    let requests = 0;
+    const app = new Hono().post('/charges', ok);
+    const pay = () => post().then(() => console.info(requests++));
+    expect(await told(pay, (request) => app.fetch(request))).toMatch(QUIET_PASS);
+  });
+
+  test('a lazy random id passes, although it shifts the jitter', async () => {
+    let id: string | undefined;
+    const pay = async () => {
+      await post((id ??= crypto.randomUUID()) + crypto.randomUUID());
+      setTimeout(() => {}, Math.random() * 1_000);
+    };
+    expect(await told(pay)).toMatch(QUIET_PASS);
+  });
+
+  test('ids from a counter pass, and are named', async () => {
+    let id = 0;
+    expect(await told(() => post(`id-${id++}`))).toMatch(/^fuzz passed.*Warning.*id-0.*id-1/);
+  });
+
+  test('modelCheck refuses it, too', async () => {
+    const seen = new Set<string>();
+    class Billing extends Process {
+      charges = 0;
+      receive(): void {}
+      charge(key: string): void {
+        if (!seen.has(key)) this.charges++;
+        seen.add(key);
+      }
+    }
+    const system = { processes: { a: Billing }, calls: { a: { charge: ['tea'] } } };
+    await expect(modelCheck({ ...system, invariant: () => true })).rejects.toThrow(
+      /variable\s+outside/,
+    );
+  });
+});
+
+describe('work that never got done', () => {
+  const status = (code: number) => () => new Response(null, { status: code });
+
+  test.each([
+    [down, ok, /^shop.pay never returned in any run \(pay fails: down\)/],
+    [() => new Promise(() => {}), ok, /^shop.pay never returned in any run,/],
+    [post, status(404), /^billing answered all 20 requests with 404/],
+    [post, down, /^billing answered all 20 requests with 500 \(.*throws: down\)/],
+    [post, status(503), /^fuzz passed.*Warning: billing answered all 20 requests with 503/],
+    [() => new Promise(() => setInterval(ok, 2_000)), ok, /^fuzz passed.*Warning: shop.pay never/],
+  ])('is named although another method returns (%#)', async (pay, handler, expected) => {
+    expect(await told(pay, handler)).toMatch(expected);
+  });
+
+  test('is only a warning if sometimes says what has to happen', async () => {
+    const sometimes = { 'a call': (_: object, history: unknown[]) => history.length > 0 };
+    expect(await told(down, ok, { sometimes })).toMatch(/^fuzz passed.*Warning: shop.pay never/);
+  });
+
+  test('is a warning if it only gets done in another phase', async () => {
+    const slow = () => new Promise((resolve) => setTimeout(resolve, 30_000));
+    expect(await told(slow, ok, {}, { storms: 3 })).toMatch(/^fuzz passed.* in any plain run/);
+  });
+});

@@ -1,0 +1,71 @@
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Hono } from 'hono';
+import { afterAll, expect, test } from 'vitest';
+import { remove } from '../base/platform/files.js';
+import { STATE_DIR } from '../workspace/system/paths.js';
+import { fuzz, isolate, Service } from './index.ts';
+
+mkdirSync(STATE_DIR, { recursive: true });
+const folder = mkdtempSync(join(STATE_DIR, 'isolate-'));
+afterAll(() => remove(folder));
+
+function saved(name: string, ...lines: string[]): URL {
+  writeFileSync(join(folder, name), lines.join('\n'));
+  return pathToFileURL(join(folder, name));
+}
+
+const keys = saved(
+  'keys.ts',
+  'interface Unused {}',
+  'export const seen = new Set<string>();',
+  'export const url = import.meta.url;',
+  "export function fail(): never { throw new Error('no'); }",
+);
+const billing = await isolate<{ seen: Set<string>; url: string; app: unknown; fail(): never }>(
+  saved(
+    'billing.ts',
+    "import { Hono } from 'hono';",
+    "export * from './keys.js';",
+    'export const app = new Hono();',
+  ),
+);
+
+test('own modules are new each time, and packages are shared', () => {
+  expect(billing().seen).not.toBe(billing().seen);
+  expect(billing().app).toBeInstanceOf(Hono);
+});
+
+test('a module keeps its URL, and its lines in a stack', () => {
+  expect(billing().url).toBe(keys.href);
+  const stack = expect.stringContaining(`${join(folder, 'keys.ts')}:4:`);
+  expect(billing().fail).toThrow(expect.objectContaining({ stack }));
+});
+
+test("a crash takes a module's state", async () => {
+  class Billing extends Service {
+    readonly #module = billing();
+    charges = this.disk.read<number>('charges') ?? 0;
+    charge(key: string): void {
+      if (!this.#module.seen.has(key)) this.disk.write('charges', ++this.charges);
+      this.#module.seen.add(key);
+    }
+  }
+  const result = fuzz({
+    processes: { a: Billing },
+    calls: { a: { charge: ['tea', 'tea'] } },
+    faults: ['crash'],
+    invariant: ({ a }) => a.charges <= 1 || 'charged twice',
+  });
+  await expect(result).rejects.toThrow(/^invariant failed: charged twice.*restarts/s);
+});
+
+test.each([
+  ["needs a file's URL", './keys.ts' as never],
+  ["can't find", new URL('gone.ts', keys)],
+  ["imports './gone.ts', which isn't there", saved('lost.ts', "import './gone.ts';")],
+  ['a top-level await. Move', saved('waits.ts', 'export const one = await 1;')],
+])('bad input gets a sentence: %s', async (sentence, url) => {
+  await expect(isolate(url)).rejects.toThrow(sentence);
+});

@@ -1,0 +1,53 @@
+import { existsSync } from 'node:fs';
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { compileFunction } from 'node:vm';
+import { bundleOwnModules } from './own-modules.ts';
+
+/**
+ * Prepares a module of your project. Each call of the result evaluates it anew, with the project's modules that it
+ * imports, and returns its exports. Packages stay shared.
+ *
+ * Call the result in a process, as in `#shop = shop()`, and a crash takes the modules' state as it would in production.
+ */
+export async function isolate<Exports>(url: { readonly href: string }): Promise<() => Exports> {
+  if (!url?.href?.startsWith('file:'))
+    throw new Error("isolate() needs a file's URL, such as new URL('./shop.ts', import.meta.url).");
+  const file = fileURLToPath(url.href);
+  if (!existsSync(file)) throw new Error(`isolate() can't find ${file}, so check its path.`);
+  const { code, map, given } = await bundleOwnModules(file);
+  const filename = `kata-isolate-${bundles.length}`;
+  bundles.push({ folder: dirname(file), map: new SourceMap(map as SourceMapPayload) });
+  mapStacks();
+  const evaluate = compileFunction(code, ['exports', ...given.keys()], { filename });
+  return () => {
+    const exports = {};
+    evaluate(exports, ...given.values());
+    return exports as Exports;
+  };
+}
+
+const bundles: { readonly folder: string; readonly map: SourceMap }[] = [];
+let mapping: typeof Error.prepareStackTrace | undefined;
+
+/** Makes stacks name the sources. Node's own source maps wouldn't do, because vitest replaces this hook. */
+function mapStacks(): void {
+  const prepare = Error.prepareStackTrace;
+  if (mapping !== undefined && prepare === mapping) return;
+  mapping = (error, sites) => {
+    const stack: unknown = prepare ? prepare(error, sites) : [error, ...sites].join('\n    at ');
+    return typeof stack === 'string' ? stack.replaceAll(PLACE, sourceOf) : stack;
+  };
+  Error.prepareStackTrace = mapping;
+}
+
+function sourceOf(place: string, nth: string, line: string, column: string): string {
+  const bundle = bundles[Number(nth)];
+  const entry = bundle?.map.findEntry(Number(line) - 1, Number(column) - 1);
+  if (!bundle || !entry || !('originalSource' in entry) || !entry.originalSource) return place;
+  const file = resolve(bundle.folder, entry.originalSource);
+  return `${file}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
+}
+
+const PLACE = /kata-isolate-(\d+):(\d+):(\d+)/g;

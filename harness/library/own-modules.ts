@@ -1,0 +1,116 @@
+import { createRequire, isBuiltin } from 'node:module';
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
+// oxlint-disable-next-line no-restricted-imports -- Only its types, and no published type has them.
+import type * as Vite from 'vite';
+import { messageOf } from '../engine/simulator/show.ts';
+
+interface Bundle {
+  /** The body of a function that fills `exports`. */
+  readonly code: string;
+  /** Its source map, with paths from the entry's folder. */
+  readonly map: unknown;
+  /** The function's other parameters, with their values: packages, and each module's `import.meta`. */
+  readonly given: ReadonlyMap<string, unknown>;
+}
+
+/** Bundles a module and the project's modules that it imports, with the project's vite. Nothing is written. */
+export async function bundleOwnModules(file: string): Promise<Bundle> {
+  const { build, version } = await viteFor(file);
+  const given = new Map<string, unknown>();
+  const oneFile = parseInt(version) < 8 ? { inlineDynamicImports: true } : { codeSplitting: false };
+  const hadMode = 'NODE_ENV' in process.env;
+  const restoreMode = () => void (hadMode || delete process.env.NODE_ENV);
+  try {
+    const { output } = (await build({
+      root: dirname(file),
+      configFile: false,
+      envDir: false,
+      publicDir: false,
+      logLevel: 'silent',
+      // vite sets NODE_ENV to 'production', which packages would see when they load.
+      plugins: [{ ...sharingPackages(given), configResolved: restoreMode }],
+      resolve: { tsconfigPaths: true },
+      // A package has to resolve to the file that Node would load, or the test would have another copy.
+      ssr: { noExternal: true, resolve: { conditions: ['node', 'module-sync'], mainFields: [] } },
+      build: {
+        ssr: file,
+        outDir: '.',
+        write: false,
+        target: `node${process.versions.node}`,
+        sourcemap: 'hidden',
+        rollupOptions: { output: { format: 'cjs', exports: 'named', strict: true, ...oneFile } },
+      },
+    })) as Vite.Rolldown.RolldownOutput;
+    return { code: output[0].code, map: JSON.parse(String(output[0].map)), given };
+  } catch (error) {
+    const said = stripVTControlCharacters(messageOf(Object(error).errors?.[0] ?? error));
+    const why = /top-level await/i.test(said) ? TOP_LEVEL_AWAIT : said;
+    throw new Error(`isolate() can't load ${file}: ${why}`, { cause: error });
+  }
+}
+
+async function viteFor(file: string): Promise<typeof Vite> {
+  const { resolve } = createRequire(file);
+  // pnpm only shows vite to vitest.
+  for (const from of [() => file, () => resolve('vitest/package.json')]) {
+    let path: string;
+    try {
+      path = createRequire(from()).resolve('vite/package.json');
+    } catch {
+      continue;
+    }
+    return import(new URL('dist/node/index.js', pathToFileURL(path)).href);
+  }
+  throw new Error('isolate() needs vite, so run: npm install --save-dev vite');
+}
+
+/** Replaces each package by a module that passes on the exports of Node's one copy. */
+function sharingPackages(given: Map<string, unknown>): Vite.Plugin {
+  const sources = new Map<string, string>();
+  const give = (value: unknown) => {
+    // As long as `import.meta`, so that replacing that moves no column.
+    const name = `__kata${String(given.size).padStart(5, '0')}`;
+    given.set(name, value);
+    return name;
+  };
+  return {
+    name: 'isolate',
+    enforce: 'pre',
+    async resolveId(name, importer, options) {
+      if (importer === undefined || name.startsWith('\0')) return undefined;
+      const path = isBuiltin(name) ? name : (await this.resolve(name, importer, options))?.id;
+      if (path === undefined) throw new Error(`${importer} imports '${name}', which isn't there.`);
+      const url = isBuiltin(path) ? path : pathToFileURL(path).href;
+      if (!isBuiltin(path) && !url.includes('/node_modules/') && !url.startsWith(LIBRARY))
+        return undefined;
+      if (path.endsWith('.json')) return undefined;
+      const isRequired = options.kind === 'require-call';
+      const loaded = isRequired ? createRequire(importer)(name) : await import(url);
+      const all = give(loaded);
+      const passOn = (key: string, i: number) =>
+        `const _${i} = /* @__PURE__ */ Reflect.get(${all}, ${JSON.stringify(key)});
+        export { _${i} as ${JSON.stringify(key)} };`;
+      const id = `\0${name}/${all}`;
+      sources.set(
+        id,
+        isRequired ? `module.exports = ${all};` : Object.keys(loaded).map(passOn).join('\n'),
+      );
+      return id;
+    },
+    load: (id) => sources.get(id),
+    transform(code, filename) {
+      if (code.search(META) < 0) return undefined;
+      const url = pathToFileURL(filename).href;
+      const meta = give({ url, filename, dirname: dirname(filename), env: process.env });
+      return { code: code.replaceAll(META, meta), map: null };
+    },
+  };
+}
+
+const META = /\bimport\.meta(?=\.(?:url|filename|dirname|env)\b)/g;
+/** This package is shared even if it's linked from outside node_modules. */
+const LIBRARY = import.meta.url.replace(/[^/]*$/, '');
+const TOP_LEVEL_AWAIT =
+  "a module has a top-level await. Move that into a function, and call it in the process's start().";

@@ -1,0 +1,44 @@
+import { writeSync } from 'node:fs';
+import { inCheck } from '../engine/simulator/running.ts';
+
+/** Taken now, because a test may install fake timers. */
+const { setImmediate } = globalThis;
+const { uptime } = process;
+
+/** The real clock and the screen. Tests replace them. */
+export const terminal = {
+  nowMs: (): number => inCheck('', () => uptime() * 1_000),
+  /** Not through `console`, whose output test runners hold back, and head with the test's name. */
+  print(line: string): void {
+    try {
+      writeSync(2, `${line}\n`);
+    } catch {
+      // A full or closed pipe mustn't fail the search.
+    }
+  },
+};
+
+/** Keeps a long search visible, and lets it be interrupted. */
+export class Progress {
+  readonly #startMs = terminal.nowMs();
+  #printedMs = this.#startMs;
+  #turnedMs = this.#startMs;
+
+  /** Prints where the search is, if a line is due. */
+  report(place: () => string): void {
+    const nowMs = terminal.nowMs();
+    if (nowMs - this.#printedMs < LINE_MS) return;
+    this.#printedMs = nowMs;
+    terminal.print(`${place()}, after ${Math.round((nowMs - this.#startMs) / 1_000)} s`);
+  }
+
+  /** Lets Node's event loop turn if that's due, for signal handlers and a test runner's timeout. Only between runs. */
+  async turn(): Promise<void> {
+    if (terminal.nowMs() - this.#turnedMs < TURN_MS) return;
+    await new Promise((resolve) => setImmediate(resolve));
+    this.#turnedMs = terminal.nowMs();
+  }
+}
+
+const LINE_MS = 5_000;
+const TURN_MS = 100;
