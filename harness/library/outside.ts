@@ -45,8 +45,12 @@ export function siteHere(): Site {
 export function refusal({ who, handler, stack }: Site, what: string): Runaway {
   const from = packageIn(stack);
   if (stack?.includes('node:internal/modules/esm/load:')) what = 'a module that import() loads';
+  const remedy =
+    from?.name === 'pg'
+      ? 'Add a database from postgres() to your processes'
+      : 'Turn that part of it off, or stand in for it';
   const advice = from
-    ? `The package ${from.name} does that at ${from.at}. Turn that part of it off, or stand in for it.`
+    ? `The package ${from.name} does that at ${from.at}. ${remedy}.`
     : 'Do that before fuzz, or replace it with a message, a timer or this.disk.';
   const at = whereIn(stack);
   return new Runaway(

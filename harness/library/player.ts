@@ -11,6 +11,7 @@ import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
+import { Sessions } from './postgres/sessions.ts';
 import type { Tally } from './tally.ts';
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
@@ -32,6 +33,7 @@ export class Player {
     const stops = [this.#awaits.watch(), guardRealNetwork()];
     return () => {
       Connections.current = undefined;
+      Sessions.current = undefined;
       for (const stop of stops) stop();
     };
   }
@@ -56,6 +58,8 @@ export class Player {
     const awaits = this.#awaits;
     const connections = new Connections();
     Connections.current = connections;
+    const sessions = new Sessions();
+    Sessions.current = sessions;
     let events: Iterator<Run> | undefined;
     let run: Run | undefined;
     let from = 0;
@@ -65,6 +69,7 @@ export class Player {
       if (run !== undefined) {
         awaits.endSteps(run.world);
         connections.observe(run.world);
+        sessions.observe(run.world);
       }
       do {
         from = run?.world.trace.length ?? 0;
@@ -72,6 +77,7 @@ export class Player {
         if (done) return false;
         run = value;
         connections.observe(value.world);
+        sessions.observe(value.world);
       } while (!awaits.isPending);
       return true;
     };

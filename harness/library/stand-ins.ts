@@ -30,8 +30,10 @@ let isOn = false;
 export const isSimulated = (): boolean => isOn && running.handler !== '';
 const host = (): Machine => running.host as Machine;
 /** Not from 0, which much code takes for "never". */
-const EPOCH_MS = Date.UTC(2024, 0);
-const now = (): number => EPOCH_MS + Math.floor(host().now());
+export const EPOCH_MS = Date.UTC(2024, 0);
+/** What `Date.now()` says on a machine. */
+export const dateOf = (machine: Machine): number => EPOCH_MS + Math.floor(machine.now());
+const now = (): number => dateOf(host());
 const monotonicMs = (): number => host().now() - host().clock.offsetMs;
 const below = (n: number): number => Math.floor(host().random() * n);
 

@@ -1,15 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { remove } from '../../base/platform/files.js';
-import { realPath } from '../../base/platform/real-path.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copyCheckout } from './copied-checkout.ts';
-import { Folder } from './small-kata.ts';
-
-const NAME = 'patterns-of-distributed-systems-kata';
+import { NAME, projectWithLibrary } from './packed-library.ts';
 
 const PROTOCOL = `import { fuzz, Process } from '${NAME}';
 
@@ -44,24 +40,16 @@ test('red', red);
 `;
 
 test('a project that installs the packed kata gets a library with types and a viewer, and no other package', () => {
-  const kata = copyCheckout({ git: true });
-  const project = new Folder(realPath(mkdtempSync(join(tmpdir(), 'my project '))));
-  onTestFinished(() => [kata.root, project.root].forEach(remove));
-  project.write({
-    'package.json': '{ "type": "module" }',
-    'bank.ts': PROTOCOL,
-    'bank.test.js': TESTS,
-  });
+  const project = projectWithLibrary();
+  onTestFinished(() => remove(project.root));
+  project.write({ 'bank.ts': PROTOCOL, 'bank.test.js': TESTS });
 
-  const packed = new Folder(kata.root).run('npm', ['pack', '--silent']);
-  project.write({ 'kata.tgz': new Folder(kata.root).read(packed) });
-  project.run('npm', ['install', '--save-dev', './kata.tgz', '--cache=cache']);
   const installed = readdirSync(join(project.root, 'node_modules'));
   expect(installed.filter((name) => !name.startsWith('.'))).toEqual([NAME]);
   expect(project.read(`node_modules/${NAME}/.kata/library/LICENSES.txt`)).toMatch(
     /contains fast-check\.\s+MIT License/,
   );
-  expect(project.read(`node_modules/${NAME}/harness/library/REFERENCE.md`)).toContain('## HTTP');
+  expect(project.read(`node_modules/${NAME}/harness/library/HTTP.md`)).toContain('# HTTP');
 
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), 'bank.ts', '--strict', '--module'];
   expect(project.run(process.execPath, [...tsc, 'preserve', '--noEmit'])).toBe('');

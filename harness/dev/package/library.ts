@@ -9,19 +9,25 @@ import { UserError } from '../../base/user-error.js';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 
-/** Builds what `exports` in package.json names: one file that needs no other package, its types, and the viewer. */
+/** Builds what `exports` in package.json names: one file that needs no other package, its types, the viewer, and the programs of `postgres()`. */
 export async function buildLibrary(): Promise<void> {
   remove(OUT);
-  const { output } = await build({
-    input: ENTRY,
+  const { output } = await bundle('index', 'index.ts');
+  for (const name of ['keeper', 'thread'])
+    await bundle(`postgres-${name}`, `postgres/real/${name}.ts`);
+  writeFileSync(join(OUT, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
+  writeFileSync(join(OUT, VIEWER), await bundleScript(TRACE_SCRIPT));
+  writeTypes();
+}
+
+function bundle(name: string, entry: string) {
+  return build({
+    input: { [name]: join(ROOT, 'harness/library', entry) },
     cwd: ROOT,
     platform: 'node',
     tsconfig: false,
     output: { dir: OUT, codeSplitting: false },
   });
-  writeFileSync(join(OUT, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
-  writeFileSync(join(OUT, VIEWER), await bundleScript(TRACE_SCRIPT));
-  writeTypes();
 }
 
 /** The licence of each package that one of these files belongs to. */
@@ -75,7 +81,6 @@ function writeTypes(): void {
   for (const path of [all, config]) remove(path);
 }
 
-const ENTRY = join(ROOT, 'harness/library/index.ts');
 /** Two folders below the package's root, as stack.ts is below `harness/`. That's how it knows its own lines in a stack. */
 const OUT = join(STATE_DIR, 'library');
 const IMPORT = /(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g;

@@ -1,0 +1,346 @@
+/* oxlint-disable typescript/no-explicit-any -- The kata installs neither pg nor drizzle, so it doesn't have their types. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, symlinkSync, watch } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { remove } from '../../base/platform/files.js';
+import type * as Library from '../../library/index.ts';
+import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { NAME, projectWithLibrary } from './packed-library.ts';
+import type { Folder } from './small-kata.ts';
+
+type Sql = (text: string | object, parameters?: unknown[]) => Promise<any[]>;
+type Work = (pool: any, id: string) => Promise<unknown>;
+type Rows = Library.Postgres['rows'];
+
+const SCHEMA = `
+  create table accounts (id int primary key, balance int);
+  create table payouts (n serial, id uuid default gen_random_uuid(), at timestamptz default current_timestamp,
+    account int references accounts, key text unique);`;
+const SEED = 'insert into accounts values (1, 100), (2, 100)';
+const ONCE = { runs: 1, storms: 0 };
+const BROKEN = /ECONN|ETIMEDOUT|Connection terminated|not queryable/;
+
+let project: Folder;
+let load: NodeJS.Require;
+let library: typeof Library;
+let url: string;
+let Db: Awaited<ReturnType<typeof Library.postgres>>;
+
+const ignore = () => {};
+const sleep = (virtualMs: number) => new Promise((resolve) => setTimeout(resolve, virtualMs));
+const makePool = (config?: object) =>
+  new (load('pg').Pool)(config)
+    .on('error', ignore)
+    .on('connect', (client: any) => client.on('error', ignore));
+
+async function transaction<T>(pool: any, work: (sql: Sql) => Promise<T>, begin = 'begin') {
+  const client = await pool.connect();
+  try {
+    await client.query(begin);
+    const result = await work(async (...args) => (await client.query(...args)).rows);
+    await client.query('commit');
+    client.release();
+    return result;
+  } catch (error) {
+    client.release(error);
+    throw error;
+  }
+}
+
+/** Each client does the work once. */
+function systemOf(work: Work, holds: (rows: Rows) => boolean, clients = ['a', 'b']): any {
+  class App extends library.Service {
+    #pool = makePool({ host: 'not.used.invalid', ssl: true });
+    work = () => work(this.#pool, this.id);
+  }
+  return {
+    processes: { db: Db, ...Object.fromEntries(clients.map((id) => [id, App])) },
+    calls: Object.fromEntries(clients.map((id) => [id, { work: [undefined] }])),
+    faults: ['lose', 'duplicate', 'delay', 'partition', 'pause', 'crash'],
+    mayReject: (error: any) => BROKEN.test(`${error.cause ?? error}`) || error.code === '40001',
+    invariant: ({ db }: any) => holds(db.rows.bind(db)),
+  };
+}
+
+/** The message of a failure, on one line. */
+const failureOf = (promise: Promise<unknown>) =>
+  promise.then(
+    () => 'no failure',
+    (error: Error) => error.message.replaceAll(/\s+/g, ' '),
+  );
+
+/** What one client's work returns in a run without faults. */
+async function resultOf(work: Work, db = Db): Promise<any> {
+  let result: unknown;
+  const keep: Work = async (...args) => void (result = await work(...args));
+  const { processes, calls, invariant } = systemOf(keep, () => true, ['a']);
+  await library.fuzz({ processes: { ...processes, db }, calls, invariant }, ONCE);
+  return result;
+}
+
+async function onServer(sql: string, address = url): Promise<any[]> {
+  const pool = makePool({ connectionString: address });
+  return (await pool.query(sql).finally(() => pool.end())).rows;
+}
+
+describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
+  const undos: Undo[] = [];
+  const log = vi.spyOn(console, 'log').mockImplementation(ignore);
+
+  beforeAll(async () => {
+    project = projectWithLibrary('pg@8.23.1', 'drizzle-orm@0.45.4');
+    undos.push(() => remove(project.root));
+    load = createRequire(join(project.root, 'package.json'));
+    library = load(NAME);
+    url = await startServer(undos);
+    Db = await library.postgres({ schema: SCHEMA, seed: SEED, url });
+    undos.push(Db.stop);
+  });
+  afterAll(async () => {
+    for (const undo of undos.toReversed()) await undo();
+  });
+
+  test('the example of the manual prints what it says, on a throwaway server', () => {
+    const page = readFileSync(join(ROOT, 'harness/library/POSTGRES.md'), 'utf8');
+    const [code, screen = ''] = [...page.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(
+      ([, all]) => all,
+    );
+    project.write({ 'bank.test.ts': code });
+    const vitest = 'node_modules/vitest';
+    symlinkSync(join(ROOT, vitest), join(project.root, vitest), 'junction');
+    const said = project.run(process.execPath, [`${vitest}/vitest.mjs`, 'run'], { NO_COLOR: '1' });
+    expect(said).toContain(screen.replaceAll(/\s+/g, ' '));
+  });
+
+  const isCovered = (rows: Rows) => rows('select sum(balance) from accounts')[0].sum >= 0;
+  const BUGS: Record<string, [make: (isRight: boolean) => object, shows: RegExp]> = {
+    'a missing FOR UPDATE, through drizzle': [
+      (isRight) => {
+        const { pgTable, integer } = load('drizzle-orm/pg-core');
+        const { drizzle } = load('drizzle-orm/node-postgres');
+        const { sql } = load('drizzle-orm');
+        const accounts = pgTable('accounts', { balance: integer() });
+        const withdraw = async (tx: any) => {
+          const read = tx.select().from(accounts);
+          const [{ balance }] = await (isRight ? read.for('update') : read);
+          if (balance >= 60) await tx.update(accounts).set({ balance: sql`balance - ${60}` });
+        };
+        return systemOf((pool) => drizzle(pool).transaction(withdraw), isCovered);
+      },
+      /select balance from accounts.*select balance from accounts.*balance - 60/,
+    ],
+    'write skew under REPEATABLE READ': [
+      (isRight) =>
+        systemOf((pool, id) => {
+          const withdraw = async (sql: Sql) => {
+            const [{ sum }] = await sql('select sum(balance) from accounts');
+            if (sum >= 150)
+              await sql('update accounts set balance = -50 where id = $1', [id === 'a' ? 1 : 2]);
+          };
+          const level = isRight ? 'serializable' : 'repeatable read';
+          return transaction(pool, withdraw, `begin isolation level ${level}`);
+        }, isCovered),
+      /repeatable.*sum=200.*sum=200/,
+    ],
+    'a retry after the answer to COMMIT was lost': [
+      (isRight) => {
+        const insert = 'insert into payouts (key) values ($1) on conflict do nothing';
+        const pay = (pool: any) => transaction(pool, (sql) => sql(insert, [isRight ? 'k' : null]));
+        const isPaidOnce = (rows: Rows) => rows('select from payouts').length <= 1;
+        const system = systemOf((pool) => pay(pool).catch(() => pay(pool)), isPaidOnce, ['a']);
+        return { ...system, faults: ['lose'] };
+      },
+      /4th message db→a: lost.*COMMIT.*connection reset.*insert into payouts/,
+    ],
+  };
+
+  test.each(Object.entries(BUGS))('finds %s, and passes the repair', async (_, [make, shows]) => {
+    expect(await failureOf(library.fuzz(make(false) as never))).toMatch(shows);
+    await library.fuzz(make(true) as never, { runs: 30 });
+  });
+
+  test('a run in which one COMMIT frees four waiters replays alike, 20 times of 20', async () => {
+    const pay: Work = (pool, id) =>
+      transaction(pool, async (sql) => {
+        await sql({ name: 'take', text: 'update accounts set balance = balance - 1 where id = 1' });
+        return sql('insert into payouts (key) values ($1) returning *, random()', [id]);
+      });
+    const seen = new Set<string>();
+    const isUnfinished = (rows: Rows) =>
+      rows('table payouts').length < 5 || !seen.add(JSON.stringify(rows('table payouts')));
+    const system = systemOf(pay, isUnfinished, [...'abcde']);
+    const { run } = await library.fuzz(system).catch((error) => error);
+    seen.clear();
+    // A message names its page by a hash of the whole trace.
+    const messages = new Set<string>();
+    for (let nth = 0; nth < 20; nth++)
+      messages.add(await failureOf(library.fuzz(system, { replay: run })));
+    expect([...messages]).toEqual([expect.stringMatching(/^invariant failed.*\.html/)]);
+    expect(seen.size).toBe(1);
+  });
+
+  const lock = (id: number) => `update accounts set balance = balance + 1 where id = ${id}`;
+  const hold = (pool: any, ms: number) =>
+    transaction(pool, (sql) => sql(lock(1)).then(() => sleep(ms)));
+  const codeOf = (promise: Promise<unknown>) =>
+    promise.then(
+      () => 'ok',
+      (error) => error.code ?? error.message,
+    );
+
+  test('one of two deadlocked transactions gives way', async () => {
+    const both = (pool: any, first: number) =>
+      codeOf(transaction(pool, (sql) => sql(lock(first)).then(() => sql(lock(3 - first)))));
+    expect(await resultOf((pool) => Promise.all([both(pool, 1), both(pool, 2)]))).toEqual([
+      '40P01',
+      'ok',
+    ]);
+  });
+
+  test('timeouts count virtual time', async () => {
+    const wait = (pool: any, begin?: string) =>
+      sleep(100).then(() => codeOf(transaction(pool, (sql) => sql(lock(1)), begin)));
+    const codes = await resultOf((pool) =>
+      Promise.all([
+        codeOf(hold(makePool({ idle_in_transaction_session_timeout: 3_000 }), 4_000)),
+        wait(pool, "begin; set local lock_timeout = '1min'"),
+        wait(pool, "begin; set local lock_timeout = '2s'"),
+        wait(makePool({ statement_timeout: 1 })),
+      ]),
+    );
+    expect(codes).toEqual([expect.stringMatching(BROKEN), 'ok', '55P03', '57014']);
+  });
+
+  test('a statement still commits after its client has given up', async () => {
+    const result = await resultOf(async (pool) => {
+      const impatient = sleep(100).then(() => makePool({ query_timeout: 50 }).query(lock(1)));
+      const [code] = await Promise.all([codeOf(impatient), hold(pool, 500)]);
+      return [code, (await pool.query('select balance from accounts where id = 1')).rows];
+    });
+    expect(result).toEqual(['Query read timeout', [{ balance: 102 }]]);
+  });
+
+  test("a migration's defaults, views and triggers get the virtual clock, and each run its seed", async () => {
+    const migration = `create schema "My app";
+      create table "My app".jobs (id int generated always as identity, twice int generated always as (id * 2) stored,
+        made timestamptz default current_timestamp(3), touched timestamptz, note text) partition by list (note);
+      create table rest partition of "My app".jobs default;
+      create view jobs as select *, now() as seen from "My app".jobs;
+      create function touch() returns trigger language plpgsql as 'begin new.touched = NOW(); return new; end';
+      create trigger touch before insert on rest for each row execute function touch()`;
+    const insert = `insert into "My app".jobs (note) values ('now() für') returning note`;
+    const schema = (address: string) => onServer(migration, address);
+    const Migrated = await library.postgres({ schema, seed: insert, url });
+    onTestFinished(Migrated.stop);
+    const work: Work = async (pool) => {
+      await sleep(Date.UTC(2024, 0) + 970 - Date.now());
+      return transaction(pool, (sql) => sql(insert).then(() => sql('table jobs')));
+    };
+    const [seeded, began] = [0, 1_000].map((ms) => new Date(Date.UTC(2024, 0) + ms));
+    const rows = [
+      { id: 1, twice: 2, made: seeded, touched: seeded, seen: began, note: 'now() für' },
+      { id: 2, twice: 4, made: began, touched: began, seen: began, note: 'now() für' },
+    ];
+    expect([await resultOf(work, Migrated), await resultOf(work, Migrated)]).toEqual([rows, rows]);
+  });
+
+  test('a new connection has nothing of an earlier one', async () => {
+    const work: Work = async (pool) => {
+      const { rows } = await pool.query({
+        name: 'look',
+        text: "select current_setting('work_mem') as mem, count(*) from pg_locks where locktype = 'advisory'",
+      });
+      await pool.query(`create table if not exists accounts (); create temp table scrap (n serial primary key);
+        set work_mem = '1MB'; select pg_advisory_lock(1)`);
+      return rows[0];
+    };
+    await resultOf(work);
+    expect(await resultOf(work)).toEqual({ mem: '4MB', count: '0' });
+  });
+
+  test.each([
+    ['listen jobs', "LISTEN can't be simulated"],
+    ['copy accounts from stdin', "COPY can't be simulated"],
+    ['select pg_sleep(1)', 'pg_sleep() takes real time'],
+    ['/* tidy */ drop database template1', 'it changes the server'],
+    ['alter table accounts add note text', 'sent ALTER TABLE, which would outlive its run'],
+    ['drop table payouts', 'sent DROP TABLE'],
+    [{ text: 'table accounts', rows: 1 }, "a cursor of pg can't be simulated"],
+  ])('%j is refused by name, even if the code catches it', async (sql, why) => {
+    expect(await failureOf(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
+  });
+
+  test.each([
+    ['select txid_current() > 0', "txid_current isn't simulated"],
+    ['table acounts', '"acounts" does not exist'],
+  ])('a pass warns of %s', async (sql, warning) => {
+    await resultOf((pool) => pool.query(sql).catch(ignore));
+    expect(log.mock.lastCall?.[0]).toContain(warning);
+  });
+
+  test('a pool without listeners, a mistake in rows() and modelCheck each get a sentence', async () => {
+    const careless: Work = () => hold(new (load('pg').Pool)(), 10);
+    expect(await failureOf(library.fuzz(systemOf(careless, () => true)))).toContain(
+      "an 'error' event without a listener ends Node",
+    );
+    const writing = systemOf(careless, (rows) => rows('delete from payouts').length === 0);
+    expect(await failureOf(library.fuzz(writing))).toContain('cannot execute DELETE');
+    const checking = library.modelCheck({ processes: { db: Db }, invariant: () => true });
+    expect(await failureOf(checking)).toContain('so use fuzz');
+  });
+
+  test("it never changes a database that it didn't create, and removes its own", async () => {
+    await onServer('create table precious as select 1 as n');
+    const databases = () => onServer('select datname from pg_database order by 1');
+    const before = await databases();
+    const open = makePool({ connectionString: url });
+    onTestFinished(() => open.end());
+    const client = await open.connect();
+    const wipe = () => client.query('delete from precious');
+    expect(await failureOf(resultOf(wipe))).toContain('outlives its process');
+    expect(await failureOf(library.postgres({ schema: wipe, url }))).toContain("isn't the test's");
+    client.release();
+    const byUrl = () => codeOf(makePool({ connectionString: url }).query('delete from precious'));
+    expect(await resultOf(byUrl)).toBe('42P01');
+    const schema = 'alter database postgres set work_mem = 64';
+    expect(await failureOf(library.postgres({ schema, url }))).toContain('more than its own');
+    await (await library.postgres({ schema: SCHEMA, url })).stop();
+    expect([await onServer('table precious'), await databases()]).toEqual([[{ n: 1 }], before]);
+  });
+
+  test('bad options, and a machine without PostgreSQL, get one sentence', async () => {
+    const told = (options: object) => failureOf(library.postgres({ schema: '', ...options }));
+    expect(await told({ schema: 'create tabel a', url })).toMatch(/^The schema .*"tabel"\.$/);
+    expect(await told({ url: 'localhost' })).toContain('has to look like postgres://');
+    expect(await told({ url: url.replace(/:\w+@/, ':wrong@') })).toContain('authentication failed');
+    await onServer("create user ada password 'a' createdb");
+    expect(await told({ url: url.replace(/\w+:\w+@/, 'ada:a@') })).toContain('a superuser');
+    vi.stubEnv('PG_BIN', project.root);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(await told({})).toMatch(/^There's no PostgreSQL server.*apt install postgresql/);
+  });
+
+  test.runIf(process.platform !== 'win32').each(['SIGINT', 'SIGKILL'])(
+    'no server is left after %s',
+    async (signal) => {
+      const code = `import { postgres } from '${NAME}';
+        let address;
+        await postgres({ schema: (url) => (address = url) });
+        process.stdout.write(address, () => process.stdin.resume());`;
+      project.write({ 'wait.js': code });
+      const child = spawn(process.execPath, ['wait.js'], { cwd: project.root, detached: true });
+      const address = `${await once(child.stdout, 'data')}`;
+      const folder = dirname((await onServer('show data_directory', address))[0].data_directory);
+      const watcher = watch(dirname(folder));
+      // oxlint-disable-next-line no-restricted-properties -- Like Ctrl-C, it signals the whole process group.
+      process.kill(-Number(child.pid), signal);
+      while (existsSync(folder)) await once(watcher, 'change');
+      watcher.close();
+      expect(await codeOf(onServer('select', address))).toBe('ECONNREFUSED');
+    },
+  );
+});

@@ -1,0 +1,107 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { serialize } from 'node:v8';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { Runaway } from '../../engine/simulator/runaway.ts';
+import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
+import type { Actions, Reply, ThreadData } from './real/thread.ts';
+
+/**
+ * A real database. A thread has its sockets, and this one blocks until that answers. So to the simulator, a statement is
+ * a computation that takes no time, and an invariant can read rows without `await`.
+ */
+export class Database {
+  readonly url: string;
+  readonly #keeper: ChildProcess;
+  readonly #thread: Worker;
+  readonly #channel = new MessageChannel();
+  readonly #hasReplied = new Int32Array(new SharedArrayBuffer(4));
+  /** Invariants ask after every step, but few steps commit anything. */
+  readonly #rows = new Map<string, { rows: readonly object[]; onlyAtMs: number | undefined }>();
+  #version = 0;
+  #whyGone: string | undefined;
+
+  /** @throws Error with one sentence, if there's no server */
+  static async create(driver: string, url: string | undefined): Promise<Database> {
+    // Detached, so that Ctrl-C doesn't end it before it has cleaned up.
+    const keeper = spawn(process.execPath, [beside('keeper')], {
+      detached: true,
+      windowsHide: true,
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      env: { ...process.env, NODE_OPTIONS: '' },
+    });
+    keeper.send({ driver, url } satisfies KeeperOrder);
+    const report = await new Promise<KeeperReport>((resolve, reject) => {
+      keeper.on('message', resolve).on('error', reject);
+      keeper.on('disconnect', () => resolve({ error: 'The start of PostgreSQL was interrupted.' }));
+    });
+    if ('error' in report) throw new Error(report.error);
+    keeper.unref();
+    keeper.channel?.unref();
+    const database = new Database(keeper, { driver, url: report.url, isOwnServer: !url });
+    await once(database.#thread, 'message');
+    database.#thread.unref();
+    return database;
+  }
+
+  private constructor(keeper: ChildProcess, data: Omit<ThreadData, 'port' | 'hasReplied'>) {
+    this.url = data.url;
+    this.#keeper = keeper;
+    const port = this.#channel.port2;
+    this.#thread = new Worker(beside('thread'), {
+      workerData: { ...data, port, hasReplied: this.#hasReplied } satisfies ThreadData,
+      transferList: [port],
+      execArgv: [],
+    });
+  }
+
+  /** @throws Runaway if the action fails. An error that a process's statement gets is an answer, and no failure. */
+  ask<Name extends keyof Actions>(
+    name: Name,
+    ...args: Parameters<Actions[Name]>
+  ): Awaited<ReturnType<Actions[Name]>> {
+    if (this.#whyGone === undefined) {
+      Atomics.store(this.#hasReplied, 0, 0);
+      this.#channel.port1.postMessage([name, args]);
+    }
+    // A wake-up may still be meant for the last reply.
+    while (this.#whyGone === undefined && Atomics.load(this.#hasReplied, 0) === 0)
+      if (Atomics.wait(this.#hasReplied, 0, 0, PATIENCE_MS) === 'timed-out')
+        this.#whyGone = `PostgreSQL hasn't answered for ${PATIENCE_MS / 1_000} s. Look for a statement that never ends.`;
+    if (this.#whyGone !== undefined) throw new Runaway(this.#whyGone, 'nowhere');
+    const reply = receiveMessageOnPort(this.#channel.port1)?.message as Reply;
+    if ('error' in reply) throw new Runaway(reply.error);
+    if (reply.version !== this.#version) this.#rows.clear();
+    this.#version = reply.version;
+    return reply.value as never;
+  }
+
+  rows(sql: string, parameters: readonly unknown[], nowMs: number): object[] {
+    const key = parameters.length > 0 ? sql + serialize(parameters).toString('latin1') : sql;
+    let found = this.#rows.get(key);
+    if (found === undefined || (found.onlyAtMs ?? nowMs) !== nowMs) {
+      const { rows, readsClock } = this.ask('rows', sql, parameters, nowMs);
+      found = { rows, onlyAtMs: readsClock ? nowMs : undefined };
+      this.#rows.set(key, found);
+    }
+    return found.rows.map((row) => ({ ...row }));
+  }
+
+  async stop(): Promise<void> {
+    this.#whyGone = 'This database has been stopped. Make another with postgres().';
+    await this.#thread.terminate();
+    if (!this.#keeper.connected) return;
+    this.#keeper.ref();
+    this.#keeper.disconnect();
+    await once(this.#keeper, 'exit');
+  }
+}
+
+/** The build puts the programs of `real/` next to the library's bundle. */
+function beside(name: 'keeper' | 'thread'): string {
+  return fileURLToPath(new URL(`postgres-${name}.js`, import.meta.url));
+}
+
+/** In real time. It's only there to name a server that hangs. */
+const PATIENCE_MS = 120_000;

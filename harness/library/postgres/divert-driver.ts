@@ -1,0 +1,95 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { Machine } from '../../engine/simulator/machine.ts';
+import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
+import { Runaway } from '../../engine/simulator/runaway.ts';
+import { running } from '../../engine/simulator/running.ts';
+import { isSimulated } from '../stand-ins.ts';
+import { type Client, loadDriver } from './driver.ts';
+import { SimulatedSocket } from './socket.ts';
+
+/** Gives `pg` simulated sockets within processes. Its pool, parser and errors stay as they are, and so does all of it elsewhere. */
+export function divertDriver(path: string): void {
+  if (diverted.has(path)) return;
+  diverted.add(path);
+  const pg = loadDriver(path);
+  before(pg.Pool.prototype, 'connect', (pool) => isSimulated() && claim(pool));
+  before(pg.Client.prototype, 'connect', (client) => {
+    if (!isSimulated()) return checkReal(client);
+    claim(client);
+    client.ssl = client.connection.ssl = false;
+    Reflect.set(client.connection, 'stream', new SimulatedSocket(client.host));
+  });
+  before(pg.Client.prototype, 'query', (client) => {
+    if (!isSimulated()) return checkReal(client);
+    // A connection that was opened before `fuzz` leads to somebody's real database.
+    if (Reflect.get(client.connection.stream, '_handle')) refuseSharing();
+    claim(client);
+  });
+  before(pg.Client.prototype, 'emit', checkListener);
+  before(pg.Pool.prototype as Client, 'emit', checkListener);
+}
+
+const diverted = new Set<string>();
+
+function before<T extends object>(
+  prototype: T,
+  method: string,
+  check: (self: T, args: unknown[]) => unknown,
+): void {
+  const real = Reflect.get(prototype, method) as () => unknown;
+  Reflect.set(prototype, method, function (this: T, ...args: unknown[]) {
+    check(this, args);
+    return Reflect.apply(real, this, args);
+  });
+}
+
+/** A pool or a client belongs to the first process that uses it, until that crashes. */
+function claim(used: object): void {
+  const machine = running.host as Machine;
+  if (machine.hasCrashed) return;
+  const owner = owners.get(used);
+  if (owner === undefined) owners.set(used, { machine, crashes: machine.crashes });
+  else if (owner.machine !== machine || owner.crashes !== machine.crashes) refuseSharing();
+}
+
+const owners = new WeakMap<object, { readonly machine: Machine; readonly crashes: number }>();
+
+function refuseSharing(): never {
+  throw new Runaway(
+    `${running.host?.id} uses a pool or a client of pg that outlives its process. Make it in a field, or load its module with isolate().`,
+  );
+}
+
+/** Node would throw the bare error, which looks like a rejection that `mayReject` could allow. */
+function checkListener(emitter: Client, [event, error]: unknown[]): void {
+  if (event !== 'error' || !isSimulated() || emitter.listenerCount('error') > 0) return;
+  const { id, hasCrashed } = running.host as Machine;
+  if (hasCrashed) return;
+  throw new RuleBroken(
+    `pg emitted "${(error as Error).message}" in ${id}, and an 'error' event without a listener ends Node. A pool and its clients each need one: pool.on('error', log).on('connect', (client) => client.on('error', log))`,
+    'nowhere',
+  );
+}
+
+/** Runs a migration, and stops it if it ignores the URL and turns to the database of `DATABASE_URL`, say. */
+export async function onlyReaching(url: string, setUp: (url: string) => unknown): Promise<void> {
+  const scope = new AsyncLocalStorage<string>();
+  scopes.add(scope);
+  try {
+    await scope.run(new URL(url).pathname.slice(1), setUp, url);
+  } finally {
+    // On Node 20, a storage slows every promise down until then.
+    scope.disable();
+    scopes.delete(scope);
+  }
+}
+
+const scopes = new Set<AsyncLocalStorage<string>>();
+
+function checkReal({ database }: Client): void {
+  for (const scope of scopes)
+    if ((scope.getStore() ?? database) !== database)
+      throw new Error(
+        `schema or seed turned to the database "${database}", which isn't the test's. Connect to the URL that the function is given.`,
+      );
+}

@@ -1,0 +1,78 @@
+import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
+import type { Machine } from '../../engine/simulator/machine.ts';
+import { Process, type ProcessId } from '../../engine/simulator/process.ts';
+import { running } from '../../engine/simulator/running.ts';
+import { dateOf, EPOCH_MS } from '../stand-ins.ts';
+import { Database } from './database.ts';
+import { divertDriver, onlyReaching } from './divert-driver.ts';
+import { findDriver } from './driver.ts';
+import { Sessions } from './sessions.ts';
+
+/** SQL, or a function that connects to the new database at this URL. */
+type Setup = string | ((url: string) => unknown);
+
+export interface PostgresOptions {
+  /** Makes the tables, once. */
+  readonly schema: Setup;
+  /** Inserts the rows with which each run begins. */
+  readonly seed?: Setup | undefined;
+  /** A server on which to make a scratch database. Default: a throwaway server from the installed programs. */
+  readonly url?: string | undefined;
+}
+
+/** A database, as invariants see it. */
+export interface Postgres extends Process {
+  /** The committed rows that a query finds, also while the database is down. */
+  // oxlint-disable-next-line typescript/no-explicit-any
+  rows<Row = any>(sql: string, parameters?: readonly unknown[]): Row[];
+}
+
+/**
+ * Makes a real PostgreSQL database, and resolves with its class for the `processes` of `fuzz`. Each statement that
+ * another process sends with `pg` is then a simulated message. The database is removed by `stop()`, or when Node ends.
+ */
+export async function postgres(
+  options: PostgresOptions,
+): Promise<(new () => Postgres) & { stop(): Promise<void> }> {
+  checkKnown('option', Object.keys(typeof options === 'object' ? options : {}), OPTIONS);
+  const { schema, seed = '', url } = options ?? {};
+  if (![schema, seed].every((each) => ['string', 'function'].includes(typeof each)))
+    refuse("schema and seed are SQL or functions, as in postgres({ schema: 'create table …' }).");
+  if (url !== undefined && !(/^postgres(ql)?:\/\//.test(url) && URL.canParse(url)))
+    refuse('url has to look like postgres://user:password@host:5432/postgres.');
+  const driver = findDriver();
+  divertDriver(driver);
+  const database = await Database.create(driver, url);
+  try {
+    database.ask('begin', EPOCH_MS);
+    for (const [name, setup] of Object.entries({ schema, seed })) {
+      if (typeof setup === 'function') await onlyReaching(database.url, setup);
+      database.ask('setUp', name, typeof setup === 'string' ? setup : '');
+    }
+    database.ask('takeSnapshot');
+  } catch (error) {
+    await database.stop();
+    throw error;
+  }
+
+  return class PostgresProcess extends Process {
+    static stop = () => database.stop();
+    readonly #machine = running.host as Machine;
+
+    override start(): void {
+      if (Sessions.current === undefined)
+        refuse("A real database can't be copied for model checking, so use fuzz.");
+      Sessions.current.listen(this.#machine, database);
+    }
+
+    receive(_: unknown, from: ProcessId): void {
+      refuse(`${from} sent ${this.id} a plain message, but a database only answers pg.`);
+    }
+
+    rows<Row>(sql: string, parameters: readonly unknown[] = []): Row[] {
+      return database.rows(sql, parameters, dateOf(this.#machine)) as Row[];
+    }
+  };
+}
+
+const OPTIONS = ['schema', 'seed', 'url'];

@@ -1,0 +1,67 @@
+/**
+ * A program that makes a scratch database, and removes it when its parent has gone. The parent can't do that itself,
+ * because test runners kill their workers.
+ */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { connect } from '../driver.ts';
+import { startServer, type Undo } from './server.ts';
+
+export type KeeperOrder = { readonly driver: string; readonly url: string | undefined };
+export type KeeperReport = { readonly url: string } | { readonly error: string };
+
+/** The first with `drop database … with (force)`. */
+const MIN_VERSION = 13;
+/** In real time, for an address at which nothing answers. */
+const CONNECT_TIMEOUT_MS = 20_000;
+
+const undos: Undo[] = [];
+const ended = new Promise((resolve) => {
+  for (const event of ['disconnect', 'SIGINT', 'SIGTERM', 'SIGHUP']) process.on(event, resolve);
+});
+const [order] = (await once(process, 'message')) as [KeeperOrder];
+let failure: string | undefined;
+try {
+  await tell({ url: await createDatabase(order.url ?? (await startServer(undos))) });
+  await ended;
+} catch (error) {
+  failure = (error as Error).message;
+}
+for (const undo of undos.toReversed()) await undo();
+if (failure !== undefined) await tell({ error: failure });
+process.exit();
+
+function tell(report: KeeperReport): Promise<unknown> {
+  return new Promise((resolve) => process.send?.(report, resolve));
+}
+
+/** Returns the URL of the new database. */
+async function createDatabase(server: string): Promise<string> {
+  const url = new URL(server);
+  const late = new Promise<never>((_, reject) => {
+    setTimeout(reject, CONNECT_TIMEOUT_MS, new Error('no answer'));
+  });
+  const client = await Promise.race([connect(order.driver, server), late]).catch((error) => {
+    throw new Error(
+      `Can't connect to PostgreSQL at ${url.host} (${error.message || error.code}). Check url, or leave it out for a throwaway server.`,
+    );
+  });
+  const { rows } = await client.query(
+    `select where current_setting('is_superuser')::bool and current_setting('server_version_num')::int >= ${MIN_VERSION}0000`,
+  );
+  if (rows.length === 0)
+    throw new Error(
+      `postgres() needs PostgreSQL ${MIN_VERSION} or later, and a superuser to switch its real timers off. Give it the url of a server for tests.`,
+    );
+  const name = `kata_scratch_${randomBytes(8).toString('hex')}`;
+  await client.query(`create database ${name} template template0`);
+  await client.end();
+  if (order.url !== undefined)
+    undos.push(async () => {
+      await (await connect(order.driver, server)).query(`drop database ${name} with (force)`);
+    });
+  url.pathname = name;
+  // Some tools let these win over the path.
+  for (const key of ['database', 'dbname']) url.searchParams.delete(key);
+  return url.href;
+}

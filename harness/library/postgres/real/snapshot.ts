@@ -1,0 +1,82 @@
+import type { Client } from '../driver.ts';
+import { isTheirs } from './stand-ins.ts';
+
+/** The code of the notice that a statement writes to a table. Its message is the table's oid. */
+export const WRITES = 'KATA1';
+/** The code of the error that a statement changes the schema. Its message is the command. */
+export const CHANGES_SCHEMA = 'KATA2';
+
+interface Table {
+  readonly oid: string;
+  readonly name: string;
+  readonly columns: string;
+  /** The tables that TRUNCATE can't leave out: those that refer to it, and its partitions. */
+  readonly dependents: readonly string[];
+}
+
+/**
+ * Copies all rows and sequences, and forbids changes to the schema. Resolves with the function that puts the sequences
+ * and some tables back.
+ */
+export async function takeSnapshot(
+  admin: Client,
+): Promise<(written: Iterable<string>) => Promise<unknown>> {
+  // Switches off triggers and foreign keys for this session, so that rows go back exactly, in any order.
+  await admin.query(`set session_replication_role = replica; set search_path = ''; ${TRIGGERS}`);
+  const tables = new Map<string, Table & { readonly refill: string }>();
+  for (const table of (await admin.query<Table & { kind: string }>(TABLES)).rows) {
+    const { oid, name, columns, kind } = table;
+    const copy = `kata.seed_${oid}`;
+    await admin.query(`create table ${copy} as select ${columns} from only ${name};
+      create trigger kata_writes before insert or update or delete or truncate on ${name} execute function kata.writes();
+      alter table ${name} enable always trigger kata_writes`);
+    // Vacuum and new statistics come in real time, and change the order of unsorted rows.
+    if (kind === 'r') await admin.query(`alter table ${name} set (autovacuum_enabled = off)`);
+    const hasRows = (await admin.query(`select from ${copy} limit 1`)).rows.length > 0;
+    const refill = `insert into ${name} (${columns}) overriding system value table ${copy};`;
+    tables.set(oid, { ...table, refill: hasRows ? refill : '' });
+  }
+  let rewind = '';
+  for (const { name } of (await admin.query<{ name: string }>(SEQUENCES)).rows) {
+    const sql = `select format('select setval(%s, %s, %L);', tableoid, last_value, is_called) as sql from ${name}`;
+    rewind += (await admin.query<{ sql: string }>(sql)).rows[0]?.sql;
+  }
+
+  const restore = (written: Iterable<string>) => {
+    // A set also visits what's added on the way.
+    const oids = new Set(written);
+    for (const oid of oids) tables.get(oid)?.dependents.forEach((each) => oids.add(each));
+    const all = [...oids].flatMap((oid) => tables.get(oid) ?? []);
+    // DELETE would be faster, but the order of unsorted rows would then depend on the gaps that earlier runs have left.
+    const truncate = all.length > 0 ? `truncate ${all.map(({ name }) => name).join()};` : '';
+    return admin.query(truncate + all.map(({ refill }) => refill).join('') + rewind);
+  };
+  await restore(tables.keys());
+  return restore;
+}
+
+const TRIGGERS = `
+  create function kata.writes() returns trigger language plpgsql as $$ begin
+    raise info using errcode = '${WRITES}', message = tg_relid;
+    return null;
+  end $$;
+  create function kata.changes_schema() returns event_trigger language plpgsql as $$ begin
+    if tg_event = 'sql_drop' then
+      perform from pg_event_trigger_dropped_objects() where original and not is_temporary;
+    else
+      perform from pg_event_trigger_ddl_commands() where schema_name is distinct from 'pg_temp';
+    end if;
+    if found then raise using errcode = '${CHANGES_SCHEMA}', message = tg_tag; end if;
+  end $$;
+  create event trigger kata_creates on ddl_command_end execute function kata.changes_schema();
+  create event trigger kata_drops on sql_drop execute function kata.changes_schema()`;
+
+const TABLES = `
+  select oid::text, oid::regclass::text as name, relkind as kind,
+    array_to_string(array(select quote_ident(attname) from pg_attribute
+      where attrelid = t.oid and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ',') as columns,
+    array(select conrelid::text from pg_constraint where confrelid = t.oid
+      union select inhrelid::text from pg_inherits where inhparent = t.oid) as dependents
+  from pg_class t where relkind in ('r', 'p') and ${isTheirs('relnamespace')}`;
+
+const SEQUENCES = `select oid::regclass::text as name from pg_class where relkind = 'S' and ${isTheirs('relnamespace')}`;

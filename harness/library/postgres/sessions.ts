@@ -1,0 +1,318 @@
+import type { Machine } from '../../engine/simulator/machine.ts';
+import { CALM_LATENCY_MS, CUT, LOST } from '../../engine/simulator/network.ts';
+import type { ProcessId } from '../../engine/simulator/process.ts';
+import { Runaway } from '../../engine/simulator/runaway.ts';
+import { running } from '../../engine/simulator/running.ts';
+import type { Simulation } from '../../engine/simulator/simulation.ts';
+import { CODES } from '../../engine/simulator/trace.ts';
+import { remarks } from '../outcome.ts';
+import { type Envelope, nextRequestId } from '../service.ts';
+import { dateOf } from '../stand-ins.ts';
+import type { Database } from './database.ts';
+import type { Outcome } from './real/scheduler.ts';
+import { unsimulatedIn } from './sql.ts';
+import { bytesOf, errorFrame, errorIn, type Frame, type Statement, WELCOME } from './wire.ts';
+import { answerText, withoutValues } from './wording.ts';
+
+export type Failure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
+
+export interface ClientEnd {
+  receive(bytes: Buffer): void;
+  fail(failure: Failure): void;
+}
+
+/** One connection of a client to a database. */
+export interface Session {
+  readonly index: number;
+  /** Tells it from the client's other open connections in a diagram, from 1. */
+  readonly nth: number;
+  readonly client: Machine;
+  readonly server: Machine;
+  readonly database: Database;
+  readonly settings: string;
+  /** Undefined once the client has hung up. */
+  socket: ClientEnd | undefined;
+  /** `abandoned` if the server knows that the client is gone, but has a statement to finish. */
+  onServer: 'unknown' | 'open' | 'abandoned' | 'closed';
+  /** The last that the client has sent, and the last that has reached the server. */
+  latest?: Exchange;
+  lastRun?: Exchange;
+}
+
+/** A statement or a login, and its answer. Their messages only carry what a diagram shows. */
+interface Exchange {
+  readonly id: string;
+  readonly session: Session;
+  readonly statement: Statement | undefined;
+  state: 'sent' | 'running' | 'answered' | 'over';
+  answer?: readonly Frame[];
+  /** The sessions for whose locks it waits. */
+  blockers?: readonly number[];
+}
+
+/** The database connections of one run. Like TCP, it hides duplicates, and turns losses and crashes into errors. */
+export class Sessions {
+  /** Those of the run that is being played. */
+  static current: Sessions | undefined;
+
+  /** Known from the first `await` on. */
+  #world!: Simulation;
+  readonly #databases = new Map<Machine, Database>();
+  readonly #all: Session[] = [];
+  /** By the client's name and the request's id. */
+  readonly #exchanges = new Map<string, Exchange>();
+  readonly #intercepted = new Set<Machine>();
+  /** The number of entries in the trace that `observe` has seen. */
+  #observed = 0;
+
+  /** Called at each start of a database's process. The first of a run puts the seed back. */
+  listen(server: Machine, database: Database): void {
+    if (this.#databases.has(server)) return;
+    if ([...this.#databases.values()].includes(database))
+      throw new Runaway(`${server.id} needs a call of postgres() of its own.`, 'nowhere');
+    this.#databases.set(server, database);
+    for (const name of database.ask('reset')) warnOf(name);
+  }
+
+  /** Connects the running process. */
+  open(socket: ClientEnd, host: string, settings: string): Session {
+    const client = running.host as Machine;
+    const [server, database] = this.#databaseAt(host);
+    const others = this.#all.filter((each) => each.client === client && each.socket);
+    let nth = 1;
+    while (others.some((each) => each.nth === nth)) nth++;
+    const ends = { client, server, database, socket: client.hasCrashed ? undefined : socket };
+    const session: Session = {
+      index: this.#all.length,
+      nth,
+      ...ends,
+      settings,
+      onServer: 'unknown',
+    };
+    this.#all.push(session);
+    this.#intercept(client);
+    this.#intercept(server);
+    this.send(session, 'connect');
+    return session;
+  }
+
+  send(session: Session, text: string, statement?: Statement): void {
+    const { client, server, nth } = session;
+    if (client.hasCrashed) return;
+    const id = nextRequestId(client);
+    session.latest = { id, session, statement, state: 'sent' };
+    this.#exchanges.set(client.id + id, session.latest);
+    const type = nth > 1 ? `[${nth}] ${text}` : text;
+    client.send(server.id, { type, shape: withoutValues(text), $request: id });
+  }
+
+  /** The client is gone. As on a real server, a statement that's on its way or waits for a lock still runs. */
+  hangUp(session: Session): void {
+    session.socket = undefined;
+    const { client, server } = session;
+    const isDue = () => session.onServer === 'open' || session.onServer === 'abandoned';
+    this.#after(NOTICE_MS, server, `${client.id} has hung up`, isDue, () => {
+      session.onServer = 'abandoned';
+      this.#closeIfAbandoned(session);
+    });
+  }
+
+  /** Called between events. Breaks the connections that the latest faults have hit. */
+  observe(world: Simulation): void {
+    this.#world = world;
+    const { trace } = world;
+    for (let at = this.#observed; this.#all.length > 0 && at < trace.length; at++) {
+      if (trace.codeAt(at) === CODES.crash) this.#crashed(trace.whereAt(at));
+      if (trace.codeAt(at) === CODES.lose) this.#lost(trace.causeAt(at), trace.dataAt(at));
+    }
+    this.#observed = trace.length;
+  }
+
+  #databaseAt(host: string): [Machine, Database] {
+    const all = [...this.#databases];
+    const found = all.length === 1 ? all[0] : all.find(([{ id }]) => id === host);
+    if (found !== undefined) return found;
+    throw new Runaway(
+      `${running.host?.id} connects to PostgreSQL at '${host}', so processes needs the result of postgres() under that name.`,
+      'nowhere',
+    );
+  }
+
+  #intercept(machine: Machine): void {
+    if (this.#intercepted.has(machine)) return;
+    this.#intercepted.add(machine);
+    const { intercept: next, id } = machine;
+    machine.intercept = (message, from) =>
+      this.#receive(message, from, id) || (next?.(message, from) ?? false);
+  }
+
+  #exchangeOf(message: unknown, from: ProcessId, to: ProcessId): Exchange | undefined {
+    const { $request, $response } = (message ?? {}) as Envelope;
+    return this.#exchanges.get($request === undefined ? to + $response : from + $request);
+  }
+
+  #receive(message: unknown, from: ProcessId, to: ProcessId): boolean {
+    const exchange = this.#exchangeOf(message, from, to);
+    if (exchange === undefined) return false;
+    if (exchange.state === 'sent') this.#run(exchange);
+    else if (exchange.state === 'answered' && to === exchange.session.client.id) {
+      exchange.state = 'over';
+      exchange.session.socket?.receive(bytesOf(exchange.answer ?? []));
+    }
+    return true;
+  }
+
+  #run(exchange: Exchange): void {
+    const { session, statement } = exchange;
+    const { index, server, database, settings } = session;
+    if (session.onServer === 'closed') return;
+    if (session.onServer === 'unknown') session.onServer = 'open';
+    if (statement === undefined) return this.#answer(exchange, WELCOME, 'connected');
+    exchange.state = 'running';
+    session.lastRun = exchange;
+    warnOf(unsimulatedIn(statement.sql));
+    const context = { settings, nowMs: dateOf(server), seed: server.random() };
+    this.#report(database.ask('run', index, { ...statement, ...context }));
+  }
+
+  /** Sends the answers that the database has given, and starts the timeouts of those who wait. */
+  #report(outcomes: readonly Outcome[]): void {
+    for (const outcome of outcomes) {
+      const exchange = this.#all[outcome.session]?.latest as Exchange;
+      if ('blockers' in outcome) this.#wait(exchange, outcome);
+      else {
+        this.#answer(exchange, outcome.answer, answerText(outcome.answer));
+        if (outcome.idleTimeoutMs > 0) this.#endWhenIdle(exchange, outcome.idleTimeoutMs);
+      }
+    }
+    for (const { session } of outcomes) this.#closeIfAbandoned(this.#all[session] as Session);
+  }
+
+  #answer(exchange: Exchange, answer: readonly Frame[], type: string): void {
+    const { client, server } = exchange.session;
+    exchange.state = 'answered';
+    exchange.answer = answer;
+    // The class 42 has syntax errors and unknown names. A loop that catches all errors would hide them.
+    if (errorIn(answer)?.code.startsWith('42'))
+      remarks.add(`Warning: ${server.id} said "${type}".`);
+    server.send(client.id, { type, shape: withoutValues(type), $response: exchange.id });
+  }
+
+  #wait(exchange: Exchange, { blockers, timeouts }: Extract<Outcome, { blockers: unknown }>): void {
+    const { id, session } = exchange;
+    const { index, client, server, database } = session;
+    const isFirstWait = exchange.blockers === undefined;
+    if (`${exchange.blockers}` === `${blockers}`) return;
+    exchange.blockers = blockers;
+    const holders = new Set(blockers.map((each) => this.#all[each]?.client.id));
+    server.note(`${client.id}'s ${id} waits for a lock of ${[...holders].join(' and ')}`);
+    const cancel = (afterMs: number, why: keyof typeof CANCELLED, isDue: () => boolean) =>
+      afterMs > 0 &&
+      this.#after(
+        afterMs,
+        server,
+        `${client.id}'s ${id}: ${why}`,
+        () => exchange.state === 'running' && isDue(),
+        () => this.#report(database.ask('cancel', index, CANCELLED[why])),
+      );
+    if (isFirstWait) cancel(timeouts.statementMs, 'statement_timeout', () => true);
+    cancel(timeouts.lockMs, 'lock_timeout', () => exchange.blockers === blockers);
+    cancel(DEADLOCK_TIMEOUT_MS, 'deadlock', () => this.#waitsForItself(exchange));
+  }
+
+  #waitsForItself({ session, blockers }: Exchange): boolean {
+    // A set also visits what's added on the way.
+    const reached = new Set(blockers);
+    for (const index of reached) {
+      const { latest } = this.#all[index] as Session;
+      if (latest?.state === 'running') latest.blockers?.forEach((each) => reached.add(each));
+    }
+    return reached.has(session.index);
+  }
+
+  #endWhenIdle(exchange: Exchange, afterMs: number): void {
+    const { session } = exchange;
+    const label = `${session.client.id}: idle_in_transaction_session_timeout`;
+    const isIdle = () => session.onServer === 'open' && session.lastRun === exchange;
+    this.#after(afterMs, session.server, label, isIdle, () => {
+      this.#close(session);
+      this.#fail(session, 'connection closed', NOTICE_MS, IDLE_TOO_LONG);
+    });
+  }
+
+  #closeIfAbandoned(session: Session): void {
+    const isBusy = session.latest?.state === 'sent' || session.latest?.state === 'running';
+    if (session.onServer === 'abandoned' && !isBusy) this.#close(session);
+  }
+
+  #close(session: Session): void {
+    session.onServer = 'closed';
+    this.#report(session.database.ask('close', session.index));
+  }
+
+  #crashed(index: number): void {
+    for (const [server, database] of this.#databases)
+      if (server.index === index) database.ask('closeAll');
+    for (const session of this.#all) {
+      if (session.client.index === index && session.socket) this.hangUp(session);
+      if (session.server.index !== index || session.onServer === 'unknown') continue;
+      session.onServer = 'closed';
+      if (session.latest?.state === 'running') session.latest.state = 'over';
+      this.#fail(session, 'connection closed', NOTICE_MS);
+    }
+  }
+
+  #lost(sent: number, why: unknown): void {
+    const { trace, ids } = this.#world;
+    const message = trace.dataAt(sent) as Envelope;
+    const from = ids[trace.whereAt(sent)] as ProcessId;
+    const exchange = this.#exchangeOf(message, from, ids[trace.numberAt(sent)] as ProcessId);
+    // Otherwise it was only a duplicate.
+    if (!exchange || exchange.state !== (message.$request ? 'sent' : 'answered')) return;
+    exchange.state = 'over';
+    const { session, statement } = exchange;
+    const isRefused = why !== LOST && statement === undefined;
+    if (session.socket === undefined) this.hangUp(session);
+    else if (why === CUT) this.#fail(session, 'connection timed out', PARTITION_TIMEOUT_MS);
+    else this.#fail(session, isRefused ? 'connection refused' : 'connection reset', NOTICE_MS);
+  }
+
+  /** Tells the client, if it's still there by then. */
+  #fail(session: Session, failure: Failure, afterMs: number, lastWords?: Frame): void {
+    const { client, server, latest } = session;
+    const isThere = () => session.socket !== undefined;
+    this.#after(afterMs, client, `${server.id} ${latest?.id}: ${failure}`, isThere, () => {
+      if (lastWords) session.socket?.receive(bytesOf([lastWords]));
+      session.socket?.fail(failure);
+    });
+  }
+
+  /** Plans a step, which leaves nothing in the trace unless it's still due. A pause may hold it up once more. */
+  #after(ms: number, machine: Machine, label: string, isDue: () => boolean, act: () => void): void {
+    this.#world.faultAt(this.#world.nowMs + ms, () => {
+      if (machine.up && isDue()) this.#world.call(machine.id, label, () => isDue() && act());
+    });
+  }
+}
+
+function warnOf(unsimulated: string | undefined): void {
+  if (unsimulated !== undefined)
+    remarks.add(`Warning: PostgreSQL's ${unsimulated} isn't simulated, so a run may not replay.`);
+}
+
+/** One end learns of a broken connection in the time that a message takes. */
+const NOTICE_MS = CALM_LATENCY_MS;
+/** As for HTTP. A kernel would try for minutes, and most runs would end before it gave up. */
+const PARTITION_TIMEOUT_MS = 10_000;
+/** PostgreSQL's default. A statement that has waited so long looks for a cycle, and gives way if it's in one. */
+const DEADLOCK_TIMEOUT_MS = 1_000;
+const CANCELLED = {
+  deadlock: errorFrame('40P01', 'deadlock detected'),
+  lock_timeout: errorFrame('55P03', 'canceling statement due to lock timeout'),
+  statement_timeout: errorFrame('57014', 'canceling statement due to statement timeout'),
+};
+const IDLE_TOO_LONG = errorFrame(
+  '25P03',
+  'terminating connection due to idle-in-transaction timeout',
+  'FATAL',
+);

@@ -1,0 +1,45 @@
+import { shorten } from '../../engine/text/wrap.ts';
+import { mapSql } from './sql.ts';
+import { columnsIn, errorIn, type Frame, valuesIn } from './wire.ts';
+
+/** A statement on one line, with its parameters in their places, and without comments or the quotes that ORMs add. */
+export function statementText(sql: string, parameters: readonly (string | null)[]): string {
+  const filled = mapSql(
+    sql,
+    (code) => code.replaceAll(/\$(\d+)/g, (name, nth) => literal(parameters[nth - 1]) ?? name),
+    (quoted) => (/^(--|\/\*)/.test(quoted) ? ' ' : quoted.replace(/^"(\w+)"$/, '$1')),
+  );
+  return filled.replaceAll(/\s+/g, ' ').trim();
+}
+
+/** An error, the first rows, or what the server calls the command, such as `UPDATE 1`. */
+export function answerText(frames: readonly Frame[]): string {
+  const error = errorIn(frames);
+  if (error) return `error ${error.code}: ${error.message}`;
+  const at = frames.findLastIndex(({ type }) => type === 'T');
+  if (at < 0) return frames.findLast(({ type }) => type === 'C')?.body.slice(0, -1) ?? 'ok';
+  const columns = columnsIn((frames[at] as Frame).body);
+  const rows = frames.slice(at).filter(({ type }) => type === 'D');
+  const shown = rows.slice(0, MAX_ROWS).map(({ body }) =>
+    valuesIn(body)
+      .map((value, nth) => `${columns[nth]}=${shorten(`${value}`, MAX_VALUE_LETTERS)}`)
+      .join(' '),
+  );
+  if (rows.length > MAX_ROWS) shown.push(`and ${rows.length - MAX_ROWS} more`);
+  return rows.length > 0 ? shown.join('; ').replaceAll(/\s+/g, ' ') : 'no rows';
+}
+
+/** Storms aim at each kind of message, but can't tell texts with digits apart. */
+export function withoutValues(text: string): string {
+  return text.replaceAll(/'[^']*'|=\S+|\d/g, '');
+}
+
+function literal(value: string | null | undefined): string | undefined {
+  if (value === undefined) return undefined;
+  const isBare = value === null || /^(-?[\d.]+|true|false)$/.test(value);
+  return isBare ? `${value}` : `'${shorten(value, MAX_VALUE_LETTERS)}'`;
+}
+
+const MAX_ROWS = 3;
+/** A UUID has 36. */
+const MAX_VALUE_LETTERS = 40;
