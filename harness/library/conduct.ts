@@ -1,4 +1,4 @@
-import { show } from '../engine/simulator/show.ts';
+import { isLiteral, show } from '../engine/simulator/show.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import type { TraceEvent } from '../engine/simulator/trace.ts';
 import { sentence } from '../engine/story/sentences.ts';
@@ -18,6 +18,8 @@ interface Fact {
   readonly text: string;
   /** The length of a timer that was set. */
   readonly ms?: number | undefined;
+  /** What a field holds. */
+  readonly value?: unknown;
 }
 
 export interface Difference {
@@ -42,6 +44,7 @@ export function conductOf(world: Simulation | undefined): Conduct {
     Object.entries(Object.getOwnPropertyDescriptors(instance)).map(([name, { value }]) => ({
       action: `${id}.${name}`,
       text: `in the end, ${id}.${name} ${outline(value)}`,
+      value,
     })),
   );
   const draws = machines.map(({ randomness }) => randomness.fraction()).join();
@@ -64,7 +67,10 @@ const FATES = { deliver: 'arrives', lose: 'is lost', duplicate: 'is duplicated' 
 function outline(value: unknown): string {
   if (Array.isArray(value)) return `has length ${value.length}`;
   if (value instanceof Set || value instanceof Map) return `has size ${value.size}`;
-  return value === Object(value) ? 'is an object' : `is ${show(value)}`;
+  if (value !== Object(value)) return `is ${show(value)}`;
+  return isLiteral(Object(value))
+    ? `has size ${Object.keys(Object(value)).length}`
+    : 'is an object';
 }
 
 /**
@@ -86,6 +92,8 @@ export function differenceOf(
     if (a.action !== b.action) return difference;
     // After other jitter, the rest can't be compared.
     if (a.ms !== b.ms) return isShifted ? id : difference;
+    // All runs may be handed one object, such as a registry of metrics. Only its effects count.
+    if (a.value !== undefined && a.value === b.value) continue;
     if (blur(a.text) === blur(b.text)) continue;
     if (b.text === third.facts[i]?.text) return difference;
     id ??= { ...difference, isId: true };

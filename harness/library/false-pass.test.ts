@@ -91,6 +91,16 @@ describe('state that outlives a run', () => {
     expect(await told(pay, (request) => app.fetch(request))).toMatch(QUIET_PASS);
   });
 
+  test('shared metrics in a public field pass', async () => {
+    const metrics = new Set<number>();
+    class Shop extends Service {
+      metrics = metrics;
+      override start = () => this.note(`${this.metrics.add(Math.random()).size > 0}`);
+    }
+    const system = { processes: { shop: Shop }, calls: {}, invariant: () => true };
+    expect(await told(ok, ok, system)).toMatch(QUIET_PASS);
+  });
+
   test('a lazy random id passes, although it shifts the jitter', async () => {
     let id: string | undefined;
     const pay = async () => {
