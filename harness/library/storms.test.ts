@@ -55,7 +55,7 @@ test('a fault outlasts a deadline of a minute that no timer shows', async () => 
   expect(await told(result)).toMatch(/This takes a fault of 6\d,\d+ ms/);
 });
 
-test('a long counterexample lists every fault, and folds idle polls', async () => {
+test('a long counterexample counts the faults that it has no room for, and folds idle polls', async () => {
   class Fragile extends Process {
     boots = (this.disk.read<number>('boots') ?? 0) + 1;
     override start(): void {
@@ -67,9 +67,10 @@ test('a long counterexample lists every fault, and folds idle polls', async () =
   const crashes = await told(
     fuzz({ processes: { a: Fragile }, faults: ['crash'], invariant: ({ a }) => a.boots < 12 }),
   );
-  expect(crashes.match(/· a crashes/g)).toHaveLength(11);
+  expect(crashes.match(/· a crashes/g)).toHaveLength(5);
+  expect(crashes).toContain('… and 6 more faults');
   const stuck = await told(fuzz({ ...detector(100), faults: [], eventually: () => false }));
-  expect(stuck).toMatch(/\d+ events of idle polling/);
+  expect(stuck).toMatch(/\d+ repeats folded/);
 });
 
 test('simultaneous messages race without faults, but not on one link', async () => {

@@ -35,11 +35,11 @@ test('requests that led to a change stay among idle ones, and their timers name 
     fuzz({ processes: { shop: Shop, bank: Bank }, invariant: ({ bank }) => bank.balance >= 0 }),
   );
   expect(story).toContain('take {sum=3} #11');
-  expect(story).toMatch(/─take \{sum=777\} #22/);
+  expect(story).toMatch(/shop→bank +take \{sum=777\} #22/);
   expect(story.replaceAll(/[\s│]+/g, ' ')).toMatch(
-    /✗.*set by shop's take \{sum=777\} #22, changes balance/,
+    /✗ \d+ bank balance: 97 → -680 \(for shop's #22\)/,
   );
-  expect(story).toMatch(/\d{3} events of idle polling/);
+  expect(story).toMatch(/\d{3} repeats folded/);
 });
 
 test("fields that can't be copied don't hide the failure", async () => {

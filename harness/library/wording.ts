@@ -3,6 +3,7 @@ import type { Sentences, Trace, TraceEvent } from '../engine/simulator/trace.ts'
 import { withFieldNames } from '../engine/story/field-names.ts';
 import { label } from '../engine/story/label.ts';
 import { shorten } from '../engine/text/wrap.ts';
+import { envelopeOf, requestOf } from './timeline/exchanges.ts';
 
 /** Makes a counterexample readable without a formatter: objects keep their field names, and a timer names its request. */
 export function addWording(trace: Trace): void {
@@ -34,13 +35,21 @@ function messageText(message: Readonly<Record<string, unknown>>): string {
 
 type Origin = Extract<TraceEvent, { kind: 'step' | 'deliver' }>;
 
-/** By the index of an entry: the call or request that its process was working on. Timers and responses carry that on. */
-function originsIn({ events }: Trace): ReadonlyMap<number, Origin | undefined> {
+/**
+ * By the index of an entry: the call or request that its process was working on. Responses carry that on.
+ * A timer only hands on a request that is still unanswered, or a loop would name its first cause forever.
+ */
+export function originsIn({ events }: Trace): ReadonlyMap<number, Origin | undefined> {
   const origins = new Map<number, Origin | undefined>();
   const waiting = new Map<string, Origin | undefined>();
+  const answered = new Set<string>();
+  const isOpen = (origin?: Origin) =>
+    origin?.kind === 'deliver' && !answered.has(requestOf(origin) as string);
   for (const event of events) {
-    const { $request, $response } = Object('message' in event ? event.message : undefined);
+    const { $request, $response } = envelopeOf(event);
     let origin = event.kind === 'step' ? event : origins.get(event.cause ?? -1);
+    if (events[event.cause ?? -1]?.kind === 'timeout' && !isOpen(origin)) origin = undefined;
+    if (event.kind === 'send' && $response) answered.add(requestOf(event) as string);
     if (event.kind === 'deliver')
       origin = $request ? event : waiting.get(`${event.to} ${$response}`);
     if (event.kind === 'send' && $request) waiting.set(`${event.from} ${$request}`, origin);

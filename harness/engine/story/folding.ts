@@ -8,7 +8,6 @@ import { culpritOf } from './culprit.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
 import { highlightsIn } from './highlights.ts';
 import { LIFE_AFTER } from './life.ts';
-import { leadingTo, pollsIn } from './polls.ts';
 import { plural } from '../text/plural.ts';
 
 /** What a story is about. */
@@ -17,8 +16,8 @@ export interface Focus {
   readonly marks: readonly number[];
   /** With a cycle, only its last round is told. */
   readonly cycle?: Cycle;
-  /** For an invariant over all processes, in which any event may matter: only idle polling is left out. */
-  readonly foldsPolls?: boolean;
+  /** Indexes of entries that are neither told nor counted. */
+  readonly without?: ReadonlySet<number>;
   /** Also tells the entries that can't have influenced the marks. */
   readonly isWhole?: boolean;
   /** Indexes of the only entries to tell, the most important first. */
@@ -36,8 +35,6 @@ export interface Folded {
   readonly earlier: number;
   /** The number of entries that aren't involved. */
   readonly aside: number;
-  /** The number of involved entries that were left out as idle polling. */
-  readonly polls: number;
   /** If highlights are told: their indexes, the most important first. */
   readonly ranking?: readonly number[];
 }
@@ -60,11 +57,14 @@ export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean
 
 /** Chooses the entries for a story of at most `height` lines. */
 export function fold(trace: Trace, focus: Focus, height: number): Folded {
-  const { marks, cycle, foldsPolls, highlights, isWhole = trace.isAllNeeded } = focus;
+  const { marks, cycle, without, highlights, isWhole = trace.isAllNeeded } = focus;
   const ends = marks.length > 0 ? [...marks, ...aftermath(trace, Math.max(...marks))] : [];
   const shown = trace.events
     .slice(0, ends.length > 0 ? Math.max(...ends) + 1 : trace.length)
-    .filter((event) => marks.includes(event.index) || isShown(event, trace));
+    .filter(
+      (event) =>
+        marks.includes(event.index) || (isShown(event, trace) && !without?.has(event.index)),
+    );
   if (highlights !== undefined) {
     const involved = withLives(
       shown,
@@ -72,40 +72,19 @@ export function fold(trace: Trace, focus: Focus, height: number): Folded {
     );
     const told = new Set(involved.filter(({ index }) => highlights.has(index)));
     const aside = shown.length - told.size;
-    return {
-      involved,
-      told,
-      kept: highlights,
-      earlier: 0,
-      aside,
-      polls: 0,
-      ranking: [...highlights],
-    };
+    return { involved, told, kept: highlights, earlier: 0, aside, ranking: [...highlights] };
   }
-  const isAll = ends.length === 0 || isWhole || foldsPolls;
+  const isAll = ends.length === 0 || isWhole;
   const past = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
-  const idle = foldsPolls && past.length > height / 2 ? pollsIn(trace, marks) : undefined;
-  const all = past.filter(
-    ({ index }, i) => !idle?.has(index) || marks.includes(index) || i >= past.length - LAST_POLLS,
-  );
   const { from = 0, until = Infinity } = cycle ?? {};
-  const involved = all.filter(({ index }) => index >= from && index < until);
-  const triggers = marks.flatMap((mark) =>
-    foldsPolls ? leadingTo(trace, mark) : (trace.at(mark).cause ?? []),
-  );
+  const involved = past.filter(({ index }) => index >= from && index < until);
+  const triggers = marks.flatMap((mark) => trace.at(mark).cause ?? []);
   const kept = new Set([...marks, ...triggers, ...restartsBehind(trace, marks, involved)]);
   const told = new Set(
     involved.filter(({ index }, i) => i >= involved.length - height || kept.has(index)),
   );
-  const earlier = all.filter(({ index }) => index < until).length - told.size;
-  return {
-    involved,
-    told,
-    kept,
-    earlier,
-    aside: shown.length - past.length,
-    polls: past.length - all.length,
-  };
+  const earlier = past.filter(({ index }) => index < until).length - told.size;
+  return { involved, told, kept, earlier, aside: shown.length - past.length };
 }
 
 /**
@@ -114,7 +93,7 @@ export function fold(trace: Trace, focus: Focus, height: number): Folded {
  */
 export function fit(
   rows: readonly Row[],
-  { kept, earlier, aside, polls, ranking }: Folded,
+  { kept, earlier, aside, ranking }: Folded,
   room: number,
   margin = '',
 ): readonly string[] {
@@ -123,10 +102,7 @@ export function fit(
     const others = aside + rows.length - best.length;
     return [...best.flatMap(({ lines }) => lines), ...counted(margin, others, 'other event')];
   }
-  const foot = [
-    ...counted(margin, polls, 'event', ' of idle polling'),
-    ...counted(margin, aside, 'event', ' not involved'),
-  ];
+  const foot = counted(margin, aside, 'event', ' not involved');
   let excess = rows.reduce((sum, { lines }) => sum + lines.length, foot.length) - room;
   if (earlier > 0 || excess > 0) excess++;
   const dropped = new Set<Row>();
@@ -249,8 +225,6 @@ function isIdle({ index, kind, process }: TraceEvent, { events }: Trace): boolea
   return false;
 }
 
-/** The last entries stay, whatever they are. */
-const LAST_POLLS = 2;
 /** Entries without a line in the diagram. A message is drawn when it arrives, and a timer when it runs out. */
 const HIDDEN = new Set<TraceEvent['kind']>([
   'start',

@@ -4,7 +4,7 @@ import { chartLines, chartSentences } from './charts/text.ts';
 import type { Chart } from './charts/chart.ts';
 import type { Cycle } from './cycle.ts';
 import { diagram } from './diagram.ts';
-import { type Focus, focusOn } from './folding.ts';
+import { focusOn } from './folding.ts';
 import { overviewOf } from './overview.ts';
 import { plural } from '../text/plural.ts';
 import { sentences } from './sentences.ts';
@@ -43,14 +43,12 @@ export interface Telling {
   readonly plain?: boolean | undefined;
   /** Characters in a line. Default: 80. With fewer there's no room for a picture, so it's told in sentences. */
   readonly width?: number | undefined;
-  /** For a long run in a log, which can scroll: lists all its faults and calls, and folds idle polling away. */
-  readonly isLong?: boolean | undefined;
 }
 
 /** The failure report (its *story*) as plain text: at most 80 columns wide and 40 lines long. */
 export function report(finding: Finding, telling: Telling = {}): string {
   const { id, promise, how, where, trace, chart, marks, schedule } = finding;
-  const { plain = false, width = WIDTH, isLong = false } = telling;
+  const { plain = false, width = WIDTH } = telling;
   const paragraphs: (readonly string[])[] = [
     wrap(`${MARKS[how] ?? '✗'} ${id}   ${promise}`, width - 3).map((line, i) =>
       i === 0 ? ` ${line}` : `   ${line}`,
@@ -65,7 +63,7 @@ export function report(finding: Finding, telling: Telling = {}): string {
   const turns = trace ? turnsIn(trace, marks) : [];
   const played = needed.find(({ noun }) => noun === 'turn');
   if (turns.length > 0) paragraphs.push(turnList(turns, played?.before ?? 0, width));
-  else if (needed.length > 0) paragraphs.push(scheduleLines(needed, width, isLong).map(indent));
+  else if (needed.length > 0) paragraphs.push(scheduleLines(needed, width).map(indent));
   if (trace?.turns && how === 'stuck') paragraphs.push(timerList(trace, width));
   if (chart !== undefined) {
     paragraphs.push(
@@ -76,10 +74,7 @@ export function report(finding: Finding, telling: Telling = {}): string {
   }
   // A trace of nothing but the start has nothing to show.
   if (trace?.events.some((event) => event.kind !== 'start')) {
-    // What led to a cycle of polls says more than the cycle.
-    const focus: Focus = isLong
-      ? { marks: how === 'stuck' ? [] : marks, foldsPolls: true }
-      : focusOn(trace, marks, how === 'stuck');
+    const focus = focusOn(trace, marks, how === 'stuck');
     const { cycle } = focus;
     // Highlights leave the idle timeouts out, so they don't show which process has stopped.
     if (focus.highlights && how === 'stuck' && hasSilentServer(trace))
@@ -93,7 +88,7 @@ export function report(finding: Finding, telling: Telling = {}): string {
     const before = cycle === undefined ? changes : wrap(repeating(cycle), width - 3);
     if (before.length > 0) paragraphs.push(before.map(indent));
     const lines = paragraphs.reduce((sum, { length }) => sum + length + 1, 0);
-    const height = isLong ? HEIGHT : Math.min(MAX_DIAGRAM, HEIGHT - lines);
+    const height = Math.min(MAX_DIAGRAM, HEIGHT - lines);
     if (turns.length === 0 || height >= MIN_DIAGRAM)
       paragraphs.push(
         plain || width < WIDTH
@@ -141,16 +136,17 @@ function joined(schedule: readonly ScheduleList[]): readonly ScheduleList[] {
   });
 }
 
-function scheduleLines(
+/** With more than `maxItems` in all, each list gets an equal share of them. */
+export function scheduleLines(
   schedule: readonly ScheduleList[],
   width: number,
-  isWhole: boolean,
+  maxItems = MAX_ITEMS,
 ): readonly string[] {
   const left = schedule.map(
     ({ noun, before, after }) => `${after.length} of ${plural(before, noun)}`,
   );
   const total = schedule.reduce((sum, list) => sum + list.after.length, 0);
-  const most = isWhole || total <= MAX_ITEMS ? total : Math.floor(MAX_ITEMS / schedule.length);
+  const most = total <= maxItems ? total : Math.floor(maxItems / schedule.length);
   return [
     ...wrap(`Counterexample, shrunk to ${left.join(' and ')}:`, width - 3),
     ...schedule.flatMap(({ noun, after: items }) => {

@@ -1,0 +1,24 @@
+import { show } from '../simulator/show.ts';
+
+/** Repeats a check that has failed, and returns the fields that it reads, as `process.field`, with their values as text. */
+export function fieldsRead(
+  processes: object,
+  check: (watched: object) => void,
+): ReadonlyMap<string, string> {
+  const read = new Map<string, string>();
+  const watch = (id: string, process: object) =>
+    new Proxy(process, {
+      get(target, field, watched) {
+        const value: unknown = Reflect.get(target, field, watched);
+        const name = `${id}.${String(field)}`;
+        if (typeof value !== 'function' && !read.has(name)) read.set(name, show(value));
+        return value;
+      },
+    });
+  try {
+    check(Object.fromEntries(Object.entries(processes).map(([id, it]) => [id, watch(id, it)])));
+  } catch {
+    // The check fails again, or earlier at a #private field, which a proxy doesn't have.
+  }
+  return read;
+}

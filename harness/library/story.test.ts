@@ -1,0 +1,278 @@
+import { expect, test } from 'vitest';
+import { fuzz, Process, serve, Service } from './index.ts';
+
+const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
+const post = async (url: string, body = '') =>
+  (await fetch(`http://${url}`, { method: 'POST', body })).text();
+
+/** The message in one line, once it's known to fit on a screen. */
+async function screenOf(result: Promise<unknown>): Promise<string> {
+  const message = await result.then(
+    () => 'passes',
+    (error: Error) => error.message,
+  );
+  const lines = message.split('\n');
+  // The package adds two paths.
+  expect(lines.length).toBeLessThanOrEqual(38);
+  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  return message.replaceAll(/\s+/g, ' ');
+}
+
+class Outbox extends Service {
+  leasedUntil = 0;
+  override start(): void {
+    serve(({ url }: Request) => {
+      if (!url.includes('claim') || this.leasedUntil > Date.now()) return new Response('0');
+      this.leasedUntil = Date.now() + 3000;
+      return new Response('1');
+    });
+  }
+}
+
+class Billing extends Service {
+  charges = 0;
+  override start(): void {
+    serve(() => new Response(`${++this.charges}`));
+  }
+}
+
+/** What a relay does in each round. The result is the body of its poll. */
+const HABITS: Record<string, (relay: { polls: number }) => unknown> = {
+  count: (relay) => void relay.polls++,
+  log: () => console.log(`polling at ${new Date().toISOString()}`),
+  'carry the time': () => Date.now(),
+  'carry a cursor': (relay) => relay.polls++,
+  'carry a UUID': () => crypto.randomUUID(),
+  'carry a short id': () => Math.random().toString(36).slice(2, 6),
+  jitter: () => sleep(Math.random() * 50),
+  'take two exchanges': () => post('outbox/health'),
+};
+
+test.each(Object.entries(HABITS))('polls fold if they %s', async (_, habit) => {
+  class Relay extends Service {
+    polls = 0;
+    override async start(): Promise<void> {
+      for (; ; await sleep(100)) {
+        if ((await post('outbox/claim', `${(await habit(this)) ?? ''}`)) === '1')
+          await post('billing/pay');
+      }
+    }
+  }
+  const screen = await screenOf(
+    fuzz(
+      {
+        processes: { outbox: Outbox, r1: Relay, r2: Relay, billing: Billing },
+        invariant: ({ billing }) => billing.charges < 2,
+      },
+      { runs: 1 },
+    ),
+  );
+  expect(screen).toMatch(/(claim \S* ?#\d+ ⇒ 200 1 .*POST \/pay .*){2}/);
+  expect(screen).toMatch(/⇒ 200 0 \(\+\d\d similar until \d+\).* \d+ repeats folded $/);
+});
+
+test('a failed eventually shows the early loss, the state in the end, and no spent timeout', async () => {
+  class Queue extends Service {
+    jobs = ['tea'];
+    take = () => this.jobs.pop() ?? null;
+  }
+  class Worker extends Service {
+    done: unknown[] = [];
+    polls = 0;
+    override async start(): Promise<void> {
+      for (; ; this.polls++, await sleep(100)) {
+        const signal = AbortSignal.timeout(300);
+        const job = await this.request('queue', 'take', undefined, { signal }).catch(() => null);
+        if (job) this.done.push(job);
+      }
+    }
+  }
+  const screen = await screenOf(
+    fuzz(
+      {
+        processes: { queue: Queue, worker: Worker },
+        faults: ['lose'],
+        eventually: ({ worker }) => worker.done.length > 0,
+      },
+      { durationMs: 1000 },
+    ),
+  );
+  expect(screen).toContain('In the end, worker.done is [].');
+  expect(screen).toMatch(
+    /take returns tea #1 \(lost.*#1 is unanswered.*null \(\+\d+ similar until/,
+  );
+  expect(screen.match(/timer abort/g)).toHaveLength(1);
+});
+
+test('a pause between a routine check and a routine write is shown with both', async () => {
+  class Locks extends Service {
+    lease = { owner: '', until: 0 };
+    renew(_: unknown, owner: string): boolean {
+      if (this.lease.owner !== owner && this.lease.until > Date.now()) return false;
+      this.lease = { owner, until: Date.now() + 400 };
+      return true;
+    }
+  }
+  class Store extends Service {
+    writers: string[] = [];
+    put(_: unknown, from: string): void {
+      if (this.writers.at(-1) !== from) this.writers.push(from);
+    }
+  }
+  class Leader extends Service {
+    override async start(): Promise<void> {
+      for (let n = 0; ; n++, await sleep(100)) {
+        if (!(await this.request('locks', 'renew'))) continue;
+        await sleep(n === 12 ? 2000 : 5);
+        await this.request('store', 'put', n);
+      }
+    }
+  }
+  const screen = await screenOf(
+    fuzz(
+      {
+        processes: { locks: Locks, store: Store, a: Leader, b: Leader },
+        invariant: ({ store }) => store.writers.length < 3,
+      },
+      { runs: 1 },
+    ),
+  );
+  expect(screen).toMatch(/renew #25 ⇒ returns true.*renew #\d+ ⇒ returns true.*✗ .*put 12 /);
+});
+
+test.each([0, 16])(
+  'two transactions fit among polls, with all their SQL and %i more columns',
+  async (n) => {
+    const more = Array.from({ length: n }, (_, nth) => `, "extra_${nth}"`).join('');
+    type Message = { type: string; $request?: string; $response?: string };
+    const POLL =
+      "select id, payload from jobs where state = 'new' order by id limit 1 for update skip locked";
+    const PAYMENT = [
+      'begin',
+      `select "id", "owner", "balance"${more} from "accounts" where "accounts"."id" = 1 for key share`,
+      'select sum(amount) from payouts where account = 1',
+      'update accounts set balance = 40 where id = 1',
+      `insert into "payouts" ("id", "account", "amount", "created_at") values (default, 1, 60, now()) returning "id"${more}`,
+      'commit',
+    ];
+    class Db extends Process<Message> {
+      #release: (() => void) | undefined;
+      #holder = '';
+      receive({ type, $request = '' }: Message, from: string): void {
+        const [verb = ''] = type.split(' ');
+        const rows = type === POLL ? 'no rows' : 'balance=100';
+        const answer = () =>
+          this.send(from, {
+            type: verb === 'select' ? rows : verb.toUpperCase(),
+            $response: $request,
+          });
+        if (verb === 'update' && (this.#holder ||= from) !== from) {
+          this.note(`${from}'s ${$request} waits for a lock of ${this.#holder}`);
+          this.#release = answer;
+          return;
+        }
+        answer();
+        if (verb === 'commit' && from === this.#holder) this.#release?.();
+      }
+    }
+    class App extends Process<Message> {
+      paid = 0;
+      #sent = 0;
+      #wake = () => {};
+      receive = () => this.#wake();
+      override async start(): Promise<void> {
+        await this.run(['connect']);
+        for (let i = 0; i < 12 || this.id === 'relay'; i++)
+          await this.run(['begin', POLL, 'commit']).then(() => sleep(50));
+        await this.run(PAYMENT);
+        this.paid = 60;
+      }
+      async run(statements: readonly string[]): Promise<void> {
+        for (const type of statements) {
+          this.send('db', { type, $request: `#${++this.#sent}` });
+          await new Promise<void>((wake) => (this.#wake = wake));
+        }
+      }
+    }
+    const screen = await screenOf(
+      fuzz(
+        {
+          processes: { db: Db, a: App, b: App, relay: App },
+          invariant: ({ a, b }) => a.paid + b.paid <= 100,
+        },
+        { runs: 1 },
+      ),
+    );
+    for (const [nth, sql] of PAYMENT.entries()) {
+      const id = `#${38 + nth}`;
+      const again = sql.length > 200 ? `${sql.split(' ')[0]} (the same as a's ${id})` : sql;
+      expect(screen).toContain(`a→db ${sql} ${id}`);
+      expect(screen).toContain(`b→db ${again} ${id}`);
+    }
+    expect(screen).toMatch(/share #39 ⇒ balance=100.*#41 waits for a lock.* \d+ repeats folded/);
+  },
+);
+
+test('a long sentence, many calls and long messages still fit, and the decisive step stays', async () => {
+  class Chatty extends Process<string> {
+    heard = 0;
+    flags = { isArmed: false };
+    say = (word: string) => this.send('b', word);
+    receive(word: string): void {
+      this.flags.isArmed ||= word.startsWith('A');
+      if (++this.heard === 26) Object.assign(this.flags, { isFull: true });
+    }
+  }
+  const say = Array.from({ length: 26 }, (_, n) => `${String.fromCodePoint(65 + n)}x `.repeat(200));
+  const screen = await screenOf(
+    fuzz(
+      {
+        processes: { a: Chatty, b: Chatty },
+        calls: { a: { say } },
+        invariant: ({ b }) => !('isFull' in b.flags) || 'too much '.repeat(200),
+      },
+      { runs: 1 },
+    ),
+  );
+  expect(screen).toMatch(/more calls.*isArmed: false → true.*✗.*events left out/);
+});
+
+test('among many jobs, both runs of the one that ran twice are shown', async () => {
+  class Mailer extends Service {
+    sent: string[] = [];
+    mail = (job: string) => void this.sent.push(job);
+  }
+  class Worker extends Service {
+    override async start(): Promise<void> {
+      for (let n = 0; n <= 40; n++, await sleep(50))
+        await this.request('mailer', 'mail', `job-${n === 40 ? 17 : n}`);
+    }
+  }
+  const screen = await screenOf(
+    fuzz(
+      {
+        processes: { mailer: Mailer, worker: Worker },
+        invariant: ({ mailer }) => new Set(mailer.sent).size === mailer.sent.length,
+      },
+      { runs: 1 },
+    ),
+  );
+  expect(screen).toMatch(/mail job-17 #18.*✗.*mail job-17 #41.*repeats folded/);
+});
+
+test('a timer of a loop no longer names the call that began the loop', async () => {
+  class Ticker extends Service {
+    ticks = 0;
+    async go(): Promise<void> {
+      for (; ; this.note(`tick ${++this.ticks}`)) await sleep(10);
+    }
+  }
+  const screen = await screenOf(
+    fuzz({
+      processes: { a: Ticker },
+      calls: { a: { go: [undefined] } },
+      invariant: ({ a }) => a.ticks < 3,
+    }),
+  );
+  expect(screen.match(/set by go/g)).toHaveLength(1);
+});

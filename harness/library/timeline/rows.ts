@@ -1,0 +1,169 @@
+import { changedFields, type FieldChange, type Fields } from '../../engine/simulator/changes.ts';
+import { show } from '../../engine/simulator/show.ts';
+import { STEPS, type Trace, type TraceEvent } from '../../engine/simulator/trace.ts';
+import { differences } from '../../engine/story/changed.ts';
+import { joined, label } from '../../engine/story/label.ts';
+import { words } from '../../engine/story/words.ts';
+import { originsIn } from '../wording.ts';
+import { envelopeOf, type Exchanges } from './exchanges.ts';
+
+/** One thing that a timeline can tell. */
+export interface Row {
+  readonly event: TraceEvent;
+  /** The entry whose handler it belongs to, or else `event`. */
+  readonly step: TraceEvent;
+  /** A `mishap` is a message or request that went wrong. `state` is a change to what the failed check read. */
+  readonly kind: 'fault' | 'mishap' | 'call' | 'message' | 'state' | 'note' | 'detail';
+  /** `shop`, or `shop→billing`. */
+  readonly who: string;
+  readonly text: string;
+  /** Of a request that was answered at once. */
+  readonly answer?: string | undefined;
+}
+
+type Content = Pick<Row, 'kind' | 'text'> & Partial<Row>;
+
+/** All rows of a run, in order. A marked step always has one. */
+export function rowsOf(
+  trace: Trace,
+  exchanges: Exchanges,
+  marks: readonly number[],
+): readonly Row[] {
+  const origins = originsIn(trace);
+  const promptAnswers = new Set<TraceEvent | undefined>();
+  const lastFields = new Map<string, Fields>();
+  const lastWritten = new Map<string, unknown>();
+  const said = (event: TraceEvent) => label('message' in event && event.message, trace.says);
+
+  function ofMessage(event: Extract<TraceEvent, { kind: 'deliver' | 'lose' }>): Content[] {
+    const sent = exchanges.causeOf(event) as TraceEvent;
+    if (promptAnswers.has(sent) && !marks.includes(event.index)) return [];
+    const answer = exchanges.promptAnswerTo(event);
+    promptAnswers.add(answer);
+    const remarks = [
+      exchanges.effectsOf(sent).some((it) => it.kind === 'deliver' && it.index < event.index) &&
+        'again',
+      exchanges.isLate(event) && `sent ${Math.round(sent.at)}`,
+      event.kind === 'lose' && (event.why.startsWith('lost') ? event.why : `lost: ${event.why}`),
+    ].filter(Boolean);
+    return [
+      {
+        kind: remarks.length > 0 ? 'mishap' : 'message',
+        who: `${event.from}→${event.to}`,
+        text: said(event) + (remarks.length > 0 ? ` (${remarks.join(', ')})` : ''),
+        answer:
+          answer &&
+          said(answer)
+            .replace(/ #\d+$/, '')
+            .replace(`${envelopeOf(event).type} `, ''),
+      },
+    ];
+  }
+
+  function ofTimeout(event: Extract<TraceEvent, { kind: 'timeout' }>): Content[] {
+    const timer = `timer ${event.timer.replace(/ \d+$/, '')}`;
+    const overdue = exchanges.overdueAt(event);
+    if (overdue)
+      return [
+        {
+          kind: 'mishap',
+          text: `${timer} runs out, ${envelopeOf(overdue).$request} is unanswered`,
+        },
+      ];
+    // The times of the other rows show a sleep well enough.
+    const isSilent =
+      /^set(Timeout|Interval|Immediate)/.test(event.timer) ||
+      exchanges.effectsOf(event).length === 0;
+    return isSilent ? [] : [{ kind: 'detail', text: `${timer} runs out` }];
+  }
+
+  function ofChange(step: TraceEvent, change: FieldChange, verb = ''): Content[] {
+    const isRead = trace.fieldsRead?.has(`${step.process}.${change.name.split('.')[0]}`);
+    const origin = step.kind === 'timeout' ? origins.get(step.index) : undefined;
+    const why =
+      origin?.kind === 'deliver' ? ` (for ${origin.from}'s ${envelopeOf(origin).$request})` : '';
+    return differences(change, (value) => joined(show(value)), MAX_VALUE_LETTERS)
+      .slice(0, MAX_DIFFERENCES)
+      .map((text) => ({ kind: isRead ? 'state' : 'detail', text: verb + joined(text) + why }));
+  }
+
+  /** A restart is compared with the fields before the crash, which shows what was forgotten. */
+  function ofFields(step: TraceEvent): Content[] {
+    const after = trace.changes?.get(step.index)?.after;
+    if (after === undefined) return [];
+    const before = lastFields.get(step.process) ?? after;
+    lastFields.set(step.process, after);
+    const isWritten = (field: FieldChange) =>
+      exchanges
+        .effectsOf(step)
+        .some(
+          (it) =>
+            it.kind === 'write' && it.key === field.name && show(it.value) === show(field.after),
+        );
+    return changedFields({ before, after }).flatMap((field) =>
+      isWritten(field) ? [] : ofChange(step, field),
+    );
+  }
+
+  function ofWrite(
+    { process, key, value }: Extract<TraceEvent, { kind: 'write' }>,
+    step: TraceEvent,
+  ): Content[] {
+    const before =
+      lastWritten.get(`${process} ${key}`) ?? trace.changes?.get(step.index)?.before.get(key);
+    const isSame = show(before) === show(value);
+    lastWritten.set(`${process} ${key}`, value);
+    return isSame
+      ? [{ kind: 'detail', text: `writes ${key}, unchanged` }]
+      : ofChange(step, { name: key, before, after: value }, 'writes ');
+  }
+
+  function ofEntry(event: TraceEvent, step: TraceEvent): Content[] {
+    if (event.kind === 'deliver' || event.kind === 'lose') return ofMessage(event);
+    if (event.kind === 'timeout') return ofTimeout(event);
+    if (event.kind === 'write') return ofWrite(event, step);
+    if (event.kind === 'forgot')
+      for (const [key, left] of event.left) lastWritten.set(`${event.process} ${key}`, left);
+    if (event.kind === 'send' && exchanges.isHeldUp(event))
+      return [
+        {
+          kind: 'mishap',
+          who: `${event.from}→${event.to}`,
+          text: `${said(event)} (sent, and still on its way)`,
+        },
+      ];
+    if (UNTOLD.has(event.kind)) return [];
+    const text = joined(words(event, trace));
+    if (event.kind !== 'step') return [{ kind: KINDS[event.kind] ?? 'fault', text }];
+    const [request] = exchanges.around(event);
+    if (request === undefined) return [{ kind: 'call', text }];
+    return [{ kind: request.process === event.process ? 'mishap' : 'detail', text }];
+  }
+
+  return trace.events.flatMap((event) => {
+    const cause = exchanges.causeOf(event);
+    const step = cause && STEPS.has(cause.kind) && !STEPS.has(event.kind) ? cause : event;
+    const contents = [...ofEntry(event, step), ...ofFields(event)];
+    const writes = exchanges.effectsOf(event).some(({ kind }) => kind === 'write');
+    if (contents.length === 0 && !writes && marks.includes(event.index))
+      contents.push({ kind: 'note', text: words(event, trace) });
+    return contents.map((content) => ({ event, step, who: event.process, ...content }));
+  });
+}
+
+const UNTOLD = new Set<TraceEvent['kind']>([
+  'start',
+  'send',
+  'duplicate',
+  'timer-set',
+  'timer-cancel',
+  'flush',
+]);
+const KINDS: Partial<Record<TraceEvent['kind'], Row['kind']>> = {
+  note: 'note',
+  log: 'detail',
+  append: 'detail',
+};
+/** One field with many entries mustn't fill the screen. */
+const MAX_DIFFERENCES = 3;
+const MAX_VALUE_LETTERS = 70;

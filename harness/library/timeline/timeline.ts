@@ -1,0 +1,149 @@
+import { count } from '../../engine/simulator/show.ts';
+import type { Trace } from '../../engine/simulator/trace.ts';
+import { plural } from '../../engine/text/plural.ts';
+import { shorten, wrap } from '../../engine/text/wrap.ts';
+import { EPOCH_MS } from '../stand-ins.ts';
+import type { Exchanges } from './exchanges.ts';
+import { foldRepeats, type Kept, RANKS, type Violation } from './repeats.ts';
+import { roundsIn } from './rounds.ts';
+import { rowsOf } from './rows.ts';
+
+/** A run as a list, which is denser than a diagram: repeats are folded, and a request shares a row with its answer. */
+export class Timeline {
+  readonly #rows: readonly Kept[];
+  readonly #marked: ReadonlySet<Kept | undefined>;
+  readonly #width: number;
+  readonly #clockLetters: number;
+  readonly #whoLetters: number;
+  /** The number of rows that were folded away. */
+  readonly folded: number;
+
+  constructor(trace: Trace, exchanges: Exchanges, violation: Violation, width: number) {
+    const { marks } = violation;
+    const all = rowsOf(trace, exchanges, marks);
+    const rows = foldRepeats(all, roundsIn(trace, exchanges), violation);
+    this.#rows = rows;
+    this.#marked = new Set(
+      marks.map((mark) =>
+        rows.find(({ event, step }) => event.index === mark || step.index === mark),
+      ),
+    );
+    this.#width = width;
+    this.#clockLetters = Math.max(4, `${Math.round(rows.at(-1)?.event.at ?? 0)}`.length);
+    this.#whoLetters = Math.min(
+      MAX_WHO_COLUMN,
+      rows.reduce((most, { who }) => Math.max(most, who.length), 3),
+    );
+    this.folded = all.length - rows.length;
+  }
+
+  /** At most `height` lines. Rows are only squeezed if work would be left out otherwise. */
+  lines(height: number): readonly string[] {
+    const best = this.#byImportance().slice(0, height);
+    const work = best.filter(({ rank }) => rank <= RANKS.work);
+    const layout = LAYOUTS.find((each) => this.#table(work, each).length <= height) ?? TIGHTEST;
+    while (best.length > 0 && this.#table(best, layout).length > height) best.pop();
+    return this.#table(best, layout);
+  }
+
+  #table(chosen: readonly Kept[], layout: Layout): readonly string[] {
+    const rows = this.#rows.filter((row) => chosen.includes(row));
+    const body = rows.flatMap((row) =>
+      this.#draw(layout.isTight ? withDitto(row, rows) : row, this.#marked.has(row), layout),
+    );
+    const what = rows.some(({ answer }) => answer) ? 'what ⇒ answer' : 'what';
+    const legend = body.some((line) => /\B@\d/.test(line)) ? '   (@n is Date.now() at n ms)' : '';
+    const head = `${this.#gutter(' ', 'ms')}${'who'.padEnd(this.#whoLetters)}  ${what}${legend}`;
+    return [head, ...body, ...this.#foot(rows)];
+  }
+
+  /** Counts what's missing, and names the most repeated request if no row does. */
+  #foot(shown: readonly Kept[]): readonly string[] {
+    const dropped = this.#rows.length - shown.length;
+    const [most] = this.#rows
+      .filter(({ repeats }) => repeats.length > 0)
+      .toSorted((a, b) => b.repeats.length * b.text.length - a.repeats.length * a.text.length);
+    const example = most && !shown.includes(most) ? `, as ${most.who} ${most.text}` : '';
+    const missing = [
+      dropped > 0 && `${plural(dropped, 'event')} left out`,
+      this.folded > 0 && `${plural(this.folded, 'repeat')} folded${example}`,
+    ].filter(Boolean);
+    return missing.length > 0 ? [shorten(`  … ${missing.join(', ')}`, this.#width)] : [];
+  }
+
+  /** By rank, then the rarest, then the latest. */
+  #byImportance(): Kept[] {
+    const rankOf = (row: Kept) => (this.#marked.has(row) ? -1 : row.rank);
+    return this.#rows
+      .toReversed()
+      .toSorted((a, b) => rankOf(a) - rankOf(b) || a.frequency - b.frequency);
+  }
+
+  #draw(row: Kept, isMarked: boolean, { letters, isTight }: Layout): readonly string[] {
+    const { event, who, text, answer, repeats } = row;
+    const last = repeats.at(-1);
+    const gutter = this.#gutter(isMarked ? '✗' : ' ', Math.round(event.at));
+    const head = `${gutter}${shorten(who, 2 * MAX_WHO_COLUMN).padEnd(this.#whoLetters)}  `;
+    const said = [
+      abridge(withShortDates(text), letters),
+      answer && `⇒ ${abridge(withShortDates(answer), letters / 2)}`,
+      last && `(+${count(repeats.length)} similar until ${Math.round(last.event.at)})`,
+    ]
+      .filter(Boolean)
+      .join(' ');
+    const [first = ''] = wrap(said, this.#width - head.length);
+    const rest = said.slice(first.length).trim();
+    const margin = ' '.repeat(gutter.length + (isTight ? 1 : this.#whoLetters + 3));
+    return [
+      head + first,
+      ...(rest ? wrap(rest, this.#width - margin.length) : []).map((line) => margin + line),
+    ];
+  }
+
+  #gutter(mark: string, at: number | string): string {
+    return `${mark} ${String(at).padStart(this.#clockLetters)}  `;
+  }
+}
+
+/** A long request that an earlier row spells out only refers to that row. */
+function withDitto(row: Kept, rows: readonly Kept[]): Kept {
+  const [, request = '', id] = /^(.*)( #\d+.*)$/.exec(row.text) ?? [];
+  const first = rows.find(({ text }) => text.startsWith(`${request} #`)) ?? row;
+  if (first === row || request.length < MIN_DITTO_LETTERS) return row;
+  const source = `${first.who.split('→')[0]}'s ${first.text.slice(request.length + 1).split(' ')[0]}`;
+  return { ...row, text: `${request.split(' ')[0]} (the same as ${source})${id}` };
+}
+
+/** Writes a timestamp as `@3230`, so that a deadline can be compared with the times of the rows. */
+function withShortDates(text: string): string {
+  return text.replaceAll(/\b\d{13}\b/g, (digits) => {
+    const ms = Number(digits) - EPOCH_MS;
+    return ms >= 0 && ms < DAY_MS ? `@${ms}` : digits;
+  });
+}
+
+/** Cuts from the middle, because a statement's conditions and locks are at its end. */
+function abridge(text: string, letters: number): string {
+  if (text.length <= letters) return text;
+  const head = Math.floor(letters / 3);
+  return `${text.slice(0, head)}…${text.slice(head + 1 - letters)}`;
+}
+
+interface Layout {
+  /** The limit for the text of a row. */
+  readonly letters: number;
+  /** Text continues below the names, and no long request is spelt out twice. */
+  readonly isTight: boolean;
+}
+
+const TIGHTEST: Layout = { letters: 120, isTight: true };
+/** In the order in which they're tried. */
+const LAYOUTS: readonly Layout[] = [
+  { letters: 400, isTight: false },
+  { letters: 400, isTight: true },
+  { letters: 180, isTight: true },
+];
+const MIN_DITTO_LETTERS = 50;
+const DAY_MS = 86_400_000;
+/** Longer names push their own row's text to the right. */
+const MAX_WHO_COLUMN = 16;
