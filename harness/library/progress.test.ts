@@ -46,3 +46,10 @@ test('the event loop turns between runs', async () => {
   });
   expect([...seen]).toEqual([false, true]);
 });
+
+test('code outside the processes may then end Node, but not with success', async () => {
+  const exit = vi.spyOn(process, 'exit').mockImplementation(() => undefined as never);
+  let handler: unknown;
+  await linesOf(100, () => Boolean((handler ??= setImmediate(() => process.exit(0)))));
+  expect(exit.mock.calls).toEqual([[1]]);
+});

@@ -2,7 +2,6 @@ import { writeSync } from 'node:fs';
 import { inCheck } from '../engine/simulator/running.ts';
 
 /** Taken now, because a test may install fake timers. */
-const { setImmediate } = globalThis;
 const { uptime } = process;
 
 /** The real clock and the screen. Tests replace them. */
@@ -32,11 +31,12 @@ export class Progress {
     terminal.print(`${place()}, after ${Math.round((nowMs - this.#startMs) / 1_000)} s`);
   }
 
-  /** Lets Node's event loop turn if that's due, for signal handlers and a test runner's timeout. Only between runs. */
-  async turn(): Promise<void> {
-    if (terminal.nowMs() - this.#turnedMs < TURN_MS) return;
-    await new Promise((resolve) => setImmediate(resolve));
-    this.#turnedMs = terminal.nowMs();
+  /** True now and then, when Node's event loop should turn for signal handlers and a test runner's timeout. */
+  isTurnDue(): boolean {
+    const nowMs = terminal.nowMs();
+    if (nowMs - this.#turnedMs < TURN_MS) return false;
+    this.#turnedMs = nowMs;
+    return true;
   }
 }
 

@@ -12,9 +12,14 @@ import { isSimulated } from './stand-ins.ts';
  * `process` back as it was.
  */
 export function standInForProcess(): () => void {
-  const { exitCode } = process;
+  const { exitCode, exit: realExit } = process;
   const standIns: Record<string, unknown> = {
-    exit,
+    exit(code?: number) {
+      if (!isTurning) exit(code);
+      restore();
+      // A search that didn't end is no success.
+      realExit(code || 1);
+    },
     abort: () => crash('process.abort()'),
     kill: inHandlers('kill', kill as Callback),
     // Node's own `exit` ends in this function. A module may have kept that one when it loaded.
@@ -33,7 +38,7 @@ export function standInForProcess(): () => void {
   );
   Object.assign(process, standIns);
   syncBuiltinESMExports();
-  return () => {
+  const restore = () => {
     for (const [key, descriptor] of before) {
       if (descriptor) Object.defineProperty(process, key, descriptor);
       else Reflect.deleteProperty(process, key);
@@ -41,7 +46,19 @@ export function standInForProcess(): () => void {
     process.exitCode = exitCode;
     syncBuiltinESMExports();
   };
+  return restore;
 }
+
+/** Lets Node's event loop turn once, between two runs. A handler for Ctrl-C may then call the real `process.exit`. */
+export async function turnEventLoop(): Promise<void> {
+  isTurning = true;
+  await new Promise((resolve) => realImmediate(resolve));
+  isTurning = false;
+}
+
+let isTurning = false;
+/** Taken now, because a test may install fake timers. */
+const realImmediate = setImmediate;
 
 function inHandlers(name: string, simulated: Callback): Callback {
   const real = Reflect.get(process, name) as Callback;

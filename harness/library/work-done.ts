@@ -85,7 +85,9 @@ export class WorkDone {
     const failing = new Map<string, Server>();
     for (let at = 0; at < trace.length; at++) {
       if (trace.codeAt(at) !== CODES.send) continue;
-      const { type, statusText, $response } = Object(trace.dataAt(at));
+      const message = trace.dataAt(at);
+      if (typeof message !== 'object') continue;
+      const { type, statusText, $response } = Object(message);
       if ($response === undefined || statusText === undefined) continue;
       const id = trace.processes[trace.whereAt(at)] as string;
       const server: Server = this.#servers.get(id) ?? { answers: 0, statuses: new Set() };
