@@ -1,19 +1,18 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
+import { RandomStream } from '../../engine/simulator/random.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
+import { settings } from '../../engine/simulator/run-settings.ts';
 import { running } from '../../engine/simulator/running.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 import { CODES } from '../../engine/simulator/trace.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
-import {
-  type Failure,
-  fetchFailed,
-  preview,
-  type Server,
-  type WireRequest,
-  type WireResponse,
-} from './wire.ts';
+import type { Failure } from './failures.ts';
+import { type Received, Reception } from './reception.ts';
+import { StepEnd } from './step-end.ts';
+import { Transmission } from './transmission.ts';
+import { hasBody, type Part, preview, type Server, type WireRequest } from './wire.ts';
 
 /** One request and its response. Their messages only carry what a diagram shows. */
 interface Connection {
@@ -24,14 +23,21 @@ interface Connection {
   readonly server: Machine;
   readonly request: WireRequest;
   hasArrived: boolean;
-  outcome?: WireResponse | Failure;
-  /** Set while the client waits. */
-  settle?: ((outcome: WireResponse | Failure) => void) | undefined;
+  readonly reception: Reception;
   /** Set while the server works. */
-  work?: AbortController | undefined;
+  work?: Transmission | undefined;
+  /** The parts of the response that the server has sent. */
+  readonly parts: Part[];
+  /** The indexes of the parts that have reached the client, in any order. */
+  readonly arrived: Set<number>;
+  /** The number of parts that the client has taken, in order. */
+  taken: number;
 }
 
-/** The HTTP connections of one run. Like TCP, it hides duplicates, and turns losses and crashes into errors. */
+/** `$part` is an index into `parts`, and is left out for the first. */
+type Message = Envelope & { readonly $part?: number };
+
+/** The HTTP connections of one run. Like TCP, it hides duplicates and reordering, and turns losses and crashes into errors. */
 export class Connections {
   /** Those of the run that is being played. */
   static current: Connections | undefined;
@@ -49,6 +55,13 @@ export class Connections {
   readonly #intercepted = new Set<Machine>();
   /** The number of entries in the trace that `observe` has seen. */
   #observed = 0;
+  readonly #stepEnd = new StepEnd();
+  readonly #splitsResponses: boolean;
+
+  /** Runs that were kept by version 0.3.0 or earlier count on each response being one message, which arrives whole or not at all. */
+  constructor(splitsResponses = true) {
+    this.#splitsResponses = splitsResponses;
+  }
 
   get size(): number {
     return this.#all.size;
@@ -61,7 +74,7 @@ export class Connections {
   }
 
   /** Sends a request of the running process, and rejects as `fetch` does. */
-  exchange(request: WireRequest, signal?: AbortSignal | null): Promise<WireResponse> {
+  exchange(request: WireRequest, signal?: AbortSignal | null): Promise<Received> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const client = running.host as Machine;
@@ -70,22 +83,24 @@ export class Connections {
       const server = this.#machineAt(url);
       const id = nextRequestId(client);
       const line = `${method} ${url.pathname}${url.search}`;
-      const connection: Connection = { id, line, client, server, request, hasArrived: false };
-      const abort = () => {
-        this.#hangUp(connection);
-        reject(signal?.reason);
-      };
-      signal?.addEventListener('abort', abort);
-      connection.settle = (outcome) => {
-        signal?.removeEventListener('abort', abort);
-        this.#hangUp(connection);
-        if (typeof outcome === 'string') reject(fetchFailed(outcome));
-        else resolve(outcome);
+      const hangUp = () => this.#hangUp(connection);
+      const reception = new Reception({ method, signal, resolve, reject, hangUp });
+      const connection: Connection = {
+        id,
+        line,
+        client,
+        server,
+        request,
+        hasArrived: false,
+        reception,
+        parts: [],
+        arrived: new Set(),
+        taken: 0,
       };
       this.#all.set(client.id + id, connection);
       for (const end of [client, server]) this.#intercept(end);
       client.send(server.id, { type: line, ...preview(request), $request: id });
-      this.#fail(connection, 'headers timeout', HEADERS_TIMEOUT_MS);
+      this.#failIfSilent(connection, 'headers timeout');
     });
   }
 
@@ -128,13 +143,25 @@ export class Connections {
   #receive(message: unknown, from: ProcessId, to: ProcessId): boolean {
     const connection = this.#connectionOf(message, from, to);
     if (connection === undefined) return false;
-    if ((message as Envelope).$response) connection.settle?.(connection.outcome as WireResponse);
+    const { $response, $part = 0 } = message as Message;
+    if ($response) this.#take(connection, $part);
     else if (!connection.hasArrived) void this.#answer(connection);
     return true;
   }
 
+  #take(connection: Connection, index: number): void {
+    const { reception, parts, arrived, taken } = connection;
+    arrived.add(index);
+    while (arrived.has(connection.taken)) reception.take(parts[connection.taken++] as Part);
+    if (!reception.isOpen || connection.taken === taken) return;
+    // A body that is shorter than its content-length leaves the client waiting.
+    if (parts[connection.taken - 1]?.end)
+      this.#fail(connection, 'connection closed', KEEP_ALIVE_MS);
+    else this.#failIfSilent(connection, 'body timeout');
+  }
+
   async #answer(connection: Connection): Promise<void> {
-    const { id, client, server, request } = connection;
+    const { client, server, request } = connection;
     const listening = this.#servers.get(server);
     if (listening?.crashes !== server.crashes) {
       const advice = `${server.id} serves nothing: call serve(app) in its start(), before any await`;
@@ -144,23 +171,30 @@ export class Connections {
       );
     }
     connection.hasArrived = true;
-    connection.work = new AbortController();
-    if (connection.settle === undefined) this.#hangUp(connection);
-    const outcome = await listening.answer(request, connection.work.signal);
+    const work = new Transmission(this.#splitsResponses, this.#stepEnd, (part) =>
+      this.#send(connection, part),
+    );
+    connection.work = work;
+    if (!connection.reception.isOpen) this.#hangUp(connection);
+    work.end(await listening.answer(request, work, work.signal));
+  }
+
+  #send(connection: Connection, part: Part): void {
+    const { id, client, server, parts } = connection;
     if (server.hasCrashed) return;
-    connection.work = undefined;
-    connection.outcome = outcome;
-    // The nemesis ignores digits, so it tells responses apart by their status text.
-    const shown =
-      typeof outcome === 'string'
-        ? { type: outcome }
-        : { type: `${outcome.status}`, statusText: outcome.statusText, ...preview(outcome) };
-    server.send(client.id, { ...shown, $response: id });
+    if (part.end) connection.work = undefined;
+    const $part = parts.push(part) - 1;
+    server.send(client.id, {
+      ...titleOf(part),
+      ...preview({ body: part.body, headers: parts[0]?.head?.headers ?? [] }),
+      $response: id,
+      ...($part > 0 && { $part }),
+    });
   }
 
   #crashed(index: number): void {
     for (const connection of this.#all.values()) {
-      if (connection.client.index === index && connection.settle) this.#hangUp(connection);
+      if (connection.client.index === index) connection.reception.hangUp();
       if (connection.server.index !== index || connection.work === undefined) continue;
       connection.work = undefined;
       this.#fail(connection, 'connection closed', NOTICE_MS);
@@ -169,14 +203,17 @@ export class Connections {
 
   #lost(sent: number, why: unknown): void {
     const { trace, ids } = this.#world;
-    const message = trace.dataAt(sent) as Envelope;
+    const message = trace.dataAt(sent) as Message;
     const from = ids[trace.whereAt(sent)] as ProcessId;
     const connection = this.#connectionOf(message, from, ids[trace.numberAt(sent)] as ProcessId);
     if (connection === undefined) return;
     const isRequest = message.$request !== undefined;
-    if (isRequest && connection.hasArrived) return;
+    if (isRequest ? connection.hasArrived : connection.arrived.has(message.$part ?? 0)) return;
     // A duplicate mustn't do the work of a request that was refused.
     connection.hasArrived = true;
+    // Nothing gets through a partition that was there before the message left.
+    const wasUnderWay = why === LOST || (why === CUT && trace.timeAt(sent) < this.#world.nowMs);
+    if (!isRequest && !message.$part && wasUnderWay) this.#maySpareHead(connection);
     if (why === CUT)
       this.#fail(
         connection,
@@ -187,20 +224,43 @@ export class Connections {
       this.#fail(connection, why === LOST ? 'connection reset' : 'connection refused', NOTICE_MS);
   }
 
-  /** Tells the client, if it still waits by then. */
-  #fail(connection: Connection, failure: Failure, afterMs: number): void {
-    const { client, line, id } = connection;
+  /** Of a lost response, the headers and half of the body may still arrive. */
+  #maySpareHead(connection: Connection): void {
+    const { client, id, request, reception, parts } = connection;
+    const { head, body } = parts[0] as Part;
+    if (!this.#splitsResponses || !head || !body.length || !hasBody(request.method, head)) return;
+    if (!breaksWithinBody(client.id + id)) return;
+    // No copy of the response arrives after this.
+    connection.taken = Infinity;
+    this.#world.faultAt(this.#world.nowMs + NOTICE_MS, () =>
+      this.#tell(connection, `${head.status} arrives with half of its body`, () =>
+        reception.take({ head, body: body.subarray(0, body.length >> 1) }),
+      ),
+    );
+  }
+
+  #fail(connection: Connection, failure: Failure, afterMs: number, isDue = () => true): void {
+    const { reception } = connection;
     this.#world.faultAt(this.#world.nowMs + afterMs, () => {
-      if (connection.settle === undefined) return;
-      this.#world.call(client.id, `${line} ${id}: ${failure}`, () => connection.settle?.(failure));
+      const what = reception.isWithinBody ? `${failure} within the body` : failure;
+      if (isDue()) this.#tell(connection, what, () => reception.fail(failure));
     });
+  }
+
+  #failIfSilent(connection: Connection, failure: Failure): void {
+    const { taken } = connection;
+    this.#fail(connection, failure, SILENCE_TIMEOUT_MS, () => connection.taken === taken);
+  }
+
+  /** Makes a step of the client, if that still waits. */
+  #tell({ client, line, id, reception }: Connection, what: string, act: () => void): void {
+    if (reception.isOpen) this.#world.call(client.id, `${line} ${id}: ${what}`, act);
   }
 
   /** The client waits no longer. Tells the server, if that still works on the request. */
   #hangUp(connection: Connection): void {
-    const { client, server, line, id } = connection;
-    connection.settle = undefined;
-    if (connection.outcome !== undefined) return;
+    const { client, server, line, id, parts } = connection;
+    if (parts.at(-1)?.end) return;
     this.#world.faultAt(this.#world.nowMs + NOTICE_MS, () => {
       if (connection.work?.signal.aborted !== false) return;
       this.#world.call(server.id, `${line} ${id}: ${client.id} has hung up`, () =>
@@ -210,8 +270,26 @@ export class Connections {
   }
 }
 
+function titleOf({ head, end }: Part): { type: string; statusText?: string } {
+  if (!head) return { type: end === 'complete' ? 'body ends' : (end ?? 'body goes on') };
+  // The nemesis ignores digits, so it tells responses apart by their status text.
+  return { type: end ? `${head.status}` : `${head.status} begins`, statusText: head.statusText };
+}
+
+/**
+ * The run's seed decides where a lost response breaks. Most runs treat all responses alike: some bugs take the same
+ * failure many times, and shrinking renumbers the requests.
+ */
+function breaksWithinBody(request: string): boolean {
+  const draw = (name: string, max: number) =>
+    new RandomStream(settings.seed ?? 0, name).integer(0, max);
+  return [false, false, true][draw('broken bodies', 3)] ?? draw(request, 1) === 1;
+}
+
 /** One end learns of a broken connection in the time that a message takes. */
 const NOTICE_MS = 10;
 /** The defaults of undici, which is Node's `fetch`. */
 const CONNECT_TIMEOUT_MS = 10_000;
-const HEADERS_TIMEOUT_MS = 300_000;
+const SILENCE_TIMEOUT_MS = 300_000;
+/** Node's server closes an idle connection after about so long. */
+const KEEP_ALIVE_MS = 5_000;

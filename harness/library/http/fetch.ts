@@ -1,8 +1,13 @@
-import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { createHash } from 'node:crypto';
+import { isBug } from '../../engine/guarantee/bugs.ts';
 import { replace } from '../stand-ins.ts';
 import { Connections } from './connections.ts';
+import { contentOf } from './data-url.ts';
+import { fetchFailed } from './failures.ts';
+import type { Received } from './reception.ts';
+import { type Draft, onWire, redirected } from './request.ts';
 import { responseOf } from './response.ts';
-import { bytesOf, fetchFailed, headerOf, type WireRequest, type WireResponse } from './wire.ts';
+import { headerOf, readAll } from './wire.ts';
 
 replace(globalThis, { fetch: simulatedFetch });
 replace(Blob.prototype, { stream: streamOfBlob });
@@ -18,29 +23,62 @@ async function simulatedFetch(...[input, init]: Parameters<typeof fetch>): Promi
   const request = isComplete ? input : new Request(input, init);
   // A request's signal stops following its source when the request is garbage.
   if (signal) owners.set(signal, input);
-  const { method, headers, redirect } = request;
+  signal?.throwIfAborted();
+  const { method, headers, redirect, mode, cache, integrity } = request;
+  const url = new URL(request.url);
+  url.hash = '';
+  if (url.protocol === 'data:')
+    return responseOf({ ...contentOf(url), url: url.href, redirected: false, signal });
   // Requests leave in the order of their calls, however many microtasks this version of Node takes for a body.
-  const [bytes] = await Promise.all([bytesOf(request), afterMicrotasks()]);
-  let sent: WireRequest = {
-    method,
-    url: new URL(request.url),
-    headers: [...headers],
-    body: bytes,
-  };
+  const [body] = await Promise.all([bytesOf(request, signal), afterMicrotasks()]);
+  const isStreamed = Symbol.asyncIterator in Object(init?.body);
+  let sent: Draft = { method, url, headers: [...headers], body, isStreamed, mode, cache };
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-    sent.url.hash = '';
-    const response = await connections.exchange(withDefaults(sent), signal);
+    const response = await connections.exchange(onWire(sent), signal);
+    if (response.status === PROXY_AUTHENTICATION_REQUIRED) throw fetchFailed(new Error());
     const isRedirect = REDIRECTS.includes(response.status) && redirect !== 'manual';
-    if (isRedirect && redirect === 'error') throw fetchFailed('unexpected redirect');
+    if (isRedirect && redirect === 'error') throw fetchFailed(new Error('unexpected redirect'));
     const location = headerOf(response, 'location');
     if (!isRedirect || location === undefined) {
-      const body =
-        method === 'HEAD' || NO_BODY.includes(response.status) ? null : decoded(response);
-      return responseOf({ ...response, body }, sent.url.href, redirects > 0);
+      if (integrity) await checkIntegrity(response, integrity);
+      return responseOf({ ...response, url: sent.url.href, redirected: redirects > 0, signal });
     }
-    sent = redirected(sent, response.status, new URL(location, sent.url));
+    response.body?.cancel();
+    sent = redirected(sent, response.status, location);
   }
-  throw fetchFailed('too many redirects');
+  throw fetchFailed(new Error('redirect count exceeded'));
+}
+
+/** Reads a request's body to its end, and rejects as `fetch` does. */
+async function bytesOf({ body }: Request, signal?: AbortSignal | null): Promise<Buffer | null> {
+  if (body === null) return null;
+  const reader = body.getReader();
+  const chunks: Buffer[] = [];
+  const cancel = () => void reader.cancel(signal?.reason).catch(() => {});
+  signal?.addEventListener('abort', cancel);
+  try {
+    await readAll(reader, (chunk) => chunks.push(chunk));
+  } catch (error) {
+    if (isBug(error)) throw error;
+    throw fetchFailed(error instanceof Error ? error : new Error(String(error)));
+  } finally {
+    signal?.removeEventListener('abort', cancel);
+  }
+  signal?.throwIfAborted();
+  return Buffer.concat(chunks);
+}
+
+/** Subresource integrity: one of the hashes with the strongest algorithm has to match. */
+async function checkIntegrity({ body }: Received, integrity: string): Promise<void> {
+  await body?.ended();
+  const algorithm = ['sha512', 'sha384', 'sha256'].find((name) => integrity.includes(`${name}-`));
+  if (algorithm === undefined) return;
+  const digest = createHash(algorithm)
+    .update(body?.bytes() ?? '')
+    .digest();
+  const matches = (hash: string) =>
+    digest.equals(Buffer.from(hash.replace(`${algorithm}-`, ''), 'base64'));
+  if (!integrity.split(/\s+/).some(matches)) throw fetchFailed(new Error('integrity mismatch'));
 }
 
 const owners = new WeakMap<AbortSignal, unknown>();
@@ -61,43 +99,6 @@ function streamOfBlob(this: Blob): ReadableStream<Uint8Array> {
   });
 }
 
-/** Without `accept-encoding`, because a server would compress in Node's thread pool. */
-function withDefaults(request: WireRequest): WireRequest {
-  const { method, url, body } = request;
-  const headers = request.headers.filter(([name]) => name !== 'host' && name !== 'content-length');
-  headers.push(
-    ['host', url.host],
-    ...DEFAULTS.filter(([name]) => headerOf(request, name) === undefined),
-  );
-  if (body?.length || /^(POST|PUT|PATCH)$/.test(method))
-    headers.push(['content-length', `${body?.length ?? 0}`]);
-  return { method, url, headers, body };
-}
-
-function redirected(request: WireRequest, status: number, url: URL): WireRequest {
-  const becomesGet =
-    status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';
-  const headers = request.headers
-    .filter(([name]) => !becomesGet || !/^content-(type|encoding|language|location)$/.test(name))
-    .filter(([name]) => url.origin === request.url.origin || !CREDENTIALS.includes(name));
-  return { ...request, url, headers, ...(becomesGet && { method: 'GET', body: null }) };
-}
-
-function decoded(response: WireResponse): Buffer {
-  if (!response.body?.length) return Buffer.alloc(0);
-  const encoding = headerOf(response, 'content-encoding');
-  if (encoding === 'br') return brotliDecompressSync(response.body);
-  return encoding === 'gzip' || encoding === 'deflate' ? unzipSync(response.body) : response.body;
-}
-
 const MAX_REDIRECTS = 20;
 const REDIRECTS = [301, 302, 303, 307, 308];
-const NO_BODY = [204, 205, 304];
-const CREDENTIALS = ['authorization', 'proxy-authorization', 'cookie'];
-const DEFAULTS = Object.entries({
-  accept: '*/*',
-  'accept-language': '*',
-  connection: 'keep-alive',
-  'sec-fetch-mode': 'cors',
-  'user-agent': 'node',
-});
+const PROXY_AUTHENTICATION_REQUIRED = 407;

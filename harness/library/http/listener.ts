@@ -1,26 +1,34 @@
 import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { headerOf, type Server, type WireRequest, type WireResponse } from './wire.ts';
+import { ResponseParser } from './response-parser.ts';
+import type { Server, WireRequest } from './wire.ts';
 
 /** Runs a listener with Node's own `req` and `res`, on a stream in memory. What it throws is uncaught, as in Node. */
 export function fromListener(listener: RequestListener): Server {
-  return (request, signal) =>
+  return (request, output, signal) =>
     new Promise((resolve) => {
-      const written: Buffer[] = [];
+      const parser = new ResponseParser(output);
+      let idle: NodeJS.Timeout | undefined;
       const stream = new Duplex({
         // Only a real server would pass 'drain' on.
         writableHighWaterMark: Number.MAX_SAFE_INTEGER,
         read() {},
         write(chunk: Buffer, _, done) {
-          written.push(chunk);
+          if (!parser.write(chunk)) resolve('malformed response');
+          idle?.refresh();
           done();
         },
       });
       const socket = Object.assign(stream, {
         remoteAddress: '127.0.0.1',
         encrypted: request.url.protocol === 'https:',
-        setTimeout: () => stream,
+        setTimeout(ms: number, callback?: () => void) {
+          const socketTimeout = () => void stream.emit('timeout');
+          clearTimeout(idle);
+          idle = ms > 0 && !stream.destroyed ? setTimeout(socketTimeout, ms) : undefined;
+          return callback ? stream.once('timeout', callback) : stream;
+        },
         setNoDelay: () => stream,
         setKeepAlive: () => stream,
         resetAndDestroy() {
@@ -29,15 +37,22 @@ export function fromListener(listener: RequestListener): Server {
         },
       }) as unknown as Socket;
       for (const event of ['error', 'finish', 'close'])
-        socket.on(event, () => resolve('connection closed'));
+        socket.on(event, () => resolve(parser.mayEnd ? 'complete' : 'connection closed'));
       signal.addEventListener('abort', () => socket.destroy());
       const req = incoming(request, socket);
       const res = new ServerResponse(req);
       // Node caches that header with a real timer.
       res.sendDate = false;
+      res.shouldKeepAlive = req.headers.connection?.toLowerCase() !== 'close';
       res.assignSocket(socket);
+      socket.on('timeout', () => res.emit('timeout', socket) || socket.destroy());
+      socket.on('close', () => {
+        clearTimeout(idle);
+        if (output.isSplit && !res.writableEnded)
+          req.destroy(Object.assign(new Error('aborted'), { code: 'ECONNRESET' }));
+      });
       res.on('finish', () => {
-        resolve(parsed(Buffer.concat(written)));
+        resolve('complete');
         req.resume();
         socket.destroy();
       });
@@ -50,6 +65,7 @@ function incoming({ method, url, headers, body }: WireRequest, socket: Socket): 
     method,
     url: url.pathname + url.search,
     headers: Object.fromEntries(headers),
+    headersDistinct: Object.fromEntries(headers.map(([name, value]) => [name, [value]])),
     rawHeaders: headers.flat(),
     httpVersion: '1.1',
     httpVersionMajor: 1,
@@ -59,29 +75,4 @@ function incoming({ method, url, headers, body }: WireRequest, socket: Socket): 
   if (body !== null) req.push(Buffer.from(body));
   req.push(null);
   return req;
-}
-
-function parsed(bytes: Buffer): WireResponse {
-  const end = bytes.indexOf('\r\n\r\n');
-  const rest = bytes.subarray(end + 4);
-  const [first = '', ...lines] = bytes.toString('latin1', 0, end).split('\r\n');
-  const [, status, ...words] = first.split(' ');
-  if (Number(status) < 200) return parsed(rest);
-  const headers = lines.map((line): [string, string] => {
-    const [name = '', value = ''] = line.split(/: (.*)/);
-    return [name.toLowerCase(), value];
-  });
-  const body = headerOf({ headers }, 'transfer-encoding') === 'chunked' ? unchunked(rest) : rest;
-  return { status: Number(status), statusText: words.join(' '), headers, body };
-}
-
-function unchunked(bytes: Buffer): Buffer {
-  const chunks: Buffer[] = [];
-  for (let at = 0; ;) {
-    const start = bytes.indexOf('\r\n', at) + 2;
-    const size = Number.parseInt(bytes.toString('latin1', at, start), 16);
-    if (!size) return Buffer.concat(chunks);
-    chunks.push(bytes.subarray(start, start + size));
-    at = start + size + 2;
-  }
 }

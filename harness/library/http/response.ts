@@ -1,37 +1,47 @@
-import type { WireResponse } from './wire.ts';
+import type { Body } from './body.ts';
+import type { Received } from './reception.ts';
+
+interface Fetched extends Received {
+  readonly url: string;
+  readonly redirected: boolean;
+  readonly signal: AbortSignal | null | undefined;
+}
 
 /** What `fetch` resolves with. */
-export function responseOf(wire: WireResponse, url: string, redirected: boolean): Response {
-  return new FetchedResponse(wire, url, redirected) as Response;
+export function responseOf(fetched: Fetched): Response {
+  return new FetchedResponse(fetched) as Response;
 }
 
 /** Node's types declare its methods as fields, which a subclass can't override. */
 const Base: new (
   body: null,
   init: ResponseInit,
-) => Pick<Response, 'headers' | 'ok' | 'status' | 'statusText'> = Response;
+) => Pick<Response, 'headers' | 'ok' | 'statusText'> = Response;
 
 /** Making a stream takes longer than the rest of a request, so `text()` and `json()` do without one. */
 class FetchedResponse extends Base {
-  readonly #wire: WireResponse;
-  readonly #url: string;
-  readonly #redirected: boolean;
+  readonly #fetched: Fetched;
   #isRead = false;
   #streamed: Response | undefined;
 
-  constructor(wire: WireResponse, url: string, redirected: boolean) {
-    super(null, wire);
-    this.#wire = wire;
-    this.#url = url;
-    this.#redirected = redirected;
+  constructor(fetched: Fetched) {
+    const { status, statusText, headers } = fetched;
+    // A server may send a higher status than this constructor takes.
+    super(null, { status: Math.min(status, 599), statusText, headers });
+    Object.setPrototypeOf(this.headers, IMMUTABLE_HEADERS);
+    this.#fetched = fetched;
+  }
+
+  get status() {
+    return this.#fetched.status;
   }
 
   get url() {
-    return this.#url;
+    return this.#fetched.url;
   }
 
   get redirected() {
-    return this.#redirected;
+    return this.#fetched.redirected;
   }
 
   get type() {
@@ -47,17 +57,20 @@ class FetchedResponse extends Base {
   }
 
   async text() {
-    if (this.#streamed || this.#isRead || this.#wire.body === null)
-      return this.#withStream().text();
+    const { body } = this.#fetched;
+    this.#checkAborted();
+    if (this.#streamed || this.#isRead || body === null) return this.#withStream().text();
     this.#isRead = true;
-    return decoder.decode(this.#wire.body);
+    if (body.state === 'open') await body.ended();
+    return decoder.decode(body.bytes());
   }
 
   async json(): Promise<unknown> {
     return JSON.parse(await FetchedResponse.prototype.text.call(this));
   }
 
-  arrayBuffer() {
+  async arrayBuffer() {
+    this.#checkAborted();
     return this.#withStream().arrayBuffer();
   }
 
@@ -65,26 +78,60 @@ class FetchedResponse extends Base {
     return new Uint8Array(await this.arrayBuffer());
   }
 
-  blob() {
+  async blob() {
+    this.#checkAborted();
     return this.#withStream().blob();
   }
 
-  formData() {
+  async formData() {
+    this.#checkAborted();
     return this.#withStream().formData();
   }
 
   clone() {
     // Node throws its own error.
     if (this.bodyUsed || this.#streamed?.body?.locked) this.#withStream().clone();
-    return new FetchedResponse(this.#wire, this.#url, this.#redirected);
+    this.#fetched.body?.addReader();
+    return new FetchedResponse(this.#fetched);
+  }
+
+  #checkAborted(): void {
+    if (!this.bodyUsed) this.#fetched.signal?.throwIfAborted();
   }
 
   #withStream(): Response {
     if (this.#streamed !== undefined) return this.#streamed;
-    this.#streamed = new Response(this.#wire.body as Uint8Array<ArrayBuffer> | null, this.#wire);
+    const { body, headers, signal } = this.#fetched;
+    this.#streamed = new Response(this.#isRead ? '' : body && streamOf(body, signal), { headers });
     if (this.#isRead) void this.#streamed.text();
     return this.#streamed;
   }
 }
 
+function streamOf(body: Body, signal: Fetched['signal']): ReadableStream<Uint8Array> {
+  let next = 0;
+  return new ReadableStream({
+    type: 'bytes',
+    async pull(controller) {
+      while (next === body.chunks.length && body.state === 'open') await body.changed();
+      signal?.throwIfAborted();
+      const chunk = body.chunks[next++];
+      if (chunk !== undefined) return controller.enqueue(new Uint8Array(chunk));
+      if (typeof body.state === 'object') throw body.state.error;
+      controller.close();
+      controller.byobRequest?.respond(0);
+    },
+    cancel: () => body.cancel(),
+  });
+}
+
+function refuseChange(): never {
+  throw new TypeError('immutable');
+}
+
+const IMMUTABLE_HEADERS: object = Object.assign(Object.create(Headers.prototype), {
+  append: refuseChange,
+  delete: refuseChange,
+  set: refuseChange,
+});
 const decoder = new TextDecoder();

@@ -1,4 +1,4 @@
-import { type RequestListener, STATUS_CODES } from 'node:http';
+import { METHODS, type RequestListener, STATUS_CODES } from 'node:http';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { culprit, running } from '../../engine/simulator/running.ts';
@@ -6,7 +6,7 @@ import { messageOf } from '../../engine/simulator/show.ts';
 import { isBug } from '../../engine/guarantee/bugs.ts';
 import { Connections } from './connections.ts';
 import { fromListener } from './listener.ts';
-import { bytesOf, type Server } from './wire.ts';
+import { type End, type Output, overflows, readAll, type Server } from './wire.ts';
 
 type Handler = (request: Request) => Response | Promise<Response>;
 /** Loosely typed, so that a project needs no types of Node. */
@@ -25,9 +25,24 @@ export function serve(app: App | Promise<App>): void {
   const connections = Connections.active;
   if (connections === undefined)
     throw new RuleBroken("serve() only works in fuzz(), so call it in a process's start().");
-  if (!(app instanceof Promise)) return connections.listen(serverOf(app));
+  if (!(app instanceof Promise)) return connections.listen(behindParser(serverOf(app)));
   connections.listen(async () => 'connection refused');
-  void app.then((ready) => connections.listen(serverOf(ready)));
+  void app.then((ready) => connections.listen(behindParser(serverOf(ready))));
+}
+
+/** Node's server answers by itself what its parser refuses. */
+function behindParser(server: Server): Server {
+  return (request, output, signal) => {
+    const { method, url } = request;
+    if (!METHODS.includes(method)) return Promise.resolve(answer(output, 400));
+    if (overflows(request, url.pathname + url.search)) return Promise.resolve(answer(output, 431));
+    return server(request, output, signal);
+  };
+}
+
+function answer(output: Output, status: number): End {
+  output.writeHead({ status, statusText: STATUS_CODES[status] ?? '', headers: [] });
+  return 'complete';
 }
 
 function serverOf(app: App): Server {
@@ -40,8 +55,9 @@ function serverOf(app: App): Server {
 }
 
 function fromHandler(handler: Handler): Server {
-  return async ({ url, ...sent }, signal) => {
+  return async ({ url, ...sent }, output, signal) => {
     const request = new Request(url, { ...sent, signal } as RequestInit);
+    let hasBegun = false;
     try {
       const response = await handler(request);
       if (typeof response?.status !== 'number')
@@ -52,13 +68,19 @@ function fromHandler(handler: Handler): Server {
       if (response.type === 'error') return 'connection closed';
       const { status } = response;
       const statusText = response.statusText || (STATUS_CODES[status] ?? '');
-      return { status, statusText, headers: [...response.headers], body: await bytesOf(response) };
+      output.writeHead({ status, statusText, headers: [...response.headers] });
+      hasBegun = output.isSplit;
+      const reader = response.body?.getReader();
+      // Without a client, an endless stream would go on for ever.
+      output.onUnwanted = () => void reader?.cancel().catch(() => {});
+      await readAll(reader, (chunk) => output.write(chunk));
+      return 'complete';
     } catch (error) {
       if (isBug(error)) throw error;
       (running.host as Machine).note(
         `${request.method} ${url.pathname} throws: ${messageOf(error)}`,
       );
-      return { status: 500, statusText: 'Internal Server Error', headers: [], body: null };
+      return hasBegun ? 'connection closed' : answer(output, 500);
     }
   };
 }

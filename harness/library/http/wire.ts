@@ -1,7 +1,8 @@
 import { isUtf8 } from 'node:buffer';
-import { withoutStack } from '../../engine/simulator/stack.ts';
+import { maxHeaderSize } from 'node:http';
+import type { Failure } from './failures.ts';
 
-/** What requests and responses have in common. A body travels in one piece. */
+/** What requests and responses have in common. */
 interface Content {
   /** With names in lower case. */
   readonly headers: [name: string, value: string][];
@@ -13,26 +14,61 @@ export interface WireRequest extends Content {
   readonly url: URL;
 }
 
-export interface WireResponse extends Content {
+export interface Head extends Pick<Content, 'headers'> {
   readonly status: number;
   readonly statusText: string;
 }
 
-/** Answers a request, or breaks its connection. The signal aborts when the client is gone. */
-export type Server = (request: WireRequest, signal: AbortSignal) => Promise<WireResponse | Failure>;
+export type End = 'complete' | Failure;
 
-export function headerOf({ headers }: Pick<Content, 'headers'>, name: string): string | undefined {
-  return headers.find(([key]) => key === name)?.[1];
+/** What one message carries of a response. An ordinary response is a single part. */
+export interface Part {
+  readonly head?: Head | undefined;
+  readonly body: Buffer;
+  readonly end?: End;
 }
 
-/** Reads a body to its end. */
-export async function bytesOf({ body }: Request | Response): Promise<Buffer | null> {
-  if (body === null) return null;
-  const reader = body.getReader();
-  const chunks: Uint8Array[] = [];
+/** Where a server writes its response. */
+export interface Output {
+  /** If false, nothing leaves before the response has ended. */
+  readonly isSplit: boolean;
+  /** Called if the response is under way, and the client has left. */
+  onUnwanted?: () => void;
+  writeHead(head: Head): void;
+  write(chunk: Uint8Array): void;
+}
+
+/** Answers a request, or breaks its connection. The signal aborts when the client is gone. */
+export type Server = (request: WireRequest, output: Output, signal: AbortSignal) => Promise<End>;
+
+export const NO_BYTES = Buffer.alloc(0);
+
+/** The values of a repeated header are joined with commas. */
+export function headerOf({ headers }: Pick<Content, 'headers'>, name: string): string | undefined {
+  let joined: string | undefined;
+  for (const [key, value] of headers)
+    if (key === name) joined = joined === undefined ? value : `${joined}, ${value}`;
+  return joined;
+}
+
+/** Whether headers are more than Node's parsers take. A request's path counts, too. */
+export function overflows({ headers }: Pick<Content, 'headers'>, path = ''): boolean {
+  const size = headers.reduce((sum, [name, value]) => sum + name.length + value.length, 0);
+  return size + path.length >= maxHeaderSize;
+}
+
+export function hasBody(method: string, { status }: Head): boolean {
+  return method !== 'HEAD' && ![204, 205, 304].includes(status);
+}
+
+/** Reads a body to its end. Each chunk is copied, because its source may use that memory again. */
+export async function readAll(
+  reader: ReadableStreamDefaultReader<Uint8Array> | undefined,
+  take: (chunk: Buffer) => void,
+): Promise<void> {
+  if (reader === undefined) return;
   for (let next = await reader.read(); !next.done; next = await reader.read())
-    chunks.push(next.value);
-  return Buffer.concat(chunks);
+    take(Buffer.from(next.value));
 }
 
 /** The body, as a field of a message in a diagram. */
@@ -45,39 +81,3 @@ export function preview({ body, headers }: Content): { body?: string } {
 }
 
 const MAX_PREVIEW_BYTES = 200;
-
-export type Failure = keyof typeof CAUSES;
-
-/** The error with which Node's `fetch` rejects. */
-export function fetchFailed(failure: Failure): TypeError {
-  const { message, ...details } = CAUSES[failure];
-  return withoutStack(
-    () => new TypeError('fetch failed', { cause: Object.assign(new Error(message), details) }),
-  );
-}
-
-const CAUSES = {
-  'connection refused': {
-    message: 'connect ECONNREFUSED',
-    code: 'ECONNREFUSED',
-    syscall: 'connect',
-  },
-  'connection reset': { message: 'read ECONNRESET', code: 'ECONNRESET', syscall: 'read' },
-  'connection closed': {
-    message: 'other side closed',
-    code: 'UND_ERR_SOCKET',
-    name: 'SocketError',
-  },
-  'connect timeout': {
-    message: 'Connect Timeout Error',
-    code: 'UND_ERR_CONNECT_TIMEOUT',
-    name: 'ConnectTimeoutError',
-  },
-  'headers timeout': {
-    message: 'Headers Timeout Error',
-    code: 'UND_ERR_HEADERS_TIMEOUT',
-    name: 'HeadersTimeoutError',
-  },
-  'unexpected redirect': { message: 'unexpected redirect' },
-  'too many redirects': { message: 'redirect count exceeded' },
-};

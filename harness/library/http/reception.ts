@@ -1,0 +1,104 @@
+import { Body } from './body.ts';
+import { type Decoder, decoderFor } from './content-encoding.ts';
+import { type Failure, fetchFailed, terminated } from './failures.ts';
+import { hasBody, type Head, headerOf, overflows, type Part } from './wire.ts';
+
+/** A response whose headers have arrived. */
+export interface Received extends Head {
+  readonly body: Body | null;
+}
+
+interface Client {
+  readonly method: string;
+  readonly signal: AbortSignal | null | undefined;
+  resolve(response: Received): void;
+  reject(error: unknown): void;
+  /** Closes the connection before the response is complete. */
+  hangUp(): void;
+}
+
+/** The client's end of a connection: makes a response of its parts, or the error that Node would. */
+export class Reception {
+  /** Whether the client still waits for something. */
+  isOpen = true;
+  readonly #client: Client;
+  #body: Body | undefined;
+  /** The bytes that `content-length` still promises. */
+  #missing = Infinity;
+  #isKeptAlive = true;
+  #decode: Decoder = (chunk) => chunk;
+  readonly #abort = () => this.#throw(this.#client.signal?.reason);
+
+  constructor(client: Client) {
+    this.#client = client;
+    client.signal?.addEventListener('abort', this.#abort);
+  }
+
+  get isWithinBody(): boolean {
+    return this.#body !== undefined;
+  }
+
+  /** Takes the parts in the order in which they were sent. */
+  take({ head, body, end }: Part): void {
+    if (head && this.isOpen) this.#begin(head);
+    if (!this.isOpen) return;
+    const chunk = body.subarray(0, this.#missing);
+    this.#missing -= chunk.length;
+    try {
+      this.#body?.push(this.#decode(chunk));
+    } catch (error) {
+      return this.fail(error as Error);
+    }
+    if (this.#missing === 0 || (end === 'complete' && this.#missing === Infinity)) this.#complete();
+    else if (end === 'complete' && !this.#isKeptAlive) this.fail('wrong response length');
+    else if (end !== 'complete' && end !== undefined) this.fail(end);
+  }
+
+  fail(why: Failure | Error): void {
+    this.#throw(this.isWithinBody ? terminated(why) : fetchFailed(why));
+  }
+
+  /** Closes the connection, and leaves unsettled what waits for it. */
+  hangUp(): void {
+    if (!this.isOpen) return;
+    this.#close();
+    this.#client.hangUp();
+  }
+
+  #begin(head: Head): void {
+    const flaw = flawOf(head);
+    if (flaw !== undefined) return this.fail(flaw);
+    if (hasBody(this.#client.method, head)) this.#body = new Body(() => this.hangUp());
+    else this.#close();
+    this.#missing = Number(headerOf(head, 'content-length') ?? Infinity);
+    this.#isKeptAlive = headerOf(head, 'connection')?.toLowerCase() !== 'close';
+    this.#decode = decoderFor(headerOf(head, 'content-encoding')) ?? this.#decode;
+    this.#client.resolve({ ...head, body: this.#body ?? null });
+  }
+
+  #complete(): void {
+    this.#close();
+    this.#body?.end('complete');
+  }
+
+  #throw(error: unknown): void {
+    if (!this.isOpen) return;
+    this.hangUp();
+    if (this.#body) this.#body.end({ error });
+    else this.#client.reject(error);
+  }
+
+  #close(): void {
+    this.isOpen = false;
+    this.#client.signal?.removeEventListener('abort', this.#abort);
+  }
+}
+
+function flawOf(head: Head): Failure | undefined {
+  if (head.status < 200) return 'unexpected status';
+  if (overflows(head)) return 'headers overflow';
+  const length = headerOf(head, 'content-length');
+  if (length === undefined) return undefined;
+  const isClear = /^\d+$/.test(length) && headerOf(head, 'transfer-encoding') === undefined;
+  return isClear ? undefined : 'malformed response';
+}
