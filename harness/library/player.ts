@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import type { FaultPlan } from '../engine/faults/plan.ts';
 import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
@@ -12,6 +11,7 @@ import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
 import { Sessions } from './postgres/sessions.ts';
+import { turnEventLoop } from './stand-in-process.ts';
 import type { Tally } from './tally.ts';
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
@@ -99,7 +99,7 @@ export class Player {
     this.#requests += size;
     if (this.#requests < REQUESTS_PER_TURN) return;
     this.#requests = 0;
-    await setImmediate();
+    await turnEventLoop();
   }
 }
 
