@@ -25,6 +25,8 @@ export interface KeptRun {
   readonly seed: number;
   readonly isStorm: boolean;
   readonly durationMs: number;
+  /** Without it, each HTTP response is one message that arrives whole or not at all, as up to version 0.3.0. */
+  readonly splitsResponses?: boolean;
   readonly calls: readonly object[];
   readonly faults: readonly object[];
 }

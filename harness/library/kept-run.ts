@@ -29,6 +29,11 @@ export function keptRun(
   return { ...how, calls: calls.map(keptCall), faults };
 }
 
+/** Whether HTTP responses may come in parts: in a search, and in a kept run that says so. */
+export function splitsResponses(replay: KeptRun | undefined): boolean {
+  return replay === undefined || replay?.splitsResponses === true;
+}
+
 function keptCall({ argument: given, ...call }: TimedCall): KeptCall {
   const argument = thawed(given);
   if (argument === undefined) return call;

@@ -23,8 +23,10 @@ export class Player {
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
+  readonly #splitsResponses: boolean;
 
-  constructor({ sometimes = {} }: AnySystem) {
+  constructor({ sometimes = {} }: AnySystem, splitsResponses = true) {
+    this.#splitsResponses = splitsResponses;
     this.unseen = new Set(Object.keys(sometimes));
   }
 
@@ -56,7 +58,7 @@ export class Player {
       remembersOnly,
     };
     const awaits = this.#awaits;
-    const connections = new Connections();
+    const connections = new Connections(this.#splitsResponses);
     Connections.current = connections;
     const sessions = new Sessions();
     Sessions.current = sessions;
