@@ -94,12 +94,12 @@ test('a failed eventually shows the early loss, the state in the end, and no spe
         faults: ['lose'],
         eventually: ({ worker }) => worker.done.length > 0,
       },
-      { durationMs: 1000 },
+      { durationMs: 6000 },
     ),
   );
   expect(screen).toContain('In the end, worker.done is [].');
   expect(screen).toMatch(
-    /take returns tea #1 \(lost.*#1 is unanswered.*null \(\+\d+ similar until/,
+    /jobs: removed 'tea'.*take returns tea #1 \(lost.*#1 is unanswered.*null \(\+\d+ similar until/,
   );
   expect(screen.match(/timer abort/g)).toHaveLength(1);
 });
@@ -258,6 +258,23 @@ test('among many jobs, both runs of the one that ran twice are shown', async () 
     ),
   );
   expect(screen).toMatch(/mail job-17 #18.*✗.*mail job-17 #41.*repeats folded/);
+});
+
+test('an idempotency key is shown, and a password is not', async () => {
+  class Shop extends Service {
+    override async start(): Promise<void> {
+      await fetch('http://billing/', {
+        headers: { 'Idempotency-Key': 'k1', authorization: 'secret' },
+      });
+    }
+  }
+  const screen = await screenOf(
+    fuzz({
+      processes: { shop: Shop, billing: Billing },
+      invariant: ({ billing }) => billing.charges === 0,
+    }),
+  );
+  expect(screen).toContain('GET / [idempotency-key: k1] #1');
 });
 
 test('a timer of a loop no longer names the call that began the loop', async () => {

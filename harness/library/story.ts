@@ -99,6 +99,6 @@ const MAX_SENTENCE_LINES = 6;
 const MIN_RUN_LINES = 22;
 const MIN_ITEMS = 4;
 const FEW_REPEATS = 4;
-const MAX_WRAPPED_LINES = 3;
+const MAX_WRAPPED_LINES = 1;
 /** An ellipsis, except that of a shortened UUID. */
 const CUT = /(?<!\b[\da-f]{4})…/;

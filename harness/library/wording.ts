@@ -26,11 +26,12 @@ export function addWording(trace: Trace): void {
 
 /** `take {amount=7} #3` for a request or a response, and `vote term=2` for any other message. */
 function messageText(message: Readonly<Record<string, unknown>>): string {
-  const { type, body, $request, $response } = message;
+  const { type, body, $headers, $request, $response } = message;
   const id = $request ?? $response;
   if (id === undefined) return withFieldNames(message);
   const argument = body === undefined ? [] : [withFieldNames([body]).slice(1, -1)];
-  return [type, ...argument, id].join(' ');
+  const headers = $headers === undefined ? [] : [withFieldNames($headers)];
+  return [label(type), ...argument, ...headers, id].join(' ');
 }
 
 type Origin = Extract<TraceEvent, { kind: 'step' | 'deliver' }>;

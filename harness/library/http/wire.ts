@@ -71,8 +71,19 @@ export async function readAll(
     take(Buffer.from(next.value));
 }
 
+/** What a counterexample shows of a request or a response, as fields of its message. */
+export function preview(content: Content): { body?: string; $headers?: string[] } {
+  const $headers = content.headers
+    .filter(([name]) => SHOWN_HEADERS.test(name))
+    .map((header) => header.join(': '));
+  return { ...previewOfBody(content), ...($headers.length > 0 && { $headers }) };
+}
+
+/** The headers that decide whether a request takes effect. */
+const SHOWN_HEADERS = /idempoten|fenc(e|ing)|^(if-.*|etag|retry-after)$/;
+
 /** The body, as a field of a message in a diagram. */
-export function preview({ body, headers }: Content): { body?: string } {
+function previewOfBody({ body, headers }: Content): { body?: string } {
   if (!body?.length) return {};
   // A form's boundary is random.
   const isForm = headerOf({ headers }, 'content-type')?.startsWith('multipart/');
