@@ -201,6 +201,18 @@ describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
     ]);
   });
 
+  test('a stuck run shows the rows that were read, and a pool that has run dry', async () => {
+    const leak: Work = async () => {
+      const pool = makePool({ max: 1 });
+      await pool.connect();
+      await pool.query('insert into payouts default values');
+    };
+    const eventually = ({ db }: any) => db.rows('table payouts').length > 0;
+    expect(await failureOf(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
+      /db.rows\('table payouts'\) is \[\].*waits for its pool/,
+    );
+  });
+
   test('timeouts count virtual time', async () => {
     const wait = (pool: any, begin?: string) =>
       sleep(100).then(() => codeOf(transaction(pool, (sql) => sql(lock(1)), begin)));
@@ -263,6 +275,7 @@ describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
   });
 
   test.each([
+    ['table acounts', '"acounts" does not exist'],
     ['listen jobs', "LISTEN can't be simulated"],
     ['copy accounts from stdin', "COPY can't be simulated"],
     ['select pg_sleep(1)', 'pg_sleep() takes real time'],
@@ -276,7 +289,7 @@ describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
 
   test.each([
     ['select txid_current() > 0', "txid_current isn't simulated"],
-    ['table acounts', '"acounts" does not exist'],
+    ["insert into accounts values ('one')", 'with the error 22P02'],
   ])('a pass warns of %s', async (sql, warning) => {
     await resultOf((pool) => pool.query(sql).catch(ignore));
     expect(log.mock.lastCall?.[0]).toContain(warning);
@@ -305,7 +318,7 @@ describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
     expect(await failureOf(library.postgres({ schema: wipe, url }))).toContain("isn't the test's");
     client.release();
     const byUrl = () => codeOf(makePool({ connectionString: url }).query('delete from precious'));
-    expect(await resultOf(byUrl)).toBe('42P01');
+    expect(await failureOf(resultOf(byUrl))).toContain('"precious" does not exist');
     const schema = 'alter database postgres set work_mem = 64';
     expect(await failureOf(library.postgres({ schema, url }))).toContain('more than its own');
     await (await library.postgres({ schema: SCHEMA, url })).stop();

@@ -74,7 +74,8 @@ export async function readAll(
 /** What a counterexample shows of a request or a response, as fields of its message. */
 export function preview(content: Content): { body?: string; $headers?: string[] } {
   const $headers = content.headers
-    .filter(([name]) => SHOWN_HEADERS.test(name))
+    // Express adds a weak ETag to every response, and If-Match can't use one.
+    .filter(([name, value]) => SHOWN_HEADERS.test(name) && !(name === 'etag' && value[0] === 'W'))
     .map((header) => header.join(': '));
   return { ...previewOfBody(content), ...($headers.length > 0 && { $headers }) };
 }

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { EventEmitter } from 'node:events';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
@@ -12,7 +13,14 @@ export function divertDriver(path: string): void {
   if (diverted.has(path)) return;
   diverted.add(path);
   const pg = loadDriver(path);
-  before(pg.Pool.prototype, 'connect', (pool) => isSimulated() && claim(pool));
+  before(pg.Pool.prototype, 'connect', (pool) => {
+    if (!isSimulated()) return;
+    claim(pool);
+    if (pool.idleCount === 0 && pool.totalCount >= pool.options.max)
+      (running.host as Machine).note(
+        `waits for its pool: ${pool.totalCount} of ${pool.totalCount} clients are checked out`,
+      );
+  });
   before(pg.Client.prototype, 'connect', (client) => {
     if (!isSimulated()) return checkReal(client);
     claim(client);
@@ -26,7 +34,7 @@ export function divertDriver(path: string): void {
     claim(client);
   });
   before(pg.Client.prototype, 'emit', checkListener);
-  before(pg.Pool.prototype as Client, 'emit', checkListener);
+  before(pg.Pool.prototype, 'emit', checkListener);
 }
 
 const diverted = new Set<string>();
@@ -61,7 +69,7 @@ function refuseSharing(): never {
 }
 
 /** Node would throw the bare error, which looks like a rejection that `mayReject` could allow. */
-function checkListener(emitter: Client, [event, error]: unknown[]): void {
+function checkListener(emitter: EventEmitter, [event, error]: unknown[]): void {
   if (event !== 'error' || !isSimulated() || emitter.listenerCount('error') > 0) return;
   const { id, hasCrashed } = running.host as Machine;
   if (hasCrashed) return;

@@ -6,7 +6,13 @@ import { fileURLToPath } from 'node:url';
 /** What we use of the package `pg`. It's the project's own copy, so that the kata needn't install one. */
 export interface Driver {
   readonly Client: { new (url: string): Client; readonly prototype: Client };
-  readonly Pool: { readonly prototype: object };
+  readonly Pool: { readonly prototype: Pool };
+}
+
+interface Pool extends EventEmitter {
+  readonly totalCount: number;
+  readonly idleCount: number;
+  readonly options: { readonly max: number };
 }
 
 export interface Client extends EventEmitter {

@@ -1,3 +1,4 @@
+import { refuse } from '../../engine/guarantee/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CALM_LATENCY_MS, CUT, LOST } from '../../engine/simulator/network.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
@@ -111,7 +112,8 @@ export class Sessions {
     session.socket = undefined;
     const { client, server } = session;
     const isDue = () => session.onServer === 'open' || session.onServer === 'abandoned';
-    this.#after(NOTICE_MS, server, `${client.id} has hung up`, isDue, () => {
+    const label = `after ${session.latest?.id}: ${client.id} has hung up`;
+    this.#after(NOTICE_MS, server, label, isDue, () => {
       session.onServer = 'abandoned';
       this.#closeIfAbandoned(session);
     });
@@ -164,8 +166,9 @@ export class Sessions {
 
   #run(exchange: Exchange): void {
     const { session, statement } = exchange;
-    const { index, server, database, settings } = session;
-    if (session.onServer === 'closed') return;
+    const { index, client, server, database, settings } = session;
+    if (session.onServer === 'closed')
+      return server.note(`${client.id}'s ${exchange.id} doesn't run: its connection has ended`);
     if (session.onServer === 'unknown') session.onServer = 'open';
     if (statement === undefined) return this.#answer(exchange, WELCOME, 'connected');
     exchange.state = 'running';
@@ -192,9 +195,13 @@ export class Sessions {
     const { client, server } = exchange.session;
     exchange.state = 'answered';
     exchange.answer = answer;
-    // The class 42 has syntax errors and unknown names. A loop that catches all errors would hide them.
-    if (errorIn(answer)?.code.startsWith('42'))
-      remarks.add(`Warning: ${server.id} said "${type}".`);
+    // A loop that catches all errors would hide these, and never do its work.
+    const code = errorIn(answer)?.code ?? '';
+    if (MISTAKE.test(code)) refuse(`${client.id}'s statement ${exchange.id} can't work: ${type}.`);
+    if (BAD_VALUE.test(code))
+      remarks.add(
+        `Warning: ${server.id} has refused a value of ${client.id} with the error ${code}.`,
+      );
     server.send(client.id, { type, shape: withoutValues(type), $response: exchange.id });
   }
 
@@ -247,6 +254,9 @@ export class Sessions {
 
   #close(session: Session): void {
     session.onServer = 'closed';
+    // An answer ends with the state of the transaction, and I means that there's none.
+    if (session.lastRun && session.lastRun.answer?.at(-1)?.body !== 'I')
+      session.server.note(`rolls back ${session.client.id}'s transaction of ${session.lastRun.id}`);
     this.#report(session.database.ask('close', session.index));
   }
 
@@ -257,8 +267,8 @@ export class Sessions {
       if (session.client.index === index && session.socket) this.hangUp(session);
       if (session.server.index !== index || session.onServer === 'unknown') continue;
       session.onServer = 'closed';
-      if (session.latest?.state === 'running') session.latest.state = 'over';
       this.#fail(session, 'connection closed', NOTICE_MS);
+      if (session.latest?.state === 'running') session.latest.state = 'over';
     }
   }
 
@@ -281,7 +291,9 @@ export class Sessions {
   #fail(session: Session, failure: Failure, afterMs: number, lastWords?: Frame): void {
     const { client, server, latest } = session;
     const isThere = () => session.socket !== undefined;
-    this.#after(afterMs, client, `${server.id} ${latest?.id}: ${failure}`, isThere, () => {
+    const isAnswered = failure === 'connection closed' && latest?.answer !== undefined;
+    const label = `${server.id}${isAnswered ? '' : ` ${latest?.id}`}: ${failure}`;
+    this.#after(afterMs, client, label, isThere, () => {
       if (lastWords) session.socket?.receive(bytesOf([lastWords]));
       session.socket?.fail(failure);
     });
@@ -300,6 +312,10 @@ function warnOf(unsimulated: string | undefined): void {
     remarks.add(`Warning: PostgreSQL's ${unsimulated} isn't simulated, so a run may not replay.`);
 }
 
+/** Syntax errors and unknown names, but neither "already exists" nor "permission denied". */
+const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
+/** A value that doesn't fit its type, or a missing one. */
+const BAD_VALUE = /^(22|23502)/;
 /** One end learns of a broken connection in the time that a message takes. */
 const NOTICE_MS = CALM_LATENCY_MS;
 /** As for HTTP. A kernel would try for minutes, and most runs would end before it gave up. */

@@ -46,9 +46,10 @@ export function rowsOf(
       exchanges.isLate(event) && `sent ${Math.round(sent.at)}`,
       event.kind === 'lose' && (event.why.startsWith('lost') ? event.why : `lost: ${event.why}`),
     ].filter(Boolean);
+    const isLogin = answer !== undefined && envelopeOf(answer).type === 'connected';
     return [
       {
-        kind: remarks.length > 0 ? 'mishap' : 'message',
+        kind: remarks.length > 0 ? 'mishap' : isLogin ? 'detail' : 'message',
         who: `${event.from}→${event.to}`,
         text: said(event) + (remarks.length > 0 ? ` (${remarks.join(', ')})` : ''),
         answer:
@@ -79,12 +80,18 @@ export function rowsOf(
 
   function ofChange(step: TraceEvent, change: FieldChange, verb = ''): Content[] {
     const isRead = trace.fieldsRead?.has(`${step.process}.${change.name.split('.')[0]}`);
+    // The list of calls says as much as their immediate changes.
+    const isCall =
+      step.kind === 'step' && exchanges.around(step).length === 0 && !marks.includes(step.index);
     const origin = step.kind === 'timeout' ? origins.get(step.index) : undefined;
     const why =
       origin?.kind === 'deliver' ? ` (for ${origin.from}'s ${envelopeOf(origin).$request})` : '';
     return differences(change, (value) => joined(show(value)), MAX_VALUE_LETTERS)
       .slice(0, MAX_DIFFERENCES)
-      .map((text) => ({ kind: isRead ? 'state' : 'detail', text: verb + joined(text) + why }));
+      .map((text) => ({
+        kind: isRead && !isCall ? 'state' : 'detail',
+        text: verb + joined(text) + why,
+      }));
   }
 
   /** A restart is compared with the fields before the crash, which shows what was forgotten. */

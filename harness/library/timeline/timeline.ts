@@ -21,7 +21,10 @@ export class Timeline {
   constructor(trace: Trace, exchanges: Exchanges, violation: Violation, width: number) {
     const { marks } = violation;
     const all = rowsOf(trace, exchanges, marks);
-    const rows = foldRepeats(all, roundsIn(trace, exchanges), violation);
+    const folded = foldRepeats(all, roundsIn(trace, exchanges), violation);
+    // If a run is stuck, the poll that never finds its work is half of the cause.
+    const poll = marks.length === 0 && mostRepeated(folded);
+    const rows = folded.map((row) => (row === poll ? { ...row, rank: RANKS.mishap } : row));
     this.#rows = rows;
     this.#marked = new Set(
       marks.map((mark) =>
@@ -60,9 +63,7 @@ export class Timeline {
   /** Counts what's missing, and names the most repeated request if no row does. */
   #foot(shown: readonly Kept[]): readonly string[] {
     const dropped = this.#rows.length - shown.length;
-    const [most] = this.#rows
-      .filter(({ repeats }) => repeats.length > 0)
-      .toSorted((a, b) => b.repeats.length * b.text.length - a.repeats.length * a.text.length);
+    const most = mostRepeated(this.#rows);
     const example = most && !shown.includes(most) ? `, as ${most.who} ${most.text}` : '';
     const missing = [
       dropped > 0 && `${plural(dropped, 'event')} left out`,
@@ -103,6 +104,12 @@ export class Timeline {
   #gutter(mark: string, at: number | string): string {
     return `${mark} ${String(at).padStart(this.#clockLetters)}  `;
   }
+}
+
+function mostRepeated(rows: readonly Kept[]): Kept | undefined {
+  return rows
+    .filter(({ repeats }) => repeats.length > 0)
+    .toSorted((a, b) => b.repeats.length * b.text.length - a.repeats.length * a.text.length)[0];
 }
 
 /** A long request that an earlier row spells out only refers to that row. */
