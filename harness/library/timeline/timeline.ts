@@ -55,7 +55,7 @@ export class Timeline {
       this.#draw(layout.isTight ? withDitto(row, rows) : row, this.#marked.has(row), layout),
     );
     const what = rows.some(({ answer }) => answer) ? 'what ⇒ answer' : 'what';
-    const legend = body.some((line) => /\B@\d/.test(line)) ? '   (@n is Date.now() at n ms)' : '';
+    const legend = LEGENDS.find(([mark]) => body.some((line) => mark.test(line)))?.[1] ?? '';
     const head = `${this.#gutter(' ', 'ms')}${'who'.padEnd(this.#whoLetters)}  ${what}${legend}`;
     return [head, ...body, ...this.#foot(rows)];
   }
@@ -150,6 +150,11 @@ const LAYOUTS: readonly Layout[] = [
   { letters: 400, isTight: true },
   { letters: 180, isTight: true },
 ];
+/** The heading has room for one. */
+const LEGENDS = [
+  [/\B@\d/, '   (@n is Date.now() at n ms)'],
+  [/ {2}\[2\] [a-z]/i, '   ([2] is a second connection)'],
+] as const;
 const MIN_DITTO_LETTERS = 50;
 const DAY_MS = 86_400_000;
 /** Longer names push their own row's text to the right. */
