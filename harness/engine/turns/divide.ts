@@ -1,8 +1,9 @@
 import { list } from '../scripted/wording.ts';
 import { count } from '../simulator/show.ts';
-import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import type { Trace } from '../simulator/trace.ts';
 import { type Incident, incidentsIn } from './incidents.ts';
 import { CLIENTS, type Service } from './turn.ts';
+import { MAX_NEWS, newsIn } from './wording.ts';
 
 export interface Division extends Pick<Service, 'says'> {
   /** A message that takes longer was delayed by a fault. */
@@ -22,7 +23,11 @@ export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
     const spans = spansOf(trace, incidentsIn(trace, maxLatencyMs));
     return fewer(spans, marks).map(({ from, to, incidents }) => {
       const deeds = abridged(deedsOf(incidents, says), MAX_DEEDS) || 'the servers start';
-      const news = abridged(newsIn(trace.events.slice(from, to), marks, says), MAX_NEWS);
+      const events = trace.events.slice(from, to);
+      const toClients = events.filter((event) => 'to' in event && event.to === CLIENTS);
+      const answers = toClients.filter(({ kind }) => kind === 'deliver');
+      const marked = toClients.filter(({ index }) => marks.includes(index));
+      const news = abridged(newsIn(events, { answers, marked, says }), MAX_NEWS);
       const text = `at ${count(Math.round(trace.timeAt(from)))} ms, ${deeds}`;
       return { from, text: news === '' ? text : `${text} → ${news}` };
     });
@@ -87,27 +92,6 @@ function deedsOf(incidents: readonly Incident[], says: Division['says']): readon
   });
 }
 
-/** The servers' own notes, lost writes, and the marked answers or else the last ones. */
-function newsIn(
-  events: readonly TraceEvent[],
-  marks: readonly number[],
-  says: Division['says'],
-): readonly string[] {
-  const toClients = events.filter((event) => 'to' in event && event.to === CLIENTS);
-  const answers = toClients.filter(({ kind }) => kind === 'deliver');
-  const marked = toClients.filter(({ index }) => marks.includes(index));
-  const isLastOnly = marked.length === 0 && answers.length > 2;
-  const told = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
-  const news = events.flatMap((event) => {
-    const { kind, process } = event;
-    if (kind === 'note') return event.about === undefined ? `${process} ${event.text}` : [];
-    if (kind === 'forgot') return `${process} loses unflushed writes`;
-    if (!('message' in event) || !told.includes(event)) return [];
-    return `${isLastOnly ? 'last answer' : 'answer'} ${says(event.message as never)}`;
-  });
-  return [...new Set(news)];
-}
-
 /** Of too many items, the first and the last ones. */
 function abridged(items: readonly string[], most: number): string {
   const gone = items.length - most + 1;
@@ -119,5 +103,4 @@ const VERBS = { crash: 'crashes', restart: 'restarts', pause: 'pauses', resume: 
 const MAX_TURNS = 8;
 /** These keep a turn within about three lines. */
 const MAX_DEEDS = 6;
-const MAX_NEWS = 4;
 const MAX_NAMED = 3;

@@ -1,7 +1,7 @@
 import { list } from '../scripted/wording.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { type Posted, type Stage, typeOf } from './stage.ts';
-import { CLIENTS, type Turn } from './turn.ts';
+import { CLIENTS, type Service, type Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
 
@@ -10,7 +10,7 @@ export function toldTurns(stage: Stage): NonNullable<Trace['turns']> {
   return stage.starts.map((from, nth) => {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
-    const news = newsIn(turn, events, stage).join(', ');
+    const news = outcomeOf(turn, events, stage).join(', ');
     const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, stage.cutAfter[nth], stage)}`;
     return { from, text: news === '' ? deed : `${deed} → ${news}` };
   });
@@ -57,26 +57,38 @@ function talkOf(turn: Turn, last: Posted | undefined, { servers }: Stage): strin
   return `, talks to ${list(others)}${until}${then}${turn.stutters ? ' (all arrives twice)' : ''}${lost}`;
 }
 
-/** Answers, crashes, and the servers' own notes. Of many, only the first and the last ones. */
-function newsIn({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string[] {
+/** The news of a turn. Of many, only the first and the last ones. */
+function outcomeOf({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string[] {
   const answers = events.filter((event) => event.kind === 'send' && event.to === CLIENTS);
-  const told = answers.length > 2 ? answers.slice(-1) : answers;
-  const all = events.flatMap((event, i) => {
+  const says = (message: never) => `${service.says(message)}${losesAnswers ? ' (lost)' : ''}`;
+  const news = newsIn(events, { answers, says, tellsCrashes: act !== 'restart' });
+  return news.length > MAX_NEWS ? news.toSpliced(1, news.length - MAX_NEWS + 1, '…') : news;
+}
+
+interface NewsOptions extends Pick<Service, 'says'> {
+  readonly answers: Events;
+  readonly marked?: Events;
+  readonly tellsCrashes?: boolean;
+}
+
+/** The servers' own notes, lost writes, and the marked answers or else the last ones. */
+export function newsIn(events: Events, { answers, marked = [], says, tellsCrashes }: NewsOptions) {
+  const isLastOnly = marked.length === 0 && answers.length > 2;
+  const told = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
+  const news = events.flatMap((event, i) => {
     const { kind, process } = event;
     if (kind === 'note') return event.about === undefined ? `${process} ${event.text}` : [];
     if (kind === 'forgot') return `${process} loses unflushed writes`;
-    if (kind === 'crash' && act !== 'restart') {
+    if (kind === 'crash' && tellsCrashes) {
       const last = events.slice(0, i).findLast((each) => each.kind !== 'log');
       const effect = last?.kind === 'flush' ? 'a flush' : 'a write';
       return `${process} crashes right after ${last?.kind === 'send' ? `sending '${typeOf(last.message)}'` : effect}`;
     }
-    if (kind !== 'send' || !told.includes(event)) return [];
-    const which = told === answers ? 'answer' : 'last answer';
-    return `${which} ${service.says(event.message as never)}${losesAnswers ? ' (lost)' : ''}`;
+    if (!('message' in event) || !told.includes(event)) return [];
+    return `${isLastOnly ? 'last answer' : 'answer'} ${says(event.message as never)}`;
   });
-  const news = [...new Set(all)];
-  return news.length > MAX_NEWS ? news.toSpliced(1, news.length - MAX_NEWS + 1, '…') : news;
+  return [...new Set(news)];
 }
 
 /** So many fit into two lines. */
-const MAX_NEWS = 4;
+export const MAX_NEWS = 4;
