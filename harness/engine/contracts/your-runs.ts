@@ -1,5 +1,5 @@
 import { example } from '../guarantee/guarantee.ts';
-import { violated } from '../guarantee/verdict.ts';
+import { stuck, violated } from '../guarantee/verdict.ts';
 import { BadSchedule, readSchedule } from '../scripted/schedule.ts';
 import { SlipError } from '../slips/slips.ts';
 import { YOUR_RUNS } from './game.ts';
@@ -21,10 +21,12 @@ export function yourRuns(drawing: (text: string) => void, pasted: string): void 
         );
       drawing(text);
     } catch (error) {
-      const isMiscopied =
-        error instanceof SlipError || (error instanceof BadSchedule && !error.trace);
-      if (!isMiscopied) throw error;
-      violated(`${error.message} Copy run ${i + 1} from the game again, with its first line.`);
+      if (!(error instanceof SlipError || error instanceof BadSchedule)) throw error;
+      const advice = `Copy run ${i + 1} from the game again, with its first line.`;
+      // A bug can make a row impossible, too, so the run up to that row is shown.
+      if (error instanceof BadSchedule && error.trace)
+        stuck(`${error.message} Either the code or the run is wrong. ${advice}`, error.trace);
+      violated(`${error.message} ${advice}`);
     }
   };
   example(YOUR_RUNS, 'The code does what you drew.', { points: 0 }, ...runs.map(played));
