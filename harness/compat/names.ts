@@ -190,5 +190,5 @@ declare module '../engine/simulator/trace.ts' {
   }
 }
 
-export type { Definition } from './definition.ts';
+export { asRule, type Definition } from './protocol.ts';
 export { commonVerbs, type Verbs } from './undeclared-verbs.ts';

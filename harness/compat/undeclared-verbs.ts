@@ -6,6 +6,10 @@ import { COMMON_VERBS } from '../engine/scripted/protocol/common-verbs.ts';
 import type { Grammar, ParsedRow } from '../engine/scripted/protocol/grammar.ts';
 import type { Typed } from '../engine/scripted/protocol/history.ts';
 import type { Run } from '../engine/scripted/protocol/run.ts';
+import type { ProtocolDefinition } from '../engine/scripted/protocol/definition.ts';
+import { Interpreter } from '../engine/scripted/protocol/interpreter.ts';
+import { readSchedule } from '../engine/scripted/schedule.ts';
+import { noteSlip } from '../engine/slips/slips.ts';
 
 /** @deprecated Declare verbs with `verbsFor`. */
 export type Verbs<M extends Typed, S = unknown> = Record<
@@ -38,8 +42,39 @@ export function commonVerbs<M extends Typed, S>(): Verbs<M, S> {
   };
 }
 
+/** Plays undeclared verbs as they were released, so that their exercises keep their verdicts. Slips are only recorded. */
+export class LenientInterpreter<M extends Typed, S, C> extends Interpreter<M, S, C> {
+  protected override readonly slip = noteSlip;
+
+  constructor(definition: ProtocolDefinition<M, never, S, C>, verbs: Verbs<M, S>) {
+    super(definition, undeclaredGrammar(verbs));
+  }
+
+  override read(text: string) {
+    const table = readSchedule(text);
+    if (table.rows.length === 0) noteSlip('A table has no rows.');
+    return table;
+  }
+
+  override crashPointsIn(run: Run<M, S, C>) {
+    return super.crashPointsIn(run).filter(({ loss }) => loss !== 'torn-tail');
+  }
+
+  /** A verb gets any first word that doesn't look like a server's name as it's drawn, even a role. */
+  protected override parseDrawn(run: Run<M, S, C>, deed: string) {
+    const parsed = this.parse(deed);
+    const isServer = /^[a-z]+\d+$/.test(this.absentFrom(run, parsed, deed) ?? '');
+    return isServer ? super.parseDrawn(run, deed) : { ...parsed, actors: [] };
+  }
+
+  /** A row may begin with a letter of `values`, too. */
+  protected override absentFrom(run: Run<M, S, C>, parsed: ParsedRow<never>, row: string) {
+    return parsed.arguments['who']! in run.values ? undefined : super.absentFrom(run, parsed, row);
+  }
+}
+
 /** The verb is a row's first or second word, and any cell is allowed. */
-export function undeclaredGrammar<M extends Typed, S>(own: Verbs<M, S>): Grammar<Run<M, S>> {
+function undeclaredGrammar<M extends Typed, S>(own: Verbs<M, S>): Grammar<Run<M, S>> {
   const verbs = { ...commonVerbs<M, S>(), ...own };
   const known = new Map<string, ParsedRow<Run<M, S>>>();
   const parse = (row: string) => {
@@ -61,7 +96,6 @@ export function undeclaredGrammar<M extends Typed, S>(own: Verbs<M, S>): Grammar
     return parsed;
   };
   return {
-    isStrict: false,
     columns: [],
     checkCell() {},
     isCell: () => false,

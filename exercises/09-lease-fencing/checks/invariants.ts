@@ -1,7 +1,7 @@
 // Safety. Each invariant gets a fact, and returns a sentence if it objects. The test file has the one about tokens.
 // The state has the last write to the `lock`, the last one that made anna its holder (`anna's`), and the highest tokens
 // that the ledger was `shown` and has `served`. A write's `worker` is the holder, which is empty for a free lock.
-import { asRule, declareRules, type Trace, type TraceEvent, violates, when } from '#harness';
+import { declareRules, type Trace, type TraceEvent, violates, when } from '#harness';
 import { leaseMs } from '../lease-fencing.ts';
 import { type LeaseRule, ledgerActionIn, lockWriteIn, tokenIn } from './state.ts';
 import { watchedHint } from './wording.ts';
@@ -55,14 +55,12 @@ const servesNewest: LeaseRule = (fact, { state: { shown } }) => {
   ];
 };
 
-/**
- * The invariants, by the names under which guarantees ask for them. A needless refusal is safe, so it only breaks a rule.
- */
+/** The invariants, by the names under which guarantees ask for them. */
 export const supporting = {
   patience: hasRunOut,
   holders: hasLease,
   ledger: isFenced,
-  refusals: asRule(servesNewest),
+  refusals: servesNewest,
 };
 
 /** The invariants that hold whatever the clocks do. */

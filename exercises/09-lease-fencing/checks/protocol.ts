@@ -27,6 +27,8 @@ export function protocolsWith(tokensOnlyGrow: LeaseRule) {
     observes: ['note', 'send', 'deliver', 'crash'] as const,
     state: { initial, next },
     invariants: { tokens: tokensOnlyGrow, ...supporting },
+    // A needless refusal is safe.
+    rules: [supporting.refusals],
     obligations: [],
   };
   const ledger = new Protocol({

@@ -5,7 +5,7 @@ export class RuleNames {
   readonly invariants = new Set<string>();
   /** Rules of the brief and obligations. Breaking one isn't unsafe. */
   readonly rules = new Set<string>();
-  /** Whether the file has a `Protocol` with declared verbs. No older release had those, so a slip can be an error. */
+  /** Whether the file has a `Protocol`, which declares names. Only then is an unknown name an error. */
   isStrict = false;
 
   /** The names in a guarantee's options that nothing in its file defines. `ids` are the file's guarantees. */

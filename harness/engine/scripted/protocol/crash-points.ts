@@ -5,6 +5,7 @@ import { EFFECTS } from '../crashes.ts';
 
 /** A crash in the middle of a handler. A process's effects and crashes are each counted from 1. */
 export interface CrashPoint {
+  readonly id: ProcessId;
   readonly afterEffect: number;
   readonly nthCrash: number;
   readonly loss: DiskLoss;
@@ -28,9 +29,9 @@ export function crashPoints({ events }: Trace, id: ProcessId, from: number): Cra
     if (!EFFECTS.has(kind)) continue;
     afterEffect += 1;
     if (index < from) continue;
-    points.push({ afterEffect, nthCrash, loss: 'unflushed' });
-    if (unflushed.size > 0) points.push({ afterEffect, nthCrash, loss: 'nothing' });
-    if (unflushed.has('append')) points.push({ afterEffect, nthCrash, loss: 'torn-tail' });
+    points.push({ id, afterEffect, nthCrash, loss: 'unflushed' });
+    if (unflushed.size > 0) points.push({ id, afterEffect, nthCrash, loss: 'nothing' });
+    if (unflushed.has('append')) points.push({ id, afterEffect, nthCrash, loss: 'torn-tail' });
   }
   return points;
 }

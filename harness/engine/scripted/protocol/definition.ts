@@ -1,5 +1,3 @@
-// oxlint-disable-next-line no-restricted-imports -- the verbs of released exercises enter here
-import type { Verbs } from '../../../compat/undeclared-verbs.ts';
 import type { SimulationOptions } from '../../simulator/event-loop.ts';
 import type { Process, ProcessId } from '../../simulator/process.ts';
 import type { TraceKind } from '../../simulator/trace.ts';
@@ -47,7 +45,10 @@ export interface ProtocolDefinition<
   readonly invariants: Readonly<Record<Name, Rule<M, S>>>;
   /** Words the disk that a process found at a restart, or returns undefined to leave it out. Default: all its keys. */
   readonly showDisk?: ShowDisk;
-  /** What the brief forbids, although it's not unsafe by itself. Code that breaks such a rule isn't called unsafe. */
+  /**
+   * What the brief forbids, although it's not unsafe by itself. Code that breaks such a rule isn't called unsafe. A rule
+   * only judges schedules, unless `invariants` lists it, too.
+   */
   readonly rules?: readonly Rule<M, S>[];
   /** Progress: what does its process still owe, because of this fact? */
   readonly obligations: readonly Rule<M, S>[];
@@ -56,8 +57,8 @@ export interface ProtocolDefinition<
 
   // ── What rows mean ─────────────────────────────────────────────────────────────────────────────
 
-  /** A list from `verbsFor`. Exercises of older releases have plain functions by name. */
-  readonly verbs: readonly Verb<Run<M, S, C>>[] | Verbs<M, S>;
+  /** A list from `verbsFor`. */
+  readonly verbs: readonly Verb<Run<M, S, C>>[];
   /** Makes `run.context`, which keeps from row to row what no fact shows. */
   readonly context?: (run: Run<M, S>, rows: readonly Row[]) => C;
   /** Names for generated rows, which can't know who will be `leader`. */

@@ -12,14 +12,12 @@ export interface ParsedRow<R> {
   /** The names of the arguments that are processes or roles. */
   readonly actors: readonly string[];
   readonly play: Play<R>;
-  /** The verb, unless it's a plain function of an older release. */
+  /** The verb's patterns, if the grammar has any. */
   readonly declared?: Verb<R>;
 }
 
 /** Which rows and cells a protocol has. */
 export interface Grammar<R> {
-  /** Whether slips end a check. Otherwise they're only recorded. */
-  readonly isStrict: boolean;
   /** The columns that needn't be processes. */
   readonly columns: readonly string[];
   /** @throws if no verb fits */
@@ -53,7 +51,6 @@ export function grammarOf<R>(own: readonly Verb<R>[]): Grammar<R> {
   };
 
   return {
-    isStrict: true,
     columns: verbs.flatMap((verb) => Object.keys(verb.in)),
     parse,
     isCell: (row, text) => text === ANY || parse(row).cells.some((each) => each.match(text)),

@@ -1,5 +1,3 @@
-// oxlint-disable-next-line no-restricted-imports -- the verbs of released exercises enter here
-import { undeclaredGrammar, type Verbs } from '../../../compat/undeclared-verbs.ts';
 import { discardResult } from '../../slips/results.ts';
 import { noteSlip, refuseSlip } from '../../slips/slips.ts';
 import { usage } from '../../slips/usage.ts';
@@ -7,6 +5,7 @@ import { BadSchedule, Broken } from '../../guarantee/verdict.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { readTable, type Row, type Schedule } from '../schedule.ts';
 import { list } from '../wording.ts';
+import { crashPoints } from './crash-points.ts';
 import { declareDrawnRow } from './declared.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import type { AnyRow } from './generated-rows.ts';
@@ -19,20 +18,15 @@ import { Impossible, type PlayedRow } from './verbs.ts';
 export class Interpreter<M extends Typed, S, C> {
   readonly #definition: ProtocolDefinition<M, never, S, C>;
   readonly #grammar: Grammar<Run<M, S, C>>;
-  readonly #slip: typeof noteSlip;
+  protected readonly slip: typeof noteSlip = refuseSlip;
   #idsOfAllSizes: readonly ProcessId[] | undefined;
 
-  constructor(definition: ProtocolDefinition<M, never, S, C>) {
-    const { verbs } = definition;
+  constructor(
+    definition: ProtocolDefinition<M, never, S, C>,
+    grammar = grammarOf(definition.verbs),
+  ) {
     this.#definition = definition;
-    this.#grammar = Array.isArray(verbs)
-      ? grammarOf(verbs)
-      : undeclaredGrammar(verbs as Verbs<M, S>);
-    this.#slip = this.isStrict ? refuseSlip : noteSlip;
-  }
-
-  get isStrict(): boolean {
-    return this.#grammar.isStrict;
+    this.#grammar = grammar;
   }
 
   parse(row: string): ParsedRow<Run<M, S, C>> {
@@ -41,15 +35,14 @@ export class Interpreter<M extends Typed, S, C> {
 
   /** Reads a table, and checks all of it at once, because right code may end it early. @throws SlipError */
   read(text: string): Schedule {
-    const { columns, rows, remarks } = readTable(text, this.#slip);
+    const { columns, rows, remarks } = readTable(text, refuseSlip);
     if (rows.length === 0) noteSlip('A table has no rows.');
-    if (!this.isStrict) return { columns, rows };
     const ids = this.#idsIn(columns.length, rows, columns);
     for (const column of columns)
       if (!ids.includes(column) && !this.#grammar.columns.includes(column))
         refuseSlip(`The column ${column} is no process. Known: ${ids.join(', ')}.`, column);
     for (const { deed, answers } of rows) {
-      this.#absentActor(this.#grammar.parse(deed), deed, ids);
+      this.absentFrom({ ids }, this.#grammar.parse(deed), deed);
       for (const [column, cell] of answers) this.#grammar.checkCell(deed, column, cell);
     }
     for (const { deed, words } of remarks)
@@ -64,18 +57,11 @@ export class Interpreter<M extends Typed, S, C> {
 
   /** Plays a row of a table. Returns false if the table ends here. @throws BadSchedule if the row can't happen */
   playDrawn(run: Run<M, S, C>, { deed, answers }: Row): boolean {
-    const parsed = this.#grammar.parse(deed);
-    const absent = this.#absentActor(parsed, deed, run.ids, run.values);
-    // An undeclared verb may take any first word that doesn't look like a server's name.
-    if (absent && (this.isStrict || /^[a-z]+\d+$/.test(absent)))
-      throw new BadSchedule(deed, `there's no ${absent}, only ${list(run.ids)}`);
+    const parsed = this.parseDrawn(run, deed);
     try {
       // What a row sets off is judged in the next one, which is where a table draws it.
       run.settle();
-      const isOn = goesOn(
-        parsed,
-        parsed.play(run, this.#rowFor(run, parsed, answers, this.isStrict)),
-      );
+      const isOn = goesOn(parsed, parsed.play(run, this.#rowFor(run, parsed, answers)));
       if (usage) declareDrawnRow(usage, parsed.verb, deed, isOn);
       return isOn;
     } catch (error) {
@@ -96,10 +82,10 @@ export class Interpreter<M extends Typed, S, C> {
       else this.#checkAbsent(id, text, run.ids);
     }
     // One schedule serves clusters of several sizes.
-    let isPlayed = this.#absentActor(parsed, text, run.ids, run.values) === undefined;
+    let isPlayed = this.absentFrom(run, parsed, text) === undefined;
     if (isPlayed) {
       try {
-        goesOn(parsed, parsed.play(run.settle(), this.#rowFor(run, parsed, answers, true)));
+        goesOn(parsed, parsed.play(run.settle(), this.#rowFor(run, parsed, answers)));
       } catch (error) {
         const isStuck = error instanceof Broken && error.stuck;
         if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;
@@ -110,15 +96,23 @@ export class Interpreter<M extends Typed, S, C> {
     return isPlayed;
   }
 
-  /** What a verb gets. With `fillsRoles`, each role is replaced by the process that has it now. */
-  #rowFor(
-    run: Run<M, S, C>,
-    parsed: ParsedRow<never>,
-    answers: Row['answers'],
-    fillsRoles: boolean,
-  ): PlayedRow {
+  /** The crashes that the rows `crashes anywhere` of a finished run stand for. */
+  crashPointsIn({ crashesAnywhere, trace }: Run<M, S, C>) {
+    return crashesAnywhere.flatMap(({ id, from }) => crashPoints(trace, id, from));
+  }
+
+  /** @throws BadSchedule if the row names a process that the run lacks */
+  protected parseDrawn(run: Run<M, S, C>, deed: string): ParsedRow<Run<M, S, C>> {
+    const parsed = this.#grammar.parse(deed);
+    const absent = this.absentFrom(run, parsed, deed);
+    if (absent) throw new BadSchedule(deed, `there's no ${absent}, only ${list(run.ids)}`);
+    return parsed;
+  }
+
+  /** What a verb gets. Each role is replaced by the process that has it now. */
+  #rowFor(run: Run<M, S, C>, parsed: ParsedRow<never>, answers: Row['answers']): PlayedRow {
     const row: Record<string, unknown> = { answers, ...parsed.arguments };
-    for (const name of fillsRoles ? parsed.actors : []) {
+    for (const name of parsed.actors) {
       const role = this.#role(row[name]);
       if (role) row[name] = role(run);
     }
@@ -130,12 +124,12 @@ export class Interpreter<M extends Typed, S, C> {
     return roles && Object.hasOwn(roles, name as string) ? roles[name as string] : undefined;
   }
 
-  /** A process in a row's words that this cluster lacks. An undeclared verb may begin with a letter of `values`, too. */
-  #absentActor(parsed: ParsedRow<never>, row: string, ids: readonly ProcessId[], values = {}) {
+  /** A process in a row's words that this cluster lacks. */
+  protected absentFrom({ ids }: Pick<Run<M>, 'ids'>, parsed: ParsedRow<never>, row: string) {
     let absent: ProcessId | undefined;
     for (const name of parsed.actors) {
       const id = parsed.arguments[name] as ProcessId | undefined;
-      if (!id || ids.includes(id) || this.#role(id) || (!this.isStrict && id in values)) continue;
+      if (!id || ids.includes(id) || this.#role(id)) continue;
       this.#checkAbsent((absent = id), row, ids);
     }
     return absent;
@@ -153,7 +147,7 @@ export class Interpreter<M extends Typed, S, C> {
     });
     if (this.#idsOfAllSizes.includes(id)) return;
     const known = new Set([...this.#idsOfAllSizes, ...ids, ...Object.keys(roles)]);
-    this.#slip(
+    this.slip(
       `A row names '${id}', which is no process and no role. Known: ${[...known].join(', ')}.`,
       id,
       row,

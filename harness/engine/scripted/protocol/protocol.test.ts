@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { failureIn } from '../../guarantee/failure.ts';
+import { collect } from '../../guarantee/guarantee.ts';
+import { judge } from '../../guarantee/judge.ts';
 import { Process, type ProcessId } from '../../simulator/process.ts';
-import { Protocol } from './protocol.ts';
+import { asRule, Protocol, yourRuns } from '../../../index.ts';
 import { row } from './generated-rows.ts';
 import type { Run } from './run.ts';
-import { asRule } from './safety.ts';
 import { impossible, verbsFor } from './verbs.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'vote' };
@@ -118,6 +119,12 @@ test.each([
   },
 );
 
+test.each(['b wins', 'c asks', 'a dances'])('a pasted run with %s gets advice', async (deed) => {
+  const drawing = (text: string) => voting(Voter).drawing(text);
+  const [pasted] = await collect(async () => yourRuns(drawing, `v\na asks\n\nv\n${deed}`));
+  expect(judge(pasted!).story.replaceAll(/\s+/g, ' ')).toContain('Copy run 2 from the game again');
+});
+
 test('a generated schedule skips what is impossible, and the processes that its cluster lacks', () => {
   const { history } = voting(Voter).play([row('b wins'), row('c asks'), row('a asks')], 1);
   const [vote] = history.all('vote');
@@ -143,13 +150,18 @@ test('a failing schedule is shrunk, and its recorded run breaks the same invaria
   expect(() => protocol.check(trace!, ['v'])).toThrow('v voted twice.');
 });
 
-test('an invariant that is marked as a rule judges a recorded run, and calls nothing unsafe', () => {
+const silence = () => ['Something happened.'] as const;
+
+test.each([
+  { invariants: { silence }, rules: [silence] },
+  { invariants: { silence: asRule(() => silence()) } },
+])('a rule among the invariants judges a recorded run, and calls nothing unsafe: %#', (parts) => {
   const { trace } = voting(Voter).play([row('a asks')], 1);
   const protocol = new Protocol({
     cluster: () => ({ processes: { v: Voter } }),
     sizes: [1],
     messages: [],
-    invariants: { silence: asRule(() => ['Something happened.'] as const) },
+    ...parts,
     obligations: [],
     verbs: [],
   });

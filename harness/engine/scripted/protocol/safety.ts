@@ -29,20 +29,9 @@ export function needsHistory<R extends (...args: never[]) => unknown>(invariant:
 
 const needingHistory = new WeakSet<object>();
 
-/**
- * Marks an entry of `invariants` as a rule of the brief: code that breaks it isn't called unsafe. Unlike the definition's
- * `rules`, it also judges recorded runs and the model checker's.
- */
-export function asRule<R extends (...args: never[]) => unknown>(invariant: R): R {
-  onlyRules.add(invariant);
-  return invariant;
-}
-
-const onlyRules = new WeakSet<object>();
-
 type SafetyDefinition<M extends Typed, Name extends string, S> = Pick<
   ProtocolDefinition<M, Name, S>,
-  'invariants' | 'messages' | 'observes' | 'state' | 'showDisk'
+  'invariants' | 'rules' | 'messages' | 'observes' | 'state' | 'showDisk'
 >;
 
 /** Applies a protocol's invariants: to single facts, to a growing trace, and to the model checker's events. */
@@ -67,7 +56,7 @@ export class Safety<M extends Typed, Name extends string, S> {
     names = this.#names,
     wrap?: (name: Name, invariant: Rule<M, S>) => Rule<M, S>,
   ): FactJudge<M, S> {
-    const { state, invariants, showDisk = show } = this.#definition;
+    const { state, invariants, rules, showDisk = show } = this.#definition;
     if (usage) for (const name of this.#names) usage.use(`has ${usage.guarantee} ${name}`);
     const chosen = names.map((name) => {
       if (!invariants[name]) noteSlip(`The protocol has no invariant '${name}'.`, `'${name}'`);
@@ -81,7 +70,7 @@ export class Safety<M extends Typed, Name extends string, S> {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
         const violation = objectionOf(invariant, fact, history, next, trace, name);
         if (!violation) continue;
-        const broken = onlyRules.has(invariants[name]) ? { rule: name } : name;
+        const broken = rules?.includes(invariants[name]) ? { rule: name } : name;
         tell(broken, violation, fact, trace, showDisk);
       }
       return next;

@@ -1,0 +1,54 @@
+// The `Protocol` of `#harness`: the engine's, which also takes the definitions of older releases.
+import type * as current from '../engine/scripted/protocol/definition.ts';
+import type { Rule, Typed } from '../engine/scripted/protocol/history.ts';
+import { Protocol as CurrentProtocol } from '../engine/scripted/protocol/protocol.ts';
+import type { Row } from '../engine/scripted/schedule.ts';
+import { ruleNames } from '../engine/slips/rule-names.ts';
+import { LenientInterpreter, type Verbs } from './undeclared-verbs.ts';
+
+/** All that an exercise says about its protocol. See engine/scripted/protocol/definition.ts. */
+export interface ProtocolDefinition<
+  M extends Typed,
+  Name extends string,
+  S = unknown,
+  C = unknown,
+> extends Omit<current.ProtocolDefinition<M, Name, S, C>, 'verbs'> {
+  /** A list from `verbsFor`. Exercises of older releases have plain functions by name. */
+  readonly verbs: current.ProtocolDefinition<M, Name, S, C>['verbs'] | Verbs<M, S>;
+}
+
+/** @deprecated Use `ProtocolDefinition`. */
+export interface Definition<
+  M extends Typed,
+  Name extends string,
+  S = unknown,
+> extends ProtocolDefinition<M, Name, S> {
+  readonly cluster: (size: number, rows: readonly Row[]) => current.Cluster;
+  readonly verbs: Verbs<M, S>;
+}
+
+export class Protocol<
+  M extends Typed,
+  Name extends string,
+  S = unknown,
+  C = unknown,
+> extends CurrentProtocol<M, Name, S, C> {
+  constructor(given: ProtocolDefinition<M, Name, S, C>) {
+    const { verbs, invariants, rules = [] } = given;
+    const marked = Object.values<Rule<M, S>>(invariants).filter((each) => markedRules.has(each));
+    const isOld = !Array.isArray(verbs);
+    const definition = { ...given, rules: [...rules, ...marked], verbs: isOld ? [] : verbs };
+    const { isStrict } = ruleNames;
+    super(definition, isOld ? new LenientInterpreter(definition, verbs as Verbs<M, S>) : undefined);
+    // With undeclared verbs, an unknown name in a guarantee's options was no error.
+    if (isOld) ruleNames.isStrict = isStrict;
+  }
+}
+
+/** @deprecated List the invariant in `rules`, too. */
+export function asRule<R extends (...args: never[]) => unknown>(invariant: R): R {
+  markedRules.add(invariant);
+  return invariant;
+}
+
+const markedRules = new WeakSet<object>();
