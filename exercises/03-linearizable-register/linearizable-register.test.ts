@@ -26,6 +26,9 @@ import { operationTimeoutMs } from './linearizable-register.ts';
 
 drawnAs(oneRegister);
 
+// The game plays its runs with this function.
+export { drawing };
+
 // An example shows one run, from top to bottom. Each replica has a column:
 //
 //   old, new      has this value, and replies with it

@@ -33,6 +33,9 @@ import { register } from './checks/formatter.ts';
 
 drawnAs(register);
 
+// The game plays its runs with this function.
+export { drawing };
+
 // ── The register ─────────────────────────────────────────────────────────────────────────────────
 //
 // In an example, time runs from top to bottom. Each row is a request to one node, and the cells say what the other

@@ -5,6 +5,7 @@ import type { Case } from './mutants.ts';
 import { UserError } from '../../base/user-error.js';
 import { OWN_TESTS } from '../../engine/contracts/game.ts';
 import { type Exercise, exercises, numberOf } from '../../workspace/exercises/catalog.ts';
+import { drawingFile } from '../../workspace/exercises/check-files.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { gameOf, hasGame } from '../../workspace/exercises/game.ts';
 import { knownMistakes, shows, typeable } from '../../workspace/exercises/known-mistakes.ts';
@@ -28,7 +29,8 @@ export async function caseOf(exercise: Exercise): Promise<Case> {
     title: exercise.title,
     test: relative(ROOT, join(dirname(exercise.test), OWN_TESTS)).replaceAll('\\', '/'),
     game,
-    figures: await testsOnPage(exercise, join(dirname(exercise.test), 'checks', 'figures.ts')),
+    drawingFile: relative(dirname(exercise.test), drawingFile(exercise)).replaceAll('\\', '/'),
+    figures: await testsOnPage(exercise, drawingFile(exercise)),
     solution: solution?.code ?? '',
     alsoRight: others.map(({ title, edit, code }) => (edit ? { title, edit } : { title, code })),
     bugs: (await knownMistakes(exercise)).map((each) => ({

@@ -16,7 +16,9 @@ export interface Case {
   /** The path of the file for people's own tests, from the kata's folder. */
   readonly test: string;
   readonly game: Game;
-  /** `checks/figures.ts`, compiled. */
+  /** The path of the file that exports `drawing`, from the exercise's folder. */
+  readonly drawingFile: string;
+  /** `drawingFile`, compiled. */
   readonly figures: CompiledTests;
   readonly solution: string;
   /** Other right answers, as edits of the solution or as whole files. */

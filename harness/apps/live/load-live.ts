@@ -3,7 +3,7 @@ import { attempted } from '../../engine/guarantee/attempted.ts';
 import type { Live } from '../../engine/contracts/live.ts';
 import { type Erased, evaluate, loadAttempt } from '../../workspace/exercises/load-attempt.ts';
 
-/** Runs a compiled `checks/live.ts` with the attempt at a path. */
+/** Runs a compiled `live.ts` with the attempt at a path. */
 export async function loadLive(live: CompiledTests, path: string, known?: Erased): Promise<Live> {
   const exported = await attempted(() => loadAttempt(path, { known }), live.names, path);
   return (moduleOf(live, evaluate)(exported) as { readonly live: Live }).live;

@@ -10,7 +10,7 @@ import type { Reaper } from './reaper.ts';
 import { PROGRAMS } from '../../workspace/build/programs.js';
 import { removeFile } from '../../base/platform/files.js';
 
-/** What all participants run: a program of ours, which loads the exercise's `checks/live.ts` and the attempt. */
+/** What all participants run: a program of ours, which loads the exercise's `live.ts` and the attempt. */
 export type Code = Pick<Role, 'live' | 'attempt' | 'erased' | 'isAlone'> & {
   readonly program: string;
 };

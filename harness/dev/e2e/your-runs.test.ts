@@ -54,7 +54,7 @@ test.each([
   ['second', RUN, WRONG],
 ])('of two calls in the given file, the %s counts', (_, first, second) => {
   paste(first);
-  writeFileSync(given, asTest(second, 'further'), { flag: 'a' });
+  writeFileSync(given, asTest(second), { flag: 'a' });
   const { said, exitCode } = checkout.told('test', '05', 'your-runs', '--from', 'solutions');
   expect(said).toContain('✗ your-runs');
   expect(exitCode).toBe(1);
@@ -62,7 +62,7 @@ test.each([
 
 test("the game's code works in a file of their own, also for a third run", () => {
   paste('');
-  writeFileSync(mine, asTest(RUN, 'first') + asTest(RUN, 'further') + asTest(WRONG, 'further'));
+  writeFileSync(mine, asTest(RUN, 'single-value-paxos.test.ts') + asTest(RUN) + asTest(WRONG));
   const told = (id: string) => checkout.told('test', '05', id, '--from', 'solutions').said;
   expect(told('your-runs')).toMatch(/✓ your-runs .*✓ your-runs:2 .*✗ your-runs:3/);
   expect(told('your-runs:3')).toContain('✗ your-runs:3');
@@ -70,8 +70,21 @@ test("the game's code works in a file of their own, also for a third run", () =>
 
 test('a run in their own file catches a bug that the run in the given file misses', () => {
   paste(RUN.replaceAll(/^p2.*\n/gm, ''));
-  writeFileSync(mine, asTest(RUN, 'first'));
+  // Older games had people import this path.
+  writeFileSync(mine, asTest(RUN, 'checks/figures.ts'));
   const caught = checkout.told('mistake', '05', 'insists on its own value', '--only', 'your-runs');
   expect(caught.said).toContain("p2 proposed 'y'");
   expect(caught.exitCode).toBe(0);
+});
+
+test("a guarantee's file that imports checks/figures.ts counts without vitest", () => {
+  paste('');
+  writeFileSync(given, `import './${OWN_TESTS}';`, { flag: 'a' });
+  writeFileSync(
+    mine,
+    `import { example } from '#harness';
+     import { drawing } from './checks/figures.ts';
+     example('mine', 'It holds.', {}, () => drawing(\`${RUN}\`));`,
+  );
+  expect(checkout.told('test', '05', 'mine', '--from', 'solutions').said).toContain('✓ mine');
 });

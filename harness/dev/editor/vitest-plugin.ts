@@ -48,7 +48,9 @@ export function attempt(): Plugin[] {
       // Vite only asks for what it hasn't found.
       resolveId(source, importer = '') {
         const id = posix.join(posix.dirname(importer), source);
-        const kept = id.replace('/exercises/shared/', '/harness/compat/shared/');
+        const kept = id
+          .replace('/exercises/shared/', '/harness/compat/shared/')
+          .replace(/(\/\d\d-([^/]+))\/checks\/figures(\.[jt]s)?$/, '$1/$2.test.ts');
         return kept !== id && existsSync(kept) ? kept : undefined;
       },
     },

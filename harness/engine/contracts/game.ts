@@ -2,7 +2,7 @@ import { type Schedule, readSchedule, type Row } from '../scripted/schedule.ts';
 
 /**
  * An exercise's rules for the mutation-testing game: `npm run catch 05`. The function `drawing` in the exercise's
- * `checks/figures.ts` plays it.
+ * test file plays it.
  */
 export interface Game {
   /** What the words in its rows mean. The page has it folded. */
@@ -50,12 +50,12 @@ export const YOUR_RUNS = 'your-runs';
 /** The file in an exercise's folder that people are invited to. We never ship one, so no update touches it. */
 export const OWN_TESTS = 'mine.test.ts';
 
-/** A drawn run as code for that file. Only its first run brings the imports, because a second copy is a syntax error. */
-export function asTest(run: string, which: 'first' | 'further'): string {
-  const imports = `import { yourRuns } from '#harness';\nimport { drawing } from './checks/figures.ts';\n\n`;
+/** A drawn run as code for that file. Only its first run names `drawingFile`, because a second import is a syntax error. */
+export function asTest(run: string, drawingFile?: string): string {
+  const imports = `import { yourRuns } from '#harness';\nimport { drawing } from './${drawingFile}';\n\n`;
   // A run may come from somebody's link, and mustn't become code.
   const quoted = run.replaceAll(/[\\`$]/g, '\\$&');
-  return `${which === 'first' ? imports : ''}yourRuns(drawing, \`\n${quoted}\n\`);\n`;
+  return `${drawingFile ? imports : ''}yourRuns(drawing, \`\n${quoted}\n\`);\n`;
 }
 /** A prediction that nobody has made yet. */
 export const OPEN = '?';

@@ -4,7 +4,7 @@ import type { ExampleMessage } from '../simulator/message-fields.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Trace } from '../simulator/trace.ts';
 
-/** An exercise as real processes: one for each name. An exercise exports it as `live` from `checks/live.ts`. */
+/** An exercise as real processes: one for each name. An exercise exports it as `live` from `live.ts`. */
 export interface Live<P extends Process<never> = Process<never>> {
   readonly processes: Readonly<Record<ProcessId, Maker<P>>>;
   /** Processes outside the cluster, as in a simulation. */

@@ -83,7 +83,10 @@ function describe(folder: string): Exercise {
   const id = basename(folder);
   const name = id.replace(EXERCISE_FOLDER, '');
   const readme = join(ROOT, folder, 'README.md');
-  const live = join(ROOT, folder, 'checks', 'live.ts');
+  // Older exercises have it in checks/, and one may be called `live` itself.
+  const live = ['checks/live.ts', 'live.ts'].find(
+    (file) => file !== `${name}.ts` && existsSync(join(ROOT, folder, file)),
+  );
   return {
     id,
     folder,
@@ -92,7 +95,7 @@ function describe(folder: string): Exercise {
     stub: join(ROOT, folder, `${name}.ts`),
     solution: join(SOLUTIONS, id, `${name}.ts`),
     readme,
-    live: existsSync(live) ? live : undefined,
+    live: live && join(ROOT, folder, live),
     ...factsIn(existsSync(readme) ? readFileSync(readme, 'utf8') : ''),
   };
 }

@@ -7,6 +7,12 @@ export function checkFiles({ test }: Pick<Exercise, 'test'>): readonly string[] 
   return [test, ...filesAt(join(dirname(test), 'checks'))];
 }
 
+/** The file that exports the game's `drawing`: the test file, or the `checks/figures.ts` of an older exercise. */
+export function drawingFile({ stub }: Pick<Exercise, 'stub'>): string {
+  const figures = join(dirname(stub), 'checks', 'figures.ts');
+  return existsSync(figures) ? figures : stub.replace(/\.ts$/, '.test.ts');
+}
+
 /** All files in a folder and below. */
 export function filesAt(path: string): readonly string[] {
   if (!existsSync(path)) return [];

@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Plugin } from 'rolldown';
 import { ROOT } from '../system/paths.js';
 import type { Exercise } from './catalog.ts';
+import { drawingFile } from './check-files.ts';
 
 /**
  * Decides what the imports of an exercise's files mean. The attempt, the harness, fast-check and what the index of
@@ -26,6 +27,7 @@ export function testImports({ file, stub, solution }: Exercise): Plugin {
       // A path that doesn't exist is that of an older release.
       if (path.startsWith(SHARED))
         return indexed.has(path) || !existsSync(path) ? outside('#shared') : undefined;
+      if (path === join(dirname(stub), 'checks', 'figures.ts')) return drawingFile({ stub });
       if (basename(path) !== file) return undefined;
       const answers = new Set(answersIn.get(importer)).add(path);
       answersIn.set(importer, answers);

@@ -72,8 +72,8 @@ const actions: Readonly<Record<string, (schedule: Schedule, control: Control) =>
     session.change(run.rows.slice(0, -1), run.columns);
     element('add-0').focus();
   },
-  copy: (schedule) => copy(asTest(drawn(schedule), 'first')),
-  copyFurther: (schedule) => copy(asTest(drawn(schedule), 'further')),
+  copy: (schedule) => copy(asTest(drawn(schedule), exercise.drawingFile)),
+  copyFurther: (schedule) => copy(asTest(drawn(schedule))),
 };
 
 for (const [type, control] of Object.entries({ click: 'button', change: 'select' })) {

@@ -28,7 +28,7 @@ function showRows({ schedule, played, earlier }: Session): void {
   element('clear').hidden = rows.length === 0;
   element('undo').hidden = earlier.length === 0;
   element('full').hidden = rows.length < MAX_ROWS;
-  element('text').textContent = asTest(drawn(schedule), 'first');
+  element('text').textContent = asTest(drawn(schedule), exercise.drawingFile);
   element('copied').textContent = '';
 }
 

@@ -1,11 +1,11 @@
 // What `npm run live 11` starts as real processes, and how their recorded run is judged.
 import type { DoorAnswer, Live } from '#harness';
-import { operations } from '../../shared/client-operations.ts';
-import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
-import type { Entry, RaftServer } from '../replicated-log.ts';
-import { messages } from './cluster.ts';
-import { raft } from '../replicated-log.test.ts';
-import { RegisterClient, RegisterServer } from './live-register.ts';
+import { operations } from '../shared/client-operations.ts';
+import { checkHistory, historyOf } from '../shared/linearizable-history.ts';
+import type { Entry, RaftServer } from './replicated-log.ts';
+import { messages } from './checks/cluster.ts';
+import { raft } from './replicated-log.test.ts';
+import { RegisterClient, RegisterServer } from './checks/live-register.ts';
 
 const ids = ['s1', 's2', 's3'] as const;
 

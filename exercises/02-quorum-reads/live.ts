@@ -1,8 +1,8 @@
 // The exercise as real processes: who takes part, what each client does again and again, and how their trace is judged.
 import { type Live, type Trace, violated } from '#harness';
-import { operations } from '../../shared/client-operations.ts';
-import { Client, Replica } from '../quorum-reads.ts';
-import { beginRequest, messages, REPLICAS } from './cluster.ts';
+import { operations } from '../shared/client-operations.ts';
+import { Client, Replica } from './quorum-reads.ts';
+import { beginRequest, messages, REPLICAS } from './checks/cluster.ts';
 
 const replicas = REPLICAS.slice(0, 3);
 const quorum = { replicas, R: 2, W: 2 };

@@ -1,9 +1,9 @@
 // The exercise as real processes: who takes part, what each client does again and again, and how their trace is judged.
 import type { Live } from '#harness';
-import { operations } from '../../shared/client-operations.ts';
-import { checkHistory, historyOf } from '../../shared/linearizable-history.ts';
-import { AbdRegister, Replica } from '../linearizable-register.ts';
-import { beginRequest, messages, REPLICAS } from './cluster.ts';
+import { operations } from '../shared/client-operations.ts';
+import { checkHistory, historyOf } from '../shared/linearizable-history.ts';
+import { AbdRegister, Replica } from './linearizable-register.ts';
+import { beginRequest, messages, REPLICAS } from './checks/cluster.ts';
 
 const replicas = REPLICAS.slice(0, 3);
 

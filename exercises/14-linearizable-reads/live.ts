@@ -1,11 +1,11 @@
 // What `npm run live 14` starts as real processes, and how their recorded run is judged.
 import { linearizable, type Live, register } from '#harness';
-import { operations } from '../../shared/client-operations.ts';
-import { historyOf } from '../../shared/linearizable-history.ts';
-import { readIndex } from '../linearizable-reads.test.ts';
-import { Client } from './client.ts';
-import { messages } from './messages.ts';
-import { Server } from './server.ts';
+import { operations } from '../shared/client-operations.ts';
+import { historyOf } from '../shared/linearizable-history.ts';
+import { readIndex } from './linearizable-reads.test.ts';
+import { Client } from './checks/client.ts';
+import { messages } from './checks/messages.ts';
+import { Server } from './checks/server.ts';
 
 const ids = ['s1', 's2', 's3'] as const;
 

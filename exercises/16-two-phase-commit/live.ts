@@ -1,8 +1,8 @@
 // Runs the attempt as real processes, to show how participants block. The test file's invariants judge what they do.
 import { type Live, Process, type ProcessId } from '#harness';
-import { Coordinator, type Message, Participant } from '../two-phase-commit.ts';
-import { agency, messages, participants } from './cluster.ts';
-import { protocol } from '../two-phase-commit.test.ts';
+import { Coordinator, type Message, Participant } from './two-phase-commit.ts';
+import { agency, messages, participants } from './checks/cluster.ts';
+import { protocol } from './two-phase-commit.test.ts';
 
 /** A trip begins each second. With decisions this slow, most kills of the agency leave the participants in doubt. */
 const DECISION_MS = 800;
