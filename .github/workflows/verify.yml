@@ -17,8 +17,8 @@ jobs:
   verify:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
-    # Linux takes about ten minutes. Windows is slower at starting processes and at copying files.
-    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 30 || 90 }}
+    # Windows is slower at starting processes and at copying files.
+    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 45 || 90 }}
     strategy:
       # One red cell must not hide what the other eight would have said.
       fail-fast: false

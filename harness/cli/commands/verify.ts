@@ -20,7 +20,7 @@ import { needSolutions } from '../../workspace/exercises/solution.ts';
 export const command = new Command()
   .description("Runs the project's own checks: types, lint, format, and the quick tests.")
   .argument('[exercise]', 'only what concerns one exercise or outage, such as 04 or chatgpt')
-  .option('--full', 'also runs the slow tests: mutation, end-to-end and browser')
+  .option('--full', 'also runs the slow tests: mutation, search, end-to-end and browser')
   .option('--all', 'lists every test, not only those that fail')
   .option('--fix', 'first writes what follows from other files: stubs, tables, sums, format')
   .option('--runs', "instead, prints which of an exercise's runs catch which known mistakes")

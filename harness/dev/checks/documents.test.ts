@@ -277,7 +277,7 @@ const EXERCISES =
 /** `npm run mistake NN`, then the words of a title, then options of its own. */
 const MISTAKE = /^npm run mistake (\d\d)(?: (?!-)(.*?))?(?: -- .*)?$/;
 /** `<!-- story: exercise, mistake -->` above a code block. */
-const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->\s*```\w*\n(.*?)```/gs;
+const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->\s*(?:<!--[^>]*-->\s*)*```\w*\n(.*?)```/gs;
 const REFRESH =
   "The story is written from that mistake's run, which has changed. If a line with … leaves something out, cut it again by hand.";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import type * as loading from '../../attempt/load.ts';
-import { ensureCompiled } from '../../workspace/build/compiled.js';
+import { importCompiled } from '../../workspace/build/import-compiled.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
@@ -11,15 +11,13 @@ import type * as using from '../../engine/slips/usage.ts';
 import type { TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
-/** The harness as `npm test` runs it. Vitest's own modules take half as long again. */
-const asCompiled = async (file: string): Promise<unknown> =>
-  import(/* @vite-ignore */ new URL(file, await ensureCompiled()).href);
-const { testsOf } = (await asCompiled('attempt/load.js')) as typeof loading;
-export const { judge } = (await asCompiled('engine/guarantee/judge.js')) as typeof judging;
-export const { Usage } = (await asCompiled('engine/slips/usage.js')) as typeof using;
-export const { routeOf, walkThrough } = (await asCompiled(
+// The harness as `npm test` runs it. Vitest's own modules take half as long again.
+const { testsOf } = await importCompiled<typeof loading>('attempt/load.js');
+export const { judge } = await importCompiled<typeof judging>('engine/guarantee/judge.js');
+export const { Usage } = await importCompiled<typeof using>('engine/slips/usage.js');
+export const { routeOf, walkThrough } = await importCompiled<typeof walking>(
   'engine/guarantee/walk-through.js',
-)) as typeof walking;
+);
 
 /**
  * The guarantees of an exercise for a file, or for other code in its place. They're loaded the way a browser

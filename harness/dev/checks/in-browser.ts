@@ -40,7 +40,7 @@ export async function withBrowser(): Promise<
     // A search is done again, so that its states are counted.
     const again = outcomes.map(({ id, failing }) => [
       id,
-      { quick, replay: failing?.route ? undefined : failing, creditsReplay: true },
+      { quick, shrinks: false, replay: failing?.route ? undefined : failing, creditsReplay: true },
     ]);
     const job = { attempt: { code, path: exercise.file }, again: Object.fromEntries(again) };
     const there = await page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`);

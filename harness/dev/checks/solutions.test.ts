@@ -14,12 +14,16 @@ import { answersTo, vacuityOf } from './vacuity.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 const sameInBrowser = await withBrowser();
-/** As `npm test` judges them. */
-const solved = await run(askedExercises, { from: join(ROOT, 'solutions') });
+/** As `npm test` judges them. The quick tier only gives ours their examples, a few runs and the first states. */
+const inFull = askedExercises.filter((each) => !isQuick || !isOurs(each));
+const solved = await run(inFull, { from: join(ROOT, 'solutions') });
 
-describe.each(solved.map((result) => [filesOf(result.exercise).solution, result] as const))(
+describe.each(askedExercises.map((exercise) => [filesOf(exercise).solution, exercise] as const))(
   '%s',
-  async (_, { exercise, of, guarantees: outcomes }) => {
+  async (_, exercise) => {
+    const outcomes =
+      solved.find((result) => result.exercise.id === exercise.id)?.guarantees ??
+      (await guaranteesOf(exercise, exercise.solution)).map((each) => judge(each, { quick: true }));
     const code = readFileSync(exercise.solution, 'utf8');
     const { test: testFile } = filesOf(exercise);
     // Not the file, which may have somebody's attempt in it.
@@ -33,7 +37,7 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
 
     test('has no slip in its checks', async ({ annotate }) => {
       // The mistakes of all our exercises take too long for the quick tier.
-      if (isQuick && isOurs(exercise))
+      if (!inFull.includes(exercise))
         return expectNoSlips(exercise, slipsOf(exercise, outcomes), annotate);
       const slips = await vacuityOf(
         exercise,
@@ -44,6 +48,7 @@ describe.each(solved.map((result) => [filesOf(result.exercise).solution, result]
     });
 
     test('is worth 100 points', () => {
+      const of = outcomes.reduce((sum, each) => sum + each.of, 0);
       assert(of === 100, `The points in ${testFile} add up to ${of}. Make that 100.`);
     });
 

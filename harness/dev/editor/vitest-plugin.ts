@@ -4,12 +4,14 @@ import { fileURLToPath } from 'node:url';
 import MagicString from 'magic-string';
 import type { Plugin } from 'vite';
 import { type Node, visit } from '../../attempt/syntax.ts';
-import { attemptFile } from '../../workspace/exercises/attempt-file.ts';
+import { importCompiled } from '../../workspace/build/import-compiled.ts';
+import type * as files from '../../workspace/exercises/attempt-file.ts';
 import { idleAssertions } from '../../workspace/exercises/idle-assertions.ts';
-import { readAttempt } from '../../workspace/exercises/load-attempt.ts';
+import type * as loading from '../../workspace/exercises/load-attempt.ts';
 
 const ROOT = normalizePath(fileURLToPath(new URL('../../../', import.meta.url)));
 const HARNESS = `${ROOT}harness/compat/harness.ts`;
+const READERS = 'workspace/exercises';
 const AUTHOR = `${ROOT}harness/author.ts`;
 const ATTEMPTED = `${ROOT}harness/engine/guarantee/attempted.ts`;
 
@@ -33,11 +35,14 @@ export function attempt(): Plugin[] {
         attempts.add(id);
         return id;
       },
-      load(id) {
-        return attempts.has(id) ? attemptFile(id) : undefined;
-      },
-      transform(code, id) {
+      // With plain imports, vitest would bundle half the harness into its config, even for one unit test.
+      async load(id) {
         if (!attempts.has(id)) return undefined;
+        return (await importCompiled<typeof files>(`${READERS}/attempt-file.js`)).attemptFile(id);
+      },
+      async transform(code, id) {
+        if (!attempts.has(id)) return undefined;
+        const { readAttempt } = await importCompiled<typeof loading>(`${READERS}/load-attempt.js`);
         const text = readAttempt(code, id);
         return { code: text.toString(), map: text.generateMap({ hires: 'boundary', source: id }) };
       },

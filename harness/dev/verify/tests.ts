@@ -152,13 +152,12 @@ function progress(): Reporter {
 /** What runs many exercises or commands begins first, so that no core is left alone with it at the end. */
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) =>
-      SLOW.findLastIndex((part) => moduleId.replaceAll('\\', '/').includes(part));
+    const rank = ({ project }: TestSpecification) => SLOW.indexOf(project.name);
     return files.toSorted((a, b) => rank(b) - rank(a) || (a.moduleId < b.moduleId ? -1 : 1));
   }
 }
 
-/** The slowest last. */
-const SLOW = ['/model-checker/', '/dev/checks/', 'e2e', '.browser.', '.mutation.'];
+/** Projects, the slowest last. A thread is only used again for the next file of the same project. */
+const SLOW = ['quick-isolated', 'search', 'e2e', 'browser', 'mutation'];
 const NO_BROWSER =
   'Skipped the tests that need a browser, because there is none here.\nNext: sudo apt-get install chromium, or put the path of yours into KATA_CHROMIUM\n\n';

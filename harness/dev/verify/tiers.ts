@@ -1,8 +1,18 @@
-/** The kata's own tests, sorted by cost. A test file is quick, unless its name or its folder says otherwise. */
+/** The kata's own tests, sorted by cost. A test file is quick, unless a pattern here matches it. */
 export const SLOW_TIERS = {
   mutation: {
     what: 'every known mistake is caught, and every right answer passes',
     files: ['harness/**/*.mutation.test.ts'],
+  },
+  search: {
+    what: 'long fuzzing, model checking and sweeps over all exercises',
+    files: [
+      'harness/library/{library,page,story,storms,aimed-storms,http/faults,http/broken-bodies}.test.ts',
+      'harness/engine/model-checker/explore.test.ts',
+      'harness/apps/**/{digest,hand-ins,members}.test.ts',
+      'harness/dev/bench/**/*.test.ts',
+      'harness/dev/checks/{steps,vacuity}.test.ts',
+    ],
   },
   e2e: {
     what: 'commands, servers and sandboxes as real processes',

@@ -36,6 +36,7 @@ export function checkSmallest(size: number, check: (size: number) => void): void
   const failureAt = (tried: number) => failureOf(() => check(tried));
   const first = failureAt(size);
   if (first === undefined) return;
+  if (settings.skipsStory) throw first;
   let good = -1;
   let bad = size;
   while (bad - good > 1) {
@@ -75,6 +76,7 @@ export function checkShortest<T>(items: readonly T[], check: (items: readonly T[
   const breaks = (some: readonly T[]) => failureOf(() => check(some));
   const first = breaks(items);
   if (first === undefined) return;
+  if (settings.skipsStory) throw first;
   let rest = items;
   for (let size = Math.max(1, items.length), isOver = false; !isOver; size = Math.ceil(size / 2)) {
     const { length } = rest;

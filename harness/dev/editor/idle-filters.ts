@@ -1,0 +1,32 @@
+import type { Plugin } from 'vite';
+import type { Reporter, Vitest } from 'vitest/node';
+
+/** Fails a run with a filter that matches no test. Vitest passes it if that's a `-t`, or if another file matches. */
+export function refuseIdleFilters(files: readonly string[]): Plugin {
+  return {
+    name: 'kata:idle-filters',
+    configureVitest({ vitest, project }) {
+      const { watch, passWithNoTests, reporters } = vitest.config;
+      if (project === vitest.projects[0] && !watch && !passWithNoTests)
+        reporters.push(reporter(vitest, files));
+    },
+  };
+}
+
+function reporter(vitest: Vitest, files: readonly string[]): Reporter {
+  return {
+    async onTestRunStart() {
+      for (const file of files) {
+        if ((await vitest.globTestSpecifications([file])).length > 0) continue;
+        console.error(`No test file matches '${file}'.\nNext: git ls-files "*.test.ts"`);
+        process.exit(1);
+      }
+    },
+    onTestRunEnd(modules) {
+      const pattern = vitest.config.testNamePattern?.source;
+      if (!pattern || modules.some((module) => module.state() !== 'skipped')) return;
+      console.error(`No test matches '${pattern}'.\nNext: npx vitest list ${files.join(' ')}`);
+      process.exitCode = 1;
+    },
+  };
+}
