@@ -189,7 +189,8 @@ describe('a story in a document is what the screen says', async () => {
     // The block ends with its text and three backticks.
     const head = block.slice(0, block.length - text.length - 3);
     if (update) replaceIn(file, block, `${head}${story.trimEnd()}\n\`\`\``);
-    const shown = unwrapped(story.trimEnd());
+    // A chart only fits a slide without its margin.
+    const shown = unwrapped(story.trimEnd().replaceAll(/^ {3}/gm, /^…\n\w/.test(text) ? '' : '$&'));
     const quoted = filledIn(unwrapped(text.trimEnd()), shown);
     expect(
       update ? shown : quoted,
