@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { thrownBy } from '../simulator/thrown-by.ts';
 import { attempted, CannotLoad, cannotLoad } from './attempted.ts';
 
 const names = ['tick', 'Clock'];
@@ -79,12 +80,3 @@ test('the error names the place, even with other words around it', async () => {
   expect(error).toBeInstanceOf(CannotLoad);
   expect(error).toMatchObject({ message: 'it cannot be read', where: 'clock.ts:3:1' });
 });
-
-function thrownBy(act: () => void): unknown {
-  try {
-    act();
-  } catch (error) {
-    return error;
-  }
-  throw new Error('nothing was thrown');
-}

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { thrownBy } from '../simulator/thrown-by.ts';
 import type { Disk, DiskLoss } from '../simulator/disk.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
@@ -809,12 +810,3 @@ describe('an infinite system', () => {
     });
   });
 });
-
-function thrownBy(act: () => unknown): unknown {
-  try {
-    act();
-  } catch (error) {
-    return error;
-  }
-  throw new Error('nothing was thrown');
-}

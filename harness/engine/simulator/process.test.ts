@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { thrownBy } from './thrown-by.ts';
 import { Process, type ProcessId } from './process.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { RunStopped } from './event-loop.ts';
@@ -360,13 +361,4 @@ function ruleBrokenBy(id: ProcessId, act: (town: Town) => void): RuleBroken {
   expect(error).toBeInstanceOf(RunStopped);
   expect((error as RunStopped).cause).toBeInstanceOf(RuleBroken);
   return (error as RunStopped).cause as RuleBroken;
-}
-
-function thrownBy(act: () => void): unknown {
-  try {
-    act();
-  } catch (error) {
-    return error;
-  }
-  throw new Error('nothing was thrown');
 }

@@ -1,13 +1,11 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
-import type { ProcessId } from '../../engine/simulator/process.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
 import { running } from '../../engine/simulator/running.ts';
-import type { Simulation } from '../../engine/simulator/simulation.ts';
-import { CODES } from '../../engine/simulator/trace.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
+import { NOTICE_MS, Transport } from '../transport.ts';
 import type { Failure } from './failures.ts';
 import { type Received, Reception } from './reception.ts';
 import { StepEnd } from './step-end.ts';
@@ -38,7 +36,7 @@ interface Connection {
 type Message = Envelope & { readonly $part?: number };
 
 /** The HTTP connections of one run. Like TCP, it hides duplicates and reordering, and turns losses and crashes into errors. */
-export class Connections {
+export class Connections extends Transport<Connection> {
   /** Those of the run that is being played. */
   static current: Connections | undefined;
 
@@ -47,24 +45,18 @@ export class Connections {
     return running.handler === '' ? undefined : Connections.current;
   }
 
-  /** Known from the first `await` on. */
-  #world!: Simulation;
-  /** By the client's name and the request's id. */
-  readonly #all = new Map<string, Connection>();
   readonly #servers = new Map<Machine, { readonly crashes: number; readonly answer: Server }>();
-  readonly #intercepted = new Set<Machine>();
-  /** The number of entries in the trace that `observe` has seen. */
-  #observed = 0;
   readonly #stepEnd = new StepEnd();
   readonly #splitsResponses: boolean;
 
   /** Runs that were kept by version 0.3.0 or earlier count on each response being one message, which arrives whole or not at all. */
   constructor(splitsResponses = true) {
+    super();
     this.#splitsResponses = splitsResponses;
   }
 
   get size(): number {
-    return this.#all.size;
+    return this.requests.size;
   }
 
   /** The running process answers requests until it crashes. */
@@ -97,56 +89,26 @@ export class Connections {
         arrived: new Set(),
         taken: 0,
       };
-      this.#all.set(client.id + id, connection);
-      for (const end of [client, server]) this.#intercept(end);
+      this.track(connection, client, server);
       client.send(server.id, { type: line, ...preview(request), $request: id });
       this.#failIfSilent(connection, 'headers timeout');
     });
   }
 
-  /** Called between events. Breaks the connections that the latest faults have hit. */
-  observe(world: Simulation): void {
-    this.#world = world;
-    const { trace } = world;
-    for (let at = this.#observed; this.#all.size > 0 && at < trace.length; at++) {
-      if (trace.codeAt(at) === CODES.crash) this.#crashed(trace.whereAt(at));
-      if (trace.codeAt(at) === CODES.lose) this.#lost(trace.causeAt(at), trace.dataAt(at));
-    }
-    this.#observed = trace.length;
-  }
-
   #machineAt({ protocol, host, hostname, href }: URL): Machine {
-    const named = (name: string) => this.#world.ids.find((id) => id.toLowerCase() === name);
+    const named = (name: string) => this.world.ids.find((id) => id.toLowerCase() === name);
     const isHttp = protocol === 'http:' || protocol === 'https:';
     const id = named(host) ?? named(hostname);
-    if (isHttp && id !== undefined) return this.#world.machine(id);
+    if (isHttp && id !== undefined) return this.world.machine(id);
     const why = isHttp
       ? `no process serves that host: add one named '${host}' that calls serve(app)`
       : 'only http: and https: are simulated';
     throw new RuleBroken(`${running.host?.id} called fetch() for ${href}, but ${why}.`);
   }
 
-  /** Takes HTTP messages out of a machine's inbox, and leaves the rest to other protocols. */
-  #intercept(machine: Machine): void {
-    if (this.#intercepted.has(machine)) return;
-    this.#intercepted.add(machine);
-    const next = machine.intercept;
-    machine.intercept = (message, from) =>
-      this.#receive(message, from, machine.id) || (next?.(message, from) ?? false);
-  }
-
-  #connectionOf(message: unknown, from: ProcessId, to: ProcessId): Connection | undefined {
-    const { $request, $response } = (message ?? {}) as Envelope;
-    return this.#all.get($request === undefined ? to + $response : from + $request);
-  }
-
-  #receive(message: unknown, from: ProcessId, to: ProcessId): boolean {
-    const connection = this.#connectionOf(message, from, to);
-    if (connection === undefined) return false;
-    const { $response, $part = 0 } = message as Message;
+  protected received(connection: Connection, { $response, $part = 0 }: Message): void {
     if ($response) this.#take(connection, $part);
     else if (!connection.hasArrived) void this.#answer(connection);
-    return true;
   }
 
   #take(connection: Connection, index: number): void {
@@ -192,8 +154,8 @@ export class Connections {
     });
   }
 
-  #crashed(index: number): void {
-    for (const connection of this.#all.values()) {
+  protected crashed(index: number): void {
+    for (const connection of this.requests.values()) {
       if (connection.client.index === index) connection.reception.hangUp();
       if (connection.server.index !== index || connection.work === undefined) continue;
       connection.work = undefined;
@@ -201,18 +163,13 @@ export class Connections {
     }
   }
 
-  #lost(sent: number, why: unknown): void {
-    const { trace, ids } = this.#world;
-    const message = trace.dataAt(sent) as Message;
-    const from = ids[trace.whereAt(sent)] as ProcessId;
-    const connection = this.#connectionOf(message, from, ids[trace.numberAt(sent)] as ProcessId);
-    if (connection === undefined) return;
+  protected lost(connection: Connection, message: Message, why: unknown, sentMs: number): void {
     const isRequest = message.$request !== undefined;
     if (isRequest ? connection.hasArrived : connection.arrived.has(message.$part ?? 0)) return;
     // A duplicate mustn't do the work of a request that was refused.
     connection.hasArrived = true;
     // Nothing gets through a partition that was there before the message left.
-    const wasUnderWay = why === LOST || (why === CUT && trace.timeAt(sent) < this.#world.nowMs);
+    const wasUnderWay = why === LOST || (why === CUT && sentMs < this.world.nowMs);
     if (!isRequest && !message.$part && wasUnderWay) this.#maySpareHead(connection);
     if (why === CUT)
       this.#fail(
@@ -232,7 +189,7 @@ export class Connections {
     if (!breaksWithinBody(client.id + id)) return;
     // No copy of the response arrives after this.
     connection.taken = Infinity;
-    this.#world.faultAt(this.#world.nowMs + NOTICE_MS, () =>
+    this.world.faultAt(this.world.nowMs + NOTICE_MS, () =>
       this.#tell(connection, `${head.status} arrives with half of its body`, () =>
         reception.take({ head, body: body.subarray(0, body.length >> 1) }),
       ),
@@ -241,7 +198,7 @@ export class Connections {
 
   #fail(connection: Connection, failure: Failure, afterMs: number, isDue = () => true): void {
     const { reception } = connection;
-    this.#world.faultAt(this.#world.nowMs + afterMs, () => {
+    this.world.faultAt(this.world.nowMs + afterMs, () => {
       const what = reception.isWithinBody ? `${failure} within the body` : failure;
       if (isDue()) this.#tell(connection, what, () => reception.fail(failure));
     });
@@ -254,16 +211,16 @@ export class Connections {
 
   /** Makes a step of the client, if that still waits. */
   #tell({ client, line, id, reception }: Connection, what: string, act: () => void): void {
-    if (reception.isOpen) this.#world.call(client.id, `${line} ${id}: ${what}`, act);
+    if (reception.isOpen) this.world.call(client.id, `${line} ${id}: ${what}`, act);
   }
 
   /** The client waits no longer. Tells the server, if that still works on the request. */
   #hangUp(connection: Connection): void {
     const { client, server, line, id, parts } = connection;
     if (parts.at(-1)?.end) return;
-    this.#world.faultAt(this.#world.nowMs + NOTICE_MS, () => {
+    this.world.faultAt(this.world.nowMs + NOTICE_MS, () => {
       if (connection.work?.signal.aborted !== false) return;
-      this.#world.call(server.id, `${line} ${id}: ${client.id} has hung up`, () =>
+      this.world.call(server.id, `${line} ${id}: ${client.id} has hung up`, () =>
         connection.work?.abort(),
       );
     });
@@ -286,8 +243,6 @@ function breaksWithinBody(request: string): boolean {
   return [false, false, true][draw('broken bodies', 3)] ?? draw(request, 1) === 1;
 }
 
-/** One end learns of a broken connection in the time that a message takes. */
-const NOTICE_MS = 10;
 /** The defaults of undici, which is Node's `fetch`. */
 const CONNECT_TIMEOUT_MS = 10_000;
 const SILENCE_TIMEOUT_MS = 300_000;

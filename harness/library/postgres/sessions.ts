@@ -1,13 +1,11 @@
 import { refuse } from '../../engine/guarantee/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
-import { CALM_LATENCY_MS, CUT, LOST } from '../../engine/simulator/network.ts';
-import type { ProcessId } from '../../engine/simulator/process.ts';
+import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
-import type { Simulation } from '../../engine/simulator/simulation.ts';
-import { CODES } from '../../engine/simulator/trace.ts';
 import { remarks } from '../outcome.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
+import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf } from '../stand-ins.ts';
 import type { Database } from './database.ts';
 import type { Outcome } from './real/scheduler.ts';
@@ -52,19 +50,12 @@ interface Exchange {
 }
 
 /** The database connections of one run. Like TCP, it hides duplicates, and turns losses and crashes into errors. */
-export class Sessions {
+export class Sessions extends Transport<Exchange> {
   /** Those of the run that is being played. */
   static current: Sessions | undefined;
 
-  /** Known from the first `await` on. */
-  #world!: Simulation;
   readonly #databases = new Map<Machine, Database>();
   readonly #all: Session[] = [];
-  /** By the client's name and the request's id. */
-  readonly #exchanges = new Map<string, Exchange>();
-  readonly #intercepted = new Set<Machine>();
-  /** The number of entries in the trace that `observe` has seen. */
-  #observed = 0;
 
   /** Called at each start of a database's process. The first of a run puts the seed back. */
   listen(server: Machine, database: Database): void {
@@ -91,8 +82,6 @@ export class Sessions {
       onServer: 'unknown',
     };
     this.#all.push(session);
-    this.#intercept(client);
-    this.#intercept(server);
     this.send(session, 'connect');
     return session;
   }
@@ -102,7 +91,7 @@ export class Sessions {
     if (client.hasCrashed) return;
     const id = nextRequestId(client);
     session.latest = { id, session, statement, state: 'sent' };
-    this.#exchanges.set(client.id + id, session.latest);
+    this.track(session.latest, client, server);
     const type = nth > 1 ? `[${nth}] ${text}` : text;
     client.send(server.id, { type, shape: withoutValues(text), $request: id });
   }
@@ -119,17 +108,6 @@ export class Sessions {
     });
   }
 
-  /** Called between events. Breaks the connections that the latest faults have hit. */
-  observe(world: Simulation): void {
-    this.#world = world;
-    const { trace } = world;
-    for (let at = this.#observed; this.#all.length > 0 && at < trace.length; at++) {
-      if (trace.codeAt(at) === CODES.crash) this.#crashed(trace.whereAt(at));
-      if (trace.codeAt(at) === CODES.lose) this.#lost(trace.causeAt(at), trace.dataAt(at));
-    }
-    this.#observed = trace.length;
-  }
-
   #databaseAt(host: string): [Machine, Database] {
     const all = [...this.#databases];
     const found = all.length === 1 ? all[0] : all.find(([{ id }]) => id === host);
@@ -140,28 +118,12 @@ export class Sessions {
     );
   }
 
-  #intercept(machine: Machine): void {
-    if (this.#intercepted.has(machine)) return;
-    this.#intercepted.add(machine);
-    const { intercept: next, id } = machine;
-    machine.intercept = (message, from) =>
-      this.#receive(message, from, id) || (next?.(message, from) ?? false);
-  }
-
-  #exchangeOf(message: unknown, from: ProcessId, to: ProcessId): Exchange | undefined {
-    const { $request, $response } = (message ?? {}) as Envelope;
-    return this.#exchanges.get($request === undefined ? to + $response : from + $request);
-  }
-
-  #receive(message: unknown, from: ProcessId, to: ProcessId): boolean {
-    const exchange = this.#exchangeOf(message, from, to);
-    if (exchange === undefined) return false;
+  protected received(exchange: Exchange, { $response }: Envelope): void {
     if (exchange.state === 'sent') this.#run(exchange);
-    else if (exchange.state === 'answered' && to === exchange.session.client.id) {
+    else if (exchange.state === 'answered' && $response) {
       exchange.state = 'over';
       exchange.session.socket?.receive(bytesOf(exchange.answer ?? []));
     }
-    return true;
   }
 
   #run(exchange: Exchange): void {
@@ -260,7 +222,7 @@ export class Sessions {
     this.#report(session.database.ask('close', session.index));
   }
 
-  #crashed(index: number): void {
+  protected crashed(index: number): void {
     for (const [server, database] of this.#databases)
       if (server.index === index) database.ask('closeAll');
     for (const session of this.#all) {
@@ -272,13 +234,9 @@ export class Sessions {
     }
   }
 
-  #lost(sent: number, why: unknown): void {
-    const { trace, ids } = this.#world;
-    const message = trace.dataAt(sent) as Envelope;
-    const from = ids[trace.whereAt(sent)] as ProcessId;
-    const exchange = this.#exchangeOf(message, from, ids[trace.numberAt(sent)] as ProcessId);
+  protected lost(exchange: Exchange, message: Envelope, why: unknown): void {
     // Otherwise it was only a duplicate.
-    if (!exchange || exchange.state !== (message.$request ? 'sent' : 'answered')) return;
+    if (exchange.state !== (message.$request ? 'sent' : 'answered')) return;
     exchange.state = 'over';
     const { session, statement } = exchange;
     const isRefused = why !== LOST && statement === undefined;
@@ -301,8 +259,8 @@ export class Sessions {
 
   /** Plans a step, which leaves nothing in the trace unless it's still due. A pause may hold it up once more. */
   #after(ms: number, machine: Machine, label: string, isDue: () => boolean, act: () => void): void {
-    this.#world.faultAt(this.#world.nowMs + ms, () => {
-      if (machine.up && isDue()) this.#world.call(machine.id, label, () => isDue() && act());
+    this.world.faultAt(this.world.nowMs + ms, () => {
+      if (machine.up && isDue()) this.world.call(machine.id, label, () => isDue() && act());
     });
   }
 }
@@ -316,8 +274,6 @@ function warnOf(unsimulated: string | undefined): void {
 const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
 /** A value that doesn't fit its type, or a missing one. */
 const BAD_VALUE = /^(22|23502)/;
-/** One end learns of a broken connection in the time that a message takes. */
-const NOTICE_MS = CALM_LATENCY_MS;
 /** As for HTTP. A kernel would try for minutes, and most runs would end before it gave up. */
 const PARTITION_TIMEOUT_MS = 10_000;
 /** PostgreSQL's default. A statement that has waited so long looks for a cycle, and gives way if it's in one. */
