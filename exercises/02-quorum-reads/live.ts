@@ -19,7 +19,7 @@ export const live: Live<Client | Replica> = {
   judge: readsAreFresh,
 };
 
-/** A read never returns less than what was written before it began. */
+/** A read never returns less than what was written before it began. The invariant `fresh` is too slow for a long run. */
 function readsAreFresh(trace: Trace): void {
   const all = operations(trace);
   const writes = all.filter(({ op, end }) => op === 'write' && end?.how === 'responded');

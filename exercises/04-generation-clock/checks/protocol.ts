@@ -1,6 +1,7 @@
 // What the protocols of this exercise share, and the protocol that judges a replica alone.
 import { Protocol } from '#harness';
 import type { Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { cluster, messages } from './cluster.ts';
 import { ofReplicas } from './invariants.ts';
 import { answerFits, rejectIsTrue, replicaAnswers } from './obligations.ts';
@@ -46,9 +47,8 @@ function withEdgeCases({ rows }: Schedule) {
     );
     return deed.endsWith('restarts') ? [each, each] : { ...each, deed };
   });
-  return [{ deed: 'y is 0', answers: new Map() }, ...changed];
+  return [rowOf('y is 0'), ...changed];
 }
 
 /** A variant of a table with a long absence after each row, because nothing may expire. */
-export const slower = ({ rows }: Schedule) =>
-  rows.flatMap((each) => [each, { deed: '2 days later', answers: new Map() }]);
+export const slower = ({ rows }: Schedule) => rows.flatMap((each) => [each, rowOf('2 days later')]);

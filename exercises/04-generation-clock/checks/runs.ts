@@ -2,13 +2,12 @@
 // `draw.chance(n)` is true one time in n.
 import { anyCrash, anyRow, checkSmallest, crashRow, LARGE, Protocol, row, walks } from '#harness';
 import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
+import { times } from '../../shared/rows.ts';
 import type { Message } from '../generation-clock.ts';
 import { coordinators, replicas } from './cluster.ts';
 import { type State } from './state.ts';
 import { replica } from './protocol.ts';
 
-const times = <T>(length: number, make: (nth: number) => T) =>
-  Array.from({ length }, (_, nth) => make(nth));
 const toR1 = (text: string) => row(text, ['r1']);
 const SILENCE = row(`silence ${LARGE.quietMs} ms`);
 const anyWait = (draw: Draw) => (draw.chance(3) ? anyRow.longAbsence(draw) : SILENCE);

@@ -2,12 +2,11 @@
 // `draw.chance(n)` is true one time in n. `isEarly` marks the first schedules of a check, which keep to plain values. A
 // vote is a proposal that an acceptor has accepted.
 import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled } from '#harness';
+import { times } from '../../shared/rows.ts';
 import { acceptors, rankedProposers } from './cluster.ts';
 import { acceptor, judgingProposers, proposer } from './protocol.ts';
 import { LATE } from './verbs.ts';
 
-const times = <T>(length: number, make: (nth: number) => T) =>
-  Array.from({ length }, (_, nth) => make(nth));
 const anyLetter = (draw: Draw) => draw.pick(['x', 'y', 'z']);
 const toA1 = (text: string) => row(text, ['a1']);
 

@@ -9,10 +9,10 @@ import { only } from './cluster.ts';
 import { type Move, Rivals } from './rivals.ts';
 
 /** A move that's listed n times comes n times as often. */
-const times = (n: number, move: Move) => Array<Move>(n).fill(move);
+const weighted = (n: number, move: Move) => Array<Move>(n).fill(move);
 
 const FOLLOWING: readonly Move[] = [
-  ...times(2, 'a leader is heard'),
+  ...weighted(2, 'a leader is heard'),
   'a candidate asks',
   'time passes',
   'the leader is silent for about the shortest timeout',
@@ -22,7 +22,7 @@ const FOLLOWING: readonly Move[] = [
 ];
 const VOTING: readonly Move[] = [
   ...FOLLOWING,
-  ...times(2, 'a candidate asks'),
+  ...weighted(2, 'a candidate asks'),
   'the server wins an election',
 ];
 const ASKING: readonly Move[] = [
@@ -33,10 +33,10 @@ const ASKING: readonly Move[] = [
 const COUNTING: readonly Move[] = [
   'a timer runs out',
   'a PreVote arrives',
-  ...times(3, 'a PreVote is answered'),
+  ...weighted(3, 'a PreVote is answered'),
 ];
 const LEADING: readonly Move[] = [
-  ...times(2, 'the server wins an election'),
+  ...weighted(2, 'the server wins an election'),
   'a heartbeat is answered',
   'a majority keeps answering',
   'a minority keeps answering',
@@ -49,7 +49,7 @@ const LEADING: readonly Move[] = [
   'each candidate asks',
   'a voter says yes',
 ];
-const ANYTHING = [...ASKING, ...LEADING, ...COUNTING, ...times(1, 'a PreVote arrives')];
+const ANYTHING = [...ASKING, ...LEADING, ...COUNTING, ...weighted(1, 'a PreVote arrives')];
 
 /** The settings with usual, short and long election timeouts. Not for CheckQuorum, whose limits assume the usual ones. */
 const withAnyTimeouts = (settings: Settings): readonly Settings[] =>
@@ -76,7 +76,7 @@ function walksOf(
 export const withCandidates = walksOf(30, 30, STICKINESS, VOTING);
 export const withSuccessors = walksOf(15, 30, STICKINESS, [
   ...VOTING,
-  ...times(2, 'a successor asks'),
+  ...weighted(2, 'a successor asks'),
   'the leader hands over',
 ]);
 export const withoutAnswers = walksOf(10, 20, PRE_VOTE, [
@@ -87,7 +87,7 @@ export const withQuestions = walksOf(
   45,
   40,
   PRE_VOTE,
-  [...ASKING, ...times(6, 'a PreVote arrives')],
+  [...ASKING, ...weighted(6, 'a PreVote arrives')],
   'any logs',
 );
 export const withAnswers = walksOf(60, 45, PRE_VOTE, [
@@ -101,7 +101,7 @@ export const asALeader = walksOf(35, 25, [only('checkQuorum')], LEADING);
 export const inEveryRole = walksOf(30, 50, [allRemedies], ANYTHING);
 
 /** Generates the moves of one walk, for a `property`. */
-export const anyMoves = listOfMoves(50, [...ANYTHING, ...times(2, 'a candidate asks')]);
+export const anyMoves = listOfMoves(50, [...ANYTHING, ...weighted(2, 'a candidate asks')]);
 
 /**
  * One very long walk, to catch fixed-size buffers and counters. Each phase is a number of repeats, and then its moves.

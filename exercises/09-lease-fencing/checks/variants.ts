@@ -1,7 +1,6 @@
 // The variants in which each example is played. Its cells have to be true in all of them.
 import type { Row, Schedule } from '#harness';
-
-const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
+import { rowOf } from '../../shared/rows.ts';
 
 export const FAST_NETWORK = 'the network is fast';
 

@@ -3,14 +3,12 @@
 // from term 2. In a row, `leader` and `oldest-leader` stand for the server with the latest and the earliest term among
 // those that believe they lead. `draw.chance(n)` is true once in n times.
 import { type AnyRow, anyRow, type Draw, drawFor, LARGE, row, shuffled } from '#harness';
+import { times } from '../../shared/rows.ts';
 import { electionTimeoutMs, heartbeatMs } from '../replicated-log.ts';
 import { clients, servers } from './cluster.ts';
 
 /** How long a follower stays away in `silence`: more than a month. */
 const SILENT_DAYS = 40;
-
-const times = <T>(length: number, make: (nth: number) => T) =>
-  Array.from({ length }, (_, nth) => make(nth));
 
 /** A schedule takes its commands from one of these sets. They're small, so that different writes look the same. */
 const COMMANDS = [

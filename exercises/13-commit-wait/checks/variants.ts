@@ -2,14 +2,13 @@
 // that it can be, and for some in between.
 // A row's `deed` is its text, and its `answers` are its cells by store, such as `100 to 108`.
 import { type Row, type Schedule, VALUES } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { clockIn } from './verbs.ts';
 
 /** How far the first store's clock may be ahead. If it is, a wait that's too short does harm, so that comes first. */
 const AHEAD_MS = [4, -4, 0, 1, -1, 3] as const;
 /** How much later one variant is played. The time 115 becomes 10,000, so timestamps get another digit on the way. */
 const LATER_MS = 9_885;
-
-const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
 
 /** Ends each variant, because only a reply shows the timestamp of a write. */
 const LAST_ROW = rowOf('all get their replies');

@@ -1,6 +1,7 @@
 // Each table of the test file is played in several variants, and has to come out the same. A "question" is a message with
 // which a leader asks a follower whether it still leads.
 import type { Row, Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { canHavePartners } from './approach.ts';
 import type { ReadProtocol } from './state.ts';
 
@@ -12,7 +13,6 @@ const FINAL_WAIT_MS = 6_000;
  * no to a question of an old term, where the attempt might stay silent.
  */
 export function variants({ rows }: Schedule, protocol: ReadProtocol): Row[][] {
-  const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
   const hasLateAnswers = rows.some(({ answers }) => [...answers.values()].includes('late'));
   const setups = [[], ['with the servers reversed', 'x is punctuation', 'y is ""']];
   if (hasLateAnswers && canHavePartners(protocol)) setups.push(['with partners']);

@@ -1,6 +1,7 @@
 // How the table of an election begins, and the variants in which each example is played.
 import { backwards, type Row, type Schedule } from '../../../harness/engine/scripted/schedule.ts';
 import { type Variant, VARIANTS } from '../../../harness/engine/scripted/variants.ts';
+import { restartingTwice, reworded, rotated, rowOf } from '../rows.ts';
 import { ELECTORS, FIRST_ELECTION_TERM } from './cluster.ts';
 import type { ElectionCluster, LogTerms } from './protocol.ts';
 
@@ -27,9 +28,9 @@ function logIn(cell = '1 1 2'): LogTerms {
  */
 export function electionVariants(table: Schedule): readonly (readonly Row[])[] {
   return VARIANTS.slice(0, 3).map(({ before, isBackwards, restartsTwice }, places) =>
-    inLaterTerms(table, before)
-      .map((row) => rotated(isBackwards ? backwards(row) : row, table.columns, places))
-      .flatMap((row) => (restartsTwice && row.deed.endsWith('restarts') ? [row, row] : [row])),
+    rotated(inLaterTerms(table, before), table.columns, places)
+      .map((row) => (isBackwards ? backwards(row) : row))
+      .flatMap((row) => (restartsTwice ? restartingTwice(row) : [row])),
   );
 }
 
@@ -41,20 +42,8 @@ function inLaterTerms({ columns, rows }: Schedule, before: Variant['before']): r
     [...Array<number>(before).fill(1), ...log.map((term) => term + before)].join(' ');
   const later = (words: string) => words.replace(/\b\d+$/, (term) => `${Number(term) + before}`);
   return [
-    { deed: `all begin in ${firstTerm + before}`, answers: new Map() },
+    rowOf(`all begin in ${firstTerm + before}`),
     { deed: 'logs', answers: new Map(columns.map((id) => [id, longer(logs[id])])) },
     ...rows.filter(({ deed }) => deed !== 'logs').map((row) => reworded(row, later)),
   ];
-}
-
-/** A row in which each server's part is played by the server so many columns to its right. */
-function rotated(row: Row, columns: Schedule['columns'], places: number): Row {
-  const standIn = (id: string) => columns[(columns.indexOf(id) + places) % columns.length] ?? id;
-  return reworded(row, (words) => words.replaceAll(/\bs\d\b/g, standIn));
-}
-
-/** Changes a row's words, its columns and its cells. */
-function reworded({ deed, answers }: Row, change: (words: string) => string): Row {
-  const cells = [...answers].map(([id, cell]) => [change(id), change(cell)] as const);
-  return { deed: change(deed), answers: new Map(cells) };
 }

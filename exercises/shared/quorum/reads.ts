@@ -82,7 +82,7 @@ export const compares =
     ];
   };
 
-/** A read returns the last write that was done before it began, or a newer one. */
+/** A read returns the last write that was done before it began, or a newer one. It's a released default: 02 states its own. */
 export const fresh: ClientInvariant = (action, past, _, trace) => {
   const read = readEndedBy(action, past);
   if (read === undefined) return undefined;

@@ -9,6 +9,7 @@ import { Protocol } from '../../../harness/engine/scripted/protocol/protocol.ts'
 import type { Verb } from '../../../harness/engine/scripted/protocol/verbs.ts';
 import { backwards, type Row } from '../../../harness/engine/scripted/schedule.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { rowOf } from '../rows.ts';
 import { exampleContext } from './example-state.ts';
 import { exampleVerbs } from './example-verbs.ts';
 import type { RegisterContext, RegisterExercise, RegisterRun } from './exercise.ts';
@@ -86,7 +87,6 @@ function protocolParts<M extends Typed, C extends RegisterContext>(
 }
 
 function rowsIn({ rounds, valueSet = 0, isBackwards }: RegisterVariant, table: readonly Row[]) {
-  const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
   const drawn = isBackwards ? table.map(backwards) : table;
   return [
     rowOf(`use value set ${valueSet}`),
