@@ -1,5 +1,6 @@
 // @ts-check
 import { parseAst } from 'rolldown/parseAst';
+import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 
 /** @typedef {{ type: string, start: number, end: number, [key: string]: any }} Node An ESTree node */
 
@@ -56,7 +57,7 @@ function partOf(/** @type {string} */ text, /** @type {Node} */ node, after = no
   /** @type {Node[]} */
   const items =
     callee === 'example' ? call.arguments : (callee === 'mistakes' && first?.properties) || [];
-  const title = GUARANTEES.includes(callee) ? first?.value : (node.key?.value ?? node.key?.name);
+  const title = KINDS.includes(callee) ? first?.value : (node.key?.value ?? node.key?.name);
   return {
     code: text.slice(node.start, node.end),
     comments: text.slice(after, node.start).trim(),
@@ -128,7 +129,6 @@ function usedBy(/** @type {Node} */ node) {
   return children.flatMap(usedBy).filter((name) => !bound.includes(name));
 }
 
-const GUARANTEES = ['example', 'safety', 'liveness', 'exhaustive'];
 const LAYOUT = ['start', 'end', 'raw'];
 /** Where a node has the names that it binds, unless that's `id`. @type {Record<string, string>} */
 const BINDINGS = {

@@ -14,6 +14,7 @@ import { CARRIED, LEFT_OUT } from '../../base/copies.js';
 import { gitKnows } from '../../base/git.js';
 import { inLines } from '../../updater/news.js';
 import { ownSide } from '../../updater/stuck.js';
+import { GUARANTEE_CALLS } from '../../workspace/exercises/guarantee-calls.js';
 import { baseVersion } from './base-version.js';
 import { mergeAdditions } from './merge.js';
 import { mistypedParts, staleMistakes } from './misfits.js';
@@ -102,7 +103,7 @@ function ownTestsBeside(/** @type {string} */ file) {
     .filter((name) => name.endsWith('.test.ts') && name !== basename(file))
     .flatMap((name) => parsed(textOf(join(dirname(file), name))) ?? [])
     .filter(({ code }) =>
-      /^(it|test|describe|example|safety|liveness|exhaustive|yourRuns)\b/.test(code),
+      new RegExp(`^(it|test|describe|${GUARANTEE_CALLS.join('|')})\\b`).test(code),
     );
 }
 

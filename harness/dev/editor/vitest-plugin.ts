@@ -6,6 +6,7 @@ import type { Plugin } from 'vite';
 import { type Node, visit } from '../../attempt/syntax.ts';
 import { importCompiled } from '../../workspace/build/import-compiled.ts';
 import type * as files from '../../workspace/exercises/attempt-file.ts';
+import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 import { idleAssertions } from '../../workspace/exercises/idle-assertions.ts';
 import type * as loading from '../../workspace/exercises/load-attempt.ts';
 
@@ -122,7 +123,6 @@ function nameForEditors(text: MagicString, node: Node): void {
   text.appendLeft(callee.end, 'Test');
 }
 
-const KINDS = ['example', 'safety', 'liveness', 'exhaustive'];
 const EDITOR_NAMES = [
   `import { ${KINDS.map((kind) => `${kind} as $${kind}`).join(', ')} } from ${JSON.stringify(HARNESS)};`,
   ...KINDS.map((kind) => `const ${kind}Test = $${kind};`),

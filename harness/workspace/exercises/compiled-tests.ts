@@ -29,7 +29,7 @@ export async function cachedWithTests<Value>(
   make: () => Promise<Value>,
 ): Promise<Value> {
   const kept = await cached(`${nameFor(exercise, exercise.test)}.${what}`, async () => ({
-    stamps: (await bundled(exercise, exercise.test)).stamps,
+    stamps: (await bundled(exercise)).stamps,
     value: await make(),
   }));
   return kept.value;
@@ -41,7 +41,8 @@ interface Kept<Value> {
   readonly value: Value;
 }
 
-function bundled(exercise: Exercise, file: string): Promise<Kept<Bundle>> {
+/** Compiled tests, with the files that they're compiled from. */
+export function bundled(exercise: Exercise, file = exercise.test): Promise<Kept<Bundle>> {
   return cached(nameFor(exercise, file), async () => {
     const { bundleTests } = await import('./bundle-tests.ts');
     const stamps: Record<string, string> = {};

@@ -3,7 +3,8 @@ import { dirname, join, relative, sep } from 'node:path';
 import { ROOT } from '../system/paths.js';
 import type { Exercise } from './catalog.ts';
 import { filesAt } from './check-files.ts';
-import { compileTests, filesOfTests } from './compiled-tests.ts';
+import { bundled, filesOfTests } from './compiled-tests.ts';
+import { GUARANTEE_CALLS } from './guarantee-calls.js';
 import { privatePartOf } from './private-tests.ts';
 
 /**
@@ -12,10 +13,10 @@ import { privatePartOf } from './private-tests.ts';
  */
 export async function ownTestFiles(exercise: Exercise): Promise<readonly string[]> {
   // The run of the guarantees says why the given tests don't compile.
-  const given = await compileTests(exercise).catch(() => undefined);
+  const given = await bundled(exercise).catch(() => undefined);
   const part = privatePartOf(exercise);
   const imported = [
-    ...(await filesOfTests(exercise)),
+    ...Object.keys(given?.stamps ?? {}),
     ...(part ? [part.test, ...(await filesOfTests(part))] : []),
   ];
   const others = filesAround(exercise).filter(
@@ -23,22 +24,22 @@ export async function ownTestFiles(exercise: Exercise): Promise<readonly string[
       !imported.includes(file) &&
       (TEST_FILE.test(file) || DECLARES_GUARANTEE.test(readFileSync(file, 'utf8'))),
   );
-  return [...(given?.needsVitest ? [exercise.test] : []), ...others];
+  return [...(given?.value.needsVitest ? [exercise.test] : []), ...others];
 }
 
 /** The code in the folders of an exercise and of its solution, except for the attempt and the given test file. */
 export function filesAround({ test, stub, solution }: Exercise): readonly string[] {
   return [test, solution]
     .flatMap((file) => filesAt(dirname(file)))
-    .filter((file) => /[\\/][^.\\/][^\\/]*\.m?[jt]s$/.test(file) && file !== test && file !== stub);
+    .filter((file) => CODE.test(file) && file !== test && file !== stub);
 }
 
 /** The test files right beside the given one. That's quick enough to ask of all exercises every second. */
-export function testFilesBeside({ test }: Exercise): readonly string[] {
+export function testFilesBeside({ test }: Pick<Exercise, 'test'>): readonly string[] {
   // While `npm start` watches, git may remove the folder.
   if (!existsSync(test)) return [];
   const files = readdirSync(dirname(test)).map((name) => join(dirname(test), name));
-  return files.filter((file) => TEST_FILE.test(file) && file !== test);
+  return files.filter((file) => CODE.test(file) && TEST_FILE.test(file) && file !== test);
 }
 
 /** For a command that goes without people's own tests: a sentence for each exercise that has some. */
@@ -55,5 +56,7 @@ export async function ownTestsLeftOut(exercises: readonly Exercise[]): Promise<r
   return sentences;
 }
 
+/** No dot-file, because editors name their lock files after the file: `.#mine.test.ts`. */
+const CODE = /[\\/][^.\\/][^\\/]*\.m?[jt]s$/;
 const TEST_FILE = /\.(test|spec)\.m?[jt]s$/;
-const DECLARES_GUARANTEE = /^(\w+\.)?(example|safety|liveness|exhaustive|yourRuns)\(/m;
+const DECLARES_GUARANTEE = new RegExp(`^(\\w+\\.)?(${GUARANTEE_CALLS.join('|')})\\(`, 'm');

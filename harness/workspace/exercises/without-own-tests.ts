@@ -1,6 +1,7 @@
 import MagicString from 'magic-string';
 import type { Plugin } from 'rolldown';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
+import { GUARANTEE_CALLS } from './guarantee-calls.js';
 
 /**
  * Takes people's own tests out of the test file, so that its guarantees load without vitest. A table for `it.each` may
@@ -46,7 +47,10 @@ function openGroups(text: MagicString, part: Node, names: ReadonlySet<unknown>):
     const target = node.callee as Node | undefined;
     if (target) called.push(String(target.name ?? (target.property as Node | undefined)?.name));
   });
-  if (!called.some((name) => GUARANTEE.test(name)) || called.some((name) => HOOK.test(name)))
+  if (
+    !called.some((name) => GUARANTEE_CALLS.includes(name)) ||
+    called.some((name) => HOOK.test(name))
+  )
     return [part];
   text.overwrite(part.start, callee!.end, 'void ((_title, body) => body())');
   return ownParts(group.body as Node, names).flatMap((inner) => openGroups(text, inner, names));
@@ -121,5 +125,4 @@ function rootOf(node: Node): Node {
 
 const GROUPS: readonly unknown[] = ['describe', 'suite'];
 const DECLARERS = ['it', 'test', ...GROUPS];
-const GUARANTEE = /^(example|safety|liveness|exhaustive|yourRuns)$/;
 const HOOK = /^(before|after|around)(Each|All)$/;
