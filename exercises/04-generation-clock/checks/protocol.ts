@@ -1,6 +1,5 @@
 // What the protocols of this exercise share, and the protocol that judges a replica alone.
-import { Protocol } from '#harness';
-import type { Schedule } from '#harness';
+import { Protocol, type Schedule } from '#harness';
 import { rowOf } from '../../shared/rows.ts';
 import { cluster, messages } from './cluster.ts';
 import { ofReplicas } from './invariants.ts';
