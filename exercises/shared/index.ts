@@ -114,7 +114,6 @@ export {
   registerDrawing,
   registerExamples,
 } from './register/protocols.ts';
-export { times, rowOf, restartingTwice, rotated } from './rows.ts';
 export { isAbove, isSame, nameOf, versionOf, withVersion } from './versions.ts';
 export { raftRole, raftVoter, VOTES, raftLog, ENTRIES, replicaOf, VERSIONS } from './formatters.ts';
 

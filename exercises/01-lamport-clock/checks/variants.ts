@@ -1,6 +1,5 @@
 // The variants in which each example is played: with new clocks, and with clocks that have ticked before.
-import type { Row, Schedule } from '#harness';
-import { rowOf } from '../../shared/rows.ts';
+import { type Row, rowOf, type Schedule } from '#harness';
 
 export function variants({ columns, rows }: Schedule): readonly (readonly Row[])[] {
   const beginnings = [

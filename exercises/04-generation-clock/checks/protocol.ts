@@ -1,6 +1,5 @@
 // What the protocols of this exercise share, and the protocol that judges a replica alone.
-import { Protocol, type Schedule } from '#harness';
-import { rowOf } from '../../shared/rows.ts';
+import { Protocol, rowOf, type Schedule } from '#harness';
 import { cluster, messages } from './cluster.ts';
 import { ofReplicas } from './invariants.ts';
 import { answerFits, rejectIsTrue, replicaAnswers } from './obligations.ts';

@@ -1,8 +1,17 @@
 // Generated schedules for one process among stubs. They have the rows of the tables, with `any answer` in each cell.
 // `draw.chance(n)` is true one time in n.
-import { anyCrash, anyRow, checkSmallest, crashRow, LARGE, Protocol, row, walks } from '#harness';
+import {
+  anyCrash,
+  anyRow,
+  checkSmallest,
+  crashRow,
+  LARGE,
+  Protocol,
+  row,
+  times,
+  walks,
+} from '#harness';
 import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
-import { times } from '../../shared/rows.ts';
 import type { Message } from '../generation-clock.ts';
 import { coordinators, replicas } from './cluster.ts';
 import { type State } from './state.ts';

@@ -1,8 +1,7 @@
 // Generated schedules have the rows of the tables, with `any answer` in each cell.
 // `draw.chance(n)` is true one time in n. `isEarly` marks the first schedules of a check, which keep to plain values. A
 // vote is a proposal that an acceptor has accepted.
-import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled } from '#harness';
-import { times } from '../../shared/rows.ts';
+import { ANY, type AnyRow, anyRow, type Draw, LARGE, row, shuffled, times } from '#harness';
 import { acceptors, rankedProposers } from './cluster.ts';
 import { acceptor, judgingProposers, proposer } from './protocol.ts';
 import { LATE } from './verbs.ts';

@@ -2,8 +2,7 @@
 // roles, larger numbers, odd commands and another style of leader, and has to come out the same. A row's `deed` is its
 // text, and `answers` are its cells. A log like `1a 2b` has the command a from term 1, and b from term 2. A row like `x
 // is 0` puts another command behind a letter.
-import { backwards, type Schedule, type Row } from '#harness';
-import { restartingTwice, rotated, rowOf } from '../../shared/rows.ts';
+import { backwards, restartingTwice, rotated, type Row, rowOf, type Schedule } from '#harness';
 
 export function variants({ columns, rows }: Schedule): (readonly Row[])[] {
   const firstLogs = { deed: 'logs', answers: new Map(columns.map((id) => [id, '1a'])) };

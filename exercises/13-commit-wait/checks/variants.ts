@@ -1,8 +1,7 @@
 // An example only shows what TrueTime says, and not the true time. So it's played for the earliest and the latest time
 // that it can be, and for some in between.
 // A row's `deed` is its text, and its `answers` are its cells by store, such as `100 to 108`.
-import { type Row, type Schedule, VALUES } from '#harness';
-import { rowOf } from '../../shared/rows.ts';
+import { type Row, rowOf, type Schedule, VALUES } from '#harness';
 import { clockIn } from './verbs.ts';
 
 /** How far the first store's clock may be ahead. If it is, a wait that's too short does harm, so that comes first. */

@@ -9,7 +9,7 @@ import { Protocol } from '../../../harness/engine/scripted/protocol/protocol.ts'
 import type { Verb } from '../../../harness/engine/scripted/protocol/verbs.ts';
 import { backwards, type Row } from '../../../harness/engine/scripted/schedule.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { rowOf } from '../rows.ts';
+import { rowOf } from '../../../harness/engine/scripted/rows.ts';
 import { exampleContext } from './example-state.ts';
 import { exampleVerbs } from './example-verbs.ts';
 import type { RegisterContext, RegisterExercise, RegisterRun } from './exercise.ts';

@@ -1,5 +1,5 @@
 // Makes and changes rows, for generated schedules and for the variants of a table.
-import type { Row, Schedule } from '../../harness/engine/scripted/schedule.ts';
+import type { Row, Schedule } from './schedule.ts';
 
 export const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));
