@@ -73,8 +73,11 @@ export class Nemesis {
   /** Plays until somebody quits, or the script is over. Returns the commentaries. */
   async play(): Promise<readonly Commentary[]> {
     const commentaries = this.#sides.map(({ commentary }) => commentary);
+    // However long the command was held up, it has read all reports from before its last tick.
+    let tickedMs = machineMs();
     const tick = () => {
-      for (const commentary of commentaries) commentary.judgeHistory();
+      for (const commentary of commentaries) commentary.judgeHistory(tickedMs);
+      tickedMs = machineMs();
       this.#screen.tick(commentaries);
     };
     for (const { cluster } of this.#sides) cluster.start();

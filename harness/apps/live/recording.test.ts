@@ -53,11 +53,29 @@ test('knows from the disk what was saved right before a kill', () => {
   expect(trace.events).toMatchObject([
     { kind: 'write', value: 3 },
     { kind: 'flush' },
+    { kind: 'crash' },
     { kind: 'write', value: 4 },
     { kind: 'flush' },
-    { kind: 'crash' },
     { kind: 'restart' },
   ]);
+});
+
+test('a crash comes after the last step, even if the signal was sent before', () => {
+  const trace = recorded(
+    { process: 'a', at: 2, kind: 'flush' },
+    { process: 'a', at: 1, kind: 'crash' },
+  );
+  expect(trace.events).toMatchObject([{ kind: 'flush' }, { kind: 'crash' }]);
+});
+
+test("ends before a message until its sender's reports are read, however late", () => {
+  const recording = new Recording(['a', 'b']);
+  const sent = { key: 'a 1', from: 'a', at: 110, message: 'hello' };
+  recording.add({ process: 'b', at: 130, kind: 'deliver', cause: 'a 1', sent });
+  recording.add({ process: 'b', at: 9_000, kind: 'flush' });
+  expect(recording.trace().events).toEqual([]);
+  recording.add({ process: 'a', at: 110, kind: 'send', key: 'a 1', to: 'b', data: 'hello' });
+  expect(recording.trace().events).toMatchObject([{ kind: 'send' }, { kind: 'deliver' }]);
 });
 
 test('whoever comes from outside gets a place', () => {

@@ -2,26 +2,29 @@ import { DiskContents } from '../../engine/simulator/disk.ts';
 import type { Timer } from '../../engine/simulator/timers.ts';
 import { CODES, NO_CAUSE, NO_PROCESS, Trace } from '../../engine/simulator/trace.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
-import { endsJudging, machineMs, ON_THEIR_WAY_MS, type NodeEvent } from './node-event.ts';
+import { endsJudging, ON_THEIR_WAY_MS, type NodeEvent } from './node-event.ts';
 
 /** Merges the events of real processes into a trace, for the same invariants as a simulated run. */
 export class Recording {
   readonly #processes: ProcessId[];
   readonly #events: NodeEvent[] = [];
   #hasEnded = false;
-  /** For each process: when its last report came, and from when that was. */
-  readonly #heard = new Map<ProcessId, { readonly cameMs: number; readonly at: number }>();
+  /** For each process: the time of its latest event. Its reports come in order. */
+  readonly #latestMs: Map<ProcessId, number>;
 
   constructor(processes: readonly ProcessId[]) {
     this.#processes = [...processes];
+    this.#latestMs = new Map(processes.map((id) => [id, 0]));
   }
 
   /** Returns whether there was still room for it. */
   add(event: NodeEvent): boolean {
     this.#hasEnded ||= endsJudging(event);
     if (this.#hasEnded || this.#events.length >= MAX_EVENTS) return false;
-    this.#events.push(event);
-    this.#heard.set(event.process, { cameMs: machineMs(), at: event.at });
+    const at = Math.max(event.at, this.#latestMs.get(event.process) ?? 0);
+    // A process may take another step before a signal reaches it.
+    this.#events.push(event.kind === 'crash' ? { ...event, at } : event);
+    if (this.#latestMs.has(event.process)) this.#latestMs.set(event.process, at);
     const from = event.sent?.from;
     // External clients get their column at their first message.
     if (from !== undefined && !this.#processes.includes(from)) this.#processes.push(from);
@@ -35,7 +38,7 @@ export class Recording {
     const disks = new Map(this.#processes.map((id) => [id, new DiskContents()]));
     const indexes = new Map<string, number>();
     const complete = this.#events.filter(({ at }) => at < untilMs);
-    const events = [...savedIn(complete), ...complete, ...lostIn(complete)].toSorted(
+    const events = [...complete, ...savedIn(complete), ...lostIn(complete)].toSorted(
       (a, b) => a.at - b.at,
     );
     const beganMs = events[0]?.at ?? 0;
@@ -76,16 +79,23 @@ export class Recording {
     return trace;
   }
 
-  /** The time up to which all reports are here. While this process was busy, it heard nothing, and has to catch up. */
+  /**
+   * The time up to which every event has its causes here. A step is reported before its messages leave, but a busy
+   * command may read the receiver's report long before the sender's.
+   */
   #completeMs(): number {
-    const heard = [...this.#heard.values()];
-    const lastMs = Math.max(...heard.map(({ cameMs }) => cameMs));
-    const recent = heard.filter(({ cameMs }) => lastMs - cameMs < ON_THEIR_WAY_MS);
-    return Math.min(lastMs, ...recent.map(({ at }) => at)) - ON_THEIR_WAY_MS;
+    let untilMs = Math.max(...this.#latestMs.values()) - ON_THEIR_WAY_MS;
+    for (const { sent, at } of this.#events)
+      if (sent && sent.at > (this.#latestMs.get(sent.from) ?? Infinity))
+        untilMs = Math.min(untilMs, at);
+    return untilMs;
   }
 }
 
-/** What a process flushed right before it was killed, and couldn't report any more. */
+/**
+ * What a process flushed right before it was killed, and couldn't report any more. It's listed after the crash, because
+ * its cause is unknown: a leader that has stepped down in that step would seem to cut its own log.
+ */
 function savedIn(events: readonly NodeEvent[]): readonly NodeEvent[] {
   const flushes = new Map<ProcessId, number>();
   const crashes = new Map<ProcessId, number>();

@@ -54,6 +54,15 @@ function edited(number: string, name: string, from: string, to: string): string 
   return join(folder, name);
 }
 
+/** Reads, or writes `body`. A server says 504 after some seconds without a leader, and a client then asks again. */
+async function curl(url: string, body?: string): Promise<string> {
+  const response = await fetch(url, {
+    headers: { connection: 'close' },
+    ...(body && { method: 'POST', body }),
+  });
+  return response.status === 504 ? curl(url, body) : response.text();
+}
+
 // They mostly wait, so they wait together.
 describe.concurrent('npm run live without a terminal', () => {
   test('kills leaders, others take over, and nothing is left behind', async () => {
@@ -130,29 +139,29 @@ test.skipIf(!hasTmux)(
   async () => {
     const command = `'${process.execPath}' harness/cli/launch.js live 11 --from solutions`;
     const screen = terminal(command, { cwd: ROOT, env: { TMPDIR: folder } });
-    const address = async () => {
-      const shown = await screen.says(/Write to s\d: curl -d blue http\S+\s/);
-      return /http\S+/.exec(shown)?.[0] ?? '';
-    };
-    const write = await fetch(await address(), { method: 'POST', body: 'blue' });
-    expect(await write.text()).toBe('done\n');
+    onTestFinished(screen.close);
+    const endpoints = (await screen.says(/etcd endpoints:\s+\S+\s/)).match(/127[\d.:]+/g) ?? [];
+    const sky = (id: string) => `http://${endpoints[Number(id[1]) - 1]}/sky`;
+    // On a busy machine, any server may lead at any time. Each passes requests on to the leader.
+    const besides = (id: string) => sky(id === 's1' ? 's2' : 's1');
+    const [offered = ''] = /http\S+/.exec(await screen.says(/curl -d blue http\S+\s/)) ?? [];
+    expect(await curl(offered, 'blue')).toBe('done\n');
     screen.press('k');
-    await screen.says(/leads term \d+ after/);
-    expect(await (await fetch(await address())).text()).toBe('blue\n');
+    const dead = (await screen.says(/s\d is dead/)).slice(0, 2);
+    expect(await curl(besides(dead))).toBe('blue\n');
     screen.press('r');
     await screen.says(/is back/);
     screen.press('c');
-    // On a busy machine, another one may lead by now.
     const id = (await screen.says(/s\d is cut off/)).slice(0, 2);
-    const old = new RegExp(`Write to ${id}: curl -d blue (\\S+)`).exec(screen.shown())?.[1];
-    await fetch(await address(), { method: 'POST', body: 'red' });
-    expect(await (await fetch(`${old}?quick`)).text()).not.toBe('red\n');
+    // Once the server has answered anything, it has heard of the cut.
+    expect(await curl(`${sky(id)}?slow`)).toContain('The only option is ?quick');
+    expect(await curl(besides(id), 'red')).toBe('done\n');
+    expect(await curl(`${sky(id)}?quick`)).not.toBe('red\n');
     await screen.says(`Stale read: ${id} answered`);
     screen.press('j');
     await screen.says(/No guarantee broke in/);
     screen.press('q');
     await screen.says('Next: npm test 14');
     await screen.says('it ended with 0');
-    screen.close();
   },
 );
