@@ -64,7 +64,7 @@ export function crashesOf(trace: Trace, id: ProcessId): number {
   return trace.all('crash').filter(({ process }) => process === id).length;
 }
 
-function effectsOf({ events }: Trace, id: ProcessId): number {
+export function effectsOf({ events }: Trace, id: ProcessId): number {
   return events.filter(({ process, kind }) => process === id && EFFECTS.has(kind)).length;
 }
 

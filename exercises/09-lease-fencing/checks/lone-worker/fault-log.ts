@@ -15,11 +15,11 @@ interface LoggedFault {
 /** The faults that anna has met. They extend her deadlines, or excuse her. */
 export class FaultLog {
   readonly #all: LoggedFault[] = [];
-  #latestMs = -Infinity;
+  latestMs = -Infinity;
 
   add(kind: Kind, atMs: number): void {
     this.#all.push({ kind, atMs });
-    this.#latestMs = Math.max(this.#latestMs, atMs);
+    this.latestMs = Math.max(this.latestMs, atMs);
   }
 
   since(ms: number): readonly LoggedFault[] {
@@ -27,7 +27,7 @@ export class FaultLog {
   }
 
   anySince(ms: number): boolean {
-    return this.#latestMs >= ms;
+    return this.latestMs >= ms;
   }
 
   /** At most one request went wrong. The brief's limits allow for that much. */

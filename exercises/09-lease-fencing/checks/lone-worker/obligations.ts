@@ -78,8 +78,8 @@ function deadlineToTake({ past, anna, faults }: Observed, task: Working): number
   const isFirstLease = anna.lease.lastToken === anna.lease.spentToken;
   if (!isContended && isFirstLease && faults.areMildSince(beganMs))
     return beganMs + (faults.anySince(beganMs) ? leaseMs : leaseMs / 2);
-  const noticedMs = faults.since(beganMs).map(({ atMs }) => atMs + answerMs);
-  return Math.max(beganMs, past['lock']?.at ?? 0, ...noticedMs) + 3 * leaseMs;
+  const noticedMs = faults.anySince(beganMs) ? faults.latestMs + answerMs : 0;
+  return Math.max(beganMs, past['lock']?.at ?? 0, noticedMs) + 3 * leaseMs;
 }
 
 /** She renews before the lease runs out. After worse than one failed request, she has three leases to recover. */

@@ -41,9 +41,9 @@ interface Request {
   /** Any answer has come since, even one to an older request. */
   readonly isAnswered?: boolean;
   /** It's a PUT that got its 200 in time. */
-  readonly isConfirmed?: boolean;
+  readonly isConfirmed?: boolean | undefined;
   /** A 409 that has come since. */
-  readonly conflict?: TraceEvent;
+  readonly conflict?: TraceEvent | undefined;
 }
 
 export const initial: State = {
@@ -111,11 +111,13 @@ function afterTask(state: State, task: State['task']): State {
 
 function afterAnswer(state: State, event: Extract<TraceEvent, { kind: 'deliver' }>): State {
   if (!state.request) return state;
-  const request = { ...state.request, isAnswered: true };
-  const asked = request.sent.message as Get | Put;
+  const { sent } = state.request;
+  let { conflict, isConfirmed } = state.request;
+  const asked = sent.message as Get | Put;
   const answer = event.message as Answer;
-  if (answer.type === '409') request.conflict = event;
+  if (answer.type === '409') conflict = event;
   if (answer.type === '200' && asked.type === 'PUT' && asked.request === answer.request)
-    request.isConfirmed = event.at - request.sent.at < answerMs;
-  return { ...state, request, knownPut: request.isConfirmed ? request.sent : state.knownPut };
+    isConfirmed = event.at - sent.at < answerMs;
+  const request = { sent, isAnswered: true, isConfirmed, conflict };
+  return { ...state, request, knownPut: isConfirmed ? sent : state.knownPut };
 }

@@ -3,7 +3,7 @@ import type { DiskLoss } from '../../simulator/disk.ts';
 import type { Process, ProcessId } from '../../simulator/process.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import type { Trace } from '../../simulator/trace.ts';
-import { restarts } from '../crashes.ts';
+import { crashesOf, EFFECTS, effectsOf, restarts } from '../crashes.ts';
 
 /** A move of a walk: the process crashes, and restarts at once. */
 export interface Crash {
@@ -38,10 +38,9 @@ export function crashes<P extends Process<never>>(
 ): void {
   if (after === 0) restarts(world, id);
   else {
-    const own = world.boot().trace.events.filter(({ process }) => process === id);
-    const count = (...kinds: string[]) => own.filter(({ kind }) => kinds.includes(kind)).length;
-    world.loseAtCrash(id, count('crash') + 1, loss);
-    world.crashAfterEffect(id, count(...EFFECTS) + after, 0);
+    const { trace } = world.boot();
+    world.loseAtCrash(id, crashesOf(trace, id) + 1, loss);
+    world.crashAfterEffect(id, effectsOf(trace, id) + after, 0);
   }
   // An earlier move may have planned a crash in the middle of this restart.
   world.runFor(0);
@@ -62,7 +61,7 @@ export function crashesInRareSteps(
 ): readonly { readonly nth: number; readonly crash?: Crash }[] {
   const effectsOf = new Map<number, string[]>();
   for (const { process, kind, cause = -1 } of trace.events) {
-    if (process === id && EFFECTS.includes(kind))
+    if (process === id && EFFECTS.has(kind))
       effectsOf.set(cause, [...(effectsOf.get(cause) ?? []), kind]);
   }
   const firstOfKind = new Map<string, number>();
@@ -88,4 +87,3 @@ export function crashesInRareSteps(
 
 /** Each costs a long run for each of its effects. */
 const MAX_KINDS = 4;
-const EFFECTS = ['send', 'write', 'append', 'flush'];
