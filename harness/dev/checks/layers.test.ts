@@ -20,6 +20,12 @@ test('exercises only import shared files that the index lists, because compiled 
   expect(imported.filter((file) => !listed.some((each) => each === file))).toEqual([]);
 });
 
+test('the engine never imports compat/, not even where a comment silences the linter', () => {
+  const files = readdirSync(join(ROOT, 'harness/engine'), { recursive: true, encoding: 'utf8' });
+  const importsCompat = (file: string) => read(`harness/engine/${file}`).includes('../compat/');
+  expect(files.filter((file) => file.endsWith('.ts')).filter(importsCompat)).toEqual([]);
+});
+
 describe.runIf(isAll)('the linter', () => {
   const REFUSED: readonly (readonly [folder: string, code: string])[] = [
     ['harness/base', `import 'chalk';`],
@@ -51,6 +57,9 @@ describe.runIf(isAll)('the linter', () => {
     ['harness/cli', `import '../compat/names.ts';`],
     ['exercises/01-lamport-clock', `import { Puppet } from '#harness';`],
     ['exercises/01-lamport-clock', `import '../shared/whiteboards.ts';`],
+    ['harness/engine/scripted/protocol', `import type { A } from '../../../compat/a.ts';`],
+    ['exercises/01-lamport-clock/checks', `export { a } from '../a.test.ts';`],
+    ['exercises/01-lamport-clock/checks/deep', `import type { A } from '../../a.test.ts';`],
     ['exercises/shared', `import '#harness';`],
     ['exercises/05-paxos', `import 'node:fs';`],
     ['exercises/05-paxos', `import '../06-raft/raft.ts';`],
@@ -69,6 +78,7 @@ describe.runIf(isAll)('the linter', () => {
   ];
   const ALLOWED: typeof REFUSED = [
     ['harness/engine/simulator', `import './b.ts';`],
+    ['exercises/15-own/checks', `import '../a.test.ts';`],
     ['exercises/15-own', `import { Puppet } from '#harness'; import '../shared/whiteboards.ts';`],
     ['harness/engine/faults', `import 'fast-check';`],
     ['harness/cli', `import '../engine/simulator/a.ts'; import 'node:fs';`],
