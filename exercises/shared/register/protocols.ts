@@ -5,7 +5,8 @@ import type {
   ProtocolDefinition,
 } from '../../../harness/engine/scripted/protocol/definition.ts';
 import type { Typed } from '../../../harness/engine/scripted/protocol/history.ts';
-import { Protocol } from '../../../harness/engine/scripted/protocol/protocol.ts';
+// oxlint-disable-next-line no-restricted-imports -- released definitions of registers may use asRule
+import { Protocol } from '../../../harness/compat/protocol.ts';
 import type { Verb } from '../../../harness/engine/scripted/protocol/verbs.ts';
 import { backwards, type Row } from '../../../harness/engine/scripted/schedule.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
