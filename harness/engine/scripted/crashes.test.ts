@@ -24,6 +24,6 @@ test('there is a crash after each effect, even if nobody goes on after an earlie
     },
     ['nothing'],
   );
-  // The last time, there was nothing left to crash after.
-  expect(sent).toEqual([1, 2, 3, 3]);
+  // The first run has no crash.
+  expect(sent).toEqual([3, 1, 2, 3]);
 });

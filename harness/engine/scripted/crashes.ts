@@ -5,9 +5,8 @@ import type { Trace } from '../simulator/trace.ts';
 import type { Variant } from './variants.ts';
 
 /**
- * Crash-point testing: plays a script again and again. The first time, a process crashes after the first thing that it
- * sends, writes or flushes, then after the second, and so on until the script has no more. Each time once with the
- * unflushed data lost, and once with it kept, or with other `losses`. It restarts 1 ms later.
+ * Crash-point testing: plays a script once without a crash, and then again for each of that run's crash points. Each time
+ * once with the unflushed data lost, and once with it kept, or with other `losses`. The process restarts 1 ms later.
  *
  * To catch two flushes that should be one, write a script that replaces a saved record.
  *
@@ -24,19 +23,52 @@ export function crashAnywhere(
   script: (prepared: <P extends Process<never>>(world: Simulation<P>) => Simulation<P>) => void,
   losses: readonly DiskLoss[] = ['unflushed', 'nothing'],
 ): void {
-  for (const loss of losses) {
-    for (let nth = 1, isOver = false; !isOver; nth++) {
-      const worlds: Pick<Simulation, 'trace'>[] = [];
+  const worlds: Pick<Simulation, 'trace'>[] = [];
+  script((world) => {
+    worlds.push(world);
+    return world;
+  });
+  const points = worlds.flatMap(({ trace }) => crashPoints(trace, id, 0));
+  for (const loss of losses)
+    for (const nth of new Set(points.map(({ afterEffect }) => afterEffect)))
       script((world) => {
-        worlds.push(world);
         // The script may restart it itself, so any of its crashes may be the planned one.
         for (let crash = 1; crash <= MAX_CRASHES; crash++) world.loseAtCrash(id, crash, loss);
         return world.crashAfterEffect(id, nth, 1);
       });
-      // A crash may be the last thing that happens, and yet there's more to crash in.
-      isOver = Math.max(...worlds.map(({ trace }) => effectsOf(trace, id))) < nth;
-    }
+}
+
+/** A crash in the middle of a handler. A process's effects and crashes are each counted from 1. */
+export interface CrashPoint {
+  readonly id: ProcessId;
+  readonly afterEffect: number;
+  readonly nthCrash: number;
+  readonly loss: DiskLoss;
+}
+
+/**
+ * Every point at which a process could have crashed, from entry `from` of a trace on: after each send, write and flush.
+ * While the process has unflushed data, a point comes twice: the crash loses that data, or keeps it. If some of it
+ * was appended, a third crash tears that.
+ */
+export function crashPoints({ events }: Trace, id: ProcessId, from: number): CrashPoint[] {
+  const points: CrashPoint[] = [];
+  let afterEffect = 0;
+  let nthCrash = 1;
+  const unflushed = new Set<string>();
+  for (const { process, kind, index } of events) {
+    if (process !== id) continue;
+    if (kind === 'write' || kind === 'append') unflushed.add(kind);
+    if (kind === 'flush' || kind === 'crash') unflushed.clear();
+    if (kind === 'crash') nthCrash += 1;
+    if (!EFFECTS.has(kind)) continue;
+    afterEffect += 1;
+    if (index < from) continue;
+    points.push({ id, afterEffect, nthCrash, loss: 'unflushed' });
+    if (unflushed.size > 0) points.push({ id, afterEffect, nthCrash, loss: 'nothing' });
+    if (unflushed.has('append')) points.push({ id, afterEffect, nthCrash, loss: 'torn-tail' });
   }
+  return points;
 }
 
 /** A process crashes, loses what it hasn't flushed, and starts again. In some variants, that happens twice. */

@@ -5,7 +5,7 @@ import { BadSchedule, Broken } from '../../guarantee/verdict.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { readTable, type Row, type Schedule } from '../schedule.ts';
 import { list } from '../wording.ts';
-import { crashPoints } from './crash-points.ts';
+import { crashPoints } from '../crashes.ts';
 import { declareDrawnRow } from './declared.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import type { AnyRow } from './generated-rows.ts';
