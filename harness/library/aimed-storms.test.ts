@@ -2,18 +2,10 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import { StormRuns } from '../engine/guarantee/storm-runs.ts';
-import { fuzz, type KeptRun, modelCheck, Process, Service, type System } from './index.ts';
+import { failureOf, told } from './failure-of.ts';
+import { fuzz, modelCheck, Process, Service, type System } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
-
-const outcomeOf = (result: Promise<{ tried: string }>) =>
-  result.then(
-    ({ tried }) => ({ text: `passed ${tried}`, run: undefined as never }),
-    ({ message, run }: Error & { run: KeptRun }) => ({
-      text: message.replaceAll(/\s+/g, ' '),
-      run,
-    }),
-  );
 
 /** Takes over after a silence, and mustn't be asked in the 200 ms after that. */
 class Standby extends Process<string> {
@@ -41,9 +33,10 @@ const pair = {
 describe('aimed storms', () => {
   test('make a call just after a rare step, which is shrunk and can be replayed', async () => {
     const system = { ...pair, invariant: ({ a }: { a: Standby }) => !a.wasSurprised };
-    const { text, run } = await outcomeOf(fuzz(system, { runs: 60 }));
-    expect(text).toMatch(/shrunk to 1 of \d calls? and 1 of \d+ fault/);
-    const again = await outcomeOf(fuzz(system, { replay: JSON.parse(JSON.stringify(run)) }));
+    const result = fuzz(system, { runs: 60 });
+    expect(await told(result)).toMatch(/shrunk to 1 of \d calls? and 1 of \d+ fault/);
+    const { run } = await failureOf(result);
+    const again = await failureOf(fuzz(system, { replay: JSON.parse(JSON.stringify(run)) }));
     expect(again.run).toEqual(run);
     const { tried } = await fuzz(system, { runs: 60, aimedStorms: 0 });
     expect(tried).not.toContain('aimed');
@@ -116,21 +109,24 @@ describe('a process that stays down', () => {
       history.every((call) => 'respondedAt' in call) || `no answer without ${down.join(' and ')}`,
     ...more,
   });
-  const tested = (system: Asking) => outcomeOf(fuzz(system, { runs: 60 }));
+  const tested = (system: Asking) => fuzz(system, { runs: 60 });
 
   test('shows a client that only waits for a restart', async () => {
-    const { text, run } = await tested(asking('a'));
-    expect(text).toMatch(/no answer without a .* 1 of \d+ faults?: .*· a crashes [^·]*for good/);
+    const result = tested(asking('a'));
+    expect(await told(result)).toMatch(
+      /no answer without a .* 1 of \d+ faults?: .*· a crashes [^·]*for good/,
+    );
+    const { run } = await failureOf(result);
     const replay = JSON.parse(JSON.stringify(run));
-    expect((await outcomeOf(fuzz(asking('a'), { replay }))).run).toEqual(run);
+    expect((await failureOf(fuzz(asking('a'), { replay }))).run).toEqual(run);
     const without = asking('a', { mayStayDown: ['b'] });
-    expect((await tested(without)).text).toMatch(/^passed/);
+    expect(await told(tested(without))).toBe('passed');
     await expect(fuzz(without, { replay })).rejects.toThrow("mayStayDown doesn't allow a");
   });
 
   test('is the only one, unless the test groups them', async () => {
-    expect((await tested(asking('ab'))).text).toMatch(/^passed.* In [1-9]\d*, a process stayed/);
-    const { text } = await tested(asking('ab', { mayStayDown: [['a', 'b']] }));
+    expect((await tested(asking('ab'))).tried).toMatch(/ In [1-9]\d*, a process stayed/);
+    const text = await told(tested(asking('ab', { mayStayDown: [['a', 'b']] })));
     expect(text).toContain('no answer without a and b');
   });
 

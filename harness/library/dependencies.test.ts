@@ -7,6 +7,7 @@ import { compress } from 'hono/compress';
 import { etag } from 'hono/etag';
 import { jwt, sign } from 'hono/jwt';
 import { beforeAll, expect, test, vi } from 'vitest';
+import { told } from './failure-of.ts';
 import { fuzz, modelCheck, Process } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
@@ -37,12 +38,6 @@ async function savedBy(act: (save: (word: unknown) => void) => unknown): Promise
   );
   return saved;
 }
-
-const told = (result: Promise<unknown>) =>
-  result.then(
-    () => 'passed',
-    (error: Error) => error.message.replaceAll(/\s+/g, ' '),
-  );
 
 test("Hono's middleware answers as it does on Node", async () => {
   const ask = async (save: (word: unknown) => void) => {

@@ -1,15 +1,8 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { fuzz, type KeptRun, linearizable, Process, register, Service } from './index.ts';
+import { failureOf, told } from './failure-of.ts';
+import { fuzz, linearizable, Process, register, Service } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
-
-const failureOf = (result: Promise<unknown>) =>
-  result.then(
-    () => ({ message: 'passed' }),
-    (error: unknown) => error,
-  ) as Promise<{ message: string; run: KeptRun }>;
-const told = async (result: Promise<unknown>) =>
-  (await failureOf(result)).message.replaceAll(/\s+/g, ' ');
 
 /** Each takes the other for dead after ten heartbeats' time. */
 const detector = (beatMs: number) => {

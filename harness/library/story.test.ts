@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { failureOf } from './failure-of.ts';
 import { fuzz, Process, serve, Service } from './index.ts';
 
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
@@ -7,10 +8,7 @@ const post = async (url: string, body = '') =>
 
 /** The message in one line, once it's known to fit on a screen. */
 async function screenOf(result: Promise<unknown>): Promise<string> {
-  const message = await result.then(
-    () => 'passes',
-    (error: Error) => error.message,
-  );
+  const { message } = await failureOf(result);
   const lines = message.split('\n');
   // The package adds two paths.
   expect(lines.length).toBeLessThanOrEqual(38);

@@ -1,12 +1,8 @@
 import { expect, test } from 'vitest';
+import { failureOf } from './failure-of.ts';
 import { fuzz, Service } from './index.ts';
 
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
-const storyOf = (test: Promise<unknown>) =>
-  test.then(
-    () => 'passes',
-    ({ message }: Error) => message,
-  );
 
 class Bank extends Service {
   balance = 100;
@@ -31,7 +27,7 @@ class Shop extends Service {
 }
 
 test('requests that led to a change stay among idle ones, and their timers name them', async () => {
-  const story = await storyOf(
+  const { message: story } = await failureOf(
     fuzz({ processes: { shop: Shop, bank: Bank }, invariant: ({ bank }) => bank.balance >= 0 }),
   );
   expect(story).toContain('take {sum=3} #11');
@@ -62,7 +58,7 @@ test("fields that can't be copied don't hide the failure", async () => {
       setTimeout(() => this.term++, 50);
     }
   }
-  const story = await storyOf(
+  const { message: story } = await failureOf(
     fuzz({ processes: { a: Tangled }, invariant: ({ a }) => a.term === 0 || 'a second term' }),
   );
   expect(story).toMatch(/a second term[^]*term: 0 → 1/);

@@ -1,5 +1,6 @@
 import { scenarios } from '../../harness/engine/faults/scenarios.ts';
 import { simulate } from '../../harness/engine/faults/simulate.ts';
+import { fits } from '../../harness/engine/simulator/message-pattern.ts';
 import type { TraceEvent } from '../../harness/engine/simulator/trace.ts';
 import * as solution from '../../solutions/07-election-stall-lab/election-stall-lab.ts';
 import type { Scene, World, WorldSetting } from './scene.ts';
@@ -116,11 +117,7 @@ function termOf(now: Now, id: string): string {
 }
 
 function asks(event: TraceEvent, id: string, type: solution.Message['type']): boolean {
-  return (
-    event.kind === 'send' &&
-    event.process === id &&
-    (event.message as solution.Message).type === type
-  );
+  return event.kind === 'send' && event.process === id && fits(event.message, type);
 }
 
 /** Servers of which s3 is elected at once, with some of the remedies. */

@@ -5,6 +5,7 @@ import { blamed, whereIn } from './stack.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { RunStopped } from './event-loop.ts';
 import { Simulation } from './simulation.ts';
+import { thrownBy } from './thrown-by.ts';
 
 class Idle extends Process<unknown> {
   receive(): void {}
@@ -284,13 +285,9 @@ test.each([
 });
 
 function ruleBrokenBy(run: () => void): RuleBroken {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof RunStopped && error.cause instanceof RuleBroken) return error.cause;
-    throw error;
-  }
-  throw new Error('no rule was broken');
+  const { cause } = thrownBy(run, RunStopped);
+  expect(cause).toBeInstanceOf(RuleBroken);
+  return cause as RuleBroken;
 }
 
 /** The line of source that a place `file:line:column` names. */

@@ -22,3 +22,9 @@ export function patternText(pattern: MessagePattern): string {
   if (typeof pattern === 'function') return 'a certain message';
   return typeof pattern === 'string' ? `'${pattern}'` : show(pattern);
 }
+
+/** The `type` of a message. Messages without one all count as the same type. */
+export function typeOf(message: unknown): string {
+  const type = (message as { readonly type?: unknown } | undefined)?.type;
+  return typeof type === 'string' ? type : 'message';
+}

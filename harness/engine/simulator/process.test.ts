@@ -331,8 +331,7 @@ describe('a handler that throws', () => {
   test('stops the run, and the error has the cause, the process and the trace', () => {
     const world = new Simulation({ processes: { p1: Fragile, p2: Fragile } });
     world.call('p1', 'write', (p1) => p1.write('p2', 'runes'));
-    const stopped = thrownBy(() => world.run()) as RunStopped;
-    expect(stopped).toBeInstanceOf(RunStopped);
+    const stopped = thrownBy(() => world.run(), RunStopped);
     expect(stopped.message).toBe('p2 stopped in receive(): cannot read runes');
     expect(stopped.cause).toEqual(new RangeError('cannot read runes'));
     expect(stopped.process).toBe('p2');

@@ -7,6 +7,7 @@ import { Process, type ProcessId } from './process.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { OffScript, Simulation } from './simulation.ts';
 import { RunStopped } from './event-loop.ts';
+import { thrownBy } from './thrown-by.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** A process whose hands a test can lead. It notes what arrives. */
@@ -894,11 +895,5 @@ function words(event: TraceEvent): readonly unknown[] {
 }
 
 function stopped(act: () => void): RunStopped {
-  try {
-    act();
-  } catch (error) {
-    if (error instanceof RunStopped) return error;
-    throw error;
-  }
-  throw new Error('the run was not stopped');
+  return thrownBy(act, RunStopped);
 }

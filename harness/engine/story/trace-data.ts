@@ -1,4 +1,5 @@
 import { changedFields } from '../simulator/changes.ts';
+import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { show } from '../simulator/show.ts';
 import { STEPS, type Trace, type TraceEvent, type TraceKind } from '../simulator/trace.ts';
@@ -147,13 +148,6 @@ function entryData(event: TraceEvent, texts: Texts, trace: Trace): EntryData {
     default:
       return { ...entry, kind: event.kind };
   }
-}
-
-/** The `type` of a message. Messages without one all count as the same type. */
-function typeOf(message: unknown): string {
-  const type: unknown =
-    typeof message === 'object' && message !== null ? Reflect.get(message, 'type') : undefined;
-  return typeof type === 'string' ? type : 'message';
 }
 
 /** The text files on the disks, because an entry of the trace only has what was added. We only keep their ends. */

@@ -1,7 +1,7 @@
+import { typeOf } from '../simulator/message-pattern.ts';
 import { LOST } from '../simulator/network.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import { typeOf } from './stage.ts';
 import { CLIENTS } from './turn.ts';
 
 /** What a test did to a cluster with real timers: a request, a fault, or the end of a fault. */

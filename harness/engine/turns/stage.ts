@@ -1,4 +1,5 @@
 import type { Machine } from '../simulator/machine.ts';
+import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { scramble } from '../simulator/random.ts';
 import type { Timer } from '../simulator/timers.ts';
@@ -303,11 +304,6 @@ export class Stage {
     }
     return message;
   }
-}
-
-export function typeOf(message: unknown): string {
-  const type = (message as { readonly type?: unknown } | undefined)?.type;
-  return typeof type === 'string' ? type : 'message';
 }
 
 /** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */

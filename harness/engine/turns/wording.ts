@@ -1,6 +1,7 @@
 import { list } from '../scripted/wording.ts';
+import { typeOf } from '../simulator/message-pattern.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import { type Posted, type Stage, typeOf } from './stage.ts';
+import type { Posted, Stage } from './stage.ts';
 import { CLIENTS, type Service, type Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
