@@ -17,6 +17,14 @@ export function html(parts: TemplateStringsArray, ...values: readonly Value[]): 
 
 export type Value = string | number | Html | readonly (string | Html)[];
 
+/** Shows only the summary, until the reader opens it. */
+export function folded(summary: string, body: Value): Html {
+  return html`<details>
+    <summary>${summary}</summary>
+    ${body}
+  </details>`;
+}
+
 function written(value: string | number | Html): string {
   return value instanceof Html ? value.text : escape(String(value));
 }

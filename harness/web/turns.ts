@@ -1,7 +1,7 @@
 import type { RecordedCall, Recording } from '../engine/story/recording/recording.ts';
 import { callsOfTurn } from '../engine/story/recording/turn-calls.ts';
 import type { TurnData, TurnPart } from '../engine/story/turn-data.ts';
-import { type Html, html } from './html.ts';
+import { folded, html, type Html } from './html.ts';
 
 /**
  * All turns of a counterexample, and what came of the chosen one. They're radio buttons, so the arrow keys work in a page
@@ -37,14 +37,7 @@ function partHtml({ title, facts, isDetail }: TurnPart): Html {
     html`<dd>${text}</dd>`,
   ]);
   const table = html`<dl>${rows}</dl>`;
-  return isDetail ? folded(title, [table]) : html`<b>${title}</b>${table}`;
-}
-
-function folded(title: string, content: readonly Html[]): Html {
-  return html`<details>
-    <summary>${title}</summary>
-    ${content}
-  </details>`;
+  return isDetail ? folded(title, table) : html`<b>${title}</b>${table}`;
 }
 
 /** A call with its lines and their values, for an element that keeps white space. */

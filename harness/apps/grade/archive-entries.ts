@@ -1,8 +1,9 @@
 import { constants, crc32, gunzipSync, inflateRawSync } from 'node:zlib';
 import { Parser } from 'tar';
 import { decodedNames, western } from './code-pages.ts';
-import { type Item, refuse, tried } from './item.ts';
+import { type Item, refuse } from './item.ts';
 import { TOO_LARGE } from './left-out.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 interface Entries {
   /** Their names are paths. A folder's ends with a slash. */

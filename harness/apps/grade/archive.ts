@@ -1,6 +1,7 @@
 import { tarEntries, zipEntries } from './archive-entries.ts';
-import { type Item, refuse, tried } from './item.ts';
+import { type Item, refuse } from './item.ts';
 import { TOO_LARGE } from './left-out.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar(-\d+)?\.(gz|bz2|xz|zst))$/i;
 

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { tried } from './item.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 /**
  * The file names of one archive. Many programs don't say which code page they write, so it's the one in which all names

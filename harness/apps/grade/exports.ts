@@ -3,7 +3,8 @@ import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
 import { isTypeScript } from './file-names.ts';
-import { type Item, tried } from './item.ts';
+import type { Item } from './item.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 /** The exercise whose stub exports nearly the same names as this file. Undefined if none does, or two fit equally. */
 export function exerciseByExports(item: Item): Exercise | undefined {

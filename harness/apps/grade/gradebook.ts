@@ -6,6 +6,7 @@ import { type Graded, hasMark } from './grade-checkout.ts';
 import type { Roster, Student } from './roster.ts';
 import { indexOfTitle } from './roster-columns.ts';
 import { isSameName } from './roster-index.ts';
+import { plural } from '../../engine/text/plural.ts';
 
 /** Makes the file that a course platform imports, and sentences about what it changes and keeps. */
 export type Gradebook = (grades: readonly Graded[]) => {
@@ -62,9 +63,7 @@ export function gradebookFor(
       return numberIn(old) === mark ? [] : [{ student, old, mark, isKept: old !== '' && !isAsked }];
     });
     const rows = differences.filter((it) => !it.isKept).map((it) => rowOf(it.student, it.mark));
-    const sentences = [
-      `The upload has ${rows.length === 1 ? '1 mark' : `${rows.length} marks`} for ${target}.`,
-    ];
+    const sentences = [`The upload has ${plural(rows.length, 'mark')} for ${target}.`];
     for (const { student, old, mark, isKept } of differences.filter((it) => it.old !== ''))
       sentences.push(
         isKept

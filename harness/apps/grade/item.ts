@@ -1,6 +1,7 @@
 import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UNREADABLE } from './left-out.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 /** A file or a folder, on the disk or in an archive. Its functions throw an error that says why they can't. */
 export interface Item {
@@ -44,15 +45,6 @@ export function itemsIn(folder: Item | undefined): readonly Item[] {
 
 export function refuse(why: string): never {
   throw new Error(why);
-}
-
-/** Undefined if it throws. */
-export function tried<Value>(get: () => Value): Value | undefined {
-  try {
-    return get();
-  } catch {
-    return undefined;
-  }
 }
 
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */

@@ -4,8 +4,8 @@ import { realPath } from '../../base/platform/real-path.js';
 import { UserError } from '../../base/user-error.js';
 import { typedPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { CLASS_PAGE } from './feedback/feedback.ts';
-import { tried } from './item.ts';
 import { uploadNamed } from './platforms.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 type Files = Partial<
   Record<'roster' | 'corrections' | 'csv' | 'junit' | 'gradebook' | 'feedback', string>

@@ -2,6 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { indexOfTitle, type Role, roleOf } from './roster-columns.ts';
 import { rowsIn, type SheetRow } from './sheet.ts';
+import { plural } from '../../engine/text/plural.ts';
 
 /** A class list. */
 export interface Roster {
@@ -88,7 +89,7 @@ export function readRoster(file: string): Roster {
 export function describeRoster({ file, platform, titles, students, skipped }: Roster): string {
   const used = titles.filter(roleOf).map((title) => `'${title}' (${roleOf(title)})`);
   const ignored = titles.filter((title) => title && !roleOf(title)).map((title) => `'${title}'`);
-  const count = students.length === 1 ? '1 student' : `${students.length} students`;
+  const count = plural(students.length, 'student');
   return [
     `${file} is ${platform ? `${platform}'s` : 'a plain'} list, with ${count}.`,
     used.length > 0

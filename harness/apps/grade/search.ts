@@ -9,10 +9,11 @@ import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports } from './exports.ts';
 import { ZIP_NAMES } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
-import { type Item, itemsIn, refuse, tried } from './item.ts';
+import { type Item, itemsIn, refuse } from './item.ts';
 import { EMPTY, LeftOut, pathOf, TOO_LARGE, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
 import { type Attempt, joinedByName, type Work } from './work.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 /** Walks through folders and archives. Everything in a class's folder is a hand-in, with or without attempts. */
 export class Search {

@@ -5,6 +5,7 @@ import { foreignAttempt } from '../../workspace/runner/load-result.ts';
 import { copyNumberOf, exercisesNamed, ownerIn, peopleAmong, personIn } from './file-names.ts';
 import { type LeftOut, pathOf, type Way } from './left-out.ts';
 import { accountOf, type Upload, uploadNamed, uploadOn } from './platforms.ts';
+import { folded } from '../../workspace/exercises/typed-path.ts';
 
 // Which files are one person's, and which of them count.
 
@@ -86,10 +87,6 @@ function isOnlyAbout(work: Work, word: string): boolean {
   const bare = word.replace(/^(?:ex|exercise)(?=\d)/, '');
   const has = ({ exercise }: Attempt) => exercise.id.split('-').includes(bare);
   return work.attempts.some(has) && written(work).every(has);
-}
-
-function folded(name: string): string {
-  return name.normalize('NFC').toLowerCase();
 }
 
 /** Joins everything that a course platform says is one person's. */

@@ -10,6 +10,7 @@ import {
   type RoomReport,
 } from './report.ts';
 import type { CheckedExercise } from './room.ts';
+import { tried } from '../../workspace/system/tried.ts';
 
 type Exercises = ReadonlyMap<string, CheckedExercise>;
 
@@ -77,12 +78,8 @@ export function readKey(text: string): string {
 }
 
 function parse(text: string): Readonly<Record<string, unknown>> {
-  try {
-    const value = JSON.parse(text) as unknown;
-    return isRecord(value) ? value : {};
-  } catch {
-    return {};
-  }
+  const value = tried(() => JSON.parse(text) as unknown);
+  return isRecord(value) ? value : {};
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

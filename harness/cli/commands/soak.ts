@@ -11,6 +11,7 @@ import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { wholeExplanation } from '../screen/whole-explanation.ts';
 import { idleSoakOf, type Soak, soakRounds } from '../soaking.ts';
 import { pasted, workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { plural } from '../../engine/text/plural.ts';
 
 export const command = new Command()
   .description('Tries fresh random schedules until one breaks a guarantee, or enough were tried.')
@@ -43,7 +44,7 @@ async function soak(query: string | undefined, options: SoakOptions): Promise<bo
   const plan = options.idle ? idleSoakOf(exercise) : planOf(options);
   const { seed, rounds, runs } = plan;
   process.stdout.write(
-    `\n ${exercise.id}: ${rounds} ${rounds === 1 ? 'round' : 'rounds'} of ${runs ?? 'the usual number of'} schedules, from seed ${seed}\n\n`,
+    `\n ${exercise.id}: ${plural(rounds, 'round')} of ${runs ?? 'the usual number of'} schedules, from seed ${seed}\n\n`,
   );
   for await (const { round, seed: own, result } of soakRounds(exercise, plan, { from })) {
     if (round === 1) process.stdout.write(leftOut(exercise, result));

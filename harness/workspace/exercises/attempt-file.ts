@@ -8,6 +8,7 @@ import { cannotLoad } from '../../engine/guarantee/attempted.ts';
 import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { numberOf } from './catalog.ts';
+import { tried } from '../system/tried.ts';
 
 /** The text of the file that an attendee edits. @throws UserError if it's missing, or has no code in it */
 export function attemptText(path: string): string {
@@ -99,12 +100,8 @@ function renamed(path: string): string | undefined {
 }
 
 function filesIn(folder: string): readonly string[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
-  } catch {
-    return [];
-  }
+  const entries = tried(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+  return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
 }
 
 /** A command for the file's exercise, unless the file is somebody else's: `reset` would replace the wrong one. */

@@ -3,6 +3,7 @@ import MagicString from 'magic-string';
 import type { PluginContext } from 'rolldown';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
 import { ROOT } from '../system/paths.js';
+import { tried } from '../system/tried.ts';
 
 /** Makes code throw that looks like an assertion but can't fail, such as `expect(a === b);`. */
 export function idleAssertions(isAttempt?: (id: string) => boolean) {
@@ -11,13 +12,9 @@ export function idleAssertions(isAttempt?: (id: string) => boolean) {
     transform(this: Pick<PluginContext, 'parse'>, code: string, id: string) {
       const isCheck = !isAttempt?.(id) && CHECKS.some((folder) => resolve(id).startsWith(folder));
       if (!isCheck || !/\bexpect\b|\bfc\.|console\.assert/.test(code)) return undefined;
-      let program: Node;
-      try {
-        program = this.parse(code, { lang: 'ts' }) as unknown as Node;
-      } catch {
-        // The bundler's own error has the file and the line.
-        return undefined;
-      }
+      const program = tried(() => this.parse(code, { lang: 'ts' }) as unknown as Node);
+      // The bundler's own error has the file and the line.
+      if (program === undefined) return undefined;
       const text = new MagicString(code);
       const own = localNamesIn(program);
       visit(program, (parent) => {

@@ -9,6 +9,7 @@ import {
 } from '../../attempt/load.ts';
 import { markedIn } from '../../engine/guarantee/attempted.ts';
 import { attemptFile, flawedCode } from './attempt-file.ts';
+import { tried } from '../system/tried.ts';
 
 export const evaluate: Evaluate = (script, filename) => runInThisContext(script, { filename });
 
@@ -25,11 +26,7 @@ export function erase(code: string, path: string): Erased {
 
 /** Undefined if it can't be read. */
 export function erasedFile(path: string): Erased | undefined {
-  try {
-    return erase(attemptFile(path), path);
-  } catch {
-    return undefined;
-  }
+  return tried(() => erase(attemptFile(path), path));
 }
 
 type Options = Pick<Attempt, 'stops' | 'keepsPrivate'> & { readonly known?: Erased | undefined };

@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, parse, relative, resolve } from 'node:path';
 import { quoted } from '../terminal/quoted.ts';
+import { tried } from '../system/tried.ts';
 
 /** The folder in which the command was typed. npm itself changes to the root of the checkout. */
 export function workingDirectory(): string {
@@ -52,14 +53,10 @@ function walk(folder: string, rest: string, lacksSlashes: boolean): string | und
 
 /** The longest first, so that `ada2` wins over `ada/2`. None for a file, or a folder that can't be read. */
 function namesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).toSorted((a, b) => b.length - a.length);
-  } catch {
-    return [];
-  }
+  return tried(() => readdirSync(folder).toSorted((a, b) => b.length - a.length)) ?? [];
 }
 
-/** A Mac may store an ü as two characters. */
-function folded(name: string): string {
+/** A file's name for comparing, in lower case and composed: a Mac may store an ü as two characters. */
+export function folded(name: string): string {
   return name.normalize('NFC').toLowerCase();
 }

@@ -2,6 +2,7 @@ import MagicString from 'magic-string';
 import type { Plugin } from 'rolldown';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
 import { GUARANTEE_CALLS } from './guarantee-calls.js';
+import { tried } from '../system/tried.ts';
 
 /**
  * Takes people's own tests out of the test file, so that its guarantees load without vitest. A table for `it.each` may
@@ -13,13 +14,9 @@ export function withoutOwnTests(): Plugin {
     name: 'kata:without-own-tests',
     transform(code, id) {
       if (!id.endsWith('.test.ts')) return undefined;
-      let program: Node;
-      try {
-        program = this.parse(code, { lang: 'ts' }) as unknown as Node;
-      } catch {
-        // The bundler's own error has the file and the line.
-        return undefined;
-      }
+      const program = tried(() => this.parse(code, { lang: 'ts' }) as unknown as Node);
+      // The bundler's own error has the file and the line.
+      if (program === undefined) return undefined;
       const names = declarersIn(program);
       const found = ownParts(program, names);
       if (found.every(isAwait) && !/['"]vitest['"]/.test(code)) return undefined;

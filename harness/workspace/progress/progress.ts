@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { type Exercise, exercises } from '../exercises/catalog.ts';
 import { course } from '../exercises/course.ts';
 import { remember, remembered } from './state-dir.ts';
+import { tried } from '../system/tried.ts';
 
 /**
  * The ids of the green exercises. `green.txt` has a line with a digest for each version of a file that passed. Any
@@ -27,11 +28,8 @@ function lineOf({ id, stub }: Exercise): string {
 }
 
 function digestOf(file: string): string {
-  try {
-    return createHash('sha256').update(readFileSync(file)).digest('hex').slice(0, 16);
-  } catch {
-    return 'no file';
-  }
+  const bytes = tried(() => readFileSync(file));
+  return bytes ? createHash('sha256').update(bytes).digest('hex').slice(0, 16) : 'no file';
 }
 
 /** Remembers the exercise that was tried last. */

@@ -4,6 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { exercisesAndOutages } from '../exercises/catalog.ts';
 import { isRunning } from '../../base/platform/signals.js';
 import { STATE_DIR } from '../system/paths.js';
+import { tried } from '../system/tried.ts';
 
 /**
  * Clears up after commands that were killed, and says on stderr where the attendee's work is. If it's killed
@@ -43,14 +44,11 @@ async function clearUp(folder: string): Promise<void> {
 }
 
 function leftOver(): readonly { readonly path: string; readonly pid: number }[] {
-  try {
-    return readdirSync(STATE_DIR).flatMap((name) => {
-      const [, pid] = /^unfinished-([1-9]\d*)/.exec(name) ?? [];
-      return pid === undefined ? [] : [{ path: join(STATE_DIR, name), pid: Number(pid) }];
-    });
-  } catch {
-    return [];
-  }
+  const names = tried(() => readdirSync(STATE_DIR)) ?? [];
+  return names.flatMap((name) => {
+    const [, pid] = /^unfinished-([1-9]\d*)/.exec(name) ?? [];
+    return pid === undefined ? [] : [{ path: join(STATE_DIR, name), pid: Number(pid) }];
+  });
 }
 
 /** A command in another terminal has finished by then. Otherwise its id belongs to another program by now. */

@@ -9,6 +9,7 @@ import { discard, keepAttempt, type Kept, keptAttempts } from './kept-attempts.t
 import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove, removeFile } from '../../base/platform/files.js';
+import { tried } from '../system/tried.ts';
 
 /** New content for the file that an attendee edits. */
 export interface Replacement {
@@ -79,11 +80,7 @@ function prepare(folder: string, plan: Plan, toWrite: readonly Replacement[]): v
 
 /** Undefined if the plan is missing or cut off. Then the command had changed nothing yet, or had finished. */
 export function planIn(folder: string): Plan | undefined {
-  try {
-    return JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as Plan;
-  } catch {
-    return undefined;
-  }
+  return tried(() => JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as Plan);
 }
 
 /** Puts the new file in place. False if there's a file already: somebody may have saved it just now. */
@@ -131,11 +128,7 @@ function keptFor({ firstCopy }: Plan, exercises: readonly Exercise[]): readonly 
 function isStub({ exercise, path }: Kept): boolean {
   const blank = blankOf(exercise);
   if (blank !== undefined && has(path, blank)) return true;
-  try {
-    return has(path, stubInGit(exercise, ''));
-  } catch {
-    return false;
-  }
+  return tried(() => has(path, stubInGit(exercise, ''))) ?? false;
 }
 
 /** Whether a file has this content, by its bytes. Read as UTF-8, different files in UTF-16 or Latin-1 can be equal. */

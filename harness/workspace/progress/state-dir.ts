@@ -3,23 +3,16 @@ import { join } from 'node:path';
 import { STATE_DIR } from '../system/paths.js';
 import { writeAtomically } from '../system/write-atomically.ts';
 import { removeFile } from '../../base/platform/files.js';
+import { tried } from '../system/tried.ts';
 
 /** The text of a file in `.kata`. Undefined if there's none. */
 export function remembered(name: string): string | undefined {
-  try {
-    return readFileSync(join(STATE_DIR, name), 'utf8');
-  } catch {
-    return undefined;
-  }
+  return tried(() => readFileSync(join(STATE_DIR, name), 'utf8'));
 }
 
 /** The same as JSON. Undefined if it's damaged. */
 export function rememberedJson<Value>(name: string): Value | undefined {
-  try {
-    return JSON.parse(remembered(name) ?? '') as Value;
-  } catch {
-    return undefined;
-  }
+  return tried(() => JSON.parse(remembered(name) ?? '') as Value);
 }
 
 /** Writes a file in `.kata` in one step, so that a kill leaves the old text or the new one. */

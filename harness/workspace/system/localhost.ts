@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type { AddressInfo, Server } from 'node:net';
+import { type AddressInfo, createServer, type Server } from 'node:net';
 
 /** The loopback address. Servers listen there by default, so that only this machine can reach them. */
 export const HERE = '127.0.0.1';
@@ -12,4 +12,12 @@ export function urlOf(port = 0): string {
 export async function listen(server: Server, port = 0, address = HERE): Promise<number> {
   await once(server.listen(port, address), 'listening');
   return (server.address() as AddressInfo).port;
+}
+
+/** Ports that are free right now. */
+export async function freePorts(count: number): Promise<readonly number[]> {
+  const servers = Array.from({ length: count }, () => createServer());
+  const ports = await Promise.all(servers.map((server) => listen(server)));
+  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  return ports;
 }

@@ -6,7 +6,7 @@ import type { Recording } from '../../../engine/story/recording/recording.ts';
 import { promiseIn, sentenceIn } from '../../../engine/story/report.ts';
 import { scorecardHtml } from '../../../engine/story/scorecard.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
-import { Html, html } from '../../../web/html.ts';
+import { folded, Html, html } from '../../../web/html.ts';
 import { turnsHtml } from '../../../web/turns.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
@@ -200,11 +200,4 @@ function storyOf(story: string): Html {
 function listing(lines: readonly { readonly number: number; readonly text: string }[]): Html {
   const numbered = lines.map(({ number, text }) => `${String(number).padStart(4)}  ${text}`);
   return html`<pre class="code">${numbered.join('\n')}</pre>`;
-}
-
-function folded(summary: string, body: Html): Html {
-  return html`<details>
-    <summary>${summary}</summary>
-    ${body}
-  </details>`;
 }

@@ -1,4 +1,3 @@
-import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from '../../etcd/client.ts';
 import type { Answer, Name, Question } from '../../etcd/messages.ts';
@@ -10,7 +9,7 @@ import { IDS } from '../real/etcd.ts';
 import { OwnRun } from '../own-run.ts';
 import { machineMs, type NodeEvent } from '../node-event.ts';
 import { Reaper } from '../reaper.ts';
-import { listen, urlOf } from '../../../workspace/system/localhost.ts';
+import { freePorts, urlOf } from '../../../workspace/system/localhost.ts';
 
 /** Makes three servers. Only with `hasCuts` must it be possible to cut them off. */
 export type Maker = (reaper: Reaper, listener: Listener, hasCuts: boolean) => Promise<Cluster>;
@@ -29,17 +28,12 @@ export function yours(exercise: Exercise, attempt: string): Maker {
 }
 
 export const real: Maker = async (reaper, listener, hasCuts) => {
-  return new EtcdCluster(IDS, reaper, listener, hasCuts ? undefined : await freePorts());
+  if (hasCuts) return new EtcdCluster(IDS, reaper, listener);
+  // etcd has to know the ports of its peers before any of them starts.
+  const free = await freePorts(IDS.length);
+  const ports = Object.fromEntries(IDS.map((id, i) => [id, free[i] as number]));
+  return new EtcdCluster(IDS, reaper, listener, ports);
 };
-
-/** etcd has to know the ports of its peers before any of them starts. */
-async function freePorts(): Promise<Record<ProcessId, number>> {
-  const holders = IDS.map((id) => ({ id, server: createServer() }));
-  const ports: Record<ProcessId, number> = {};
-  for (const { id, server } of holders) ports[id] = await listen(server);
-  for (const { server } of holders) server.close();
-  return ports;
-}
 
 /** The servers can't go on. The message says why. */
 export class Stuck extends Error {}

@@ -1,22 +1,18 @@
-import { mkdtempSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { rm } from 'node:fs/promises';
 import type { Applied, GatewayProtocol } from '../../../engine/contracts/live.ts';
 import type { Role } from '../control-messages.ts';
 import type { Gateway } from './gateway.ts';
 import { StateMachineAdapter } from './state-machine-adapter.ts';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'kata-adapter-'));
+  folder = makeTemporaryFolder();
   vi.useFakeTimers();
 });
-afterEach(async () => {
-  vi.useRealTimers();
-  await rm(folder, { recursive: true });
-});
+afterEach(() => vi.useRealTimers());
 
 const protocol: GatewayProtocol = {
   emptyDisk: (currentTerm) => ({ log: '', currentTerm }),

@@ -1,7 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +7,7 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { Nemesis, type Script, type Side, unattended } from '../nemesis.ts';
 import { LiveCluster, type Listener } from '../cluster.ts';
 import type { NodeEvent } from '../node-event.ts';
-import { listen } from '../../../workspace/system/localhost.ts';
+import { freePorts } from '../../../workspace/system/localhost.ts';
 import { Reaper } from '../reaper.ts';
 
 /** Two sites sell seats, once with Berkeley DB's default and once with one line more. */
@@ -120,14 +118,6 @@ export class BerkeleyDbCluster extends LiveCluster {
     const order = this.cutOff.length > 0 ? 'cut' : 'heal';
     for (const child of this.children.values()) child.stdin?.write(`${order}\n`);
   }
-}
-
-/** Ports that are free right now. */
-async function freePorts(count: number): Promise<readonly number[]> {
-  const servers = Array.from({ length: count }, () => createServer());
-  const ports = await Promise.all(servers.map((server) => listen(server)));
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
 }
 
 /** Debian's package is for Debian's own Python, which needn't be the first one. */

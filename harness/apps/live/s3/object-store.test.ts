@@ -1,26 +1,22 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import {
   createServer,
   type IncomingMessage,
   type RequestListener,
   type ServerResponse,
 } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { refusal, regionOf, removal } from './object-store-bucket.ts';
 import { ObjectStore, signed } from './object-store.ts';
 import { startFakeS3 } from './fake-s3.ts';
+import { listen, urlOf } from '../../../workspace/system/localhost.ts';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'object-store-'));
-/** This thread goes on with other files, so the fake servers have to end before their folder does. */
+/** This thread goes on with other files, so the fake servers have to end with this one. */
 const servers = new AbortController();
-afterAll(() => {
-  servers.abort();
-  rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => servers.abort());
 
 const SLOW_DOWN: Failure = { status: 503, code: 'SlowDown' };
 const TOO_LATE: Failure = { status: 500, code: 'InternalError', isDone: true };
@@ -41,7 +37,8 @@ test('signs a request as the documentation of S3 does', () => {
 });
 
 test('the fake S3 writes only if the condition is true', async () => {
-  const store = new ObjectStore(await startFakeS3(join(folder, 'lock.json'), 0, servers.signal));
+  const file = join(makeTemporaryFolder(), 'lock.json');
+  const store = new ObjectStore(await startFakeS3(file, 0, servers.signal));
   const put = (headers: Readonly<Record<string, string>>, body: string) =>
     store.ask({ method: 'PUT', headers, body });
   expect(await store.ask({ method: 'GET' })).toMatchObject({ status: 404 });
@@ -194,7 +191,7 @@ interface Failure {
 
 /** The fake S3, behind a server that spoils some requests. They count from 1. */
 async function failing(failureOf: (method: string, nth: number) => Failure | undefined) {
-  const file = join(mkdtempSync(join(folder, 'bucket-')), 'lock.json');
+  const file = join(makeTemporaryFolder(), 'lock.json');
   const inner = new ObjectStore(await startFakeS3(file, 0, servers.signal));
   let requests = 0;
   const outer = await served(async (request, response) => {
@@ -214,9 +211,8 @@ async function failing(failureOf: (method: string, nth: number) => Failure | und
 /** A store on this machine that answers like that. Pauses are noted, and take no time. */
 async function served(answers: RequestListener) {
   const server = createServer(answers);
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const url = new URL('/kata/lock.json', urlOf(await listen(server)));
   onTestFinished(() => void server.close().closeAllConnections());
-  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/kata/lock.json`);
   const pauses: number[] = [];
   return { store: new ObjectStore(url, undefined, async (ms) => pauses.push(ms)), url, pauses };
 }

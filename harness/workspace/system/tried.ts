@@ -1,0 +1,8 @@
+/** What `get` returns, or undefined if it throws. */
+export function tried<Value>(get: () => Value): Value | undefined {
+  try {
+    return get();
+  } catch {
+    return undefined;
+  }
+}
