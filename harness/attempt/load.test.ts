@@ -10,8 +10,9 @@ test.each([
   "import * as fc from 'fast-check';",
   "import { constant, sample } from 'fast-check'; const fc = { constant, sample };",
 ])('an attempt has fast-check, without its global settings: %s', (line) => {
-  const uses = 'export const drawn = fc.sample(fc.constant(7), 1), configure = fc.configureGlobal;';
-  expect(load(`${line}\n${uses}`)).toEqual({ drawn: [7], configure: undefined });
+  const uses =
+    'export const [drawn] = fc.sample(fc.constant(7), 1), configure = fc.configureGlobal;';
+  expect(load(`${line}\n${uses}`)).toEqual({ drawn: 7, configure: undefined });
 });
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
