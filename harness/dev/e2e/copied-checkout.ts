@@ -1,12 +1,24 @@
-import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import {
+  mkdtempSync,
+  readdirSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { compiledFolder, ensureCompiled } from '../../workspace/build/compiled.js';
 import { withoutMarks } from '../../engine/guarantee/stub-marks.ts';
 import { command, outsideOfVitest, type Ran } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
+
+const COMPILED = fileURLToPath(new URL('..', await ensureCompiled()));
 
 export interface Told extends Ran {
   readonly said: string;
@@ -38,6 +50,7 @@ export function copyCheckout({
     copy(join(ROOT, path), join(root, path));
   remove(join(root, COURSE_FILE));
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
+  copyCompiled(root);
   if (git) {
     const author = ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com'];
     spawnSync('git', ['init', '-q'], { cwd: root });
@@ -73,4 +86,24 @@ export function copyCheckout({
     },
     remove: () => remove(root),
   };
+}
+
+/** Gives a checkout with our sources what it would compile itself. Only the URL of the root differs. */
+export function copyCompiled(checkout: string): void {
+  const root = realpathSync(checkout) + sep;
+  const [ours, theirs] = [pathToFileURL(ROOT).href, pathToFileURL(root).href];
+  const copyFolder = (from: string, to: string) => {
+    mkdirSync(to, { recursive: true });
+    for (const entry of readdirSync(from, { withFileTypes: true })) {
+      const [source, target] = [join(from, entry.name), join(to, entry.name)];
+      if (entry.isDirectory()) copyFolder(source, target);
+      // The rest is machine code and bundled tests, which commands have added for this root.
+      else if (/\.(c?js|map)$/.test(source))
+        writeFileSync(
+          target,
+          readFileSync(source, 'utf8').replaceAll(ours, () => theirs),
+        );
+    }
+  };
+  copyFolder(COMPILED, compiledFolder(root));
 }

@@ -25,6 +25,7 @@ test("ends when everything is green, even if it can't remember anything", () => 
     if (!clock.includes(id)) rmSync(join(checkout.root, 'exercises', id), { recursive: true });
   const solved = checkout.read('solutions', '01-lamport-clock', 'lamport-clock.ts');
   writeFileSync(join(checkout.root, clock), solved);
+  rmSync(join(checkout.root, '.kata'), { recursive: true });
   writeFileSync(join(checkout.root, '.kata'), 'a file in the way');
   const { exitCode, stdout } = checkout.told('start');
   expect(stdout.match(/100 of 100 points/g)).toHaveLength(1);

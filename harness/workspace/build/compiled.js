@@ -11,7 +11,7 @@ import {
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove } from '../../base/platform/files.js';
@@ -38,23 +38,26 @@ const KNOWN = Symbol.for('kata: compiled');
 const shared = /** @type {Record<symbol, Promise<string>>} */ (/** @type {unknown} */ (globalThis));
 
 async function find() {
-  const sources = FOLDERS.flatMap((folder) =>
-    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map(
+  const folder = compiledFolder(ROOT);
+  return urlOf(existsSync(folder) ? folder : compile(sourcesIn(ROOT), folder));
+}
+
+function sourcesIn(/** @type {string} */ root) {
+  return FOLDERS.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
       (name) => folder + sep + name,
     ),
   ).filter((name) => /\.(ts|js)$/.test(name) && !NOT_COMPILED.test(name));
-  const folder = join(CACHE, fingerprint(sources));
-  return urlOf(existsSync(folder) ? folder : compile(sources, folder));
 }
 
-/** A digest of all sources and of their folder, because the compiled files name it. */
-function fingerprint(/** @type {readonly string[]} */ sources) {
-  const hash = createHash('sha256').update(ROOT);
-  for (const name of sources) {
-    const { size, mtimeMs } = statSync(join(ROOT, name));
+/** Its name is a digest of all sources and of `root`, which the compiled files name. `root` ends in a separator. */
+export function compiledFolder(/** @type {string} */ root) {
+  const hash = createHash('sha256').update(root);
+  for (const name of sourcesIn(root)) {
+    const { size, mtimeMs } = statSync(root + name);
     hash.update(`\n${name} ${size} ${mtimeMs}`);
   }
-  return hash.digest('hex').slice(0, 16);
+  return join(root, relative(ROOT, CACHE), hash.digest('hex').slice(0, 16));
 }
 
 function compile(/** @type {readonly string[]} */ sources, /** @type {string} */ folder) {
@@ -80,9 +83,6 @@ function compile(/** @type {readonly string[]} */ sources, /** @type {string} */
   }
   return folder;
 }
-
-/** The commands that people wait for. They're also in `quick/`, as a few large files instead of hundreds. */
-export const QUICK = ['test', 'start', 'etcd'];
 
 /** With these variables, the bundler gives memory back as it goes. That saves a quarter. */
 export const FRUGAL = { MIMALLOC_PURGE_DELAY: '0', MALLOC_ARENA_MAX: '1' };

@@ -1,7 +1,6 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, normalize } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { QUICK } from './compiled.js';
 import { PROGRAMS } from './programs.js';
 import { ROOT } from '../system/paths.js';
 
@@ -26,13 +25,23 @@ async function compile(/** @type {readonly string[]} */ sources, /** @type {stri
     writeFileSync(`${file}.map`, mapped);
   }
   const fileOf = (/** @type {string} */ name) => join(own, 'harness', `${name}.js`);
-  const quick = ['cli/main', PROGRAMS.prefork, ...QUICK.map((name) => `cli/commands/${name}`)];
+  const commands = readdirSync(join(own, 'harness/cli/commands'))
+    .filter((name) => name.endsWith('.js'))
+    .map((name) => `cli/commands/${basename(name, '.js')}`);
+  const quick = ['cli/main', PROGRAMS.prefork, ...commands];
   await Promise.all([
     ...[PROGRAMS.judgeWorker, PROGRAMS.participant].map((name) =>
       bundle(fileOf(name), { dir: dirname(fileOf(name)), ...COMMON_JS }),
     ),
     bundle(Object.fromEntries(quick.map((name) => [name, fileOf(name)])), {
       dir: join(own, 'harness', 'quick'),
+      // What `npm test` loads, in its order. Otherwise that's cut into a file for each set of commands that share a part.
+      codeSplitting: {
+        groups: [PROGRAMS.prefork, 'cli/main', 'cli/commands/test'].map((name) => ({
+          name,
+          test: (path) => path.endsWith(normalize(`${name}.js`)),
+        })),
+      },
     }),
   ]);
 }
@@ -46,7 +55,7 @@ async function bundle(
   /** @type {import('rolldown').OutputOptions} */ output,
 ) {
   const { rolldown } = await import('rolldown');
-  const external = [/^(rolldown|playwright-core|vitest|tsx)\b/];
+  const external = [/^(rolldown|playwright-core|vite|vitest|oxfmt|tsx)\b/];
   const build = await rolldown({ input, platform: 'node', external, logLevel: 'silent' });
   await build.write(output);
   await build.close();
