@@ -1,11 +1,12 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { UserError } from '../base/user-error.js';
 import type { Exercise } from '../workspace/exercises/catalog.ts';
 import type { Failure } from '../workspace/progress/last-failure.ts';
 import { listen } from '../workspace/system/localhost.ts';
 import { run } from '../workspace/runner/run.ts';
+import { portNumber } from './options.ts';
 
 export interface DebugOptions {
   readonly debug?: boolean;
@@ -21,12 +22,6 @@ export function takesDebugger(command: Command): Command {
   return command
     .option('--debug', 'wait for a debugger, and stop where the guarantee breaks')
     .addOption(port.argParser(portNumber).implies({ debug: true }));
-}
-
-function portNumber(text: string): number {
-  const port = Number(text);
-  if (/^\d+$/.test(text) && port < 2 ** 16) return port;
-  throw new InvalidArgumentError('It has to be a number from 0 to 65535.');
 }
 
 /**

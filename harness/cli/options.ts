@@ -52,3 +52,9 @@ export function positive(text: string): number {
   if (number >= 1) return number;
   throw new InvalidArgumentError('It has to be a whole number, 1 or more.');
 }
+
+export function portNumber(text: string): number {
+  const port = Number(text);
+  if (/^\d+$/.test(text) && port < 2 ** 16) return port;
+  throw new InvalidArgumentError('It has to be a number from 0 to 65535.');
+}

@@ -16,7 +16,7 @@ export interface SlidesServer {
 export async function serveSlides({
   attempts = join(ROOT, 'exercises'),
   port = 8000,
-}: { attempts?: string | undefined; port?: number } = {}): Promise<SlidesServer> {
+}: { attempts?: string | undefined; port?: number | undefined } = {}): Promise<SlidesServer> {
   const server = await createServer({
     ...slidesConfig,
     plugins: [slidesConfig.plugins, mine(attempts)],

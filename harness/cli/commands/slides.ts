@@ -7,7 +7,7 @@ import { quoted } from '../../workspace/terminal/quoted.ts';
 import { buildPlayground } from '../../apps/playground/playground-build.ts';
 import { buildSlides } from '../../apps/slides/slides-build.ts';
 import { serveSlides } from '../../apps/slides/slides-server.ts';
-import { from } from '../options.ts';
+import { from, portNumber } from '../options.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { refuseLeaks } from '../../workspace/exercises/private-leaks.ts';
@@ -15,6 +15,7 @@ import { refuseLeaks } from '../../workspace/exercises/private-leaks.ts';
 export const command = new Command()
   .description('Shows the decks in the browser.')
   .addOption(from())
+  .option('--port <number>', 'the first port to try. 0 is any free one', portNumber)
   .option('--build', 'make a folder that opens without a server, and end')
   .option('--pdf', 'print every deck through Chromium, and end')
   .action(slides);
@@ -22,12 +23,13 @@ export const command = new Command()
 interface SlidesOptions {
   /** Whose files run in scenes with `?mine`. Default: this checkout's. */
   readonly from?: string;
+  readonly port?: number;
   readonly build?: boolean;
   readonly pdf?: boolean;
 }
 
 /** Serves the decks until Ctrl-C, or builds or prints them. */
-async function slides({ from, build, pdf }: SlidesOptions): Promise<void> {
+async function slides({ from, port, build, pdf }: SlidesOptions): Promise<void> {
   needSolutions();
   refuseLeaks();
   if (ROOT.includes('#')) throw new UserError(NO_HASH, 'rename it, then npm run slides');
@@ -43,7 +45,7 @@ async function slides({ from, build, pdf }: SlidesOptions): Promise<void> {
   }
   if (build || pdf) return;
   const attempts = from === undefined ? undefined : attemptsFolder(from, workingDirectory());
-  const server = await serveSlides({ attempts });
+  const server = await serveSlides({ attempts, port });
   // Do this before printing the address, because a script that reads it may send the signal at once.
   process.once('SIGINT', () => process.exit());
   process.stdout.write(`Slides: ${server.url} (Ctrl-C ends them)\n`);

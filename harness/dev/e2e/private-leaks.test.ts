@@ -98,7 +98,7 @@ test('no built page has private guarantees', () => {
 });
 
 test("the slides' server doesn't give them out", async () => {
-  const url = await serve('slides');
+  const url = await serve('slides', '--port=0');
   write('.kata/compiled.txt', MARKER);
   const files = [`${PUBLIC}?raw`, PRIVATE, `${PRIVATE}?raw`, '.kata/compiled.txt'];
   const got = files.map(async (file) =>

@@ -63,9 +63,13 @@ describe('the server of the slides', () => {
 describe('npm run slides', () => {
   // On Windows a signal from another process ends a program without asking it.
   test.skipIf(process.platform === 'win32')('says where the slides are, until Ctrl-C', async () => {
-    const child = spawn(process.execPath, [join(ROOT, 'harness/cli/launch.js'), 'slides'], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
+    const child = spawn(
+      process.execPath,
+      [join(ROOT, 'harness/cli/launch.js'), 'slides', '--port=0'],
+      {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      },
+    );
     const ended = once(child, 'exit');
     const [line] = await once(createInterface(child.stdout), 'line');
     expect(line).toMatch(/^Slides: http:\/\/localhost:\d+\/ \(Ctrl-C ends them\)$/);
