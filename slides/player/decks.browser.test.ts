@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium } from '../../harness/workspace/system/find-chromium.ts';
+import { ifSkipped, lacksChromium, launchChromium } from '../../harness/dev/e2e/chromium.ts';
 import { buildSlides, SLIDES } from '../../harness/apps/slides/slides-build.ts';
 import { deckNames } from '../../harness/apps/slides/deck-files.ts';
 import { pagesIn, printDeck } from '../../harness/apps/slides/slides-pdf.ts';
@@ -20,8 +20,6 @@ import { ROOT } from '../../harness/workspace/system/paths.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'kata slides '));
 const built = join(folder, 'built');
-const executablePath = findChromium();
-const told = executablePath === undefined ? ' (skipped: no Chromium on this machine)' : '';
 
 beforeAll(() => buildSlides(built));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -36,12 +34,12 @@ test('the built folder asks nobody for anything', () => {
   expect(page).not.toContain('type="module"');
 });
 
-describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
+describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   let browser: Browser;
   let page: Page;
   let seen: Watched;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
     // A scene is at its next stop at once.
     const reducedMotion = 'reduce';
     page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion });

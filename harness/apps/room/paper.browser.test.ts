@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, chromium } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium } from '../../workspace/system/find-chromium.ts';
+import { lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { pagesIn } from '../slides/slides-pdf.ts';
 import { agendasIn } from './agenda.ts';
@@ -10,13 +10,12 @@ import { notes } from './paper.ts';
 
 const MAX_PAGES = 10;
 
-const executablePath = findChromium();
 const workshop = readFileSync(join(ROOT, 'WORKSHOP.md'), 'utf8');
 
-describe.skipIf(executablePath === undefined)('the notes, printed by Chromium', () => {
+describe.skipIf(lacksChromium)('the notes, printed by Chromium', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
   });
   afterAll(() => browser.close());
 

@@ -196,6 +196,9 @@ describe('the hand-out', () => {
 test('a hand-out that still has half an exercise warns of no loss', () => {
   const { root } = instructor;
   remove(join(root, COURSE_FILE));
+  // Each exercise has its run recorded, twice.
+  for (const name of readdirSync(join(root, 'exercises')))
+    if (/^[12]\d-/.test(name)) remove(join(root, 'exercises', name));
   write(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
   git(root, ['add', 'exercises']);
   git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'half']);

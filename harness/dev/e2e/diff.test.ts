@@ -186,14 +186,16 @@ describe('step by step', () => {
   });
 
   test.runIf(hasTmux)('a wide terminal gets the steps, side by side', async () => {
-    const line = `"${process.execPath}" harness/cli/launch.js diff 05 ada --from class`;
+    const wrong = checkout.read(solution).replace('this.time += 1;', 'this.time += 0;');
+    save(join(room, 'ada', stub.replace('exercises/', '')), wrong);
+    const line = `"${process.execPath}" harness/cli/launch.js diff 01 ada --from class`;
     const screen = terminal(line, {
       cwd: checkout.root,
       columns: 100,
       env: { INIT_CWD: checkout.root },
     });
     try {
-      await screen.says('All code: npm run diff 05 ada -- --all --from class');
+      await screen.says('All code: npm run diff 01 ada -- --all --from class');
       expect(screen.shown()).toMatch(/theirs +│ +solution/);
     } finally {
       screen.close();

@@ -141,17 +141,17 @@ test("an update doesn't bring back solutions that were deleted", () => {
   expect(git(fork, ['ls-files', 'solutions'])).toBe('');
 });
 
-test("a folder with other files isn't touched", () => {
-  for (const other of [folder, instructor.root, join(handOut, 'README.md')])
-    expect(instructor.told('update', '--hand-out', other).said).toMatch(
-      /has other files, so nothing was done/,
-    );
-});
-
 test('no link leads to a brief that the course lacks', () => {
   writeFileSync(join(instructor.root, 'exercises/course.txt'), '05\n20\n');
   const small = join(folder, 'small');
   expect(instructor.told('update', '--hand-out', small).exitCode).toBe(0);
   expect(existsSync(join(small, attempt))).toBe(false);
   expect(deadLinksIn(small)).toEqual([]);
+});
+
+test("a folder with other files isn't touched", () => {
+  for (const other of [folder, instructor.root, join(handOut, 'README.md')])
+    expect(instructor.told('update', '--hand-out', other).said).toMatch(
+      /has other files, so nothing was done/,
+    );
 });

@@ -1,74 +1,69 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { commitNamed, gitKnows } from '../../base/git.js';
+import { gitKnows, linesOf } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
+import { HASTY } from '../../workspace/runner/prefork.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { outsideOfVitest } from './command.ts';
-import { type CopiedCheckout, copyCheckout } from './copied-checkout.ts';
+import { copyCheckout } from './copied-checkout.ts';
+import { IN_HISTORY } from './released.ts';
 
-// The exercises of a release stand for those that instructors wrote against it. Add to this list at a release.
-const RELEASES = ['811bf451', 'bdac3c2a', '2dda2f04', 'd500612b', '2e3d4b83'];
+// The exercises of a release stand for those that instructors wrote against it.
 
-const known = RELEASES.filter((release) => commitNamed(ROOT, release) !== undefined);
+const checkout = copyCheckout({ name: 'old exercises ' });
+afterAll(checkout.remove);
 
-test.for(RELEASES.filter((release) => !known.includes(release)))(
-  'release %s',
-  (release, { skip }) => {
-    skip(
-      `Skipped the exercises of ${release}, because git's history lacks them.\nNext: git fetch --unshallow`,
-    );
-  },
-);
+/** Each line has a file's hash and its path. */
+const filesOf = (commit: string) => linesOf(gitKnows(ROOT, 'ls-tree', '-r', commit, 'exercises'));
+const idsIn = (files: readonly string[]) => [
+  ...new Set(files.flatMap((file) => /(?<=\texercises\/)\d\d-[^/]+/.exec(file) ?? [])),
+];
+const commits = IN_HISTORY.map(({ commit }) => commit);
 
-describe.each(known)('the exercises of release %s', (release) => {
-  let checkout: CopiedCheckout;
-  beforeAll(() => {
-    checkout = copyCheckout({ name: 'old exercises ' });
-    replaceExercises(checkout.root, release);
-  });
-  afterAll(() => checkout.remove());
+describe.each(commits)('the exercises of release %s', (release) => {
+  const files = filesOf(release);
+  const earlier = commits.slice(0, commits.indexOf(release)).flatMap(filesOf);
+  beforeAll(() => replaceExercises(checkout.root, release));
 
-  const run = (program: string, ...args: string[]) =>
-    spawnSync(process.execPath, [join(ROOT, 'node_modules', program), ...args], {
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, args, {
       cwd: checkout.root,
       encoding: 'utf8',
       env: outsideOfVitest(),
     });
-  const numbered = () =>
-    readdirSync(join(checkout.root, 'exercises'))
-      .filter((id) => /^\d\d-/.test(id))
-      .toSorted();
 
   test('type-check', () => {
     const config = { extends: './harness/tsconfig.json', include: ['exercises', 'solutions'] };
     save(join(checkout.root, 'old.json'), JSON.stringify(config));
-    expect(run('typescript/bin/tsc', '-p', 'old.json')).toMatchObject({ stdout: '', status: 0 });
+    expect(run('node_modules/typescript/bin/tsc', '-p', 'old.json')).toMatchObject({
+      stdout: '',
+      status: 0,
+    });
   });
 
-  test('give their solutions 100 points', () => {
-    const { stdout } = checkout.told(
-      'grade',
-      '--from',
-      'solutions',
-      '--json',
-      '--only',
-      ...numbered(),
-    );
-    expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(
-      numbered().map((id) => ({ id, points: 100, why: [] })),
-    );
+  const fullMarks = (ids: readonly string[]) => ids.map((id) => ({ id, points: 100, why: [] }));
+
+  test('give their solutions 100 points at a quick look', () => {
+    const { stdout, stderr, status } = run(...HASTY, 'harness/dev/e2e/quick-look.js');
+    expect(status, stderr).toBe(0);
+    expect(JSON.parse(stdout)).toEqual(fullMarks(idsIn(files)));
   });
 
-  test('have labs that measure', () => {
-    const labs = numbered().filter((id) =>
-      existsSync(join(checkout.root, 'exercises', id, 'lab.ts')),
-    );
+  // The oldest version of an exercise gets all its runs and states, as today's does in the mutation tests.
+  const added = idsIn(files).filter((id) => !idsIn(earlier).includes(id));
+  test.for(added.length > 0 ? [added] : [])('give the new ones 100 points in grade', (ids) => {
+    const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...ids);
+    expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(fullMarks(ids));
+  });
+
+  test('have labs that measure, or that an earlier release has byte for byte', () => {
+    const labs = files.filter((file) => file.endsWith('/lab.ts'));
     expect(labs).not.toEqual([]);
-    for (const id of labs) {
+    for (const id of idsIn(labs.filter((file) => !earlier.includes(file)))) {
       const { said, exitCode } = checkout.told('lab', id, '--from', 'solutions', '--runs', '1');
       expect(exitCode, said).toBe(0);
     }
@@ -78,7 +73,7 @@ describe.each(known)('the exercises of release %s', (release) => {
     const file = '03-linearizable-register/linearizable-register.ts';
     save(join(checkout.root, 'exercises', file), checkout.read('solutions', file));
     const { stdout, stderr } = run(
-      'vitest/vitest.mjs',
+      'node_modules/vitest/vitest.mjs',
       'run',
       'exercises/03',
       '-t',

@@ -1,34 +1,35 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { gitKnows } from '../../base/git.js';
+import { RELEASES } from '../../compat/releases.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { storedBy } from './released.ts';
 import { hasTmux, terminal } from './terminal.ts';
-
-// What each release printed or stored for `Math.ceil(n / 2)` in exercise 00. Add to it at a release.
-// playground.browser.test.ts opens the link, which is that of a Paxos that adopts the lowest ballot.
-const releases = JSON.parse(
-  readFileSync(new URL('fixtures/releases.json', import.meta.url), 'utf8'),
-) as Record<string, { readonly token: string; readonly lastFailure: object }>;
 
 const checkout = copyCheckout();
 afterAll(checkout.remove);
 
-describe.each(Object.entries(releases))('release %s', (_, { token, lastFailure }) => {
+describe.each(RELEASES)('release $commit', ({ commit, version }) => {
   const quorum = findExercise('00');
   const wrong = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
 
-  test.each([
-    ['token', ['--token', token]],
-    ['last failure', []],
-  ])('its %s shows the failure again', (__, args) => {
+  test('is in the history, with its version', ({ skip }) => {
+    const manifest = gitKnows(ROOT, 'show', `${commit}:package.json`);
+    const why = `Skipped the exercises and updates of ${commit}, because git's history lacks them.`;
+    skip(manifest === undefined, `${why}\nNext: git fetch --unshallow`);
+    expect(manifest).toContain(`"version": "${version}"`);
+  });
+
+  test.each(['token', 'last failure'])('its %s shows the failure again', (what) => {
+    const args = what === 'token' ? ['--token', storedBy(commit, 'token')] : [];
     save(join(checkout.root, quorum.folder, quorum.file), wrong);
-    save(join(checkout.root, '.kata/last-failure.json'), JSON.stringify(lastFailure));
-    const { said, exitCode } = checkout.told('replay', ...args);
+    save(join(checkout.root, '.kata/last-failure.json'), storedBy(commit, 'lastFailure'));
+    // With an address for its link, it builds no page.
+    const { said, exitCode } = checkout.told('replay', ...args, '--page', 'file:///kata.html');
     expect(said).toMatch(/✗ true-outcome .* votes as a majority/);
     expect(exitCode).toBe(1);
   });

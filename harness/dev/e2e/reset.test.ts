@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { outsideOfVitest } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
@@ -70,6 +70,8 @@ function interrupted(args: readonly string[], code: string) {
 
 test('a page for others has the stub, and not what somebody wrote into it', () => {
   write(stub, checkout.read(solution));
+  write('exercises/course.txt', '00\n01\n');
+  onTestFinished(() => rmSync(join(checkout.root, 'exercises/course.txt')));
   expect(checkout.told('playground').exitCode).toBe(0);
   const page = checkout.read('.kata', 'playground', 'playground.html');
   const [, packed = ''] = /id="packed">([^<]+)</.exec(page) ?? [];

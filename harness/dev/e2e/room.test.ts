@@ -4,10 +4,10 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
-import { findChromium } from '../../workspace/system/find-chromium.ts';
+import { lacksChromium, launchChromium } from './chromium.ts';
 import { outsideOfVitest, temporaryIn } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { Folder } from './small-kata.ts';
@@ -20,7 +20,6 @@ for (const { id } of exercises().slice(2)) {
   rmSync(join(checkout.root, 'exercises', id), { recursive: true });
 }
 const folder = mkdtempSync(join(tmpdir(), 'room '));
-const executablePath = findChromium();
 /** A working room never takes this long, however busy the machine is. */
 const TIMEOUT_MS = 180_000;
 
@@ -72,12 +71,12 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe.skipIf(executablePath === undefined || !hasTmux)('a workshop', () => {
+describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
   let browser: Browser;
   let instructor: Page;
   const problems: (readonly string[])[] = [];
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
     instructor = await open(room.addresses.instructor);
   });
   afterAll(() => browser.close());

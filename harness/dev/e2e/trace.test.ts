@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { simulate } from '../../engine/faults/simulate.ts';
 import { Process } from '../../engine/simulator/process.ts';
@@ -11,7 +11,7 @@ import { cities, gossip } from '../../web/space-time/gossip-run.ts';
 import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
 import { TRACE_SCRIPT, tracePage } from '../../apps/trace/trace-page.ts';
 import { copyCheckout } from './copied-checkout.ts';
-import { findChromium } from '../../workspace/system/find-chromium.ts';
+import { ifSkipped, lacksChromium, launchChromium } from './chromium.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { watched } from './watched-page.ts';
 
@@ -154,11 +154,9 @@ describe('the page', () => {
     expect(page.match(asks)).toEqual(['http://www.w3.org/2000/svg']);
   });
 
-  const executablePath = findChromium();
-  const told = executablePath === undefined ? ' (skipped: no Chromium on this machine)' : '';
-  describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
+  describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     beforeAll(async () => {
-      browser = await chromium.launch({ executablePath: executablePath as string });
+      browser = await launchChromium();
     });
     afterAll(() => browser.close());
 
@@ -399,8 +397,6 @@ async function browse(
 }
 
 test('a green project has its scorecard drawn', () => {
-  const checkout = copyCheckout();
-  onTestFinished(() => checkout.remove());
   expect(checkout.told('trace', '23', '--from', 'solutions').exitCode).toBe(0);
   expect(checkout.read('.kata', 'trace.html')).toContain('<table class="scorecard"');
 });

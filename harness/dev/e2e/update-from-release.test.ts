@@ -1,16 +1,14 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { git, gitKnows } from '../../base/git.js';
+import { git } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
+import { IN_HISTORY } from './released.ts';
 import { Folder, killUpdate, smallKata } from './small-kata.ts';
 import { copy } from '../../base/platform/files.js';
 
 const clock = 'exercises/01-clock/clock.ts';
 const [old, moved] = ['exercises/chatgpt/chatgpt.ts', 'exercises/outages/chatgpt/chatgpt.ts'];
-
-// A copy of the repository may lack the history.
-const isKnown = (release: string) => gitKnows(ROOT, 'cat-file', '-t', release) !== undefined;
 
 /** People update with the updater that they have. Returns a function that makes a checkout with edited exercises. */
 function checkoutsOf(release: string, outage: string): () => Folder {
@@ -23,7 +21,12 @@ function checkoutsOf(release: string, outage: string): () => Folder {
     around = new Folder(dirname(ours.root));
     // The release comes first as a later commit, and today's kata by reverting that.
     rmSync(join(ours.root, 'harness'), { recursive: true });
-    const updater = ['harness/cli/launch.js', 'harness/cli/setup', 'harness/updater'];
+    const updater = [
+      'harness/cli/launch.js',
+      'harness/cli/setup',
+      'harness/updater',
+      'harness/base',
+    ];
     for (const path of git(ROOT, ['ls-tree', '-r', '--name-only', release, ...updater]).split('\n'))
       ours.write({
         [path]: Buffer.from(git(ROOT, ['show', `${release}:${path}`])).toString('latin1'),
@@ -67,37 +70,32 @@ function testKills(attendee: () => Folder): void {
   );
 }
 
-describe.runIf(isKnown('35043ce'))('a checkout of 35043ce', () => {
-  const attendee = checkoutsOf('35043ce', old);
+describe.each(IN_HISTORY)('a checkout of $commit', ({ commit, lacks = [] }) => {
+  const attendee = checkoutsOf(commit, lacks.includes('outages/') ? old : moved);
+  if (lacks.includes('updater')) return testNpx(attendee);
+  testKills(attendee);
+  if (lacks.includes('outages/')) return testMoves(attendee);
 
+  test('keeps its edited exercises, and can update again', () => {
+    const checkout = attendee();
+    expect(checkout.kata(['update'])).toContain('You have the new kata now.');
+    expect(checkout.kata(['test'])).toBe('ran test');
+    expect(checkout.kata(['update'])).toContain('You have the newest kata.');
+    expectMoved(checkout);
+  });
+});
+
+function testNpx(attendee: () => Folder): void {
   test("has no updater, so today's npx updates it", () => {
     const checkout = attendee();
     expect(npx(checkout)).toContain('You have the new kata now.');
     expect(checkout.kata(['test'])).toBe('ran test');
     expectMoved(checkout);
   });
-});
-
-for (const release of ['bdac3c2a', 'ebc46307']) {
-  describe.runIf(isKnown(release))(`a checkout of ${release}`, () => {
-    const attendee = checkoutsOf(release, moved);
-
-    test('keeps its edited exercises, and can update again', () => {
-      const checkout = attendee();
-      expect(checkout.kata(['update'])).toContain('You have the new kata now.');
-      expect(checkout.kata(['test'])).toBe('ran test');
-      expect(checkout.kata(['update'])).toContain('You have the newest kata.');
-      expectMoved(checkout);
-    });
-
-    testKills(attendee);
-  });
 }
 
-// Its updater knows nothing of exercises/outages/.
-describe.runIf(isKnown('811bf451'))('a checkout of 811bf451', () => {
-  const attendee = checkoutsOf('811bf451', old);
-
+/** For an updater that knows nothing of exercises/outages/. */
+function testMoves(attendee: () => Folder): void {
   test.each([
     ['edited', false],
     ['committed', true],
@@ -111,8 +109,6 @@ describe.runIf(isKnown('811bf451'))('a checkout of 811bf451', () => {
     expect(checkout.kata(['update'])).toContain('You have the newest kata.');
     expectMoved(checkout);
   });
-
-  testKills(attendee);
 
   test('keeps a copy if the outage was edited in both places', () => {
     const checkout = attendee();
@@ -130,4 +126,4 @@ describe.runIf(isKnown('811bf451'))('a checkout of 811bf451', () => {
     expect(said).not.toContain('New exercises');
     expectMoved(checkout);
   });
-});
+}

@@ -4,20 +4,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gitKnows } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
+import { RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { IN_HISTORY } from './released.ts';
 import { Folder, killUpdate } from './small-kata.ts';
 
 // Whole checkouts, with edits wherever a screen or a document invites them, and each with the updater that it has.
 
-const RELEASES = [
-  '35043ce',
-  '811bf451',
-  'bdac3c2a',
-  'ebc46307',
-  '2dda2f04',
-  'd500612b',
-  '2e3d4b83',
-];
 const FOLDER = 'exercises/01-lamport-clock';
 const TESTS = `${FOLDER}/lamport-clock.test.ts`;
 const INDEX = 'exercises/shared/index.ts';
@@ -76,125 +69,122 @@ function withAdditions(tests: string): string {
   return tests.replace('drawing, ``', `drawing, ${run}`) + ADDED;
 }
 
-// A copy of the repository may lack the history.
-describe.runIf(RELEASES.every((each) => gitKnows(ROOT, 'cat-file', '-t', each)))(
-  'a used checkout',
-  () => {
-    beforeAll(() => {
-      around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
-      ours.git('symbolic-ref', 'HEAD', 'refs/heads/published');
-      ours.git('reset', gitKnows(ROOT, 'rev-parse', 'HEAD') as string);
-      ours.git(`--work-tree=${ROOT}`, 'add', '--all');
-      ours.git('checkout-index', '--all');
-      publish();
-    });
+describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
+  beforeAll(() => {
+    around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
+    ours.git('symbolic-ref', 'HEAD', 'refs/heads/published');
+    ours.git('reset', gitKnows(ROOT, 'rev-parse', 'HEAD') as string);
+    ours.git(`--work-tree=${ROOT}`, 'add', '--all');
+    ours.git('checkout-index', '--all');
+    publish();
+  });
 
-    test.each(
-      [...RELEASES, 'HEAD'].map((each, i) => [each, i % 2 ? 'committed' : 'saved with CRLF']),
-    )('of %s still runs all that was %s', (release, how) => {
-      const checkout = checkoutOf(release);
-      const own = {
-        ...OWN_FILES,
-        'exercises/50-double/README.md': checkout.read(`${FOLDER}/README.md`),
-        [`${FOLDER}/lamport-clock.ts`]: checkout.read(
-          'solutions/01-lamport-clock/lamport-clock.ts',
-        ),
-      };
-      checkout.write(own);
-      edit(checkout, TESTS, withAdditions);
-      edit(checkout, INDEX, (text) => `${text}export { twice } from './twice.ts';\n`);
-      edit(checkout, MISTAKES, (text) => text.replace(/\}\);\n$/, `${MISTAKE}$&`));
-      edit(checkout, BEST_RUNS, (text) => `${text}mine\n`);
-      edit(checkout, 'WORKSHOP.md', (text) => `${text}\n### My day\n`);
-      if (how === 'committed') checkout.commit();
-      else edit(checkout, TESTS, (text) => text.replaceAll('\n', '\r\n'));
-      const before = new Map(
-        [TESTS, INDEX, MISTAKES, BEST_RUNS, 'WORKSHOP.md'].map((path) => [
-          path,
-          checkout.read(path),
-        ]),
-      );
-      publish();
-
-      const updated =
-        release === '35043ce'
-          ? checkout.run(process.execPath, [join(ours.root, 'harness/updater/create.js')])
-          : checkout.kata(['update']);
-      const said = `${updated} ${checkout.kata(['test', '01', '--runs', '1'])}`;
-      expect(said).toContain(`What you had added is back in ${TESTS}.`);
-      expect(said).not.toMatch(/couldn't carry|isn't carried/);
-      expect(said.includes('commit it again')).toBe(how === 'committed');
-      for (const id of ['my-guarantee', 'it:my-test', 'it:my-file'])
-        expect(said).toContain(`✓ ${id}`);
-      expect(said.includes('✓ your-runs')).toBe(release !== '35043ce');
-      expect(checkout.read(TESTS)).toContain(ours.read(TESTS));
-      expect(checkout.read(TESTS)).toContain("'Mine.', { points: 7 }");
-      expect(checkout.read(INDEX)?.includes('twice')).toBe(release !== '35043ce');
-      expect(checkout.read(MISTAKES)).toContain(MISTAKE);
-      expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
-      for (const [path, text] of Object.entries(own)) expect(checkout.read(path)).toBe(text);
-      for (const [path, text] of before) expect(checkout.read(`${COPY}/${path}`)).toBe(text);
-      remove(checkout.root);
-    });
-
-    test.skipIf(process.platform === 'win32')(
-      'has its additions once after a killed update and a second one, and not after removing them',
-      () => {
-        const checkout = checkoutOf('HEAD').write(OWN_FILES);
-        const additions = () => checkout.read(TESTS)?.replace(ours.read(TESTS) as string, '');
-        edit(checkout, TESTS, withAdditions);
-        publish();
-        killUpdate(checkout, 3);
-        checkout.kata(['update']);
-        const first = additions();
-        expect(first).toMatch(/^\nyourRuns[^]*my-guarantee/);
-        publish();
-        checkout.commit().kata(['update']);
-        expect(additions()).toBe(first);
-        checkout.write({ [TESTS]: ours.read(TESTS) }).kata(['update']);
-        expect(additions()).toBe('');
-      },
+  test.each(
+    [...RELEASES, { commit: 'HEAD' }].map((each, i) => ({
+      lacks: [] as readonly string[],
+      ...each,
+      how: i % 2 ? 'committed' : 'saved with CRLF',
+    })),
+  )('of $commit still runs all that was $how', ({ commit, lacks, how }) => {
+    const checkout = checkoutOf(commit);
+    const own = {
+      ...OWN_FILES,
+      'exercises/50-double/README.md': checkout.read(`${FOLDER}/README.md`),
+      [`${FOLDER}/lamport-clock.ts`]: checkout.read('solutions/01-lamport-clock/lamport-clock.ts'),
+    };
+    checkout.write(own);
+    edit(checkout, TESTS, withAdditions);
+    edit(checkout, INDEX, (text) => `${text}export { twice } from './twice.ts';\n`);
+    edit(checkout, MISTAKES, (text) => text.replace(/\}\);\n$/, `${MISTAKE}$&`));
+    edit(checkout, BEST_RUNS, (text) => `${text}mine\n`);
+    edit(checkout, 'WORKSHOP.md', (text) => `${text}\n### My day\n`);
+    if (how === 'committed') checkout.commit();
+    else edit(checkout, TESTS, (text) => text.replaceAll('\n', '\r\n'));
+    const before = new Map(
+      [TESTS, INDEX, MISTAKES, BEST_RUNS, 'WORKSHOP.md'].map((path) => [path, checkout.read(path)]),
     );
+    publish();
 
-    test('goes without a mistake that would keep the game from loading', () => {
-      const checkout = checkoutOf('HEAD');
-      edit(checkout, MISTAKES, (text) =>
-        text.replace(/\}\);\n$/, `${MISTAKE.replace('tick', 'gone')}$&`),
-      );
-      publish();
-      expect(checkout.kata(['update'])).toContain("its edit doesn't fit today's solution");
-      expect(checkout.read(MISTAKES)).toBe(ours.read(MISTAKES));
-    });
+    const updated = lacks.includes('updater')
+      ? checkout.run(process.execPath, [join(ours.root, 'harness/updater/create.js')])
+      : checkout.kata(['update']);
+    const said = `${updated} ${checkout.kata(['test', '01', '--runs', '1'])}`;
+    expect(said).toContain(`What you had added is back in ${TESTS}.`);
+    expect(said).not.toMatch(/couldn't carry|isn't carried/);
+    expect(said.includes('commit it again')).toBe(how === 'committed');
+    for (const id of ['my-guarantee', 'it:my-test', 'it:my-file'])
+      expect(said).toContain(`✓ ${id}`);
+    expect(said.includes('✓ your-runs')).toBe(!lacks.includes('pasted runs'));
+    expect(checkout.read(TESTS)).toContain(ours.read(TESTS));
+    expect(checkout.read(TESTS)).toContain("'Mine.', { points: 7 }");
+    expect(checkout.read(INDEX)?.includes('twice')).toBe(!lacks.includes('shared/'));
+    expect(checkout.read(MISTAKES)).toContain(MISTAKE);
+    expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
+    for (const [path, text] of Object.entries(own)) expect(checkout.read(path)).toBe(text);
+    for (const [path, text] of before) expect(checkout.read(`${COPY}/${path}`)).toBe(text);
+    remove(checkout.root);
+  });
 
-    test('gets back what an earlier update has set aside', () => {
+  test.skipIf(process.platform === 'win32')(
+    'has its additions once after a killed update and a second one, and not after removing them',
+    () => {
       const checkout = checkoutOf('HEAD').write(OWN_FILES);
-      checkout.write({ [`${COPY}/${TESTS}`]: checkoutOf('bdac3c2a').read(TESTS) + ADDED });
-      checkout.kata(['update']);
-      expect(checkout.read(TESTS)).toContain('my-guarantee');
-    });
-
-    test.each([
-      [
-        "import { old } from './checks/old.ts';\nold();",
-        /Line \d+: .\/checks\/old.ts has no old any more/,
-      ],
-      ["example('mine', '', {}, lamport.gone());", /Line \d+: it doesn't fit the types/],
-      ["it('unfinished', (", /It has a syntax error/],
-    ])("is reminded of what can't be carried over: %j", (code, why) => {
-      const checkout = checkoutOf('HEAD');
-      const edited = checkout.read(TESTS) + code;
+      const additions = () => checkout.read(TESTS)?.replace(ours.read(TESTS) as string, '');
+      edit(checkout, TESTS, withAdditions);
       publish();
-      const said = checkout.write({ [TESTS]: edited }).kata(['update']);
-      expect(said).toMatch(why);
-      expect(said).toContain(`Your whole file is ${COPY}/${TESTS}`);
-      expect([checkout.read(`${COPY}/${TESTS}`), checkout.read(TESTS)]).toEqual([
-        edited,
-        ours.read(TESTS),
-      ]);
-      expect(checkout.kata(['update'])).toMatch(why);
-      expect(checkout.write({ [`${COPY}/left-out.txt`]: undefined }).kata(['update'])).not.toMatch(
-        why,
-      );
-    });
-  },
-);
+      killUpdate(checkout, 3);
+      checkout.kata(['update']);
+      const first = additions();
+      expect(first).toMatch(/^\nyourRuns[^]*my-guarantee/);
+      publish();
+      checkout.commit().kata(['update']);
+      expect(additions()).toBe(first);
+      checkout.write({ [TESTS]: ours.read(TESTS) }).kata(['update']);
+      expect(additions()).toBe('');
+    },
+  );
+
+  test('goes without a mistake that would keep the game from loading', () => {
+    const checkout = checkoutOf('HEAD');
+    edit(checkout, MISTAKES, (text) =>
+      text.replace(/\}\);\n$/, `${MISTAKE.replace('tick', 'gone')}$&`),
+    );
+    publish();
+    expect(checkout.kata(['update'])).toContain("its edit doesn't fit today's solution");
+    expect(checkout.read(MISTAKES)).toBe(ours.read(MISTAKES));
+  });
+
+  test('gets back what an earlier update has set aside', () => {
+    const checkout = checkoutOf('HEAD').write(OWN_FILES);
+    const released = Buffer.from(`${gitKnows(ROOT, 'show', `bdac3c2a:${TESTS}`)}\n`).toString(
+      'latin1',
+    );
+    checkout.write({ [`${COPY}/${TESTS}`]: released + ADDED });
+    checkout.kata(['update']);
+    expect(checkout.read(TESTS)).toContain('my-guarantee');
+  });
+
+  test.each([
+    [
+      "import { old } from './checks/old.ts';\nold();",
+      /Line \d+: .\/checks\/old.ts has no old any more/,
+    ],
+    ["example('mine', '', {}, lamport.gone());", /Line \d+: it doesn't fit the types/],
+    ["it('unfinished', (", /It has a syntax error/],
+  ])("is reminded of what can't be carried over: %j", (code, why) => {
+    const checkout = checkoutOf('HEAD');
+    const edited = checkout.read(TESTS) + code;
+    publish();
+    const said = checkout.write({ [TESTS]: edited }).kata(['update']);
+    expect(said).toMatch(why);
+    expect(said).toContain(`Your whole file is ${COPY}/${TESTS}`);
+    expect([checkout.read(`${COPY}/${TESTS}`), checkout.read(TESTS)]).toEqual([
+      edited,
+      ours.read(TESTS),
+    ]);
+    expect(checkout.kata(['update'])).toMatch(why);
+    expect(checkout.write({ [`${COPY}/left-out.txt`]: undefined }).kata(['update'])).not.toMatch(
+      why,
+    );
+  });
+});

@@ -1,14 +1,11 @@
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { command } from '../../../dev/e2e/command.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { knownRuns } from '../case.ts';
-import { findChromium } from '../../../workspace/system/find-chromium.ts';
+import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
-
-const executablePath = findChromium();
-const told = executablePath === undefined ? ' (skipped: no Chromium on this machine)' : '';
 
 test('an outage has no game, and names one that there is', () => {
   const { exitCode, stderr } = command(['catch', 'chatgpt']);
@@ -16,7 +13,7 @@ test('an outage has no game, and names one that there is', () => {
   expect(stderr).toBe('chatgpt has no such game.\nNext: npm run catch 00\n');
 });
 
-describe.skipIf(executablePath === undefined)(`npm run catch 05${told}`, () => {
+describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
   let browser: Browser;
   /** Its programs take a moment to load, so the tests share it. Each goes on where the last one ended. */
   let page: Page;
@@ -24,7 +21,7 @@ describe.skipIf(executablePath === undefined)(`npm run catch 05${told}`, () => {
   let address = '';
   beforeAll(async () => {
     [address = ''] = /file:\S+\.html/.exec(command(['catch', '05']).stdout) ?? [];
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
     page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
     seen = watched(page);
     await page.goto(address);

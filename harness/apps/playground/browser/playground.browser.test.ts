@@ -3,21 +3,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync, gzipSync } from 'node:zlib';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { RELEASES } from '../../../compat/releases.ts';
+import { storedBy } from '../../../dev/e2e/released.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { type Link, encodeLink, decodeLink } from '../link.ts';
 import { versionOf } from '../../../workspace/progress/last-failure.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
-import { findChromium } from '../../../workspace/system/find-chromium.ts';
+import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import { buildPlayground } from '../playground-build.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 import { questions } from './questions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kata playground '));
-const executablePath = findChromium();
-const told = executablePath === undefined ? ' (skipped: no Chromium on this machine)' : '';
 const clock = findExercise('01');
 
 /** What the page says to the answer of an exercise's question, or the question itself. */
@@ -44,13 +44,13 @@ test.each([
   expect(replyTo('19', answer)).toBe(reply);
 });
 
-describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
+describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   let browser: Browser;
   /** Loading it is most of the work, so the tests share it. */
   let page: Page;
   let seen: Watched;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
     const context = await browser.newContext({ reducedMotion: 'reduce' });
     page = await context.newPage();
     seen = watched(page);
@@ -569,8 +569,7 @@ describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
   });
 
   test('a link of release 811bf451 brings its code and its counterexample', async () => {
-    const releases = new URL('../../../dev/e2e/fixtures/releases.json', import.meta.url);
-    const { link } = JSON.parse(readFileSync(releases, 'utf8'))['811bf451'] as { link: string };
+    const link = storedBy('811bf451', 'link');
     const tab = await browser.newPage();
     await tab.goto(`${pathToFileURL(file).href}${link}`);
     await tab.getByText('another version of the tests').waitFor();
@@ -578,17 +577,18 @@ describe.skipIf(executablePath === undefined)(`in Chromium${told}`, () => {
     await tab.close();
   });
 
-  // What Share gave after Show me. Add to that file at a release.
-  const outageLinks = new URL('../../../dev/e2e/fixtures/outage-links.json', import.meta.url);
-  test.each(Object.entries<string[]>(JSON.parse(readFileSync(outageLinks, 'utf8'))))(
-    'links of release %s bring the runs that cause their outages',
-    async (_, links) => {
-      for (const link of links) {
+  /** Many releases gave the same link. */
+  const followed = new Set<string>();
+  test.each(RELEASES.filter(({ lacks }) => !lacks?.includes('links')))(
+    'links of release $commit bring the runs that cause their outages',
+    async ({ commit }) => {
+      for (const link of storedBy(commit, 'outageLinks').filter((each) => !followed.has(each))) {
         const tab = await browser.newPage();
         await tab.goto(`${pathToFileURL(file).href}${link}`);
         await tab.getByText("That's the outage").waitFor();
         expect(await tab.textContent('#linked')).not.toContain('left');
         await tab.close();
+        followed.add(link);
       }
     },
   );

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { command } from '../../../dev/e2e/command.ts';
 import { watched } from '../../../dev/e2e/watched-page.ts';
@@ -8,11 +8,11 @@ import { bundleScript } from '../../../workspace/build/page-script.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { record } from '../../../workspace/runner/record.ts';
 import { run } from '../../../workspace/runner/run.ts';
-import { findChromium } from '../../../workspace/system/find-chromium.ts';
+import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { TRACE_SCRIPT, tracePage } from '../../trace/trace-page.ts';
-import { buildPlayground } from '../playground-build.ts';
+import { buildPageOf } from '../playground-build.ts';
 
 const WITHOUT_DISK = `import { Process } from '#harness';
 export const MAX_BYTES = 4_000;
@@ -25,10 +25,7 @@ export class Server extends Process {
   }
 }`;
 
-const executablePath = findChromium();
-const told = executablePath === undefined ? ' (skipped: no Chromium on this machine)' : '';
-
-describe.skipIf(executablePath === undefined)(`arrow keys go through the turns${told}`, () => {
+describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, () => {
   const store = findExercise('22');
   const [room, pages] = [makeTemporaryFolder(), makeTemporaryFolder()];
   const from = join(room, 'Ada');
@@ -36,7 +33,7 @@ describe.skipIf(executablePath === undefined)(`arrow keys go through the turns${
   let browser: Browser;
   beforeAll(async () => {
     save(attempt, WITHOUT_DISK);
-    browser = await chromium.launch({ executablePath: executablePath as string });
+    browser = await launchChromium();
   });
   afterAll(() => browser.close());
 
@@ -64,7 +61,9 @@ describe.skipIf(executablePath === undefined)(`arrow keys go through the turns${
   }
 
   test('in the playground', async () => {
-    await stepThrough((await buildPlayground(pages)).playground, async (page) => {
+    const file = join(pages, 'playground.html');
+    await buildPageOf(store, '', file);
+    await stepThrough(file, async (page) => {
       await page.locator('.cm-content').waitFor();
       await page.locator('#files').setInputFiles(attempt);
     });

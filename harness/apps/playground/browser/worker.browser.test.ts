@@ -1,35 +1,29 @@
-import { chromium } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { CASES, probeOf } from '../../../attempt/portable-cases.ts';
 import { bundleScript } from '../../../workspace/build/page-script.ts';
-import { findChromium } from '../../../workspace/system/find-chromium.ts';
+import { lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import type { Job } from './worker.ts';
 
-const executablePath = findChromium();
-
-test.skipIf(executablePath === undefined)(
-  'an attempt has the same built-ins as in Node',
-  async () => {
-    const browser = await chromium.launch({ executablePath: executablePath as string });
-    onTestFinished(() => browser.close());
-    const page = await browser.newPage({ locale: 'da-DK' });
-    const job: Job = {
-      number: 1,
-      tests: { code: '', path: 'a.test.ts', names: [] },
-      attempt: { code: probeOf(), path: 'a.ts' },
-      first: undefined,
-      ask: { name: 'probe', with: 0 },
-    };
-    const results = await page.evaluate(
-      ([script, message]) =>
-        new Promise<readonly string[]>((resolve, reject) => {
-          const worker = new Worker(URL.createObjectURL(new Blob([script])));
-          worker.addEventListener('message', ({ data }) => resolve(data.answer));
-          worker.addEventListener('error', reject);
-          worker.postMessage(message, []);
-        }),
-      [await bundleScript('apps/playground/browser/worker.ts'), job] as const,
-    );
-    expect(CASES.map(([expression], i) => [expression, results[i]])).toEqual(CASES);
-  },
-);
+test.skipIf(lacksChromium)('an attempt has the same built-ins as in Node', async () => {
+  const browser = await launchChromium();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage({ locale: 'da-DK' });
+  const job: Job = {
+    number: 1,
+    tests: { code: '', path: 'a.test.ts', names: [] },
+    attempt: { code: probeOf(), path: 'a.ts' },
+    first: undefined,
+    ask: { name: 'probe', with: 0 },
+  };
+  const results = await page.evaluate(
+    ([script, message]) =>
+      new Promise<readonly string[]>((resolve, reject) => {
+        const worker = new Worker(URL.createObjectURL(new Blob([script])));
+        worker.addEventListener('message', ({ data }) => resolve(data.answer));
+        worker.addEventListener('error', reject);
+        worker.postMessage(message, []);
+      }),
+    [await bundleScript('apps/playground/browser/worker.ts'), job] as const,
+  );
+  expect(CASES.map(([expression], i) => [expression, results[i]])).toEqual(CASES);
+});

@@ -1,0 +1,23 @@
+export interface Release {
+  readonly commit: string;
+  /** What its `package.json` says. */
+  readonly version: string;
+  /** What only came later: `npm run update`, pages with links, `yourRuns`, `exercises/shared/`, `exercises/outages/`. */
+  readonly lacks?: readonly ('updater' | 'links' | 'pasted runs' | 'shared/' | 'outages/')[];
+}
+
+/** The oldest first. The tests of what people wrote and stored run for each, and fail for one that has no fixtures. */
+export const RELEASES: readonly Release[] = [
+  {
+    commit: '35043ce',
+    version: '0.1.0',
+    lacks: ['updater', 'links', 'pasted runs', 'shared/', 'outages/'],
+  },
+  { commit: '811bf451', version: '0.1.0', lacks: ['outages/'] },
+  { commit: 'bdac3c2a', version: '0.1.0' },
+  { commit: 'ebc46307', version: '0.1.0' },
+  { commit: '2dda2f04', version: '0.1.0' },
+  { commit: 'd500612b', version: '0.2.0' },
+  { commit: '2e3d4b83', version: '0.3.0' },
+  { commit: 'af23afb2', version: '0.3.0' },
+];

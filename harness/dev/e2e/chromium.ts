@@ -1,0 +1,20 @@
+import { type Browser, chromium } from 'playwright-core';
+import { findChromium } from '../../workspace/system/find-chromium.ts';
+
+const executablePath = findChromium();
+export const lacksChromium = executablePath === undefined;
+/** For the end of a title. */
+export const ifSkipped = lacksChromium ? ' (skipped: no Chromium on this machine)' : '';
+
+/** For each new context, Chromium would render the popups of its address bar. That costs more than our largest page. */
+const POPUPS = 'WebUIOmniboxPopup WebUIOmniboxAimPopup';
+/** Only the last list of features counts, so this repeats Playwright's. It keeps the browser steady, and off the network. */
+const PLAYWRIGHTS = `AvoidUnnecessaryBeforeUnloadCheckSync DestroyProfileOnBrowserClose HttpsUpgrades LensOverlay
+  HttpsFirstBalancedModeAutoEnable MediaRouter PaintHolding ThirdPartyStoragePartitioning OptimizationHints AimEnabled
+  AvoidCorsURLLoaderRestartOnRedirect TcpPortRandomizationWin NetworkTimeServiceQuerying PreconnectToSearch
+  msForceBrowserSignIn msEdgeUpdateLaunchServicesPreferredVersion`;
+
+export function launchChromium(): Promise<Browser> {
+  const args = [`--disable-features=${`${POPUPS} ${PLAYWRIGHTS}`.split(/\s+/).join()}`];
+  return chromium.launch({ executablePath: executablePath as string, args });
+}

@@ -1,0 +1,25 @@
+import { commitNamed } from '../../base/git.js';
+import { RELEASES } from '../../compat/releases.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import fixtures from './fixtures/releases.json' with { type: 'json' };
+
+/** A copy of the repository may lack the history. old-releases.test.ts says so. */
+export const IN_HISTORY = RELEASES.filter(({ commit }) => commitNamed(ROOT, commit) !== undefined);
+
+interface Stored {
+  /** What `npm run replay` printed after `npm test 00 true-outcome`, with `Math.ceil(n / 2)` as the majority. */
+  readonly token: string;
+  /** The text of `.kata/last-failure.json` at that time, without its spaces. */
+  readonly lastFailure: string;
+  /** What Share gave after Show me, in four outages. */
+  readonly outageLinks: readonly string[];
+  /** What Share gave for a Paxos that adopts the lowest ballot. */
+  readonly link: string;
+}
+
+/** What a release has printed or stored. @throws Error if that wasn't recorded */
+export function storedBy<Key extends keyof Stored>(commit: string, key: Key): Stored[Key] {
+  const stored = (fixtures as Record<string, Partial<Stored>>)[commit]?.[key];
+  if (stored?.length) return stored as Stored[Key];
+  throw new Error(`Add the ${key} of ${commit} to harness/dev/e2e/fixtures/releases.json.`);
+}
