@@ -1,0 +1,48 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect } from 'vitest';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { command } from './command.ts';
+
+// Attempts live in a folder whose name has spaces, as some home folders do.
+export const folder = mkdtempSync(join(tmpdir(), 'an attempt of mine '));
+export const clock = '01-lamport-clock';
+export const solution = solutionOf(findExercise('01'));
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** An attempt at the clock, written to a folder of its own. */
+export function attempt(name: string, source: string): string {
+  const from = join(folder, name);
+  mkdirSync(join(from, clock), { recursive: true });
+  writeFileSync(join(from, clock, 'lamport-clock.ts'), source);
+  return from;
+}
+
+export function edited(name: string, from: string, to: string): string {
+  expect(solution).toContain(from);
+  return attempt(
+    name,
+    solution.replace(from, () => to),
+  );
+}
+
+export interface Report {
+  readonly exercises: readonly {
+    readonly id: string;
+    readonly verdict: string;
+    readonly points: number;
+    readonly of: number;
+    readonly guarantees: readonly { id: string; verdict: string; story: string; runs: number }[];
+  }[];
+}
+
+export function json(
+  args: readonly string[],
+  env = {},
+): { exitCode: number | null; report: Report } {
+  const { exitCode, stdout } = command([...args, '--json'], { env });
+  return { exitCode, report: JSON.parse(stdout) as Report };
+}
