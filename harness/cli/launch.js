@@ -40,9 +40,9 @@ async function run(/** @type {readonly string[]} */ args) {
   const told = (await import('../updater/carry-over.js')).carryOver(root);
   // At the end, because a command may clear the screen, or fill it.
   if (told) process.once('exit', () => process.stderr.write(`\n${told}`));
-  const { ensureCompiled } = await import('../workspace/build/compiled.js');
+  const { bundleOf, ensureCompiled } = await import('../workspace/build/compiled.js');
   const { PROGRAMS } = await import('../workspace/build/programs.js');
-  const harness = new URL('quick/', await ensureCompiled());
+  const harness = new URL(bundleOf(name), await ensureCompiled());
   await (await import(new URL(`${PROGRAMS.prefork}.js`, harness).href)).preforkFor(args);
   const { main } = await import(new URL('cli/main.js', harness).href);
   await main(args);

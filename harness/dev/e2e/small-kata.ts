@@ -82,10 +82,10 @@ export function smallKata(files: Readonly<Record<string, string>>, name = "Jürg
     .write({
       'package.json': JSON.stringify(manifest, undefined, 2),
       'package-lock.json': '{ "lockfileVersion": 3, "packages": { "": {} } }',
-      'harness/workspace/build/compiled.js': `export const ensureCompiled = () => new URL('../../', import.meta.url);`,
+      'harness/workspace/build/compiled.js': `export const bundleOf = () => './', ensureCompiled = () => new URL('../../', import.meta.url);`,
       'harness/dev/package/build.js': '',
-      'harness/quick/cli/main.js': `export const main = (args) => console.log('ran', ...args);`,
-      'harness/quick/workspace/runner/prefork.js': 'export const preforkFor = () => {};',
+      'harness/cli/main.js': `export const main = (args) => console.log('ran', ...args);`,
+      'harness/workspace/runner/prefork.js': 'export const preforkFor = () => {};',
       ...files,
     })
     .commit();

@@ -84,6 +84,14 @@ function compile(/** @type {readonly string[]} */ sources, /** @type {string} */
   return folder;
 }
 
+/**
+ * The folder that has a command as a few large files instead of hundreds. Those that people wait for have their own,
+ * because the more commands share a bundle, the smaller its files get.
+ */
+export function bundleOf(/** @type {string} */ command) {
+  return ['test', 'start', 'etcd'].includes(command) ? 'quick/' : 'bundled/';
+}
+
 /** With these variables, the bundler gives memory back as it goes. That saves a quarter. */
 export const FRUGAL = { MIMALLOC_PURGE_DELAY: '0', MALLOC_ARENA_MAX: '1' };
 

@@ -1,6 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, normalize } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { bundleOf } from './compiled.js';
 import { PROGRAMS } from './programs.js';
 import { ROOT } from '../system/paths.js';
 
@@ -27,23 +28,16 @@ async function compile(/** @type {readonly string[]} */ sources, /** @type {stri
   const fileOf = (/** @type {string} */ name) => join(own, 'harness', `${name}.js`);
   const commands = readdirSync(join(own, 'harness/cli/commands'))
     .filter((name) => name.endsWith('.js'))
-    .map((name) => `cli/commands/${basename(name, '.js')}`);
-  const quick = ['cli/main', PROGRAMS.prefork, ...commands];
-  await Promise.all([
-    ...[PROGRAMS.judgeWorker, PROGRAMS.participant].map((name) =>
-      bundle(fileOf(name), { dir: dirname(fileOf(name)), ...COMMON_JS }),
-    ),
-    bundle(Object.fromEntries(quick.map((name) => [name, fileOf(name)])), {
-      dir: join(own, 'harness', 'quick'),
-      // What `npm test` loads, in its order. Otherwise that's cut into a file for each set of commands that share a part.
-      codeSplitting: {
-        groups: [PROGRAMS.prefork, 'cli/main', 'cli/commands/test'].map((name) => ({
-          name,
-          test: (path) => path.endsWith(normalize(`${name}.js`)),
-        })),
-      },
-    }),
-  ]);
+    .map((name) => basename(name, '.js'));
+  // One after the other, so that their memory doesn't add up.
+  for (const name of [PROGRAMS.judgeWorker, PROGRAMS.participant])
+    await bundle(fileOf(name), { dir: dirname(fileOf(name)), ...COMMON_JS });
+  for (const folder of new Set(commands.map(bundleOf))) {
+    const its = commands.filter((name) => bundleOf(name) === folder);
+    const names = ['cli/main', PROGRAMS.prefork, ...its.map((name) => `cli/commands/${name}`)];
+    const input = Object.fromEntries(names.map((name) => [name, fileOf(name)]));
+    await bundle(input, { dir: join(own, 'harness', folder) });
+  }
 }
 
 /** @type {import('rolldown').OutputOptions} */
