@@ -23,10 +23,13 @@ const idsIn = (files: readonly string[]) => [
   ...new Set(files.flatMap((file) => /(?<=\texercises\/)\d\d-[^/]+/.exec(file) ?? [])),
 ];
 const commits = IN_HISTORY.map(({ commit }) => commit);
+/** In 35043ce, 08's `cap` blames the solution for a rare, correct run. With `--runs 400`, it does so on its own harness. */
+const soundIn = (commit: string) =>
+  idsIn(filesOf(commit)).filter((id) => commit !== '35043ce' || id !== '08-cap-lab');
 
 describe.each(commits)('the exercises of release %s', (release) => {
   const files = filesOf(release);
-  const earlier = commits.slice(0, commits.indexOf(release)).flatMap(filesOf);
+  const earlier = commits.slice(0, commits.indexOf(release));
   beforeAll(() => replaceExercises(checkout.root, release));
 
   const run = (...args: string[]) =>
@@ -54,7 +57,8 @@ describe.each(commits)('the exercises of release %s', (release) => {
   });
 
   // The oldest version of an exercise gets all its runs and states, as today's does in the mutation tests.
-  const added = idsIn(files).filter((id) => !idsIn(earlier).includes(id));
+  const graded = earlier.flatMap(soundIn);
+  const added = soundIn(release).filter((id) => !graded.includes(id));
   test.for(added.length > 0 ? [added] : [])('give the new ones 100 points in grade', (ids) => {
     const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...ids);
     expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(fullMarks(ids));
@@ -62,8 +66,9 @@ describe.each(commits)('the exercises of release %s', (release) => {
 
   test('have labs that measure, or that an earlier release has byte for byte', () => {
     const labs = files.filter((file) => file.endsWith('/lab.ts'));
+    const measured = earlier.flatMap(filesOf);
     expect(labs).not.toEqual([]);
-    for (const id of idsIn(labs.filter((file) => !earlier.includes(file)))) {
+    for (const id of idsIn(labs.filter((file) => !measured.includes(file)))) {
       const { said, exitCode } = checkout.told('lab', id, '--from', 'solutions', '--runs', '1');
       expect(exitCode, said).toBe(0);
     }
