@@ -5,7 +5,6 @@ import { extract } from 'tar';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gitKnows, linesOf } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
-import { HASTY } from '../../workspace/runner/prefork.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { outsideOfVitest } from './command.ts';
@@ -24,12 +23,11 @@ const idsIn = (files: readonly string[]) => [
 ];
 const commits = IN_HISTORY.map(({ commit }) => commit);
 /** In 35043ce, 08's `cap` blames the solution for a rare, correct run. With `--runs 400`, it does so on its own harness. */
-const soundIn = (commit: string) =>
-  idsIn(filesOf(commit)).filter((id) => commit !== '35043ce' || id !== '08-cap-lab');
+const isSound = (commit: string, id: string) => commit !== '35043ce' || id !== '08-cap-lab';
 
 describe.each(commits)('the exercises of release %s', (release) => {
   const files = filesOf(release);
-  const earlier = commits.slice(0, commits.indexOf(release));
+  const earlier = new Set(commits.slice(0, commits.indexOf(release)).flatMap(filesOf));
   beforeAll(() => replaceExercises(checkout.root, release));
 
   const run = (...args: string[]) =>
@@ -48,27 +46,20 @@ describe.each(commits)('the exercises of release %s', (release) => {
     });
   });
 
-  const fullMarks = (ids: readonly string[]) => ids.map((id) => ({ id, points: 100, why: [] }));
-
-  test('give their solutions 100 points at a quick look', () => {
-    const { stdout, stderr, status } = run(...HASTY, 'harness/dev/e2e/quick-look.js');
-    expect(status, stderr).toBe(0);
-    expect(JSON.parse(stdout)).toEqual(fullMarks(idsIn(files)));
-  });
-
-  // The oldest version of an exercise gets all its runs and states, as today's does in the mutation tests.
-  const graded = earlier.flatMap(soundIn);
-  const added = soundIn(release).filter((id) => !graded.includes(id));
-  test.for(added.length > 0 ? [added] : [])('give the new ones 100 points in grade', (ids) => {
+  const changed = idsIn(files.filter((file) => file.endsWith('.ts') && !earlier.has(file))).filter(
+    (id) => isSound(release, id),
+  );
+  test.for(changed.length > 0 ? [changed] : [])('give their solutions 100 points', (ids) => {
     const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...ids);
-    expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(fullMarks(ids));
+    expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(
+      ids.map((id) => ({ id, points: 100, why: [] })),
+    );
   });
 
   test('have labs that measure, or that an earlier release has byte for byte', () => {
     const labs = files.filter((file) => file.endsWith('/lab.ts'));
-    const measured = earlier.flatMap(filesOf);
     expect(labs).not.toEqual([]);
-    for (const id of idsIn(labs.filter((file) => !measured.includes(file)))) {
+    for (const id of idsIn(labs.filter((file) => !earlier.has(file)))) {
       const { said, exitCode } = checkout.told('lab', id, '--from', 'solutions', '--runs', '1');
       expect(exitCode, said).toBe(0);
     }
