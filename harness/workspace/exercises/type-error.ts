@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { constants, setPriority } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { remove } from '../../base/platform/files.js';
 import { ROOT } from '../system/paths.js';
@@ -16,8 +15,8 @@ export interface TypeErrorIn {
 }
 
 /**
- * The first type error in an attempt, from the compiler in a process of its own, which gives way to the tests. Undefined
- * if there's none, or if the compiler can't run: the tests don't need it.
+ * The first type error in an attempt, from the compiler in a process of its own. Undefined if there's none,
+ * or if the compiler can't run: the tests don't need it.
  */
 export async function typeErrorIn(attempt: string): Promise<TypeErrorIn | undefined> {
   const said = await compilerOn(resolve(attempt)).catch(() => '');
@@ -44,10 +43,7 @@ async function compilerOn(attempt: string): Promise<string> {
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const args = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder, '--pretty', 'false'];
   return new Promise<string>((done) => {
-    const child = execFile(process.execPath, args, { timeout: TIMEOUT_MS }, (_, said) =>
-      done(said),
-    );
-    if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+    execFile(process.execPath, args, { timeout: TIMEOUT_MS }, (_, said) => done(said));
   }).finally(() => remove(folder));
 }
 
