@@ -1,5 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -17,12 +16,12 @@ import { runScene, type Scene, untouched } from '../scenes/scene.ts';
 import { scenes } from '../scenes/scenes.ts';
 import { tell, type Retelling } from '../../harness/web/stage/storyboard.ts';
 import { ROOT } from '../../harness/workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../harness/workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kata slides '));
+const folder = makeTemporaryFolder('kata slides ');
 const built = join(folder, 'built');
 
 beforeAll(() => buildSlides(built));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('the built folder asks nobody for anything', () => {
   const page = readFileSync(join(built, 'index.html'), 'utf8');

@@ -1,11 +1,11 @@
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { DiskContents } from '../../engine/simulator/disk.ts';
 import { Journal } from './journal.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'journal '));
+const folder = makeTemporaryFolder('journal ');
 const journals: Journal[] = [];
 afterAll(async () => {
   // Windows keeps a folder while a file in it is open.
@@ -13,7 +13,6 @@ afterAll(async () => {
     journal.close();
     await new Promise<void>((resolve) => journal.whenSafe(resolve));
   }
-  rmSync(folder, { recursive: true });
 });
 
 /** A process starts: a new disk with everything that its file has. */

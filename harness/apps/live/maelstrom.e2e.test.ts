@@ -1,9 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { applyMistake } from '../../engine/guarantee/mistakes.ts';
 import type { Operation } from '../../engine/linearizability/history.ts';
 import { linearizable } from '../../engine/linearizability/linearizability.ts';
@@ -12,10 +11,10 @@ import { outsideOfVitest } from '../../dev/e2e/command.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import type { Body, Envelope } from './maelstrom.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const NODES = ['n0', 'n1', 'n2'];
-const folder = mkdtempSync(join(tmpdir(), 'kata maelstrom '));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = makeTemporaryFolder('kata maelstrom ');
 
 test('a right register passes, though links are cut and messages get lost', async () => {
   const { history, codes } = await played(solution);

@@ -1,14 +1,5 @@
 import { execFile } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
@@ -21,8 +12,9 @@ import { MAX_FILE } from './report.ts';
 import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
 import { type RoomServer, serveRoom } from './room-server.ts';
 import { writingMinutes } from './writing-time.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kata room '));
+const folder = makeTemporaryFolder('kata room ');
 const { id, file } = findExercise('00');
 const key = 'ab'.repeat(16);
 const good = { key, name: 'Ada, back row', exercise: id, verdicts: { majority: 'holds' } };
@@ -37,7 +29,6 @@ beforeAll(async () => {
 afterAll(() => {
   server.close();
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 async function post(url: string, body: unknown): Promise<number> {

@@ -1,16 +1,15 @@
-import { mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
-import { remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const kata = copyCheckout({ git: true });
-const folder = mkdtempSync(join(tmpdir(), 'blank '));
+const folder = makeTemporaryFolder('blank ');
 const attempt = 'exercises/06-raft-leader-election/raft-leader-election.ts';
 const stub = kata.read(attempt);
 const blank = kata.read('exercises/06-raft-leader-election/checks/blank.ts');
@@ -22,10 +21,7 @@ function commit(): void {
   git(kata.root, [...author, 'commit', '-qm', 'work']);
 }
 
-afterAll(() => {
-  kata.remove();
-  remove(folder);
-});
+afterAll(() => kata.remove());
 
 test('--blank keeps a copy, and restore brings it back', () => {
   writeFileSync(join(kata.root, attempt), own);

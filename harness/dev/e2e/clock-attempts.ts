@@ -1,17 +1,15 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect } from 'vitest';
+import { expect } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { command } from './command.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // Attempts live in a folder whose name has spaces, as some home folders do.
-export const folder = mkdtempSync(join(tmpdir(), 'an attempt of mine '));
+export const folder = makeTemporaryFolder('an attempt of mine ');
 export const clock = '01-lamport-clock';
 export const solution = solutionOf(findExercise('01'));
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** An attempt at the clock, written to a folder of its own. */
 export function attempt(name: string, source: string): string {

@@ -4,13 +4,11 @@ import {
   appendFileSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -20,11 +18,12 @@ import { copy, remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest, temporaryIn } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // An instructor has a course file, has deleted exercise 13, and has an exercise 15 of their own.
 
 const instructor = copyCheckout({ git: true });
-const folder = mkdtempSync(join(tmpdir(), 'course '));
+const folder = makeTemporaryFolder('course ');
 const handOut = join(folder, 'for class');
 const OWN = '15-majority-quorum';
 const COURSE = `\uFEFFcap=5\r\n6 minutes=90 weight=2\r\n1 weight=0.5\r\n${OWN}\r\n`;
@@ -53,10 +52,7 @@ beforeAll(() => {
   git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'mine']);
 });
 
-afterAll(() => {
-  instructor.remove();
-  remove(folder);
-});
+afterAll(() => instructor.remove());
 
 test('npm start follows the course', () => {
   const { said } = instructor.told('start');

@@ -1,27 +1,26 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, onTestFinished, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { tokenOf, versionOf } from '../../workspace/progress/last-failure.ts';
 import { command, outsideOfVitest } from './command.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const paxos = findExercise('05');
 const quorum = findExercise('00');
-const from = mkdtempSync(join(tmpdir(), 'their own '));
+const from = makeTemporaryFolder('their own ');
 const open: ChildProcess[] = [];
 
 afterEach(() => {
   // `node inspect` waits for more commands.
   for (const child of open.splice(0)) child.kill();
 });
-afterAll(() => rmSync(from, { recursive: true, force: true }));
 
 /** Writes an attempt: the solution with some edits. Returns the line of a method. */
 function attempt(

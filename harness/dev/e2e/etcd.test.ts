@@ -1,15 +1,13 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { command as run } from './command.ts';
 import { emptied } from './emptied.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 /** Versions before 3.4 need the first one. On a busy machine, an election may take longer than the usual 5 s. */
 const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_COMMAND_TIMEOUT: '1m' };
@@ -20,8 +18,7 @@ const told = missing === undefined ? '' : `: skipped, because ${missing} is not 
 test.skipIf(missing !== undefined)(
   `etcdctl and curl write to the log, also after its leader was killed${told}`,
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'etcd '));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = makeTemporaryFolder('etcd ');
     // With etcd's own ports, this test could meet another one that takes the port of the killed leader.
     for (const port of [2379, 22379, 32379]) await occupy(port);
     // Without the trap, Ctrl-C may end the shell as well.

@@ -1,7 +1,6 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
 import { classroom } from '../../apps/grade/classroom.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
@@ -11,11 +10,9 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'a room full of '));
+const folder = makeTemporaryFolder('a room full of ');
 const clock = '01-lamport-clock';
 const solution = readFileSync(join(ROOT, 'solutions', clock, 'lamport-clock.ts'), 'utf8');
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Somebody who has done exercise 01 only. */
 function checkout(name: string, source: string): string {

@@ -1,13 +1,11 @@
 import {
   appendFileSync,
   existsSync,
-  mkdtempSync,
   readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
@@ -15,9 +13,10 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { deadLinksIn } from './dead-links.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const instructor = copyCheckout({ git: true });
-const folder = mkdtempSync(join(tmpdir(), 'hand out '));
+const folder = makeTemporaryFolder('hand out ');
 const [handOut, attendee] = [join(folder, 'for class'), join(folder, 'attendee')];
 const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
 const solution = 'solutions/01-lamport-clock/lamport-clock.ts';
@@ -49,10 +48,7 @@ beforeAll(() => {
   commit(attendee);
 });
 
-afterAll(() => {
-  instructor.remove();
-  rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => instructor.remove());
 
 test('neither its files nor its history have a solution', () => {
   expect(git(handOut, ['rev-list', '--all', '--objects'])).not.toMatch(/ (solutions|slides)\//);

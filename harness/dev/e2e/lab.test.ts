@@ -1,20 +1,17 @@
-import { readFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Lab, measureAll } from '../../engine/contracts/lab.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const exercise = '07-election-stall-lab';
 // What is kept in .kata/ is that of a checkout: another test may measure in this one.
 const checkout = copyCheckout();
-const folder = mkdtempSync(join(tmpdir(), 'a lab of mine '));
-afterAll(() => {
-  checkout.remove();
-  rmSync(folder, { recursive: true, force: true });
-});
+const folder = makeTemporaryFolder('a lab of mine ');
+afterAll(() => checkout.remove());
 const source = readFileSync(join(ROOT, 'solutions', exercise, 'election-stall-lab.ts'), 'utf8');
 
 /** The solution with edits, in a folder of its own: `#harness` means nothing there. */

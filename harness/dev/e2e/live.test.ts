@@ -1,19 +1,18 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { outsideOfVitest, temporaryIn, withBareDashes } from './command.ts';
 import { emptied } from './emptied.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy } from '../../base/platform/files.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'live '));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = makeTemporaryFolder('live ');
 
 /** `npm run live` with the disks in a folder of their own. */
 function started(...args: readonly string[]) {

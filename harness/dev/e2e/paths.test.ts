@@ -1,15 +1,15 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { command } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const { id, file, solution, stub } = findExercise('01');
-const standing = mkdtempSync(join(tmpdir(), 'paths '));
+const standing = makeTemporaryFolder('paths ');
 const theirs = join(standing, "Zoë's kata", 'exercises');
 const right = readFileSync(solution, 'utf8');
 const wrong = right.replace('remote.time) + 1', 'remote.time)');
@@ -23,7 +23,6 @@ for (const [path, text] of [
 }
 
 afterEach(() => vi.unstubAllEnvs());
-afterAll(() => rmSync(standing, { recursive: true, force: true }));
 
 test.each([
   ['', stub],

@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { command, outsideOfVitest } from './command.ts';
 import { ascii } from '../../workspace/terminal/plain.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'said plainly '));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = makeTemporaryFolder('said plainly ');
 
 /** A clock that forgets the one above what it hears. */
 mkdirSync(join(folder, '01-lamport-clock'));

@@ -87,7 +87,7 @@ async function onServer(sql: string, address = url): Promise<any[]> {
   return (await pool.query(sql).finally(() => pool.end())).rows;
 }
 
-describe.runIf(findPrograms())('PostgreSQL, from the packed library', () => {
+describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed', () => {
   const undos: Undo[] = [];
   const log = vi.spyOn(console, 'log').mockImplementation(ignore);
 

@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -11,6 +10,7 @@ import { PRIVATE_NOTICE } from '../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // In two parts, because this file is in the history, too.
 const MARKER = ['planted', 'marker'].join('-');
@@ -19,7 +19,7 @@ const EXERCISE = 'exercises/01-lamport-clock';
 const PUBLIC = `${EXERCISE}/lamport-clock.test.ts`;
 const lecturer = copyCheckout({ git: true, name: 'lecturer ' });
 const { root } = lecturer;
-const folder = mkdtempSync(join(tmpdir(), 'private '));
+const folder = makeTemporaryFolder('private ');
 const write = (file: string, text: string) => writeFileSync(join(root, file), text);
 
 function commit(path: string): void {
@@ -83,10 +83,7 @@ beforeAll(() => {
   git(root, ['repack', '-adq']);
 });
 
-afterAll(() => {
-  lecturer.remove();
-  remove(folder);
-});
+afterAll(() => lecturer.remove());
 
 test('no built page has private guarantees', () => {
   expect(lecturer.told('slides', '--build').exitCode).toBe(0);

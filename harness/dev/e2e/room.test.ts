@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Browser, Page } from 'playwright-core';
@@ -13,13 +12,14 @@ import { copyCheckout } from './copied-checkout.ts';
 import { Folder } from './small-kata.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { watched } from './watched-page.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const checkout = copyCheckout({ git: true });
 // Two exercises are enough, and quicker to build and to grade.
 for (const { id } of exercises().slice(2)) {
   rmSync(join(checkout.root, 'exercises', id), { recursive: true });
 }
-const folder = mkdtempSync(join(tmpdir(), 'room '));
+const folder = makeTemporaryFolder('room ');
 /** A working room never takes this long, however busy the machine is. */
 const TIMEOUT_MS = 180_000;
 
@@ -68,7 +68,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await room.end('SIGINT');
   checkout.remove();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {

@@ -1,14 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { command } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'a long night '));
+const folder = makeTemporaryFolder('a long night ');
 const clock = '01-lamport-clock';
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function seedsOf(stdout: string): readonly string[] {
   return [...stdout.matchAll(/^ round .* seed (\d+) /gm)].map(([, seed = '']) => seed);

@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
@@ -14,9 +13,9 @@ import { copyCheckout } from './copied-checkout.ts';
 import { ifSkipped, lacksChromium, launchChromium } from './chromium.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { watched } from './watched-page.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kata trace '));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = makeTemporaryFolder('kata trace ');
 
 const about = {
   title: 'gossip: no <secrets>',

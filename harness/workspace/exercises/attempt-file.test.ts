@@ -1,20 +1,18 @@
 // oxlint-disable no-template-curly-in-string -- these strings are code
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { exercises, findExercise, outages } from './catalog.ts';
 import { solutionOf } from './solution.ts';
 import { attemptText, invisibleInFile, troubleWithFile } from './attempt-file.ts';
 import { readAttempt } from './load-attempt.ts';
 import { run } from '../runner/run.ts';
+import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'saved files '));
+const folder = makeTemporaryFolder('saved files ');
 const clock = findExercise('01');
 const solution = solutionOf(clock);
 let count = 0;
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Saves a file in a folder of its own, and returns the path that the attempt should have there. */
 function saved(content: string | Buffer, name = clock.file): string {

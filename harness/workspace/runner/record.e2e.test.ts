@@ -1,15 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { findExercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
 import { save } from '../system/save.ts';
 import { record } from './record.ts';
 import { run } from './run.ts';
+import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 
-const from = mkdtempSync(join(tmpdir(), 'kata-record-'));
-afterAll(() => rmSync(from, { recursive: true }));
+const from = makeTemporaryFolder('kata-record-');
 
 const clock = findExercise('01');
 const handIn = (end: string) =>

@@ -1,17 +1,16 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 import { findExercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
 import { type ExerciseResult, run } from './run.ts';
 import { ROOT } from '../system/paths.js';
+import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 
 const clock = findExercise('01');
 const solution = solutionOf(clock);
-const folder = mkdtempSync(join(tmpdir(), 'whatever they do '));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = makeTemporaryFolder('whatever they do ');
 
 /** A folder with the solution of the clock, in which something is replaced. */
 function edited(name: string, from: string, to: string): string {

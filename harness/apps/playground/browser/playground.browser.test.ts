@@ -1,6 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
@@ -16,8 +14,9 @@ import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chrom
 import { buildPlayground } from '../playground-build.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 import { questions } from './questions.ts';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kata playground '));
+const folder = makeTemporaryFolder('kata playground ');
 const clock = findExercise('01');
 
 /** What the page says to the answer of an exercise's question, or the question itself. */
@@ -30,7 +29,6 @@ let outages: string;
 beforeAll(async () => {
   ({ playground: file, outages } = await buildPlayground(folder));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('the page has less than 1 MB when a server compresses it', () => {
   expect(gzipSync(readFileSync(file)).length).toBeLessThan(1_000_000);
