@@ -5,7 +5,7 @@ import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout } from './copied-checkout.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const kata = copyCheckout({ git: true });
@@ -14,12 +14,6 @@ const attempt = 'exercises/06-raft-leader-election/raft-leader-election.ts';
 const stub = kata.read(attempt);
 const blank = kata.read('exercises/06-raft-leader-election/checks/blank.ts');
 const own = kata.read('solutions/06-raft-leader-election/also-right/from-blank.ts');
-
-function commit(): void {
-  const author = ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com'];
-  git(kata.root, ['add', '--all', '--', '.', ':!node_modules']);
-  git(kata.root, [...author, 'commit', '-qm', 'work']);
-}
 
 afterAll(() => kata.remove());
 
@@ -68,7 +62,7 @@ test("a counterexample of 02 shows the client's fields, and none of the search",
 
 test('reset finds the stub behind a committed blank class', () => {
   kata.told('reset', '06', '--blank');
-  commit();
+  commit(kata.root);
   kata.told('reset', '06');
   expect(kata.read(attempt)).toBe(stub);
 });
@@ -87,7 +81,7 @@ test('a hand-out follows the course file, and an update keeps a blank class', ()
   const read = (path: string) => readFileSync(join(root, path), 'utf8');
   const handOutCourse = (text: string) => {
     writeFileSync(join(kata.root, COURSE_FILE), text);
-    commit();
+    commit(kata.root);
     kata.told('update', '--hand-out', handOut);
   };
   handOutCourse('05\n06 blank\n');

@@ -1,9 +1,9 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { command } from './command.ts';
+import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // Attempts live in a folder whose name has spaces, as some home folders do.
@@ -14,8 +14,7 @@ export const solution = solutionOf(findExercise('01'));
 /** An attempt at the clock, written to a folder of its own. */
 export function attempt(name: string, source: string): string {
   const from = join(folder, name);
-  mkdirSync(join(from, clock), { recursive: true });
-  writeFileSync(join(from, clock, 'lamport-clock.ts'), source);
+  save(join(from, clock, 'lamport-clock.ts'), source);
   return from;
 }
 

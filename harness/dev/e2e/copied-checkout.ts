@@ -16,6 +16,7 @@ import { withoutMarks } from '../../engine/guarantee/stub-marks.ts';
 import { command, outsideOfVitest, type Ran } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy, remove } from '../../base/platform/files.js';
+import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
 
 const COMPILED = fileURLToPath(new URL('..', await ensureCompiled()));
@@ -40,7 +41,7 @@ export interface CopiedCheckout {
 
 /** Copies this checkout to a folder whose name has spaces, a quote and a % in it, as some folders do. */
 export function copyCheckout({
-  git = false,
+  git: hasGit = false,
   name = "somebody's own checkout, 100%25 ",
 } = {}): CopiedCheckout {
   const root = mkdtempSync(join(tmpdir(), name));
@@ -51,11 +52,9 @@ export function copyCheckout({
   remove(join(root, COURSE_FILE));
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   copyCompiled(root);
-  if (git) {
-    const author = ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com'];
+  if (hasGit) {
     spawnSync('git', ['init', '-q'], { cwd: root });
-    spawnSync('git', ['add', 'exercises'], { cwd: root });
-    spawnSync('git', [...author, 'commit', '-q', '-m', 'the stubs'], { cwd: root });
+    commit(root, 'exercises');
   }
   const ran = (args: readonly string[], more: Record<string, string>): Told => {
     // Keeps git from finding a repository in a folder above.
@@ -86,6 +85,11 @@ export function copyCheckout({
     },
     remove: () => remove(root),
   };
+}
+
+export function commit(root: string, path = '.'): void {
+  git(root, ['add', '--all', '--', path, ':!node_modules']);
+  git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'work']);
 }
 
 /** Gives a checkout with our sources what it would compile itself. Only the URL of the root differs. */

@@ -1,15 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
@@ -17,7 +9,8 @@ import { COURSE_FILE } from '../../base/hand-out.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest, temporaryIn } from './command.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout } from './copied-checkout.ts';
+import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // An instructor has a course file, has deleted exercise 13, and has an exercise 15 of their own.
@@ -28,13 +21,8 @@ const handOut = join(folder, 'for class');
 const OWN = '15-majority-quorum';
 const COURSE = `\uFEFFcap=5\r\n6 minutes=90 weight=2\r\n1 weight=0.5\r\n${OWN}\r\n`;
 
-function write(file: string, text: string): void {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}
-
 function teach(text: string): void {
-  write(join(instructor.root, COURSE_FILE), text);
+  save(join(instructor.root, COURSE_FILE), text);
 }
 
 function exercisesIn(root: string): readonly string[] {
@@ -48,8 +36,7 @@ beforeAll(() => {
     remove(join(root, top, '13-commit-wait'));
   }
   teach(COURSE);
-  git(root, ['add', '--all', '--', '.', ':!node_modules']);
-  git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'mine']);
+  commit(root);
 });
 
 afterAll(() => instructor.remove());
@@ -73,12 +60,12 @@ test("grade has the instructor's weights and cap, whatever a student's file says
   const ada = join(folder, 'ada');
   const clock = '01-lamport-clock/lamport-clock.ts';
   const quorum = instructor.read('solutions', OWN, 'majority-quorum.ts');
-  write(join(ada, 'exercises', clock), instructor.read('solutions', clock));
-  write(
+  save(join(ada, 'exercises', clock), instructor.read('solutions', clock));
+  save(
     join(ada, 'exercises', OWN, 'majority-quorum.ts'),
     quorum.replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'),
   );
-  write(join(ada, COURSE_FILE), '01 weight=100');
+  save(join(ada, COURSE_FILE), '01 weight=100');
   const { said } = instructor.told('grade', ada);
   expect(said).toMatch(/06 01 15-majority-quorum total .*ada – 100 5 \(10\) unsafe 55\/350/);
   expect(said).toContain('The total is weighted: 06 × 2, 01 × 0.5, 15-majority-quorum × 1.');
@@ -101,7 +88,7 @@ test('--prepare has the course, with its minutes', () => {
 test("an instructor's agenda is found by its title, even after an update has moved it", () => {
   const agenda =
     '### Einführung \n| from | minutes | what |\n|-|-|-|\n| 0:00 | 45 | 01 Clocks | \n';
-  write(join(instructor.root, '.kata/attempts/001/WORKSHOP.md'), agenda);
+  save(join(instructor.root, '.kata/attempts/001/WORKSHOP.md'), agenda);
   for (const name of ['Einführung', 'einf-hrung'])
     expect(instructor.told('room', '--prepare', '--agenda', name).said).toContain(
       'Notes: Einführung',
@@ -195,9 +182,8 @@ test('a hand-out that still has half an exercise warns of no loss', () => {
   // Each exercise has its run recorded, twice.
   for (const name of readdirSync(join(root, 'exercises')))
     if (/^[12]\d-/.test(name)) remove(join(root, 'exercises', name));
-  write(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
-  git(root, ['add', 'exercises']);
-  git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'half']);
+  save(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
+  commit(root, 'exercises');
   const whole = join(folder, 'whole');
   instructor.told('update', '--hand-out', whole);
   const { said } = instructor.told('update', '--hand-out', whole);

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout } from './copied-checkout.ts';
 import { deadLinksIn } from './dead-links.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -22,11 +22,6 @@ const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
 const solution = 'solutions/01-lamport-clock/lamport-clock.ts';
 const stub = instructor.read(attempt);
 const wrong = instructor.read(solution).replace('this.time += 1;', 'this.time += 0;');
-
-function commit(root: string): void {
-  git(root, ['add', '--all', '--', '.', ':!node_modules']);
-  git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'work']);
-}
 
 function clone(from: string, to: string): void {
   git(folder, ['clone', '--quiet', from, to]);

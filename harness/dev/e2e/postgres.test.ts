@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { remove } from '../../base/platform/files.js';
+import { told } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
 import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -65,13 +66,6 @@ function systemOf(work: Work, holds: (rows: Rows) => boolean, clients = ['a', 'b
     invariant: ({ db }: any) => holds(db.rows.bind(db)),
   };
 }
-
-/** The message of a failure, on one line. */
-const failureOf = (promise: Promise<unknown>) =>
-  promise.then(
-    () => 'no failure',
-    (error: Error) => error.message.replaceAll(/\s+/g, ' '),
-  );
 
 /** What one client's work returns in a run without faults. */
 async function resultOf(work: Work, db = Db): Promise<any> {
@@ -159,7 +153,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   };
 
   test.each(Object.entries(BUGS))('finds %s, and passes the repair', async (_, [make, shows]) => {
-    expect(await failureOf(library.fuzz(make(false) as never))).toMatch(shows);
+    expect(await told(library.fuzz(make(false) as never))).toMatch(shows);
     await library.fuzz(make(true) as never, { runs: 30 });
   });
 
@@ -178,7 +172,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     // A message names its page by a hash of the whole trace.
     const messages = new Set<string>();
     for (let nth = 0; nth < 20; nth++)
-      messages.add(await failureOf(library.fuzz(system, { replay: run })));
+      messages.add(await told(library.fuzz(system, { replay: run })));
     expect([...messages]).toEqual([expect.stringMatching(/^invariant failed.*\.html/)]);
     expect(seen.size).toBe(1);
   });
@@ -208,7 +202,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       await pool.query('insert into payouts default values');
     };
     const eventually = ({ db }: any) => db.rows('table payouts').length > 0;
-    expect(await failureOf(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
+    expect(await told(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
       /db.rows\('table payouts'\) is \[\].*waits for its pool/,
     );
   });
@@ -284,7 +278,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     ['drop table payouts', 'sent DROP TABLE'],
     [{ text: 'table accounts', rows: 1 }, "a cursor of pg can't be simulated"],
   ])('%j is refused by name, even if the code catches it', async (sql, why) => {
-    expect(await failureOf(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
+    expect(await told(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
   });
 
   test.each([
@@ -297,13 +291,13 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
 
   test('a pool without listeners, a mistake in rows() and modelCheck each get a sentence', async () => {
     const careless: Work = () => hold(new (load('pg').Pool)(), 10);
-    expect(await failureOf(library.fuzz(systemOf(careless, () => true)))).toContain(
+    expect(await told(library.fuzz(systemOf(careless, () => true)))).toContain(
       "an 'error' event without a listener ends Node",
     );
     const writing = systemOf(careless, (rows) => rows('delete from payouts').length === 0);
-    expect(await failureOf(library.fuzz(writing))).toContain('cannot execute DELETE');
+    expect(await told(library.fuzz(writing))).toContain('cannot execute DELETE');
     const checking = library.modelCheck({ processes: { db: Db }, invariant: () => true });
-    expect(await failureOf(checking)).toContain('so use fuzz');
+    expect(await told(checking)).toContain('so use fuzz');
   });
 
   test("it never changes a database that it didn't create, and removes its own", async () => {
@@ -314,27 +308,29 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     onTestFinished(() => open.end());
     const client = await open.connect();
     const wipe = () => client.query('delete from precious');
-    expect(await failureOf(resultOf(wipe))).toContain('outlives its process');
-    expect(await failureOf(library.postgres({ schema: wipe, url }))).toContain("isn't the test's");
+    expect(await told(resultOf(wipe))).toContain('outlives its process');
+    expect(await told(library.postgres({ schema: wipe, url }))).toContain("isn't the test's");
     client.release();
     const byUrl = () => codeOf(makePool({ connectionString: url }).query('delete from precious'));
-    expect(await failureOf(resultOf(byUrl))).toContain('"precious" does not exist');
+    expect(await told(resultOf(byUrl))).toContain('"precious" does not exist');
     const schema = 'alter database postgres set work_mem = 64';
-    expect(await failureOf(library.postgres({ schema, url }))).toContain('more than its own');
+    expect(await told(library.postgres({ schema, url }))).toContain('more than its own');
     await (await library.postgres({ schema: SCHEMA, url })).stop();
     expect([await onServer('table precious'), await databases()]).toEqual([[{ n: 1 }], before]);
   });
 
   test('bad options, and a machine without PostgreSQL, get one sentence', async () => {
-    const told = (options: object) => failureOf(library.postgres({ schema: '', ...options }));
-    expect(await told({ schema: 'create tabel a', url })).toMatch(/^The schema .*"tabel"\.$/);
-    expect(await told({ url: 'localhost' })).toContain('has to look like postgres://');
-    expect(await told({ url: url.replace(/:\w+@/, ':wrong@') })).toContain('authentication failed');
+    const refusalOf = (options: object) => told(library.postgres({ schema: '', ...options }));
+    expect(await refusalOf({ schema: 'create tabel a', url })).toMatch(/^The schema .*"tabel"\.$/);
+    expect(await refusalOf({ url: 'localhost' })).toContain('has to look like postgres://');
+    expect(await refusalOf({ url: url.replace(/:\w+@/, ':wrong@') })).toContain(
+      'authentication failed',
+    );
     await onServer("create user ada password 'a' createdb");
-    expect(await told({ url: url.replace(/\w+:\w+@/, 'ada:a@') })).toContain('a superuser');
+    expect(await refusalOf({ url: url.replace(/\w+:\w+@/, 'ada:a@') })).toContain('a superuser');
     vi.stubEnv('PG_BIN', project.root);
     onTestFinished(() => void vi.unstubAllEnvs());
-    expect(await told({})).toMatch(/^There's no PostgreSQL server.*apt install postgresql/);
+    expect(await refusalOf({})).toMatch(/^There's no PostgreSQL server.*apt install postgresql/);
   });
 
   test.runIf(process.platform !== 'win32').each(['SIGINT', 'SIGKILL'])(

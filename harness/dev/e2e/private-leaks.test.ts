@@ -9,7 +9,7 @@ import { remove } from '../../base/platform/files.js';
 import { PRIVATE_NOTICE } from '../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest } from './command.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout } from './copied-checkout.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // In two parts, because this file is in the history, too.
@@ -21,11 +21,6 @@ const lecturer = copyCheckout({ git: true, name: 'lecturer ' });
 const { root } = lecturer;
 const folder = makeTemporaryFolder('private ');
 const write = (file: string, text: string) => writeFileSync(join(root, file), text);
-
-function commit(path: string): void {
-  git(root, ['add', '--all', '--', path, ':!node_modules']);
-  git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'work']);
-}
 
 /** Searches for the marker, and for a public id to show that the search can find one. */
 function expectOnlyPublic(text: string): void {
@@ -74,7 +69,7 @@ function pack() {
 
 beforeAll(() => {
   write('exercises/course.txt', '00\n01\n');
-  commit('.');
+  commit(root, '.');
   write(
     PRIVATE,
     `import { example } from '#harness';\nexample('${MARKER}', 'It holds.', { points: 5 }, () => {});\n`,
@@ -111,7 +106,7 @@ test('a package lacks those that are only staged', () => {
 
 test("a room's clone lacks them, even if they're committed meanwhile", async () => {
   const { origin } = new URL(await serve('room', '--no-hand-out'));
-  commit(PRIVATE);
+  commit(root, PRIVATE);
   expectOnlyPublic(cloned(`${origin}/kata.git`));
 });
 
@@ -146,7 +141,7 @@ test('an import of them stops the hand-out and the pages', () => {
 test('so does a file in exercises/, as long as the last commit has it', () => {
   const stray = `${EXERCISE}/private.test.ts`;
   git(root, ['mv', PRIVATE, stray]);
-  commit('.');
+  commit(root, '.');
   expect(lecturer.told('slides', '--build').said).toContain(`Students would get ${stray}`);
   remove(join(root, stray));
   expect(lecturer.told('update', '--hand-out', join(folder, 'no')).said).toContain(
@@ -155,7 +150,7 @@ test('so does a file in exercises/, as long as the last commit has it', () => {
 });
 
 test('deleted ones in the history stop a package and a room', () => {
-  commit('.');
+  commit(root, '.');
   expect(pack()).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('has private guarantees'),

@@ -1,25 +1,13 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { edited, folder, solution } from '../../dev/e2e/clock-attempts.ts';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 import { findExercise } from '../exercises/catalog.ts';
-import { solutionOf } from '../exercises/solution.ts';
 import { type ExerciseResult, run } from './run.ts';
 import { ROOT } from '../system/paths.js';
-import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 
 const clock = findExercise('01');
-const solution = solutionOf(clock);
-const folder = makeTemporaryFolder('whatever they do ');
-
-/** A folder with the solution of the clock, in which something is replaced. */
-function edited(name: string, from: string, to: string): string {
-  expect(solution).toContain(from);
-  mkdirSync(join(folder, name, clock.id), { recursive: true });
-  const source = solution.replace(from, () => to);
-  writeFileSync(join(folder, name, clock.id, clock.file), source);
-  return join(folder, name);
-}
 
 function verdicts({ guarantees }: ExerciseResult): Readonly<Record<string, string>> {
   return Object.fromEntries(guarantees.map(({ id, verdict }) => [id, verdict]));
