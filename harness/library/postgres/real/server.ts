@@ -46,7 +46,8 @@ export async function startServer(undos: Undo[]): Promise<string> {
   const problem =
     run('initdb', ...INITDB) ??
     run('pg_ctl', 'start', '-o', settings.map((each) => `-c ${each}`).join(' '));
-  if (problem === undefined) return `postgres://postgres:${password}@127.0.0.1:${port}/postgres`;
+  if (problem === undefined)
+    return `postgres://postgres:${password}@127.0.0.1:${port}/postgres?sslmode=disable`;
   throw new Error(
     `The PostgreSQL in ${programs} didn't start${user ? ' as the user nobody' : ''} (${problem}). Set PG_BIN to another, or give postgres() a url.`,
   );
