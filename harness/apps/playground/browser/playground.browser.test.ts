@@ -80,6 +80,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.keyboard.type(text);
   }
 
+  /** The editor and the choices follow the player in the next animation frame. */
+  async function stepBack(tab = page): Promise<void> {
+    await tab.getByRole('button', { name: 'Entry before' }).click();
+    await tab.evaluate('new Promise(requestAnimationFrame)');
+  }
+
   const says = (text: string | RegExp, tab = page) =>
     tab.getByRole('heading', { level: 2, name: text }).waitFor();
   const states = (text: string | RegExp) =>
@@ -155,7 +161,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         expect(await page.evaluate('pale(4.5)')).toEqual([]);
         expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
       };
-      await page.getByRole('button', { name: 'Entry before' }).click();
+      await stepBack();
       await looks();
       await begin('06');
       await button('no').click();
@@ -352,8 +358,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const cause = marked.getByText('this.plan = message.plan;');
     expect(await cause.count()).toBe(1);
     const isAtCause = async () => (await cause.count()) > (await alarm.count());
-    for (let back = 0; back < 3 && !(await isAtCause()); back++)
-      await button('Entry before').click();
+    for (let back = 0; back < 3 && !(await isAtCause()); back++) await stepBack();
     expect(await cause.count()).toBe(1);
     expect((await marked.allTextContents()).join()).not.toContain('has no addresses');
   });
@@ -433,7 +438,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const click = (name: string | RegExp) => tab.getByRole('button', { name }).first().click();
     await tab.goto(`${pathToFileURL(file).href}#00=${link}`);
     await says(/anna and ben each counted 2 of 4/, tab);
-    await click('Entry before');
+    await stepBack(tab);
     await click(/^lose r\d → ben/);
     await says('Nothing has broken so far.', tab);
     await click('r1 crashes');
@@ -471,7 +476,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await red.click();
       await tab.locator('.card.broken').first().waitFor();
     }
-    await tab.getByRole('button', { name: 'Entry before' }).click();
+    await stepBack(tab);
     await tab.getByRole('button', { name: /^lose s1 → s2/ }).click();
     await says('Nothing has broken so far.', tab);
     await tab.close();
@@ -493,7 +498,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     test('the editor follows the player, also in a run that somebody takes over', async () => {
       const tab = await opened(ceil);
       await tab.locator('.call', { hasText: 'ran onReply' }).waitFor();
-      await tab.getByRole('button', { name: 'Entry before' }).click();
+      await stepBack(tab);
       await tab
         .getByRole('button', { name: /^lose r\d → ben/ })
         .first()
@@ -558,7 +563,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('button', { name: /\d green/ }).click();
       await greens.first().waitFor();
       await tab.setViewportSize({ width: 910, height: 400 });
-      await tab.getByRole('button', { name: 'Entry before' }).click();
+      await stepBack(tab);
       await tab.waitForFunction('cluster.scrollHeight <= cluster.clientHeight');
       // That's more than the page's style gives it.
       expect(await tab.evaluate('cluster.clientHeight')).toBeGreaterThan(280);
