@@ -20,4 +20,5 @@ export const RELEASES: readonly Release[] = [
   { commit: 'd500612b', version: '0.2.0' },
   { commit: '2e3d4b83', version: '0.3.0' },
   { commit: 'af23afb2', version: '0.3.0' },
+  { commit: 'befea82d', version: '0.4.0' },
 ];

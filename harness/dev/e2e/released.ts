@@ -11,7 +11,7 @@ interface Stored {
   readonly token: string;
   /** The text of `.kata/last-failure.json` at that time, without its spaces. */
   readonly lastFailure: string;
-  /** What Share gave after Show me, in four outages. */
+  /** What Share gave after Show me, in chatgpt, flexcoin, quickwit and wolverine, unless an earlier release gave the same. */
   readonly outageLinks: readonly string[];
   /** What Share gave for a Paxos that adopts the lowest ballot. */
   readonly link: string;
@@ -20,6 +20,6 @@ interface Stored {
 /** What a release has printed or stored. @throws Error if that wasn't recorded */
 export function storedBy<Key extends keyof Stored>(commit: string, key: Key): Stored[Key] {
   const stored = (fixtures as Record<string, Partial<Stored>>)[commit]?.[key];
-  if (stored?.length) return stored as Stored[Key];
+  if (stored) return stored as Stored[Key];
   throw new Error(`Add the ${key} of ${commit} to harness/dev/e2e/fixtures/releases.json.`);
 }

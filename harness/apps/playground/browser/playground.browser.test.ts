@@ -580,21 +580,16 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.close();
   });
 
-  /** Many releases gave the same link. */
-  const followed = new Set<string>();
-  test.each(RELEASES.filter(({ lacks }) => !lacks?.includes('links')))(
-    'links of release $commit bring the runs that cause their outages',
-    async ({ commit }) => {
-      for (const link of storedBy(commit, 'outageLinks').filter((each) => !followed.has(each))) {
-        const tab = await browser.newPage();
-        await tab.goto(`${pathToFileURL(file).href}${link}`);
-        await tab.getByText("That's the outage").waitFor();
-        expect(await tab.textContent('#linked')).not.toContain('left');
-        await tab.close();
-        followed.add(link);
-      }
-    },
+  const outageLinks = RELEASES.flatMap(({ commit, lacks }) =>
+    lacks?.includes('links') ? [] : storedBy(commit, 'outageLinks').map((link) => [commit, link]),
   );
+  test.each(outageLinks)('a link of release %s causes its outage: %#', async (_, link) => {
+    const tab = await browser.newPage();
+    await tab.goto(`${pathToFileURL(file).href}${link}`);
+    await tab.getByText("That's the outage").waitFor();
+    expect(await tab.textContent('#linked')).not.toContain('left');
+    await tab.close();
+  });
 
   test('a link whose number now means another exercise opens the one that its code is for', async () => {
     const link = await encodeLink({ tests: 'older', code: solutionOf(clock) });
