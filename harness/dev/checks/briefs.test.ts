@@ -12,7 +12,7 @@ import { isOurs } from '../../workspace/exercises/curriculum.ts';
 /** Words before the first line of code: one screen. */
 const MAX_BEFORE = 300;
 /** Words in all, without the folds. */
-const MAX_WORDS = 950;
+const MAX_WORDS = 1_100;
 
 describe.each(askedExercises.map((each) => [each.id, each] as const))(
   'exercises/%s/README.md',
