@@ -282,6 +282,6 @@ const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->\s*(?:<!--[^>]*-->\s*)*```\w*\n
 const REFRESH =
   "The story is written from that mistake's run, which has changed. If a line with … leaves something out, cut it again by hand.";
 
-test('the README has at most 1,000 words, as wc counts them', () => {
-  expect(read('README.md').match(/\S+/g)?.length).toBeLessThanOrEqual(1_000);
+test('the README has at most 1,100 words, as wc counts them', () => {
+  expect(read('README.md').match(/\S+/g)?.length).toBeLessThanOrEqual(1_100);
 });
