@@ -59,7 +59,6 @@ export const commitWaitLie: Scene<Code> = {
   },
   storyboard: {
     people: ['alice', 'paris', 'tokyo'],
-    clocks: ['paris', 'tokyo'],
     labels: { tokyo: '20 ms slow' },
     servers: [],
     shapes: { x: 'burst', y: 'burst' },

@@ -55,7 +55,6 @@ export const lamportConcurrent: Scene<Code> = {
   // Without servers, the stage shows every event of each city.
   storyboard: {
     people: ['athens', 'byzantium', 'corinth'],
-    clocks: ['athens', 'byzantium', 'corinth'],
     servers: [],
     shapes: {},
     carries: ({ message }) => String((message as Letter).stamp.time),

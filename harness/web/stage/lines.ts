@@ -1,26 +1,25 @@
 import { escape } from '../../engine/text/escape.ts';
 import { type Retelling, turnsUntil } from './storyboard.ts';
-import { head, order } from './people.ts';
 import { shapeOf, token } from './tokens.ts';
-import { HEIGHT, type View, WIDTH, xOf } from './view.ts';
+import { HEIGHT, type View, WIDTH } from './view.ts';
 
-/** What happened to each person, from top to bottom, and the messages between them. */
+/** What happened to each person, and the messages between them. Time runs right, as in the still pictures. */
 export function lifelines(view: View): string {
   const { cast, now, stop, isThere, flights } = view;
   const had = cast.people.flatMap((id) => (now[id]?.had ?? []).map((each) => ({ id, ...each })));
-  const rows = had.map(({ index }) => index).toSorted((a, b) => a - b);
+  const columns = had.map(({ index }) => index).toSorted((a, b) => a - b);
   // A wait is as long as it takes to be seen.
   const replies = had.filter(({ value }) => value === '✓').map(({ index }) => index);
-  const y = (index: number) => {
+  const x = (index: number) => {
     const waits = replies.filter((reply) => reply <= index).length;
-    return LIFE.top + LIFE.radius + LIFE.step * (rows.indexOf(index) + 0.6 * waits);
+    return LIFE.left + 2 * LIFE.radius + LIFE.step * (columns.indexOf(index) + 0.6 * waits);
   };
+  const y = (id: string) => (LIFE.height * (cast.people.indexOf(id) + 0.5)) / cast.people.length;
   const letters = flights.map(({ from, to, sent, end }) => {
     const written = had.findLast(({ id, index }) => id === from && index < sent.index);
     const read = had.find(({ id, index }) => id === to && end !== undefined && index > end.index);
     if (written === undefined || read === undefined) return '';
-    const side = Math.sign(xOf(view, to) - xOf(view, from)) * (LIFE.radius + 8);
-    return `<path class="trail" d="M${xOf(view, from) + side} ${y(written.index)}L${xOf(view, to) - side} ${y(read.index)}"/>`;
+    return `<path class="trail" d="${pathBetween([x(written.index), y(from)], [x(read.index), y(to)])}"/>`;
   });
   const compared = stop.order
     ? stop.on.map((id) => now[id]?.had.findLast(({ value }) => value !== '✓')?.index ?? 0)
@@ -29,31 +28,46 @@ export function lifelines(view: View): string {
   const waits = had.flatMap(({ id, value, index }) => {
     const since = had.findLast((each) => each.id === id && each.index < index);
     if (value !== '✓' || since === undefined) return [];
-    const [x, from, to] = [xOf(view, id), y(since.index), y(index)];
+    const [from, to] = [x(since.index), x(index)];
     return [
-      `<path class="wait" d="M${x} ${from}V${to}"/><text class="end" x="${x - 24}" y="${(from + to) / 2 + 10}">waits</text>`,
+      `<path class="wait" d="M${from} ${y(id)}H${to}"/><text text-anchor="middle" x="${(from + to) / 2}" y="${y(id) - 22}">waits</text>`,
     ];
   });
   return [
-    `<text class="row" y="${LIFE.top + LIFE.radius + 8}">time ↓</text>`,
+    `<text class="scale end" x="${WIDTH}" y="${HEIGHT - 8}">time →</text>`,
     ...cast.people.map(
       (id) =>
-        `<path class="life" d="M${xOf(view, id)} ${LIFE.top}V${HEIGHT}"/>${head(view, id)}<text class="label" x="${xOf(view, id)}" y="82">${cast.labels?.[id] ?? ''}</text>`,
+        `<path class="life" d="M${LIFE.left} ${y(id)}H${WIDTH}"/><text y="${y(id) + 11}">${id}</text><text class="label" x="${LIFE.left / 2 - 16}" y="${y(id) + 50}">${cast.labels?.[id] ?? ''}</text>`,
     ),
     ...letters,
     ...waits,
     ...had.map(({ id, value, index }) => {
       const look = isThere && compared.includes(index) ? 'taken' : '';
-      return token(cast, value, xOf(view, id), y(index), LIFE.radius, look);
+      return token(cast, value, x(index), y(id), LIFE.radius, look);
     }),
-    // An arrow would look like another message.
-    '<g class="compared">',
-    order(
+    comparison(
       view,
-      stop.on.map((id, i) => [xOf(view, id), y(compared[i] ?? 0)]),
+      stop.on.map((id, i) => [x(compared[i] ?? 0), y(id)]),
     ),
-    '</g>',
   ].join('');
+}
+
+type Place = readonly [x: number, y: number];
+
+/** Joins the last two values with a line and the stop's word. An arrow would look like another message. */
+function comparison({ stop, now, isThere }: View, places: readonly Place[]): string {
+  const [a, b] = places.slice(-2);
+  if (stop.order === undefined || !isThere || a === undefined || b === undefined) return '';
+  const { look = '', word } = stop.order(now);
+  const [x, y] = [(a[0] + b[0]) / 2 - 70, (a[1] + b[1]) / 2 + 36];
+  return `<g class="compared"><g class="order ${look}"><path d="${pathBetween(a, b)}"/><text x="${x}" y="${y}">${escape(word)}</text></g></g>`;
+}
+
+/** A straight path that begins and ends just outside the values at two places. */
+function pathBetween([x1, y1]: Place, [x2, y2]: Place): string {
+  const share = (LIFE.radius + 8) / Math.hypot(x2 - x1, y2 - y1);
+  const [dx, dy] = [(x2 - x1) * share, (y2 - y1) * share];
+  return `M${x1 + dx} ${y1 + dy}L${x2 - dx} ${y2 - dy}`;
 }
 
 /** Whose turn it was, and for how long, from left to right. */
@@ -84,6 +98,6 @@ export function turnLines(telling: Retelling, view: View): string {
   return `${lines.join('')}${turns.join('')}${ended}<text class="scale" x="${TURN.left}" y="${bottom}">0</text><text class="scale end" x="${WIDTH}" y="${bottom}">${seconds} seconds</text>`;
 }
 
-const LIFE = { top: 96, step: 70, radius: 28 };
+const LIFE = { left: 192, height: 450, step: 170, radius: 36 };
 /** A turn shows its name if it's wide enough. */
 const TURN = { left: 90, top: 20, height: 420, named: 60 };

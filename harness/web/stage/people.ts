@@ -47,13 +47,13 @@ function tray(view: View, id: string): string {
   return `<rect class="tray" x="${left - half}" y="${ABOVE.hand - half}" width="${right - left + 2 * half}" height="${2 * half}" rx="${half}"/>${places.join('')}`;
 }
 
-export function head({ cast }: Pick<View, 'cast'>, id: string, leads = false): string {
-  const { people, labels = {}, clocks = [], servers } = cast;
+function head({ cast }: Pick<View, 'cast'>, id: string, leads = false): string {
+  const { people, labels = {} } = cast;
   const isPerson = people.includes(id) && !/^\w\d$/.test(id);
-  const sign = leads ? CROWN : clocks.includes(id) ? CLOCK : isPerson ? PERSON : SERVER;
+  const sign = leads ? CROWN : isPerson ? PERSON : SERVER;
   // Alice, but p1.
   const name = id.length > 2 ? `${id[0]?.toUpperCase()}${id.slice(1)}` : id;
-  return `<g class="head" transform="translate(${xOf({ cast }, id) - 62} ${ABOVE.name})">${sign}<text x="34">${servers.length > 0 && labels[id] ? `${name} ${labels[id]}` : name}</text></g>`;
+  return `<g class="head" transform="translate(${xOf({ cast }, id) - 62} ${ABOVE.name})">${sign}<text x="34">${labels[id] ? `${name} ${labels[id]}` : name}</text></g>`;
 }
 
 type Place = readonly [x: number, y: number];
@@ -72,5 +72,4 @@ export function order({ stop, now, isThere }: View, places: readonly Place[]): s
 
 // Each stands on the line of its name.
 const PERSON = '<circle cy="-25" r="11"/><path d="M-22 5a22 18 0 0 1 44 0z"/>';
-const CLOCK = '<g class="clock"><circle cy="-11" r="19"/><path d="M0 -23v12h9"/></g>';
 const SERVER = '<path d="M-20 -26v26a20 6 0 0 0 40 0v-26a20 6 0 0 0 -40 0z"/>';

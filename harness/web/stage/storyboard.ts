@@ -15,8 +15,6 @@ export interface Cast {
   readonly slots?: number;
   /** Words next to a name, like what somebody wants. */
   readonly labels?: Readonly<Record<ProcessId, string>>;
-  /** Who stands for a clock. */
-  readonly clocks?: readonly ProcessId[];
   /** Whether servers do what they are asked to, instead of storing it. */
   readonly works?: boolean;
 }
