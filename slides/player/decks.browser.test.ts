@@ -135,6 +135,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     }
   });
 
+  test('questions come one at a time, with the numbers that they have in the brief', async () => {
+    await open('05-single-value-paxos');
+    const numbers = `[...reveal.getCurrentSlide().querySelectorAll('.questions > li')].filter((e) => e.checkVisibility()).map((e) => e.value).join()`;
+    const steps = await page.evaluate<string[]>(`throughDeck(() => [${numbers}])`);
+    expect(steps.filter(Boolean)).toEqual(['2', '3', '4', '5', '6', '7']);
+  });
+
   describe('a story', () => {
     const said = () =>
       page.evaluate<string>(

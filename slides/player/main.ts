@@ -7,6 +7,7 @@ import { separators } from '../../harness/apps/slides/deck.ts';
 import { decks } from './decks.ts';
 import './get-the-kata.ts';
 import './live-scene.ts';
+import { OneQuestion } from './one-question.ts';
 import './space-time-story.ts';
 import './stall-map.ts';
 import './still-picture.ts';
@@ -37,7 +38,7 @@ if (shown === undefined) {
     slideNumber: 'c/t',
     markdown: { ...separators },
     highlight: { beforeHighlight: storyLanguage },
-    plugins: [Markdown, Highlight, Notes],
+    plugins: [Markdown, Highlight, Notes, ...(isPrint ? [] : [OneQuestion])],
   });
   // For print, reveal.js lays all slides out after it has said that it is ready.
   const laidOut = new Promise<void>((resolve) => {
