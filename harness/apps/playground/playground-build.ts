@@ -13,9 +13,10 @@ import { versionOf } from '../../workspace/progress/last-failure.ts';
 import { UserError } from '../../base/user-error.js';
 import { briefOf } from './brief.ts';
 import { guidesOf, type Site } from './markdown.ts';
+import { isRecorded } from '../trace/tour-page.ts';
 import { TRACE_SCRIPT } from '../trace/trace-page.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
-import { goodRunOf } from '../../workspace/exercises/good-run.ts';
+import { goodRunOf, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { repository } from '../../workspace/system/repository.ts';
 import { givenDeclarations } from './given-declarations.ts';
@@ -42,9 +43,12 @@ export async function buildPlayground(
   for (const exercise of site.exercises) {
     try {
       const { group, needs } = exercise as Partial<Module>;
-      const extras = handOut ? { bets: [] } : { hasGame: hasGame(exercise) };
+      const whole = await onPage(exercise, site);
+      const extras = handOut
+        ? { bets: [], goodRun: whole.goodRun && withoutSolution(whole.goodRun) }
+        : { hasGame: hasGame(exercise) };
       all.push({
-        ...(await onPage(exercise, site)),
+        ...whole,
         group,
         needs,
         isCore: group === CORE,
@@ -109,7 +113,7 @@ async function dataOf(all: readonly OnPage[], site: Site): Promise<PageData> {
 async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
   const goodRun = await goodRunOf(exercise);
   return {
-    ...briefOf(exercise, site, goodRun?.trace !== undefined),
+    ...briefOf(exercise, site, goodRun !== undefined && isRecorded(goodRun)),
     goodRun,
     promises: guaranteeTable(exercise).map(({ id, promise, steps }) => ({ id, promise, steps })),
     blank: blankOf(exercise),

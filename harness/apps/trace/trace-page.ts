@@ -44,31 +44,46 @@ ${scorecard ? scorecardHtml(scorecard) : ''}${chart ? chartSvg(chart) : ''}`;
  */
 export function tracePage(data: TraceData, about: About, script: string): string {
   const { title, promise, sentence, story, recording } = about;
-  const { suspects = [], steps = [] } = recording ?? {};
   const told =
     story === ''
       ? ''
       : `<details id="story"><summary>The story as text</summary><pre>${escape(story)}</pre></details>`;
+  const above = `<header>
+<h1>${escape(title)}</h1>
+<p id="promise">${escape(promise)}</p>
+<p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
+<div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
+</header>
+${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}`;
+  const style = data.turns ? TURNS_STYLE + BELOW_TURNS : '';
+  return runPage(data, { ...about, style, above, below: '', script });
+}
+
+type PageParts = Pick<About, 'title' | 'recording' | 'opensAtStart'> &
+  Readonly<Record<'style' | 'above' | 'below' | 'script', string>> & {
+    /** Whether the page may run an attempt in a worker. */
+    readonly runsCode?: boolean;
+  };
+
+/** The cluster and the diagram of a run, with some markup above and below them. */
+export function runPage(data: TraceData, parts: PageParts): string {
+  const { title, style, above, below, script } = parts;
+  const { suspects = [], steps = [] } = parts.recording ?? {};
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'${parts.runsCode ? ` 'unsafe-eval'; worker-src blob:` : ''}; style-src 'unsafe-inline'">
 <title>${escape(title)}</title>
-<style>${STYLE}${COLUMNS}${data.turns ? TURNS_STYLE + BELOW_TURNS : ''}</style>
+<style>${STYLE}${COLUMNS}${style}</style>
 </head>
-<body id="page"${about.opensAtStart ? ' data-start' : ''}>
-<header>
-<h1>${escape(title)}</h1>
-<p id="promise">${escape(promise)}</p>
-<p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
-<div id="extras">${told}<details id="filter"><summary>What is shown</summary><div id="filters"></div></details><details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
-</header>
-${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
+<body id="page"${parts.opensAtStart ? ' data-start' : ''}>
+${above}<main>
 <cluster-view id="cluster"></cluster-view>
 <space-time id="run"></space-time>
+<div id="chart"></div>
 <div id="paper"></div>
 <aside id="moment" aria-label="At the cursor">
 <div id="entry" aria-live="polite"></div>
@@ -76,15 +91,13 @@ ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
 </aside>
 <pre id="ran" tabindex="0" role="group" aria-label="Your code, as it ran"${steps.length > 0 ? '' : ' hidden'}></pre>
 </main>
-<script id="data" type="application/json">${inScript(data)}</script>
-<script id="recording" type="application/json">${inScript({ suspects, steps })}</script>
-<script>${script.replaceAll('</script', '<\\/script')}</script>
+${below}${dataScript('data', data)}${dataScript('recording', { suspects, steps })}<script>${script.replaceAll('</script', '<\\/script')}</script>
 </body>
 </html>
 `;
 }
 
-/** Writes a run that works as such a page, without any code. */
+/** Writes a guarantee's passing run as a trace page without any code, for an exercise that has no tour. */
 export function goodRunPage(
   data: TraceData,
   { heading, promise, isOwn }: { heading: string; promise: string; isOwn: boolean },
@@ -99,13 +112,18 @@ export function whoseWork(isOwn: boolean): string {
   return `${isOwn ? 'your code' : 'our solution'} at work`;
 }
 
-function inScript(data: object): string {
-  return JSON.stringify(data).replaceAll('<', '\\u003c');
+export function dataScript(id: string, data: unknown): string {
+  const json = JSON.stringify(data).replaceAll('<', '\\u003c');
+  return `<script id="${id}" type="application/json">${json}</script>\n`;
 }
+
+export const FILTER =
+  '<details id="filter"><summary>What is shown</summary><div id="filters"></div></details>';
 
 /** The cluster is beside the history, or above it on a phone. The whole run has a third column. */
 const COLUMNS = `
 #run { --board: none; }
+#chart { display: none; }
 #cluster { min-height: 0; margin: 10px 16px; }
 #ran { height: 26dvh; margin: 0; padding: 6px 12px; border-top: 1px solid var(--rule); background: var(--panel); }
 #ran b { display: block; }

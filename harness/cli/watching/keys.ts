@@ -1,5 +1,5 @@
 import { ROOM_KEYS } from '../../apps/room/room-link.ts';
-import { type Exercise, isOutage, digitsOf } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, isOutage, tourFile, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { NO_GOOD_RUN } from '../../workspace/exercises/facts.ts';
 import { hasGame } from '../../workspace/exercises/game.ts';
@@ -80,7 +80,11 @@ function watchKey(isInRoom: boolean): string {
 }
 
 function offersGoodRun(exercise: Exercise, isGreen: boolean): boolean {
-  return exercise.watch !== NO_GOOD_RUN && !isOutage(exercise) && (isGreen || !isProject(exercise));
+  return (
+    exercise.watch !== NO_GOOD_RUN &&
+    !isOutage(exercise) &&
+    (isGreen || !isProject(exercise) || tourFile(exercise) !== undefined)
+  );
 }
 
 /** One row, with as many of these keys as fit. The first ones matter most. */

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
+import type * as touring from '../../attempt/load-tour.ts';
 import type * as loading from '../../attempt/load.ts';
 import { importCompiled } from '../../workspace/build/import-compiled.ts';
-import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type * as judging from '../../engine/guarantee/judge.ts';
@@ -13,6 +14,7 @@ import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
 // The harness as `npm test` runs it. Vitest's own modules take half as long again.
 const { testsOf } = await importCompiled<typeof loading>('attempt/load.js');
+const { playTourJob } = await importCompiled<typeof touring>('attempt/load-tour.js');
 export const { judge } = await importCompiled<typeof judging>('engine/guarantee/judge.js');
 export const { Usage } = await importCompiled<typeof using>('engine/slips/usage.js');
 export const { routeOf, walkThrough } = await importCompiled<typeof walking>(
@@ -45,6 +47,16 @@ export async function catcherOf(exercise: Exercise, mistake: TitledMistake): Pro
   if (catcher === undefined)
     throw new Error(`It says breaks: '${mistake.breaks}', but there's no such guarantee.`);
   return catcher;
+}
+
+/** Plays an exercise's tour with some code, as its page does. */
+export async function tourWith(
+  exercise: Exercise,
+  code: string,
+  detour?: touring.TourJob['detour'],
+) {
+  const script = await compileTests(exercise, tourFile(exercise));
+  return playTourJob({ script, attempt: { code, path: exercise.stub }, detour }, evaluate);
 }
 
 /** By test file. Compiling the tests takes longer than most guarantees. */

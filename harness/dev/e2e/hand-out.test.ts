@@ -55,9 +55,9 @@ test('no link in its pages is dead', () => {
   expect(git(handOut, ['grep', '-lF', '](../PROCESS.md'])).toContain('README.md');
 });
 
-test("it has no run of a project's solution", () => {
-  const file = join(handOut, 'exercises/22-key-value-store/checks/good-run.json');
-  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')))).toEqual(['id', 'promise']);
+test('it has the recording of a tour, but not the solution to take it over with', () => {
+  const file = join(handOut, 'exercises/05-single-value-paxos/checks/good-run.json');
+  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')))).toEqual(['script', 'recording']);
 });
 
 test.each([
@@ -84,7 +84,7 @@ test.each([
   ['hint 01', /hint 1 of 3/],
   ['replay', /✗/],
   ['trace 01', /\.html/],
-  ['trace 05 --good', /one-proposer, our solution at work/],
+  ['trace 05 --good', /9 scenes, our solution at work/],
   ['diff 01 --stub', /\+ this.time \+= 0/],
   ['diff chatgpt --reveal', /\+\+\+ solution/],
   ['lab 07 --runs 1', /to do/],

@@ -12,6 +12,7 @@ import { TRACE_SCRIPT, tracePage } from '../../apps/trace/trace-page.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ifSkipped, lacksChromium, launchChromium } from './chromium.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { watched } from './watched-page.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -69,7 +70,7 @@ describe('npm run trace', () => {
     expect(text).toContain('ran majority(n 4)');
   });
 
-  test("--good draws the solution's run without its code, and one's own once it's green", () => {
+  test("--good plays the tour with the solution, and with one's own code once it's green", () => {
     const clock = '01-lamport-clock/lamport-clock.ts';
     const stub = checkout.read('exercises', clock);
     onTestFinished(() => writeFileSync(join(checkout.root, 'exercises', clock), stub));
@@ -85,10 +86,15 @@ describe('npm run trace', () => {
   });
 
   test.each([
-    ['22', 'leaves the design to you', 1],
-    ['19', 'has no short run to watch', 1],
-    ['05 promise', 'only takes an exercise', 2],
-  ])('--good for %s says that it %s', (args, sentence, code) => {
+    ['22', 'replicates', 'leaves the design to you', 1],
+    ['19', 'none', 'has no short run to watch', 1],
+    ['05', 'one-proposer', 'events of one-proposer, our solution at work', 0],
+    ['05 promise', '', 'only takes an exercise', 2],
+  ])('--good for %s with "watch: %s" says: %s', (args, watch, sentence, code) => {
+    const brief = join(checkout.root, findExercise(args.slice(0, 2)).folder, 'README.md');
+    const text = readFileSync(brief, 'utf8');
+    onTestFinished(() => writeFileSync(brief, text));
+    writeFileSync(brief, text.replace('minutes:', `watch: ${watch}\nminutes:`));
     const { exitCode, stdout, stderr } = checkout.told('trace', ...args.split(' '), '--good');
     expect(stdout + stderr).toContain(sentence);
     expect(exitCode).toBe(code);

@@ -57,3 +57,20 @@ function drained(times: readonly number[]): readonly number[] {
   times.forEach((at, event) => queue.push(at, event));
   return times.map(() => queue.pop());
 }
+
+test('removing any event leaves the others in their order', () => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.nat(9), { maxLength: 40, size: 'max' }),
+      fc.nat(40),
+      (times, removed) => {
+        const queue = new EventQueue();
+        times.forEach((at, event) => queue.push(at, event));
+        queue.remove(removed);
+        const left = Array.from({ length: queue.size }, () => queue.pop());
+        expect(left).toEqual(drained(times).filter((event) => event !== removed));
+      },
+    ),
+    { seed: 1 },
+  );
+});

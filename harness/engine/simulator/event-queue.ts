@@ -70,6 +70,22 @@ export class EventQueue {
     return first;
   }
 
+  /** All queued events, in no order. */
+  events(): readonly number[] {
+    return [...this.#events.subarray(0, this.#size)];
+  }
+
+  /** Removes one copy of an event, if it's queued. The others keep their order. */
+  remove(event: number): void {
+    const place = this.events().indexOf(event);
+    if (place < 0) return;
+    // Moving each ancestor down by one level overwrites the event, and leaves a spare root to pop.
+    for (let hole = place; hole > 0; hole = (hole - 1) >> 1)
+      for (const column of [this.#times, this.#orders, this.#events])
+        column[hole] = column[(hole - 1) >> 1] as number;
+    this.pop();
+  }
+
   #before(index: number, at: number, order: number): boolean {
     const time = this.#times[index] as number;
     return time < at || (time === at && (this.#orders[index] as number) < order);

@@ -1,18 +1,30 @@
-import type { TraceData } from './trace-data.ts';
+import type { EntryData, TraceData } from './trace-data.ts';
 
 /** Leaves out the processes that neither send nor note anything, and that no message is for. The run has no marks or turns afterwards. */
-export function withoutBystanders({ processes, entries, legend }: TraceData): TraceData {
+export function withoutBystanders(data: TraceData): TraceData {
+  const { processes, entries } = data;
   const idle = new Set(processes);
   for (const entry of entries) {
     if (entry.kind === 'send' || entry.kind === 'note') idle.delete(entry.process);
     if (entry.kind === 'send') idle.delete(entry.to);
     if ('links' in entry) for (const id of entry.links.flat()) idle.delete(id);
   }
-  const kept = entries.filter(({ process }) => !idle.has(process));
+  return {
+    ...withOnly(data, ({ process }) => !idle.has(process)),
+    processes: processes.filter((id) => !idle.has(id)),
+  };
+}
+
+/** Keeps some entries of a run, and numbers them anew. The run has no marks or turns afterwards. */
+export function withOnly(
+  { processes, entries, legend }: TraceData,
+  keeps: (entry: EntryData) => boolean,
+): TraceData {
+  const kept = entries.filter(keeps);
   const indexes = new Map(kept.map(({ index }, now) => [index, now]));
   return {
     ...(legend !== undefined && { legend }),
-    processes: processes.filter((id) => !idle.has(id)),
+    processes,
     entries: kept.map(({ cause: before = -1, ...entry }, index) => {
       const cause = indexes.get(before);
       return { ...entry, index, ...(cause !== undefined && { cause }) };

@@ -21,7 +21,7 @@ export interface TraceData {
   readonly turns?: readonly TurnData[];
 }
 
-/** The run that shows an exercise's pattern at work. It has events and states, and no code. */
+/** The run to watch of an exercise without a tour. It has events and states, and no code. */
 export interface GoodRun {
   /** The guarantee whose first run it is. */
   readonly id: string;

@@ -84,14 +84,16 @@ export class Cluster extends HTMLElement {
     const now = this.#parts();
     const away = (part: Part, to: Part) => `${to.x - part.x}px ${to.y - part.y}px`;
     for (const [id, part] of now) {
-      const start = before.get(id) ?? before.get(id.replace(/broken$/, '')) ?? now.get(part.from);
+      const start =
+        before.get(id) ?? before.get(id.replace(/(broken|lost)$/, '')) ?? now.get(part.from);
       const faint = before.has(id) ? {} : { opacity: 0, scale: 0.4 };
       if (start === undefined || part.from === '') continue;
       part.element.animate([{ translate: away(part, start), ...faint }, {}], MOTION);
     }
     for (const [id, part] of before) {
       const [{ element, x, y, width, height }, to] = [part, now.get(part.to)];
-      if (now.has(id) || to === undefined) continue;
+      if (now.has(id) || now.has(`${id}lost`) || element.matches('.lost') || to === undefined)
+        continue;
       // What doesn't change its receiver was lost.
       const translate = to.element.matches('.changed, .broken') ? away(part, to) : '0 3em';
       element.style.cssText = `position: absolute; left: ${x - width / 2}px; top: ${y - height / 2}px; width: ${width + 1}px`;

@@ -16,6 +16,14 @@ export interface Extras {
   readonly faults?: readonly string[];
   /** Those of both in which a timer runs out. */
   readonly timeouts?: readonly string[];
+  /** Marks all that has changed or got lost from this entry on. Default: what the cursor's step has changed. */
+  readonly since?: number;
+  /** The processes of the upper row. Default: the first half. */
+  readonly clients?: readonly string[];
+  /** The timers whose remaining time is on the cards. */
+  readonly timers?: readonly string[];
+  /** The time from which that is counted. Default: the time of the cursor's entry. */
+  readonly nowMs?: number | undefined;
 }
 
 type Send = EntryData & { readonly kind: 'send' };
@@ -47,9 +55,14 @@ export class Scenes {
     const { processes, entries, marks, legend } = this.trace;
     const entry = entries[cursor];
     if (entry === undefined) return html``;
-    const first = stepOf(entry);
+    const { since, clients = [], timers = [], nowMs = entry.at } = extras;
+    const first = since ?? stepOf(entry);
+    const recent = since === undefined ? [] : entries.slice(since, cursor + 1);
+    const lost = recent.flatMap(({ kind, cause = -1 }) =>
+      kind === 'lose' ? ((entries[cause] as Send | undefined) ?? []) : [],
+    );
     const [now, before] = [this.#moments.after(cursor), this.#moments.after(first - 1)];
-    const step = entries[first] as EntryData;
+    const step = entries[stepOf(entry)] as EntryData;
     const isOver = cursor >= (marks.at(-1) ?? Infinity);
     const where = isOver ? marks.map((it) => entries[it]?.process) : [];
     const words = (isOver && extras.sentence?.match(/[\w'-]+(\.\w+)*/g)) || ([] as string[]);
@@ -65,25 +78,46 @@ export class Scenes {
       ? Infinity
       : isOver && sends.length > MAX_WAITING
         ? 0
-        : MAX_WAITING;
+        : since === undefined
+          ? MAX_WAITING
+          : MAX_WAITING_IN_SCENE;
     const shown = [...now.processes].filter(
       ([id]) => extras.choices || this.#involved.has(id) || named.includes(id),
     );
     const seats = shown.map(([id, process]) => {
       const isBroken = blamed.includes(id);
       const isWitness = !isBroken && witnesses.includes(id);
-      const isActive = id === entry.process;
+      const isActive = since === undefined && id === entry.process;
+      const hasActed =
+        (isActive && step.kind !== 'start') ||
+        recent.some((it) => it.process === id && it.kind !== 'start');
       const cause = isBroken && isActive && step.kind === 'deliver' && entries[step.cause ?? -1];
       const fatal = cause && cause.kind === 'send' ? [this.#envelope(cause, 1, {}, 'broken')] : [];
-      const look = isBroken ? 'broken' : isActive && step.kind !== 'start' ? 'changed' : '';
-      const old = (isActive && step.kind !== 'start' && before.processes.get(id)) || process;
+      const look = isBroken ? 'broken' : hasActed ? 'changed' : '';
+      const old = (hasActed && before.processes.get(id)) || process;
       const said = entries[process.notes.at(-1) ?? -1];
-      const isBack = isActive && step.kind === 'restart';
+      const isBack =
+        process.life !== 'down' &&
+        (isActive ? [step] : recent).some((it) => it.process === id && it.kind === 'restart');
       const isTold = look !== '' && isActive && extras.choices === undefined && !cause;
       const lines = [
         isBack ? 'crashed, and is back' : isTold && process.life === 'up' && step.words,
-        said && (!process.stands || said.index >= first || isBroken || isWitness) && said.words,
+        said &&
+          said.words !== process.stands?.is &&
+          (!process.stands || said.index >= first || isBroken || isWitness) &&
+          said.words,
       ].flatMap((it) => (it ? html`<p class="says">${shorten(it, LONGEST)}</p>` : []));
+      const waits = [...process.timers]
+        .filter(([name]) => timers.includes(name))
+        .map(([name, { dueMs }]) => {
+          const leftMs = Math.max(0, Math.round(dueMs - nowMs));
+          return html`<p><small>${CLOCK} ${name} in ${leftMs} ms</small></p>`;
+        });
+      const missed = this.#envelopes(
+        lost.filter(({ to }) => to === id),
+        {},
+        'lost',
+      ).slice(-MAX_WAITING);
       const inbox = sends.filter(({ to }) => to === id);
       return html`<div class="seat">
         <section
@@ -91,14 +125,16 @@ export class Scenes {
           data-id="${id}"
         >
           <h3>${isBroken ? '✗ ' : ''}${id}</h3>
-          ${this.#state(process, old)}${lines}${this.#actions(id, extras)}
+          ${this.#state(process, old)}${lines}${waits}${this.#actions(id, extras)}
         </section>
-        <div class="inbox">${fatal}${this.#inbox(inbox, extras, room)}</div>
+        <div class="inbox">${fatal}${missed}${this.#inbox(inbox, extras, room)}</div>
       </div>`;
     });
-    const half = Math.ceil(seats.length / 2);
-    return html`<div class="row">${seats.slice(0, half)}</div>
-      <div class="row lower">${seats.slice(half)}</div>
+    const isUpper = shown.map(([id], i) =>
+      clients.length > 0 ? clients.includes(id) : i < shown.length / 2,
+    );
+    return html`<div class="row">${seats.filter((_, i) => isUpper[i])}</div>
+      <div class="row lower">${seats.filter((_, i) => !isUpper[i])}</div>
       ${legend ? html`<p id="legend">On the cards: ${legend}</p>` : ''}`;
   }
 
@@ -107,7 +143,8 @@ export class Scenes {
       life === 'down' ? 'crashed' : life === 'still' ? 'paused' : '',
       cutFrom.size === 0 ? '' : `can't reach ${[...cutFrom.keys()].join(', ')}`,
     ].flatMap((it) => (it ? html`<p class="trouble">${it}</p>` : []));
-    if (stands) return html`${troubles}${new Html(this.#board.card(stands, old.stands))}`;
+    const view = stands && life === 'down' ? { ...stands, leads: false } : stands;
+    if (view) return html`${troubles}${new Html(this.#board.card(view, old.stands))}`;
     const values = [...fields].slice(0, this.#maxFields).map(([name, { value }]) => {
       const [text, isNew] = [shorten(value, LONGEST), value !== old.fields.get(name)?.value];
       return html`<p><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</p>`;
@@ -127,11 +164,18 @@ export class Scenes {
     });
   }
 
-  #inbox(sends: readonly Send[], extras: Extras, room: number): readonly Html[] {
+  /** Messages that read the same share an envelope. */
+  #envelopes(sends: readonly Send[], extras: Extras, look = ''): readonly Html[] {
     const names = sends.map(arrivalOf);
-    const all = sends
+    return sends
       .filter((it, i) => names.indexOf(arrivalOf(it)) === i)
-      .map((it) => this.#envelope(it, names.filter((n) => n === arrivalOf(it)).length, extras));
+      .map((it) =>
+        this.#envelope(it, names.filter((n) => n === arrivalOf(it)).length, extras, look),
+      );
+  }
+
+  #inbox(sends: readonly Send[], extras: Extras, room: number): readonly Html[] {
+    const all = this.#envelopes(sends, extras);
     if (all.length <= room) return all;
     return [
       ...all.slice(0, room),
@@ -147,7 +191,8 @@ export class Scenes {
       name.endsWith('…') ? it.startsWith(name.slice(0, -1)) : it === name;
     const step = choices.find(isIt);
     const times = count > 1 ? ` (${count}×)` : '';
-    const face = html`<b>${MAIL}${from}</b><span>${shorten(label, LONGEST)}${times}</span>`;
+    const fate = look === 'lost' ? '✗ lost, from ' : '';
+    const face = html`<b>${fate || MAIL}${from}</b><span>${shorten(label, LONGEST)}${times}</span>`;
     const mishaps = Object.entries({ lose: `lose ${step}`, copy: `a copy of ${step}` })
       .filter(([, it]) => faults.includes(it))
       .map(([word, it]) => button(it, 'fault', word));
@@ -157,7 +202,7 @@ export class Scenes {
       data-from="${from}"
       data-to="${to}"
     >
-      ${step ? button(step, 'face', face) : html`<p class="face" role="img" aria-label="${name}">${face}</p>`}
+      ${step ? button(step, 'face', face) : html`<p class="face" role="img" aria-label="${fate}${name}">${face}</p>`}
       <span class="faults">${mishaps}</span>
     </div>`;
   }
@@ -177,3 +222,5 @@ const LONGEST = 120;
 const MAX_FIELDS = 6;
 /** In front of one process, if none of them can be delivered. */
 const MAX_WAITING = 2;
+/** A tour's scene often shows the answers of three servers. */
+const MAX_WAITING_IN_SCENE = 3;

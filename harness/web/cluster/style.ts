@@ -34,7 +34,9 @@ button:hover { box-shadow: 0 0 0 2px var(--paper), 0 0 0 4px var(--own); }
 :focus-visible:not(#room) { outline: 3px solid var(--accent); outline-offset: 2px; }
 .icon { flex: none; width: 1.1em; vertical-align: -0.2em; fill: none; stroke: currentColor; stroke-width: 2.2; stroke-linejoin: round; }
 .deed, .face b { display: flex; align-items: center; gap: 0.3em; padding: 0.2em 0.4em; background: var(--own); color: var(--paper); }
-.broken { --own: var(--bad); }
+.lost span { text-decoration: line-through; text-decoration-color: var(--bad); }
+#ways .lost :not(.behind) { display: none; }
+.broken, .lost { --own: var(--bad); }
 .deed { width: 100%; margin-top: 0.3em; border-radius: 8px; }
 .mail, .faults { display: flex; align-items: center; justify-content: center; gap: 4px; max-width: 100%; }
 .mail { flex-wrap: wrap; }

@@ -15,7 +15,10 @@ export function drawSummary(summary: Summary, board: Board, most: number): strin
   const parts = summary.told(most);
   const groups = parts.filter((part): part is EventGroup => !Array.isArray(part));
   const involved = new Set(groups.flatMap(({ from, to }) => [...from, ...to]));
-  const columns = summary.data.processes.filter((id) => involved.has(id));
+  const { processes } = summary.data;
+  // From one part of a run to the next, the columns stay in place if there's room for all.
+  const hasAll = summary.isPart && processes.length <= MAX_STEADY_COLUMNS;
+  const columns = processes.filter((id) => hasAll || involved.has(id));
   const x = (id: string) => (100 * (columns.indexOf(id) + 0.5)) / columns.length;
   const lives = columns.map((id) => `<i class="life" style="left:${x(id)}%"></i>`).join('');
   const rows = parts.map((part) => {
@@ -165,6 +168,7 @@ const SPOKEN = new Set<EntryData['kind']>(['note', 'log', 'throw', 'forgot', 'fl
 const NEVER = /, \d{9,} ms$/;
 /** If the run ends sooner than this after its last mark, the summary doesn't mention that time. */
 const SOON_MS = 100;
+const MAX_STEADY_COLUMNS = 7;
 const MAX_STEPS = 5;
 const MAX_DETAILS = 4;
 /** In characters. */

@@ -30,11 +30,12 @@ export interface HandlerRun {
   after: ProcessView | undefined;
 }
 
-/** The groups of a run, up to the step of an entry. Messages that never arrive only count if a `watched` step sent them. */
+/** The groups of a run, from the entry `first` up to the step of `last`. Messages that never arrive only count if a `watched` step sent them. */
 export function groupEvents(
   { entries }: TraceData,
   last: number,
   watched: ReadonlySet<number>,
+  first = 0,
 ): readonly EventGroup[] {
   const beyond = entries.findIndex((it) => it.index > last && stepOf(it) === it.index);
   const told = beyond < 0 ? entries : entries.slice(0, beyond);
@@ -47,6 +48,7 @@ export function groupEvents(
     if (kind === 'duplicate') continue;
     const before = standings.get(process);
     if (entry.stands !== undefined) standings.set(process, entry.stands);
+    if (index < first) continue;
     const [step, own] = steps.get(stepOf(entry)) ?? [];
     if (step === undefined || own === undefined) {
       const next: HandlerRun = { first: entry, effects: [], before, after: standings.get(process) };

@@ -3,7 +3,7 @@ import { closest } from '../dom.ts';
 import { Board } from './board.ts';
 import { spoken } from './draw.ts';
 import { drawSummary } from './draw-summary.ts';
-import { MIN_GROUPS, Summary, MAX_GROUPS } from './summary.ts';
+import { MIN_GROUPS, type Span, Summary, MAX_GROUPS } from './summary.ts';
 import type { Filter } from './layout.ts';
 import { entryOf, Picture } from './picture.ts';
 import { ELEMENT_STYLE } from './style.ts';
@@ -19,6 +19,8 @@ interface Look {
   readonly scale?: number;
   /** It opens with the few events that decide, and the whole run is a click away. */
   readonly hasSummary?: boolean;
+  /** The part of the run that the summary tells. Default: all up to the last mark. */
+  readonly span?: Span | undefined;
 }
 
 /**
@@ -61,7 +63,10 @@ export class SpaceTime extends HTMLElement {
   }
 
   /** Shows a run, in the place of what was shown before. */
-  show(data: TraceData, { filter, cursor, label, scale = 1, hasSummary = false }: Look): void {
+  show(
+    data: TraceData,
+    { filter, cursor, label, scale = 1, hasSummary = false, span }: Look,
+  ): void {
     const showsPast = this.#picture?.showsPast === true;
     const [box, sheet, canvas] = [this.byId('picture'), this.byId('sheet'), this.byId('canvas')];
     box.setAttribute('aria-label', `${label}, ${HOW_TO_GO}`);
@@ -77,7 +82,7 @@ export class SpaceTime extends HTMLElement {
     this.#picture = new Picture(data, filter, cursor, frame, () => this.#moved());
     if (showsPast) this.#picture.showsPast = true;
     this.#board = new Board(data);
-    this.#summary = hasSummary ? new Summary(data, this.#picture.causes) : undefined;
+    this.#summary = hasSummary ? new Summary(data, this.#picture.causes, span) : undefined;
     this.byId('summary').setAttribute('aria-label', `${label} ${HOW_TO_READ}`);
     this.byId('whole').hidden = !hasSummary;
     this.showWhole(!hasSummary);

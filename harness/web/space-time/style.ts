@@ -159,7 +159,7 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
 #picture:focus-visible { outline-offset: -3px; }
 #sheet { position: relative; min-height: 100%; }
 #canvas { position: sticky; top: 0; display: block; font-size: 12px; }
-#controls { flex: none; display: flex; flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--rule); background: var(--panel); }
+#controls { flex: none; display: var(--controls, flex); flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--rule); background: var(--panel); }
 /* For a projector: the keys do the same as the controls. */
 #board#board { display: var(--board, block); }
 :host(.large) { --scale: 1.35; }

@@ -4,20 +4,27 @@ import { type EventGroup, groupEvents } from './event-groups.ts';
 import { isNews } from './board.ts';
 import { stepOf } from './layout.ts';
 
+/** The indexes of the first and the last entry of a part of a run. */
+export type Span = readonly [first: number, last: number];
+
 /** The few groups that decide a run, and the others between them. */
 export class Summary {
   readonly data: TraceData;
   /** The steps with a mark in them. */
   readonly watched: ReadonlySet<number>;
+  /** Whether it only tells a span of the run. */
+  readonly isPart: boolean;
   readonly #groups: readonly EventGroup[];
   /** The most important one first. */
   readonly #ranked: readonly EventGroup[];
 
-  constructor(data: TraceData, causes: Causes) {
+  constructor(data: TraceData, causes: Causes, span?: Span) {
     const { entries, marks } = data;
     this.data = data;
+    this.isPart = span !== undefined;
     this.watched = new Set(marks.map((mark) => stepOf(entries[mark] as EntryData)));
-    this.#groups = groupEvents(data, marks.at(-1) ?? entries.length, this.watched);
+    const [first, last] = span ?? [0, marks.at(-1) ?? entries.length];
+    this.#groups = groupEvents(data, last, this.watched, first);
     const weights = this.#groups.map(weigher(this, causes));
     this.#ranked = this.#groups
       .map((group, i) => ({ group, weight: (weights[i] ?? 0) + (RECENT * i) / weights.length }))

@@ -116,7 +116,7 @@ function told({ sentence, next }: FileProblem, between: string): string {
 }
 
 /** The kata's other files in the folder of an exercise or a solution, and hidden ones. */
-const OURS = /^\.|\.test\.ts$|\.(md|svg|png|json)$|^(lab|live|mistakes|also-right)\.ts$/;
+const OURS = /^\.|\.test\.ts$|\.(md|svg|png|json)$|^(lab|live|tour|mistakes|also-right)\.ts$/;
 const HEALS = 'The update takes them out, and keeps your work.';
 const FOLDER = 'is a folder. Move it away, and put your file in its place.';
 const LOCKED = (code: string | undefined) =>

@@ -239,3 +239,10 @@ export const OUTAGES = 'exercises/outages';
 /** What several exercises judge by, and what editors and package managers leave behind. */
 const NO_EXERCISE = /^(shared$|outages$|node_modules$|\.)/;
 export const EXERCISE_FOLDER = /^\d\d-/;
+
+/** The path of an exercise's `tour.ts`, if it has one. */
+export function tourFile({ folder, stub }: Exercise): string | undefined {
+  const path = join(ROOT, folder, 'tour.ts');
+  // An exercise may be called `tour` itself.
+  return path !== stub && existsSync(path) ? path : undefined;
+}

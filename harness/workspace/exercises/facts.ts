@@ -10,7 +10,7 @@ export interface Facts {
   readonly rank: number;
   /** The functions of each step. `--fix` writes them from the solution: `steps: isNewer newest, Replica.fetch`. */
   readonly steps: StepFunctions;
-  /** The guarantee whose first run shows the pattern at work, or `none`. */
+  /** The guarantee whose first run shows the pattern at work instead of a tour, or `none`. */
   readonly watch: string;
   /** The first words below the heading, in bold. In an outage, they're the symptom. */
   readonly question: string;

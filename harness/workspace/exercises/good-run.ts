@@ -1,28 +1,40 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadTour, type TourOnPage } from '../../attempt/load-tour.ts';
+import { exportsOf } from '../../attempt/load.ts';
 import { UserError } from '../../base/user-error.js';
 import { judge } from '../../engine/guarantee/judge.ts';
 import type { GoodRun } from '../../engine/story/trace-data.ts';
+import { playTour } from '../../engine/tour/play-tour.ts';
 import { ROOT } from '../system/paths.js';
 import { save } from '../system/save.ts';
-import { type Exercise, hasSolutions, numberOf } from './catalog.ts';
+import { type Exercise, hasSolutions, numberOf, tourFile } from './catalog.ts';
 import { isProject } from './curriculum.ts';
 import { declaredGuarantees } from './declared-guarantees.ts';
 import { NO_GOOD_RUN } from './facts.ts';
+import { evaluate } from './load-attempt.ts';
 import { solutionOf } from './solution.ts';
+import { testsOnPage } from './tests-on-page.ts';
 
 /**
- * Plays the guarantee that the brief names after `watch:`, or else the first one that has a short run with a message.
+ * Plays the guarantee that the brief names after `watch:`, or else the exercise's tour, or else the first guarantee that has a short run with a message.
  * Without solutions, it's the run that was recorded for the hand-out.
  *
  * @throws UserError if the brief names a guarantee that the tests lack
  */
-export async function goodRunOf(exercise: Exercise): Promise<GoodRun | undefined> {
+export async function goodRunOf(exercise: Exercise): Promise<TourOnPage | GoodRun | undefined> {
   const { watch, folder } = exercise;
   if (watch === NO_GOOD_RUN) return undefined;
   if (!hasSolutions()) return recorded(exercise);
   if (!existsSync(exercise.solution)) return undefined;
   // A half-written exercise mustn't stop a page or a hand-out. `verify` says why it doesn't load.
+  if (watch === '' && tourFile(exercise) !== undefined) {
+    const tour = await recordTour(exercise).catch(() => undefined);
+    if (tour !== undefined) return tour;
+    process.stderr.write(
+      `Left out ${folder}/tour.ts, which doesn't play. To see why: npm run verify ${numberOf(exercise)}\n`,
+    );
+  }
   const all = await declaredGuarantees(exercise, solutionOf(exercise)).catch(() => undefined);
   if (all === undefined) return undefined;
   const candidates = all.filter(({ id, kind }) => (watch ? id === watch : kind !== 'exhaustive'));
@@ -40,16 +52,38 @@ export async function goodRunOf(exercise: Exercise): Promise<GoodRun | undefined
   return undefined;
 }
 
-/** Stores a good run in a hand-out, which has no solution to play it with. */
-export function saveGoodRun(handOut: string, { folder }: Exercise, run: GoodRun): void {
-  save(join(handOut, folder, RECORDED), `${JSON.stringify(run)}\n`);
+/** Plays an exercise's tour with its solution. @throws Error if the solution doesn't get through it */
+export async function recordTour(exercise: Exercise): Promise<TourOnPage> {
+  const script = await testsOnPage(exercise, tourFile(exercise));
+  const code = solutionOf(exercise);
+  const tour = loadTour(script, exportsOf({ code, path: exercise.file }, evaluate), evaluate);
+  const recording = playTour(tour);
+  if (recording.trouble !== undefined || recording.scenes.length === 0)
+    throw new Error(
+      `The solution doesn't get through scene ${recording.scenes.length + 1} of ${exercise.folder}/tour.ts. ${recording.trouble ?? 'The script has no scene.'}`,
+    );
+  return { script, recording, solution: tour.takeOver && code };
 }
 
-function recorded({ folder }: Exercise): GoodRun | undefined {
+/** A good run as people may get it who don't have the solutions. */
+export function withoutSolution(run: TourOnPage | GoodRun): TourOnPage | GoodRun {
+  return 'script' in run ? { script: run.script, recording: run.recording } : run;
+}
+
+/** Stores a good run in a hand-out, which has no solution to play it with. */
+export function saveGoodRun(
+  handOut: string,
+  { folder }: Exercise,
+  run: TourOnPage | GoodRun,
+): void {
+  save(join(handOut, folder, RECORDED), `${JSON.stringify(withoutSolution(run))}\n`);
+}
+
+function recorded({ folder }: Exercise): TourOnPage | GoodRun | undefined {
   const path = `${folder}/${RECORDED}`;
   if (!existsSync(join(ROOT, path))) return undefined;
   try {
-    return JSON.parse(readFileSync(join(ROOT, path), 'utf8')) as GoodRun;
+    return JSON.parse(readFileSync(join(ROOT, path), 'utf8')) as TourOnPage | GoodRun;
   } catch {
     throw new UserError(`${path} is damaged.`, `git checkout -- ${path}`);
   }

@@ -1,3 +1,4 @@
+import type { TourOnPage } from '../../../attempt/load-tour.ts';
 import type { CompiledTests } from '../../../attempt/load.ts';
 import { type StepFunctions, writtenSteps } from '../../../attempt/steps.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
@@ -52,7 +53,7 @@ export interface Exercise {
   readonly bets: readonly string[];
   /** Whether `catch.html`, next to the page, has a game for it. */
   readonly hasGame?: boolean;
-  readonly goodRun?: GoodRun | undefined;
+  readonly goodRun?: TourOnPage | GoodRun | undefined;
   readonly tests: CompiledTests;
   /** A digest of the tests. A run in a link only fits those that it came from. */
   readonly version: string;

@@ -1,28 +1,24 @@
 // "Watch it work": the page of `npm run trace -- --good`, in a dialog.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { element } from '../../../web/dom.ts';
+import { isRecorded, tourPage } from '../../trace/tour-page.ts';
 import { goodRunPage } from '../../trace/trace-page.ts';
 import { isAllGreen, type State } from './state.ts';
 import { Tests } from './tests.ts';
 
-/** A project only has a run once the attempt is green. */
 export function hasGoodRun(state: State): boolean {
   const { goodRun } = state.exercise;
-  return goodRun !== undefined && (goodRun.trace !== undefined || isGreen(state));
+  return goodRun !== undefined && (isRecorded(goodRun) || isGreen(state));
 }
 
 /** Shows the attempt at work if it's green, or else the solution. `player` is the script of the trace page. */
 export async function watchGoodRun(state: State, player: string): Promise<void> {
-  const { goodRun, title } = state.exercise;
-  if (goodRun === undefined) return;
-  const own = isGreen(state) ? await ownRun(state, goodRun.id) : undefined;
-  const trace = own ?? goodRun.trace;
-  const about = { heading: title, promise: goodRun.promise, isOwn: own !== undefined };
+  const page = await pageToWatch(state, player);
   const dialog = element<HTMLDialogElement>('watching');
   // Loading another page into the same frame would add to the browser's history.
   const frame = document.createElement('iframe');
   frame.title = 'A run that works';
-  frame.srcdoc = trace ? goodRunPage(trace, about, player) : '';
+  frame.srcdoc = page ?? '';
   frame.addEventListener('load', () => {
     frame.contentWindow?.focus();
     frame.contentWindow?.addEventListener(
@@ -30,8 +26,21 @@ export async function watchGoodRun(state: State, player: string): Promise<void> 
       ({ key }) => key === 'Escape' && dialog.close(),
     );
   });
-  element('player').replaceChildren(trace ? frame : 'Your code has no short run to watch.');
+  element('player').replaceChildren(page ? frame : 'Your code has no short run to watch.');
   dialog.showModal();
+}
+
+async function pageToWatch(state: State, player: string): Promise<string | undefined> {
+  const { goodRun, title: heading, file: path } = state.exercise;
+  if (goodRun === undefined) return undefined;
+  if ('script' in goodRun) {
+    const attendee = { heading, path, own: state.text, isGreen: isGreen(state) };
+    return tourPage(goodRun, attendee, { page: player, thread: element('thread').textContent });
+  }
+  const own = isGreen(state) ? await ownRun(state, goodRun.id) : undefined;
+  const trace = own ?? goodRun.trace;
+  const about = { heading, promise: goodRun.promise, isOwn: own !== undefined };
+  return trace && goodRunPage(trace, about, player);
 }
 
 function isGreen(state: State): boolean {

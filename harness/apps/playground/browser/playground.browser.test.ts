@@ -112,7 +112,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const player = tab.frameLocator('#player iframe');
     await tab.locator('#watch').click();
     await player.getByRole('heading', { name: 'our solution at work' }).waitFor();
-    await player.locator('#where', { hasText: /^\d of/ }).waitFor();
+    await player.getByRole('button', { name: 'Take over' }).click();
+    await player.getByText('Your turn').waitFor();
     await tab.getByRole('button', { name: 'Close' }).click();
     const own = readFileSync(clock.solution, 'utf8').replaceAll(
       /(?<=this\.)time\b|time(?= = 0)/g,
@@ -124,11 +125,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.locator('#bets').waitFor();
     await tab.locator('#watch').click();
     await player.getByRole('heading', { name: 'your code at work' }).waitFor();
-    await player.getByText('myTicks').first().waitFor();
+    await player.getByRole('button', { name: 'Details' }).click();
+    await player.locator('#moment').getByText('myTicks').first().waitFor();
     await tab.close();
   });
 
-  test('briefs show their pictures and guides, and no button without a run', async () => {
+  test('briefs show their pictures and guides, and the button for their tour', async () => {
     const tab = await browser.newPage();
     await load(tab, '01');
     let guides = 0;
@@ -138,7 +140,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.evaluate(
         `Promise.all([...document.querySelectorAll('#brief img')].map((it) => it.decode()))`,
       );
-      expect(await tab.locator('#watch').isVisible(), number).toBe(number < '19');
+      expect(await tab.locator('#watch').isVisible(), number).toBe(true);
       for (const link of await tab.locator('#brief [href$="PROCESS.md"]').all()) {
         await link.dispatchEvent('click');
         await tab.getByRole('heading', { name: 'How your code runs' }).waitFor();

@@ -1,9 +1,11 @@
 // The program of the thread that judges attempts, one after the other. An infinite loop ends with it.
-// A second thread with the same program only records.
-import { Buffer } from 'buffer/index.js';
+// A second thread with the same program only records, and a third plays tours.
+import { evaluate } from '../../../attempt/in-worker.ts';
+import { playTourJob, type TourJob } from '../../../attempt/load-tour.ts';
+import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
 import { flawIn } from '../../../attempt/flaws.ts';
 import type { Link } from '../link.ts';
-import { type Attempt, type Evaluate, exportsOf, testsOf } from '../../../attempt/load.ts';
+import { type Attempt, exportsOf, testsOf } from '../../../attempt/load.ts';
 import { nameOf, place } from '../../../attempt/syntax.ts';
 import { markedIn } from '../../../engine/guarantee/attempted.ts';
 import { failureFrom } from '../../../engine/guarantee/failure.ts';
@@ -67,16 +69,10 @@ export type ThreadMessage = { readonly number: number } & (
   | { readonly kind: 'stopped' }
 );
 
-// Attempts that were written in Node use it for checksums and encodings.
-Object.assign(globalThis, { Buffer });
-
 const thread = globalThis as unknown as {
-  onmessage: (event: { readonly data: Job | Path | Replay | undefined }) => void;
-  postMessage(report: ThreadMessage | Recording | undefined): void;
+  onmessage: (event: { readonly data: Job | Path | Replay | TourJob | undefined }) => void;
+  postMessage(report: ThreadMessage | Recording | PlayedTour | undefined): void;
 };
-
-// oxlint-disable-next-line no-eval -- that's the purpose of this thread
-const evaluate: Evaluate = (script, path) => (0, eval)(`${script}\n//# sourceURL=${path}`);
 
 let latest: Job | undefined;
 /** The tests of the last job. They stay fast if they aren't loaded again. */
@@ -86,6 +82,8 @@ let loaded: { readonly path: string; readonly test: ReturnType<typeof testsOf> }
 let explored: Guarantee | undefined;
 
 thread.onmessage = async ({ data }) => {
+  if (data !== undefined && 'script' in data)
+    return thread.postMessage(await playTourJob(data, evaluate));
   if (data !== undefined && 'given' in data) {
     const recording = recordReplay(data, testOf(data.tests), telling);
     return thread.postMessage(await recording.catch(() => undefined));

@@ -1,165 +1,33 @@
+// The script of the trace page and of a tour's page.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
-import { callsAt } from '../../../web/calls-at.ts';
 import type { Cluster } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
-import { closest, element, fill } from '../../../web/dom.ts';
-import { draw, heightOf, ROW, widthOf } from '../../../web/space-time/draw.ts';
-import type { Filter } from '../../../web/space-time/layout.ts';
-import { Moments } from '../../../web/space-time/moments.ts';
-import { entryPanel, filterPanel, momentPanel } from '../../../web/space-time/panels.ts';
-import { entryOf, type Picture, typesIn } from '../../../web/space-time/picture.ts';
-import { SpaceTime } from '../../../web/space-time/space-time.ts';
-import { callRows } from '../../../web/turns.ts';
+import { element } from '../../../web/dom.ts';
+import { picture, pressInRun, run, showRun } from './run-view.ts';
+import { TourPage } from './tour.ts';
 
-const data = JSON.parse(element('data').textContent ?? '') as TraceData;
-const recording = JSON.parse(element('recording').textContent ?? '');
-const { entries, marks } = data;
-const moments = new Moments(data);
-const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
+const data = JSON.parse(element('data').textContent) as TraceData;
+const tour = document.getElementById('tour');
+if (tour === null) openTrace();
+else new TourPage(JSON.parse(tour.textContent), data).start();
 
-let isLarge = false;
-/** How much larger the picture is on a projector. */
-const LARGE = 1.35;
+function openTrace(): void {
+  const { entries, marks, turns } = data;
+  const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
+  // The page's address may name an entry: `trace.html#12`.
+  const askedFor = entries[Number(location.hash.slice(1) || -1)]?.index;
+  const extras = { sentence: element('sentence').textContent };
 
-const MAX_PRINTED_ROWS = 400;
-/** The width of a printed picture, in px. The printer scales it to the sheet. */
-const PAPER_WIDTH = 940;
-/** Leaves room for the title above the first picture on a portrait page. */
-const PAPER_HEIGHT_TO_WIDTH = 1.15;
+  document.querySelector<HTMLElement>('.turns :checked')?.focus();
+  run.addEventListener('moved', () =>
+    element<Cluster>('cluster').show(data, picture().cursor, extras),
+  );
+  showRun(data, askedFor ?? opening);
+  if (marks.includes(picture().cursor)) run.togglePast();
 
-// ── What is shown ──────────────────────────────────────────────────────────────────────────────────
-
-function chosen(): Filter {
-  const hidden = (group: string) =>
-    new Set(
-      [...element('filters').querySelectorAll<HTMLInputElement>(`input[data-${group}]`)]
-        .filter(({ checked }) => !checked)
-        .map(({ dataset }) => dataset[group] ?? ''),
-    );
-  return {
-    hiddenProcesses: hidden('process'),
-    hiddenTypes: hidden('type'),
-    disk: element<HTMLInputElement>('show-disk').checked,
-    timers: element<HTMLInputElement>('show-timers').checked,
-  };
-}
-
-/** Shows the run for a projector, or for one reader again. */
-function toggleLarge(): void {
-  isLarge = !isLarge;
-  for (const id of ['page', 'run']) element(id).classList.toggle('large', isLarge);
-  show(opening);
-}
-
-function show(cursor: number): void {
-  run.show(data, {
-    filter: chosen(),
-    cursor,
-    label: `${data.processes.length} processes, ${entries.length} entries`,
-    scale: isLarge ? LARGE : 1,
-    hasSummary: marks.length > 0 || document.getElementById('story') !== null,
+  document.addEventListener('keydown', pressInRun);
+  document.querySelector('.turns')?.addEventListener('change', ({ target }) => {
+    const turn = turns?.[Number((target as HTMLInputElement).value)];
+    if (turn !== undefined) picture().goTo(picture().layout.shownFrom(turn.to - 1, -1));
   });
 }
-
-/** Prints the whole run, or the part around the cursor if it's too long. Each sheet repeats the names. */
-function drawOnPaper(picture: Picture): void {
-  const { layout, cursor } = picture;
-  const sight = picture.sightAt(Math.max(PAPER_WIDTH, widthOf(layout.columns.length)));
-  const onSheet = Math.floor((sight.width * PAPER_HEIGHT_TO_WIDTH) / ROW);
-  const middle = Math.max(0, layout.rowOf[cursor] as number);
-  const first = Math.max(
-    0,
-    Math.min(middle - MAX_PRINTED_ROWS / 2, layout.rows.length - MAX_PRINTED_ROWS),
-  );
-  const last = Math.min(first + MAX_PRINTED_ROWS, layout.rows.length);
-  const sheets: string[] = [];
-  for (let row = first; row < last; row += onSheet) {
-    const top = heightOf(row) - heightOf(0);
-    const height = heightOf(Math.min(onSheet, last - row)) - ROW;
-    sheets.push(
-      `<svg viewBox="0 ${top} ${sight.width} ${height}">${draw(sight, top, top + height)}</svg>`,
-    );
-  }
-  element('paper').innerHTML = sheets.join('');
-}
-
-/** The entry in the page's address: 12 for `trace.html#12`. */
-function askedFor(): number | undefined {
-  const index = Number(location.hash.slice(1) || -1);
-  return entries[index]?.index;
-}
-
-function drawMoment({ causes, cursor }: Picture): void {
-  element<Cluster>('cluster').show(data, cursor, { sentence: element('sentence').textContent });
-  element('entry').innerHTML = entryPanel(data, causes, cursor);
-  const now = element('now');
-  now.innerHTML = momentPanel(data, moments.after(cursor), cursor);
-  // That would scroll the page away from the turns, or on a phone from the picture.
-  if (document.activeElement?.closest('.turns') || now.scrollHeight <= now.clientHeight) return;
-  for (const card of now.querySelectorAll('.active')) card.scrollIntoView({ block: 'nearest' });
-}
-
-function drawCode(picture: Picture): void {
-  const rows = callsAt(recording, picture).flatMap(callRows);
-  fill('ran', rows.length > 0 ? rows : 'None of your code was recorded for this event.');
-}
-
-// ── What people do ─────────────────────────────────────────────────────────────────────────────────
-
-/** Handles keys outside of the picture, so that nobody has to click it first. */
-function pressed(event: KeyboardEvent): void {
-  const { key, target } = event;
-  if (event.altKey || event.ctrlKey || event.metaKey) return;
-  if (key === 'l') return toggleLarge();
-  if (closest(event, '.turns')) return;
-  const isInPanel = closest(event, '#moment, #ran, details') !== null;
-  const page = isInPanel ? undefined : PAGES[key];
-  if (page !== undefined) run.goBy(page);
-  else if (target !== document.body && !(isInPanel && SIDEWAYS.has(key))) return;
-  else if (!run.press(key)) return;
-  event.preventDefault();
-}
-
-/** In entries. */
-const PAGES: Readonly<Record<string, number>> = { PageUp: -20, PageDown: 20 };
-/** Up and down scroll a panel. */
-const SIDEWAYS = new Set(['ArrowLeft', 'ArrowRight']);
-
-element('filters').innerHTML = filterPanel(data.processes, typesIn(data));
-
-document.querySelector<HTMLElement>('.turns :checked')?.focus();
-
-customElements.define('space-time', SpaceTime);
-const run = element<SpaceTime>('run');
-run.addEventListener('moved', () => drawMoment(run.picture as Picture));
-run.addEventListener('moved', () => drawCode(run.picture as Picture));
-show(askedFor() ?? opening);
-// It's another one after each change to the large letters and back.
-const picture = (): Picture => run.picture as Picture;
-if (marks.includes(picture().cursor)) run.togglePast();
-
-document.addEventListener('keydown', pressed);
-document.querySelector('.turns')?.addEventListener('change', ({ target }) => {
-  const turn = data.turns?.[Number((target as HTMLInputElement).value)];
-  if (turn !== undefined) picture().goTo(picture().layout.shownFrom(turn.to - 1, -1));
-});
-const moment = element('moment');
-const pointedAt = (event: Event) => entryOf(closest(event, 'button'));
-moment.addEventListener('click', (event) => {
-  run.pause();
-  picture().goTo(pointedAt(event));
-});
-for (const type of ['mouseover', 'focusin']) {
-  moment.addEventListener(type, (event) => picture().pointAt(pointedAt(event)));
-}
-for (const type of ['mouseleave', 'focusout']) {
-  moment.addEventListener(type, () => picture().pointAt(undefined));
-}
-element('filters').addEventListener('change', () => {
-  run.showWhole(true);
-  picture().show(chosen());
-});
-window.addEventListener('beforeprint', () => drawOnPaper(picture()));
-window.addEventListener('afterprint', () => {
-  element('paper').innerHTML = '';
-});

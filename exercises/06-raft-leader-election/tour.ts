@@ -1,0 +1,153 @@
+// The run of `npm run trace 06 -- --good`: an election, a leader's crash, and the next election.
+import type { Tour } from '#harness';
+import { election } from './checks/formatter.ts';
+import { type Message, RaftServer } from './raft-leader-election.ts';
+
+const servers = ['s1', 's2', 's3'];
+
+export const tour: Tour<RaftServer, Message> = {
+  // With this seed, the timeouts of our solution are far enough apart that no vote splits.
+  world: { processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer }, seed: 240 },
+  formatter: {
+    says: {
+      RequestVote: ({ term }) => `vote for me in term ${term}?`,
+      RequestVoteReply: (reply) => `${reply.voteGranted ? 'yes' : 'no'}, term ${reply.term}`,
+      AppendEntries: ({ term }) => `heartbeat, term ${term}`,
+      AppendEntriesReply: ({ term }) => `ok, term ${term}`,
+    },
+    stands(seen) {
+      const view = election.stands?.(seen);
+      // Of a server's votes, its card only has that of the current term.
+      const vote = view?.has?.find(({ place }) => view.is.endsWith(` term ${place}`));
+      const earlier = view?.is === seen.before.is ? (seen.before.also ?? '') : '';
+      return view && { ...view, also: vote ? `voted for ${vote.value}` : earlier, has: [] };
+    },
+  },
+  timers: ['election'],
+
+  script({ world, waitFor, check, seen, scene, skip, crash }) {
+    const campaign = () =>
+      waitFor('a server to ask for votes', 'send', ({ message }) => message.type === 'RequestVote');
+    const vote = () =>
+      waitFor(
+        'a server to grant its vote',
+        'send',
+        ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted,
+      );
+    const win = () => {
+      const { process: id, about } = waitFor(
+        'a candidate to win',
+        'note',
+        (it) => it.about?.['leads'],
+      );
+      const term = Number(about?.['leads']);
+      const votes = seen(
+        'deliver',
+        ({ to, message }) =>
+          to === id &&
+          message.type === 'RequestVoteReply' &&
+          message.voteGranted &&
+          message.term === term,
+      );
+      check(`${id} to get a vote before it leads`, votes.length > 0);
+      return { id, term };
+    };
+    const heartbeatAt = (id: string) => {
+      const heartbeat = waitFor(
+        `a heartbeat to reach ${id}`,
+        'deliver',
+        ({ to, message }) => to === id && message.type === 'AppendEntries',
+      );
+      const waits = seen('timer-set', ({ cause }) => cause === heartbeat.index);
+      check(`the heartbeat to restart the election timer of ${id}`, waits.length > 0);
+      return heartbeat;
+    };
+
+    const waits = servers.map((id) =>
+      waitFor(`${id} to set its election timer`, 'timer-set', ({ process }) => process === id),
+    );
+    check('the servers to draw different timeouts', new Set(waits.map(({ ms }) => ms)).size > 1);
+    scene(
+      'calm',
+      'Three servers wait for a leader. Each waits for a random time, so that they rarely campaign at once.',
+    );
+
+    const first = campaign();
+    scene(
+      'calm',
+      `${first.from} has heard of no leader in time. So it starts term ${first.message.term} as a candidate, and asks for votes.`,
+    );
+
+    const granted = vote();
+    world.runFor(0);
+    scene(
+      'calm',
+      `Each server has one vote in a term. ${granted.from} still has its vote, so it gives it to ${granted.to}.`,
+    );
+
+    const leader = win();
+    world.runFor(0);
+    scene(
+      'calm',
+      `With its own vote, ${leader.id} has a majority, and leads term ${leader.term}. Too few votes are left for a second leader.`,
+    );
+
+    const followers = servers.filter((id) => id !== leader.id);
+    for (const id of [...followers, ...followers]) heartbeatAt(id);
+    scene(
+      'calm',
+      `${leader.id} keeps sending heartbeats. Each one restarts a follower's election timer, which keeps rivals from campaigning.`,
+    );
+
+    world.runFor(20);
+    skip();
+    crash(leader.id);
+    world.runFor(100);
+    scene(
+      'fault',
+      `The leader ${leader.id} crashes. Nothing tells the others, but without new heartbeats, their election timers run down.`,
+    );
+
+    const second = campaign();
+    check('a campaign in a higher term', second.message.term > leader.term);
+    scene(
+      'recovery',
+      `${second.from} times out first, and campaigns in term ${second.message.term}. A new term gives every server a new vote.`,
+    );
+
+    const successor = win();
+    scene(
+      'recovery',
+      `Two of three servers are still a majority. So ${successor.id} wins term ${successor.term} without ${leader.id}, and the cluster has a leader again.`,
+    );
+
+    world.restart(leader.id);
+    const news = heartbeatAt(leader.id);
+    world.runFor(0);
+    const stale = seen(
+      'send',
+      ({ cause, message }) => cause === news.index && message.term < successor.term,
+    );
+    check(`${leader.id} to join term ${successor.term}`, stale.length === 0);
+    scene(
+      'recovery',
+      `${leader.id} restarts, and gets a heartbeat of term ${successor.term}. The higher term always wins, so the old leader now follows ${successor.id}.`,
+    );
+  },
+
+  takeOver: {
+    challenge: 'Try to get two leaders in one term.',
+    crashes: servers,
+    findViolation(trace) {
+      const leaders = new Map<number, string>();
+      for (const { process, about } of trace.all('note')) {
+        const { leads } = (about ?? {}) as { leads?: number };
+        if (leads === undefined) continue;
+        const rival = leaders.get(leads) ?? process;
+        if (rival !== process) return `${rival} and ${process} have both led term ${leads}.`;
+        leaders.set(leads, process);
+      }
+      return undefined;
+    },
+  },
+};

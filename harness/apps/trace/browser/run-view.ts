@@ -1,0 +1,153 @@
+// The diagram of a run, with its filter, its keys, and the panels for the event at its cursor.
+import type { TraceData } from '../../../engine/story/trace-data.ts';
+import { callsAt } from '../../../web/calls-at.ts';
+import { closest, element, fill } from '../../../web/dom.ts';
+import { draw, heightOf, ROW, widthOf } from '../../../web/space-time/draw.ts';
+import type { Filter } from '../../../web/space-time/layout.ts';
+import { Moments } from '../../../web/space-time/moments.ts';
+import { entryPanel, filterPanel, momentPanel } from '../../../web/space-time/panels.ts';
+import { entryOf, type Picture, typesIn } from '../../../web/space-time/picture.ts';
+import { SpaceTime } from '../../../web/space-time/space-time.ts';
+import type { Span } from '../../../web/space-time/summary.ts';
+import { callRows } from '../../../web/turns.ts';
+
+customElements.define('space-time', SpaceTime);
+export const run = element<SpaceTime>('run');
+/** Each call of `showRun` makes a new picture. */
+export const picture = (): Picture => run.picture as Picture;
+
+const recording = JSON.parse(element('recording').textContent ?? '');
+let moments: Moments;
+let shownLast: Parameters<typeof showRun>;
+
+let isLarge = false;
+/** How much larger the picture is on a projector. */
+const LARGE = 1.35;
+
+const MAX_PRINTED_ROWS = 400;
+/** The width of a printed picture, in px. The printer scales it to the sheet. */
+const PAPER_WIDTH = 940;
+/** Leaves room for the title above the first picture on a portrait page. */
+const PAPER_HEIGHT_TO_WIDTH = 1.15;
+
+// ── What is shown ──────────────────────────────────────────────────────────────────────────────────
+
+function chosen(): Filter {
+  const hidden = (group: string) =>
+    new Set(
+      [...element('filters').querySelectorAll<HTMLInputElement>(`input[data-${group}]`)]
+        .filter(({ checked }) => !checked)
+        .map(({ dataset }) => dataset[group] ?? ''),
+    );
+  return {
+    hiddenProcesses: hidden('process'),
+    hiddenTypes: hidden('type'),
+    disk: element<HTMLInputElement>('show-disk').checked,
+    timers: element<HTMLInputElement>('show-timers').checked,
+  };
+}
+
+/** Shows the run for a projector, or for one reader again. */
+export function toggleLarge(): void {
+  isLarge = !isLarge;
+  for (const id of ['page', 'run']) element(id).classList.toggle('large', isLarge);
+  showRun(...shownLast);
+}
+
+/** Shows a run at one of its entries. With a `span`, the summary only tells those entries. */
+export function showRun(data: TraceData, cursor: number, span?: Span): void {
+  const { entries, marks } = data;
+  if (data !== run.picture?.data) {
+    moments = new Moments(data);
+    element('filters').innerHTML = filterPanel(data.processes, typesIn(data));
+  }
+  shownLast = [data, cursor, span];
+  run.show(data, {
+    filter: chosen(),
+    cursor,
+    label: `${data.processes.length} processes, ${entries.length} entries`,
+    scale: isLarge ? LARGE : 1,
+    span,
+    hasSummary: span !== undefined || marks.length > 0 || document.getElementById('story') !== null,
+  });
+}
+
+/** Prints the whole run, or the part around the cursor if it's too long. Each sheet repeats the names. */
+function drawOnPaper(picture: Picture): void {
+  const { layout, cursor } = picture;
+  const sight = picture.sightAt(Math.max(PAPER_WIDTH, widthOf(layout.columns.length)));
+  const onSheet = Math.floor((sight.width * PAPER_HEIGHT_TO_WIDTH) / ROW);
+  const middle = Math.max(0, layout.rowOf[cursor] as number);
+  const first = Math.max(
+    0,
+    Math.min(middle - MAX_PRINTED_ROWS / 2, layout.rows.length - MAX_PRINTED_ROWS),
+  );
+  const last = Math.min(first + MAX_PRINTED_ROWS, layout.rows.length);
+  const sheets: string[] = [];
+  for (let row = first; row < last; row += onSheet) {
+    const top = heightOf(row) - heightOf(0);
+    const height = heightOf(Math.min(onSheet, last - row)) - ROW;
+    sheets.push(
+      `<svg viewBox="0 ${top} ${sight.width} ${height}">${draw(sight, top, top + height)}</svg>`,
+    );
+  }
+  element('paper').innerHTML = sheets.join('');
+}
+
+function drawMoment({ data, causes, cursor }: Picture): void {
+  element('entry').innerHTML = entryPanel(data, causes, cursor);
+  const now = element('now');
+  now.innerHTML = momentPanel(data, moments.after(cursor), cursor);
+  // That would scroll the page away from the turns, or on a phone from the picture.
+  if (document.activeElement?.closest('.turns') || now.scrollHeight <= now.clientHeight) return;
+  for (const card of now.querySelectorAll('.active')) card.scrollIntoView({ block: 'nearest' });
+}
+
+function drawCode(picture: Picture): void {
+  const rows = callsAt(recording, picture).flatMap(callRows);
+  fill('ran', rows.length > 0 ? rows : 'None of your code was recorded for this event.');
+}
+
+// ── What people do ─────────────────────────────────────────────────────────────────────────────────
+
+/** Handles keys outside of the picture, so that nobody has to click it first. */
+export function pressInRun(event: KeyboardEvent): void {
+  const { key, target } = event;
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  if (key === 'l') return toggleLarge();
+  if (closest(event, '.turns')) return;
+  const isInPanel = closest(event, '#moment, #ran, details') !== null;
+  const page = isInPanel ? undefined : PAGES[key];
+  if (page !== undefined) run.goBy(page);
+  else if (target !== document.body && !(isInPanel && SIDEWAYS.has(key))) return;
+  else if (!run.press(key)) return;
+  event.preventDefault();
+}
+
+/** In entries. */
+const PAGES: Readonly<Record<string, number>> = { PageUp: -20, PageDown: 20 };
+/** Up and down scroll a panel. */
+const SIDEWAYS = new Set(['ArrowLeft', 'ArrowRight']);
+
+run.addEventListener('moved', () => drawMoment(picture()));
+run.addEventListener('moved', () => drawCode(picture()));
+const moment = element('moment');
+const pointedAt = (event: Event) => entryOf(closest(event, 'button'));
+moment.addEventListener('click', (event) => {
+  run.pause();
+  picture().goTo(pointedAt(event));
+});
+for (const type of ['mouseover', 'focusin']) {
+  moment.addEventListener(type, (event) => picture().pointAt(pointedAt(event)));
+}
+for (const type of ['mouseleave', 'focusout']) {
+  moment.addEventListener(type, () => picture().pointAt(undefined));
+}
+element('filters').addEventListener('change', () => {
+  run.showWhole(true);
+  picture().show(chosen());
+});
+window.addEventListener('beforeprint', () => drawOnPaper(picture()));
+window.addEventListener('afterprint', () => {
+  element('paper').innerHTML = '';
+});

@@ -1,0 +1,121 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, BrowserContextOptions } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { TourOnPage } from '../../attempt/load-tour.ts';
+import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
+import { watched } from '../../dev/e2e/watched-page.ts';
+import { bundleScript } from '../../workspace/build/page-script.ts';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { recordTour } from '../../workspace/exercises/good-run.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { TOUR_THREAD, tourPage } from './tour-page.ts';
+import { TRACE_SCRIPT } from './trace-page.ts';
+
+describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
+  const raft = findExercise('06');
+  const solution = solutionOf(raft);
+  const file = join(makeTemporaryFolder('kata tour '), 'tour.html');
+  let browser: Browser;
+  let tour: TourOnPage;
+  let scripts: Parameters<typeof tourPage>[2];
+  beforeAll(async () => {
+    browser = await launchChromium();
+    tour = await recordTour(raft);
+    scripts = { page: await bundleScript(TRACE_SCRIPT), thread: await bundleScript(TOUR_THREAD) };
+  });
+  afterAll(() => browser.close());
+
+  async function open(own: string, shown = tour, options: BrowserContextOptions = {}) {
+    const attendee = { heading: raft.title, path: raft.file, own, isGreen: false };
+    writeFileSync(file, tourPage(shown, attendee, scripts));
+    const page = await browser.newPage({ reducedMotion: 'reduce', ...options });
+    const { problems } = watched(page);
+    onTestFinished(async () => {
+      await page.close();
+      expect(problems).toEqual([]);
+    });
+    await page.goto(pathToFileURL(file).href);
+    /** Presses keys, and waits after each until the worker has answered. */
+    const press = async (...keys: string[]) => {
+      for (const key of keys) {
+        await page.keyboard.press(key);
+        await page.locator('body:not([aria-busy=true])').waitFor();
+      }
+    };
+    const choose = async (name: string) => {
+      await page.getByRole('button', { name, exact: true }).focus();
+      await press('Enter');
+    };
+    return { page, press, choose, text: (selector: string) => page.innerText(selector) };
+  }
+
+  test('keys lead through the scenes, and raw fields are one key away', async () => {
+    const { page, press, text } = await open('');
+    expect(await text('#caption')).toMatch(/^1\/9 Calm Three servers/);
+    expect(await page.isVisible('#moment')).toBe(false);
+    await press('ArrowRight', 'Space', 'PageDown', 'ArrowLeft');
+    expect(await text('#caption')).toMatch(/^3\/9/);
+    await press('w');
+    expect(await text('#moment')).toContain('votedFor');
+    await press('w', 'End');
+    expect(await text('#caption')).toMatch(/^9\/9 Recovery/);
+  });
+
+  test("a scene's messages fly, but not with reduced motion", async () => {
+    const flights = `document.getElementById('next').click(), document.getElementById('cluster').shadowRoot.getAnimations().length`;
+    expect(await (await open('')).page.evaluate(flights)).toBe(0);
+    const { page } = await open('', tour, { reducedMotion: 'no-preference' });
+    expect(await page.evaluate(flights)).toBeGreaterThan(0);
+  });
+
+  test("on a phone, each scene's cluster ends above the buttons", async () => {
+    const { page, press } = await open('', tour, { viewport: { width: 390, height: 750 } });
+    for (const { caption } of tour.recording.scenes) {
+      const cluster = (await page.locator('#cluster').boundingBox())!;
+      const buttons = (await page.locator('footer').boundingBox())!;
+      expect(cluster.y + cluster.height, caption).toBeLessThanOrEqual(buttons.y);
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+      await press('ArrowRight');
+    }
+  });
+
+  test('whoever takes over can crash the leader, elect another one, and undo that', async () => {
+    const { press, choose, text } = await open('');
+    await choose('Scene 5: Calm');
+    await press('t');
+    for (const move of ['s1 crashes', 's3: election timeout', 'Run 100 ms']) await choose(move);
+    expect(await text('[data-id=s3]')).toContain('leader in term 2');
+    await press('ArrowLeft');
+    expect(await text('[data-id=s3]')).toContain('candidate in term 2');
+  });
+
+  test.each([
+    [
+      'never leads',
+      solution.replace('this.becomeLeader();', 'return;'),
+      /^4\/9 ✗ Stopped .* waiting for a candidate to win/,
+    ],
+    ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^4\/9 ✗ Stopped .*loop/],
+    ["can't be read", 'class {', /^1\/9 ✗ Stopped .*cannot be read/],
+  ])('code that %s plays as far as it gets', async (_, code, caption) => {
+    const { press, choose, text } = await open(code);
+    await choose('Run my code');
+    await press('End');
+    expect(await text('#title')).toContain('your code at work');
+    expect(await text('#caption')).toMatch(caption);
+  });
+
+  test('a recording is only taken over once the own code runs', async () => {
+    const recorded = { ...tour, solution: undefined };
+    const early = await open(unwrittenStub(raft), recorded);
+    await early.press('t');
+    expect(await early.text('#notice')).toMatch(/This is a recording.*haven't written step 1/);
+    const late = await open(solution, recorded);
+    await late.press('t');
+    expect(await late.text('header')).toMatch(/your code at work.*Your turn/s);
+  });
+});

@@ -1,0 +1,32 @@
+import { describe, expect, test } from 'vitest';
+import { tourFile } from '../../workspace/exercises/catalog.ts';
+import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
+import { solutionOf } from '../../workspace/exercises/solution.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { withMistake } from '../../workspace/runner/run-mistake.ts';
+import { ourExercises } from './asked.ts';
+import { tourWith } from './guarantees-of.ts';
+
+describe.for(ourExercises.filter(tourFile))('the tour of $id', (exercise) => {
+  test('plays to its end with each right answer', async () => {
+    const { length } = (await tourWith(exercise, solutionOf(exercise))).scenes;
+    for (const { title, code } of await rightAnswers(exercise)) {
+      const { trouble, scenes } = await tourWith(exercise, code);
+      expect.soft([trouble, scenes.length], title).toEqual([undefined, length]);
+    }
+  });
+
+  test('says that the stub is still to be written', async () => {
+    const { trouble } = await tourWith(exercise, unwrittenStub(exercise));
+    expect(trouble).toMatch(/^You haven't written/);
+  });
+
+  test('says what it was waiting for with a known mistake, and its script never throws', async () => {
+    const troubles = [];
+    for (const mistake of await knownMistakes(exercise))
+      troubles.push((await tourWith(exercise, withMistake(exercise, mistake))).trouble ?? '');
+    expect(troubles).toContainEqual(expect.stringContaining('was waiting for'));
+    expect(troubles.filter((trouble) => trouble.startsWith('The check threw'))).toEqual([]);
+  });
+});

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { Process } from '../simulator/process.ts';
+import { playTour } from './play-tour.ts';
+import type { Tour } from './tour.ts';
+
+class Player extends Process<string> {
+  hits = 0;
+
+  override start(): void {
+    if (this.id === 'anna') this.send('ben', 'ball');
+  }
+
+  receive(): void {
+    this.note(`hit ${++this.hits}`);
+  }
+}
+
+const tour: Tour = {
+  world: { processes: { anna: Player, ben: Player } },
+  script({ waitFor, scene }) {
+    waitFor('a serve', 'send');
+    scene('calm', 'Anna serves.');
+    waitFor('a hit', 'note');
+    scene('calm', 'Ben hits.');
+    waitFor('a second hit', 'note');
+    scene('calm', 'Anna hits.');
+  },
+  takeOver: { challenge: 'Try.', crashes: ['ben'], findViolation: () => undefined },
+};
+
+test("a scene whose event doesn't happen has no caption, and the tour says what it waited for", () => {
+  const { scenes, trouble } = playTour(tour);
+  expect(scenes.map(({ caption }) => caption)).toEqual(['Anna serves.', 'Ben hits.']);
+  expect(trouble).toContain('waiting for a second hit');
+});
+
+test('a scene has to be tied to an event', () => {
+  const { trouble } = playTour({ ...tour, script: ({ scene }) => scene('calm', 'All is well.') });
+  expect(trouble).toContain('The scene "All is well." is tied to no event.');
+});
+
+test('hidden events and fields are gone, and the scenes still end at their events', () => {
+  const { trace, scenes } = playTour({
+    ...tour,
+    shows: ({ kind }) => kind !== 'start',
+    hidesFields: true,
+  });
+  expect(scenes.map(({ last }) => trace.entries[last]?.kind)).toEqual(['send', 'note']);
+  expect(JSON.stringify(playTour(tour).trace)).toContain('hits');
+  expect(JSON.stringify(trace)).not.toMatch(/hits|starts/);
+});
+
+test.each([
+  ['', 1],
+  ['lose ', 0],
+  ['a copy of ', 2],
+])('after the move "%s…", a message arrives %i times', (verb, times) => {
+  const arrival = playTour(tour, { afterScenes: 1, moves: [] }).next?.moves[0]?.name;
+  const { trace, trouble } = playTour(tour, {
+    afterScenes: 1,
+    moves: [verb + arrival, 'Run 100 ms'],
+  });
+  expect(trouble).toBeUndefined();
+  expect(trace.entries.filter(({ kind }) => kind === 'deliver')).toHaveLength(times);
+});

@@ -1,0 +1,110 @@
+// Plays a tour, and returns it as plain data for a page or a picture.
+import { failureIn } from '../guarantee/failure.ts';
+import type { ProcessId } from '../simulator/process.ts';
+import { withSettings } from '../simulator/run-settings.ts';
+import { Simulation } from '../simulator/simulation.ts';
+import { withOnly } from '../story/bystanders.ts';
+import { type TraceData, traceData } from '../story/trace-data.ts';
+import { Director, type Scene, SceneMissed } from './director.ts';
+import { type Move, possibleMoves } from './moves.ts';
+import type { TakeOver, Tour } from './tour.ts';
+
+export interface PlayedTour {
+  readonly trace: TraceData;
+  /** The scenes that the code got through. */
+  readonly scenes: readonly Scene[];
+  readonly clients: readonly ProcessId[];
+  readonly timers: readonly string[];
+  /** What people can try. Undefined if they can't take this tour over. */
+  readonly challenge?: string | undefined;
+  /** Why the run ended early: what the next scene was waiting for, what the code threw, or what a detour broke. */
+  readonly trouble?: string | undefined;
+  /** After a detour: what can be done next, and where in the trace the last move began. */
+  readonly next?: { readonly moves: readonly Omit<Move, 'make'>[]; readonly since: number };
+}
+
+/** Somebody has taken over after so many scenes, and made these moves. */
+export interface Detour {
+  readonly afterScenes: number;
+  readonly moves: readonly string[];
+}
+
+/** Always returns, even if the code throws, loops or isn't written yet. */
+export function playTour(tour: Tour, detour?: Detour): PlayedTour {
+  const world = withSettings(
+    { remembers: true },
+    () => new Simulation({ maxEvents: MAX_EVENTS, ...tour.world }),
+  );
+  const trace = Object.assign(world.trace, tour.formatter);
+  const scenes: Scene[] = [];
+  const endIfTakenOver = () => {
+    if (scenes.length === detour?.afterScenes) throw new TakenOver();
+  };
+  const director = new Director(world, (scene) => {
+    scenes.push(scene);
+    endIfTakenOver();
+  });
+  let end: Pick<PlayedTour, 'trouble' | 'next'> = {};
+  const failure = failureIn('the tour', () => {
+    try {
+      world.boot();
+      endIfTakenOver();
+      tour.script(director);
+    } catch (error) {
+      if (error instanceof SceneMissed)
+        end = { trouble: `This scene was waiting for ${error.message}. That didn't happen.` };
+      else if (error instanceof TakenOver && tour.takeOver && detour)
+        end = followDetour(director, tour.takeOver, detour);
+      else throw error;
+    }
+  });
+  const played = {
+    trace: traceData(trace, []),
+    scenes,
+    clients: Object.keys(tour.world.clients ?? {}),
+    timers: tour.timers ?? [],
+    challenge: tour.takeOver?.challenge,
+    ...(failure ? { trouble: failure.sentence } : end),
+  };
+  // Whoever has taken over needs each message, to deliver it.
+  if (detour) return played;
+  const isShown = trace.events.map((event) => tour.shows?.(event) ?? true);
+  return { ...played, ...shownPart(played, isShown, tour) };
+}
+
+class TakenOver extends Error {}
+
+function followDetour(director: Director, takeOver: TakeOver, detour: Detour) {
+  // The script may have held messages back, and it isn't there to release them any more.
+  const { trace } = director.world.release();
+  let since = trace.length;
+  for (const name of detour.moves) {
+    since = trace.length;
+    const move = possibleMoves(director, takeOver).find((each) => each.name === name);
+    if (move === undefined) throw new Error(`The move "${name}" isn't possible here.`);
+    move.make();
+  }
+  const trouble = takeOver.findViolation(trace);
+  const moves = trouble === undefined ? possibleMoves(director, takeOver) : [];
+  return { trouble, next: { since, moves: moves.map(({ name, kind }) => ({ name, kind })) } };
+}
+
+/** The trace without its hidden events and fields, and the scenes with their places in that trace. */
+function shownPart({ trace, scenes }: PlayedTour, isShown: readonly boolean[], tour: Tour) {
+  const shownBefore = (index: number) => isShown.slice(0, index).filter(Boolean).length;
+  const shown = withOnly(trace, ({ index }) => isShown[index] === true);
+  const entries = tour.hidesFields
+    ? shown.entries.map(({ fields, ...entry }) => entry)
+    : shown.entries;
+  return {
+    trace: { ...shown, entries },
+    scenes: scenes.map((scene) => ({
+      ...scene,
+      first: shownBefore(scene.first),
+      last: shownBefore(scene.last + 1) - 1,
+    })),
+  };
+}
+
+/** A flood of messages ends while a page can still draw it. */
+const MAX_EVENTS = 5_000;
