@@ -73,6 +73,7 @@ const STYLE = `
 .fault, .stopped, .broken { --part: var(--bad); }
 .recovery { --part: var(--c2); }
 #notice { margin: 4px 0; color: var(--bad); font-weight: 650; }
+#cluster { --narrowest-card: 5.6em; }
 #run[data-summary] { --controls: none; }
 #chart { align-self: center; padding: 12px; }
 #chart svg { width: 100%; height: auto; }

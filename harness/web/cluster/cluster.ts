@@ -59,9 +59,11 @@ export class Cluster extends HTMLElement {
     ways.innerHTML = '';
     // Within a run it never shrinks, or the buttons below it would jump at each step.
     if (this.#width !== this.offsetWidth) this.style.minHeight = '';
+    const cards = [...this.#room.querySelectorAll('.card')];
     for (let px = Math.min(MAX_PX, Math.max(15, this.clientWidth / 40)); ; px -= 1.5) {
       this.#room.style.fontSize = `${Math.max(px, MIN_PX)}px`;
-      if (px <= MIN_PX || this.scrollHeight <= this.clientHeight) break;
+      const isTooWide = cards.some((card) => card.scrollWidth > card.clientWidth);
+      if (px <= MIN_PX || (this.scrollHeight <= this.clientHeight && !isTooWide)) break;
     }
     if (this.scrollHeight > this.clientHeight) this.style.minHeight = `${this.scrollHeight}px`;
     this.#width = this.offsetWidth;

@@ -6,7 +6,7 @@ export const CLUSTER_STYLE = `${PICTURE_STYLE}${TONES}${TOKEN_STYLE}
 :host { display: grid; grid-template-columns: minmax(0, 1fr); overflow: hidden; color: var(--ink); }
 * { box-sizing: border-box; margin: 0; }
 #room { position: relative; isolation: isolate; display: flex; flex-direction: column; gap: 0.4em; padding: 6px; line-height: 1.25; outline: 0; overflow: clip; overflow-wrap: anywhere; }
-.row { flex: 1 0 auto; display: grid; grid-template-columns: repeat(auto-fit, minmax(7em, 1fr)); gap: 0.6em; }
+.row { flex: 1 0 auto; display: grid; grid-template-columns: repeat(auto-fit, minmax(var(--narrowest-card, 7em), 1fr)); gap: 0.6em; }
 .row:empty { display: none; }
 .seat, .inbox { display: flex; flex-direction: column; align-items: center; min-width: 0; }
 .lower :is(.seat, .inbox) { flex-direction: column-reverse; }
