@@ -1,5 +1,6 @@
 // The processes of the tests: workers that want a lease, the store that has the lock, and the ledger that checks tokens.
 import { type Process, type ProcessId, StubPeer, type Simulation } from '#harness';
+import { POSTPONED_MS } from '../../shared/election/protocol.ts';
 import { Ledger, type Lock, type Message, Worker } from '../lease-fencing.ts';
 import { Store } from './store.ts';
 
@@ -61,6 +62,6 @@ export function works(ms: number) {
 /** Enough for workers that poll the lock very often. */
 const MAX_EVENTS = 50_000;
 /** Work that only ends when a script says so. */
-export const FOREVER_MS = 1e9;
+export const FOREVER_MS = POSTPONED_MS;
 export const HOUR_MS = 3_600_000;
 export const ROUND_TRIP_MS = 20;

@@ -1,11 +1,9 @@
 // The processes of the tests: the store `db` and its two clients. And the ways in which a crash can hit the store's disk.
 import { type DiskLoss, type Protocol, type Run, StubPeer, type TraceEvent } from '#harness';
+import { POSTPONED_MS } from '../../shared/election/protocol.ts';
 import { type Message, Store } from '../write-ahead-log.ts';
 import type { Past } from './state.ts';
 import { abridged, visible } from './visible.ts';
-
-/** Longer than any run. */
-const NEVER_MS = 1e9;
 
 export type LogRun<Context = unknown> = Run<Message, Past, Context>;
 export type LogProtocol = Protocol<Message, string, Past>;
@@ -64,7 +62,7 @@ class LegibleStore extends Store {
 /** A store that flushes only when the script says so. */
 export class ManualFlushStore extends LegibleStore {
   protected override setTimer(timer: string, ms: number): void {
-    super.setTimer(timer, timer === 'flush' ? NEVER_MS : ms);
+    super.setTimer(timer, timer === 'flush' ? POSTPONED_MS : ms);
   }
 }
 

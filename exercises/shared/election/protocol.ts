@@ -52,5 +52,5 @@ export function isLogBehind(log: LogTerms | undefined, other: LogTerms | undefin
 /** The longest that a leader may be silent. */
 export const LEADER_SILENCE_MS = 100;
 
-/** A schedule adds this to each wait, so that a server only campaigns when a row says so. It's longer than any run. */
-export const POSTPONED_MS = 1e9;
+// A schedule postpones each wait, so that a server only campaigns when a row says so.
+export { POSTPONED_MS } from '../../../harness/engine/simulator/postponed.ts';

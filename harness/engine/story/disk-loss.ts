@@ -6,9 +6,14 @@ type Forgot = Extract<TraceEvent, { kind: 'forgot' }>;
 /** What a crash did to a disk. The entry only has what's left, so this compares that with the writes before it. */
 export function diskLoss(forgot: Forgot, events: readonly TraceEvent[]): string {
   const keys = forgot.keys.join(', ');
-  if (forgot.left.length === 0) return `loses ${keys} from its disk`;
+  if (forgot.left.length === 0) {
+    const wasFlushed = (key: string) => valuesSinceFlush(key, forgot, events)[0] !== undefined;
+    return forgot.keys.some(wasFlushed)
+      ? `loses ${keys} from its disk`
+      : `loses unflushed writes to ${keys}`;
+  }
   const left = forgot.left[0]?.[1];
-  const values = valuesSinceFlush(forgot, events);
+  const values = valuesSinceFlush(forgot.keys[0] ?? '', forgot, events);
   // Only a crash that takes all unflushed writes hits several keys.
   if (forgot.keys.length > 1 || same(left, values[0])) return `loses unflushed writes to ${keys}`;
   if (same(left, values.at(-1))) return `keeps its writes to ${keys}`;
@@ -22,9 +27,12 @@ function same(a: unknown, b: unknown): boolean {
   return typeof a === 'object' ? show(a) === show(b) : Object.is(a, b);
 }
 
-/** The flushed value under the first key, and then the value after each write. */
-function valuesSinceFlush(forgot: Forgot, events: readonly TraceEvent[]): readonly unknown[] {
-  const [key = ''] = forgot.keys;
+/** The flushed value under a key, and then the value after each write. */
+function valuesSinceFlush(
+  key: string,
+  forgot: Forgot,
+  events: readonly TraceEvent[],
+): readonly unknown[] {
   let values: unknown[] = [undefined];
   for (const event of events.slice(0, forgot.index)) {
     if (event.process !== forgot.process) continue;

@@ -1,3 +1,4 @@
+import { isPostponed } from '../simulator/postponed.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { oneLine, wrapInto } from '../text/wrap.ts';
@@ -46,7 +47,8 @@ function timersAfter(events: readonly TraceEvent[], endMs: number): string {
   const dueMs = new Map<string, number>();
   let since = 'it started';
   for (const event of events) {
-    if (event.kind === 'timer-set') dueMs.set(event.timer, event.at + event.ms);
+    if (event.kind === 'timer-set')
+      dueMs.set(event.timer, event.at + (isPostponed(event.ms) ? Infinity : event.ms));
     if (event.kind === 'timeout' || event.kind === 'timer-cancel') {
       dueMs.delete(event.timer);
       const how = event.kind === 'timeout' ? 'ran out' : 'was cancelled';
@@ -60,13 +62,16 @@ function timersAfter(events: readonly TraceEvent[], endMs: number): string {
   if (state?.kind === 'crash') return `down since ${inMs(state.at)}`;
   const timers = [...dueMs]
     .toSorted(([, a], [, b]) => a - b)
-    .map(([name, atMs]) =>
-      atMs < endMs
-        ? `'${name}' held back by the test since ${inMs(atMs)}`
-        : `'${name}' due in ${inMs(atMs - endMs)}`,
-    );
+    .map(([name, atMs]) => `'${name}' ${whenDue(atMs, endMs)}`);
   const paused = state?.kind === 'pause' ? 'paused, ' : '';
   return paused + (timers.join(', ') || `no timer since ${since}`);
+}
+
+function whenDue(dueMs: number, nowMs: number): string {
+  if (dueMs === Infinity) return 'held back by the test';
+  return dueMs < nowMs
+    ? `held back by the test since ${inMs(dueMs)}`
+    : `due in ${inMs(dueMs - nowMs)}`;
 }
 
 function inMs(ms: number): string {

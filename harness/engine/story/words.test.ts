@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { DiskLoss } from '../simulator/disk.ts';
+import { POSTPONED_MS } from '../simulator/postponed.ts';
 import { Process } from '../simulator/process.ts';
 import { simulate } from '../faults/simulate.ts';
+import { timersAtEnd } from './timer-list.ts';
 import { words } from './words.ts';
 
 /** One run in which everything happens that can be in a trace. */
@@ -82,6 +84,45 @@ test('every kind of entry has words', () => {
     timer-set: sets timer never, 20 ms
     write: writes term: { n: 1 }"
   `);
+});
+
+test.each([
+  [
+    POSTPONED_MS + 222,
+    ', 222 ms (held back by the test)',
+    'held back by the test',
+    ', fired by the test',
+  ],
+  [POSTPONED_MS, ' (held back by the test)', 'held back by the test', ', fired by the test'],
+  [1_209_600_000, ', 1209600000 ms', 'due in 1,209,600,000 ms', ' runs out'],
+])('a timer of %d ms is told without what a test has added', (ms, set, due, fired) => {
+  class Sleeper extends Process<never> {
+    override start(): void {
+      this.setTimer('nap', ms);
+    }
+    override timeout(): void {}
+    receive(): void {}
+  }
+  const world = simulate({ processes: { a: Sleeper } }).runFor(1);
+  expect(timersAtEnd(world.trace).facts[0]?.text).toBe(`'nap' ${due}`);
+  const { trace } = world.fire('a', 'nap');
+  expect(trace.events.map((event) => words(event, trace))).toEqual([
+    'starts',
+    `sets timer nap${set}`,
+    `timer nap${fired}`,
+  ]);
+});
+
+test('a crash names the missing flush of a key that was never flushed', () => {
+  class Writer extends Process<never> {
+    override start(): void {
+      this.disk.write('y', 1);
+    }
+    receive(): void {}
+  }
+  const world = simulate({ processes: { a: Writer } }).run();
+  const { trace } = world.loseAtCrash('a', 1, 'unflushed').crash('a').restart('a');
+  expect(words(trace.all('forgot')[0]!, trace)).toBe('loses unflushed writes to y');
 });
 
 test.each<[DiskLoss, appends: string, said: string]>([

@@ -1,3 +1,4 @@
+import { isPostponed, POSTPONED_MS } from '../simulator/postponed.ts';
 import { show } from '../simulator/show.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { diskLoss } from './disk-loss.ts';
@@ -18,9 +19,9 @@ export function words(event: TraceEvent, trace?: Trace): string {
     case 'missed':
       return `${event.label}: it was down`;
     case 'timeout':
-      return trace?.timeouts?.(event.timer, event.index) ?? `timer ${event.timer} runs out`;
+      return trace?.timeouts?.(event.timer, event.index) ?? timeoutWords(event, trace);
     case 'timer-set':
-      return `sets timer ${event.timer}, ${Math.round(event.ms)} ms`;
+      return `sets timer ${event.timer}${waitWords(event.ms)}`;
     case 'timer-cancel':
       return `cancels timer ${event.timer}`;
     case 'start':
@@ -58,4 +59,18 @@ export function words(event: TraceEvent, trace?: Trace): string {
     case 'lose':
       return `${label(event.message, says)} to ${event.to} is lost: ${event.why}`;
   }
+}
+
+function timeoutWords({ timer, cause }: TraceEvent & { timer: string }, trace?: Trace): string {
+  const set = cause === undefined ? undefined : trace?.at(cause);
+  return set?.kind === 'timer-set' && isPostponed(set.ms)
+    ? `timer ${timer}, fired by the test`
+    : `timer ${timer} runs out`;
+}
+
+/** The wait that a process asked for. It's unknown if a test has replaced it instead of adding to it. */
+function waitWords(ms: number): string {
+  if (!isPostponed(ms)) return `, ${Math.round(ms)} ms`;
+  const asked = ms === POSTPONED_MS ? '' : `, ${Math.round(ms - POSTPONED_MS)} ms`;
+  return `${asked} (held back by the test)`;
 }
