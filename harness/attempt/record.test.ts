@@ -28,6 +28,7 @@ test.each([
   'let n = 0; out: for (let i = 0; i < 3; i++) for (const k of [1]) { n += k; continue out; } return n;',
   'let [a, b] = [1, 2]; [a, b] = [b, a]; if (a < b) return a; else if (b) return(b); else return 0;',
   'const a = new Set<number>(); [1, 2].forEach((n) => { a.add(n) }); return [...a].map((n) => ({ n }));',
+  'let n = 0; return[(n++, n)<(n++), typeof n==="number", n<n+1===!n, (n as number)>=++n];',
   'try { throw new Error("x") } catch (e) { return (e as Error).message }',
   'return [new Box().next(), new Box().twice(2), new Box().first];',
   'const box = new Box(); box.counted.push(1); return box.next();',
@@ -56,19 +57,34 @@ test('only the lines that ran are shown, indented, with their values', () => {
           3  const votes = new Set<string>();  // votes = Set{}
           4  for (const id of ['s1', 's3']) {
           5    votes.add(id);       // last of 2; votes = Set{'s1', 's3'} ← id 's3'
-          7  if (votes.size > 2) {            // no: votes.size 2
+          7  if (votes.size > 2) {            // false: votes.size 2
          10  return votes.size;               // returns 2"
   `);
 });
 
 test('a value is named after the call that returned it, and one of a callback is called the last', () => {
   const { shown } = ran('if ([10, 20, 30].filter((n) => n > 15).includes(10)) return;');
-  expect(shown()).toContain('no: last n 30, [10, 20, 30].filter(…).includes(…) false');
+  expect(shown()).toContain('false: last n 30, [10, 20, 30].filter(…).includes(…) false');
+});
+
+test.each([
+  ['a !== { ...a }', '!== compares objects by identity, not by their fields'],
+  ['a < { n: 2 }', '< compares objects as text'],
+  ['[10] >= [9]', '>= compares objects as text'],
+  ['a === a', undefined],
+  ['a === { n: 2 }', undefined],
+  ['a !== null', undefined],
+  ['a.n < 2', undefined],
+])('the warning for %s is: %s', (comparison, warning) => {
+  const { shown, result, original } = ran(`const a = { n: 1 };\nreturn ${comparison};`);
+  const unwrapped = shown().replaceAll(/\n +\/\//g, '');
+  expect(/\S+ compares .*/.exec(unwrapped)?.[0]).toBe(warning);
+  expect(result).toBe(original);
 });
 
 test('undefined is no variable', () => {
   const { shown } = ran('if ([1, 2].some((n) => n === undefined)) return;');
-  expect(shown()).toContain('no: last n 2, [1, 2].some(…) false');
+  expect(shown()).toContain('false: last n 2, [1, 2].some(…) false');
 });
 
 test.each(['else n = 2;', 'else if (n === 0) n = 2;', 'else {'])('%j keeps its else', (line) => {
@@ -88,24 +104,33 @@ test('tests for other types of message are left out, unless none matched', () =>
   expect(dispatch('pang')).toContain("=== 'ping'");
 });
 
-test('a second function is whole or absent, and takes no line from the first', () => {
+test('a second function is whole or only named, and takes no line from the first', () => {
   const { shown } = ran(`\nconst a = half(4);\nreturn a;}
     function half(n: number) {\nconst b = n / 2;\nreturn b;`);
   expect(shown(6)).toMatch(/ran run\(\):\n.*\n.*\n.*ran half\(n 4\):\n.*\n.*$/);
-  for (const rows of [3, 4, 5]) expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*$/);
+  for (const rows of [4, 5])
+    expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*\n +Also read lines 6 to 7: .*half\(n 4\)$/);
+  expect(shown(3)).toMatch(/ran run\(\):\n.*\n.*$/);
+});
+
+test('without room, the plain statements of a second function share a row', () => {
+  const { shown } = ran(`\nreturn sum();}
+    function sum() {\nconst a = 1;\nconst b = 2;\nif (a) return a + b;`);
+  expect(shown(5)).toMatch(/5 {2}const a = 1; {3}6 const b = 2;\n +7 {2}if .*true/);
+  expect(shown(6)).toMatch(/const a = 1;\n +6 {2}const b = 2;/);
 });
 
 test('a function that is higher than the room keeps its end, and says so', () => {
   const { shown } = ran(COUNTING);
-  expect(shown(3)).toMatch(/3 earlier lines not shown:\n.*no: votes.size 2\n.*$/);
+  expect(shown(3)).toMatch(/3 earlier lines not shown:\n.*false: votes.size 2\n.*$/);
   expect(shown(1)).toBe('');
 });
 
 test.each([
-  ['n === 5', 'yes only in pass 1 of 3: n 5'],
-  ['n < 7', 'yes 2 of 3 times, in pass 2: n 6'],
-  ['n > 0', 'yes 3 of 3 times, in pass 3: n 7'],
-  ['n < 0', 'no 3 of 3 times, in pass 3: n 7'],
+  ['n === 5', 'true only in pass 1 of 3: n 5'],
+  ['n < 7', 'true 2 of 3 times, in pass 2: n 6'],
+  ['n > 0', 'true 3 of 3 times, in pass 3: n 7'],
+  ['n < 0', 'false 3 of 3 times, in pass 3: n 7'],
 ])('in a loop, the answer to %s covers all passes', (condition, said) => {
   for (const gap of ['\n', ' ']) {
     const { shown } = ran(`for (const n of [5, 6, 7])${gap}if (${condition}) continue;\n`);

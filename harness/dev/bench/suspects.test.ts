@@ -9,12 +9,36 @@ test.each([
   ['that sent the marked message', '02', 'uses the clock as a version', 'store'],
   ['that wrote to the disk before a restart', '02', 'does not flush', 'fetch store'],
   ['that set what was read', '06', 'keeps its vote in the next term', 'handleRequestVote seeTerm'],
+  ['that called it', '02', 'chooses a version each time it has R replies', 'store onFetched'],
+  ['of an earlier mark', '06', "doesn't vote for itself", 'handleRequestVote onElectionTimeout'],
+  ['that left a change unsaved', '06', "doesn't save a higher term", 'handleRequestVote seeTerm'],
   ['that handled a marked arrival', '20', 'installs every copy', 'onInstall'],
 ])('the window shows the function %s', async (_, number, title, first) => {
   const exercise = findExercise(number);
   const { screen, found } = await shownOf(exercise, await findMistake(exercise, title));
   expect(screen.match(/(?<= ms ran )\w+/g)?.join(' ')).toMatch(new RegExp(`^${first}`));
   expect(screen).not.toContain('not shown');
+  expect(found).toBe('at once');
+});
+
+test.each([
+  ['raise', ''],
+  ['save', 'this.promised = ballot;'],
+])("if a vote doesn't %s the promise, the window shows onAccept", async (_, raise) => {
+  const exercise = findExercise('05');
+  const [onAccept] = /^  onAccept\(.*?^  }/ms.exec(solutionOf(exercise))!;
+  const own = `onAccept(ballot, value, from) {
+    if (compare(ballot, this.promised) < 0) return;
+    ${raise}
+    this.accepted = { ballot, value };
+    this.disk.write('accepted', this.accepted);
+    this.disk.flush();
+    this.send(from, { type: 'accepted', ballot, value });
+  }`;
+  const [known] = await knownMistakes(exercise);
+  const breaks = raise ? 'restart' : 'late-accept';
+  const { screen, found } = await shownOf(exercise, { ...known!, breaks, edit: [[onAccept, own]] });
+  expect(screen).toContain('ran onAccept');
   expect(found).toBe('at once');
 });
 

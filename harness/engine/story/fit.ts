@@ -11,7 +11,7 @@ export interface Room {
 
 /** The code for below a story's sentence. It takes the place of what changed. */
 export interface Code {
-  /** The rows that its first function needs without values: with all its branches, and then with less. */
+  /** The rows that it needs without values: for its first two calls, and then for less. */
   readonly bare: readonly number[];
   /** The rows that its first function needs with all values. */
   readonly annotated: number;
@@ -34,7 +34,7 @@ export function fitStory(story: string, room: Room, code?: Code): string[] {
   const [title = [], sentence = [], ...all] = story.split('\n\n').map((it) => it.split('\n'));
   const turns = hasTurnList(all[0]?.join('\n') ?? '') ? (all.shift() as string[]) : [];
   const timers = isTimerList(all[0] ?? []) ? (all.shift() as string[]) : [];
-  const rest = all.filter(([first = '']) => code === undefined || !CHANGED.test(first));
+  const rest = all.filter((lines) => code === undefined || !tellsChanges(lines));
   const said = [widened(title, room.columns), widened(sentence, room.columns)];
   const top = [...said, turns, timers];
   const spare = (paragraphs: readonly (readonly string[])[]) =>
@@ -90,6 +90,11 @@ export function fitStory(story: string, room: Room, code?: Code): string[] {
 export function eventsLeftOut(story: string): number {
   if (CYCLE.test(story) || hasTurnList(story)) return 0;
   return story.split('\n').reduce((sum, line) => sum + Number(COUNTS.exec(line)?.[1] ?? 0), 0);
+}
+
+/** Whether a paragraph says which fields have changed. A line break may fall in the middle of those words. */
+function tellsChanges([first = '', second = '']: readonly string[]): boolean {
+  return CHANGED.test(`${first} ${second.trimStart()}`);
 }
 
 /** The latest restart of each process, from rows that go back in time. */
@@ -156,7 +161,7 @@ const CYCLE = /^ +From \d+ ms on, this repeated /m;
 const SCHEDULE = /^ +Counterexample, /;
 const CHART = /^ {3}\S.* [\d,]+ \|/;
 const BEGINS_ROW = /^ {2}[ ✗] +\d+ {2}|^ {3}(Look here: at|At) \d+ ms (?!this changed)/;
-const LOSES_DATA = / loses .* from its disk/;
+const LOSES_DATA = / loses (unflushed|.* from its disk)/;
 const MARKED = /^ {2}✗|^ {3}Look here:/;
 const COUNTS = /^ +… (\d+) (?:earlier|other) events?$/;
 /** So many rows of the run matter more than the list of faults. */

@@ -7,9 +7,12 @@ export interface AnnotatedLine {
   readonly line: number;
   /** Its statement in one line, indented as in its function. */
   readonly code: string;
-  /** `no: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
+  /** `false: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
   readonly values: string;
 }
+
+/** The values of a line that only ran after its process had crashed. */
+export const NOT_REACHED = 'not reached: it had crashed';
 
 export function annotated({ statements, site: owner }: Call): readonly AnnotatedLine[] {
   const known = new Set<string>();
@@ -44,7 +47,7 @@ export function annotated({ statements, site: owner }: Call): readonly Annotated
 
 /** Whether a line tested for one type of message, say, and another line found the type that it was. */
 function isPassedOver(line: AnnotatedLine, other: AnnotatedLine): boolean {
-  if (!/^no\b[^;]*$/.test(line.values) || !/^yes\b/.test(other.values)) return false;
+  if (!/^false\b[^;]*$/.test(line.values) || !/^true\b/.test(other.values)) return false;
   const [missed, matched] = [DISPATCH.exec(line.code), DISPATCH.exec(other.code)];
   return missed?.[1] === matched?.[1] && missed?.[2] !== matched?.[2];
 }
@@ -54,7 +57,7 @@ const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?
 /** Only a condition repeats what's `known` from the arguments and the lines above. */
 function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>): string {
   const statement = latest.held?.last ?? latest;
-  if (statement.isAfterCrash) return 'not reached: it had crashed';
+  if (statement.isAfterCrash) return NOT_REACHED;
   const all = [...statement.values].map(([probe, value]) => {
     // `undefined` and `Infinity` are names, too.
     const last = statement.repeated.has(probe) && probe.text !== value ? 'last ' : '';
@@ -79,7 +82,9 @@ function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>
   const parts = [results, [...new Set(reads)]].map((each) => each.join(', '));
   const isOneOfMany = (latest.held ?? latest).times > 1;
   const colon = isOneOfMany ? `, in pass ${statement.times}: ` : ': ';
-  return parts.filter(Boolean).join(isTest ? colon : ' ← ');
+  const warnings = all.filter(({ role }) => role === 'compares').map(({ value }) => value);
+  const said = parts.filter(Boolean).join(isTest ? colon : ' ← ');
+  return [said, ...new Set(warnings)].filter(Boolean).join('; ');
 }
 
 function isCondition({ values }: Statement): boolean {
@@ -88,10 +93,10 @@ function isCondition({ values }: Statement): boolean {
 
 /** Whether a condition held. In a loop, the answer covers all passes. */
 function answerOf({ times, held }: Statement): string {
-  if (times === 1) return held ? 'yes' : 'no';
-  if (held === undefined) return `no ${times} of ${times} times`;
-  if (held.times === 1) return `yes only in pass ${held.last.times} of ${times}`;
-  return `yes ${held.times} of ${times} times`;
+  if (times === 1) return held ? 'true' : 'false';
+  if (held === undefined) return `false ${times} of ${times} times`;
+  if (held.times === 1) return `true only in pass ${held.last.times} of ${times}`;
+  return `true ${held.times} of ${times} times`;
 }
 
 /** An expression in short. `this.` only stays if a variable has the same name. */

@@ -1,7 +1,8 @@
 import { plural } from '../../text/plural.ts';
 import { shorten, wrapInto } from '../../text/wrap.ts';
 import { fitStory, type Room } from '../fit.ts';
-import type { AnnotatedLine } from './annotated.ts';
+import { type AnnotatedLine, NOT_REACHED } from './annotated.ts';
+import { hasComparisonWarning } from './comparison.ts';
 import type { RecordedCall, Recording } from './recording.ts';
 
 /** As much of a story as fits, with the suspects below its sentence. */
@@ -13,11 +14,11 @@ export function withSuspects(
   const { suspects = [] } = recording ?? {};
   const [first] = suspects;
   if (first === undefined) return fitStory(story, room);
-  const branch = otherBranchIn(suspects);
+  const [, second] = suspects;
   const bare = bareHeight(first, room);
-  const both = bare + (branch ? bareHeight(branch, room) : 0);
+  const both = bare + (second ? packedHeight(second, room) : 0);
   return fitStory(story, room, {
-    bare: branch ? [both, bare + 1, bare] : [bare],
+    bare: otherBranchIn(suspects) ? [both, bare + 1, bare] : [both, bare],
     annotated: Math.max(both, callRows(first, { ...room, rows: Infinity }).length),
     lines: (rows) => listing(suspects, { ...room, rows }),
   });
@@ -25,26 +26,62 @@ export function withSuspects(
 
 /**
  * Calls with their lines and values. The first gets all the room that its code needs. Each other is whole, or left out.
- * Another branch of the first function may as well have the bug, so without room it's at least named.
+ * Values that need rows of their own get what's left, because they don't help if the faulty function is missing.
+ * The second call may as well have the bug, so without room it's at least named.
  */
 export function listing(calls: readonly RecordedCall[], room: Room): readonly string[] {
   const [first, ...others] = calls;
   if (first === undefined) return [];
-  const spare = room.rows - bareHeight(first, room);
+  let spare = room.rows - bareHeight(first, room);
   if (spare <= 0) return callRows(first, room);
-  const branch = otherBranchIn(calls);
-  const reserved = branch ? bareHeight(branch, room) : 0;
-  if (branch && reserved > spare)
-    return [
-      ...callRows(first, { ...room, rows: room.rows - 1 }),
-      shorten(mentionOf(branch, first), room.columns - 1),
-    ];
-  const rows = [...callRows(first, { ...room, rows: room.rows - reserved })];
-  for (const call of others) {
-    const left = room.rows - rows.length;
-    if (bareHeight(call, room) <= left) rows.push(...callRows(call, { ...room, rows: left }));
+  const [second] = others;
+  const mention = second && packedHeight(second, room) > spare ? mentionOf(second, first) : [];
+  spare -= mention.length;
+  const heights = new Map([[first, bareHeight(first, room)]]);
+  const grow = (call: RecordedCall, height: number) => {
+    const more = height - (heights.get(call) ?? 0);
+    if (more > spare) return;
+    heights.set(call, height);
+    spare -= more;
+  };
+  const addValues = (call: RecordedCall) => {
+    const rows = (heights.get(call) ?? 0) + spare;
+    if (rows >= bareHeight(call, room)) grow(call, callRows(call, { ...room, rows }).length);
+  };
+  for (const call of others.slice(0, BEFORE_VALUES)) grow(call, packedHeight(call, room));
+  addValues(first);
+  for (const call of others.slice(BEFORE_VALUES)) grow(call, packedHeight(call, room));
+  for (const call of others) if (heights.has(call)) grow(call, bareHeight(call, room));
+  for (const call of heights.keys()) addValues(call);
+  const listed = [...heights].flatMap(([call, rows]) =>
+    callRows(rows < bareHeight(call, room) ? packed(call, room) : call, { ...room, rows }),
+  );
+  return [...listed, ...mention.map((row) => shorten(row, room.columns - 1))];
+}
+
+/** A call in fewer rows: neighbouring statements that don't branch share a row, each with its number and without values. */
+function packed(call: RecordedCall, { columns }: Room): RecordedCall {
+  const lines: AnnotatedLine[] = [];
+  for (const next of call.lines) {
+    const last = lines.at(-1);
+    const code = `${last?.code}   ${next.line} ${next.code.trimStart()}`;
+    const both = last && mayShareRow(last, next) && { line: last.line, code, values: '' };
+    if (both && codeRows(both, columns).length === 1) lines.splice(-1, 1, both);
+    else lines.push(next);
   }
-  return rows;
+  return { ...call, lines };
+}
+
+function mayShareRow(a: AnnotatedLine, b: AnnotatedLine): boolean {
+  const isPlain = ({ code, values }: AnnotatedLine) =>
+    !/\b(if|else|for|while|switch|return)\b/.test(code) &&
+    values !== NOT_REACHED &&
+    !hasComparisonWarning(values);
+  return isPlain(a) && isPlain(b) && a.code.search(/\S/) === b.code.search(/\S/);
+}
+
+function packedHeight(call: RecordedCall, room: Room): number {
+  return bareHeight(packed(call, room), room);
 }
 
 /** The second call, if it ran other lines of the first one's function. */
@@ -60,15 +97,17 @@ function linesBeyond({ lines }: RecordedCall, shown: RecordedCall): readonly num
     .filter((line) => shown.lines.every((it) => it.line !== line));
 }
 
-function mentionOf(branch: RecordedCall, shown: RecordedCall): string {
-  const [from, ...rest] = linesBeyond(branch, shown);
+/** The row that names a call for which there's no room. A call without lines of its own gets none. */
+function mentionOf(call: RecordedCall, shown: RecordedCall): readonly string[] {
+  const [from, ...rest] = linesBeyond(call, shown);
+  if (from === undefined) return [];
   const span = rest.length > 0 ? `lines ${from} to ${rest.at(-1)}` : `line ${from}`;
-  return `   Also read ${span}: ${branch.title}`;
+  return [`   Also read ${span}: ${call.title}`];
 }
 
-/** The rows of a call's title and code, if no values stand below their line. */
+/** The rows of a call's title and code, if only warnings stand below their line. */
 function bareHeight({ lines }: RecordedCall, { columns }: Room): number {
-  return 1 + lines.flatMap((line) => codeRows(line, columns)).length;
+  return 1 + lines.flatMap((line) => annotatedRows(line, columns, 'shortened')).length;
 }
 
 /** The first call, and the next ones as long as all of them fit whole. */
@@ -118,10 +157,12 @@ function annotatedRows(
     (it) => `${' '.repeat(at)}  // ${it}`,
   );
   if (left.length + right.length < columns) return [...rows, left.padEnd(at) + right];
-  if (long === 'below') return [...rows, left, ...below];
-  return [...rows, left.length + '  // yes…'.length < columns ? left + right : left];
+  if (long === 'below' || hasComparisonWarning(values)) return [...rows, left, ...below];
+  return [...rows, left.length + '  // false…'.length < columns ? left + right : left];
 }
 
+/** So many other calls get their rows before the first call's long values do. */
+const BEFORE_VALUES = 2;
 /** In rows: enough for a message with ten fields. */
 const MAX_STATEMENT = 4;
 const GUTTER = 9;

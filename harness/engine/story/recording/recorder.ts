@@ -4,11 +4,20 @@ import { running } from '../../simulator/running.ts';
 import { STEPS, type Trace } from '../../simulator/trace.ts';
 import { highlightsIn } from '../highlights.ts';
 import { isToldInTurn } from '../turn-data.ts';
+import { comparisonWarning } from './comparison.ts';
 import { preview } from './preview.ts';
 
 /** A place in an attempt that has a probe (harness/attempt/probes.ts). */
 export interface Site {
-  readonly role: 'function' | 'statement' | 'tests' | 'returns' | 'reads' | 'sets' | 'was';
+  readonly role:
+    | 'function'
+    | 'statement'
+    | 'tests'
+    | 'returns'
+    | 'reads'
+    | 'sets'
+    | 'was'
+    | 'compares';
   readonly line: number;
   /** The blanks at the start of that line. */
   readonly indent: number;
@@ -156,10 +165,19 @@ export class Recorder {
     return value;
   }
 
-  /** Keeps a collection that's about to change. Reading it a second time could call a getter. */
+  /** Keeps a collection that's about to change, or a comparison's left side. Reading it a second time could call a getter. */
   watch<Value>(site: number, value: Value): Value {
     this.#watched.set(site, value);
     return value;
+  }
+
+  /** Takes the right side of a comparison. The text of its site is the operator. */
+  compared<Value>(index: number, right: Value): Value {
+    const statement = this.#stack.at(-1)?.statement;
+    const site = this.sites[index] as Site;
+    const warning = statement && comparisonWarning(site.text, this.#watched.get(index), right);
+    if (warning) statement.values.set(site, warning);
+    return right;
   }
 
   changed(site: number): void {

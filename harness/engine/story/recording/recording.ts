@@ -4,8 +4,9 @@ import type { Row } from '../folding.ts';
 import { highlightsIn } from '../highlights.ts';
 import { type TurnData, turnData } from '../turn-data.ts';
 import { annotated, type AnnotatedLine } from './annotated.ts';
+import { chainOf } from './calls.ts';
 import type { Call, Site } from './recorder.ts';
-import { chainOf, type Run, suspectsAmong } from './suspects.ts';
+import { type Run, suspectsAmong } from './suspects.ts';
 
 /** An attempt as it ran in a counterexample, as plain data. */
 export interface Recording {

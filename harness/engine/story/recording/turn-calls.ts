@@ -34,4 +34,4 @@ function isGetter({ lines }: RecordedCall): boolean {
 }
 
 /** The result of a line's condition, as `annotated` writes it. */
-const BRANCH = /(?:^|; )(yes|no)\b/;
+const BRANCH = /(?:^|; )(true|false)\b/;

@@ -1,0 +1,22 @@
+import { preview } from './preview.ts';
+
+/** Says why a comparison of objects doesn't do what it looks like. Undefined if its result is no surprise. */
+export function comparisonWarning(operator: string, a: unknown, b: unknown): string | undefined {
+  if (/^[<>]/.test(operator))
+    return isPlainData(a) || isPlainData(b) ? `${operator} ${COMPARES} as text` : undefined;
+  const areCopies = isPlainData(a) && isPlainData(b) && a !== b && preview(a) === preview(b);
+  return areCopies ? `${operator} ${COMPARES} by identity, not by their fields` : undefined;
+}
+
+/** Whether the values of an annotated line include a `comparisonWarning`. */
+export function hasComparisonWarning(values: string): boolean {
+  return values.includes(COMPARES);
+}
+
+/** An instance of a class doesn't count, because it may define its own order, as a `Date` does. */
+function isPlainData(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+}
+
+const COMPARES = 'compares objects';
