@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { copyCheckout } from './copied-checkout.ts';
+import { hasTmux, terminal } from './terminal.ts';
 
 // Does what "Your first property test" says.
 
@@ -15,15 +16,28 @@ function tested(text: string) {
   return kata.told(...command.split(' '), '--from', 'solutions');
 }
 
-test('it finds the bug in a green answer, and shows the assertion and the run', () => {
+test('it finds the bug in a green answer, and shows the assertion and the whole run', () => {
   const line = code.split('\n').findIndex((each) => each.includes('expect(')) + 1;
   const { said, exitCode } = tested(code);
   expect(said).toMatch(
     new RegExp(
-      `bob's second read.*Counterexample.*mine\\.test\\.ts:${line} .*gets 'new'.*gets null`,
+      `bob's second read.*Counterexample.*mine\\.test\\.ts:${line} .*writes x.*×.*gets 'new'.*gets null`,
     ),
   );
+  expect(said).not.toContain('earlier event');
   expect(exitCode).toBe(1);
+});
+
+test.skipIf(!hasTmux)("a window of 100 by 30 doesn't fold Alice's write away", async () => {
+  writeFileSync(join(kata.root, 'exercises/02-quorum-reads/mine.test.ts'), code);
+  const window = terminal(`npm ${command} -- --from solutions`, {
+    columns: 100,
+    rows: 30,
+    cwd: kata.root,
+  });
+  onTestFinished(() => window.close());
+  await window.says('it ended with 1');
+  expect(window.shown()).toContain('writes x');
 });
 
 test.each([

@@ -88,7 +88,9 @@ export function report(finding: Finding, telling: Telling = {}): string {
     const before = cycle === undefined ? changes : wrap(repeating(cycle), width - 3);
     if (before.length > 0) paragraphs.push(before.map(indent));
     const lines = paragraphs.reduce((sum, { length }) => sum + length + 1, 0);
-    const height = Math.min(MAX_DIAGRAM, HEIGHT - lines);
+    // A failed assertion marks no event, so the start of its run may matter as much as the end.
+    const isUnmarked = how === 'violated' && marks.length === 0;
+    const height = Math.min(isUnmarked ? Infinity : MAX_DIAGRAM, HEIGHT - lines);
     if (turns.length === 0 || height >= MIN_DIAGRAM)
       paragraphs.push(
         plain || width < WIDTH
