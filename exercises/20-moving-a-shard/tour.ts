@@ -1,0 +1,109 @@
+// The run of `npm run trace 20 -- --good`: a shard moves while clients write to it, and each write counts once.
+import { type Process, says, type Tour } from '#harness';
+import { cluster, type Controller } from './checks/cluster.ts';
+import { formatter } from './checks/formatter.ts';
+import { type Message, Server } from './moving-a-shard.ts';
+
+export const tour: Tour<Process<never>, Message> = {
+  // In this order, blue is drawn in blue.
+  world: { ...cluster(2), processes: { blue: Server, red: Server } },
+  formatter: {
+    ...formatter,
+    stands(seen) {
+      const { sent, got, to } = seen;
+      if (sent?.type === 'request') return { is: `waits for ${to}` };
+      if (got?.type === 'reply') return { is: `got ${got.value} apples` };
+      if (got?.type === 'wrong-server') return { is: 'was turned away' };
+      if (sent?.type === 'freeze') return { is: `moves ${sent.shard}` };
+      if (got?.type === 'dropped') return { is: `has moved ${got.shard}` };
+      return formatter.stands?.(seen);
+    },
+  },
+
+  script({ world, waitFor, scene, lose }) {
+    const adds = (client: string, server: string, seq: number, amount: number) =>
+      says(world, client, server, { type: 'request', seq, key: 'apples', amount });
+    const reply = (kind: 'send' | 'deliver', client: string, value: number) =>
+      waitFor(
+        `the reply ${value} for ${client}`,
+        kind,
+        ({ to, message }) => to === client && message.type === 'reply' && message.value === value,
+      );
+    const sends = (id: string, type: Message['type']) =>
+      waitFor(
+        `${id} to send ${type}`,
+        'send',
+        ({ from, message }) => from === id && message.type === type,
+      );
+
+    adds('alice', 'red', 1, 5);
+    reply('deliver', 'alice', 5);
+    scene(
+      'calm',
+      'Alice adds 5 to the counter apples. That key belongs to shard A, so the server that serves A, red, answers her.',
+    );
+
+    adds('alice', 'red', 2, 3);
+    reply('send', 'alice', 8);
+    lose('a reply for alice', ({ to }) => to === 'alice');
+    scene(
+      'fault',
+      "Alice adds 3 more. red counts 8, but its reply is lost. She can't tell whether her write counted, so she'll have to retry.",
+    );
+
+    world.call('controller', 'moves A to blue', (controller) =>
+      (controller as Controller).begin(1, 'A', 'blue'),
+    );
+    sends('red', 'frozen');
+    adds('bob', 'red', 1, 1);
+    scene(
+      'fault',
+      "Just now, the controller moves A to blue. red freezes A, and hands over a copy. Bob's write comes too late for that copy.",
+    );
+
+    sends('red', 'wrong-server');
+    const install = sends('controller', 'install');
+    scene(
+      'recovery',
+      'A is frozen, so red turns Bob away. If it confirmed his write, that would be missing from the copy that goes to blue.',
+    );
+
+    sends('blue', 'installed');
+    waitFor('red to confirm the drop', 'deliver', ({ message }) => message.type === 'dropped');
+    scene(
+      'recovery',
+      'blue installs A, and confirms that. Only then is red told to drop its copy, so that one server always has the data.',
+    );
+
+    adds('alice', 'blue', 2, 3);
+    reply('send', 'alice', 8);
+    scene(
+      'recovery',
+      'Alice retries her 3 at blue. It recognizes a request that red has counted, so its reply is 8, and not 11.',
+    );
+
+    adds('bob', 'blue', 1, 1);
+    reply('deliver', 'bob', 9);
+    scene(
+      'recovery',
+      'Bob retries at blue, too. red never counted his write, so blue does, and there are 9 apples.',
+    );
+
+    world.call('controller', 'repeats its install', (controller) =>
+      (controller as Controller)['send']('blue', install.message),
+    );
+    sends('controller', 'install');
+    scene(
+      'fault',
+      "A late copy of the install turns up. It still has 8 apples, so it could wipe out Bob's confirmed write.",
+    );
+
+    waitFor('the copy to reach blue', 'deliver', ({ to }) => to === 'blue');
+    adds('alice', 'blue', 3, 1);
+    reply('deliver', 'alice', 10);
+    scene(
+      'recovery',
+      'blue has had that move already, so it keeps its data. Alice adds 1, and gets 10: each write has survived, and counts once.',
+    );
+  },
+};
