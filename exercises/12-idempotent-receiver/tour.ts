@@ -1,0 +1,104 @@
+// The run of `npm run trace 12 -- --good`: Alice gets no receipt and pays again, and her payment counts once.
+import { show, type Tour } from '#harness';
+import { askingCall, cluster } from './checks/cluster.ts';
+import type { Client, Log, Message, Server } from './checks/server.ts';
+
+export const tour: Tour<Server | Log | Client, Message> = {
+  world: cluster(['s1', 's2'], ['alice']),
+  formatter: {
+    says: {
+      request: ({ seq, command }) => `request ${seq}: add ${command}`,
+      append: ({ client, seq }) => `log ${client}'s request ${seq}`,
+      read: ({ after }) => `what's after entry ${after}?`,
+      entry: ({ request: { client, seq, command } }) =>
+        `${client}'s request ${seq}: add ${command}`,
+      reply: ({ seq, reply }) => `reply to request ${seq}: ${reply}`,
+    },
+    stands({ sent, got, noted, before: { has = [] } }) {
+      if ('balance' in noted) return { is: `balance ${show(noted['balance'])}` };
+      if (sent?.type === 'request') return { is: `waits for reply ${sent.seq}` };
+      if (got?.type === 'reply') return { is: `was told: balance ${got.reply}` };
+      if (got?.type !== 'append') return undefined;
+      return { is: '', has: [...has, { place: has.length + 1, value: `request ${got.seq}` }] };
+    },
+    legend: "the log's entries",
+  },
+
+  script({ world, waitFor, scene, crash, lose }) {
+    const pay = (server: string, seq: number) =>
+      world.call('alice', ...askingCall(server, seq, 10));
+    const isSent = (type: Message['type']) =>
+      waitFor(`the next ${type}`, 'send', ({ message }) => message.type === type);
+    const handles = (id: string, entry: number, balance: number) =>
+      waitFor(
+        `${id} to have a balance of ${balance} after entry ${entry}`,
+        'note',
+        ({ process, about }) =>
+          process === id && about?.['n'] === entry && about['balance'] === balance,
+      );
+    const isTold = (balance: number) =>
+      waitFor(
+        `alice to get the reply ${balance}`,
+        'deliver',
+        ({ message }) => message.type === 'reply' && message.reply === balance,
+      );
+
+    pay('s1', 1);
+    isSent('request');
+    scene(
+      'calm',
+      'Alice asks s1 to add 10 to an empty account. She numbers her request, so that servers can recognise it if it comes again.',
+    );
+
+    isSent('entry');
+    scene(
+      'calm',
+      's1 puts the request into the log first. That way, both servers get the same requests in the same order.',
+    );
+
+    handles('s1', 1, 10);
+    handles('s2', 1, 10);
+    scene(
+      'calm',
+      'Each server adds 10 to its own copy of the account. Alice has asked s1, so s1 sends the reply.',
+    );
+
+    lose('s1 to reply', ({ to }) => to === 'alice');
+    crash('s1');
+    scene(
+      'fault',
+      'The reply is lost, and s1 crashes. The payment has counted, but to Alice, it looks just as if it had never arrived.',
+    );
+
+    world.runFor(200);
+    pay('s2', 1);
+    isSent('entry');
+    scene(
+      'fault',
+      'So she asks s2, with the same number. Now the log has request 1 twice. A server that carries out every entry would end at 20.',
+    );
+
+    handles('s2', 2, 10);
+    isTold(10);
+    scene(
+      'recovery',
+      "But s2 remembers Alice's request 1. It adds nothing, and only repeats the reply. She has asked twice, and paid once.",
+    );
+
+    world.restart('s1');
+    handles('s1', 2, 10);
+    scene(
+      'recovery',
+      's1 restarts, and finds the repeated request in the log. What it remembers was saved with its balance, so it stays at 10, too.',
+    );
+
+    pay('s2', 2);
+    handles('s1', 3, 20);
+    handles('s2', 3, 20);
+    isTold(20);
+    scene(
+      'recovery',
+      'Now Alice really wants to pay another 10. The amount is the same, but the number is new, so both servers count it.',
+    );
+  },
+};

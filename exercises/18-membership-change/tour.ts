@@ -1,0 +1,134 @@
+// The run of `npm run trace 18 -- --good`: three servers become five, and a network partition interrupts the second change.
+import type { Tour } from '#harness';
+import { raftRole } from '../shared/formatters.ts';
+import {
+  type Ids,
+  lastChangeIn,
+  membersIn,
+  type Noted,
+  servers,
+  showSet,
+} from './checks/cluster.ts';
+import { changingCluster } from './checks/formatter.ts';
+import { timedServerOf } from './checks/timers.ts';
+import type { Message, RaftServer } from './membership-change.ts';
+
+const Server = timedServerOf(servers.slice(0, 3));
+const four = servers.slice(0, 4);
+
+export const tour: Tour<RaftServer, Message> = {
+  // With this seed, the election needs only one term.
+  world: { processes: Object.fromEntries(servers.map((id) => [id, Server])), seed: 31 },
+  formatter: {
+    ...changingCluster,
+    stands(seen) {
+      const role = raftRole(seen);
+      const { log = [], commitIndex = 0 } = seen.fields;
+      const latest = {
+        value: `${membersIn(log).length} members`,
+        isSure: lastChangeIn(log) <= commitIndex,
+      };
+      return role && { ...role, has: [latest] };
+    },
+    legend: 'the latest configuration in its log. ✓ known to be committed',
+  },
+  // The given code saves its log and sets a timer at each heartbeat.
+  shows: ({ kind }) => !['timer-set', 'timer-cancel', 'write', 'flush'].includes(kind),
+
+  script({ world, waitFor, check, seen, scene, skip, partition, heal }) {
+    const ask = (id: string, wanted: Ids) =>
+      world.call(id, `is asked for ${showSet(wanted)}`, (server) => server.changeMembers(wanted));
+    const notes = (what: string, does: Noted['does'], members: Ids) =>
+      waitFor(
+        `${what} ${showSet(members)}`,
+        'note',
+        ({ about }) =>
+          about?.['does'] === does &&
+          showSet(membersIn(about['log'] as Noted['log'])) === showSet(members),
+      );
+    const withMajority = (what: string, does: Noted['does'], members: Ids) => {
+      const { process, about } = notes(what, does, members);
+      check(
+        `${process} to wait for three of ${showSet(members)}`,
+        (about?.['counted'] as Ids | undefined)?.length === 3,
+      );
+      world.runFor(0);
+      return process;
+    };
+    const getsLog = (id: string) =>
+      waitFor(
+        `the leader's log to reach ${id}`,
+        'deliver',
+        ({ to, message }) => to === id && message.type === 'Append',
+      );
+    const refrains = (what: string, does: Noted['does']) =>
+      check(
+        what,
+        seen('note', ({ process, about }) => process === 's1' && about?.['does'] === does)
+          .length === 0,
+      );
+
+    ask('s1', four);
+    notes('s1 to append', 'changes', four);
+    waitFor('s1 to send its log to s4', 'send', ({ to }) => to === 's4');
+    scene(
+      'calm',
+      'Three members are to become five, one at a time. The leader s1 appends a configuration with s4, and uses it at once.',
+    );
+
+    withMajority('s1 to commit', 'commits', four);
+    scene(
+      'calm',
+      's1 commits the change once three of the four have it. Any three of them overlap any two of the old three members.',
+    );
+
+    world.runFor(50);
+    skip();
+    partition(['s1', 's5'], ['s2', 's3', 's4']);
+    ask('s1', servers);
+    notes('s1 to append', 'changes', servers);
+    getsLog('s5');
+    scene(
+      'fault',
+      's1 adds s5, but a network partition keeps that from the others. Now one side counts five members, and the other side four.',
+    );
+
+    ask('s1', ['s1', 's2', 's3', 's5']);
+    waitFor('s5 to confirm the change', 'deliver', ({ from }) => from === 's5');
+    refrains('s1 to refuse a second change', 'changes');
+    refrains('s1 not to commit with two of five', 'commits');
+    scene(
+      'fault',
+      "Two of five can't commit the change. So s1 refuses the next one: if changes piled up, old and new majorities might not overlap.",
+    );
+
+    waitFor('a server to campaign', 'send', ({ message }) => message.type === 'RequestVote');
+    skip();
+    const successor = withMajority('a leader to be elected by', 'leads', four);
+    scene(
+      'recovery',
+      `Three of the old four elect ${successor}. For three of five, s1 would need one of those voters. So only one side can have a majority.`,
+    );
+
+    withMajority(`${successor} to commit its no-op with`, 'commits', four);
+    skip();
+    heal();
+    getsLog('s1');
+    world.runFor(10);
+    check(
+      's1 to give way',
+      seen('send', ({ from, message }) => from === 's1' && message.type === 'Appended').length > 0,
+    );
+    scene(
+      'recovery',
+      `The network heals, and the log of ${successor} overwrites the change at s1. It was never committed, so the four members count again.`,
+    );
+
+    ask(successor, servers);
+    withMajority(`${successor} to commit`, 'commits', servers);
+    scene(
+      'recovery',
+      `The operator asks again, and ${successor} commits the change. Three servers have become five, and there were never two separate majorities.`,
+    );
+  },
+};
