@@ -91,6 +91,7 @@ footer button { min-height: 40px; padding-inline: 14px; font-size: 16px; }
 @media screen and (min-width: 861px) {
   #page main { overflow: auto; }
   #page main:has([data-summary]) { grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); }
+  #page main:has([data-summary]):has(#chart:not(:empty)) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); }
   #run[data-summary] { --scale: 1.15; border-left: 1px solid var(--rule); }
 }
 @media screen and (max-width: 860px) {

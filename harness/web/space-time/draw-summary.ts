@@ -92,7 +92,11 @@ function results(
     times === 1 || i === steps.length - 1 || summary.watched.has(step.first.index);
   for (const step of steps.filter(isTold).slice(-MAX_STEPS)) {
     const change = board.change(step.before, step.after).trim();
-    const spoken = step.effects.filter(({ kind }) => SPOKEN.has(kind));
+    // A note that only repeats its call or the new state adds nothing.
+    const repeated = summary.isPart ? [step.first.words, step.after?.is] : [];
+    const spoken = step.effects.filter(
+      ({ kind, words }) => SPOKEN.has(kind) && !repeated.includes(words),
+    );
     // A whole batch may be applied in one step.
     const said = spoken
       .filter(({ index }, i) => i >= spoken.length - 2 || summary.data.marks.includes(index))

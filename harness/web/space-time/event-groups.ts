@@ -50,6 +50,8 @@ export function groupEvents(
     if (entry.stands !== undefined) standings.set(process, entry.stands);
     if (index < first) continue;
     const [step, own] = steps.get(stepOf(entry)) ?? [];
+    // A tour may hide the step that has sent a message. The message is still told only once, where it ends.
+    if (kind === 'send' && step === undefined && ended.has(index)) continue;
     if (step === undefined || own === undefined) {
       const next: HandlerRun = { first: entry, effects: [], before, after: standings.get(process) };
       const group = { ...groupOf(entry, entries), steps: kind === 'lose' ? [] : [next] };
