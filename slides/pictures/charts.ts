@@ -1,7 +1,7 @@
 import { drawRetryStorm } from '../../harness/apps/playground/browser/question-pictures.ts';
 import { TIP } from '../../harness/web/stage/stage.ts';
 import { HEIGHT, WIDTH } from '../../harness/web/stage/view.ts';
-import { recoveryChart, stormChart } from './storm-chart.ts';
+import { stormChart } from './storm-chart.ts';
 
 const BRACES =
   'M-30 -44C-60 -44 -28 0 -60 0C-28 0 -60 44 -30 44M30 -44C60 -44 28 0 60 0C28 0 60 44 30 44';
@@ -51,7 +51,6 @@ export const charts: Readonly<Record<string, string>> = {
     ['clocks off by 21 ms', NaN],
   ]),
   'storm-chart': stormChart,
-  'storm-ends': recoveryChart,
   'retry-storm': drawRetryStorm('forever'),
   'expired-backlog': `${[0, 1, 2, 3, 4]
     .map(

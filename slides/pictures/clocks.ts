@@ -2,6 +2,21 @@ import { timeLine } from '../../harness/web/stage/time-line.ts';
 
 /** Time lines about clocks and version vectors, by name. */
 export const clocks: Readonly<Record<string, string>> = {
+  'own-counters': timeLine({
+    rows: ['athens', 'byzantium'],
+    marks: [
+      ['athens', 4, '1'],
+      ['athens', 19, '2'],
+      ['byzantium', 34, '1'],
+      ['athens', 49, '3'],
+      ['byzantium', 74, '2'],
+    ],
+    letters: [['athens', 49, 'byzantium', 74]],
+    words: [
+      ['athens', 49, 'writes a letter at 3'],
+      ['byzantium', 74, '✗ reads it at 2', 'bad', 'below'],
+    ],
+  }),
   'happened-before': timeLine({
     rows: ['athens', 'byzantium', 'corinth'],
     shapes: { x: 'burst' },

@@ -2,27 +2,6 @@ import { timeLine } from '../../harness/web/stage/time-line.ts';
 
 /** Time lines about leaders, their leases and their logs, by name. */
 export const leaders: Readonly<Record<string, string>> = {
-  'old-leader': timeLine({
-    rows: ['east', 'r1', 'west'],
-    shapes: { 2: 'burst' },
-    marks: [
-      ['east', 5, '1'],
-      ['r1', 20, '1'],
-      ['west', 35, '2'],
-      ['r1', 50, '2'],
-      ['east', 65, '1'],
-    ],
-    letters: [
-      ['east', 5, 'r1', 20],
-      ['west', 35, 'r1', 50],
-      ['east', 65, 'r1', 82, 'lost'],
-    ],
-    words: [
-      ['east', 5, 'leads'],
-      ['west', 35, 'leads', '', 'below'],
-      ['r1', 84, '✗ no: I know 2', 'bad', 'below'],
-    ],
-  }),
   'forgotten-promise': timeLine({
     rows: ['p1', 'a1', 'p2'],
     shapes: { 2: 'burst' },
@@ -44,26 +23,6 @@ export const leaders: Readonly<Record<string, string>> = {
       ['p2', 35, 'relies on it', '', 'below'],
       ['p1', 68, 'accept'],
       ['a1', 82, '✗ accepts in ballot 1', 'bad', 'below'],
-    ],
-  }),
-  'two-holders': timeLine({
-    rows: ['anna', 'ledger', 'ben'],
-    shapes: { 2: 'burst' },
-    marks: [
-      ['anna', 5, '1'],
-      ['ledger', 17, '1'],
-      ['ben', 45, '2'],
-      ['ledger', 57, '2'],
-    ],
-    spans: [['anna', 22, 70, 'stands still', 'bad']],
-    letters: [
-      ['anna', 5, 'ledger', 17],
-      ['ben', 45, 'ledger', 57],
-      ['anna', 74, 'ledger', 86, 'lost'],
-    ],
-    words: [
-      ['ben', 45, 'takes over', '', 'below'],
-      ['ledger', 86, '✗ no: I know 2', 'bad', 'below'],
     ],
   }),
   // A lock that's a file in a store.

@@ -1,4 +1,3 @@
-import { firstRuns } from './first-runs.ts';
 import { pictures } from './pictures.ts';
 import { runScene, untouched } from '../scenes/scene.ts';
 import { scenes } from '../scenes/scenes.ts';
@@ -7,17 +6,21 @@ import { STAGE_STYLE, STILL_STYLE } from '../../harness/web/stage/style.ts';
 import { HEIGHT, WIDTH } from '../../harness/web/stage/view.ts';
 import { tell } from '../../harness/web/stage/storyboard.ts';
 
+/** A picture of the slides, like `half-of-four`, or a stop of a scene, like the fourth of `raft-split-vote-4`. */
+export function pictureNamed(name: string): string {
+  return pictures[name] ?? stopOf(name);
+}
+
 /**
- * A picture of the slides as an SVG file for a README: `half-of-four`, or a stop of a scene, like the fourth
- * of `raft-split-vote-4`. `deckStyle` is the text of `colours.css`. It brings its own ground, because GitHub's theme can differ from the system's.
+ * A picture as an SVG file for a README. `deckStyle` is the text of `colours.css`. The file brings its own ground,
+ * because GitHub's theme can differ from the system's.
  */
-export function pictureFile(name: string, deckStyle: string): string {
-  const inside = pictures[name] ?? firstRuns[name]?.() ?? stopOf(name);
+export function pictureFile(inside: string, deckStyle: string): string {
   const [width, height] = [WIDTH + 2 * MARGIN, HEIGHT + 2 * MARGIN];
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${SHOWN_WIDTH}" height="${Math.round((SHOWN_WIDTH * height) / width)}" viewBox="${-MARGIN} ${-MARGIN} ${width} ${height}">
 <style>${deckStyle.match(COLOURS)?.join('\n')}${STAGE_STYLE}${STILL_STYLE}</style>
 <rect x="${-MARGIN}" y="${-MARGIN}" width="${width}" height="${height}" rx="${MARGIN}" fill="var(--ground)"/>
-${lines(inside)}
+${inLines(inside)}
 </svg>
 `;
 }
@@ -32,7 +35,7 @@ function stopOf(name: string): string {
 }
 
 /** One element a line, so that a diff shows what moved. Rounded, so that every machine writes the same. */
-function lines(inside: string): string {
+export function inLines(inside: string): string {
   return inside
     .replaceAll('><', '>\n<')
     .replaceAll(/\d+\.\d+/g, (number) => String(Math.round(Number(number) * 10) / 10));

@@ -1,18 +1,15 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import {
-  type Exercise,
-  exercises,
-  findExercise,
-} from '../../harness/workspace/exercises/catalog.ts';
+import { type Exercise, exercises } from '../../harness/workspace/exercises/catalog.ts';
 import { isAsked, records } from '../../harness/dev/checks/asked.ts';
-import { catcherOf, guaranteesOf, judge } from '../../harness/dev/checks/guarantees-of.ts';
-import { type EntryData, traceData } from '../../harness/engine/story/trace-data.ts';
-import { pictureFile } from './picture-file.ts';
-import { stagedRuns } from './staged-runs.ts';
-import { workingRuns } from './working-runs.ts';
-import { RECOVERY, STORM_SERIES } from './storm-chart.ts';
+import { catcherOf, judge } from '../../harness/dev/checks/guarantees-of.ts';
+import type { EntryData } from '../../harness/engine/story/trace-data.ts';
+import { recordTour } from '../../harness/workspace/exercises/good-run.ts';
+import { Excerpt } from './excerpt.ts';
+import { inLines, pictureFile, pictureNamed } from './picture-file.ts';
+import { tourPictures } from './tour-pictures.ts';
+import { STORM_SERIES } from './storm-chart.ts';
 import { mistakes } from './mistakes.ts';
 import type { Still } from '../../harness/web/stage/still.ts';
 import type { TimeLine } from '../../harness/web/stage/time-line.ts';
@@ -27,11 +24,33 @@ const shown = documents.flatMap((document) =>
   ),
 );
 
+const DRAWN_TOURS = join(ROOT, 'slides/pictures/drawn-tours.json');
+// With `--fix`, the first test renews these, and the second writes the briefs' files from them.
+const drawnTours = JSON.parse(readFileSync(DRAWN_TOURS, 'utf8')) as Record<string, string[]>;
+const picturesOf = ({ id }: Exercise) =>
+  Object.entries(tourPictures).filter(([, { exercise }]) => exercise === id);
+
+test.for(exercises().filter((each) => isAsked(each.id) && picturesOf(each).length > 0))(
+  'the pictures of the working pattern in $id show its tour',
+  async (exercise) => {
+    const { recording } = await recordTour(exercise);
+    for (const [name, { scenes, draw }] of picturesOf(exercise)) {
+      const drawn = inLines(draw(new Excerpt(recording, scenes))).split('\n');
+      if (records) {
+        drawnTours[name] = drawn;
+        writeFileSync(DRAWN_TOURS, `${JSON.stringify(drawnTours, Object.keys(tourPictures), 2)}\n`);
+      }
+      expect(drawnTours[name], REFRESH).toEqual(drawn);
+    }
+  },
+);
+
 test.each(shown.filter(([document]) => isAsked(document)))(
   '%s shows %s as the slides draw it',
   (document, file) => {
     const path = join(ROOT, document, '..', file);
-    const drawn = pictureFile(basename(file, '.svg'), deckStyle);
+    const name = basename(file, '.svg');
+    const drawn = pictureFile(drawnTours[name]?.join('\n') ?? pictureNamed(name), deckStyle);
     if (records) writeFileSync(path, drawn);
     expect(existsSync(path) && readFileSync(path, 'utf8') === drawn, REFRESH).toBe(true);
   },
@@ -80,38 +99,6 @@ test.runIf(isAsked('19'))('the chart of the retry storm has the figures of its r
     series: STORM_SERIES.map(({ label, most }) => ({ label, most })),
   });
 });
-
-test.for(Object.entries(workingRuns).filter(([, { from }]) => isAsked(from?.[0] ?? '')))(
-  '%s shows what the solution does',
-  async ([name, { from, events, ...drawn }]) => {
-    const { entries } = from
-      ? judge(await solved(...from), { trace: true }).picture!.trace
-      : traceData(stagedRuns[name]!(), []);
-    const happened = entries.map(({ process, words }) => `${process} ${words}`);
-    let last = -1;
-    for (const event of events) {
-      last = happened.findIndex((each, at) => at > last && each.startsWith(event));
-      expect(last, `${event}, in: ${happened.join(' | ')}`).toBeGreaterThanOrEqual(0);
-    }
-    // The words of the spans are among the events.
-    const [found, promised] =
-      'rows' in drawn
-        ? [missingIn(entries, { ...drawn, spans: [] }), []]
-        : [endOf(entries, drawn), { has: drawn.has, heard: drawn.heard }];
-    expect(found).toEqual(promised);
-  },
-);
-
-test.runIf(isAsked('19'))('the chart of the recovery has the figures of its run', async () => {
-  const { achieved } = judge(await solved('19-retry-storm', 'recovers'));
-  expect(achieved?.chart).toMatchObject({ series: [{ values: RECOVERY }, {}] });
-});
-
-/** One guarantee of an exercise, for its solution. */
-async function solved(name: string, guarantee: string) {
-  const exercise = findExercise(name);
-  return (await guaranteesOf(exercise, exercise.solution)).find(({ id }) => id === guarantee)!;
-}
 
 /** The arrows and operations of a time line that the run doesn't have, or not in this order. */
 function missingIn(entries: readonly EntryData[], { letters = [], spans = [] }: TimeLine): unknown {

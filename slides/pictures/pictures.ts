@@ -8,7 +8,7 @@ import { networks } from './networks.ts';
 import { protocols } from './protocols.ts';
 import { quorums } from './quorums.ts';
 import { requests } from './requests.ts';
-import { workingRuns } from './working-runs.ts';
+import drawnTours from './drawn-tours.json' with { type: 'json' };
 import { questions } from '../../harness/apps/playground/browser/questions.ts';
 import { still } from '../../harness/web/stage/still.ts';
 import { timeLine } from '../../harness/web/stage/time-line.ts';
@@ -31,10 +31,7 @@ export const pictures: Readonly<Record<string, string>> = {
     ]),
   ),
   ...Object.fromEntries(
-    Object.entries(workingRuns).map(([name, run]) => [
-      name,
-      'rows' in run ? timeLine(run) : still(run),
-    ]),
+    Object.entries(drawnTours).map(([name, lines]) => [name, lines.join('\n')]),
   ),
   ...Object.fromEntries(
     Object.entries(questions).map(([number, question]) => [

@@ -11,16 +11,6 @@ export const protocols: Readonly<Record<string, string>> = {
     ['campaign', 'prepare 2', 'save the promise', 'promise 2'],
     ['lead', 'accept 2 x', 'take x', 'accepted'],
   ),
-  'write-phases': phases(
-    ['alice', 'the replicas'],
-    ['phase 1', 'which version do you have?', 'look it up', 'R replies: the highest is 1.bob'],
-    ['phase 2', 'store “new” as 2.alice', 'keep the newer', 'W replies: done'],
-  ),
-  'paxos-phases': phases(
-    ['proposer p1', 'a majority of the acceptors'],
-    ['phase 1', 'prepare ballot 1.p1', 'save the promise', 'promise 1.p1, nothing accepted'],
-    ['phase 2', 'accept x in ballot 1.p1', 'save x: chosen', 'accepted 1.p1'],
-  ),
   'raft-roles': [
     TIP,
     role(120, 'follower'),
@@ -39,7 +29,7 @@ export const protocols: Readonly<Record<string, string>> = {
 };
 
 /** Two round trips between one process and a majority. */
-function phases([asker, asked]: readonly [string, string], ...both: [Phase, Phase]): string {
+export function phases([asker, asked]: readonly [string, string], ...both: [Phase, Phase]): string {
   const trips = both.map(([name, request, effect, reply], i) =>
     [
       words(0, 175 + 220 * i, name, 'start quiet'),

@@ -2,13 +2,13 @@ import { still } from '../../harness/web/stage/still.ts';
 
 /** Pictures of quorums, by name: each process's value, and the servers that it has heard. */
 export const quorums: Readonly<Record<string, string>> = {
-  'write-meets-read': still({
+  'read-misses-write': still({
     people: ['alice', 'bob'],
     servers: ['r1', 'r2', 'r3'],
-    has: { alice: 'new', bob: 'new', r1: 'new 2', r2: 'new 2', r3: 'old 1' },
+    has: { alice: 'new', bob: 'old', r1: 'new 2', r2: 'new 2', r3: 'old 1' },
     shapes: { new: 'burst' },
-    heard: { alice: ['r1', 'r2'], bob: ['r2', 'r3'] },
-    order: { word: '✓ W + R > N', look: 'good' },
+    heard: { alice: ['r1', 'r2'], bob: ['r3'] },
+    order: { word: '✗ nothing in common', look: 'bad' },
   }),
   'free-version':
     still({
@@ -30,7 +30,7 @@ export const quorums: Readonly<Record<string, string>> = {
   'two-readers': still({
     people: ['alice', 'bob'],
     servers: ['r1', 'r2', 'r3'],
-    has: { alice: 'new', bob: 'old', r1: 'new', r2: 'old', r3: 'old' },
+    has: { alice: 'new', bob: 'old', r1: 'new 2', r2: 'old 1', r3: 'old 1' },
     shapes: { new: 'burst' },
     heard: { alice: ['r1', 'r2'], bob: ['r2', 'r3'] },
     order: { word: 'then' },

@@ -59,21 +59,6 @@ export const requests: Readonly<Record<string, string>> = {
     ],
     words: [['alice', 92, 'the reply?']],
   }),
-  'same-reply': timeLine({
-    rows: ['s1', 'alice', 's2'],
-    letters: [
-      ['alice', 5, 's1', 17],
-      ['s1', 17, 'alice', 29, 'lost'],
-      ['alice', 52, 's2', 66],
-      ['s2', 66, 'alice', 82, 'good'],
-    ],
-    spans: [['s1', 38, 100, 'crashed', 'bad']],
-    words: [
-      ['s1', 17, 'adds 10'],
-      ['alice', 52, 'request 1 again'],
-      ['s2', 66, 'knows request 1', 'good', 'below'],
-    ],
-  }),
   'own-lock': timeLine({
     rows: ['client', 's1', 's2'],
     letters: [
@@ -86,29 +71,6 @@ export const requests: Readonly<Record<string, string>> = {
       ['client', 8, 'lock, please'],
       ['client', 48, 'lock, please'],
       ['client', 86, '✗ “taken”', 'bad'],
-    ],
-  }),
-  'two-phases': timeLine({
-    rows: ['flight', 'agency', 'hotel'],
-    letters: [
-      ['agency', 2, 'flight', 16],
-      ['agency', 2, 'hotel', 16],
-      ['flight', 36, 'agency', 50],
-      ['hotel', 36, 'agency', 50],
-      ['agency', 74, 'flight', 88, 'good'],
-      ['agency', 74, 'hotel', 88, 'good'],
-    ],
-    spans: [
-      ['flight', 17, 35, 'saves'],
-      ['hotel', 17, 35, 'saves'],
-      ['agency', 51, 73, 'saves', 'good'],
-    ],
-    words: [
-      ['agency', 17, 'prepare'],
-      ['agency', 37, 'yes', '', 'below'],
-      ['agency', 89, 'commit', 'good'],
-      ['flight', 88, 'finishes'],
-      ['hotel', 88, 'finishes', '', 'below'],
     ],
   }),
   'half-a-trip': timeLine({
@@ -159,26 +121,6 @@ export const requests: Readonly<Record<string, string>> = {
       ['flight', 3, 'yes'],
       ['hotel', 3, 'yes', '', 'below'],
       ['flight', 96, 'decision', 'good'],
-    ],
-  }),
-  'three-steps': timeLine({
-    rows: ['red', 'controller', 'blue'],
-    letters: [
-      ['controller', 13, 'red', 19],
-      ['red', 22, 'controller', 30],
-      ['controller', 40, 'blue', 50],
-      ['blue', 54, 'controller', 64],
-      ['controller', 72, 'red', 82],
-    ],
-    spans: [
-      ['red', 0, 15, 'serves', 'good'],
-      ['red', 26, 78, 'keeps its copy', 'good'],
-      ['blue', 58, 100, 'serves'],
-    ],
-    words: [
-      ['controller', 8, 'freeze'],
-      ['controller', 37, 'install', '', 'below'],
-      ['controller', 82, 'drop'],
     ],
   }),
 };

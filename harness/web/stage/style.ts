@@ -28,7 +28,6 @@ svg { font: 600 30px var(--prose); fill: var(--ink); stroke-width: 4; }
 .quorum.q1 { stroke-dasharray: 14 9; }
 .knows { fill: var(--quiet); }
 .knows.good { fill: var(--holds); }
-.clock { fill: none; stroke: var(--ink); stroke-linecap: round; stroke-linejoin: round; }
 .wall path { stroke: var(--broken); stroke-width: 5; stroke-dasharray: 14 9; }
 .wall text { fill: var(--broken); font-size: 28px; text-anchor: middle; }
 .order { --tone: var(--quiet); }

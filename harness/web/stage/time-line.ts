@@ -17,7 +17,7 @@ export interface TimeLine {
   readonly words?: readonly Words[];
 }
 
-type Look = 'bad' | 'good' | 'lost' | '';
+export type Look = 'bad' | 'good' | 'lost' | '';
 type Letter = readonly [from: string, sent: number, to: string, got: number, look?: Look];
 type Span = readonly [row: string, from: number, to: number, value: string, look?: Look];
 type Words = readonly [
@@ -32,7 +32,7 @@ export function timeLine({ rows, shapes = {}, ...drawn }: TimeLine): string {
   const { marks = [], letters = [], spans = [], words = [] } = drawn;
   const cast: Cast = { people: rows, servers: [], shapes };
   const step = 440 / rows.length;
-  const x = (at: number) => LEFT + ((WIDTH - LEFT - RADIUS) * at) / 100;
+  const x = (at: number) => LEFT + (LENGTH * at) / 100;
   const y = (row: string) => Math.round(22 + step * (rows.indexOf(row) + 0.5));
   /** An arrow begins and ends beside a value. */
   const room = (row: string, at: number) =>
@@ -65,5 +65,7 @@ export function timeLine({ rows, shapes = {}, ...drawn }: TimeLine): string {
 
 const LEFT = 212;
 const RADIUS = 36;
+/** From the moment 0 to the moment 100, in px. */
+export const LENGTH = WIDTH - LEFT - RADIUS;
 /** From a line to its words. `close` leaves no room for a value, but no doubt about whose words they are. */
-const SIDES = { above: -50, close: -14, below: 72 } as const;
+const SIDES = { above: -50, close: -14, closeBelow: 38, below: 72 } as const;
