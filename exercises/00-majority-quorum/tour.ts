@@ -13,10 +13,12 @@ export const tour: Tour<Coordinator | Replica, Message> = {
   },
   formatter: {
     ...votes,
-    stands: (seen) =>
-      seen.sent?.type === 'answer' && seen.sent.answer === 'yes'
-        ? { is: `said yes to ${seen.to}` }
-        : votes.stands?.(seen),
+    stands(seen) {
+      const { sent, to, got, from = '', before } = seen;
+      if (sent?.type === 'answer' && sent.answer === 'yes') return { is: `said yes to ${to}` };
+      if (got?.type !== 'answer') return votes.stands?.(seen);
+      return { ...before, has: [...(before.has ?? []), { place: from, value: got.answer }] };
+    },
   },
 
   script({ world, waitFor, check, seen, scene, crash }) {

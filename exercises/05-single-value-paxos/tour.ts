@@ -96,7 +96,7 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
       .call(...wants('p2'));
     scene(
       'fault',
-      `A rival, p2, has heard none of this, and wants sushi. It starts ballot ${prepares('p2')}. Could a second lunch be chosen?`,
+      `A rival, p2, wants sushi, and starts ballot ${prepares('p2')}. Names break ties between ballots. Could a second lunch be chosen?`,
     );
 
     promises('a2', 'pizza');

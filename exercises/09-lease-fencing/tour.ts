@@ -125,7 +125,7 @@ export const tour: Tour<Store | Ledger | Worker, Message> = {
     world.runFor(20);
     scene(
       'recovery',
-      `Anna starts over with a new lease and token ${lastToken}. This time she reads 20 and writes 30, so both additions count.`,
+      `Anna has started over with token ${lastToken}, read 20, and written 30. Her task is done, and both additions count.`,
     );
   },
 };

@@ -90,7 +90,7 @@ export const tour: Tour<StoreWithDial | StubPeer, Message> = {
     const first = commits('paris');
     scene(
       'calm',
-      `x has the timestamp ${first}. Even the earliest possible time is past that now, so the commit wait is over, and Paris replies.`,
+      `Paris gave x the timestamp ${first}, to be on the late side. Now even the earliest possible time is past that, so Paris replies.`,
     );
 
     world.runFor(0).stepClock('tokyo', -8);

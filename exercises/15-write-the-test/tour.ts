@@ -69,7 +69,7 @@ export const tour: Tour<Bank | TestCard, Message> = {
     check('invariant() to hold while money is on its way', judge('invariant'));
     scene(
       'calm',
-      'bern pays oslo 30. A test asks its invariant after every step, even now. No bank has done wrong, so it has to hold.',
+      'bern pays oslo 30. After every step, the invariant checks that nothing bad has happened. Money that is on its way is fine.',
     );
 
     arrivesAt('oslo');

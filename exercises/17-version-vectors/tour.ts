@@ -80,7 +80,7 @@ export const tour: Tour<Replica, Message> = {
     has('east', 'ham', 'jam');
     scene(
       'recovery',
-      'east merges. It can tell that it has seen this tea before, so the tea stays removed. The ham is new to it, so it comes in.',
+      'east merges. Its vector counts the change that added this tea, so the tea stays removed. The ham is a new change, so it comes in.',
     );
 
     shares('east');

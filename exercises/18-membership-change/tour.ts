@@ -99,7 +99,7 @@ export const tour: Tour<RaftServer, Message> = {
     refrains('s1 not to commit with two of five', 'commits');
     scene(
       'fault',
-      "Two of five can't commit the change. So s1 refuses the next one: if changes piled up, old and new majorities might not overlap.",
+      "Only s1 and s5 have the change, so it isn't committed. Until it is, s1 refuses another one, or majorities might not overlap.",
     );
 
     waitFor('a server to campaign', 'send', ({ message }) => message.type === 'RequestVote');
@@ -107,7 +107,7 @@ export const tour: Tour<RaftServer, Message> = {
     const successor = withMajority('a leader to be elected by', 'leads', four);
     scene(
       'recovery',
-      `Three of the old four elect ${successor}. For three of five, s1 would need one of those voters. So only one side can have a majority.`,
+      `${successor} wins an election with three of four. s1 needs three of five, but only has itself and s5. So only one side has a majority.`,
     );
 
     withMajority(`${successor} to commit its no-op with`, 'commits', four);

@@ -96,7 +96,7 @@ export const tour: Tour<YourClient | YourServer, Message> = {
     loadScene(
       'recovery',
       shedding,
-      `The server can break the loop, too. It sheds load, so its replies are in time. Even a careless client is only down for ${outageSeconds(shedding)} s.`,
+      `The server can help, too. It drops what it can't answer in time. Then even a careless client is only down for ${outageSeconds(shedding)} s.`,
     );
   },
 };

@@ -79,7 +79,7 @@ export const tour: Tour<Process<never>, Message> = {
     reply('send', 'alice', 8);
     scene(
       'recovery',
-      'Alice retries her 3 at blue. It recognizes a request that red has counted, so its reply is 8, and not 11.',
+      'Alice retries her 3 at blue. The copy also said which requests red had counted, so blue replies 8, and not 11.',
     );
 
     adds('bob', 'blue', 1, 1);

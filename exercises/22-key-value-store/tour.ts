@@ -81,7 +81,7 @@ export const tour: Tour<Server | Clients, Request | Answer> = {
     const third = answer('A');
     scene(
       'calm',
-      `The client asks another server, ${other}, for x, and gets A. Whichever server it asks, the five have to act like one store.`,
+      `The client asks another server, ${other}, for x, and gets A from ${third}. Whichever server answers, the five have to act like one store.`,
     );
 
     asks('append', third);

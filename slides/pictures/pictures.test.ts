@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Exercise, exercises } from '../../harness/workspace/exercises/catalog.ts';
-import { isAsked, records } from '../../harness/dev/checks/asked.ts';
+import { isAsked, isInstructors, records } from '../../harness/dev/checks/asked.ts';
 import { catcherOf, judge } from '../../harness/dev/checks/guarantees-of.ts';
 import type { EntryData } from '../../harness/engine/story/trace-data.ts';
 import { recordTour } from '../../harness/workspace/exercises/good-run.ts';
@@ -49,6 +49,8 @@ test.each(shown.filter(([document]) => isAsked(document)))(
   '%s shows %s as the slides draw it',
   (document, file) => {
     const path = join(ROOT, document, '..', file);
+    // An update may redraw our pictures, and that mustn't fail an instructor's brief that has a copy of one.
+    if (!records && isInstructors(document) && existsSync(path)) return;
     const name = basename(file, '.svg');
     const drawn = pictureFile(drawnTours[name]?.join('\n') ?? pictureNamed(name), deckStyle);
     if (records) writeFileSync(path, drawn);

@@ -36,6 +36,8 @@ export interface Seen<Message> {
   readonly noted: Readonly<Record<string, unknown>>;
   /** Where the message goes that it sends. */
   readonly to?: string | undefined;
+  /** Where the message comes from that it gets. */
+  readonly from?: string | undefined;
   readonly before: ProcessView;
 }
 
@@ -86,10 +88,11 @@ export function processViewsIn(trace: Trace): ReadonlyMap<number, ProcessView> {
   return changed;
 }
 
-function partsOf(event: TraceEvent): Pick<Seen<never>, 'sent' | 'to' | 'got' | 'noted'> {
+function partsOf(event: TraceEvent): Pick<Seen<never>, 'sent' | 'to' | 'from' | 'got' | 'noted'> {
   return {
     sent: event.kind === 'send' ? (event.message as never) : undefined,
     to: event.kind === 'send' ? event.to : undefined,
+    from: event.kind === 'deliver' ? event.from : undefined,
     got: event.kind === 'deliver' ? (event.message as never) : undefined,
     noted: event.kind === 'note' ? { ...(event.about as object) } : {},
   };

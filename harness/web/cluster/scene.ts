@@ -127,7 +127,7 @@ export class Scenes {
           <h3>${isBroken ? '✗ ' : ''}${id}</h3>
           ${this.#state(process, old)}${lines}${waits}${this.#actions(id, extras)}
         </section>
-        <div class="inbox">${fatal}${missed}${this.#inbox(inbox, extras, room)}</div>
+        <div class="inbox">${fatal}${this.#inbox(inbox, extras, room)}${missed}</div>
       </div>`;
     });
     const isUpper = shown.map(([id], i) =>

@@ -132,7 +132,7 @@ function detailsOf(
 }
 
 function told({ index, words }: EntryData, { data }: Summary, longest = LONGEST): string {
-  const text = escape(shorten(words.replace(NEVER, ''), longest));
+  const text = escape(shorten(words, longest));
   return data.marks.includes(index) ? `<strong>${text}</strong>` : text;
 }
 
@@ -168,8 +168,6 @@ function tail({ data }: Summary, groups: readonly EventGroup[]): string {
 }
 
 const SPOKEN = new Set<EntryData['kind']>(['note', 'log', 'throw', 'forgot', 'flush-failed']);
-/** Scripts give this time to timers that they fire themselves. */
-const NEVER = /, \d{9,} ms$/;
 /** If the run ends sooner than this after its last mark, the summary doesn't mention that time. */
 const SOON_MS = 100;
 const MAX_STEADY_COLUMNS = 7;
