@@ -10,6 +10,11 @@ export interface FuzzOptions {
    * With 0, the search is that of version 0.1.0.
    */
   readonly aimedStorms?: number;
+  /**
+   * After those, so many storms in which each broadcast only reaches a bare majority of the replicas. Default: as many as
+   * `storms`, if three of `processes` have one class, and messages may be lost or delayed.
+   */
+  readonly quorumStorms?: number;
   /** Another seed gives other runs. Default: always the same one. */
   readonly seed?: number;
   /** The virtual time of a plain run, and of the calm after a storm. Default: 6,000. */

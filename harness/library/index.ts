@@ -6,6 +6,7 @@ export { type Postgres, postgres, type PostgresOptions } from './postgres/postgr
 export type { FaultName, System } from '../engine/guarantee/system.ts';
 export { fuzz } from './fuzz.ts';
 export type { FuzzOptions, KeptRun } from './fuzz-options.ts';
+export { messagesIn, notesIn } from '../engine/guarantee/observations.ts';
 export { isolate } from './isolate.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';

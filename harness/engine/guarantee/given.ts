@@ -24,7 +24,25 @@ export type Check =
        */
       readonly stuckRuns?: number | undefined;
       readonly run: (values: readonly (readonly object[])[]) => void;
+      /** Its number of runs. Default: the guarantee's. */
+      readonly runs?: number | undefined;
+      /** The situations that some run has to get into, and that none has so far. Each run removes its own. */
+      readonly unseen?: ReadonlySet<string> | undefined;
+      /** If it consists of several properties: makes them for one search. The other fields are those of the first. */
+      readonly parts?: (() => readonly GivenCheck[]) | undefined;
     };
+
+export type GivenCheck = Extract<Check, { kind: 'given' }>;
+
+/** One check that tries several properties in their order. Stored replays depend on that order, so add new ones last. */
+export function inSequence(parts: () => readonly GivenCheck[]): GivenCheck {
+  return { ...(parts()[0] as GivenCheck), parts: () => parts().flatMap(partsOf) };
+}
+
+/** The properties that a check consists of. */
+export function partsOf(check: GivenCheck): readonly GivenCheck[] {
+  return check.parts?.() ?? [check];
+}
 
 type ValuesOf<L extends readonly Lists<object>[]> = {
   -readonly [Index in keyof L]: L[Index] extends Lists<infer Item> ? readonly Item[] : never;
@@ -42,7 +60,7 @@ type ValuesOf<L extends readonly Lists<object>[]> = {
  */
 export function given<const L extends readonly [Lists<object>, ...Lists<object>[]]>(
   ...args: [...lists: L, run: (...values: ValuesOf<L>) => void]
-): Extract<Check, { kind: 'given' }> {
+): GivenCheck {
   const lists = args.slice(0, -1) as unknown as readonly Lists<object>[];
   const run = args.at(-1) as (...values: readonly (readonly object[])[]) => void;
   return {

@@ -2,7 +2,7 @@ import type { Exploration, UntimedEvent } from '../model-checker/exploration.ts'
 import type { AnyFormatter, Formatter } from '../story/formatter.ts';
 import type { Process } from '../simulator/process.ts';
 import { running } from '../simulator/running.ts';
-import type { Check } from './given.ts';
+import { type Check, inSequence } from './given.ts';
 import type { Topic } from './heading.ts';
 import type { Marking } from './marking.ts';
 import { type Proof, proofIn } from './proof.ts';
@@ -76,9 +76,15 @@ export function example(
   register('example', id, promise, { ...options, runs: 1 }, { kind: 'once', scripts });
 }
 
-/** Nothing bad ever happens: the check finds nothing wrong in any generated run. */
-export function safety(id: string, promise: string, options: GuaranteeOptions, check: Check): void {
-  register('safety', id, promise, options, check);
+/** Nothing bad ever happens: no check finds anything wrong in any generated run. `covers` is about the first check. */
+export function safety(
+  id: string,
+  promise: string,
+  options: GuaranteeOptions,
+  check: Check,
+  ...more: readonly Check[]
+): void {
+  register('safety', id, promise, options, allOf(check, more));
 }
 
 /** Something good happens within a stated time after the faults stop. */
@@ -87,8 +93,19 @@ export function liveness(
   promise: string,
   options: GuaranteeOptions,
   check: Check,
+  ...more: readonly Check[]
 ): void {
-  register('liveness', id, promise, options, check);
+  register('liveness', id, promise, options, allOf(check, more));
+}
+
+function allOf(first: Check, more: readonly Check[]): Check {
+  if (more.length === 0) return first;
+  const checks = [first, ...more];
+  if (!checks.every((check) => check?.kind === 'given'))
+    throw new TypeError(
+      'Only the results of property(), given() and fuzzing() can share a guarantee.',
+    );
+  return inSequence(() => checks);
 }
 
 /**

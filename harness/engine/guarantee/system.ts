@@ -46,7 +46,7 @@ export type FaultName = keyof typeof KINDS;
 
 /**
  * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable`. `history` has the calls
- * that were made so far.
+ * that were made so far. `messagesIn(history)` and `notesIn(history)` have what the processes have sent and noted.
  */
 type Predicate<M, More extends unknown[] = []> = (
   processes: { readonly [Id in keyof M]: Made<M[Id]> },
@@ -121,6 +121,20 @@ export function refuse(sentence: string): never {
 
 export function namesOf({ processes, clients }: AnySystem): readonly ProcessId[] {
   return Object.keys({ ...processes, ...clients });
+}
+
+/** The largest group of `processes` that run the same code, if it has three or more. Otherwise none. */
+export function replicasOf({ processes }: AnySystem): readonly ProcessId[] {
+  const ids = Object.keys(processes);
+  // Each replica may have a function of its own, such as `() => new Replica(3)`.
+  const classOf = (id: ProcessId) => {
+    const maker = processes[id] as Maker<Process<never>>;
+    return maker.prototype ?? /new [\w$.]+/.exec(String(maker))?.[0] ?? maker;
+  };
+  const [largest = []] = ids
+    .map((id) => ids.filter((other) => classOf(other) === classOf(id)))
+    .toSorted((a, b) => b.length - a.length);
+  return largest.length >= 3 ? largest : [];
 }
 
 export function kindsOf({ faults = [] }: AnySystem): readonly FaultKind[] {
