@@ -12,19 +12,24 @@ import type { Slip } from '../slips/slips.ts';
 
 export type GuaranteeKind = 'example' | 'safety' | 'liveness' | 'exhaustive';
 
+/** A rule, such as a function, or its name. */
+type NamedRule = string | { readonly name: string };
+
+const nameOfRule = (rule: NamedRule) => (typeof rule === 'string' ? rule : rule.name);
+
 export interface GuaranteeOptions {
   /** Its points in the grade. Default: 10. */
   readonly points?: number;
   /** Partial credit, and caps on the exercise's mark. Default: all of its points or none, and no cap. */
   readonly marking?: Marking;
-  /** The invariants that it states. If one breaks in another guarantee's run, this one fails, too. */
-  readonly invariants?: readonly string[];
+  /** The invariants that it states, as functions or by name. If one breaks in another guarantee's run, this one fails, too. */
+  readonly invariants?: readonly NamedRule[];
   /**
    * Further rules that its promise and its hints are about: names, or the functions among a protocol's `rules` and
    * `obligations`. A counterexample gets the heading and the hints of a guarantee that states or explains the rule
    * that broke, and preferably its own. Points don't depend on this.
    */
-  readonly explains?: readonly (string | { readonly name: string })[];
+  readonly explains?: readonly NamedRule[];
   /**
    * The ids of the guarantees that its proof needs. If one is violated, this one has no tick, and the model checker looks
    * for a run that goes on to break its first invariant.
@@ -212,8 +217,8 @@ function register(
     promise,
     points,
     marking,
-    invariants,
-    explains: explains?.map((rule) => (typeof rule === 'string' ? rule : rule.name)),
+    invariants: invariants?.map(nameOfRule),
+    explains: explains?.map(nameOfRule),
     restsOn,
     runs,
     covers,
