@@ -1,4 +1,5 @@
 import real from 'node:assert';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import ours from './node-assert.ts';
 
@@ -87,4 +88,64 @@ test.each(['throws', 'doesNotThrow'])("%s decides as Node's does", (name) => {
       expect(passes(ours, name, run, expected), `${run} ${expected}`).toBe(
         passes(real, name, run, expected),
       );
+});
+
+/** Values from so few parts that two of them are often equal, or nearly so. */
+const { value: anyValue } = fc.letrec((tie) => {
+  const list = fc.array(tie('value'), { maxLength: 2 });
+  const bit = fc.nat(1);
+  return {
+    value: fc.oneof(
+      { maxDepth: 2 },
+      fc.oneof(
+        bit,
+        bit.map((time) => ({ time })),
+      ),
+      fc.constantFrom(undefined, NaN, 'a'),
+      list,
+      list.map((items) => new Set(items)),
+      list.map((items) => new Map(items.map((item, i) => [item, i]))),
+      list.map((items) => Object.assign([], { items })),
+      fc.dictionary(fc.constantFrom('x', 'y'), tie('value')),
+      bit.chain((n) =>
+        fc.constantFrom(
+          new Date(n),
+          new Error(`${n}`),
+          Object(n),
+          Uint8Array.of(n).buffer,
+          new Array(n),
+          new Point(),
+        ),
+      ),
+    ),
+  };
+});
+
+test.each(['deepEqual', 'deepStrictEqual'])(
+  "%s decides as Node's does for generated values",
+  (name) => {
+    const sample = () => [
+      ...fc.sample(anyValue, { seed: 1, numRuns: 200 }),
+      ...[1, 2].map((time) => new Set([{ time: 1 }, { time }])),
+    ];
+    const copies = sample();
+    // With an error as their message, neither side spends time on describing a difference.
+    const error = new Error('differs');
+    const differing = sample()
+      .flatMap((a) => copies.map((b) => [a, b]))
+      .filter((pair) => passes(ours, name, ...pair, error) !== passes(real, name, ...pair, error));
+    expect(differing).toEqual([]);
+  },
+);
+
+test('values with cycles are compared', () => {
+  const ring = (size: number) => {
+    const node = { size, next: new Set<unknown>() };
+    node.next.add(node);
+    return node;
+  };
+  expect([1, 2].map((size) => passes(ours, 'deepStrictEqual', ring(1), ring(size)))).toEqual([
+    true,
+    false,
+  ]);
 });

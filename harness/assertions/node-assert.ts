@@ -1,13 +1,7 @@
 // What guarantees get if they import `node:assert`. A browser has no such module, and its details differ between
 // versions of Node, so all hosts get this one.
-import {
-  arrayBufferEquality,
-  chai,
-  equals,
-  iterableEquality,
-  sparseArrayEquality,
-  typeEquality,
-} from '@vitest/expect';
+import { chai } from '@vitest/expect';
+import { isDeepEqual, isLooselyEqual } from './deep-equal.ts';
 
 type Message = string | Error;
 
@@ -27,7 +21,9 @@ export function ifError(value: unknown): void {
 
 export const [equal, notEqual] = comparing('equal', isLooselyEqual);
 export const [strictEqual, notStrictEqual] = comparing('be', Object.is);
-export const [deepEqual, notDeepEqual] = comparing('deeply equal', isLooselyDeepEqual);
+export const [deepEqual, notDeepEqual] = comparing('deeply equal', (a, b) =>
+  isDeepEqual(a, b, false),
+);
 export const [deepStrictEqual, notDeepStrictEqual] = comparing('deeply equal', isDeepEqual);
 export const [match, doesNotMatch] = comparing('match', (text, pattern) =>
   typeof text === 'string'
@@ -94,22 +90,6 @@ function comparing(verb: string, relation: (actual: unknown, expected: unknown) 
       );
   };
   return [asserting(true), asserting(false)] as const;
-}
-
-function isLooselyEqual(a: unknown, b: unknown): boolean {
-  // oxlint-disable-next-line eqeqeq -- that's what assert.equal means
-  return a == b || Object.is(a, b);
-}
-
-function isLooselyDeepEqual(actual: unknown, expected: unknown): boolean {
-  const primitives = (a: unknown, b: unknown) =>
-    Object(a) === a || Object(b) === b ? undefined : isLooselyEqual(a, b);
-  return equals(actual, expected, [primitives, iterableEquality], true);
-}
-
-function isDeepEqual(actual: unknown, expected: unknown): boolean {
-  const testers = [iterableEquality, typeEquality, sparseArrayEquality, arrayBufferEquality];
-  return equals(actual, expected, testers, true);
 }
 
 function thrownBy(run: () => unknown): { readonly error: unknown } | undefined {

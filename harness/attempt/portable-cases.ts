@@ -14,6 +14,7 @@ export function probeOf(cases = CASES): string {
 }
 
 export const CASES: readonly (readonly [expression: string, result: string])[] = [
+  ['Date.UTC(1970, 0, 2)', '86400000'],
   ['[...small.union(big)]', '[5,3,1,2,4]'],
   ['[...big.intersection(small), ...small.intersection(big)]', '[3,1,3,1]'],
   ['[...new Set([1, 3, 7]).intersection(small)]', '[1,3]'],

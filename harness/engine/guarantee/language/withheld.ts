@@ -80,7 +80,7 @@ const NODE_20: Readonly<Record<string, string>> = {
   'BigInt.prototype': 'toLocaleString toString valueOf',
   Math: `abs acos acosh asin asinh atan atan2 atanh cbrt ceil clz32 cos cosh exp expm1 floor fround
     hypot imul log log10 log1p log2 max min pow random round sign sin sinh sqrt tan tanh trunc`,
-  Date: 'now parse',
+  Date: 'UTC now parse',
   'Date.prototype': `getDate getDay getFullYear getHours getMilliseconds getMinutes getMonth getSeconds getTime
     getTimezoneOffset getUTCDate getUTCDay getUTCFullYear getUTCHours getUTCMilliseconds
     getUTCMinutes getUTCMonth getUTCSeconds getYear setDate setFullYear setHours setMilliseconds
