@@ -1,5 +1,6 @@
 // @ts-check
 import MagicString from 'magic-string';
+import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 import { partsOf } from './parts.js';
 
 /** @import { Part } from './parts.js' */
@@ -96,6 +97,13 @@ export function mergeAdditions(versions, exists, misfit = () => undefined) {
     if (place === undefined) text.append(`\n${comments}${taken.get(part)}\n`);
     else text.appendLeft(place, `\n\n${comments}${taken.get(part)}`);
   }
+  // An added guarantee may have taken its points from ours, and then the sum has to stay.
+  if ([...taken.keys()].some(({ uses }) => uses.some((name) => KINDS.includes(name))))
+    for (const part of current) {
+      const [now, before, theirs] = [current, base, edited].map((all) => withId(all, part)?.points);
+      if (now && typeof theirs?.value === 'number' && now.value === before?.value)
+        text.overwrite(now.start, now.end, String(theirs.value));
+    }
   return { text: text.toString(), leftOut, hasChanges };
 }
 
@@ -118,9 +126,12 @@ function compare(/** @type {readonly Part[]} */ base, /** @type {readonly Part[]
     const { items } = original;
     const isWhole = items.length > 0 && items.every((each) => has(part.items, each));
     if (isWhole) changed.delete(original);
-    // Without an id, only its place tells a new item from a changed one.
+    // A script has no id, so a new one can't be told from a changed one. If there are more than before, all such come back.
+    const hasMore = part.items.length > items.length;
     const added = part.items.filter((each, i) =>
-      each.id ? !withId(items, each) : !has(items, each) && (isWhole || i >= items.length),
+      each.id
+        ? !withId(items, each)
+        : hasMore && !has(items, each) && (isWhole || i >= FIRST_SCRIPT),
     );
     additions.push(...added.map((each) => ({ part: each, list: part })));
   }
@@ -143,6 +154,9 @@ function withId(/** @type {readonly Part[]} */ parts, /** @type {Part} */ { id }
 function declaring(/** @type {readonly Part[]} */ parts, /** @type {string} */ name) {
   return parts.find(({ declares }) => declares.includes(name));
 }
+
+/** The arguments of an `example` before this one are its id, its promise and its options. */
+const FIRST_SCRIPT = 3;
 
 /** What older releases' checks call the function that makes an example of a table. `drawing` plays such a table. */
 const TABLE_PLAYERS = ['figure', 'schedule'];

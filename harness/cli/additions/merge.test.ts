@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mergeAdditions } from './merge.js';
 import { partsOf } from './parts.js';
@@ -68,4 +69,26 @@ test('nothing comes twice, also if they have moved it to a file of their own', (
   const { text } = merge(base + mine);
   expect(merge(base + mine, { current: text })).toEqual({ text, leftOut: [], hasChanges: false });
   expect(merge(base + mine, { elsewhere: partsOf(mine) }).text).toBe(current);
+});
+
+test('a table comes back from any place in an example, whatever else has changed there', () => {
+  const example = (points: number, scripts: readonly string[]) =>
+    `example('a', 'A.', { points: ${points} }, ${scripts.join(', ')});\n`;
+  const ours = ["table('a')", "table('b')", 'longLife'];
+  const old = example(5, ours);
+  fc.assert(
+    fc.property(fc.nat(3), fc.nat(5), fc.nat(5), (place, changed, points) => {
+      const scripts = ours.map((each, i) => (i === changed ? `slower(${each})` : each));
+      const edited = example(points, scripts.toSpliced(place, 0, "table('mine')"));
+      expect(merge(edited, { base: old, current: old }).text).toContain("table('mine')");
+    }),
+    { seed: 1 },
+  );
+});
+
+test('points that have moved to an added guarantee stay moved', () => {
+  const edited = `${base.replace('points: 5', 'points: 2')}example('mine', '', { points: 3 }, () => {});`;
+  const { text } = merge(edited);
+  expect(text.match(/points: \d/g)).toEqual(['points: 2', 'points: 3']);
+  expect(merge(edited, { current: text }).text).toBe(text);
 });

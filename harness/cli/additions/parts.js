@@ -15,6 +15,7 @@ import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
  * @property {number} line
  * @property {number} end Its end in the file, in characters
  * @property {readonly Part[]} items The arguments of an `example`, or the entries of `mistakes`
+ * @property {Node | undefined} points The value of `points` among a guarantee's options
  * @property {readonly string[][]} edits What an entry of `mistakes` replaces, and by what
  * @property {{ source: string, name: string | undefined }} [from] What it takes from another file
  */
@@ -69,11 +70,15 @@ function partOf(/** @type {string} */ text, /** @type {Node} */ node, after = no
     uses: [...new Set(usedBy(node))].filter((name) => !declares.includes(name)),
     line: text.slice(0, node.start).split('\n').length,
     end: node.end,
-    edits: editsIn(
-      node.value?.properties?.find((/** @type {Node} */ { key }) => key?.name === 'edit')?.value,
-    ),
+    points: KINDS.includes(callee) ? fieldOf(call.arguments[2], 'points') : undefined,
+    edits: editsIn(fieldOf(node.value, 'edit')),
     items: items.map((each) => partOf(text, each)),
   };
+}
+
+/** The value of a field in an object literal. @returns {Node | undefined} */
+function fieldOf(/** @type {Node | undefined} */ object, /** @type {string} */ name) {
+  return object?.properties?.find((/** @type {Node} */ { key }) => key?.name === name)?.value;
 }
 
 /** Only those that are written as plain strings. @returns {string[][]} */
