@@ -17,6 +17,8 @@ export interface Link {
         readonly seed: number;
         readonly runs?: number | undefined;
         readonly failing?: Failing | undefined;
+        /** Set by the page that opens the link, if its tests have another version. */
+        readonly isOfOtherTests?: boolean;
       }
     | undefined;
 }

@@ -100,7 +100,16 @@ describe('npm run replay', () => {
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
-  test('looks for the failure again with its seed if the tests have changed', () => {
+  test('plays the stored run although the tests have changed, if it still fails', () => {
+    writeFileSync(stub, wrong);
+    writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'older', seed: 7 }));
+    const { stdout } = checkout.told('replay', '--page', 'file:///kata.html');
+    writeFileSync(stub, solution);
+    expect(stdout).not.toContain('The tests have changed');
+    expect(storyIn(stdout)).toBe(storyIn(failed));
+  });
+
+  test('otherwise it looks for the failure again with its seed', () => {
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'an older' }));
     const { said } = checkout.told('replay');
     expect(said).toMatch(/^ The tests have changed .* ✓ clock-condition holds now\./);

@@ -23,8 +23,7 @@ export async function fromLink(
   const { code = exercise.stub, tests = exercise.version } = link;
   if (missingIn(code, exercise) !== undefined) return OTHER_LINK;
   if (tests !== exercise.version) {
-    // Its generated faults may mean something else by now. Its seed and its chosen steps don't.
-    const replay = link.replay && { ...link.replay, failing: undefined };
+    const replay = link.replay && { ...link.replay, isOfOtherTests: true };
     return { code, link: { ...link, replay }, sentence: CHANGED };
   }
   const kept = own === exercise.stub ? '' : ' For yours, click "Bring back".';

@@ -199,6 +199,9 @@ function judged(
     replay: failing,
     creditsReplay: true,
   });
+  // Other tests may not understand the link's run, so it only counts if it's still a counterexample.
+  if (replay?.isOfOtherTests && failing && outcome.verdict !== 'violated')
+    return judged(guarantee, { ...replay, failing: undefined }, skipsTodo);
   // One run that holds earns no points.
   if (outcome.verdict !== 'violated' && outcome.verdict !== 'error')
     return replay === undefined ? { outcome } : judged(guarantee, undefined, skipsTodo);
