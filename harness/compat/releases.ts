@@ -21,4 +21,5 @@ export const RELEASES: readonly Release[] = [
   { commit: '2e3d4b83', version: '0.3.0' },
   { commit: 'af23afb2', version: '0.3.0' },
   { commit: 'befea82d', version: '0.4.0' },
+  { commit: '13594d3a', version: '0.4.0' },
 ];

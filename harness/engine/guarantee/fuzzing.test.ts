@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { faultPlans } from '../faults/fault-plans.ts';
+import { Process } from '../simulator/process.ts';
+import { fuzzing, runCountsFor } from './fuzzing.ts';
+import { type Check, given } from './given.ts';
+import { collect, safety } from './guarantee.ts';
+import { judge } from './judge.ts';
+import { messagesIn, notesIn } from './observations.ts';
+import type { AnySystem } from './system.ts';
+import { violated } from './verdict.ts';
+
+class Greeter extends Process<string> {
+  override start(): void {
+    if (this.id === 'a') this.broadcast('hello');
+  }
+
+  receive(message: string): void {
+    this.note('is greeted', { word: message });
+  }
+}
+
+const greeters: AnySystem = {
+  processes: { a: Greeter, b: Greeter, c: Greeter },
+  faults: ['lose', 'duplicate'],
+  invariant: (_, history) => notesIn(history).length <= 3 || 'Somebody was greeted twice.',
+};
+const plans = faultPlans({ processes: ['a', 'b'] });
+
+async function guaranteeOf(...checks: [Check, ...Check[]]) {
+  return (await collect(async () => safety('once', 'Once.', { runs: 7 }, ...checks)))[0]!;
+}
+
+test('an invariant sees the messages and the notes so far', async () => {
+  let last: unknown;
+  const invariant: AnySystem['invariant'] = (_, history) => {
+    last = [messagesIn(history).at(-1), notesIn(history).at(-1)];
+    return true;
+  };
+  judge(await guaranteeOf(fuzzing({ ...greeters, faults: [], invariant }, { runs: 1, storms: 0 })));
+  expect(last).toEqual([
+    { message: 'hello', sentBy: 'a', sentTo: 'c' },
+    { word: 'hello', notedBy: 'c', text: 'is greeted' },
+  ]);
+});
+
+test.each([
+  { runs: 50, storms: 0 },
+  { runs: 1, storms: 0, quorumStorms: 200 },
+])('a later check finds the same counterexample each time, and replays it: %o', async (counts) => {
+  const system = { ...greeters, faults: ['delay', 'duplicate'] } as const;
+  const guarantee = await guaranteeOf(
+    given(plans, () => {}),
+    fuzzing(system, counts),
+  );
+  const { story, failing } = judge(guarantee);
+  expect(story).toContain('Somebody was greeted twice.');
+  expect(judge(guarantee).story).toBe(story);
+  expect(judge(guarantee, { replay: JSON.parse(JSON.stringify(failing)) }).story).toBe(story);
+});
+
+test('a stored run still plays after a check is added', async () => {
+  const first = given(plans, (faults) => void (faults.length > 0 && violated('A fault.')));
+  const { story, failing } = judge(await guaranteeOf(first));
+  expect(judge(await guaranteeOf(first, fuzzing(greeters)), { replay: failing }).story).toBe(story);
+});
+
+test('a pass counts the runs of all checks, and needs each `sometimes`', async () => {
+  const lossy = { ...greeters, faults: ['lose'] } as const;
+  const both = await guaranteeOf(
+    given(plans, () => {}),
+    fuzzing(lossy, { runs: 2 }),
+  );
+  expect(judge(both)).toMatchObject({ verdict: 'holds', runs: 7 + 3 * 2 });
+  const hopeful = fuzzing({ ...lossy, sometimes: { 'a miracle': () => false } }, { runs: 2 });
+  expect(judge(await guaranteeOf(hopeful)).verdict).toBe('not decided');
+});
+
+test('only replicas on a faulty network get quorum storms', () => {
+  const stormsOf = (changes: Partial<AnySystem>) =>
+    runCountsFor({ ...greeters, ...changes }, {}).quorumStorms;
+  const made = { a: () => new Greeter(), b: () => new Greeter(), c: () => new Greeter() };
+  expect([{}, { processes: made }].map(stormsOf)).toEqual([1_000, 1_000]);
+  expect([{ faults: [] }, { processes: { a: Greeter, b: Greeter } }].map(stormsOf)).toEqual([0, 0]);
+  expect(() => fuzzing({ ...greeters, faults: [] }, { quorumStorms: 1 })).toThrow(
+    'quorumStorms needs',
+  );
+});
