@@ -89,7 +89,7 @@ export const tour: Tour<RaftServer, Message> = {
     world.runFor(0);
     scene(
       'calm',
-      `With its own vote, ${leader.id} has a majority, and leads term ${leader.term}. Too few votes are left for a second leader.`,
+      `${leader.id} has the votes of a majority, so it leads term ${leader.term}. Too few votes are left for a second leader.`,
     );
 
     const followers = servers.filter((id) => id !== leader.id);

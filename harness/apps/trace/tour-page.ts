@@ -64,6 +64,7 @@ const STYLE = `
 [hidden], #notice:empty, #scenes:empty, #moves:empty, #page:has([data-summary]) #filter { display: none; }
 #page { grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr); }
 #page[aria-busy='true'] * { cursor: progress; }
+#page[aria-busy='true'] button { opacity: 0.4; transition: opacity 0s 0.2s; }
 #bar, footer, #scenes, #moves { display: flex; align-items: center; gap: 8px; }
 #title { flex: 1; color: var(--faint); font-size: 14px; }
 #caption { min-height: 2.6em; margin: 6px 0 2px; font-size: 23px; line-height: 1.3; }

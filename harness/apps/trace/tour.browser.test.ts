@@ -109,6 +109,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('#caption')).toMatch(caption);
   });
 
+  test("code that isn't green is told that one run is no test", async () => {
+    const { press, choose, text } = await open(solution.replace('this.disk.flush();', ''));
+    await choose('Run my code');
+    await press('End');
+    expect(await text('#notice')).toContain("its tests aren't green yet");
+  });
+
   test('a recording is only taken over once the own code runs', async () => {
     const recorded = { ...tour, solution: undefined };
     const early = await open(unwrittenStub(raft), recorded);

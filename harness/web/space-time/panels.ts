@@ -1,3 +1,4 @@
+import { isPostponed } from '../../engine/simulator/postponed.ts';
 import type { Causes } from '../../engine/story/causes.ts';
 import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
@@ -61,10 +62,12 @@ function processCard(data: TraceData, id: string, now: ProcessNow, cursor: numbe
     const safe = flushed ? '' : ' <span class="fine">not flushed</span>';
     return `<dt>disk ${escape(key)}</dt><dd>${changed(by, escape(value))}${safe}</dd>`;
   });
-  const timers = [...now.timers].map(
-    ([name, { dueMs, by }]) =>
-      `<dt>timer ${escape(name)}</dt><dd>${changed(by, `runs out at ${dueMs} ms`)}</dd>`,
-  );
+  const timers = [...now.timers].map(([name, { dueMs, by }]) => {
+    const set = data.entries[by];
+    const isHeld = set?.kind === 'timer-set' && isPostponed(set.ms);
+    const due = isHeld ? 'held back by the test' : `runs out at ${dueMs} ms`;
+    return `<dt>timer ${escape(name)}</dt><dd>${changed(by, due)}</dd>`;
+  });
   const notes = now.notes.map((index) => {
     const { at, words } = data.entries[index] as EntryData;
     return `<li><span class="fine">${at} ms</span> ${changed(index, escape(words))}</li>`;

@@ -213,7 +213,8 @@ export class TourPage {
     ];
     const number = this.#detour ? '' : `${this.#place + 1}/${this.#recording.scenes.length} `;
     fill('caption', html`<b class="${part}">${number}${PARTS[part]}</b> ${caption}`);
-    fill('notice', '');
+    const isLucky = this.#isOwn && !this.#data.isGreen && this.#isAtEnd && part === 'recovery';
+    fill('notice', isLucky ? ONLY_ONE_RUN : '');
     fill('chart', new Html(chart ? chartSvg(chart) : ''));
     this.#drawButtons(moves('world'));
     showRun(trace, last, [first, last]);
@@ -290,4 +291,5 @@ const FRAME_MS = 800;
 const MAX_FRAMES = 6;
 const RECORDED =
   'This is a recording. You can take over once your own code gets through this scene.';
+const ONLY_ONE_RUN = "Your code gets through this one run, but its tests aren't green yet.";
 const HANGS = "The code didn't finish this run. Its tests show where it hangs.";
