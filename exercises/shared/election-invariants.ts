@@ -33,15 +33,15 @@ export function keep<D extends ElectionAction>(
 }
 
 /**
- * An invariant: a server has one vote in a term.
+ * Returns a sentence and the first vote, if this action is a server's vote for a second candidate in one term.
  *
  * ```ts
  * const first = { by: 's1', does: 'votes', term: 4, whom: 's2' };
  * const past = keep({}, voteOf('s1', 4), first);
- * hasOneVote({ ...first, whom: 's3' }, past)?.[0]; // → 's1 voted twice in term 4: for s2 and for s3.'
+ * findDoubleVote({ ...first, whom: 's3' }, past)?.[0]; // → 's1 voted twice in term 4: for s2 and for s3.'
  * ```
  */
-export function hasOneVote<D extends ElectionAction>(
+export function findDoubleVote<D extends ElectionAction>(
   action: D,
   past: Elections<D>,
   trace?: Trace,
@@ -59,6 +59,9 @@ export function hasOneVote<D extends ElectionAction>(
   const why = news === undefined ? '' : ` In between, ${news}.`;
   return [`${by} voted twice in term ${term}: ${one} and ${other}.${why}`, first];
 }
+
+/** @deprecated Use `findDoubleVote`. People's own exercises import this name from this file. */
+export const hasOneVote = findDoubleVote;
 
 /**
  * An invariant: a term has at most one leader, a majority voted for it, and nobody else sends heartbeats. A leader may win

@@ -19,7 +19,7 @@ export {
   voteOf,
   leaderOf,
   keep,
-  hasOneVote,
+  findDoubleVote,
   hasOneLeader,
   votersFor,
   neverWon,
@@ -114,6 +114,7 @@ export {
   registerDrawing,
   registerExamples,
 } from './register/protocols.ts';
+export { reportedAs } from './reported-as.ts';
 export { isAbove, isSame, nameOf, versionOf, withVersion } from './versions.ts';
 export { raftRole, raftVoter, VOTES, raftLog, ENTRIES, replicaOf, VERSIONS } from './formatters.ts';
 
