@@ -1,6 +1,6 @@
 import type { Live } from '#harness';
-import { paxos } from './single-value-paxos.test.ts';
 import { cluster, messages, request } from './checks/cluster.ts';
+import { paxos } from './checks/protocol.ts';
 
 const LUNCH: Readonly<Record<string, string>> = { p1: 'pizza', p2: 'sushi', p3: 'tacos' };
 

@@ -1,5 +1,4 @@
 // Safety. Each function gets what a process does now, all that happened before, and the state that follows.
-// `agreement` is in the test file.
 // If that `next` state is the same object as before, the message only repeats an earlier one. A rule objects by returning
 // a sentence, and the earlier facts that show it. In a fact, `by` is the process that acts, and `peer` the other end of
 // its message. 'prepare' is a message that it sent, and 'got prepare' one that it received. A vote is a proposal that an
@@ -30,6 +29,7 @@ import {
   tally,
   proposalInWords,
   tooFewPromises,
+  twoValues,
 } from './wording.ts';
 
 export type Invariant = Rule<Message, State>;
@@ -87,19 +87,12 @@ export const ofProposers = {
   },
 
   /** A proposer only proposes once promises from a majority have arrived. */
-  waitsForMajority: needsHistory<Invariant>((proposal, history, next) => {
+  waitsForMajority: needsHistory<Invariant>(function waitsForMajority(proposal, history, next) {
     if (proposal.type !== 'accept' || next === history.state) return;
     const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
     if (!isMajority(peersOf(heard).length, history)) return tooFewPromises(proposal, history);
   }),
 } satisfies Record<string, Invariant>;
-
-/** Only a value that a client has asked for is proposed. */
-const validity: Invariant = (proposal, { state }, next) => {
-  if (proposal.type !== 'accept' || next === state) return;
-  if (state.wanted.includes(request(proposal.value).label)) return;
-  return [`${proposed(proposal)}, but no client asked for ${show(proposal.value)}.`];
-};
 
 /** These judge a proposer by what it has heard, so a guess counts even where it happens to do no harm. */
 export const ofKnowledge = {
@@ -109,7 +102,7 @@ export const ofKnowledge = {
     const isReported = votesKnownTo(proposal.by, history).some(
       ({ value }) => value === proposal.value,
     );
-    return isReported ? undefined : validity(proposal, history, next);
+    return isReported ? undefined : invariants.validity(proposal, history, next);
   },
 
   /** A proposer takes the value of the highest report, or of any proposal above that which it has heard of. */
@@ -169,13 +162,28 @@ export const invariants = {
     }
   },
 
-  validity,
+  /** Only a value that a client has asked for is proposed. */
+  validity(proposal, { state }, next) {
+    if (proposal.type !== 'accept' || next === state) return;
+    if (state.wanted.includes(request(proposal.value).label)) return;
+    return [`${proposed(proposal)}, but no client asked for ${show(proposal.value)}.`];
+  },
 
   /** A learned value has a majority of votes in one ballot. */
   learnedIsChosen(note, history) {
     if (note.type !== 'note' || learnedIn(note) === undefined) return;
     const votes = history.state.votes.filter(({ value }) => same(value, learnedIn(note)));
     if (winning(votes, history).length === 0) return notChosen(note, votes, history);
+  },
+
+  /** All proposals that a majority has accepted have the same value. */
+  agreement(_, history, { votes }) {
+    // Most facts add no vote, and most runs have votes for only one value.
+    if (votes === history.state.votes) return;
+    if (votes.every(({ value }) => value === votes[0]?.value)) return;
+    const chosen = winning(votes, history);
+    if (chosen.some(({ value }) => !same(value, chosen[0]?.value)))
+      return twoValues(chosen, history);
   },
 } satisfies Record<string, Invariant>;
 

@@ -1,7 +1,7 @@
-// Protocols that judge only one role, so that an early guarantee can hold before the later steps are written.
+// The protocols that play tables. Some judge only one role, so that an early guarantee can hold before the later steps are written.
 import { Protocol } from '#harness';
-import { cluster, messages, proposers } from './cluster.ts';
-import { ofAcceptors, ofKnowledge, ofProposers } from './invariants.ts';
+import { byRank, cluster, messages, proposers } from './cluster.ts';
+import { invariants, ofAcceptors, ofKnowledge, ofProposers } from './invariants.ts';
 import {
   acceptorAnswers,
   ballotsRise,
@@ -9,10 +9,30 @@ import {
   proposerProposes,
   stopsWhenDone,
 } from './obligations.ts';
+import { leftTheTable } from './other-designs.ts';
 import { initial, next } from './state.ts';
 import { verbs } from './verbs.ts';
 
 const common = { messages, state: { initial, next }, verbs };
+
+const wholeCluster = {
+  ...common,
+  cluster: (size: number) => cluster(size),
+  sizes: [3, 4, 5],
+  invariants,
+  rules: [stopsWhenDone],
+  obligations: [acceptorAnswers, proposerProposes, proposerLearns],
+  isExcused: leftTheTable,
+};
+
+/** Judges acceptors and proposers together. */
+export const paxos = new Protocol(wholeCluster);
+
+/** For the choice of a value, which can be right before a proposer learns anything. */
+const untilProposed = new Protocol({
+  ...wholeCluster,
+  obligations: [acceptorAnswers, proposerProposes],
+});
 
 /** One acceptor among stubs, so it can be tested before the proposer is written. */
 export const acceptor = new Protocol({
@@ -40,3 +60,11 @@ export const judgingProposers = (
 export const proposer = judgingProposers([]);
 /** A proposer that only has to choose its values, and needn't learn one. */
 export const chooser = judgingProposers([], [proposerProposes]);
+
+// Each of these makes an example of a table.
+export const acceptorTable = (text: string) => () => acceptor.table(text);
+export const table = (text: string) => () => paxos.table(byRank(text));
+export const choiceTable = (text: string) => () => untilProposed.table(byRank(text));
+
+/** Plays a run of the game, just as it's drawn. */
+export const playDrawing = (text: string) => paxos.drawing(byRank(text));

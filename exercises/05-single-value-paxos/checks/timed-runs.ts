@@ -88,13 +88,16 @@ export function inCluster(
 }
 
 /** Judges a run by these invariants, and records its coverage. */
-export function holding<Name extends string>(
+export function checkAndCover<Name extends string>(
   paxos: Protocol<Message, Name, State>,
   ...names: NoInfer<Name>[]
 ) {
   const wanted = names.some((each) => each === 'learnedIsChosen') ? withLearning : situations;
   return (world: Simulation) => cover(wanted, paxos.check(world.trace, membersOf(world), names));
 }
+
+/** @deprecated Use `inAnyRun` of properties.ts. People's own tests may import this name. */
+export const holding = checkAndCover;
 
 /** How long a run lasts. Generated schedules end by 300 ms, but some messages are late. */
 const END_MS = 1_500;
