@@ -12,11 +12,11 @@ export async function expectNoSlips(
 ): Promise<void> {
   if (slips.length === 0) return;
   const lines = slipLines(slips);
-  const isStrict =
-    isOurs(exercise) || /^slips: *fail\s*$/m.test(readFileSync(exercise.readme, 'utf8'));
+  const asksToFail = /^slips: *fail\s*$/m.test(readFileSync(exercise.readme, 'utf8'));
+  const isStrict = isOurs(exercise) || (asksToFail && slips.some((slip) => !slip.isTolerated));
   assert(!isStrict, [...lines, HELP].join('\n'));
   for (const line of [...lines, HELP]) await annotate(line, 'warning');
 }
 
 const HELP =
-  'If a line is right, but no known run uses it, say why above it: `// No slip: …`. See .github/CONTRIBUTING.md#slips';
+  'If a line is right, but no known run uses it, say why above it: `// No slip: …`. See .github/CHECKS.md#slips';

@@ -49,6 +49,10 @@ const CHECKS: readonly (readonly [code: string, result: RegExp])[] = [
   ["strict.equal(1, '1')", /^violated.*expected 1 to be '1'/],
   ['expect(false)', /^error.*until a matcher is called/],
   ['{ expect(false).toBeTruthy; }', /^error.*until a matcher is called/],
+  ['{ return expect(1 > 2); }', /^error.*until a matcher is called/],
+  ['{ return expect(false).toBeTruthy; }', /^error.*until a matcher is called/],
+  ['fast.property(fast.nat(), () => false)', /^error.*never runs/],
+  ['fast.check(fast.property(fast.nat(), () => false))', /^error.*Use fc\.assert/],
   ['console.assert(false)', /^error.*only prints/],
   ['{ expect(1).resolves.toBe(2); }', /^error.*resolves doesn't work/],
   ['vi.useFakeTimers()', /^error.*vi\.useFakeTimers\(\) doesn't work/],
@@ -61,8 +65,8 @@ const CHECKS: readonly (readonly [code: string, result: RegExp])[] = [
 
 test('an assertion works or is refused, and a failure has its line', () => {
   addToGiven(
-    ...CHECKS.map(([code], i) => `mine('check-${i}', () => ${code});`),
-    "import strict from 'node:assert/strict'; import { readFileSync } from 'node:fs';",
+    ...CHECKS.map(([code], i) => `h.example('check-${i}', 'Mine.', { points: 5 }, () => ${code});`),
+    "import strict from 'node:assert/strict'; import { readFileSync } from 'node:fs'; import fast from 'fast-check';",
   );
   const all = judged();
   for (const [i, [code, result]] of CHECKS.entries()) {
@@ -72,6 +76,43 @@ test('an assertion works or is refused, and a failure has its line', () => {
     );
   }
   expect(kata.told('grade', '.', '--only', '01').said).toContain(`110/${100 + 5 * CHECKS.length}`);
+});
+
+test.for(['lamport-clock.test.ts', 'mine.test.ts'])(
+  "an invariant's doubtful result has its line in %s",
+  (file) => {
+    const world = 'processes: { a: h.StubPeer }';
+    const property = (result: string) =>
+      `h.property({ generate: { faults: h.faultPlans({ processes: ['a', 'b'] }) }, run: () => h.simulate({ ${world} }).run(), invariant: () => ${result} })`;
+    const lines = [
+      `const falsy = ${property('false')};`,
+      `const number = ${property('7')};`,
+      `const object = h.fuzzing({ ${world}, eventually: () => ({}) });`,
+      "for (const [id, check] of Object.entries({ falsy, number, object })) h.safety(id, 'Mine.', {}, check);",
+    ];
+    addToGiven(...(file === 'mine.test.ts' ? [] : lines));
+    if (file === 'mine.test.ts') write(file, ...lines);
+    const { falsy, number, object } = judged();
+    expect(falsy).toMatch(/^holds/);
+    expect(number).toMatch(new RegExp(`^error.*returned 7.*at ${FOLDER}/${file}:3`));
+    expect(object).toMatch(new RegExp(`^error.*eventually returned.*at ${FOLDER}/${file}:4`));
+    expect(kata.told('test', '01', 'falsy').said).toMatch(
+      new RegExp(`Warning: .*returned false.* See ${FOLDER}/${file}:2`),
+    );
+  },
+);
+
+test.for([
+  ['example.only', 'lamport-clock.test.ts'],
+  ['safety.skip', 'lamport-clock.test.ts'],
+  ['exhaustive.only', 'mine.test.ts'],
+] as const)('%s in %s names the command that picks a guarantee', ([call, file]) => {
+  addToGiven();
+  write(file, `h.${call}('picked', 'Mine.', {}, () => {});`);
+  const { said, exitCode } = kata.told('test', '01');
+  expect(said).toContain('you want to run: npm test 01 picked');
+  expect(said).toContain(`${file}:2`);
+  expect(exitCode).not.toBe(0);
 });
 
 const NO_CRASH = `h.safety('no-crash', 'Mine.', {}, h.given(h.faultPlans({ processes: ['a', 'b'], kinds: ['crash'] }), (faults) => {

@@ -12,6 +12,7 @@ export interface PlacedSlip {
   /** The guarantees whose runs show it. */
   readonly ids: readonly string[];
   readonly sentence: string;
+  readonly isTolerated?: Slip['isTolerated'];
 }
 
 export function slipsOf(exercise: Exercise, outcomes: readonly Outcome[]): readonly PlacedSlip[] {
@@ -21,7 +22,7 @@ export function slipsOf(exercise: Exercise, outcomes: readonly Outcome[]): reado
 export function placed(
   exercise: Exercise,
   id: string,
-  { sentence, quotes, related }: Slip,
+  { sentence, quotes, related, isTolerated }: Slip,
 ): PlacedSlip {
   const place = placeOf(exercise, id, quotes);
   const all = linesOf(exercise);
@@ -33,7 +34,7 @@ export function placed(
   const other =
     related && near.find(({ file, text }) => file === all[begin]?.file && text.includes(related));
   const also = other && placeText(other) !== place ? ` Also look at ${placeText(other)}.` : '';
-  return { place, ids: [id], sentence: sentence + also };
+  return { place, ids: [id], sentence: sentence + also, isTolerated };
 }
 
 /** A related line is in the body of a guarantee or a verb, or in the generator just above it. */

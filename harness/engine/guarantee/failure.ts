@@ -29,6 +29,8 @@ export interface RunFailure extends Pick<
   readonly isViolation?: boolean;
   /** If a row of a table failed: its words, and then its cells. */
   readonly row?: readonly string[] | undefined;
+  /** Whether the mistake is in the check, and not in the attempt. */
+  readonly isSlip?: boolean;
   readonly ranAway?: boolean;
   /** The traces of that run's worlds, if anybody wants them. */
   readonly traces?: readonly Trace[] | undefined;
@@ -96,7 +98,10 @@ export function failureFrom(error: unknown): RunFailure {
     };
   }
   if (cause instanceof SlipError)
-    return withoutRun('error', `There's a mistake in the tests. ${cause.message}`);
+    return {
+      ...withoutRun('error', `There's a mistake in the tests. ${cause.message}`),
+      isSlip: true,
+    };
   if (cause instanceof BadSchedule) {
     if (cause.trace) return { how: 'stuck', sentence: cause.message, trace: cause.trace, marks };
     return withoutRun('error', `There's a mistake in a table of the tests. ${cause.message}`);

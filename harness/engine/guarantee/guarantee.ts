@@ -1,7 +1,9 @@
 import type { Exploration, UntimedEvent } from '../model-checker/exploration.ts';
 import type { AnyFormatter, Formatter } from '../story/formatter.ts';
 import type { Process } from '../simulator/process.ts';
+import { RuleBroken } from '../simulator/rule-broken.ts';
 import { running } from '../simulator/running.ts';
+import { callingCheckLine } from '../simulator/stack.ts';
 import { type Check, inSequence } from './given.ts';
 import type { Topic } from './heading.ts';
 import type { Marking } from './marking.ts';
@@ -58,6 +60,8 @@ export interface Guarantee extends Topic {
   readonly runs: number;
   readonly covers: Readonly<Record<string, number>>;
   readonly check: Check;
+  /** Finds the line that declares it. */
+  readonly findLine?: () => string | undefined;
   /** Formats its messages and states. */
   readonly formatter?: AnyFormatter | undefined;
 }
@@ -150,6 +154,22 @@ type KnownOnly<Option extends string> = {
   readonly [Key in Option]?: Key extends keyof Exploration ? unknown : 'no such option';
 };
 
+// People know these from vitest. One that stayed in a file would change its mark, so the command chooses what runs.
+for (const declare of [example, safety, liveness, exhaustive])
+  Object.assign(declare, {
+    only: (id: string) => refuseModifier('only', id),
+    skip: (id: string) => refuseModifier('skip', id),
+  });
+
+function refuseModifier(modifier: string, id: string): never {
+  const at = callingCheckLine()();
+  const [exercise = 'NN'] = /(?<=^\w+\/)\d\d(?=-)|(?<=\/outages\/)[^/]+/.exec(at ?? '') ?? [];
+  throw new RuleBroken(
+    `A guarantee has no .${modifier}, so remove that, and name the one that you want to run: npm test ${exercise} ${id}`,
+    at === undefined ? 'nowhere' : { at },
+  );
+}
+
 /** Receives the guarantees of a test file: vitest (see `bind.ts`), or a check that collects them. */
 let receiver: ((guarantee: Guarantee) => void) | undefined;
 let fallback: (guarantee: Guarantee) => void = () => {};
@@ -223,6 +243,7 @@ function register(
     runs,
     covers,
     check,
+    findLine: callingCheckLine(),
     formatter,
   });
 }

@@ -1,8 +1,9 @@
 import type { Lists } from '../faults/lists.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import { objectionIn, refusePromise } from '../slips/results.ts';
+import { refusePromise } from '../slips/results.ts';
 import { refuseSlip } from '../slips/slips.ts';
 import { type Check, given } from './given.ts';
+import { locateInvariants, objectionIn } from './invariant-result.ts';
 import { stuck, violated } from './verdict.ts';
 
 /** What's wrong with a run: a sentence, and the entries that show it, the breaking one last. Nothing if all is well. */
@@ -29,9 +30,9 @@ interface Property<G extends Generators, Run, Size> {
   /** Plays them in the simulator. */
   readonly run: (generated: Generated<G>, size: Size) => Run;
   /** Safety: what must never happen in a run. It may also throw, as `violated` does. */
-  readonly invariant?: (run: Run) => Violation;
+  readonly invariant?: (run: Run) => Violation | true;
   /** Liveness: what must have happened when the run ends. */
-  readonly eventually?: (run: Run) => Violation;
+  readonly eventually?: (run: Run) => Violation | true;
 }
 
 /**
@@ -41,7 +42,7 @@ interface Property<G extends Generators, Run, Size> {
  * const quiet = property({
  *   generate: { faults: faultPlans({ processes: ['anna', 'ben'] }) },
  *   run: ({ faults }) => simulate({ processes: { anna: StubPeer, ben: StubPeer }, faults }).run(),
- *   invariant: ({ trace }) => (trace.all('send').length > 0 ? 'A stub peer spoke.' : undefined),
+ *   invariant: ({ trace }) => trace.all('send').length === 0 || 'A stub peer spoke.',
  * });
  * safety('quiet', 'StubPeers never speak first.', {}, quiet);
  * ```
@@ -61,6 +62,7 @@ export function property<
 }: Property<G, Run, Size>): Check {
   if (invariant === undefined && eventually === undefined)
     throw new TypeError("A property needs an invariant or an eventually. Otherwise it can't fail.");
+  locateInvariants([invariant, eventually]);
   const names = Object.keys(generate);
   const lists = Object.values(generate) as [Lists<object>, ...Lists<object>[]];
   const check = given(...lists, (...values) => {
@@ -71,8 +73,8 @@ export function property<
     if (chosen?.length === 0) refuseSlip('Its sizes are empty, so nothing is played.', 'sizes');
     for (const size of chosen ?? [undefined as Size]) {
       const played = refusePromise(run(generated, size), "The function 'run'");
-      report(violated, objectionIn(invariant?.(played), 'invariant'), played.trace);
-      report(stuck, objectionIn(eventually?.(played), 'eventually'), played.trace);
+      if (invariant) judgeRun(played, invariant, 'invariant');
+      if (eventually) judgeRun(played, eventually, 'eventually');
     }
   });
   return {
@@ -82,8 +84,14 @@ export function property<
   };
 }
 
-function report(fail: typeof stuck, violation: Exclude<Violation, string>, trace: Trace): void {
-  if (!violation) return;
-  const [sentence, ...at] = violation;
-  fail(sentence, trace, ...at);
+function judgeRun<Run extends { readonly trace: Trace }>(
+  run: Run,
+  check: (run: Run) => unknown,
+  name: 'invariant' | 'eventually',
+): void {
+  const objection = objectionIn<TraceEvent | undefined>(check(run), check, name, 'holds');
+  if (!objection) return;
+  const [sentence, ...at] = objection;
+  const fail = name === 'invariant' ? violated : stuck;
+  fail(sentence, run.trace, ...at);
 }

@@ -1,5 +1,4 @@
 import type { FaultKind } from '../faults/plan.ts';
-import { explainHistory } from '../linearizability/explanation.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
 import type { Maker } from '../simulator/host.ts';
@@ -9,6 +8,7 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { inCheck } from '../simulator/running.ts';
 import { isLiteral, messageOf, show } from '../simulator/show.ts';
 import { isMistake } from './bugs.ts';
+import { locateInvariants, objectionIn } from './invariant-result.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
@@ -96,6 +96,7 @@ export function checkSystem(system: AnySystem): void {
   const predicates = [system.invariant, system.eventually].filter((each) => each !== undefined);
   if (predicates.length === 0 || predicates.some((each) => typeof each !== 'function'))
     refuse("A test needs a function as its invariant or its eventually. Otherwise it can't fail.");
+  locateInvariants(predicates);
 }
 
 function checkStayingDown(system: AnySystem): void {
@@ -180,6 +181,8 @@ export function demand(
   seen: readonly [processes: object, history: readonly Operation[], down?: readonly ProcessId[]],
   evidence?: () => Evidence,
 ): void {
+  const predicate = system[name];
+  if (predicate === undefined) return;
   let answer: unknown;
   try {
     // Outside the rules, because an assertion library may read the real clock.
@@ -189,10 +192,7 @@ export function demand(
     if (isMistake(error)) throw error;
     answer = messageOf(error) || false;
   }
-  // `leader?.isReady` is undefined just when something is wrong, so that's only a pass for a function that can object otherwise.
-  if (answer === undefined && !/expect|assert|throw|undefined|\bif\b/.test(String(system[name])))
-    refuse(`${name} returned undefined, and asserts nothing. Return true or false.`);
-  const why = objectionIn(answer, name);
+  const why = objectionIn(answer, predicate, name, 'fails')?.[0];
   if (why === undefined) return;
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
 }
@@ -214,26 +214,6 @@ export function tickOff(
 export function demandSeen(unseen: ReadonlySet<string>): void {
   if (unseen.size > 0)
     refuse(`sometimes failed: ${[...unseen].map(show).join(' and ')} never happened, in any run.`);
-}
-
-function objectionIn(answer: unknown, name: string): string | undefined {
-  if (answer === undefined || answer === true) return undefined;
-  if (answer === false) return 'it returned false.';
-  if (typeof answer === 'string' && answer !== '') return answer;
-  if (answer instanceof Promise) {
-    answer.catch(() => {});
-    refuse(`${name} can't be async, because it looks at one moment.`);
-  }
-  if (typeof answer !== 'object' || answer === null || Array.isArray(answer))
-    refuse(`${name} returned ${show(answer)}, but it has to return true or false, or throw.`);
-  // Some of expect's matchers return an object.
-  if (!('verdict' in answer)) return undefined;
-  const found = answer as Linearizability;
-  if (found.verdict === 'not decided')
-    refuse('The history is too long to judge. Make fewer calls.');
-  if (found.verdict !== 'no') return undefined;
-  // Its times count events, and would be taken for ms.
-  return explainHistory(found).sentence.replaceAll(/ \(\d+–[\d?]+\)| that was invoked by \d+/g, '');
 }
 
 const OPTIONS = [

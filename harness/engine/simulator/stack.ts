@@ -49,6 +49,13 @@ export function checkLineIn(stack: string | undefined): string | undefined {
   return allFramesIn(stack).map(checkLineOf).find(Boolean);
 }
 
+/** The line of the tests that's running now. Reading a source map is slow, so the returned function does that, once. */
+export function callingCheckLine(): () => string | undefined {
+  const error = new Error('called');
+  let found: { readonly line: string | undefined } | undefined;
+  return () => (found ??= { line: checkLineIn(error.stack) }).line;
+}
+
 /** The line of the check that an error comes from. Undefined if any code under test was running. */
 export function blamedCheck(stack: string | undefined): string | undefined {
   return framesIn(stack).every(checkLineOf) ? checkLineIn(stack) : undefined;

@@ -1,9 +1,13 @@
-import { expect, test } from 'vitest';
+import fc from 'fast-check';
+import { chai, expect, test } from 'vitest';
 import {
   example,
   exhaustive,
   faultPlans,
+  fuzzing,
   given,
+  linearizable,
+  register,
   property,
   Protocol,
   safety,
@@ -17,6 +21,10 @@ import { judge } from '../guarantee/judge.ts';
 
 /** Registers a guarantee with a function in one place. The types refuse most of these, but `npm test` reads none. */
 type Place = (check: never) => void;
+
+class Greeter extends StubPeer {
+  override start = () => this.note('hello');
+}
 
 const processes = { a: StubPeer, b: StubPeer };
 const faults = faultPlans({ processes: ['a', 'b'] });
@@ -49,6 +57,14 @@ const RETURNING = Object.entries<Place>({
   'a rule': (check) => inProtocol({ rules: [check] }),
   'an obligation': (check) => inProtocol({ obligations: [check] }),
 });
+const IN_SYSTEM = ['invariant', 'eventually'].map((name): [string, Place] => [
+  `a system's ${name}`,
+  (check) => {
+    const system = { processes: { a: Greeter }, [name]: check };
+    safety('it', '', {}, fuzzing(system, { runs: 1, storms: 0 }));
+  },
+]);
+const INVARIANTS = [...RETURNING, ...IN_SYSTEM];
 const OTHERS = Object.entries<Place>({
   "a property's run": (check) => inProperty({ run: check }),
   "a watch's next": (next) => inWatch({ next }),
@@ -64,26 +80,72 @@ async function judged(place: Place, check?: () => unknown) {
 
 const says = (verdict: string, words: string) => [verdict, expect.stringContaining(words)];
 
-test.for([...THROWING, ...RETURNING, ...OTHERS])("%s can't be async", async ([, place]) => {
+test.for([...THROWING, ...INVARIANTS, ...OTHERS])("%s can't be async", async ([, place]) => {
   expect(await judged(place, () => Promise.reject(new Error('late')))).toEqual(
     says('error', 'returned a promise'),
   );
 });
 
-test.for([...THROWING, ...RETURNING])('%s may return an assertion', async ([, place]) => {
-  expect(await judged(place, () => expect(1).toBe(1))).toEqual(['holds', '']);
+test.for([...THROWING, ...INVARIANTS])('%s may return an assertion', async ([, place]) => {
+  for (const passed of [
+    expect(1).toBe(1),
+    expect(1).not.toBe(2),
+    chai.expect(true).to.be.true,
+    chai.expect([1]).to.include(1),
+  ])
+    expect(await judged(place, () => passed)).toEqual(['holds', '']);
 });
+
+test.for([...THROWING, ...INVARIANTS])(
+  "%s can't return a test that nothing judges",
+  async ([, place]) => {
+    const failing = fc.property(fc.nat(), () => false);
+    const bare = expect;
+    for (const [result, words] of [
+      [failing, 'never runs'],
+      [given(faults, () => {}), 'never runs'],
+      [fc.check(failing), 'Use fc.assert()'],
+      [bare(false), 'until a matcher'],
+      [chai.expect(false), 'until a matcher'],
+    ] as const)
+      expect(await judged(place, () => result)).toEqual(says('error', words));
+  },
+);
 
 test.for(THROWING)('%s gets a warning for a result that nobody reads', async ([, place]) => {
   for (const result of [false, 'It broke.', ['It broke.'], () => {}])
     expect(await judged(place, () => result)).toEqual(says('holds', 'Warning: the test of it'));
 });
 
-test.for(RETURNING)('%s objects with a sentence, and with nothing else', async ([, place]) => {
+test.for(INVARIANTS)('%s holds, fails with a sentence, or is an error', async ([, place]) => {
+  for (const check of [() => true, () => undefined, () => linearizable([], register)])
+    expect(await judged(place, check)).toEqual(['holds', '']);
   for (const result of ['It broke.', ['It broke.']])
     expect(await judged(place, () => result)).toEqual(says('violated', 'It broke.'));
-  for (const result of [true, [], () => {}])
-    expect(await judged(place, () => result)).toEqual(says('error', 'has to return a sentence'));
+  for (const result of [1, [], [false], {}, { verdict: 'fine' }, new Error('It broke.'), () => {}])
+    expect(await judged(place, () => result)).toEqual(says('error', 'has to return true'));
+});
+
+test.for(IN_SYSTEM)(
+  '%s fails with false, and other falsy results are errors',
+  async ([, place]) => {
+    expect(await judged(place, () => false)).toEqual(says('violated', 'it returned false'));
+    for (const result of [null, 0, ''])
+      expect(await judged(place, () => result)).toEqual(says('error', 'has to return true'));
+  },
+);
+
+test.for(RETURNING)('%s holds with a warning for `isBad && sentence`', async ([, place]) => {
+  for (const isBad of [false, null, 0, ''])
+    expect(await judged(place, () => isBad && 'It broke.')).toEqual(says('holds', 'means "holds"'));
+});
+
+test.for(RETURNING)('%s is an error once it has been both true and false', async ([, place]) => {
+  for (let result of [true, false]) {
+    const predicate = () => (result = !result);
+    await judged(place, predicate);
+    expect(await judged(place, predicate)).toEqual(says('error', 'both true and false'));
+  }
 });
 
 test.for([

@@ -12,11 +12,15 @@ export function refusePromise<T>(result: T, who: string): T {
 /**
  * For a check that can only object by throwing. A result that looks like a verdict is a slip. It changes no verdict,
  * because `() => isBad && violated(…)` returns false when all is well.
+ *
+ * @throws SlipError for a promise, or a test that nothing has judged
  */
 export function discardResult(result: unknown, who: string): void {
   if (refusePromise(result, who) === undefined || isPassedAssertion(result)) return;
   // A verb is found by its pattern.
   const quotes = /'.*'/.exec(who) ?? [];
+  const idle = describeIdleResult(result);
+  if (idle !== undefined) refuseSlip(`${who} returned ${idle}`, ...quotes);
   const report = (sentence: string) =>
     recordSlip({ sentence, quotes: [...quotes], related: 'return ' });
   if (typeof result === 'function')
@@ -26,34 +30,41 @@ export function discardResult(result: unknown, who: string): void {
     report(`${who} returns true or false, ${UNREAD}`);
   else if (typeof result === 'string' || hasSentence(result))
     report(`${who} returns a sentence, ${UNREAD}`);
-  else if (typeof Object(result).run === 'function' && Object(result).kind === 'given')
-    report(`${who} returns a property, which never runs. Pass that to safety() or liveness().`);
 }
 
 const UNREAD = 'which changes no verdict. Call violated() to object, and return nothing.';
 
-/**
- * For an invariant, a rule or an obligation: its sentence and its evidence, or undefined if it doesn't object.
- *
- * @throws SlipError if the result means neither
- */
-export function objectionIn<Evidence>(
-  result: string | readonly [string, ...Evidence[]] | undefined | void,
-  name: string,
-): readonly [string, ...Evidence[]] | undefined {
-  if (!result || isPassedAssertion(result)) return undefined;
-  if (typeof result === 'string') return [result];
-  if (hasSentence(result)) return result;
-  const who = name === '' ? 'A rule' : `The function '${name}'`;
-  refusePromise(result, who);
-  refuseSlip(`${who} has to return a sentence if it objects, and otherwise nothing.`, name);
+/** Says what a result is, and what to do, if it's a test that nothing has judged. Otherwise undefined. */
+export function describeIdleResult(result: unknown): string | undefined {
+  if (typeof result !== 'object' || result === null) return undefined;
+  if ('__flags' in result && lacksMatcher(result))
+    return 'expect(…), which checks nothing until a matcher is called, as in expect(a).toBe(b).';
+  if ('run' in result && 'isAsync' in result)
+    return 'a property, which never runs. Pass it to fc.assert().';
+  if ('run' in result && 'kind' in result && result.kind === 'given')
+    return 'a property, which never runs. Pass it to safety() or liveness().';
+  if ('failed' in result && 'counterexample' in result)
+    return 'the result of fc.check(), which nothing reads. Use fc.assert().';
+  return undefined;
 }
 
-function hasSentence(result: unknown): boolean {
+/** Whether a result is a list that begins with a sentence. */
+export function hasSentence(result: unknown): boolean {
   return Array.isArray(result) && typeof result[0] === 'string';
 }
 
-/** What `expect(x).toBe(y)` returns once it has passed. */
-function isPassedAssertion(result: unknown): boolean {
-  return '__flags' in Object(result);
+/** Whether a result is what `expect(x).toBe(y)` returns once it has passed. */
+export function isPassedAssertion(result: unknown): boolean {
+  if (typeof result !== 'object' || result === null) return false;
+  return '__flags' in result && !lacksMatcher(result);
+}
+
+/**
+ * Chai keeps the last function of a chain in the flag `ssfi`. Without a matcher, that's the constructor, or vitest's
+ * `withTest`. Chai wraps its methods in proxies, so only their prototypes can be compared.
+ */
+function lacksMatcher(assertion: object): boolean {
+  const methods = Object.getPrototypeOf(assertion);
+  const last: unknown = Reflect.get(assertion, '__flags').ssfi?.prototype;
+  return last !== undefined && (last === methods || last === methods.withTest?.prototype);
 }

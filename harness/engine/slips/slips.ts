@@ -7,6 +7,10 @@ export interface Slip {
   readonly quotes: readonly string[];
   /** A text of a second line that may be the cause, which `verify` names if it finds one. */
   readonly related?: string | undefined;
+  /** Where the check is declared, or else its guarantee: `exercises/01-name/name.test.ts:12`. */
+  readonly line?: string | undefined;
+  /** Whether a release allowed this even with `slips: fail`. In people's own exercises, `verify` then only warns. */
+  readonly isTolerated?: boolean | undefined;
 }
 
 /** Ends a check that has a slip. Its verdict is *error*. */
@@ -19,7 +23,7 @@ export function noteSlip(sentence: string, ...quotes: readonly string[]): void {
 
 /** Records a slip that has more than `noteSlip` takes. */
 export function recordSlip(slip: Slip): void {
-  noted?.set(slip.sentence, slip);
+  noted?.set(`${slip.line} ${slip.sentence}`, slip);
 }
 
 /** Records a slip, and ends the check. @throws SlipError always */

@@ -32,9 +32,11 @@ export function idleAssertions(isAttempt?: (id: string) => boolean) {
   };
 }
 
-/** The expressions in a node whose value nobody uses: a statement, or the body of a check that's passed on. */
+/** The expressions in a node whose value nobody uses: a statement, a useless result, or the body of a check that's passed on. */
 function discardedIn(node: Node): readonly Node[] {
   if (node.type === 'ExpressionStatement') return [node.expression as Node];
+  if (node.type === 'ReturnStatement' && node.argument)
+    return [node.argument as Node].filter((result) => !USEFUL_TO_CALLER.test(shapeOf(result)));
   if (node.type !== 'CallExpression' && node.type !== 'Property') return [];
   return (
     childrenOf(node)
@@ -43,6 +45,9 @@ function discardedIn(node: Node): readonly Node[] {
       .filter((body) => !shapeOf(body).startsWith('fc.'))
   );
 }
+
+/** A helper may return these. If a check does, the engine refuses their values. */
+const USEFUL_TO_CALLER = /^fc\.|^expect(\.soft)?\(\)(\.not)?$/;
 
 /** A chain of names and calls without their arguments: `expect().not.toBe`. */
 function shapeOf(node: Node): string {

@@ -1,11 +1,11 @@
 // What a protocol declares, for the rule in slips/usage.ts. Only `verify` gets here.
+import { objectionIn } from '../../guarantee/invariant-result.ts';
 import { forgetBroken } from '../../simulator/running.ts';
 import type { Trace } from '../../simulator/trace.ts';
-import { objectionIn } from '../../slips/results.ts';
 import type { Usage } from '../../slips/usage.ts';
 import type { Row } from '../schedule.ts';
 import type { ParsedRow } from './grammar.ts';
-import type { Rule, Typed } from './history.ts';
+import type { Rule, Stamp, Typed } from './history.ts';
 import { ANY } from './run.ts';
 
 /** An invariant, a rule or an obligation has to object in some run. Returns the function to judge with. */
@@ -27,9 +27,9 @@ export function declareRule<M extends Typed, S>(
     // A rule may also object by throwing.
     let objects = true;
     try {
-      const result = rule(...args);
-      objects = objectionIn(result, name) !== undefined;
-      return result;
+      const objection = objectionIn<Stamp>(rule(...args), rule, name, 'holds');
+      objects = objection !== undefined;
+      return objection;
     } finally {
       if (objects) usage.use(key);
     }

@@ -1,7 +1,7 @@
+import { objectionIn } from '../../guarantee/invariant-result.ts';
 import { isAssertion, sentenceOf } from '../../guarantee/verdict.ts';
 import { checkLineIn } from '../../simulator/stack.ts';
 import type { Trace } from '../../simulator/trace.ts';
-import { objectionIn } from '../../slips/results.ts';
 import type { Fact, History, Rule, Typed } from './history.ts';
 
 /** Asks an invariant, a rule or an obligation about a fact. A failed assertion counts like a sentence that it returns. */
@@ -15,7 +15,7 @@ export function objectionOf<M extends Typed, S>(
 ): ReturnType<Rule<M, S>> {
   try {
     const result = rule(fact, history, next, trace);
-    return result ? objectionIn(result, name ?? rule.name) : undefined;
+    return result === undefined ? result : objectionIn(result, rule, name ?? rule.name, 'holds');
   } catch (error) {
     if (!isAssertion(error)) throw error;
     const line = checkLineIn(error.stack);

@@ -1,3 +1,4 @@
+import { locateInvariants } from '../../guarantee/invariant-result.ts';
 import { noteSlip } from '../../slips/slips.ts';
 import { usage } from '../../slips/usage.ts';
 import type { ProcessId } from '../../simulator/process.ts';
@@ -31,7 +32,7 @@ const needingHistory = new WeakSet<object>();
 
 type SafetyDefinition<M extends Typed, Name extends string, S> = Pick<
   ProtocolDefinition<M, Name, S>,
-  'invariants' | 'rules' | 'messages' | 'observes' | 'state' | 'showDisk'
+  'invariants' | 'rules' | 'obligations' | 'messages' | 'observes' | 'state' | 'showDisk'
 >;
 
 /** Applies a protocol's invariants: to single facts, to a growing trace, and to the model checker's events. */
@@ -41,7 +42,9 @@ export class Safety<M extends Typed, Name extends string, S> {
 
   constructor(definition: SafetyDefinition<M, Name, S>) {
     this.#definition = definition;
-    this.#names = Object.keys(definition.invariants) as Name[];
+    const { invariants, rules = [], obligations } = definition;
+    this.#names = Object.keys(invariants) as Name[];
+    locateInvariants([...Object.values(invariants), ...rules, ...obligations]);
   }
 
   get modelChecked(): readonly Name[] {
@@ -97,7 +100,7 @@ export class Safety<M extends Typed, Name extends string, S> {
     const history = new History<M, S>(members, undefined, store);
     const judge = this.judgeBy(names, (name, invariant) => (fact, _, next, trace) => {
       store.byType.wasRead = false;
-      const violation = invariant(fact, history, next, trace);
+      const violation = objectionOf(invariant, fact, history, next, trace, name);
       if (!violation && store.byType.wasRead)
         noteSlip(
           `The invariant ${name} reads the history, which is empty in model checking. Let it read the state, or wrap it in needsHistory().`,
