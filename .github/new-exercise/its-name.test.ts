@@ -1,86 +1,61 @@
-import {
-  anyRow,
-  covered,
-  example,
-  given,
-  impossible,
-  Protocol,
-  StubPeer,
-  row,
-  type Rule,
-  type Run,
-  safety,
-  schedules,
-  verbsFor,
-} from '#harness';
+// The guarantees of this exercise. .github/CHECKS.md explains how to write them.
+import fc from 'fast-check';
+import { fuzzing, liveness, messagesIn, notesIn, Process, safety } from '#harness';
 import { type Message, Shop } from './its-name.ts';
 
-/** An invariant gets what a process does now, and all that happened before. */
-const monotonicReads: Rule<Message> = (fact, history) => {
-  const before = history.last('note');
-  if (fact.type !== 'note' || !before || Number(fact.about) >= Number(before.about)) return;
-  return [`shop showed version ${fact.about} after version ${before.about}.`, before];
-};
+/** Sends the shop each price that it's told to publish. */
+class Office extends Process<Message> {
+  publish(version: number): void {
+    this.send('shop', { type: 'price', version });
+  }
 
-/** An obligation says what a process still owes. */
-const showsWhatArrives: Rule<Message> = (fact, history) => {
-  if (fact.type !== 'got price' || Number(history.last('note')?.about) >= fact.version) return;
-  return [`shop got version ${fact.version}, and never showed it.`];
-};
+  receive(): void {}
+}
 
-const verb = verbsFor<Run<Message>>();
+const prices = {
+  // Who runs.
+  processes: { shop: Shop, office: Office },
 
-/** The rows that a schedule may have, and their cells. No message arrives unless a row says so. */
-const verbs = [
-  verb('{who} sends {version:number}', (run, { who, version }) => {
-    const price = { type: 'price', version };
-    run.call(who, `sets price ${version}`, (office: StubPeer) => office.say('shop', price));
-  }),
-  verb('{who} gets {version:number}', { own: ['shows {number}'] }, (run, { version, answers }) => {
-    const price = run.history.last('price', { version });
-    run.arrive(price ?? impossible(`version ${version} was never sent`));
-    const shown = run.settle().history.last('note')?.about;
-    for (const [id, cell] of answers) run.expect(id, cell, `shows ${shown}`);
-  }),
-];
+  // What is generated: calls such as office.publish(2) at random times, and faults of these kinds.
+  calls: { office: { publish: fc.subarray([1, 2, 3, 4], { minLength: 1 }) } },
+  faults: ['delay', 'duplicate'],
+} as const;
 
-export const prices = new Protocol({
-  cluster: () => ({ processes: { shop: Shop }, clients: { office: StubPeer } }),
-  sizes: [1],
-  messages: [{ type: 'price', version: 1 }],
-  invariants: { monotonicReads },
-  obligations: [showsWhatArrives],
-  verbs,
-});
-
-example(
+liveness(
   'newest-price',
-  'A shop shows each price that is newer than its last.',
+  'In the end, a shop has shown the newest price.',
   { points: 50 },
-  () =>
-    prices.table(`
-                      shop
-    office sends 1
-    office sends 2
-    office sends 3
-    shop gets 2       shows 2
-    shop gets 1       shows 2    it was overtaken
-    shop gets 3       shows 3`),
-);
-
-const rows = schedules((draw) =>
-  Array.from({ length: 20 }, () => {
-    if (draw.chance(20)) return anyRow.longAbsence(draw);
-    return row(`${draw.pick(['office sends', 'shop gets'])} ${draw.integer(1, 3)}`);
-  }),
+  fuzzing(
+    {
+      ...prices,
+      // What must hold when the faults are over. Return true, or a sentence that says what's wrong.
+      eventually(_processes, history) {
+        const newest = messagesIn<Message>(history).at(-1)?.version;
+        const shown = notesIn<{ version: number }>(history).map((note) => note.version);
+        if (newest === undefined) return true;
+        return shown.includes(newest) || `shop never showed version ${newest}.`;
+      },
+    },
+    { runs: 50 },
+  ),
 );
 
 safety(
   'monotonic-reads',
   'A shop never goes back to an older price.',
-  { points: 50, invariants: ['monotonicReads'], covers: { 'a price was replaced': 10 } },
-  given(rows, (generated) => {
-    const { history } = prices.play(generated, 1, ['monotonicReads']);
-    if (history.all('note').length > 1) covered('a price was replaced');
-  }),
+  { points: 50 },
+  fuzzing(
+    {
+      ...prices,
+      // What must hold after every step.
+      invariant(_processes, history) {
+        const shown = notesIn<{ version: number }>(history).flatMap((note) => note.version ?? []);
+        const isRising = shown.every((version, i) => version >= (shown[i - 1] ?? 0));
+        return isRising || `shop showed the versions ${shown.join(', ')}, in this order.`;
+      },
+      // What some run has to get to. Otherwise a shop that shows nothing would pass.
+      sometimes: { 'a price was replaced': (_processes, history) => notesIn(history).length > 1 },
+    },
+    { runs: 50 },
+  ),
 );

@@ -10,6 +10,6 @@ export class Shop extends Process<Message> {
     // Step 1: show this price, unless you've shown a newer one
     if (version <= this.newest) return;
     this.newest = version;
-    this.note(`shows version ${version}`, version);
+    this.note(`shows version ${version}`, { version });
   }
 }

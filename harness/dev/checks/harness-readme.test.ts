@@ -1,17 +1,45 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { collect } from '../../engine/guarantee/guarantee.ts';
 import { judge } from '../../engine/guarantee/judge.ts';
+import * as harness from '../../index.ts';
 import { STATE_DIR } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { read } from '../verify/files.ts';
 
-test("the example in the harness's README runs, and finds the counterexample below it", async () => {
-  const blocks = /```ts\n(.*?)```\s*```text\n(.*?)\n```/s.exec(read('harness/README.md'));
-  const [, code = '', shown] = blocks ?? [];
+test.for(['harness/README.md', '.github/CHECKS.md'])(
+  'the example in %s runs, and finds the counterexample below it',
+  async (page) => {
+    const { code, shown } = exampleIn(page);
+    const outcomes = await judgeCode(code, basename(page, '.md'));
+    expect(outcomes.map(({ story }) => story.trimEnd())).toEqual([shown]);
+  },
+);
+
+test('the example in CHECKS.md holds with the fix below it', async () => {
+  const [, wrong = '', right = ''] =
+    /```diff\n- +(.*)\n\+ +(.*)/.exec(read('.github/CHECKS.md')) ?? [];
+  const fixed = exampleIn('.github/CHECKS.md').code.replace(wrong, right);
+  expect(await judgeCode(fixed, 'fixed')).toMatchObject([{ verdict: 'holds' }]);
+});
+
+test('#harness has each export that CHECKS.md lists', () => {
+  const [section = ''] = /^## The exports[^]*?^## /m.exec(read('.github/CHECKS.md')) ?? [];
+  const firstColumn = section.match(/^\|[^|]*/gm)?.join() ?? '';
+  const names = firstColumn.match(/(?<=`)\w+/g) ?? [];
+  expect(names).toContain('fuzzing');
+  expect(names.filter((name) => !(name in harness))).toEqual([]);
+});
+
+function exampleIn(page: string) {
+  const [, code = '', shown] = /```ts\n(.*?)```\s*```text\n(.*?)\n```/s.exec(read(page)) ?? [];
+  return { code, shown };
+}
+
+async function judgeCode(code: string, name: string) {
   // Only in the checkout does #harness mean something.
-  const file = join(STATE_DIR, 'readme-example.ts');
+  const file = join(STATE_DIR, `${name}-example.ts`);
   save(file, code);
   const guarantees = await collect(() => import(/* @vite-ignore */ file));
-  expect(guarantees.map((each) => judge(each).story.trimEnd())).toEqual([shown]);
-});
+  return guarantees.map((each) => judge(each));
+}

@@ -20,8 +20,8 @@ const wrong = [
 ];
 
 /** The slips after one edit, and the place of that edit. */
-async function planted(from: string, to: string, grain: Grain = 'lines') {
-  const code = `import * as h from '#harness';\n${example('its-name.test.ts')}${END}`;
+async function planted(from: string, to: string, grain: Grain = 'lines', tests = 'with-tables.ts') {
+  const code = `import * as h from '#harness';\n${example(tests)}${END}`;
   expect(code).toContain(from);
   const folder = makeTemporaryFolder();
   const file = 'its-name.ts';
@@ -68,8 +68,8 @@ const SLIPS: readonly (readonly [what: string, from: string, to: string, words: 
   ['a message that is not listed', "[{ type: 'price', version: 1 }]", '[]', 'left out in'],
   ['a forgotten return', 'return [`shop showed', '[`shop showed', 'throws its sentence away'],
   ['a return from forEach', PLAY, `${PLAY} [1].forEach(() => ['It broke.']);`, 'throws its sentence away'],
-  ['a condition that is always true', '>= Number(before.about)', '>= 0', 'is always true'],
-  ['an inverted condition', '>= Number(before.about)', '< Number(before.about)', 'for the solution'],
+  ['a condition that is always true', '>= versionIn(before)', '>= 0', 'is always true'],
+  ['an inverted condition', '>= versionIn(before)', '< versionIn(before)', 'for the solution'],
   ['an invariant that is not listed', END, "export const spare = () => ['It broke.'];", 'Is spare'],
   ['an empty list of obligations', '[showsWhatArrives]', '[]', 'Is showsWhatArrives'],
   ['an invariant without a sentence', '{ monotonicReads }', '{ monotonicReads, calm: () => undefined }', 'calm objects to no'],
@@ -79,7 +79,7 @@ const SLIPS: readonly (readonly [what: string, from: string, to: string, words: 
   ['a cell that is compared with itself', '(id, cell, ', '(id, cell, cell, ', 'whatever its cells say'],
   ['a verb that ends each table', "    const shown =", "    return false; const shown =", 'ends a table'],
   ['a fraction for a chance', 'chance(20)', 'chance(0.2)', 'once in n times'],
-  ['a second assertion that always holds', "  if (fact.type !== 'note' ||", "expect(fact.type === 'note' && fact.about < before?.about).toBe(false); expect([]).toBeDefined(); if (fact.type !== 'note' ||", 'fails this assertion'],
+  ['a second assertion that always holds', "  if (fact.type !== 'note' ||", "expect(fact.type === 'note' && versionIn(fact) < versionIn(before)).toBe(false); expect([]).toBeDefined(); if (fact.type !== 'note' ||", 'fails this assertion'],
   ['a generator without rows', 'length: 20', 'length: 0', 'played no row'],
   ['a swallowed violation', PLAY, `try { prices.play(generated, 1); } catch { return; } ${PLAY}`, 'swallows'],
   ['a misspelt situation', "covered('a price", "covered('a prize", "doesn't declare"],
@@ -104,7 +104,7 @@ test.for(SLIPS)('%s is named with its line', async ([, from, to, words]) => {
 test.for([
   ["'got price'", "'got prize'", 'Is it misspelt'],
   ['sizes: [1],', "sizes: [1], observes: ['send', 'note'],", 'left out in'],
-  ['>= Number(before.about)', '>= 0', 'monotonicReads objects to no known mistake'],
+  ['>= versionIn(before)', '>= 0', 'monotonicReads objects to no known mistake'],
   [
     END,
     `h.exhaustive('more', '', {}, () => ({ ${WORLD}, watch: { start: 0, next: (n) => n && h.violated('It broke.') } }));`,
@@ -113,3 +113,33 @@ test.for([
 ] as const)('the coarse grain finds slip %#', async ([from, to, words]) => {
   expect((await planted(from, to, 'names')).slips.join()).toContain(words);
 });
+
+const plantedInSystem = (from: string, to: string) =>
+  planted(from, to, 'lines', 'its-name.test.ts');
+
+test.for(['', "export const label = (name) => name || 'No process has it.';"])(
+  'a right system has no slip: %#',
+  async (more) => {
+    expect((await plantedInSystem(END, more)).slips).toEqual([]);
+  },
+);
+
+test.for([
+  ['isRising || ', 'shown.length >= 0 || ', 'No known mistake gets to'],
+  ['shown.includes(newest)', 'true', 'No known mistake gets to'],
+  [
+    'return isRising',
+    "if (isRising) return isRising || 'older'; return isRising",
+    'No known mistake gets to',
+  ],
+  ['return isRising', "isRising || 'older'; return isRising", 'throws its sentence away'],
+  [END, "export const spare = (n) => n < 2 || 'twice';", 'Is spare'],
+] as const)(
+  "a system's sentence that can't fail is named with its line: %#",
+  async ([from, to, words]) => {
+    const { slips, place } = await plantedInSystem(from, to);
+    expect(slips.filter((slip) => slip.includes(words)).join('\n'), slips.join('\n')).toMatch(
+      place,
+    );
+  },
+);

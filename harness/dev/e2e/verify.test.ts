@@ -54,6 +54,15 @@ const TEST = 'exercises/99-prices/prices.test.ts';
 const ROWS = 'exercises/99-prices/checks/more/rows.ts';
 const SLIP = `${ROWS}:3, in newest-price: A row names 'sho', which is no process`;
 
+test('the example with tables passes, and a false that means "holds" is only a warning', () => {
+  const tables = checkout.read('.github/new-exercise/with-tables.ts');
+  writeFileSync(join(checkout.root, TEST), tables.replaceAll('its-name', 'prices'));
+  edit(TEST, 'versionIn(before)) return;', 'versionIn(before)) return false as never;');
+  const { said, exitCode } = checkout.told('verify', '99', '--fix');
+  expect(said).toMatch(/Warning: .* monotonicReads returned false/);
+  expect(exitCode, said).toBe(0);
+});
+
 test('a slip in a subfolder of checks/ fails, with its place', () => {
   mkdirSync(join(checkout.root, ROWS, '..'), { recursive: true });
   const rows = "export const someRows = () => [row('office sends 1'), row('shop gets 1')];\n";

@@ -33,6 +33,8 @@ export function withProbes(file: string, code: string, sites: Site[]): string {
   const lineOf = ({ start }: Node) => starts.findLastIndex((each) => each <= start) + 1;
   /** The functions whose result nobody reads. */
   const unheard = new Set<object | undefined>();
+  /** The text of each `holds || 'why not'`, and the statement or function that gets it. */
+  const fallbacks = new Map<unknown, Node>();
 
   const walk = (node: Node, parent: Node, outer: Site['within']): void => {
     if (isOwnTest(node)) return;
@@ -52,8 +54,10 @@ export function withProbes(file: string, code: string, sites: Site[]): string {
     if (isCondition(node, parent)) wrap(begin('condition'));
     if (nameOf((parent.callee as Node | undefined)?.property) === 'forEach' && within !== outer)
       unheard.add(within.at(-1));
-    const kind = kindOf(node, parent, within);
-    const isUnheard = parent.type === 'ExpressionStatement' || unheard.has(within.at(-1));
+    if (isTrueOrSentence(node, parent, within)) fallbacks.set(node.right, parent);
+    const kind = fallbacks.has(node) ? 'objection' : kindOf(node, parent, within);
+    const receiver = fallbacks.get(node) ?? parent;
+    const isUnheard = receiver.type === 'ExpressionStatement' || unheard.has(within.at(-1));
     if (kind === 'objection' && node.type !== 'CallExpression' && isUnheard) begin('dropped');
     else if (kind === 'objection' || kind === 'assertion') wrap(`${begin(kind)}() => `, ')()');
     else if (kind === 'search' && node.operator === '!==') wrap(`!${begin(kind)}!(`, '))');
@@ -102,8 +106,7 @@ function kindOf(node: Node, parent: Node, within: Site['within']): Site['kind'] 
   if (isResult(node, parent)) {
     const [first, second] = (node.elements ?? []) as Node[];
     if (isSentence(first) && !isText(second)) return 'objection';
-    const mayBeBare = /^(invariant|eventually)$/.test(within.at(-1)?.name ?? '');
-    if (mayBeBare && isSentence(node)) return 'objection';
+    if (isInInvariant(within) && isSentence(node)) return 'objection';
   }
   if (
     node.type !== 'CallExpression' ||
@@ -126,6 +129,23 @@ function kindOf(node: Node, parent: Node, within: Site['within']): Site['kind'] 
     (SEARCHES.test(name) && args.some(isText)) ||
     (name === 'test' && (callee.object as Node).regex);
   return isSearch ? 'search' : undefined;
+}
+
+function isInInvariant(within: Site['within']): boolean {
+  return /^(invariant|eventually)$/.test(within.at(-1)?.name ?? '');
+}
+
+/** Whether this is a result like `a <= b || 'too many'`, and no default like `name || 'nobody'`. */
+function isTrueOrSentence(node: Node, parent: Node, within: Site['within']): boolean {
+  if (node.operator !== '||' || !isText(node.right) || !isResult(node, parent)) return false;
+  const isWholeResult = !/^(Conditional|Logical)/.test(parent.type);
+  return isBoolean(node.left as Node) || (isWholeResult && isInInvariant(within));
+}
+
+function isBoolean({ type, operator, callee, right }: Node): boolean {
+  if (type === 'LogicalExpression') return isBoolean(right as Node);
+  const operation = operator ?? nameOf((callee as Node | undefined)?.property);
+  return /^(!|[<>]=?|[!=]==?|every|some|includes|has)$/.test(String(operation));
 }
 
 function isCondition(node: Node, parent: Node): boolean {
