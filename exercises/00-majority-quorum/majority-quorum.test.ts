@@ -1,67 +1,73 @@
 import fc from 'fast-check';
-import {
-  drawnAs,
-  example,
-  exhaustive,
-  faultPlans,
-  listOf,
-  liveness,
-  property,
-  safety,
-  yourRuns,
-} from '#harness';
+// prettier-ignore
+import { drawnAs, example, exhaustive, fuzzing, liveness, notesIn, Process, type ProcessId, safety, yourRuns } from '#harness';
+import { Coordinator, type Message, type Outcome } from './majority-quorum.ts';
+
+// ── The main property: two coordinators never both win ───────────────────────────────────────────
+
+/** Says yes to the first coordinator that asks, and no to every other. */
+class Voter extends Process<Message> {
+  first: ProcessId | undefined;
+
+  receive(_ask: Message, from: ProcessId): void {
+    this.first ??= from;
+    this.send(from, { type: 'answer', answer: this.first === from ? 'yes' : 'no' });
+  }
+}
+
+/** Generates a list with one argument for each call of a method: here one call, with all replicas in any order. */
+const oneRequest = fc.tuple(fc.shuffledSubarray(['r1', 'r2', 'r3', 'r4'], { minLength: 4 }));
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { r1: Voter, r2: Voter, r3: Voter, r4: Voter },
+    clients: { anna: Coordinator, ben: Coordinator },
+
+    // What is generated: calls such as anna.ask([…]) at random times, and faults of these kinds.
+    calls: { anna: { ask: oneRequest }, ben: { ask: oneRequest } },
+    faults: ['lose', 'delay', 'duplicate', 'partition'],
+
+    // What must hold after every step. Return true, or a sentence that says what's wrong.
+    // A coordinator calls this.note(text, { outcome }), and `notesIn` lists all notes so far.
+    invariant(_processes, history) {
+      const wins = notesIn<{ outcome: Outcome }>(history).filter((it) => it.outcome === 'reached');
+      const winners = new Set(wins.map((note) => note.notedBy));
+      return winners.size <= 1 || 'anna and ben both reached a quorum.';
+    },
+  },
+  // How many runs to try. A plain run has a few early faults, and a storm has many. In a quorum
+  // storm, each broadcast only reaches a bare majority.
+  { runs: 10, quorumStorms: 80 },
+);
+
+// The guarantee `true-outcome` below runs this property. For one of your own, copy all
+// lines above into mine.test.ts in this folder, and add this line. `npm test 00` runs it.
+//
+//   safety('my-property', 'At most one coordinator wins.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import { closeVotes, largeVote } from './checks/close-votes.ts';
-import { replicas } from './checks/cluster.ts';
-import { inEachStep } from './checks/invariants.ts';
-import { majorities } from './checks/majorities.ts';
-import { protocolsWith } from './checks/protocol.ts';
-import { annaAsks, bothAsk, CLUSTERS, covers, hasOneOutcome, inWords } from './checks/runs.ts';
-import { rivalries } from './checks/small-systems.ts';
-import type { Step } from './checks/state.ts';
-import { wrongOutcome } from './checks/wording.ts';
 import { votes } from './checks/formatter.ts';
+import { trueOutcome } from './checks/invariants.ts';
+import { majorities } from './checks/majorities.ts';
+import {
+  covers,
+  endsExactlyOnce,
+  outcomeIsAlwaysTrue,
+  takesOneRoundTrip,
+} from './checks/properties.ts';
+import { examples, game } from './checks/protocol.ts';
+import { rivalries } from './checks/small-systems.ts';
 
 drawnAs(votes);
 
-// ── The property ─────────────────────────────────────────────────────────────────────────────────
-
-/** Invariant: at each answer, and when the time is up, anna notes the outcome of the votes so far, if they have one. */
-function trueOutcome(step: Step) {
-  const right = outcomeOf(step);
-  return step.noted === right ? undefined : wrongOutcome(step, right);
-}
-
-function outcomeOf({ n, yes, no, isTimeUp }: Step) {
-  if (yes > n / 2) return 'reached';
-  if (no >= n / 2) return 'failed';
-  return isTimeUp ? 'timed out' : undefined;
-}
-
-/** Generated: at some time, a replica says yes or no. Maybe it wasn't asked, or has answered before. */
-const answer = {
-  waitMs: fc.nat(22).map((n) => n * 10),
-  replica: fc.constantFrom(...replicas),
-  answer: fc.constantFrom('yes', 'no'),
-};
-
-const generate = {
-  faults: faultPlans({ processes: ['anna', ...replicas], messagesPerLink: 3 }), // of every kind
-  answers: listOf(24, answer, inWords),
-};
-
-/** anna asks 1 to 6 replicas, and gets the generated answers over a faulty network. The invariant has to hold. */
-const outcomeIsAlwaysTrue = property({
-  generate,
-  sizes: CLUSTERS,
-  run: annaAsks,
-  invariant: inEachStep(trueOutcome),
-});
+export const drawing = (table: string) => game.drawing(table);
 
 // ── Examples ─────────────────────────────────────────────────────────────────────────────────────
-
-// The invariant judges the examples and the game, too.
-const { examples, game } = protocolsWith(trueOutcome);
-export const drawing = (table: string) => game.drawing(table);
 
 example(
   'majority',
@@ -128,13 +134,14 @@ safety(
   "The outcome is always correct, and returned as soon as it's certain.",
   { points: 15, runs: 80, covers },
   outcomeIsAlwaysTrue,
+  mainProperty,
 );
 
 liveness(
   'exactly-one-outcome',
   'Every request ends with exactly one outcome, no later than its timeout.',
   { points: 10, runs: 50, covers },
-  property({ generate, sizes: CLUSTERS, run: annaAsks, invariant: hasOneOutcome }),
+  endsExactlyOnce,
 );
 
 exhaustive(
@@ -148,14 +155,7 @@ liveness(
   'one-round-trip',
   'On a calm network with a majority up, the outcome takes one round trip.',
   { points: 10, runs: 30 },
-  property({
-    generate: {
-      down: listOf(2, { id: fc.constantFrom(...replicas) }, ({ id }) => `${id} is down`),
-    },
-    sizes: CLUSTERS,
-    run: bothAsk,
-    invariant: inEachStep(trueOutcome),
-  }),
+  takesOneRoundTrip,
 );
 
 // Have you caught bugs with `npm run catch 00`? Paste your runs into mine.test.ts in this

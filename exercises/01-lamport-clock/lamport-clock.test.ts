@@ -1,57 +1,78 @@
 import fc from 'fast-check';
-import { drawnAs, example, faultPlans, listOf, property, safety, yourRuns } from '#harness';
-import { cities } from './checks/cluster.ts';
-import { totalOrder } from './checks/invariants.ts';
-import { longLife } from './checks/long-life.ts';
-import { checkLookalikes } from './checks/order.ts';
-import { protocolWith } from './checks/protocol.ts';
-import { covers, inCities, inWords } from './checks/runs.ts';
-import { causesOf, type ClockRule, eventIn } from './checks/state.ts';
-import { notLater } from './checks/wording.ts';
+// prettier-ignore
+import { drawnAs, example, fuzzing, notesIn, Process, type ProcessId, safety, yourRuns } from '#harness';
+import { LamportClock, type Timestamp } from './lamport-clock.ts';
+
+// ── The main property: a cause has a lower time than its effect ──────────────────────────────────
+
+/** Notes the time of each of its events. Instead of writing a letter to itself, it works. */
+class Town extends Process<Timestamp> {
+  clock = new LamportClock(this.id);
+
+  write(to: ProcessId): void {
+    if (to === this.id) return this.noteEvent('works', this.clock.tick());
+    const { time, process } = this.clock.send();
+    this.noteEvent('writes', { time, process });
+    this.send(to, { time, process });
+  }
+
+  receive(letter: Timestamp): void {
+    const written = letter.time;
+    this.noteEvent('reads', this.clock.receive(letter), written);
+  }
+
+  noteEvent(does: string, { time }: Timestamp, written?: number): void {
+    this.note(`${does} at ${time}`, { time, written });
+  }
+}
+
+/** Generates a list with one argument for each call of a method: here any receivers. */
+const letters = { write: fc.array(fc.constantFrom('athens', 'byzantium', 'corinth')) };
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { athens: Town, byzantium: Town, corinth: Town },
+
+    // What is generated: calls such as athens.write('corinth') at random times, and faults of these kinds.
+    calls: { athens: letters, byzantium: letters, corinth: letters },
+    faults: ['lose', 'delay', 'duplicate'],
+
+    // What must hold after every step: Lamport's Clock Condition. Return true, or a sentence that says what's wrong.
+    invariant(_towns, history) {
+      const latest = new Map<ProcessId, number>();
+      const events = notesIn<{ time: number; written: number }>(history);
+      for (const { notedBy, text, time = NaN, written = -Infinity } of events) {
+        // The causes are the town's previous event, and the writing of the letter that it reads.
+        const cause = Math.max(latest.get(notedBy) ?? -Infinity, written);
+        if (!(cause < time)) return `${notedBy} ${text}, after an event at ${cause}.`;
+        latest.set(notedBy, time);
+      }
+      return true;
+    },
+  },
+  // How many runs to try. A plain run has a few early faults, and a storm has many.
+  { runs: 30, storms: 0 },
+);
+
+// The guarantee `clock-condition` below runs this property. For one of your own, copy all
+// lines above into mine.test.ts in this folder, and add this line. `npm test 01` runs it.
+//
+//   safety('my-property', 'A cause has a lower time.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import { clocks } from './checks/formatter.ts';
+import { clockCondition, totalOrder } from './checks/invariants.ts';
+import { longLife } from './checks/long-life.ts';
+import { causesAreEarlier, covers, ordersAllEvents } from './checks/properties.ts';
+import { lamport } from './checks/protocol.ts';
 
 drawnAs(clocks);
 
-// ── The property ─────────────────────────────────────────────────────────────────────────────────
-
-// Cities write letters to each other, and each city has a clock.
-
-/**
- * Invariant: an event is later than the one before it in its city, and than the writing of its letter.
- * It returns what's wrong, or undefined if nothing is.
- */
-const clockCondition: ClockRule = (fact, { state: past }) => {
-  const event = eventIn(fact);
-  if (event === undefined) return undefined;
-  const cause = causesOf(event, past).find(({ stamp }) => !(stamp.time < event.stamp.time));
-  return cause && notLater(event, cause, past);
-};
-
-// The invariant judges generated runs, the examples and the game.
-const lamport = protocolWith({ clock: clockCondition });
 export const drawing = (table: string) => lamport.drawing(table);
-
-/** Generated: at some time, a city writes a letter to another one. Or, if `to` is the city itself, it does some work. */
-const action = {
-  atMs: fc.nat(20).map((n) => n * 10),
-  city: fc.constantFrom(...cities),
-  to: fc.constantFrom(...cities),
-};
-
-/** A run has any faults of these kinds, and up to 40 actions. */
-const generate = {
-  faults: faultPlans({ processes: cities, kinds: ['lose', 'delay', 'duplicate'] }),
-  actions: listOf(40, action, inWords),
-};
-
-/** Five cities take the generated actions over a faulty network. The invariant has to hold for each event. */
-const causesAreEarlier = property({
-  generate,
-  run: inCities,
-  invariant: ({ trace }) => {
-    lamport.check(trace, cities);
-  },
-});
 
 // ── Examples ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -61,7 +82,7 @@ const causesAreEarlier = property({
 example(
   'own-events',
   'Every event of a process gets a later time than the event before it.',
-  { points: 10, explains: ['clock'] },
+  { points: 10, explains: [clockCondition] },
   lamport.schedule(`
                          athens
     athens works         1
@@ -72,7 +93,7 @@ example(
 example(
   'sending-is-an-event',
   'Writing a letter is an event: it gets a later time than the event before it, and an earlier one than the next.',
-  { points: 10, explains: ['clock'] },
+  { points: 10, explains: [clockCondition] },
   lamport.schedule(`
                          athens
     athens works         1
@@ -97,7 +118,7 @@ example(
 example(
   'letters-move-clocks',
   'A letter is read at a later time than it was written, and later than everything the reader did before.',
-  { points: 20, explains: ['clock'] },
+  { points: 20, explains: [clockCondition] },
   lamport.schedule(`
                          athens       byzantium
     athens works         1
@@ -117,13 +138,13 @@ example(
 safety(
   'clock-condition',
   'If a happened before b, then C(a) < C(b).',
-  { points: 30, invariants: ['clock'], runs: 80, covers },
+  { points: 30, invariants: [clockCondition], runs: 80, covers },
   causesAreEarlier,
+  mainProperty,
 );
 
 // `compare` has to order the events of such runs, the pairs in this table, and names that look alike.
 
-const ordering = protocolWith({ order: totalOrder });
 const pairs = `
                                  compare(a, b)
     2.byzantium and 10.athens    below 0            the earlier time comes first
@@ -135,16 +156,8 @@ const pairs = `
 safety(
   'total-order',
   'compare puts all events into the same order in every process, and causes come first.',
-  { points: 25, explains: ['order'], runs: 30, covers },
-  property({
-    generate,
-    run: inCities,
-    invariant: ({ trace }) => {
-      ordering.check(trace, cities);
-      ordering.drawing(pairs);
-      checkLookalikes();
-    },
-  }),
+  { points: 25, explains: [totalOrder], runs: 30, covers },
+  ordersAllEvents(pairs),
 );
 
 // Have you caught bugs with `npm run catch 01`? Paste your runs into mine.test.ts in this

@@ -1,92 +1,97 @@
 import fc from 'fast-check';
+// prettier-ignore
+import { drawnAs, example, exhaustive, fuzzing, liveness, notesIn, safety, yourRuns } from '#harness';
+import { Client, type Operation, Replica } from './quorum-reads.ts';
+
+// ── The main property: a read finds every write that was done before it began ────────────────────
+
+const twoOfThree = { replicas: ['r1', 'r2', 'r3'], R: 2, W: 2 };
+
+/** A client of the key x. Like any client, it ignores a call while it's busy. */
+class ClientOfX extends Client {
+  writeX(value: number): void {
+    this.write('x', value, twoOfThree);
+  }
+  readX(): void {
+    this.read('x', twoOfThree);
+  }
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { r1: Replica, r2: Replica, r3: Replica },
+    clients: { alice: ClientOfX, bob: ClientOfX },
+
+    // What is generated: calls such as alice.writeX(1) at random times, and faults of these kinds.
+    // A list has one argument for each call, so alice writes rising numbers.
+    calls: {
+      alice: { writeX: [1, 2, 3, 4, 5] },
+      bob: { readX: fc.array(fc.constant(undefined), { minLength: 4 }) },
+    },
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'crash'],
+
+    // What must hold after every step. Return true, or a sentence that says what's wrong.
+    // A client notes when an operation begins and ends, and `notesIn` lists all notes so far.
+    invariant(_processes, history) {
+      let [writing, done, doneBeforeRead] = [0, 0, 0];
+      const failed = new Set<unknown>();
+      const notes = notesIn<{ invoked: Operation; value: number }>(history);
+      for (const { notedBy, text, invoked, value } of notes) {
+        if (invoked?.op === 'write') writing = Number(invoked.value);
+        if (invoked?.op === 'read') doneBeforeRead = done;
+        if (notedBy === 'alice' && text === 'done') done = writing;
+        if (notedBy === 'alice' && text === 'gives up: failed') failed.add(writing);
+        if (notedBy !== 'bob' || !text.startsWith('gets ')) continue;
+        if (Number(value) < doneBeforeRead)
+          return `bob ${text}, but ${doneBeforeRead} was written before.`;
+        if (failed.has(value)) return `bob ${text}, but that write had failed.`;
+      }
+      return true;
+    },
+  },
+  // How many runs to try. A plain run has a few early faults, and a storm has many. In a quorum
+  // storm, each broadcast only reaches a bare majority.
+  { runs: 10, quorumStorms: 150 },
+);
+
+// The guarantee `fresh-reads` below runs this property. For one of your own, copy all
+// lines above into mine.test.ts in this folder, and add this line. `npm test 02` runs it.
+//
+//   safety('my-property', 'No read is stale.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
+import { quorumReads } from './checks/formatter.ts';
 import {
-  drawnAs,
-  example,
-  exhaustive,
-  faultPlans,
-  listOf,
-  liveness,
-  property,
-  safety,
-  type Trace,
-  yourRuns,
-} from '#harness';
-import { inWords } from '../shared/client-requests.ts';
-import {
-  checkEnds,
-  type QuorumAction,
-  quorumInvariants,
-  type QuorumPast,
-  readEndedBy,
-  staleRead,
-} from '../shared/quorum-invariants.ts';
-import { isAbove } from '../shared/versions.ts';
-import { CLIENTS, quorumOf, REPLICAS } from './checks/cluster.ts';
-import { keepsNewest } from './checks/replica/cluster.ts';
+  coveringReads,
+  coveringWrites,
+  covers,
+  endsDespiteCrashes,
+  inAnyRun,
+  replicaCovers,
+  repliesWithNewest,
+} from './checks/properties.ts';
+import { clients, tablesJudgedBy } from './checks/protocol.ts';
 import {
   crashesWhileStoring,
   longReplicaLife,
   walksWithCrashes,
 } from './checks/replica/crash-recovery.ts';
-import { repliesToAll } from './checks/replica/obligations.ts';
-import { onOneReplica, replicaCovers } from './checks/replica/runs.ts';
-import { anySteps } from './checks/replica/steps.ts';
-import { anyQuorums, covers, inCluster } from './checks/runs.ts';
-import { smallSystems } from './checks/small-systems.ts';
+import * as rules from './checks/rules.ts';
 import { withSubstitutes } from './checks/sloppy-quorum.ts';
-import { tablesJudgedBy } from './checks/protocol.ts';
+import { smallSystems } from './checks/small-systems.ts';
 import { oldestFirst } from './checks/versions.ts';
 import { longLife, walks } from './checks/walks.ts';
-import { quorumReads } from './checks/formatter.ts';
-import { operationTimeoutMs } from './quorum-reads.ts';
 
 drawnAs(quorumReads);
 
-// ── The property ─────────────────────────────────────────────────────────────────────────────────
-
-/** Invariant: the value of a read is no older than any write that was done before the read began. */
-function readsAreFresh(action: QuorumAction, past: QuorumPast, _now: QuorumPast, trace?: Trace) {
-  const read = readEndedBy(action, past);
-  if (read === undefined) return undefined;
-  const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
-  return isFresh ? undefined : staleRead(read, past, trace);
-}
-
-/** All invariants of clients, with the one above as `fresh`. They judge the examples and the game, too. */
-export const clients = quorumInvariants(quorumOf, { fresh: readsAreFresh });
-
-/** Generated: at some time, a client begins to read or write a key. */
-const request = {
-  atMs: fc.nat(30).map((n) => n * 20),
-  client: fc.constantFrom(...CLIENTS),
-  op: fc.constantFrom('write', 'read'),
-  key: fc.constantFrom('x', 'x', 'x', 'y'),
-};
-const untilMs = 600;
-
-const generate = {
-  quorums: anyQuorums, // 3 to 5 replicas, with R + W > N
-  network: faultPlans({
-    processes: [...CLIENTS, ...REPLICAS],
-    kinds: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'clock-offset'],
-    messagesPerLink: 6,
-    untilMs,
-  }),
-  crashes: faultPlans({ processes: REPLICAS, kinds: ['crash', 'disk-loss'], crashes: 4, untilMs }),
-  requests: listOf(24, request, inWords),
-};
-
-/** Whatever is generated, every read is fresh, and no operation ends twice. The guarantee `fresh-reads` checks this. */
-const freshReads = property({
-  generate,
-  // 'fresh' names the situations that the runs have to cover.
-  run: inCluster('fresh'),
-  invariant: clients.holding('fresh', 'once'),
-});
+export { clients };
+export const { schedule, drawing } = tablesJudgedBy(clients);
 
 // ── Examples ─────────────────────────────────────────────────────────────────────────────────────
-
-export const { schedule, drawing } = tablesJudgedBy(clients);
 
 // An example shows one run, from top to bottom. Each replica has a column:
 //
@@ -115,14 +120,9 @@ example(
 safety(
   'replica-keeps-newest',
   'A replica replies to every request, and never goes back to an older version.',
-  { points: 15, explains: ['keeps'], runs: 100, covers: replicaCovers },
-  property({
-    // Fetches and stores from two clients, in any order of versions, some at once or twice. And restarts.
-    generate: { steps: anySteps },
-    run: onOneReplica,
-    invariant: keepsNewest,
-    eventually: repliesToAll,
-  }),
+  { points: 15, explains: [rules.keepsNewest], runs: 100, covers: replicaCovers },
+  // Fetches and stores from two clients, in any order of versions, and restarts.
+  repliesWithNewest,
 );
 
 // ── Clients ──────────────────────────────────────────────────────────────────────────────────────
@@ -130,7 +130,7 @@ safety(
 example(
   'read-hears-r',
   'A read waits for exactly R replicas, and returns the newest of their values.',
-  { points: 10, explains: ['waits', 'newest', 'asks'] },
+  { points: 10, explains: [rules.waitsForR, rules.returnsNewest, rules.asksOnlyReplicas] },
   schedule(`
                          r1            r2            r3
     at first             old           new           old
@@ -141,7 +141,15 @@ example(
 example(
   'write-reaches-w',
   "A write replaces what was there before, and it's done exactly when W replicas have it.",
-  { points: 10, explains: ['asks first', 'reaches', 'spread', 'asks'] },
+  {
+    points: 10,
+    explains: [
+      rules.asksBeforeWriting,
+      rules.reachesW,
+      rules.isStoredWhenDone,
+      rules.asksOnlyReplicas,
+    ],
+  },
   schedule(`
                          r1            r2            r3
     at first             old           new           old
@@ -154,7 +162,7 @@ example(
 example(
   'time-out-is-pending',
   'A write that was sent and timed out is pending. The client never undoes it or reuses its version.',
-  { points: 15, explains: ['versions'], invariants: ['pending'] },
+  { points: 15, explains: [rules.oneVersionEach], invariants: [rules.failsOnlyIfUnsent] },
   schedule(`
                          r1            r2            r3
     at first             old           old           old
@@ -191,7 +199,7 @@ example(
 example(
   'survives-crashes',
   "A write that is done survives crashes, even if replicas lose everything they haven't flushed.",
-  { points: 5, explains: ['keeps'] },
+  { points: 5, explains: [rules.keepsNewest] },
   schedule(`
                          r1            r2            r3
     at first             old           old           old
@@ -206,16 +214,14 @@ example(
 
 // ── Generated runs of a whole cluster ────────────────────────────────────────────────────────────
 
+// `inAnyRun` generates quorums, requests and faults for three to five replicas, and checks its rules after every step.
+// `covers` says what must have happened in some of the runs. Otherwise a green result wouldn't mean much.
+
 safety(
   'one-version-each',
   'Every write has its own version, higher than that of any write that was done before it began.',
-  { points: 10, invariants: ['versions'], runs: 60, covers: covers.versions },
-  // And a client never calls a write failed that it has sent, or ends an operation twice.
-  property({
-    generate,
-    run: inCluster('versions'),
-    invariant: clients.holding('versions', 'pending', 'once'),
-  }),
+  { points: 10, invariants: [rules.oneVersionEach], runs: 60, covers: covers.versions },
+  inAnyRun(coveringWrites, rules.oneVersionEach, rules.failsOnlyIfUnsent, rules.endsOnce),
 );
 
 safety(
@@ -224,11 +230,12 @@ safety(
   {
     points: 10,
     restsOn: ['replica-keeps-newest', 'survives-crashes', 'one-version-each'],
-    invariants: ['fresh'],
+    invariants: [rules.readsAreFresh],
     runs: 60,
     covers: covers.fresh,
   },
-  freshReads,
+  inAnyRun(coveringReads, rules.readsAreFresh, rules.endsOnce),
+  mainProperty,
 );
 
 // ── The same requests while replicas stay down, then every order in small clusters ───────────────
@@ -237,21 +244,7 @@ liveness(
   'ends-in-time',
   'Every operation ends in time, and it succeeds if enough replicas stay up.',
   { points: 5, runs: 60, covers: covers.ending },
-  property({
-    generate: {
-      quorums: anyQuorums,
-      crashes: faultPlans({
-        processes: REPLICAS,
-        kinds: ['crash'],
-        crashes: 3,
-        heals: false,
-        untilMs,
-      }),
-      requests: generate.requests,
-    },
-    run: inCluster('ending'),
-    eventually: ({ trace }) => checkEnds(trace, quorumOf, operationTimeoutMs),
-  }),
+  endsDespiteCrashes,
 );
 
 exhaustive(
@@ -259,7 +252,7 @@ exhaustive(
   'In small clusters, no order of events makes a read stale or gives two writes the same version.',
   {
     points: 5,
-    explains: ['versions', 'fresh'],
+    explains: [rules.oneVersionEach, rules.readsAreFresh],
     covers: ['a read overlapped a write', 'a replica crashed', 'a write was done'],
   },
   () => smallSystems(clients),

@@ -1,4 +1,4 @@
-// Applies the test file's invariant to a run, and has the two smaller rules of the brief.
+// The invariant about a coordinator's outcome, and the two smaller rules of the brief.
 import {
   breaksRule,
   declareRules,
@@ -12,6 +12,7 @@ import {
 } from '#harness';
 import type { Message } from '../majority-quorum.ts';
 import { isOutcome, outcomeIn, outcomesOf, type Step, stepsOf } from './state.ts';
+import { wrongOutcome } from './wording.ts';
 
 declareRules({ invariants: ['outcome'] });
 
@@ -20,6 +21,18 @@ declareRules({ invariants: ['outcome'] });
  * because it also objects to a step that ends without an outcome.
  */
 export type StepInvariant = (step: Step) => string | undefined;
+
+/** Invariant: at each answer, and when the time is up, anna notes the outcome of the votes so far, if they have one. */
+export function trueOutcome(step: Step) {
+  const right = outcomeOf(step);
+  return step.noted === right ? undefined : wrongOutcome(step, right);
+}
+
+function outcomeOf({ n, yes, no, isTimeUp }: Step) {
+  if (yes > n / 2) return 'reached';
+  if (no >= n / 2) return 'failed';
+  return isTimeUp ? 'timed out' : undefined;
+}
 
 /** Returns the check that both coordinators keep an invariant in each step of a run, up to their first outcome. */
 export function inEachStep(invariant: StepInvariant) {

@@ -1,10 +1,12 @@
 // Puts the cluster, the verbs and the rules together into the protocols that play tables.
 import { Protocol, type Schedule } from '#harness';
 import { tableCluster } from './cluster.ts';
-import { inEachStep, oneOutcome, type StepInvariant } from './invariants.ts';
+import { inEachStep, oneOutcome, type StepInvariant, trueOutcome } from './invariants.ts';
 import { noRequests, verbs } from './verbs.ts';
 
-/** Returns the protocols for the examples and for the game. Both judge each step by the test file's invariant. */
+export const { examples, game } = protocolsWith(trueOutcome);
+
+/** Returns the protocols for the examples and for the game. Both judge each step by this invariant. */
 export function protocolsWith(invariant: StepInvariant) {
   const withLatency = (latencyMs: number) =>
     new Protocol({

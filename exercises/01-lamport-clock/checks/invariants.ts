@@ -1,10 +1,22 @@
-// The invariant about the attempt's `compare`, which orders timestamps. The test file has the Clock Condition: an event
-// has a later time than its causes.
+// The invariants: an event has a later time than its causes, and the attempt's `compare` orders all timestamps.
+import { reportedAs } from '../../shared/reported-as.ts';
 import { wrongOrder } from './order.ts';
 import { causesOf, type ClockRule, eventIn } from './state.ts';
+import { notLater } from './wording.ts';
+
+/**
+ * The Clock Condition: an event is later than the one before it in its city, and than the writing of its letter.
+ * It returns what's wrong, or undefined if nothing is.
+ */
+export const clockCondition = reportedAs<ClockRule>('clock', (fact, { state: past }) => {
+  const event = eventIn(fact);
+  if (event === undefined) return undefined;
+  const cause = causesOf(event, past).find(({ stamp }) => !(stamp.time < event.stamp.time));
+  return cause && notLater(event, cause, past);
+});
 
 /** Total order: `compare` orders each event against all earlier ones. A cause comes first, and so does a lower time. */
-export const totalOrder: ClockRule = (fact, { state: past }) => {
+export const totalOrder = reportedAs<ClockRule>('order', (fact, { state: past }) => {
   const event = eventIn(fact);
   if (event === undefined) return undefined;
   // The previous event of the same process, and the sending of the message that this event receives.
@@ -21,4 +33,4 @@ export const totalOrder: ClockRule = (fact, { state: past }) => {
     if (wrong !== undefined) return [wrong, other];
   }
   return undefined;
-};
+});

@@ -1,8 +1,26 @@
-// The invariant of replicas. The invariants of clients are in exercises/shared/quorum/, and in the test file.
+// The invariants of reads and of replicas. The other invariants of clients are in exercises/shared/quorum/.
 // In a fact, `by` is the process that acts. 'fetched' is a message that it sent, and 'got store' one that it received.
-import { type Fact, type History, type Rule, show, when } from '#harness';
+import { type Fact, type History, type Rule, show, type Trace, when } from '#harness';
+import {
+  type QuorumAction,
+  type QuorumPast,
+  readEndedBy,
+  staleRead,
+} from '../../shared/quorum-invariants.ts';
+import { reportedAs } from '../../shared/reported-as.ts';
 import { isAbove, isSame, withVersion } from '../../shared/versions.ts';
 import type { Message } from '../quorum-reads.ts';
+
+/** The value of a read is no older than any write that was done before the read began. */
+export const readsAreFresh = reportedAs(
+  'fresh',
+  (action: QuorumAction, past: QuorumPast, _now: QuorumPast, trace?: Trace) => {
+    const read = readEndedBy(action, past);
+    if (read === undefined) return undefined;
+    const isFresh = read.versions.some((version) => !isAbove(read.newestDoneBefore, version));
+    return isFresh ? undefined : staleRead(read, past, trace);
+  },
+);
 
 type Reply = Fact<Message, 'fetched'>;
 

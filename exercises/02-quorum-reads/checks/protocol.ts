@@ -1,17 +1,18 @@
 // How this exercise's tables are played. Their verbs are in exercises/shared/register/, because exercise 03 has them, too.
 import type { Trace } from '#harness';
-import { majorityOf, type quorumInvariants } from '../../shared/quorum-invariants.ts';
+import { majorityOf, quorumInvariants } from '../../shared/quorum-invariants.ts';
 import {
   type RegisterDefinition,
   registerDrawing,
   registerExamples,
 } from '../../shared/register/protocols.ts';
 import { type Message, type Operation, operationTimeoutMs } from '../quorum-reads.ts';
-import { beginRequest, cluster, messages, REPLICAS } from './cluster.ts';
-import { keeps, OBSERVED, showDisk } from './invariants.ts';
+import { beginRequest, cluster, messages, quorumOf, REPLICAS } from './cluster.ts';
+import { keeps, OBSERVED, readsAreFresh, showDisk } from './invariants.ts';
 import { VARIANTS } from './variants.ts';
 
-/** The monitor of clients, with the central invariant of the test file. */
+/** All invariants of clients. They judge generated runs, the examples and the game. */
+export const clients = quorumInvariants(quorumOf, { fresh: readsAreFresh });
 export type ClientMonitor = ReturnType<typeof quorumInvariants>;
 
 export const definition: Omit<RegisterDefinition<Message>, 'monitor'> = {
@@ -30,8 +31,8 @@ export const definition: Omit<RegisterDefinition<Message>, 'monitor'> = {
 };
 
 /** `schedule` plays the table of an example in all variants. `drawing` plays a run of the game, just as it's drawn. */
-export function tablesJudgedBy(clients: ClientMonitor) {
-  const monitor = (trace: Trace) => clients.following(trace);
+export function tablesJudgedBy(invariants: ClientMonitor) {
+  const monitor = (trace: Trace) => invariants.following(trace);
   return {
     schedule: registerExamples({ ...definition, monitor }, VARIANTS),
     // In the game, x is a value.

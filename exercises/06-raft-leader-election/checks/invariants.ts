@@ -1,10 +1,18 @@
-// The invariants that Election Safety rests on. Each gets a fact, and returns a sentence if it objects. The test file
-// has Election Safety itself.
+// Election Safety, and the invariants that it rests on. Each gets a fact, and returns a sentence if it objects.
 import { show, type Trace, when } from '#harness';
-import { hasOneVote, voteOf } from '../../shared/election-invariants.ts';
+import {
+  findDoubleVote,
+  leaderOf,
+  neverWon,
+  tooFewVotes,
+  twoLeaders,
+  voteOf,
+  votersFor,
+} from '../../shared/election-invariants.ts';
 import type { ServerAction } from '../../shared/election/actions.ts';
-import { messageTermIn, voteIn } from '../../shared/election/facts.ts';
+import { heartbeatIn, messageTermIn, voteIn, winIn } from '../../shared/election/facts.ts';
 import { isLogBehind } from '../../shared/election/protocol.ts';
+import { reportedAs } from '../../shared/reported-as.ts';
 import {
   highestHeardKey,
   highestSentKey,
@@ -13,8 +21,26 @@ import {
   sentBeforeCrashKey,
 } from './state.ts';
 
+/** Election Safety: only a term's leader sends heartbeats. A majority voted for it, and there's no second one. */
+export const electionSafety = reportedAs<RaftRule>(
+  'leaders',
+  (fact, { state, members }, _next, trace) => {
+    const heartbeat = heartbeatIn(fact);
+    if (heartbeat && state[leaderOf(heartbeat.term)]?.by !== heartbeat.by)
+      return neverWon(heartbeat, state);
+
+    const win = winIn(fact);
+    if (win === undefined) return undefined;
+    if (votersFor(win, state).length <= members.length / 2)
+      return tooFewVotes(win, state, members, trace);
+
+    const leader = state[leaderOf(win.term)];
+    return leader && leader.by !== win.by ? twoLeaders(leader, win) : undefined;
+  },
+);
+
 /** A server never sends a lower term than it has sent before, or than it has heard of since its last crash. */
-const termsOnlyGrow: RaftRule = (fact, { state }) => {
+export const termsOnlyGrow = reportedAs<RaftRule>('terms', (fact, { state }) => {
   const message = messageTermIn(fact);
   // A server `says` the messages that it sends, and `hears` those that it receives.
   if (message?.does !== 'says') return undefined;
@@ -37,10 +63,10 @@ const termsOnlyGrow: RaftRule = (fact, { state }) => {
   }
   const why = `It had already sent ${higher}, and terms only grow.`;
   return [`${by} went back to term ${term}${when(fact)}. ${why}`, known];
-};
+});
 
 /** A server has one vote in a term, and gives it to a candidate that asked for it. */
-const oneVotePerTerm: RaftRule = (fact, { state }, _next, trace) => {
+export const oneVotePerTerm = reportedAs<RaftRule>('votes', (fact, { state }, _next, trace) => {
   const vote = voteIn(fact);
   if (vote === undefined) return undefined;
   // `by` votes for `whom`. A request for votes counts as the candidate's vote for itself.
@@ -49,14 +75,13 @@ const oneVotePerTerm: RaftRule = (fact, { state }, _next, trace) => {
     const why = `but ${whom} never asked for votes in that term.`;
     return [`${by} voted for ${whom} in term ${term}${when(fact)}, ${why}`];
   }
-  // For a second vote in the term, `hasOneVote` returns a sentence and the first vote.
-  const [votedTwice, first] = hasOneVote(vote, state) ?? [];
+  const [votedTwice, first] = findDoubleVote(vote, state) ?? [];
   if (first === undefined) return undefined;
   const saved = first.whom === by && trace && savedWithoutVote(first, trace);
   // With the trace, the sentence names what happened between the two votes.
-  if (!saved) return hasOneVote(vote, state, trace);
+  if (!saved) return findDoubleVote(vote, state, trace);
   return [`${votedTwice} When it started that term, it saved ${saved}.`, first];
-};
+});
 
 /** What a candidate wrote in the step that began its campaign, unless its own name is part of that. */
 function savedWithoutVote({ by, index = 0 }: ServerAction, trace: Trace): string | undefined {
@@ -67,7 +92,7 @@ function savedWithoutVote({ by, index = 0 }: ServerAction, trace: Trace): string
 }
 
 /** The election restriction (§5.4.1): no server votes for a candidate whose log is behind its own. */
-const electionRestriction: RaftRule = (fact, { state }) => {
+export const electionRestriction = reportedAs<RaftRule>('logs', (fact, { state }) => {
   const vote = voteIn(fact);
   if (vote === undefined) return undefined;
   const { by, term, whom = by } = vote;
@@ -75,9 +100,9 @@ const electionRestriction: RaftRule = (fact, { state }) => {
   if (!isLogBehind(theirs, own)) return undefined;
   const why = `although ${whom}'s log is behind: its entries are of terms ${show(theirs)}, and those of ${by} are of terms ${show(own)}`;
   return [`${by} voted for ${whom} in term ${term}${when(fact)}, ${why}.`];
-};
+});
 
-/** The invariants, by the names under which guarantees ask for them. */
+/** The invariants that Election Safety rests on, by their ids. */
 export const supporting = {
   terms: termsOnlyGrow,
   votes: oneVotePerTerm,

@@ -15,17 +15,18 @@ import {
 } from './cluster.ts';
 import { hasSkippedATerm } from './expectations.ts';
 import { gameVerbs } from './game-verbs.ts';
-import { supporting } from './invariants.ts';
+import { electionSafety, supporting } from './invariants.ts';
 import { initial, next, type RaftRule, type State } from './state.ts';
 import { verbs } from './verbs.ts';
 
 export type InvariantName = keyof typeof supporting | 'leaders';
 export type Raft = Protocol<Message, InvariantName, State, Context>;
 
-/**
- * The protocols for the examples (`raft`) and the game. The test file states Election Safety: at most one leader a term.
- */
-export function protocolsWith(electionSafety: RaftRule): {
+/** `raft` plays the examples and judges generated runs. `game` plays the runs that people draw. */
+export const { raft, game } = protocolsWith(electionSafety);
+
+/** Makes both protocols, with this invariant about leaders. */
+export function protocolsWith(leaders: RaftRule): {
   readonly raft: Raft;
   readonly game: Raft;
 } {
@@ -43,7 +44,7 @@ export function protocolsWith(electionSafety: RaftRule): {
       }),
       messages,
       state: { initial, next },
-      invariants: { ...supporting, leaders: electionSafety },
+      invariants: { ...supporting, leaders },
       verbs: rowVerbs,
       context: ({ ids, trace }, rows) => ({
         monitors: monitorsFor(attempt, { ...clusterIn(ids.length, rows), trace, duties }),

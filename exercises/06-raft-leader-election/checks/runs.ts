@@ -1,4 +1,4 @@
-// Plays what the test file's properties generate, and counts whether the runs reach the situations that matter.
+// Plays what the grader's properties generate, and counts whether the runs reach the situations that matter.
 import { cover, type FaultPlan, percentsOf, type Situations, type Trace, walk } from '#harness';
 import { electionWorld } from '../../shared/election/cluster.ts';
 import { serverActionsIn } from '../../shared/election/actions.ts';
@@ -41,11 +41,8 @@ export function runOf(cluster: ElectionCluster, ...obligations: readonly Electio
   };
 }
 
-/** The `invariant` for a `property`: judges a finished run by one of the protocol's invariants. */
-export function holding(raft: Raft, name: InvariantName) {
-  return ({ trace }: { readonly trace: Trace }): void =>
-    void raft.check(trace, trace.processes, [name]);
-}
+/** @deprecated Use `raft.holding(rule)`. People's own tests may import this name. */
+export const holding = (raft: Raft, name: InvariantName) => raft.holding({ name });
 
 const sentIn = (trace: Trace) => trace.all('send') as readonly ElectionPost[];
 const isRequest = ({ message }: ElectionPost) => message.type === 'RequestVote';

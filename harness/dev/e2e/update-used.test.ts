@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gitKnows } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
+import { partsOf } from '../../cli/additions/parts.js';
 import { RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { IN_HISTORY } from './released.ts';
@@ -69,6 +70,19 @@ function withAdditions(tests: string): string {
   return tests.replace('drawing, ``', `drawing, ${run}`) + ADDED;
 }
 
+/** Pastes a copy of each guarantee but the model checker's, and an example that uses every name of the file. */
+function withCopies(tests: string): string {
+  const parts = partsOf(tests);
+  const copies = parts
+    .filter(({ code }) => /^(example|safety|liveness)\(/.test(code))
+    .map(({ code }) => code.replace("'", "'my-"));
+  const names = parts
+    .filter(({ code }) => !/^import (\{ )?type /.test(code))
+    .flatMap(({ declares }) => declares);
+  const usesAll = `example('my-names', 'Mine.', {}, () => void [${names.join(', ')}].map((each) => each.valueOf));`;
+  return [tests, ...copies, usesAll].join('\n');
+}
+
 describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
   beforeAll(() => {
     around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
@@ -122,6 +136,23 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
     expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
     for (const [path, text] of Object.entries(own)) expect(checkout.read(path)).toBe(text);
     for (const [path, text] of before) expect(checkout.read(`${COPY}/${path}`)).toBe(text);
+    remove(checkout.root);
+  });
+
+  test.each([
+    '00-majority-quorum',
+    '01-lamport-clock',
+    '02-quorum-reads',
+    '05-single-value-paxos',
+    '06-raft-leader-election',
+  ])('of 13594d3a still runs what uses the names in the test file of %s', (id) => {
+    const checkout = checkoutOf('13594d3a');
+    const path = `exercises/${id}/${id.slice(3)}.test.ts`;
+    edit(checkout, path, withCopies);
+    const pasted = checkout.read(path)!.match(/(?<=')my-[\w-]+/g)!;
+    expect(checkout.kata(['update'])).toContain(`What you had added is back in ${path}.`);
+    const said = checkout.kata(['test', id, '--from', 'solutions']);
+    for (const each of pasted) expect(said).toContain(`✓ ${each} `);
     remove(checkout.root);
   });
 

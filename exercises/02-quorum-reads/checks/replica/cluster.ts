@@ -8,6 +8,7 @@ import {
   type Simulation,
   StubPeer,
 } from '#harness';
+import { reportedAs } from '../../../shared/reported-as.ts';
 import { isSame } from '../../../shared/versions.ts';
 import { type Fetch, Replica, type Store } from '../../quorum-reads.ts';
 import { messages } from '../cluster.ts';
@@ -41,9 +42,9 @@ const protocol = new Protocol({
 });
 
 /** @throws Broken if the replica has made up a value, or gone back to an older one */
-export function keepsNewest({ trace }: ReplicaRun): void {
+export const keepsNewest = reportedAs('keeps', ({ trace }: ReplicaRun): void => {
   protocol.check(trace, ['r1']);
-}
+});
 
 /** Plays the steps, and then carol fetches every key. `planCrash` can plan crashes before the run begins. */
 export function playSteps(steps: readonly Step[], planCrash = (world: World) => world): ReplicaRun {
