@@ -41,6 +41,7 @@ const mainProperty = fuzzing(
         if (invoked?.op === 'write') writing = Number(invoked.value);
         if (invoked?.op === 'read') doneBeforeRead = done;
         if (notedBy === 'alice' && text === 'done') done = writing;
+        // No slip: our solution never calls a write failed in these runs, but other code may.
         if (notedBy === 'alice' && text === 'gives up: failed') failed.add(writing);
         if (notedBy !== 'bob' || !text.startsWith('gets ')) continue;
         if (Number(value) < doneBeforeRead)
