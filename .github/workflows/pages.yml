@@ -32,7 +32,7 @@ jobs:
       - run: npm ci
       - run: npm run slides -- --build
       # The exercises come first, and the slides are in a folder of their own.
-      - run: mkdir site && mv .kata/slides site/slides && mv site/slides/catch.html site/slides/outages.html site/slides/playground.html site/ && cp site/playground.html site/index.html
+      - run: mkdir site && mv .kata/slides site/slides && mv site/slides/catch.html site/slides/outages.html site/slides/playground.html site/slides/playground-types.js site/ && cp site/playground.html site/index.html
       - uses: actions/configure-pages@v6
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { marked } from 'marked';
 import type { Exercise as OnPage, PageData } from './browser/exercise.ts';
 import { buildGame } from '../catch/game-page.ts';
@@ -19,7 +19,8 @@ import { bundleScript } from '../../workspace/build/page-script.ts';
 import { goodRunOf, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { repository } from '../../workspace/system/repository.ts';
-import { givenDeclarations } from './given-declarations.ts';
+import { typesScript } from './types/types-script.ts';
+import { save } from '../../workspace/system/save.ts';
 import { writePages } from '../../workspace/build/page-file.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import { course, type Module } from '../../workspace/exercises/course.ts';
@@ -28,7 +29,8 @@ import { CORE, isOurs, isProject } from '../../workspace/exercises/curriculum.ts
 
 /**
  * Writes all exercises and outages as one page. The outages also get a page of their own, which loads sooner. The
- * games are next to them. For a hand-out, they have its exercises, and of the solutions only the runs to watch.
+ * games and the editor's language service are next to them. For a hand-out, they have its exercises, and of
+ * the solutions only the runs to watch.
  *
  * @returns the paths of the three
  */
@@ -81,6 +83,7 @@ export async function buildPlayground(
     ],
     true,
   );
+  save(join(folder, TYPES_FILE), await typesScript());
   return files;
 }
 
@@ -89,7 +92,10 @@ export async function buildPageOf(exercise: Exercise, hash: string, file: string
   const site = siteOf([exercise]);
   const data = await dataOf([await onPage(exercise, site)], site);
   await writePages('playground', [{ file, data, hash }]);
+  if (data.typesFile) save(join(dirname(file), data.typesFile), await typesScript());
 }
+
+const TYPES_FILE = 'playground-types.js';
 
 function siteOf(exercises: readonly Exercise[], root = ROOT): Site {
   return { exercises, root, repository: repository(root) };
@@ -102,10 +108,11 @@ function onPage(exercise: Exercise, site: Site): Promise<OnPage> {
 async function dataOf(all: readonly OnPage[], site: Site): Promise<PageData> {
   const fields = new Set(all.flatMap((each) => Object.keys(each) as (keyof OnPage)[]));
   const columns = [...fields].map((field) => [field, all.map((each) => each[field])]);
+  const hasOnlyOutages = all.every(({ outage }) => outage);
   return {
     ...Object.fromEntries(columns),
-    given: givenDeclarations(),
-    guides: all.every(({ outage }) => outage) ? {} : guidesOf(site),
+    typesFile: hasOnlyOutages ? undefined : TYPES_FILE,
+    guides: hasOnlyOutages ? {} : guidesOf(site),
     player: all.some(({ goodRun }) => goodRun) ? await bundleScript(TRACE_SCRIPT) : '',
   };
 }

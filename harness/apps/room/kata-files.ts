@@ -87,12 +87,13 @@ interface Locked {
 
 function lockedPackages(): readonly Locked[] {
   const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
-    packages: Readonly<Record<string, Omit<Locked, 'name'>>>;
+    packages: Readonly<Record<string, Omit<Locked, 'name'> & Partial<Locked>>>;
   };
   const installed = Object.entries(packages).filter(([path]) => path !== '');
   return installed.map(([path, locked]) => ({
     ...locked,
-    name: path.split('node_modules/').at(-1) as string,
+    // The lockfile only has a name for a package that's installed under an alias.
+    name: locked.name ?? (path.split('node_modules/').at(-1) as string),
   }));
 }
 

@@ -71,7 +71,7 @@ export const PAGES = {
 /** What each build makes. Those that people need first come first. The kata may run code, but reaches nothing. */
 const FILES: Readonly<Record<Pages, readonly string[]>> = {
   scripts: Object.keys(PAGES).map((name) => `${name}.js`),
-  kata: ['playground.html', 'catch.html', 'outages.html'],
+  kata: ['playground.html', 'playground-types.js', 'catch.html', 'outages.html'],
   decks: ['index.html', 'slides.js', 'slides.css'],
 };
 

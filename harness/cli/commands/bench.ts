@@ -1,4 +1,5 @@
 import { Argument, Command } from 'commander';
+import { editorErrors } from '../../dev/bench/editor.ts';
 import { bench } from '../../dev/bench/index.ts';
 import { plantedBugs } from '../../dev/bench/planted/index.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
@@ -11,13 +12,14 @@ export const command = new Command()
   .addArgument(
     new Argument(
       '[what]',
-      'measures instead the wait for a whole run, the wait from a save to a counterexample, how often a failure shows the faulty line, or how many planted bugs fuzz finds',
-    ).choices(['tests', 'saves', 'suspects', 'bugs']),
+      'measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, how often a failure shows the faulty line, or how many planted bugs fuzz finds',
+    ).choices(['tests', 'saves', 'editor', 'suspects', 'bugs']),
   )
   .argument('[which]', 'only this exercise. For bugs: a seed')
-  .action(async (what?: 'tests' | 'saves' | 'suspects' | 'bugs', query?: string) => {
+  .action(async (what?: 'tests' | 'saves' | 'editor' | 'suspects' | 'bugs', query?: string) => {
     if (what === undefined) return bench(print);
     if (what === 'bugs') return findBugs(query);
+    if (what === 'editor') return editorErrors(print, findExercise(query ?? '22'));
     const chosen = query === undefined ? exercises() : [findExercise(query)];
     await { tests: wholeTests, saves: firstReds, suspects }[what](print, chosen);
   });

@@ -20,4 +20,4 @@ export const command = new Command()
     console.log(`Only the outages, for a link to a colleague:\n${pathToFileURL(outages)}`);
   });
 
-const NEXT = 'It needs no network. Put it on any web server, or open it in a browser:';
+const NEXT = 'It needs no network. Put its folder on any web server, or open it in a browser:';

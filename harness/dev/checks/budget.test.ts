@@ -1,3 +1,4 @@
+import { execSync } from 'node:child_process';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseSync } from 'rolldown/utils';
@@ -7,7 +8,7 @@ import { ROOT } from '../../workspace/system/paths.js';
 
 /** Attendees install over conference Wi-Fi. */
 const MAX_PACKAGES = 110;
-const MAX_MB = 160;
+const MAX_MB = 190;
 
 const modules = join(ROOT, 'node_modules');
 
@@ -21,6 +22,15 @@ test('the doctor says how many', () => {
 
 test(`they take at most ${MAX_MB} MB unpacked`, () => {
   expect(bytesIn(modules) / 1e6).toBeLessThanOrEqual(MAX_MB);
+});
+
+test('`npx tsc` is TypeScript 7, although the editor in the browser needs version 6', () => {
+  expect(execSync('npx tsc --version', { cwd: ROOT, encoding: 'utf8' })).toMatch(/^Version 7\./);
+  const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
+  expect(
+    packages['node_modules/typescript-service'],
+    'Delete its "bin" from package-lock.json, or `npm install` may link its tsc',
+  ).not.toHaveProperty('bin');
 });
 
 test('CONTRIBUTING.md says what each direct dependency is for', () => {

@@ -77,7 +77,7 @@ describe('npm run slides', () => {
     expect(await ended).toEqual([0, null]);
   });
 
-  test('builds a folder of at most 6 MB, and says where it is', () => {
+  test('builds a folder of at most 8 MB, and says where it is', () => {
     const checkout = copyCheckout();
     const { exitCode, stdout } = checkout.told('slides', '--build');
     expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
@@ -87,12 +87,13 @@ describe('npm run slides', () => {
       'catch.html',
       'index.html',
       'outages.html',
+      'playground-types.js',
       'playground.html',
       'slides.css',
       'slides.js',
     ]);
     const sizes = names.map((name) => statSync(join(built, name)).size);
-    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(6_000_000);
+    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(8_000_000);
     expect(exitCode).toBe(0);
     checkout.remove();
   });

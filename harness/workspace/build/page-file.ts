@@ -34,7 +34,7 @@ export async function writePages(
     // On a stick or by post, it's a third of the size.
     const packed = gzipSync(parts, { level: 9 }).toString('base64');
     const opens = hash && `if (!location.hash) history.replaceState(null, '', '${hash}');`;
-    const scripts = `<script type="text/plain" id="packed">${packed}</script><script>${opens}${UNPACK}</script>`;
+    const scripts = `<script type="text/plain" id="packed">${packed}</script><script nonce="${NONCE}">${opens}${UNPACK}</script>`;
     const text = read(`${folder}/index.html`)
       .replace('</head>', () => `${ALONE}${style}</head>`)
       .replace('<body', isSite ? '<body data-site' : '<body')
@@ -46,8 +46,14 @@ export async function writePages(
 /** An import in `style.css`. The file takes its place, and can't import others. */
 const IMPORT = /^@import '(.+)';$/gm;
 
-/** The content security policy: no network requests. It allows `eval`, because the worker runs attempts with it. */
-const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">`;
+/**
+ * A script element with this nonce may load a file next to the page. Workers have no elements, so attempts can load
+ * nothing, and the nonce needn't be secret.
+ */
+const NONCE = 'kata';
+
+/** The content security policy: no other requests. It allows `eval`, because the worker runs attempts with it. */
+const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">`;
 
 /** The script that unzips the data, the worker and the page's own script into `<script>` elements. */
 const UNPACK = `(async () => {
@@ -58,6 +64,7 @@ const UNPACK = `(async () => {
     const part = document.createElement('script');
     if (id !== 'page') part.type = 'text/plain';
     part.id = id;
+    part.nonce = '${NONCE}';
     part.textContent = text;
     document.body.append(part);
   }

@@ -134,7 +134,7 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     async (colorScheme) => {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 390, height: 844 });
-      await page.addScriptTag({ content: `{ ${IN_PAGE} globalThis.pale = pale; }` });
+      await page.evaluate(`{ ${IN_PAGE} void (globalThis.pale = pale); }`);
       expect(await page.evaluate('pale(4.5)')).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
     },

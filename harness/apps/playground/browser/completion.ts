@@ -1,4 +1,7 @@
+// The list of completions, which come from the language service, and its keys.
 import {
+  type Completion,
+  insertCompletionText,
   acceptCompletion,
   autocompletion,
   closeCompletion,
@@ -9,18 +12,15 @@ import {
   selectedCompletionIndex,
   startCompletion,
 } from '@codemirror/autocomplete';
-import { localCompletionSource } from '@codemirror/lang-javascript';
-import { syntaxTree } from '@codemirror/language';
 import { type EditorState, type Extension, Prec } from '@codemirror/state';
 import { type EditorView, keymap } from '@codemirror/view';
-import type { Declaration } from '../outline.ts';
-import { membersAt } from './members.ts';
+import { drawDescription } from './descriptions.ts';
+import type { Types } from './types.ts';
 
-/** Completes the names in scope, and the members after `this.`. `given` declares `Process` and its disk. */
-export function completion(given: readonly Declaration[]): Extension {
+export function completion(types: Types): Extension {
   return [
     autocompletion({
-      override: [completeName, (context) => completeMember(context, given)],
+      override: [(context) => complete(context, types)],
       defaultKeymap: false,
       icons: false,
       // The page's style places the comment.
@@ -41,28 +41,32 @@ export function completion(given: readonly Declaration[]): Extension {
   ];
 }
 
-/** Only names that begin with the word. A fuzzy match would open the list at most keywords. */
-function completeName(context: CompletionContext): CompletionResult | null {
-  const names = localCompletionSource(context);
-  if (names === null) return null;
-  const word = context.state.sliceDoc(names.from, context.pos).toLowerCase();
-  const options = names.options.filter(({ label }) => label.toLowerCase().startsWith(word));
-  return { from: names.from, options };
-}
-
-function completeMember(
+async function complete(
   context: CompletionContext,
-  given: readonly Declaration[],
-): CompletionResult | null {
-  const { state, pos } = context;
-  const typed = context.matchBefore(AFTER_DOT);
-  if (typed === null || /Comment|String/.test(syntaxTree(state).resolveInner(pos, -1).name))
-    return null;
-  const from = typed.from + 1;
-  const options = membersAt(state.doc.toString(), from, given).map(
-    ({ name, signature, comment }) => ({ label: name, detail: signature, info: comment }),
+  types: Types,
+): Promise<CompletionResult | null> {
+  const { state, pos, explicit } = context;
+  if (!explicit && context.matchBefore(OPENS_LIST) === null) return null;
+  const code = state.doc.toString();
+  const found = await types.ask('completions', code, pos);
+  if (found === undefined) return null;
+  const typed = code.slice(found.from, pos).toLowerCase();
+  // Among all the names in scope, a fuzzy match would find something for any word.
+  const fitting = found.suggestions.filter(
+    ({ name }) => found.isMember || name.toLowerCase().startsWith(typed),
   );
-  return { from, options, validFor: /^[#\w$]*$/ };
+  const options = fitting.map(({ name, rank, insert = name, from = found.from }): Completion => ({
+    label: name,
+    sortText: `${rank} ${name}`,
+    apply: (view, _, start, end) =>
+      view.dispatch(insertCompletionText(view.state, insert, start + from - found.from, end)),
+    async info() {
+      const description = await types.ask('suggestion', code, pos, name);
+      return description && description.declaration !== name ? drawDescription(description) : null;
+    },
+  }));
+  const validFor = (text: string) => /^[#\w$]*$/.test(text) && text.toLowerCase().startsWith(typed);
+  return { from: found.from, options, validFor };
 }
 
 /** Enter begins a new line, unless a member's name is unfinished or somebody has moved down the list. */
@@ -79,4 +83,6 @@ export function isInMember(state: EditorState): boolean {
   return typed !== undefined && label !== undefined && typed !== label && label.startsWith(typed);
 }
 
+/** A name, a dot, or an opening quote. */
+const OPENS_LIST = /(?:[#$a-z_][\w$]*|\.|[\s(,:=[]['"])$/i;
 const AFTER_DOT = /\.[#\w$]*$/;

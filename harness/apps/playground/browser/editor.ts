@@ -1,14 +1,18 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { EditorState, Prec } from '@codemirror/state';
+import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
+import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
+import type { CompilerError } from '../../../attempt/type-errors.ts';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
 import { element } from '../../../web/dom.ts';
-import type { Declaration } from '../outline.ts';
 import { completion, isInMember } from './completion.ts';
+import { descriptions } from './descriptions.ts';
 import { light, litLines, updateSteadily } from './lit-lines.ts';
+import type { Types } from './types.ts';
+import { underlines } from './underlines.ts';
 
 export interface Listener {
   /** After every change of the text. */
@@ -19,6 +23,8 @@ export interface Listener {
   asked(): void;
   /** Somebody wants to go to the next step. */
   goesOn(): void;
+  /** The compiler has checked the present text. */
+  checked(errors: readonly CompilerError[]): void;
 }
 
 /** The editor, with one file at a time in it. */
@@ -28,11 +34,17 @@ export class Editor {
     dispatchTransactions: updateSteadily,
   });
   readonly #listener: Listener;
-  readonly #given: readonly Declaration[];
+  readonly #typeSupport: Extension;
 
-  /** @param given What completion knows beyond the file */
-  constructor(listener: Listener, given: readonly Declaration[]) {
-    this.#given = given;
+  /** @param types The language service, if the page has one */
+  constructor(listener: Listener, types: Types | undefined) {
+    this.#typeSupport = types
+      ? [
+          completion(types),
+          descriptions(types),
+          underlines(types, (errors) => listener.checked(errors)),
+        ]
+      : [];
     this.#listener = listener;
   }
 
@@ -70,9 +82,10 @@ export class Editor {
         doc: text,
         extensions: [
           Prec.highest(keymap.of(keys)),
-          keymap.of([indentWithTab, ...historyKeymap, ...defaultKeymap]),
+          keymap.of([indentWithTab, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
           history(),
-          completion(this.#given),
+          search({ top: true }),
+          this.#typeSupport,
           typescriptLanguage,
           syntaxHighlighting(classHighlighter),
           lineNumbers(),
@@ -125,6 +138,10 @@ export class Editor {
   /** Shows the lines and values of calls, until the next change. */
   light(calls: readonly RecordedCall[]): void {
     light(this.#view, calls);
+  }
+
+  openSearch(): void {
+    openSearchPanel(this.#view);
   }
 
   goToLine(line: number, column: number): void {

@@ -4,7 +4,6 @@ import { type StepFunctions, writtenSteps } from '../../../attempt/steps.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import { type Mark, markOf } from '../../../engine/guarantee/mark.ts';
 import type { GoodRun } from '../../../engine/story/trace-data.ts';
-import type { Declaration } from '../outline.ts';
 
 /** What the build puts into the page. */
 export type PageData = Columns & {
@@ -12,8 +11,8 @@ export type PageData = Columns & {
   readonly guides: Readonly<Record<string, string>>;
   /** The script of the trace page. */
   readonly player: string;
-  /** What the editor completes beyond the open file. */
-  readonly given: readonly Declaration[];
+  /** The script next to the page that has the language service. A page of outages has none. */
+  readonly typesFile?: string;
 };
 
 /** An exercise as the page gets it. `harness/apps/playground/playground-build.ts` reads it from its folder. */

@@ -18,7 +18,8 @@ export async function watchGoodRun(state: State, player: string): Promise<void> 
   // Loading another page into the same frame would add to the browser's history.
   const frame = document.createElement('iframe');
   frame.title = 'A run that works';
-  frame.srcdoc = page ?? '';
+  // The frame inherits this page's content security policy, so its script needs the nonce.
+  frame.srcdoc = page?.replace('<script>', `<script nonce="${element('page').nonce}">`) ?? '';
   frame.addEventListener('load', () => {
     frame.contentWindow?.focus();
     frame.contentWindow?.addEventListener(

@@ -1,8 +1,9 @@
 // Connects the playground to the browser: it turns clicks, keys and the worker's reports into events for
 // `update`, and performs the effects that come back.
+import { likelyCause } from '../../../attempt/type-errors.ts';
 import { allCallsIn } from '../../../engine/story/recording/turn-calls.ts';
 import { callsAt } from '../../../web/calls-at.ts';
-import { closest, element } from '../../../web/dom.ts';
+import { closest, element, fill } from '../../../web/dom.ts';
 import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
 import { kataStore } from '../../../web/storage.ts';
 import { STAGE_STYLE, STILL_STYLE } from '../../../web/stage/style.ts';
@@ -20,20 +21,32 @@ import { fromFile, fromLink, redirected } from './incoming.ts';
 import { askedOf, showNavigation } from './navigation.ts';
 import { Recordings } from './recordings.ts';
 import { cluster, isNarrow, run, showCluster, showSuspect } from './run-view.ts';
-import { asksInField, hasAnswerField, hasCode, initialState, linkOf, playOf } from './state.ts';
+import {
+  asksInField,
+  hasAnswerField,
+  hasCode,
+  hasVerdict,
+  initialState,
+  linkOf,
+  playOf,
+} from './state.ts';
 import { lineOfStep, stepPlaces } from './step-places.ts';
 import { Tests } from './tests.ts';
 import { chosenTurn, focusTurns, showCodeOfTurns } from './turns-view.ts';
+import { Types } from './types.ts';
 import { type Effect, type PageEvent, update } from './update.ts';
-import { hasKeyboard, show, showExercise, showStale, showTaskAt } from './view.ts';
+import { hasKeyboard, show, showExercise, showStale, showTaskAt, showTypeError } from './view.ts';
 
 // The worker loads the harness while this thread draws the page.
 const tests = new Tests((report) =>
   dispatch({ kind: 'reported', report, word: editor?.word ?? '' }),
 );
 const recordings = new Recordings();
-const { given, guides, player, ...columns } = JSON.parse(element('data').textContent) as PageData;
+const { typesFile, guides, player, ...columns } = JSON.parse(
+  element('data').textContent,
+) as PageData;
 const exercises = fromColumns(columns);
+const types = typesFile ? new Types(typesFile, (trouble) => fill('no-types', trouble)) : undefined;
 const answerField = element<HTMLInputElement>('answer');
 const fileField = element<HTMLInputElement>('files');
 
@@ -53,6 +66,12 @@ function dispatch(event: PageEvent): void {
   for (const effect of effects) perform(effect);
   // The editor may be in the middle of the change that it reports.
   recordings.follow(state, () => queueMicrotask(lightLines));
+  startTypes();
+}
+
+/** The language service is large, so it waits for the editor and the first verdict. */
+function startTypes(): void {
+  if (editor !== undefined && hasVerdict(state)) void types?.start();
 }
 
 /** Lets the editor follow the player. */
@@ -74,6 +93,8 @@ function perform(effect: Effect): void {
       return show(state, exercises, editor?.line ?? 0);
     case 'show stale':
       return showStale(state);
+    case 'show type error':
+      return showTypeError(state);
     case 'show task':
       return showTaskAt(state, editor?.line ?? 0);
     case 'show exercise':
@@ -282,11 +303,14 @@ onClick('steps', ({ dataset }) => dispatch({ kind: 'write step', step: dataset['
 onClick('next', ({ dataset: { step, line, column, link } }) => {
   if (link !== undefined) void share();
   else if (line === undefined) dispatch({ kind: 'write step', step });
-  else {
-    if (!hasCode(state)) dispatch({ kind: 'toggle code' });
-    editor?.goToLine(Number(line), Number(column));
-  }
+  else goToLine(Number(line), Number(column));
 });
+onClick('type-error', ({ value }) => goToLine(Number(value), 1));
+
+function goToLine(line: number, column: number): void {
+  if (!hasCode(state)) dispatch({ kind: 'toggle code' });
+  editor?.goToLine(line, column);
+}
 
 onClick('choices', ({ value: answer }) => {
   if (!hasAnswerField(state)) return dispatch({ kind: 'answered in code', answer });
@@ -343,6 +367,7 @@ onClick('back', () => {
   draft.bringBack();
   dispatch({ kind: 'stored', text: draft.text });
 });
+onClick('find', () => editor?.openSearch());
 onClick('share', () => void share(linkOf(state)));
 onClick('download', download);
 onClick('open', () => fileField.click());
@@ -359,6 +384,7 @@ window.addEventListener('beforeunload', (event) => {
 });
 
 element('stage').textContent = STAGE_STYLE + STILL_STYLE + TURNS_STYLE + SCORECARD_STYLE;
+element('type-keys').hidden = types === undefined;
 navigate(true);
 requestAnimationFrame(() =>
   setTimeout(async () => {
@@ -369,10 +395,12 @@ requestAnimationFrame(() =>
         moved: () => dispatch({ kind: 'cursor moved', word: editor?.word ?? '' }),
         asked: () => dispatch({ kind: 'tests due' }),
         goesOn: () => dispatch({ kind: 'write next step', line: editor?.line ?? 0 }),
+        checked: (errors) => dispatch({ kind: 'types checked', typeError: likelyCause(errors) }),
       },
-      given,
+      types,
     );
     openEditor();
     lightLines();
+    startTypes();
   }),
 );

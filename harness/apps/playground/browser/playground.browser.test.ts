@@ -30,8 +30,8 @@ beforeAll(async () => {
   ({ playground: file, outages } = await buildPlayground(folder));
 });
 
-test('the page has less than 1 MB when a server compresses it', () => {
-  expect(gzipSync(readFileSync(file)).length).toBeLessThan(1_000_000);
+test('the page has less than 1.1 MB when a server compresses it', () => {
+  expect(gzipSync(readFileSync(file)).length).toBeLessThan(1_100_000);
 });
 
 test.each([
@@ -158,7 +158,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     async (colorScheme) => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.setViewportSize({ width: 390, height: 844 });
-      await page.addScriptTag({ content: `{ ${IN_PAGE} globalThis.pale = pale; }` });
+      await page.evaluate(`{ ${IN_PAGE} void (globalThis.pale = pale); }`);
       const looks = async () => {
         expect(await page.evaluate('pale(4.5)')).toEqual([]);
         expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);

@@ -1,4 +1,5 @@
 // The playground's state, and what follows from it. `update.ts` changes it, and `view.ts` shows it.
+import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import { achievedIn, type Achievement } from '../../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import type { Route } from '../../../engine/guarantee/walk-through.ts';
@@ -24,6 +25,8 @@ export interface State {
   readonly judging: string | undefined;
   /** Why nothing can be judged at the moment. */
   readonly trouble: CodeProblem | undefined;
+  /** The type error that a red verdict names. No verdict depends on it. */
+  readonly typeError: TypeErrorIn | undefined;
   /** The guarantee that the user has clicked. Without one, the first broken one is shown. */
   readonly chosen: string | undefined;
   /** A broken guarantee that holds since the last change. */
@@ -70,6 +73,7 @@ export function initialState(exercise: Exercise, text: string): State {
     stale: new Set(),
     judging: undefined,
     trouble: undefined,
+    typeError: undefined,
     chosen: undefined,
     repaired: undefined,
     answer: undefined,
@@ -142,6 +146,11 @@ export function shownAchievement(state: State): Achievement | undefined {
 
 export function isBroken(outcome: Outcome | undefined): boolean {
   return outcome !== undefined && outcome.verdict !== 'holds' && outcome.verdict !== 'to do';
+}
+
+/** Whether the tests have ended, or have found a failure. */
+export function hasVerdict({ judging, outcomes }: State): boolean {
+  return judging === undefined || [...outcomes.values()].some(isBroken);
 }
 
 export function isAllGreen({ exercise, outcomes }: State): boolean {

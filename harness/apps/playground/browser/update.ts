@@ -1,5 +1,6 @@
 // How the playground's state changes. Nothing here touches the page, the storage, the worker or a timer:
 // `update` returns such effects as data, and `main.ts` performs them.
+import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import type { Route } from '../../../engine/guarantee/walk-through.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
@@ -37,6 +38,7 @@ export type PageEvent =
   | { readonly kind: 'cursor moved'; readonly word: string }
   | { readonly kind: 'tests due' | 'typing ended' }
   | { readonly kind: 'reported'; readonly report: ThreadMessage; readonly word: string }
+  | { readonly kind: 'types checked'; readonly typeError: TypeErrorIn | undefined }
   /** The opening question is answered in its field, or with a button that writes the first step. */
   | { readonly kind: 'answered' | 'answered in code'; readonly answer: string }
   | { readonly kind: 'write step'; readonly step: string | undefined }
@@ -55,6 +57,7 @@ export type Effect =
   | { readonly kind: 'show' | 'show stale' | 'show task' }
   /** Draws what depends only on the exercise. */
   | { readonly kind: 'show exercise' }
+  | { readonly kind: 'show type error' }
   | { readonly kind: 'open editor' }
   /** Puts a text into the editor. If that changes it, `edited` follows at once. */
   | { readonly kind: 'edit'; readonly text: string }
@@ -118,6 +121,10 @@ export function update(state: State, event: PageEvent): Update {
       return [{ ...state, isTyping: false }, SHOW];
     case 'reported':
       return receive(state, event.report, event.word);
+    case 'types checked': {
+      const next = { ...state, typeError: event.typeError };
+      return state.isTyping ? [next] : [next, { kind: 'show type error' }];
+    }
     case 'answered': {
       const typed = event.answer
         .trim()
@@ -193,6 +200,7 @@ function edit(state: State, text: string): Update {
     {
       ...state,
       text,
+      typeError: undefined,
       arrived: isNew ? undefined : state.arrived,
       // Somebody who has looked up a guarantee goes on writing. Somebody who fixes one wants to see it hold.
       chosen: isBroken(outcomes.get(chosen ?? '')) ? chosen : undefined,

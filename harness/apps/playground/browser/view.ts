@@ -54,6 +54,7 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   showBets(state, isOwn);
   fill('again', pane === 'green' ? offerOfBlank(exercise, exercises, isOwn) : '');
   showHeadline(state);
+  showTypeError(state);
   showNext(state, exercises, line);
   fill(
     'collisions',
@@ -95,6 +96,16 @@ export function showTaskAt(state: State, line: number): void {
   if (hasOwnStructure(exercise, text)) return showTodo(stepsIn(text)[0], text === exercise.blank);
   const isAsking = !state.isWriting && isStub(state);
   showTask(isAsking ? undefined : stepAt(stepPlaces(text, exercise.steps), line));
+}
+
+/** Names the type error that may have caused a red verdict. */
+export function showTypeError(state: State): void {
+  const pane = paneOf(state);
+  const isRed = pane === 'trouble' || (pane !== 'brief' && isBroken(shownOutcome(state)));
+  if (!isRed || state.typeError === undefined) return fill('type-error', '');
+  const { line, sentence, more } = state.typeError;
+  const title = `Type error in line ${line}${more > 0 ? `, 1 of ${more + 1}` : ''}`;
+  fill('type-error', html`<button type="button" value="${line}">${title}</button>: ${sentence}`);
 }
 
 export function hasKeyboard(): boolean {
@@ -194,5 +205,5 @@ const OWN_GUESS =
 const OTHER_NAMES = html`<p>Hints use the names of the guided version. Yours may differ.</p>`;
 /** In characters: what fits into one line of large letters. */
 const MAX_LARGE_HEADLINE = 44;
-const AS_YOU_TYPE = "Tests run as you type. Types aren't checked.";
+const AS_YOU_TYPE = 'Tests run as you type.';
 const SEND_IT = html` <button type="button" data-link>Send this to a colleague</button>`;
