@@ -51,7 +51,8 @@ const mainProperty = fuzzing(
       return true;
     },
   },
-  // How many runs to try. A plain run has a few early faults, and a storm has many.
+  // Few runs, because the guarantees below test much more. For your own system, leave this out:
+  // then you get 1,000 runs with a few faults, and 1,000 of each kind of storm, which has many.
   { runs: 30, storms: 0 },
 );
 

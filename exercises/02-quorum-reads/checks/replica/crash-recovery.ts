@@ -71,6 +71,7 @@ export function longReplicaLife(): void {
       // A crash is planned before the request that it interrupts. A restart takes it in the field `again`.
       checkSteps([
         ...before,
+        // No slip: only a replica that writes while it starts has a rare step in a restart.
         ...(rareStep.does === 'restart' ? [{ ...rareStep, again: crash }] : [crash, rareStep]),
       ]);
   }
