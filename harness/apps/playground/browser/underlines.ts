@@ -33,9 +33,12 @@ export function underlines(
 function showTappedError(event: MouseEvent, view: EditorView): void {
   const underline = closest(event, '.cm-lintRange');
   if (underline === null) return;
-  const { doc, selection } = view.state;
-  activateHover(view, view.posAtDOM(underline), 1, {
-    until: ({ newDoc, newSelection }) => newDoc !== doc || !newSelection.eq(selection),
+  const from = view.posAtDOM(underline);
+  const to = from + underline.textContent.length;
+  // The tap may move the cursor only after this event.
+  activateHover(view, from, 1, {
+    until: ({ docChanged, selection }) =>
+      docChanged || (selection ? selection.main.head < from || selection.main.head > to : false),
   });
 }
 
