@@ -472,8 +472,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const link = await encodeLink({ tests: versionOf(raft), code });
     const tab = await browser.newPage();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
-    // It's the last to turn red, as a consequence of the exhaustive one.
-    await tab.getByRole('button', { name: 'election-safety: violated' }).waitFor();
+    // The exhaustive one is the last to turn red.
+    await tab.getByRole('button', { name: 'every-order: violated' }).waitFor();
     for (const red of await tab.getByRole('button', { name: ': violated' }).all()) {
       await red.click();
       await tab.locator('.card.broken').first().waitFor();
