@@ -33,7 +33,6 @@ const mainProperty = fuzzing(
     invariant(_processes, history) {
       const wins = notesIn<{ outcome: Outcome }>(history).filter((it) => it.outcome === 'reached');
       const winners = new Set(wins.map((note) => note.notedBy));
-      // No slip: known mistakes break this, but the grader's other checks catch them first.
       return winners.size <= 1 || 'anna and ben both reached a quorum.';
     },
   },

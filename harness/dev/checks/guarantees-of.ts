@@ -5,6 +5,7 @@ import type * as loading from '../../attempt/load.ts';
 import { importCompiled } from '../../workspace/build/import-compiled.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
+import { inSequence, partsOf } from '../../engine/guarantee/given.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type * as judging from '../../engine/guarantee/judge.ts';
 import type * as walking from '../../engine/guarantee/walk-through.ts';
@@ -47,6 +48,16 @@ export async function catcherOf(exercise: Exercise, mistake: TitledMistake): Pro
   if (catcher === undefined)
     throw new Error(`It says breaks: '${mistake.breaks}', but there's no such guarantee.`);
   return catcher;
+}
+
+/** Each guarantee that has several checks, without its first. In the core, that leaves the property that opens the test file. */
+export function withoutFirstChecks(guarantees: readonly Guarantee[]): readonly Guarantee[] {
+  return guarantees.flatMap(({ check, ...guarantee }) =>
+    // Only the parts of `fuzzing` have their own number of runs, and they're all one check.
+    check.kind === 'given' && check.parts && check.runs === undefined
+      ? { ...guarantee, covers: {}, check: inSequence(() => partsOf(check).slice(1)) }
+      : [],
+  );
 }
 
 /** Plays an exercise's tour with some code, as its page does. */

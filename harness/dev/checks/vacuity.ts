@@ -21,7 +21,7 @@ import {
 } from '../verify/slip-places.ts';
 import { unusedSites } from '../verify/unused-sites.ts';
 import { contrivedFor } from './contrived-mistakes.ts';
-import { judge, loaderOf, Usage } from './guarantees-of.ts';
+import { judge, loaderOf, Usage, withoutFirstChecks } from './guarantees-of.ts';
 
 /** The code whose verdicts are known. */
 export interface Answers {
@@ -93,6 +93,10 @@ export async function vacuityOf(
     ];
 
   usage.isSolution = false;
+  // A guarantee's first check ends most searches, so its later checks also get the mistakes by themselves.
+  for (const nth of withoutFirstChecks(guarantees).keys())
+    for (const { code } of answers.wrong)
+      if (judged(withoutFirstChecks(await load(code))[nth]!).verdict === 'violated') break;
   for (const { rule, code } of contrivedFor(exercise.id, answers.right)) {
     usage.isOn = (name) => name === rule;
     for (const guarantee of await load(code)) if (!usage.isUsed(`rule ${rule}`)) judged(guarantee);
