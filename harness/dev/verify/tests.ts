@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
 import type { Reporter } from 'vitest/reporters';
-import { type Exercise, isOutage } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, isOutage, tourFile } from '../../workspace/exercises/catalog.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { filesOf, read } from './files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -90,7 +90,15 @@ function checksOf(exercise: Exercise): string[] {
   if (isOutage(exercise)) return [...always, ...checks('outages')];
   const own = checks('agendas also-right briefs decks game marks mistakes replay solutions steps');
   const deck = read(filesOf(exercise).deck) === '' ? [] : ['slides/player/decks.', 'slides/scenes'];
-  return [...always, ...own, ...checks('doing-nothing'), 'slides/pictures', ...deck];
+  const tour = tourFile(exercise) === undefined ? [] : checks('good-runs tours take-over');
+  return [
+    ...always,
+    ...own,
+    ...tour,
+    ...checks('doing-nothing openings'),
+    'slides/pictures',
+    ...deck,
+  ];
 }
 
 interface TestError {
