@@ -183,6 +183,10 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
   });
 
   test('w says so if there is no run to watch', async () => {
+    const brief = join('exercises', '19-retry-storm', 'README.md');
+    const text = checkout.read(brief);
+    onTestFinished(() => writeFileSync(join(checkout.root, brief), text));
+    writeFileSync(join(checkout.root, brief), text.replace('minutes:', 'watch: none\nminutes:'));
     const screen = started({ args: '19' });
     await screen.says(KEYS);
     expect(screen.visible().join('\n')).not.toContain('w watch');

@@ -156,7 +156,7 @@ describe('the page', () => {
       '<title>gossip: no &#60;secrets&#62;</title>',
     );
     const asks = /\b(src|href)=|@import|url\(|https?:[^"]*/g;
-    expect(page.match(asks)).toEqual(['http://www.w3.org/2000/svg']);
+    expect([...new Set(page.match(asks))]).toEqual(['http://www.w3.org/2000/svg']);
   });
 
   describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
