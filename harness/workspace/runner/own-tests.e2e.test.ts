@@ -62,8 +62,7 @@ test('a test that loops and a file that does not load are named, and the others 
 test('a table and a setup that call an unwritten step hide no guarantee', () => {
   appendFileSync(
     join(kata.root, 'exercises/01-lamport-clock/lamport-clock.test.ts'),
-    `import { LamportClock } from './lamport-clock.ts';
-    import * as all from 'vitest';
+    `import * as all from 'vitest';
     const mock = new (all.vi.fn())();
     const { time } = new LamportClock('a').tick();
     it.each([new LamportClock('a').tick()])('stamp', () => {});`,
