@@ -24,16 +24,25 @@ describe('an attempt is told, with its line, that it cannot', () => {
   const oneFile = 'An attempt is a single file';
   const outside = 'leads out of the simulated world';
   test.each([
-    ['import from Node', "import fs from 'node:fs';", "imports 'node:fs'", onlyHarness],
+    ['import from Node', "import fs from 'node:fs'; fs;", "imports 'node:fs'", onlyHarness],
     ['import a package', "import 'vitest';", "imports 'vitest'", onlyHarness],
     ['pass Node on', "export { readFileSync } from 'node:fs';", "imports 'node:fs'", onlyHarness],
     ['pass all of Node on', "export * from 'node:fs';", "imports 'node:fs'", onlyHarness],
-    ['import a file beside it', "import { max } from './max.ts';", oneFile],
+    ['import a file beside it', "import { max } from './max.ts'; export { max };", oneFile],
     ['import a file above it', "import '../index.ts';", oneFile],
     ['load a file for its types', "import { type A } from './a.ts';", oneFile],
-    ['register guarantees', "import { example } from '#harness';", "imports 'example'", 'Process,'],
+    [
+      'register guarantees',
+      "import { example } from '#harness'; ({ example });",
+      "imports 'example'",
+      'Process,',
+    ],
     ['pass guarantees on', "export { example as mine } from '#harness';", "imports 'example'"],
-    ['import a default', "import harness from '#harness';", "imports 'default'"],
+    [
+      'import a default',
+      "import harness from '#harness'; () => harness.show;",
+      "imports 'default'",
+    ],
     ['import what it likes', 'const load = (name: string) => import(name);', 'import()', outside],
     ['ask where it is', 'const here = import.meta.url;', 'import.meta', outside],
     ['require', "const fs = require('node:fs');", 'uses require', outside],
@@ -159,6 +168,8 @@ test.each([
   ['what a Process needs', "import { Process, ProcessId, todo } from '#harness';"],
   ['all of that', "import * as kata from '#harness'; export const { show } = kata;"],
   ['a type of Node', "import type { Stats } from 'node:fs'; export type { Stats };"],
+  ['an import that an editor added', "import { log } from 'console'; console.log((log) => log);"],
+  ['a type that is imported like a value', "import { Stats } from 'fs'; export let a: Stats;"],
   ['a variable called process', 'for (const process of [1, 2]) console.log(process);'],
   ['what Node 20 has in regular expressions', '/(?<n>[[a-z]--b])(?:c)/dv;'],
   ['a field called global', 'export const votes = { global: 1 }.global;'],

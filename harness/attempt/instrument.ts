@@ -2,7 +2,7 @@ import MagicString from 'magic-string';
 import { cannotLoad } from '../engine/guarantee/attempted.ts';
 import { countWork } from './count-work.ts';
 import { hideGlobal, isHostsOwn, newerSyntaxIn } from './portable.ts';
-import { visitInScope } from './scopes.ts';
+import { isLabel, visitInScope } from './scopes.ts';
 import { guardShared } from './shared-variables.ts';
 import { childrenOf, nameOf, type Node, place, visit } from './syntax.ts';
 
@@ -146,16 +146,6 @@ function refuseGlobals(text: MagicString, program: Node, code: string, path: str
     if (!isRefused) return hideGlobal(text, node, shorthands.has(start), parent as Node);
     throw cannotLoad(`${nameOf(path)} uses ${String(name)}, ${OUTSIDE}`, place(path, code, start));
   });
-}
-
-/** Whether a name is that of a property, a label, an import or an export, and not of a variable. */
-function isLabel(
-  name: Node,
-  { computed, key, property, label, imported, exported, value }: Node,
-): boolean {
-  return (
-    computed !== true && name !== value && [key, property, label, imported, exported].includes(name)
-  );
 }
 
 /** Refuses `async` and `await`, with their line. The simulator would never resume such a handler. */

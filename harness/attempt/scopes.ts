@@ -59,3 +59,13 @@ export function namesIn(pattern: unknown): readonly unknown[] {
   const parts = properties ?? elements ?? [value ?? left ?? argument ?? parameter];
   return (parts as readonly unknown[]).flatMap(namesIn);
 }
+
+/** Whether a name is that of a property, a label, an import or an export, and not of a variable. */
+export function isLabel(
+  name: Node,
+  { computed, key, property, label, imported, exported, value }: Node,
+): boolean {
+  return (
+    computed !== true && name !== value && [key, property, label, imported, exported].includes(name)
+  );
+}

@@ -123,7 +123,7 @@ describe('bad input gets one clear sentence and the next command', () => {
     [
       'a clock from Node',
       'import type {',
-      "import { performance } from 'node:perf_hooks';\nimport type {",
+      "import { performance } from 'node:perf_hooks'; () => performance;\nimport type {",
       /lamport-clock.ts imports 'node:perf_hooks'/,
     ],
     [
