@@ -38,7 +38,8 @@ describe.each(decks)('%s', (_, exercise) => {
 
   test(`the slide "Questions" comes after the ${exercise.minutes} minutes of the exercise`, () => {
     const questions = slides.findIndex(({ text }) => text.includes('\n## Questions'));
-    const first = slides.findIndex(({ text }) => text.includes(`npm test ${digitsOf(exercise)}`));
+    const command = new RegExp(`npm (start|test) ${digitsOf(exercise)}`);
+    const first = slides.findIndex(({ text }) => command.test(text));
     expect(first, 'a slide says how to run the tests').toBeGreaterThan(-1);
     expect(questions, 'a slide has the heading Questions').toBeGreaterThan(first);
     expect(slides[questions]?.from).toBe(exercise.minutes);
