@@ -89,7 +89,7 @@ async function printRuns(only: Exercise | undefined): Promise<void> {
 
 /** Prints the warnings, and the checks that failed. */
 function tell(checks: readonly Check[]): readonly Check[] {
-  for (const warning of checks.flatMap(({ warnings = [] }) => warnings))
+  for (const warning of new Set(checks.flatMap(({ warnings = [] }) => warnings)))
     console.log(`${wrap(`Warning: ${warning}`, 78).join('\n  ')}\n`);
   for (const { name, why = '' } of checks.filter(({ state }) => state === 'failed')) {
     // Stories and diffs keep their lines.

@@ -12,12 +12,23 @@ import { copy } from '../../base/platform/files.js';
 
 test('exercises only import shared files that the index lists, because compiled tests find no others', () => {
   const indexes = read('exercises/shared/index.ts') + read('harness/compat/shared/index.ts');
-  const listed = indexes.match(/(?<=from '(\.|.*exercises\/shared)\/).*(?=')/g) ?? [];
-  const imported = readdirSync(join(ROOT, 'exercises'), { recursive: true, encoding: 'utf8' })
+  const listed = [
+    'index.ts',
+    ...(indexes.match(/(?<=from '(\.|.*exercises\/shared)\/).*(?=')/g) ?? []),
+  ];
+  const imports = readdirSync(join(ROOT, 'exercises'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
-    .flatMap((file) => read(`exercises/${file}`).match(/(?<=\.\.\/shared\/).*(?=')/g) ?? []);
-  expect(imported).not.toEqual([]);
-  expect(imported.filter((file) => !listed.some((each) => each === file))).toEqual([]);
+    .flatMap((file) =>
+      read(`exercises/${file}`)
+        .split('\n')
+        .flatMap((line, i) => {
+          const [shared] = /(?<=\.\.\/shared\/).*(?=')/.exec(line) ?? [];
+          return shared ? { shared, place: `exercises/${file}:${i + 1}` } : [];
+        }),
+    );
+  expect(imports).not.toEqual([]);
+  const unlisted = imports.filter(({ shared }) => !listed.includes(shared));
+  expect(unlisted, 'Export these files from exercises/shared/index.ts').toEqual([]);
 });
 
 test('the engine never imports compat/, not even where a comment silences the linter', () => {

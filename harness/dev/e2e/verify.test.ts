@@ -54,12 +54,23 @@ const TEST = 'exercises/99-prices/prices.test.ts';
 const ROWS = 'exercises/99-prices/checks/more/rows.ts';
 const SLIP = `${ROWS}:3, in newest-price: A row names 'sho', which is no process`;
 
-test('the example with tables passes, and a false that means "holds" is only a warning', () => {
+test('the example with tables passes, with warnings for a false that means "holds" and for the types of another attempt', () => {
   const tables = checkout.read('.github/new-exercise/with-tables.ts');
   writeFileSync(join(checkout.root, TEST), tables.replaceAll('its-name', 'prices'));
   edit(TEST, 'versionIn(before)) return;', 'versionIn(before)) return false as never;');
+  edit(
+    TEST,
+    "'./prices.ts';",
+    "'./prices.ts';\nexport type * as shared from '../shared/index.ts';",
+  );
+  edit(
+    'exercises/23-gossip/gossip.ts',
+    'export class',
+    "export const n: number = '';\nexport class",
+  );
   const { said, exitCode } = checkout.told('verify', '99', '--fix');
   expect(said).toMatch(/Warning: .* monotonicReads returned false/);
+  expect(said).toContain('Warning: exercises/23-gossip has type errors');
   expect(exitCode, said).toBe(0);
 });
 

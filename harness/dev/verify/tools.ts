@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, folders } from '../../workspace/exercises/catalog.ts';
 import { filesOf } from './files.ts';
 import type { Check } from './tests.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -11,7 +11,7 @@ const OXFMT = 'oxfmt/bin/oxfmt';
 
 /** Checks types, lint and format. */
 export async function runTools(only: Exercise | undefined): Promise<readonly Check[]> {
-  return [
+  const types = [
     await run('types', TSC, [
       '-p',
       'harness',
@@ -27,6 +27,9 @@ export async function runTools(only: Exercise | undefined): Promise<readonly Che
       '.kata/browser-types.json',
     ]),
     await run("the stubs' types, as an attendee's editor sees them", TSC, ['-p', 'exercises']),
+  ];
+  return [
+    ...types.map((check) => (only ? withoutOtherExercises(check, only) : check)),
     await run('lint', 'oxlint/bin/oxlint', ['--deny-warnings', ...pathsOf(only)]),
     await run('the format, which --fix corrects', OXFMT, ['--list-different', ...pathsOf(only)]),
   ];
@@ -36,7 +39,26 @@ export async function formatFiles(only: Exercise | undefined): Promise<void> {
   await run('format', OXFMT, pathsOf(only));
 }
 
-/** None means all. */
+/** A type error in another exercise's folder, as in a half-written attempt, is only a warning for this exercise. */
+function withoutOtherExercises(check: Check, only: Exercise): Check {
+  // The further lines of an error are indented.
+  const errors = check.why?.split(/\n(?=\S)/) ?? [];
+  const others = folders().filter(({ id }) => id !== only.id);
+  const folderOf = (error: string) => others.find(({ folder }) => error.startsWith(`${folder}/`));
+  const faulty = [...new Set(errors.flatMap((error) => folderOf(error)?.folder ?? []))];
+  if (faulty.length === 0) return check;
+  const own = errors.filter((error) => !folderOf(error));
+  return {
+    name: check.name,
+    state: own.length > 0 ? 'failed' : 'passed',
+    why: own.join('\n'),
+    warnings: faulty.map(
+      (folder) => `${folder} has type errors, which don't count for ${only.id}.`,
+    ),
+  };
+}
+
+/** The paths to lint and format. An empty list means the whole checkout. */
 function pathsOf(only: Exercise | undefined): readonly string[] {
   if (only === undefined) return [];
   const own = [only.folder, `solutions/${only.id}`, filesOf(only).deck];
