@@ -22,4 +22,5 @@ export const RELEASES: readonly Release[] = [
   { commit: 'af23afb2', version: '0.3.0' },
   { commit: 'befea82d', version: '0.4.0' },
   { commit: '13594d3a', version: '0.4.0' },
+  { commit: '372c5c70', version: '0.5.0' },
 ];
