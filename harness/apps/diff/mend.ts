@@ -5,14 +5,16 @@ import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { isHang, run } from '../../workspace/runner/run.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { gradeOf } from '../grade/grade-checkout.ts';
 import { reviewJudged } from './review.ts';
 import { tiedTo, withOurSteps } from './transplant.ts';
 
-/** With these steps of the solution in their code, every guarantee holds. */
+/** With these steps of the solution in their code, every guarantee that was asked about holds. */
 export interface Mend {
   readonly steps: readonly number[];
   /** The likeliest of them. */
   readonly step: number;
+  /** The mark of the mended code, private points included. */
   readonly points: number;
 }
 
@@ -47,8 +49,11 @@ export async function mendOf(
     const [quick] = await run([exercise], { ...options, only: red, onlySeeded: true });
     if (quick?.guarantees.some(({ verdict }) => verdict !== 'holds')) continue;
     const [full] = await run([exercise], options);
-    if (full?.verdict === 'holds') return { ...each, points: full.points };
     if (full?.guarantees.some(isHang)) break;
+    if (full?.verdict !== 'holds') continue;
+    const grade = await gradeOf(exercise, options.from, full);
+    const asked = grade.guarantees.filter(({ id }) => guarantees.some((it) => it.id === id));
+    if (asked.every(({ verdict }) => verdict === 'holds')) return { ...each, points: grade.points };
   }
   return undefined;
 }

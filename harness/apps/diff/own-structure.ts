@@ -1,12 +1,12 @@
-import { markText } from '../../engine/guarantee/mark.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { record } from '../../workspace/runner/record.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
+import { failureText, gradeLines } from './grade-text.ts';
 import type { View } from './review-text.ts';
 import type { Review } from './review.ts';
-import { type Row, rowsOf } from './rows.ts';
+import { inFileOrder, type Row, rowsOf } from './rows.ts';
 import { sideBySide } from './side-by-side.ts';
 import { stepCodeOf } from './step-code.ts';
 import { likeliestOf, precedentsOf, suspectsAmong } from './suspects.ts';
@@ -21,9 +21,9 @@ export async function ownStructureText(
   from: string | undefined,
   view: View,
 ): Promise<string> {
-  const { result, checks } = review;
+  const { result, grade, checks } = review;
   const focus = focusOf(result.guarantees.filter(isRed));
-  const failed = checks.find(({ id }) => id === focus?.id);
+  const failed = checks.find(({ id }) => id === focus?.id) ?? checks.find(isRed);
   const recording = view.all ? undefined : await record(result.exercise, focus, { from });
   const decider = recording?.suspects[0]?.name;
   const rows =
@@ -31,13 +31,12 @@ export async function ownStructureText(
       ? await pairedRows(review, code, decider)
       : [];
   const beside = rows.some(({ ours }) => ours) ? ` ${BESIDE}` : '';
-  const where = failed?.line === undefined ? '' : ` (line ${failed.line})`;
   return [
     paragraph(decider ? `${OWN} ${decider} decided its counterexample.${beside}` : OWN),
-    ...(rows.length > 0 ? [sideBySide(rows, view)] : []),
-    ...(failed ? [paragraph(`✗ ${failed.id}: ${failed.sentence}${where}`)] : []),
+    ...(rows.length > 0 ? [sideBySide(inFileOrder(rows), view)] : []),
+    ...(failed ? [paragraph(`✗ ${failed.id}: ${failureText(failed)}`)] : []),
     ...result.troubles.map((trouble) => paragraph(trouble)),
-    ` ${markText(result)}`,
+    ...gradeLines(grade).map((line) => paragraph(line)),
   ].join('\n\n');
 }
 

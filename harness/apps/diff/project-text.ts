@@ -1,20 +1,23 @@
 import { achievedIn } from '../../engine/guarantee/achievement.ts';
-import { markText } from '../../engine/guarantee/mark.ts';
-import { focusOf } from '../../workspace/runner/focus.ts';
+import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { scorecardText } from '../../workspace/terminal/scorecard-text.ts';
+import { failureText, gradeLines } from './grade-text.ts';
 import type { Review } from './review.ts';
 import type { Layout } from './side-by-side.ts';
 
 /** The review of a project, whose lines can't be paired with ours: its scorecard, or the level at which it fails. */
 export function projectText(review: Review, layout: Layout): string {
-  const { result } = review;
+  const { result, grade, checks } = review;
+  const privateFailure = result.verdict === 'holds' && checks.find(isRed);
   return [
     ...(result.verdict === 'holds' ? scorecards(result, layout) : failingLevel(review)),
+    ...(privateFailure
+      ? [paragraph(`✗ ${privateFailure.id}: ${failureText(privateFailure)}`)]
+      : []),
     ...result.troubles.map((trouble) => paragraph(trouble)),
-    ...result.why.map((reason) => paragraph(reason)),
-    ` ${markText(result)}`,
+    ...gradeLines(grade).map((line) => paragraph(line)),
   ].join('\n\n');
 }
 
@@ -29,10 +32,12 @@ function failingLevel({ result, checks }: Review): readonly string[] {
   const focus = focusOf(result.guarantees);
   const failed = checks.find(({ id }) => id === focus?.id);
   if (failed === undefined) return [];
-  const { id, verdict, sentence, line } = failed;
+  const { id, verdict } = failed;
   return [
-    paragraph(`Level ${checks.indexOf(failed) + 1} of ${checks.length}, ${id}: ${verdict}.`),
-    paragraph(line === undefined ? sentence : `${sentence} (line ${line})`),
+    paragraph(
+      `Level ${checks.indexOf(failed) + 1} of ${result.guarantees.length}, ${id}: ${verdict}.`,
+    ),
+    paragraph(failureText(failed)),
     paragraph('Designs are compared by their scorecards, once all levels are green.'),
   ];
 }

@@ -19,7 +19,11 @@ test('a step is only blamed for what no other one could explain', async () => {
     { id: 'stale-grant', verdict: 'violated', story: `stale-grant\n\n${sentence}` },
   ]);
   const result = { exercise: raft, troubles: [] } as unknown as ExerciseResult;
-  const text = reviewText({ result, ...judged }, { name: 'theirs', columns: 100, all: false });
+  const grade = { id: raft.id, points: 0, of: 100, guarantees: [] };
+  const text = reviewText(
+    { result, grade, ...judged },
+    { name: 'theirs', columns: 100, all: false },
+  );
   expect(text).toMatch(/✗ Step 1, .*: look here first/);
   expect(text).toMatch(/\? Step 7, .*: may be right/);
   expect(text).toMatch(/✓ Step 8, .*: has the solution's code/);

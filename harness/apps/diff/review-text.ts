@@ -1,10 +1,11 @@
-import { markText } from '../../engine/guarantee/mark.ts';
 import { isRed } from '../../workspace/runner/focus.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { excerpt } from './excerpt.ts';
+import { failureText, gradeLines } from './grade-text.ts';
 import type { Mend } from './mend.ts';
 import type { Review } from './review.ts';
+import { inFileOrder } from './rows.ts';
 import { type Layout, sideBySide } from './side-by-side.ts';
 import { neverRan, type Step } from './suspects.ts';
 
@@ -14,7 +15,11 @@ export interface View extends Layout {
 }
 
 /** The step to look at first, its counterexample, and a line for each step. Only evidence earns a step a `✗`. */
-export function reviewText({ result, checks, steps }: Review, view: View, mend?: Mend): string {
+export function reviewText(
+  { result, grade, checks, steps }: Review,
+  view: View,
+  mend?: Mend,
+): string {
   const colour = paint();
   const columns = Math.min(view.columns, PROSE_COLUMNS);
   const say = (text: string, indent = ' ') => paragraph(text, columns - indent.length - 1, indent);
@@ -47,14 +52,10 @@ export function reviewText({ result, checks, steps }: Review, view: View, mend?:
     return step === first ? colour.bold(text) : text;
   });
   const failed = first?.red[0] ?? checks.find(isRed);
-  const where = failed?.line === undefined ? '' : ` (line ${failed.line})`;
-  const mended = mend
-    ? `, and ${mend.points} with our step${mend.steps.length > 1 ? 's' : ''} ${mend.steps.join(', ')}`
-    : '';
   const summary = [
-    ...(failed ? [say(`✗ ${hasRun ? `${failed.id}: ` : ''}${failed.sentence}${where}`)] : []),
+    ...(failed ? [say(`✗ ${hasRun ? `${failed.id}: ` : ''}${failureText(failed)}`)] : []),
     ...result.troubles.map((trouble) => say(trouble)),
-    [...lines, say(markText(result) + mended)].join('\n'),
+    [...lines, ...gradeLines(grade, mend).map((line) => say(line))].join('\n'),
   ].join('\n\n');
   const unfolded = (step: Step) => {
     const named = suspects.includes(step) ? step.alike.slice(0, view.all ? MAX_NAMED : 1) : [];
@@ -65,7 +66,8 @@ export function reviewText({ result, checks, steps }: Review, view: View, mend?:
     ].join('\n');
     const layout = { ...view, pointed: named.flatMap((each) => each.lines) };
     const room = Math.max(MIN_CODE_LINES, MAX_LINES - `${head}\n\n${summary}`.split('\n').length);
-    return `${head}\n${view.all ? sideBySide(step.rows, layout) : excerpt(step.rows, layout, room)}`;
+    const rows = inFileOrder(step.rows);
+    return `${head}\n${view.all ? sideBySide(rows, layout) : excerpt(rows, layout, room)}`;
   };
   return [...shown.filter((step) => view.all || step === first).map(unfolded), summary].join(
     '\n\n',

@@ -3,18 +3,24 @@ import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { stepsNamed } from '../../engine/guarantee/mark.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { course } from '../../workspace/exercises/course.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
+import { type ExerciseGrade, gradeOf, withCourseCap } from '../grade/grade-checkout.ts';
 import { rowsOf } from './rows.ts';
 import { stepCodeOf } from './step-code.ts';
 import { type Check, precedentsOf, type Step, suspectsAmong } from './suspects.ts';
 
 /** Somebody's code, judged and compared with the solution. */
 export interface Review {
+  /** The outcomes of the public guarantees. */
   readonly result: ExerciseResult;
+  /** The mark that `grade` gives, with private guarantees and the course's cap. */
+  readonly grade: ExerciseGrade;
+  /** The public guarantees, and then the private ones, which need all steps. */
   readonly checks: readonly Check[];
   /** None in a project, if the code has a structure of its own, or if a missing bracket hides where a step ends. */
   readonly steps: readonly Step[];
@@ -27,7 +33,8 @@ export async function review(
   from: string | undefined,
 ): Promise<Review> {
   const [result] = (await run([exercise], { from })) as [ExerciseResult];
-  return { result, ...(await reviewJudged(exercise, code, result.guarantees)) };
+  const grade = withCourseCap(await gradeOf(exercise, from, result), course().cap);
+  return { result, grade, ...(await reviewJudged(exercise, code, grade.guarantees)) };
 }
 
 /** The same for code whose verdicts are known. */
@@ -35,7 +42,7 @@ export async function reviewJudged(
   exercise: Exercise,
   code: string,
   guarantees: readonly Pick<Outcome, 'id' | 'verdict' | 'story'>[],
-): Promise<Omit<Review, 'result'>> {
+): Promise<Pick<Review, 'checks' | 'steps'>> {
   const table = guaranteeTable(exercise);
   const checks = guarantees.map(({ id, verdict, story }): Check => {
     const needs = stepsNamed(table.find((row) => row.id === id)?.steps, exercise.steps.length);

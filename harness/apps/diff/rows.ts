@@ -34,6 +34,30 @@ export function rowsOf(theirs: StepCode, solution: StepCode): readonly (readonly
   );
 }
 
+/** The same lines, with each side in the order of its file. Where the two orders cross, the fewest pairs are parted. */
+export function inFileOrder(rows: readonly Row[]): readonly Row[] {
+  const sortedBy = (side: 'theirs' | 'ours') =>
+    rows.filter((row) => row[side]).toSorted((a, b) => a[side]!.number - b[side]!.number);
+  const [left, right] = [sortedBy('theirs'), sortedBy('ours')];
+  const pairs = bestPairing(left, right, (one, other) => (one === other ? 1 : -1));
+  return compact(
+    pairs.map(([one, other]) => ({
+      theirs: one?.theirs,
+      ours: other?.ours,
+      differs: (one ?? other)?.differs === true,
+    })),
+  );
+}
+
+/** The lines to mark as different. A bare bracket only follows from another line, unless a moved bracket is the whole difference. */
+export function markedLines(rows: readonly Row[]): ReadonlySet<Line> {
+  const code = rows
+    .flatMap(({ theirs, ours, differs }) => (differs ? [theirs, ours] : []))
+    .flatMap((line) => (line?.tokens.length ? line : []));
+  const telling = code.filter(({ tokens }) => tokens.some(({ text }) => /[^()[\]{},;]/.test(text)));
+  return new Set(telling.length > 0 ? telling : code);
+}
+
 /** The lines of a declaration. */
 interface Block {
   readonly name: string;
@@ -93,31 +117,40 @@ function compact(rows: readonly Row[]): readonly Row[] {
   return result;
 }
 
-/** The order-preserving pairing of lines with the most similarity (Needleman–Wunsch, without a cost for gaps). */
 function aligned(theirs: readonly Line[], ours: readonly Line[]): readonly Row[] {
+  return bestPairing(theirs.map(profileOf), ours.map(profileOf), likeness).map(([one, other]) => ({
+    theirs: one?.line,
+    ours: other?.line,
+    differs: shapeOf(one?.line) !== shapeOf(other?.line),
+  }));
+}
+
+type Pair<Item> = readonly [theirs: Item | undefined, ours: Item | undefined];
+
+/** The order-preserving pairing with the highest score (Needleman–Wunsch, without a cost for gaps). */
+function bestPairing<Item>(
+  theirs: readonly Item[],
+  ours: readonly Item[],
+  score: (...pair: Pair<Item>) => number,
+): readonly Pair<Item>[] {
   const best = Array.from({ length: theirs.length + 1 }, () => new Float64Array(ours.length + 1));
   const at = (i: number, j: number) => best[i]?.[j] ?? -1;
-  const [left, right] = [theirs.map(profileOf), ours.map(profileOf)];
-  const together = (i: number, j: number) => at(i + 1, j + 1) + likeness(left[i], right[j]);
+  const together = (i: number, j: number) => at(i + 1, j + 1) + score(theirs[i], ours[j]);
   for (let i = theirs.length - 1; i >= 0; i--)
     for (let j = ours.length - 1; j >= 0; j--)
       (best[i] as Float64Array)[j] = Math.max(together(i, j), at(i + 1, j), at(i, j + 1));
-  const rows: Row[] = [];
+  const pairs: Pair<Item>[] = [];
   for (let i = 0, j = 0; i < theirs.length || j < ours.length;) {
     const isPair = at(i, j) === together(i, j);
     const isTheirs = isPair || at(i, j) === at(i + 1, j);
-    const [one, other] = [
-      isTheirs ? theirs[i++] : undefined,
-      isPair || !isTheirs ? ours[j++] : undefined,
-    ];
-    rows.push({ theirs: one, ours: other, differs: shapeOf(one) !== shapeOf(other) });
+    pairs.push([isTheirs ? theirs[i++] : undefined, isPair || !isTheirs ? ours[j++] : undefined]);
   }
-  return rows;
+  return pairs;
 }
 
 function profileOf(line: Line) {
   const words = new Set(line.tokens.map(({ text }) => text));
-  return { shape: shapeOf(line), words, isFirst: line.isFirst };
+  return { line, shape: shapeOf(line), words, isFirst: line.isFirst };
 }
 
 type Profile = ReturnType<typeof profileOf>;

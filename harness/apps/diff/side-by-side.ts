@@ -1,6 +1,6 @@
 import { paint } from '../../workspace/terminal/paint.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import type { Line, Row } from './rows.ts';
+import { type Line, markedLines, type Row } from './rows.ts';
 
 export interface Layout {
   /** `theirs` or `yours` */
@@ -15,6 +15,7 @@ export interface Layout {
 /** Rows in two columns, or in a narrow terminal one side after the other. Long lines are broken, and never cut off. */
 export function sideBySide(rows: readonly Row[], { name, columns, pointed, only }: Layout): string {
   const colour = paint();
+  const marked = markedLines(rows);
   const isWide = columns >= SIDE_BY_SIDE_FROM;
   const width = isWide ? Math.floor((columns - 3) / 2) : columns - 1;
   const cellsOf = (side: 'theirs' | 'ours', title: string, sign: string, tint: typeof colour) => {
@@ -24,7 +25,7 @@ export function sideBySide(rows: readonly Row[], { name, columns, pointed, only 
       if (line === undefined) return [];
       if (line.isFirst) indent = spaced(line).search(/\S/);
       if (only?.has(line) === false) return [];
-      const isMarked = row.differs && line.tokens.length > 0;
+      const isMarked = marked.has(line);
       const isPointed = side === 'ours' && pointed?.includes(line.number);
       const text = spaced(line).replace(new RegExp(`^ {0,${indent}}`), '');
       return broken(text, width - GUTTER).map((part, i) => {

@@ -8,7 +8,7 @@ export interface StepCode {
   /** What's as it came with the stub. */
   readonly given: readonly Declaration[];
   /**
-   * For each step: the helpers and fields that its functions use, and then those, so that they stay on the screen. One more entry has what was written
+   * For each step: the helpers and fields that its functions use, and then those. One more entry has what was written
    * outside the steps. What came with the stub, and is unchanged, is in none.
    */
   readonly steps: readonly (readonly Declaration[])[];

@@ -1,9 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { ownPaxos } from '../../dev/e2e/own-paxos.ts';
 import { type Exercise, exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
-import { rowsOf } from './rows.ts';
+import { inFileOrder, markedLines, rowsOf } from './rows.ts';
 import { sideBySide } from './side-by-side.ts';
 import { stepCodeOf } from './step-code.ts';
 
@@ -47,6 +48,27 @@ test("a message's type isn't a name of their own", () => {
 test('a change outside the steps is shown, too', () => {
   const code = renamed.replace('this.wanted = value;', 'this.wanted = null;');
   expect(marked(code).at(-1)).toEqual(['this.wanted = null;']);
+});
+
+test('both sides come in the order of their files, with all their lines and marks', () => {
+  for (const rows of compared(paxos, ownPaxos())) {
+    const ordered = inFileOrder(rows);
+    for (const side of ['theirs', 'ours'] as const)
+      expect(ordered.flatMap((row) => row[side]?.number ?? [])).toEqual(
+        rows.flatMap((row) => row[side]?.number ?? []).toSorted((a, b) => a - b),
+      );
+    expect(markedLines(ordered)).toEqual(markedLines(rows));
+  }
+});
+
+test('a bare brace is only marked if nothing else shows the difference', () => {
+  const marks = (...bodies: readonly [string, string]) => {
+    const [theirs = '', ours = ''] = bodies.map((body) => `function f() {\n${body}\nend();\n}`);
+    const rows = rowsOf(...stepCodeOf([theirs, ours], '', [['f']])).flat();
+    return [...markedLines(rows)].map(({ text }) => text);
+  };
+  expect(marks('if (a) {\nb();\n}', 'b();')).toEqual(['if (a) {']);
+  expect(marks('if (a) {\nb();\nc();\n}', 'if (a) {\n}\nb();\nc();')).toEqual(['}', '}']);
 });
 
 test.each([40, 80, 100, 101, 160])(

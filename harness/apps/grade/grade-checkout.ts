@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { capOn, withPrivatePoints } from '../../engine/guarantee/mark.ts';
 import { passes } from '../../engine/guarantee/marking.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
@@ -119,7 +120,8 @@ export async function gradeCheckouts(
   );
 }
 
-async function gradeOf(
+/** Judges the private guarantees, and marks an attempt whose public `result` is known. Without one, it wasn't handed in. */
+export async function gradeOf(
   exercise: Exercise,
   from: string | undefined,
   result?: ExerciseResult,
@@ -139,23 +141,18 @@ async function gradeOf(
     shown?.isLevel ? undefined : (shown?.shownBy ?? shown?.id),
   )?.id;
   const all = [...guarantees, ...hidden];
-  const sum = sumOf(hidden);
-  return {
-    id: exercise.id,
-    points: points + sum.points,
-    of: sumOf(all).of,
-    why,
-    unsafe:
-      unsafe ??
-      outcomes?.find(
-        ({ kind, verdict, isViolation, broke }) =>
-          verdict === 'violated' &&
-          isViolation &&
-          (broke || kind === 'safety' || kind === 'exhaustive'),
-      )?.id,
-    focus,
-    guarantees: all,
-  };
+  const mark = withPrivatePoints({ points, why, unsafe }, result?.guarantees ?? [], outcomes ?? []);
+  return { id: exercise.id, ...mark, of: sumOf(all).of, focus, guarantees: all };
+}
+
+/** Gives unsafe code at most this percentage of all its exercise's points. A corrected mark stays. */
+export function withCourseCap(grade: ExerciseGrade, percent = 100): ExerciseGrade {
+  // Saved results may have been changed before.
+  const { how, from = grade.points } = grade.changed ?? {};
+  const cap = capOn(from, grade.unsafe !== undefined, { course: { percent, of: grade.of } });
+  if (cap === undefined || how === 'corrected') return grade;
+  const why = [...reasonsOfTests(grade), `The tests gave ${from}, but ${cap.rule}.`];
+  return { ...grade, points: cap.most, why, changed: { how: 'capped', from } };
 }
 
 function judgedGrade({ id, kind, verdict, points, of, story }: Outcome): GuaranteeGrade {
@@ -164,14 +161,6 @@ function judgedGrade({ id, kind, verdict, points, of, story }: Outcome): Guarant
 
 function missingGrade({ id, points }: Pick<GuaranteeGrade, 'id' | 'points'>): GuaranteeGrade {
   return { id, verdict: 'error', points: 0, of: points, story: NOT_THERE };
-}
-
-/** A grade without the promises and counterexamples of private guarantees. */
-export function withoutPrivateStories(grade: ExerciseGrade): ExerciseGrade {
-  const guarantees = grade.guarantees.map((each) =>
-    each.isPrivate && isThere(grade) ? { ...each, story: '' } : each,
-  );
-  return { ...grade, guarantees };
 }
 
 export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight'>>(
@@ -184,17 +173,20 @@ export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight
 }
 
 /**
- * For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones. Where a score
- * doesn't follow from the verdict, the story ends with the reason.
+ * For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones that it applies
+ * to. Where a score doesn't follow from the verdict, the story ends with the reason.
  */
 export function scoresOf(
   grade: ExerciseGrade,
 ): readonly (GuaranteeGrade & { readonly passed: boolean })[] {
   const { weight = 1, why = [] } = grade;
-  let left = grade.points;
+  const hidden = sumOf(grade.guarantees.filter(({ isPrivate }) => isPrivate));
+  const publicPoints = Math.max(grade.points, grade.changed?.from ?? 0) - hidden.points;
+  let given = 0;
   return grade.guarantees.map((each) => {
-    const points = Math.min(each.points, left);
-    left -= points;
+    const most = each.isPrivate ? grade.points : Math.min(grade.points, publicPoints);
+    const points = Math.max(0, Math.min(each.points, most - given));
+    given += points;
     const passed = passes(each);
     const isPlain = points === (passed ? each.of : 0);
     const story = [each.story, ...(isPlain ? [] : why)].filter(Boolean).join('\n');
@@ -207,9 +199,20 @@ export function reasonsOfTests({ why = [], changed }: ExerciseGrade): readonly s
   return changed === undefined ? why : why.slice(0, -1);
 }
 
-/** The first guarantee for which the code couldn't run, or came to no end. */
+/** The first guarantee for which the code couldn't run, or came to no end. Code that only throws in a private one did run. */
 export function errorIn({ guarantees }: ExerciseGrade): GuaranteeGrade | undefined {
-  return guarantees.find(({ verdict, story }) => verdict === 'error' && story !== NOT_THERE);
+  return guarantees.find((each) => isError(each) && (!each.isPrivate || isHang(each)));
+}
+
+/** `hangs in total-order`, `error in large-clusters`, or `couldn't run` if no guarantee could. */
+export function errorRemark(grade: ExerciseGrade): string | undefined {
+  const first = grade.guarantees.find(isError);
+  const remark = grade.guarantees.every(isError) ? "couldn't run" : `error in ${first?.id}`;
+  return hangIn(grade) ?? (first && remark);
+}
+
+function isError({ verdict, story }: GuaranteeGrade): boolean {
+  return verdict === 'error' && story !== NOT_THERE;
 }
 
 /** `hangs in total-order`, if a guarantee never finished. */

@@ -6,6 +6,7 @@ import { peopleIn } from '../../apps/diff/people.ts';
 import { projectText } from '../../apps/diff/project-text.ts';
 import { review } from '../../apps/diff/review.ts';
 import { reviewText } from '../../apps/diff/review-text.ts';
+import { checkedPrivatePoints } from '../../apps/grade/private-grades.ts';
 import { hasSteps } from '../../attempt/steps.ts';
 import { UserError } from '../../base/user-error.js';
 import { askedAttempt } from '../../workspace/progress/asked-exercise.ts';
@@ -70,6 +71,8 @@ async function diff(
   const other = isByScorecard ? undefined : stub ? stubInGit(exercise, next) : solutionOf(exercise);
   const isAsked = options.steps || all || (process.stdout.isTTY && !unified && !stub);
   const isStepwise = isAsked && exercise.steps.length > 0 && !isProject(exercise);
+  const isJudged = isStepwise || isByScorecard;
+  if (isJudged) await checkedPrivatePoints([exercise]);
   const show = (folder?: string) =>
     compared(exercise, folder, other, { ...options, steps: isStepwise });
 
@@ -80,10 +83,7 @@ async function diff(
   } else {
     const { checkouts, leftOut } = peopleIn(from, exercise, person);
     for (const line of leftOut) process.stderr.write(` ${visible(line)}\n`);
-    if (
-      (isStepwise || isByScorecard) &&
-      checkouts.some(({ folder }) => typeof folder === 'string' && isForeign(folder))
-    )
+    if (isJudged && checkouts.some(({ folder }) => typeof folder === 'string' && isForeign(folder)))
       process.stderr.write(`${paragraph((await sandbox()).sentences)}\n`);
     for (const { name, folder } of checkouts) {
       if (name !== from) process.stdout.write(paint().bold(`\n── ${visible(name)} ──\n`));
@@ -131,7 +131,9 @@ async function compared(
   const reviewed = await review(exercise, attempt.text, folder);
   if (!hasSteps(attempt.text, exercise.steps))
     return `\n${await ownStructureText(reviewed, attempt.text, folder, view)}\n`;
-  const mend = await mendOf(exercise, attempt.text, reviewed.result.guarantees, { orTied: true });
+  const hidden = reviewed.grade.guarantees.filter(({ isPrivate }) => isPrivate);
+  const guarantees = [...reviewed.result.guarantees, ...hidden];
+  const mend = await mendOf(exercise, attempt.text, guarantees, { orTied: true });
   const text = reviewText(reviewed, view, mend);
   return `${reviewed.steps.length === 0 ? plain() : ''}\n${text}\n`;
 }

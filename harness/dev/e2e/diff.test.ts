@@ -137,6 +137,11 @@ describe('step by step', () => {
     expect(last).toContain('✓ Step 1, Acceptor.onPrepare: can stay');
     expect(last).toMatch(/100 with our steps 3, 4, 5, 6/);
     expect(stdout.split('\n').length).toBeLessThanOrEqual(40);
+    for (const side of last.split(/^ +solution$/m)) {
+      const numbers = [...side.matchAll(/^ +(\d+) [-+› ] /gm)].map(([, number]) => Number(number));
+      expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+    }
+    expect(last).not.toMatch(/\d [-+] +}$/m);
     expect(stdout).not.toContain('remember');
     expect(diff('ada', '--all').stdout).toContain('remember');
   });
@@ -224,4 +229,36 @@ test("asks before it shows the solution of a blank class that isn't written yet"
   const { said } = checkout.told('diff', '06');
   expect(said).toMatch(/solution of RaftServer.start, .* haven't written yet.*Next: .* --reveal/);
   expect(said).not.toContain('votedFor');
+});
+
+test("gives grade's mark, with private guarantees and the course's cap, and finds their step", () => {
+  const file = '00-majority-quorum/majority-quorum.ts';
+  save(
+    join(bare.root, 'solutions/00-majority-quorum/private.test.ts'),
+    `import { example, violates } from '#harness';
+    import { majority } from './majority-quorum.ts';
+    example('large', 'Majorities overlap.', { points: 20 }, () => {
+      if (majority(5_000) <= 2_500) violates('half', 'It is too small.');
+    });`,
+  );
+  save(join(bare.root, 'exercises/course.txt'), 'cap=50\n00');
+  save(
+    join(bare.root, 'ada', file),
+    bare.read('solutions', file).replace(/function majority.*\{/, '$& if (n === 5_000) return 1;'),
+  );
+  expect(bare.told('grade', 'ada').said).toContain('60/120');
+  const { said } = bare.told('diff', '00', '--steps', '--from', 'ada');
+  expect(said).toMatch(/✗ large: .*too small.*✗ Step 1.*Private guarantees gave 0 of 20 points/);
+  expect(said).toContain('at most 60. 60 of 120 points, unsafe: large, and 120 with our step 1');
+});
+
+test("the manual's private guarantee for a project holds for the solution, and counts in a review", () => {
+  const [, path = '', example = ''] =
+    /`(solutions\/23-gossip\/private.test.ts)`.*?```ts\n(.*?)```/s.exec(
+      bare.read('solutions/COURSE.md'),
+    ) ?? [];
+  save(join(bare.root, path), example);
+  const { said, exitCode } = bare.told('diff', '23');
+  expect(said).toMatch(/Level 1 of 6.* gave 0 of 20 points: ✗ one-by-one. 0 of 120 points/);
+  expect(exitCode).toBe(0);
 });

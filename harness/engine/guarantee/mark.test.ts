@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markOf, stepsNamed } from './mark.ts';
+import { markOf, stepsNamed, withPrivatePoints } from './mark.ts';
 
 const holds = { id: 'first', kind: 'example', verdict: 'holds', points: 60, of: 60 } as const;
 const fails = {
@@ -58,6 +58,19 @@ test.each([
   const marking = { partialCredit: true, capIfUnsafe: 50, capIfZero: 40 };
   const mark = markOf([holds, { ...red, marking }], { written: [true], needs: {} });
   expect(mark).toMatchObject({ points, why });
+});
+
+test('private points come on top of a cap, whose reason then speaks of public points', () => {
+  const outcomes = [holds, { ...fails, marking: { capIfZero: 40, capIfUnsafe: 10 } }];
+  const mark = markOf(outcomes, { written: [true], needs: {} });
+  expect(withPrivatePoints(mark, outcomes, [])).toEqual(mark);
+  expect(withPrivatePoints(mark, outcomes, [holds, { ...safety, id: 'secret' }])).toEqual({
+    points: 100,
+    why: [
+      'The public points add up to 60, but code without points for second gets at most 40 public points.',
+    ],
+    unsafe: 'secret',
+  });
 });
 
 test('a stub gets 0, even if a guarantee holds for it', () => {

@@ -43,31 +43,63 @@ export function markOf(outcomes: readonly Judged[], work: Work): Mark {
   return { ...capped(outcomes, unsafe !== undefined), unsafe };
 }
 
-/** The sum of the points, or the lowest cap that applies, with a sentence for partial credit and one for that cap. */
-function capped(outcomes: readonly Judged[], isUnsafe: boolean): Mark {
-  const sum = sumOf(outcomes);
-  const red = outcomes.filter((each) => !passes(each));
-  const halved = red.filter(({ points }) => points > 0).map(({ id }) => id);
-  const why =
-    halved.length === 0
-      ? []
-      : [`Half points, because the fixed opening runs pass: ${halved.join(', ')}.`];
-  const caps = [
-    ...red
-      .filter(({ points }) => points === 0)
-      .map(({ id, marking }) => ({
-        most: marking?.capIfZero ?? Infinity,
-        who: `code without points for ${id}`,
-      })),
-    ...(isUnsafe ? outcomes : []).map(({ marking }) => ({
-      most: marking?.capIfUnsafe ?? Infinity,
-      who: 'unsafe code',
-    })),
+/** Adds the points of private guarantees to the mark for the public ones, which stays as the student saw it. */
+export function withPrivatePoints(
+  mark: Mark,
+  publicOutcomes: readonly Judged[],
+  privateOutcomes: readonly Judged[],
+): Mark {
+  const earned = sumOf(privateOutcomes);
+  // Private points can lift a mark above a cap, so the reason has to say which points the cap is about.
+  const { why } =
+    earned > 0 ? capped(publicOutcomes, mark.unsafe !== undefined, 'public points') : mark;
+  return {
+    points: mark.points + earned,
+    why: [...why, ...partialCreditIn(privateOutcomes)],
+    unsafe: mark.unsafe ?? unsafeIn(privateOutcomes, { written: [], needs: {} })?.id,
+  };
+}
+
+/** What may limit a mark: the `marking` of its guarantees, and a course's percentage for unsafe code. */
+interface Limits {
+  readonly outcomes?: readonly Judged[];
+  readonly course?: { readonly percent: number; readonly of: number };
+}
+
+/** The lowest cap that takes something off these points, if one does. Its `rule` can end a sentence. */
+export function capOn(
+  points: number,
+  isUnsafe: boolean,
+  { outcomes = [], course }: Limits,
+): { readonly most: number; readonly rule: string } | undefined {
+  const capFor = (who: string, most = Infinity) => ({ most, rule: `${who} gets at most ${most}` });
+  const ifZero = outcomes
+    .filter((each) => !passes(each) && each.points === 0)
+    .map(({ id, marking }) => capFor(`code without points for ${id}`, marking?.capIfZero));
+  const ifUnsafe = [
+    ...outcomes.map(({ marking }) => capFor('unsafe code', marking?.capIfUnsafe)),
+    capFor('in this course unsafe code', course && Math.floor((course.of * course.percent) / 100)),
   ];
-  const [cap] = caps.filter(({ most }) => most < sum).toSorted((a, b) => a.most - b.most);
+  return [...ifZero, ...(isUnsafe ? ifUnsafe : [])]
+    .filter(({ most }) => most < points)
+    .toSorted((a, b) => a.most - b.most)[0];
+}
+
+/** The sum of the points, or the lowest cap that applies, with a sentence for partial credit and one for that cap. */
+function capped(outcomes: readonly Judged[], isUnsafe: boolean, unit?: 'public points'): Mark {
+  const sum = sumOf(outcomes);
+  const why = partialCreditIn(outcomes);
+  const cap = capOn(sum, isUnsafe, { outcomes });
   if (cap === undefined) return { points: sum, why };
-  const reason = `The points add up to ${sum}, but ${cap.who} gets at most ${cap.most}.`;
+  const reason = `The ${unit ?? 'points'} add up to ${sum}, but ${cap.rule}${unit ? ` ${unit}` : ''}.`;
   return { points: cap.most, why: [...why, reason] };
+}
+
+function partialCreditIn(outcomes: readonly Judged[]): readonly string[] {
+  const halved = outcomes.filter((each) => !passes(each) && each.points > 0).map(({ id }) => id);
+  return halved.length === 0
+    ? []
+    : [`Half points, because the fixed opening runs pass: ${halved.join(', ')}.`];
 }
 
 function sumOf(outcomes: readonly Judged[]): number {
