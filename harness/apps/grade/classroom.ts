@@ -1,10 +1,11 @@
-import { type Grade, scoresOf } from './grade-checkout.ts';
+import { scoresOf } from './grade-checkout.ts';
+import type { StudentReport } from './student-report.ts';
 
 /**
  * A grade for GitHub's autograding reporter, which adds up the scores, out of `max_score`.
  * Source: https://github.com/classroom-resources/autograding-grading-reporter, src/notify-classroom.js
  */
-export function classroom(grade: Grade): object {
+export function classroom(grade: StudentReport): object {
   const tests = grade.exercises.flatMap((exercise) =>
     scoresOf(exercise).map(({ id, verdict, passed, points, story }) => ({
       name: `${exercise.id}: ${id}`,

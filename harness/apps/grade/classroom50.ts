@@ -1,5 +1,6 @@
 import { UserError } from '../../base/user-error.js';
-import { type Grade, scoresOf } from './grade-checkout.ts';
+import { scoresOf } from './grade-checkout.ts';
+import type { StudentReport } from './student-report.ts';
 
 /** Whose work is graded, in the fields of the result. */
 export type Submission = Readonly<Record<string, string>>;
@@ -19,7 +20,7 @@ export function submissionIn(env: NodeJS.ProcessEnv): Submission {
  * A grade as the `result.json` of Classroom 50. Only a test may have fields of our own, and scores are integers.
  * Source: https://github.com/foundation50/classroom50, schemas/result-v1.schema.json
  */
-export function classroom50(grade: Grade, submission: Submission, at: Date): object {
+export function classroom50(grade: StudentReport, submission: Submission, at: Date): object {
   const tests = grade.exercises.flatMap((exercise) =>
     scoresOf(exercise).map(({ id, passed, points, of, story }) => ({
       'test-name': `${exercise.id}: ${id}`,

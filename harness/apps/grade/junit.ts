@@ -1,8 +1,8 @@
 import { escape } from '../../engine/text/escape.ts';
-import type { Grade } from './grade-checkout.ts';
+import type { StudentReport } from './student-report.ts';
 
 /** A grade as a JUnit report, which CI systems show: a test case for each guarantee. */
-export function junit({ exercises }: Grade): string {
+export function junit({ exercises }: StudentReport): string {
   const suites = exercises.map(({ id, guarantees, points, of, why = [] }) => {
     const cases = guarantees.map(({ id: name, verdict, story }) => {
       const failure = `<failure message="${escape(verdict)}">${escape(story)}</failure>`;

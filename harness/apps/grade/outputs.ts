@@ -8,7 +8,10 @@ import { uploadNamed } from './platforms.ts';
 import { tried } from '../../workspace/system/tried.ts';
 
 type Files = Partial<
-  Record<'roster' | 'corrections' | 'csv' | 'junit' | 'gradebook' | 'feedback', string>
+  Record<
+    'roster' | 'corrections' | 'csv' | 'junit' | 'gradescope' | 'gradebook' | 'feedback',
+    string
+  >
 >;
 
 /** @throws UserError if an output would overwrite an input, or another output */
@@ -20,12 +23,13 @@ export function checkOutputs(typed: readonly string[], files: Files): void {
   if (files.corrections) taken.set(pathOf(files.corrections), 'has your corrections');
   const isInside = (path: string) =>
     handIns.some((it) => join(path, sep).startsWith(join(it, sep)));
-  for (const option of ['csv', 'junit', 'gradebook'] as const) {
+  for (const option of ['csv', 'junit', 'gradescope', 'gradebook'] as const) {
     const file = files[option];
     if (!file) continue;
     const path = pathOf(file);
     // The report of an earlier run may lie among the hand-ins.
-    const isReport = /\.(csv|xml)$/i.test(path) && !path.split(sep).some(uploadNamed);
+    const isReport =
+      /\.(csv|xml)$|\bresults\.json$/i.test(path) && !path.split(sep).some(uploadNamed);
     const why = taken.get(path) ?? (!isReport && isInside(path) && existsSync(path) && GRADED);
     if (why) throw new UserError(`${file} ${why}, so write to another file.`, NEXT);
     taken.set(path, `is the file of --${option}`);

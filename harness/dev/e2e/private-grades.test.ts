@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
+import { FORMATS } from '../../apps/grade/formats.ts';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
@@ -37,6 +38,33 @@ test("the manual's private guarantee counts, and feedback shows its counterexamp
     kata.told('test', '00', 'large-clusters', '--from', 'class/bob/majority-quorum.ts').said,
   ).toContain('private.test.ts:6');
 });
+
+test.each([false, true])(
+  'each format has the private counterexample only if asked: %s',
+  (isAsked) => {
+    write(PRIVATE, EXAMPLE);
+    const variables =
+      'CLASSROOM ASSIGNMENT ASSIGNMENT_TYPE OWNER SUBMISSION_TAG COMMIT_URL RELEASE_URL';
+    for (const name of variables.split(' ')) vi.stubEnv(name, 'x');
+    // An option that takes a file gets its own name for that.
+    const outputs = FORMATS.map(({ option, file }) => ({
+      option,
+      file: file({ [option]: option }),
+    }));
+    const args = outputs.map(
+      ({ option, file }) => `--${option}${file === option ? `=${file}` : ''}`,
+    );
+    if (isAsked) args.push('--show-private');
+    const { stdout } = kata.told('grade', 'class/bob', '--only', '00', ...args);
+    vi.unstubAllEnvs();
+    for (const { option, file } of outputs) {
+      const text = file === undefined ? stdout : kata.read(file);
+      expect(text, option).toContain('large-clusters');
+      for (const secret of ['thousands', 'majority of 5000', '2501'])
+        expect(text.includes(secret), `${secret} in --${option}`).toBe(isAsked);
+    }
+  },
+);
 
 test('grading a late submission leaves the pages of the others', () => {
   write(PRIVATE, EXAMPLE);

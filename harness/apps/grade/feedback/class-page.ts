@@ -116,9 +116,8 @@ function nearly(all: readonly NearMiss[], exercises: readonly Exercise[]): Html 
       const exercise = exercises.find(({ id }) => id === grade.id);
       const names = steps.flatMap((step) => exercise?.steps[step - 1] ?? []);
       return html`<li>
-        ${linkTo(person, grade)} in ${grade.id}: ${grade.points} points, and
-        ${points}${grade.guarantees.some(({ isPrivate }) => isPrivate) ? ' public ones' : ''} with
-        our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')},
+        ${linkTo(person, grade)} in ${grade.id}: ${grade.points} points, and ${points} with our
+        ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')},
         <code>${names.join(', ')}</code>
       </li>`;
     });

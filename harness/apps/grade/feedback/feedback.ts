@@ -16,13 +16,8 @@ import { mendOf } from '../../diff/mend.ts';
 import { reviewJudged } from '../../diff/review.ts';
 import { likeliestOf } from '../../diff/suspects.ts';
 import { isComparable } from '../digest.ts';
-import {
-  errorIn,
-  type ExerciseGrade,
-  hangIn,
-  isThere,
-  withoutPrivateStories,
-} from '../grade-checkout.ts';
+import { errorIn, type ExerciseGrade, hangIn, isThere } from '../grade-checkout.ts';
+import { type ExerciseReport, studentReport } from '../student-report.ts';
 import { classPage, type Listed, type NearMiss } from './class-page.ts';
 import { personPage, type Reviewed } from './person-page.ts';
 import { type Recipient, writeReturnZip } from './return-zip.ts';
@@ -52,9 +47,8 @@ export async function writeFeedback(
   const work = async () => {
     for (const [nth, person] of waiting) {
       const reviewed: Reviewed[] = [];
-      for (const grade of showsPrivate
-        ? person.exercises
-        : person.exercises.map(withoutPrivateStories)) {
+      const report = studentReport(person, showsPrivate);
+      for (const grade of report.exercises) {
         const isAtHand = sources.has(person.checkout) && isThere(grade);
         const exercise = findExercise(grade.id);
         reviewed.push(
@@ -62,8 +56,8 @@ export async function writeFeedback(
         );
       }
       if (!kept.includes(person))
-        save(join(folder, person.file), personPage(person, reviewed, version));
-      const page = personPage({ ...person, name: person.group ?? person.name }, reviewed, version);
+        save(join(folder, person.file), personPage(report, reviewed, version));
+      const page = personPage({ ...report, name: person.group ?? person.name }, reviewed, version);
       recipients[nth] = { ...person, page };
       misses.set(person, await nearMissesOf(person, reviewed));
     }
@@ -118,7 +112,7 @@ async function nearMissesOf(
 }
 
 /** Recording every run for a picture would slow grading down. So the one guarantee to draw is judged again. */
-async function review(grade: ExerciseGrade, from: string | undefined): Promise<Reviewed> {
+async function review(grade: ExerciseReport, from: string | undefined): Promise<Reviewed> {
   const exercise = findExercise(grade.id);
   const read = foreignAttempt(attemptIn(from, exercise));
   const code = 'value' in read ? read.value : undefined;

@@ -10,10 +10,10 @@ import { folded, Html, html } from '../../../web/html.ts';
 import { turnsHtml } from '../../../web/turns.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
-import { type ExerciseGrade, type Graded, hasMark, isThere, sumOf } from '../grade-checkout.ts';
+import { hasMark, isThere, sumOf } from '../grade-checkout.ts';
 import type { Step } from '../../diff/suspects.ts';
 import { page, picture } from './page.ts';
-import { NOT_HANDED_IN } from '../checkouts.ts';
+import type { ExerciseReport, StudentReport } from '../student-report.ts';
 import { hasSteps, writtenSteps } from '../../../attempt/steps.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 import { weightsIn } from '../grade-table.ts';
@@ -21,7 +21,7 @@ import { weightsIn } from '../grade-table.ts';
 /** One exercise of one person, with what their page shows besides the grade. */
 export interface Reviewed {
   readonly exercise: Exercise;
-  readonly grade: ExerciseGrade;
+  readonly grade: ExerciseReport;
   /** Undefined if their file isn't at hand, or can't be read. */
   readonly code?: string | undefined;
   /** The one that `diff` says to look at first. */
@@ -35,8 +35,12 @@ export interface Reviewed {
 }
 
 /** What somebody gets back. It names nobody else, and no folder of the instructor's. */
-export function personPage(person: Graded, all: readonly Reviewed[], version: string): string {
-  const { name, points, of, trouble } = person;
+export function personPage(
+  person: StudentReport,
+  all: readonly Reviewed[],
+  version: string,
+): string {
+  const { name, points, of, notice } = person;
   const marks = all.map(
     ({ exercise, grade }) =>
       html`<tr>
@@ -46,7 +50,7 @@ export function personPage(person: Graded, all: readonly Reviewed[], version: st
   );
   return page(
     `${name}: ${points} of ${of} points`,
-    html`${trouble === undefined ? '' : html`<p>${trouble === NOT_HANDED_IN ? 'You handed nothing in.' : "We couldn't find or read an exercise's file in what you handed in."} If that surprises you, ask your instructor.</p>`}
+    html`${notice === undefined ? '' : html`<p>${notice}</p>`}
       ${
         all.length > 1
           ? html`<table class="rows">
@@ -82,7 +86,7 @@ function section(reviewed: Reviewed): Html {
   </section>`;
 }
 
-function aboutPrivate({ guarantees }: ExerciseGrade): readonly string[] {
+function aboutPrivate({ guarantees }: ExerciseReport): readonly string[] {
   const { points, of } = sumOf(guarantees.filter(({ isPrivate }) => isPrivate));
   return of > 0
     ? [

@@ -5,6 +5,8 @@ import { accountOf, uploadNamed } from '../platforms.ts';
 export interface ReturnAddress {
   readonly platform: keyof typeof ZIP_NAMES;
   readonly path: string;
+  /** Whether the path has the id of a group in Moodle, and not that of one member. */
+  readonly hasGroupId?: true;
 }
 
 export const ZIP_NAMES = { Canvas: 'feedback-for-canvas.zip', Moodle: 'feedback-for-moodle.zip' };
@@ -34,12 +36,13 @@ export function returnAddressOf(
     const ending = /\.zip$/i.test(file) ? 'zip' : 'html';
     return { platform, path: `${whole.slice(0, -file.length)}feedback.${ending}` };
   }
-  // Moodle would read a group's id as some participant's.
-  const isGroupsId = group !== undefined && !name.startsWith(`${group}-`);
-  if (platform !== 'Moodle' || id === '' || isGroupsId) return undefined;
+  if (platform !== 'Moodle' || id === '') return undefined;
+  // Older downloads have a folder for each member, named after the group and the member.
+  const hasGroupId = group !== undefined && !name.startsWith(`${group}-`);
   // The id has to follow the first underscore. Moodle before 4.1 needs the last one.
   return {
     platform,
     path: `${name.replaceAll('_', ' ')}_${id}_assignsubmission_file_/feedback.html`,
+    ...(hasGroupId && { hasGroupId }),
   };
 }

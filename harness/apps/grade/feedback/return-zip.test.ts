@@ -25,18 +25,66 @@ test.each([
   expect(addressOf(files)?.path).toBe(path);
 });
 
-test("Moodle gets a member's id, but never a group's", () => {
-  expect(addressOf(['Red-Ada_7_assignsubmission_file'], 'Red')).toBeDefined();
-  expect(addressOf(['Red_7_assignsubmission_file'], 'Red')).toBeUndefined();
-});
+/** A member of the group `red`, who handed in this file. */
+function member(name: string, file: string, page: string) {
+  return {
+    name,
+    checkout: `class/${file}`,
+    group: 'red',
+    page,
+    returnTo: addressOf([file], 'red'),
+  };
+}
 
-test("a group in Canvas gets one page, and none once its members' pages differ", () => {
+test('a group in Canvas gets one page, in a ZIP if it handed in a ZIP', () => {
   const folder = makeTemporaryFolder();
-  const ada = { name: 'Ada', group: 'red', page: '10', returnTo: addressOf(['red_1_900_a.zip']) };
-  writeReturnZip(folder, [ada, { ...ada, name: 'Bob' }]);
+  writeReturnZip(
+    folder,
+    ['Ada', 'Bob'].map((name) => member(name, 'red_1_900_a.zip', '10')),
+  );
   const entries = new AdmZip(join(folder, 'feedback-for-canvas.zip')).getEntries();
   expect(entries.map((it) => new AdmZip(it.getData()).readAsText('feedback.html'))).toEqual(['10']);
-  const said = writeReturnZip(folder, [ada, { ...ada, name: 'Bob', page: '95' }]);
+});
+
+test.each([
+  ['red_7', 'red_7', '10', ['red_7']],
+  ['red-Ada_1', 'red-Bob_2', '95', ['red-Ada_1', 'red-Bob_2']],
+])("Moodle's folders %s and %s get their pages", (adas, bobs, bobsPage, prefixes) => {
+  const folder = makeTemporaryFolder();
+  writeReturnZip(folder, [
+    member('Ada', `${adas}_assignsubmission_file`, '10'),
+    member('Bob', `${bobs}_assignsubmission_file`, bobsPage),
+  ]);
+  const entries = new AdmZip(join(folder, 'feedback-for-moodle.zip')).getEntries();
+  expect(entries.map(({ entryName }) => entryName)).toEqual(
+    prefixes.map((prefix) => `${prefix}_assignsubmission_file_/feedback.html`),
+  );
+});
+
+test.each([
+  ['red_1_900_a.zip', 'red_2_901_a.zip'],
+  ['red_7_assignsubmission_file', 'red_7_assignsubmission_file'],
+  ['red_7_assignsubmission_file', 'red_assignsubmission_file'],
+])("a group with %s and %s gets no page once its members' pages differ", (adas, bobs) => {
+  const folder = makeTemporaryFolder();
+  const ada = member('Ada', adas, '10');
+  writeReturnZip(folder, [ada, member('Bob', bobs, '10')]);
+  const said = writeReturnZip(folder, [ada, member('Bob', bobs, '95')]);
   expect(said.join(' ')).toMatch(/was removed.* to Ada; Bob\./);
   expect(readdirSync(folder)).toEqual([]);
 });
+
+test('a page with an open question stays out of the ZIP', () => {
+  const folder = makeTemporaryFolder();
+  const ada = { ...member('Ada', 'red_1_900_a.ts', '10'), questions: [{ text: 'Which file?' }] };
+  expect(writeReturnZip(folder, [ada]).join(' ')).toContain('Canvas to Ada.');
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test.each(['red_assignsubmission_file', 'red_1_link.html'])(
+  'whoever handed in %s is named, although there is no ZIP at all',
+  (file) => {
+    const said = writeReturnZip(makeTemporaryFolder(), [member('Ada', file, '10')]);
+    expect(said).toEqual([expect.stringMatching(/^No page goes through \w+ to Ada\./)]);
+  },
+);

@@ -4,10 +4,14 @@ import AdmZip from 'adm-zip';
 import { removeFile } from '../../../base/platform/files.js';
 import { save } from '../../../workspace/system/save.ts';
 import type { Graded } from '../grade-checkout.ts';
+import { uploadNamed } from '../platforms.ts';
 import { ZIP_NAMES } from './return-address.ts';
 
 /** Somebody, and the page that goes back to them. It's headed with their group's name, if they have one. */
-export interface Recipient extends Pick<Graded, 'name' | 'group' | 'returnTo'> {
+export interface Recipient extends Pick<
+  Graded,
+  'name' | 'checkout' | 'group' | 'returnTo' | 'questions'
+> {
   readonly page: string;
 }
 
@@ -15,8 +19,11 @@ export interface Recipient extends Pick<Graded, 'name' | 'group' | 'returnTo'> {
 export function writeReturnZip(folder: string, people: readonly Recipient[]): readonly string[] {
   return Object.entries(ZIP_NAMES).flatMap(([platform, file]) => {
     const addressed = people.filter(({ returnTo }) => returnTo?.platform === platform);
+    // A page goes out only if it has the final mark of everybody who gets it.
     const included = addressed.filter((one) =>
-      people.every((other) => !reaches(one, other) || other.page === one.page),
+      people.every(
+        (other) => !reaches(one, other) || (other.page === one.page && !other.questions?.length),
+      ),
     );
     const missing = people.filter((each) => !included.includes(each)).map(({ name }) => name);
     const sentences: string[] = [];
@@ -24,11 +31,12 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
       save(join(folder, file), zipped(new Map(included.map(entryOf))));
       sentences.push(`To return the pages, upload ${file} from that folder to ${platform}.`);
       if (included.some((each) => needsRenaming(each))) sentences.push(RENAME);
+      if (included.some(({ returnTo }) => returnTo?.hasGroupId)) sentences.push(CHECK_GROUPS);
     } else if (existsSync(join(folder, file))) {
       removeFile(join(folder, file));
       sentences.push(`${file} had the pages of an earlier run, so it was removed.`);
     }
-    if (addressed.length > 0 && missing.length > 0)
+    if (missing.length > 0 && people.some((each) => platformOf(each) === platform))
       sentences.push(
         `No page goes through ${platform} to ${missing.join('; ')}. solutions/FEEDBACK.md says why.`,
       );
@@ -36,10 +44,16 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
   });
 }
 
+/** The platform through which somebody handed in, even if no page can go back that way. */
+function platformOf({ returnTo, checkout }: Recipient): string | undefined {
+  return (returnTo ?? checkout.split(/[\\/]/).map(uploadNamed).find(Boolean))?.platform;
+}
+
 /** Whether the other person would get this page too. Canvas gives a comment to the whole group. */
 function reaches({ returnTo, group }: Recipient, other: Recipient): boolean {
   if (returnTo?.path === other.returnTo?.path) return true;
-  return returnTo?.platform === 'Canvas' && group !== undefined && group === other.group;
+  const isForGroup = returnTo?.platform === 'Canvas' || returnTo?.hasGroupId === true;
+  return isForGroup && group !== undefined && group === other.group;
 }
 
 function entryOf(person: Recipient): readonly [path: string, content: Buffer] {
@@ -59,5 +73,7 @@ function zipped(files: ReadonlyMap<string, Buffer>): Buffer {
 }
 
 const FIRST_LINE = '<!-- Your feedback: rename this file to feedback.html, and open it. -->\n';
+const CHECK_GROUPS =
+  "Check the names that Moodle lists before you confirm: an older importer takes a group's id for a student's.";
 const RENAME =
   "Canvas names each page after the file that was handed in. Tell students to rename it to feedback.html, unless it's a ZIP.";

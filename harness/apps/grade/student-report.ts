@@ -1,0 +1,74 @@
+// Decides what a student may see of their grade. Every output for students takes this type, and no other grade.
+import { NOT_HANDED_IN } from './checkouts.ts';
+import { type ExerciseGrade, type Graded, type GuaranteeGrade, isThere } from './grade-checkout.ts';
+
+declare const REDACTED: unique symbol;
+
+/** Only this file gives the brand, so passing the instructor's grade to a format doesn't compile. */
+interface Redacted {
+  readonly [REDACTED]: true;
+}
+
+export interface StudentReport extends Redacted, Pick<Graded, (typeof PERSON_FIELDS)[number]> {
+  readonly exercises: readonly ExerciseReport[];
+  /** Why there was nothing to grade, or that the mark is in doubt. The instructor's sentence about that may name folders and other students. */
+  readonly notice: string | undefined;
+}
+
+export interface ExerciseReport
+  extends Redacted, Pick<ExerciseGrade, (typeof EXERCISE_FIELDS)[number]> {
+  readonly guarantees: readonly Pick<GuaranteeGrade, (typeof GUARANTEE_FIELDS)[number] | 'story'>[];
+}
+
+// These are allow-lists: a new field of a grade stays with the instructor until it's named here.
+const PERSON_FIELDS = ['name', 'points', 'of'] as const;
+const EXERCISE_FIELDS = [
+  'id',
+  'points',
+  'of',
+  'weight',
+  'why',
+  'unsafe',
+  'changed',
+  'comment',
+  'focus',
+] as const;
+const GUARANTEE_FIELDS = ['id', 'kind', 'verdict', 'points', 'of', 'isPrivate'] as const;
+
+/** @param showsPrivate Whether private guarantees keep their stories, which have the promise and the counterexample */
+export function studentReport(person: Graded, showsPrivate = false): StudentReport {
+  const exercises = person.exercises.map((grade) => ({
+    ...pick(grade, EXERCISE_FIELDS),
+    guarantees: grade.guarantees.map((each) => ({
+      ...pick(each, GUARANTEE_FIELDS),
+      story: each.isPrivate && !showsPrivate && isThere(grade) ? '' : each.story,
+    })),
+  }));
+  return branded({
+    ...pick(person, PERSON_FIELDS),
+    exercises: exercises.map(branded),
+    notice: noticeFor(person),
+  });
+}
+
+function noticeFor({ trouble, questions = [] }: Graded): string | undefined {
+  if (trouble === undefined) return questions.length > 0 ? NOT_FINAL : undefined;
+  const what =
+    trouble === NOT_HANDED_IN
+      ? 'You handed nothing in.'
+      : "We couldn't find or read an exercise's file in what you handed in.";
+  return `${what} If that surprises you, ask your instructor.`;
+}
+
+const NOT_FINAL = "This mark isn't final: your instructor has to look at what you handed in.";
+
+function pick<Whole, Field extends keyof Whole>(
+  whole: Whole,
+  fields: readonly Field[],
+): Pick<Whole, Field> {
+  return Object.fromEntries(fields.map((field) => [field, whole[field]])) as Pick<Whole, Field>;
+}
+
+function branded<Fields>(fields: Fields): Fields & Redacted {
+  return fields as Fields & Redacted;
+}
