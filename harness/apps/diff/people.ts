@@ -14,7 +14,7 @@ export function peopleIn(
   typed: string,
   exercise: Exercise,
   name: string | undefined,
-): Omit<Found, 'isIncomplete'> {
+): Omit<Found, 'unowned'> {
   const folder = name === undefined ? folderWith(exercise, typed) : undefined;
   if (folder !== undefined)
     return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: [] };

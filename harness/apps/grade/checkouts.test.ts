@@ -42,7 +42,8 @@ function folderWith(files: Files): string {
 /** Each name with the texts of its attempts, and the sentences about the rest. */
 function found(files: Files) {
   const room = folderWith(files);
-  const { checkouts, leftOut, isIncomplete } = checkoutsIn(room);
+  const { checkouts, leftOut, unowned } = checkoutsIn(room);
+  const isIncomplete = unowned.length > 0 || checkouts.some((it) => it.questions?.length);
   const short = (text: string) =>
     text.replaceAll('\\', '/').replaceAll(`${room.replaceAll('\\', '/')}/`, '');
   const textsIn = (folder: string) =>
@@ -221,9 +222,10 @@ describe('one person is one row', () => {
       }),
     ).toEqual({
       'Ada Lee': 'a+b',
-      'Bo Kim': 'second',
+      'Bo Kim': 'first',
       Müller: 'c+d',
-      leftOut: [expect.stringMatching(/clock.ts isn't graded: .*\(1\).ts came later/)],
+      leftOut: [expect.stringMatching(/^Which counts, .*clock.ts or .*\(1\).ts/)],
+      isIncomplete: true,
     });
   });
 
@@ -296,7 +298,7 @@ describe('one person is one row', () => {
       'kata.zip': 'e',
       'kata (1).zip': 'f',
       leftOut: [
-        expect.stringContaining('Which exercise is ada/clock.ts for?'),
+        "ada/clock.ts isn't graded: it isn't named after an exercise.",
         "ada/lamport-clock.js isn't graded: its name doesn't end in .ts.",
         expect.stringContaining("Are kata (1).zip and kata.zip one person's?"),
         expect.stringMatching(/^Which counts, bob.* or bob.*neither does/),

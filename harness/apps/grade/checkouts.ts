@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
-import { placeOf } from '../../workspace/exercises/catalog.ts';
+import { exercises, placeOf } from '../../workspace/exercises/catalog.ts';
 import { workingDirectory, typedPath } from '../../workspace/exercises/typed-path.ts';
 import { type Collection, collectionIn } from '../room/collection.ts';
 import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts';
@@ -9,13 +9,23 @@ import { UserError } from '../../base/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { ARCHIVE, isArchive } from './archive.ts';
 import { type ReturnAddress, returnAddressOf } from './feedback/return-address.ts';
+import { METADATA } from './gradescope-export.ts';
 import { itemAt } from './item.ts';
-import { LeftOut, pathOf, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
+import {
+  type FileQuestion,
+  isWithin,
+  LeftOut,
+  pathOf,
+  type Question,
+  TOO_LONG,
+  UNREADABLE,
+  type Way,
+} from './left-out.ts';
 import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
 import type { Roster, Student } from './roster.ts';
 import { isSameName, RosterIndex } from './roster-index.ts';
 import { hasHandIns, Search } from './search.ts';
-import { counted, groupedBy, joinedByPlatform, merged, type Work } from './work.ts';
+import { counted, groupedBy, joinedByPlatform, merged, type Work, written } from './work.ts';
 
 /** What a course platform or the class list says about somebody. */
 export interface Enrolment {
@@ -24,6 +34,7 @@ export interface Enrolment {
   /** The group that handed the work in. */
   readonly group?: string | undefined;
   readonly returnTo?: ReturnAddress | undefined;
+  readonly questions?: readonly Question[] | undefined;
 }
 
 /** Somebody's work. */
@@ -42,8 +53,8 @@ export interface Found {
   readonly checkouts: Checkout[];
   /** A sentence for each file, folder or archive that may be somebody's work, and isn't graded. */
   readonly leftOut: string[];
-  /** Whether something couldn't be read, or one of the sentences is a question. */
-  readonly isIncomplete: boolean;
+  /** The questions that are in nobody's row. */
+  readonly unowned: readonly Question[];
 }
 
 /** The trouble of somebody who was in the room, or is on the class list. */
@@ -65,18 +76,25 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
     ? enrolled(handIns, roster, leftOut)
     : handIns.map((it) => ({
         ...it,
-        id: it.upload?.platform === 'Blackboard' ? undefined : it.upload?.id,
+        id: it.upload?.platform === 'Blackboard' ? undefined : (it.upload ?? it.submitter)?.id,
       }));
   const names = numbered(rows.map(namerOf(rows)));
   const paths = numbered(rows.map(({ way }) => pathOf(way)));
   const accounts = new Set(handIns.flatMap(({ upload }) => (upload ? accountOf(upload) : [])));
+  const folders = rows.map((row) => row.trouble ?? row.folder ?? assembled(row, leftOut));
+  const index = roster && new RosterIndex(roster);
+  const asked = leftOut.questions.map((question) => ({
+    question,
+    owners: question.ways.flatMap((way) => rowsAt(way, rows, accounts, index)),
+  }));
   const checkouts = rows.map((row: Row, nth): Checkout => {
-    const folder = row.trouble ?? row.folder ?? assembled(row, leftOut);
+    const own = asked.filter(({ owners }) => owners.includes(row));
     const ways = [row, ...row.attempts].map(({ way }) => way);
     return {
       checkout: paths[nth] as string,
       name: names[nth] as string,
-      folder,
+      folder: folders[nth] as string | UserError,
+      questions: [...(row.questions ?? []), ...own.flatMap((it) => askedOf(row, it.question))],
       taught: row.taught,
       id: row.id || undefined,
       isLate: row.isLate || ways.some((way) => uploadOn(way)?.isLate) || undefined,
@@ -87,24 +105,57 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
   return {
     checkouts,
     leftOut: [...new Set(leftOut.sentences)],
-    isIncomplete: leftOut.isIncomplete,
+    unowned: asked.flatMap(({ question, owners }) =>
+      owners.length > 0 || question.isOnlyIfMissing ? [] : question,
+    ),
   };
 }
 
 interface Row extends Work, Enrolment, Pick<Checkout, 'taught'> {
   readonly trouble?: UserError;
+  readonly student?: Student;
+  /** What the class list has joined into this row. */
+  readonly handIns?: readonly Work[];
+}
+
+/** The rows that a file or a folder belongs to: by its place, by the platform's account, or by the class list. */
+function rowsAt(
+  way: Way,
+  rows: readonly Row[],
+  accounts: ReadonlySet<string>,
+  index: RosterIndex | undefined,
+): readonly Row[] {
+  const named = uploadOn(way);
+  const upload = named && accounts.has(accountOf(named)) ? named : undefined;
+  const isAt = (work: Work) => isWithin(work.way, way) || isWithin(way, work.way);
+  const near = rows.filter((row) => (row.handIns ?? [row]).some(isAt));
+  if (near.some((row) => isWithin(row.way, way) && row.submitter)) return near;
+  const students = index?.ownersOf({ way, upload, attempts: [] }).flatMap((it) => it.students);
+  return rows.filter(
+    (row) =>
+      near.includes(row) ||
+      (row.student && students?.includes(row.student)) ||
+      (row.upload && upload && accountOf(row.upload) === accountOf(upload)),
+  );
+}
+
+function askedOf(row: Row, { text, exercise, isOnlyIfMissing }: FileQuestion): readonly Question[] {
+  if (!isOnlyIfMissing) return [{ text, exercise }];
+  const attempted = new Set(written(row).map((it) => it.exercise.id));
+  const ids = exercise ? [exercise] : exercises().map(({ id }) => id);
+  return ids.filter((id) => !attempted.has(id)).map((id) => ({ text, exercise: id }));
 }
 
 /** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */
 function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): readonly Row[] {
   const index = new RosterIndex(roster);
   const own = new Map(roster.students.map((student): [Student, Row[]] => [student, []]));
-  const doubts = new Map<Student, string>();
+  const asked = new Map(roster.students.map((student): [Student, Question[]] => [student, []]));
   const others: Row[] = [];
-  const ask = (question: string, rows: readonly Row[], students: readonly Student[]) => {
-    leftOut.ask(question);
-    others.push(...rows);
-    for (const student of students) doubts.set(student, question);
+  const ask = (text: string, rows: readonly Row[], students: readonly Student[]) => {
+    leftOut.sentences.push(text);
+    others.push(...rows.map((row) => ({ ...row, questions: [{ text }] })));
+    for (const student of students) asked.get(student)?.push({ text });
   };
   const called = ({ name, id }: Student) => (id ? `${name} (${id})` : name);
   for (const row of handIns) {
@@ -112,8 +163,18 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
     if (resolve(workingDirectory(), path) === resolve(workingDirectory(), roster.file)) continue;
     const owners = index.ownersOf(row);
     const students = owners.flatMap((owner) => owner.students);
-    if (owners.length === 0)
-      ask(`${path} fits nobody in ${roster.file}. Rename it, or add them to the list.`, [row], []);
+    if (row.submitter && owners.length !== 1)
+      ask(
+        `${row.submitter.name} of ${path} fits ${students.map(called).join(' and ') || 'nobody'} in ${roster.file}. Give them the same email address there and in ${METADATA}.`,
+        [row],
+        students,
+      );
+    else if (owners.length === 0)
+      ask(
+        `${path} fits nobody in ${roster.file}. Rename it, or add them to the list. If it's no student's, remove it.`,
+        [row],
+        [],
+      );
     else if (owners.length > 1)
       ask(
         `${path} fits ${students.map(called).join(' and ')}. Name it after one id or group.`,
@@ -121,10 +182,12 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
         students,
       );
     else
-      for (const student of students) own.get(student)?.push({ ...row, group: owners[0]?.group });
+      for (const student of students)
+        own.get(student)?.push({ ...row, group: owners[0]?.group ?? row.group });
   }
   const listed = [...own].map(([student, rows]): Row => {
     const { name, id, isLate, line } = student;
+    const questions = asked.get(student);
     const group = rows.find((row) => row.group)?.group;
     const uploads = rows.flatMap((row) => (row.group ? [] : (row.upload ?? [])));
     // Something that was typed by itself comes as a folder, without attempts that could be joined.
@@ -141,10 +204,26 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
         leftOut.sentences.push(
           `${uploads[0].name} counts only for ${called(student)}. If it's a group, give ${roster.file} a column 'group', with that name for each member.`,
         );
-      return { ...merged(rows), upload: undefined, name, id, isLate, group };
+      if (student.isDraft)
+        ask(
+          `Does the draft of ${called(student)} count? It wasn't submitted. If so, empty its Status in ${roster.file}, line ${line}. Otherwise remove its files.`,
+          [],
+          [student],
+        );
+      return {
+        ...merged(rows),
+        upload: undefined,
+        student,
+        handIns: rows,
+        questions,
+        name,
+        id,
+        isLate,
+        group,
+      };
     }
-    const trouble = new UserError(doubts.get(student) ?? NOT_HANDED_IN, NEXT);
-    return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble };
+    const trouble = new UserError(questions?.[0]?.text ?? NOT_HANDED_IN, NEXT);
+    return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble, student, questions };
   });
   return [...listed, ...others];
 }
@@ -190,20 +269,19 @@ function alone(typed: string): Row {
 
 /** Adds what rooms know. Anybody can hand in a `room.json`, so one that's next to other people's work isn't believed. */
 function withRooms(works: readonly Work[], rooms: Search['rooms'], leftOut: LeftOut): Row[] {
-  const isIn = (outer: Way, way: Way) => outer.every((name, i) => name === way[i]);
   const typed = rooms.filter(({ way }) => way.length === 1);
   const hasAll = works.every(
     ({ way, attempts }) =>
       attempts.length === 0 ||
       rooms.some(
-        (room) => room.way.length < way.length && isIn(room.way, way) && isCollected(room, way),
+        (room) => room.way.length < way.length && isWithin(room.way, way) && isCollected(room, way),
       ),
   );
   const believed = typed.length > 0 || !hasAll ? typed : rooms.filter((it) => !uploadOn(it.way));
   for (const { way } of rooms.filter((each) => !believed.includes(each)))
     leftOut.note([...way, 'room.json'], "a room's list counts if you grade its folder by itself");
   const known = works.map((work): Row => {
-    const room = believed.find(({ way }) => isIn(way, work.way));
+    const room = believed.find(({ way }) => isWithin(way, work.way));
     const person = room?.collection.people.find((it) => it.folder === work.way[room.way.length]);
     return { ...work, name: person?.name ?? work.name, taught: room?.collection.taught };
   });

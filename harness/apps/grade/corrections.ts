@@ -3,7 +3,13 @@ import { type Exercise, fitting, numberOf } from '../../workspace/exercises/cata
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { columnsOf } from './corrections-columns.ts';
-import { type ExerciseGrade, type Graded, reasonsOfTests, sumOf } from './grade-checkout.ts';
+import {
+  type ExerciseGrade,
+  type Graded,
+  reasonsOfTests,
+  sumOf,
+  withCourseCap,
+} from './grade-checkout.ts';
 import { rowsIn } from './sheet.ts';
 
 /** The instructor's last word on one exercise of one person. */
@@ -131,7 +137,7 @@ export function corrected(
     const { points, comment = tested.comment } = own.find(({ id }) => id === tested.id) ?? {};
     const grade = { ...tested, comment, weight: weights?.get(tested.id) ?? tested.weight };
     // Saved results may have been changed before.
-    const { how, from = grade.points } = grade.changed ?? {};
+    const { from = grade.points } = grade.changed ?? {};
     if (points !== undefined) {
       const why = [
         ...reasonsOfTests(grade),
@@ -139,13 +145,7 @@ export function corrected(
       ];
       return { ...grade, points, why, changed: { how: 'corrected', from } };
     }
-    const most = Math.floor((grade.of * cap) / 100);
-    if (grade.unsafe === undefined || from <= most || how === 'corrected') return grade;
-    const why = [
-      ...reasonsOfTests(grade),
-      `The tests gave ${from}, but in this course unsafe code gets at most ${most}.`,
-    ];
-    return { ...grade, points: most, why, changed: { how: 'capped', from } };
+    return withCourseCap(grade, cap);
   });
   return { ...person, ...sumOf(exercises) };
 }

@@ -17,11 +17,6 @@ export function isTypeScript(name: string): boolean {
   return /(?<!\.(?:test|config|d))\.(?:[mc]?ts|tsx)(?:[ (\d)]*\.txt)?$/i.test(name);
 }
 
-/** 2 for `lamport-clock (2).ts`, as browsers and Moodle call a file whose name is taken. Otherwise 0. */
-export function copyNumberOf(name: string): number {
-  return Number(/\((\d+)\)(?:\.\w+)*$/.exec(name)?.[1] ?? 0);
-}
-
 /**
  * What's left of a name without exercises and words like "final": `Ada` for `01_Lamport-Clock_Ada (2).ts`. A number, or a
  * word like `clock`, may be a student's, so it goes only if the work `isOnlyAbout` that exercise.

@@ -6,6 +6,7 @@ import { NOT_HANDED_IN } from './checkouts.ts';
 import { copiedSteps, type Copy, remarksOn } from './copies.ts';
 import {
   errorIn,
+  errorRemark,
   type ExerciseGrade,
   type Graded,
   hangIn,
@@ -64,7 +65,8 @@ export function gradeSheet(
   const ids = grades[0]?.exercises.map(({ id }) => id) ?? [];
   const rows = grades.map((person) => {
     const { name, checkout, exercises, points, of, id = '', isLate } = person;
-    const remarks = [...remarksOnMarks(person), ...remarksOn(person, copies)].join('; ');
+    const doubt = person.questions?.length ? ['open question'] : [];
+    const remarks = [...doubt, ...remarksOnMarks(person), ...remarksOn(person, copies)].join('; ');
     const each = exercises.map((it) => (hasMark(it) ? it.points : ''));
     return [name, checkout, ...each, points, of, remarks, id, isLate ? 'late' : ''];
   });
@@ -76,7 +78,7 @@ export function gradeSheet(
 }
 
 /** How the total comes about, unless it's the plain sum. */
-export function weightsIn(person: Graded | undefined): string {
+export function weightsIn(person: Pick<Graded, 'exercises'> | undefined): string {
   const all = person?.exercises ?? [];
   if (all.every(({ weight = 1 }) => weight === 1)) return '';
   const terms = all.map(({ id, weight = 1 }) => `${numberOf({ id })} × ${weight}`);
@@ -88,7 +90,7 @@ export function remarksOnMarks({ exercises, trouble }: Graded): readonly string[
   const remarks = exercises.flatMap((grade) => {
     const { id, points, unsafe, changed, comment } = grade;
     return [
-      hangIn(grade) ?? (errorIn(grade) && "couldn't run"),
+      errorRemark(grade),
       unsafe && `unsafe: ${unsafe}`,
       reasonsOfTests(grade).join(' ').replace(/\.$/, ''),
       changed && `${changed.how} from ${changed.from} to ${points}`,

@@ -2,6 +2,8 @@ import { UserError } from '../../base/user-error.js';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
+import { NOT_HANDED_IN } from './checkouts.ts';
+import { openQuestions } from './questions.ts';
 import { type Graded, hasMark } from './grade-checkout.ts';
 import type { Roster, Student } from './roster.ts';
 import { indexOfTitle } from './roster-columns.ts';
@@ -17,7 +19,7 @@ export type Gradebook = (grades: readonly Graded[]) => {
 export interface GradebookOptions {
   /** The title of a column in Canvas's list, or a part of it. */
   readonly assignment?: string;
-  /** Whose marks may be replaced, by name or id. `true` is everybody who isn't excused. */
+  /** Whose marks may be replaced, by name or id. `true` is everybody who has a hand-in, and isn't excused. */
   readonly overwrite?: true | readonly string[];
 }
 
@@ -52,14 +54,22 @@ export function gradebookFor(
   return (grades) => {
     const { head, target, oldOf, mostOf, rowOf } = layout(grades[0]);
     const marked = new Map(
-      grades.filter((it) => it.exercises.some(hasMark)).map((it) => [it.id, it]),
+      grades
+        .filter(
+          (it) =>
+            it.exercises.some(hasMark) &&
+            !isBystander(it, roster, { overwrite }) &&
+            openQuestions(it).length === 0,
+        )
+        .map((it) => [it.id, it]),
     );
     const differences = roster.students.flatMap((student) => {
       const grade = marked.get(student.id);
       if (!grade) return [];
       const mark = scaled(grade, mostOf(student));
       const old = oldOf(student).replace(/^-$/, '');
-      const isAsked = named.includes(student) || (overwrite === true && !EXCUSED.test(old));
+      const isReplaceable = grade.trouble !== NOT_HANDED_IN && !EXCUSED.test(old);
+      const isAsked = named.includes(student) || (overwrite === true && isReplaceable);
       return numberIn(old) === mark ? [] : [{ student, old, mark, isKept: old !== '' && !isAsked }];
     });
     const rows = differences.filter((it) => !it.isKept).map((it) => rowOf(it.student, it.mark));
@@ -79,9 +89,36 @@ export function gradebookFor(
       sentences.push(
         `The upload gives no mark, not even 0, to ${unmarked.map(called).join('; ')}.`,
       );
+    const unlisted = grades.filter(({ id }) => !roster.students.some((it) => it.id === id));
+    if (unlisted.length > 0)
+      sentences.push(
+        `${roster.file} has no id for ${unlisted.map(({ name }) => name).join('; ')}.`,
+      );
     // To Ruby's CSV parser, a quote after a byte order mark is in the middle of a cell.
     return { text: spreadsheet([...head, ...rows]).replace(/^\uFEFF/, ''), sentences };
   };
+}
+
+/** Whether a regrade leaves somebody alone. It names its students, but may reuse the corrections of others, whose hand-ins it lacks. */
+export function isBystander(
+  { id, trouble }: Graded,
+  roster: Roster,
+  { overwrite = [] }: GradebookOptions,
+): boolean {
+  if (trouble !== NOT_HANDED_IN || overwrite === true || overwrite.length === 0) return false;
+  return overwrite.every((typed) => studentCalled(typed, roster).id !== id);
+}
+
+/** @throws UserError if the total is 0 of 0, which can't be scaled to an assignment's points */
+export function checkTotal(
+  counted: readonly { readonly id: string; readonly weight?: number | undefined }[],
+  weights: ReadonlyMap<string, number>,
+): void {
+  if (counted.some(({ id, weight }) => (weights.get(id) ?? weight) !== 0)) return;
+  throw new UserError(
+    `Every total would be 0 of 0, because your course gives ${counted.map(numberOf).join(', ')} the weight 0.`,
+    'change that weight, or run this again without --gradebook',
+  );
 }
 
 function scaled({ points, of }: Graded, most: number | undefined): number {

@@ -75,7 +75,7 @@ const naming = fc.constantFrom<(who: string, nth: number) => [string, string?]>(
   (who, nth) => [`algo_101_2023100${nth}_${who}`],
   (who) => [`smith_2024_01_${who}`],
   (who, nth) => [`${who}_LATE_10${nth}_910${nth}_again`, `${who}_10${nth}_900${nth}_kata`],
-  (who, nth) => [`${who}_10${nth}_910${nth}_kata-1`, `${who}_10${nth}_900${nth}_kata`],
+  (who, nth) => [`${who}_10${nth}_910${nth}_kata-1`],
   (who, nth) => [`${who}_10${nth}_assignsubmission_file/kata`],
   (who) => [
     `Kata_${who}_attempt_2026-05-08-09-00-00_b`,

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
 
 /** What was typed, and the names that lead from there to a file or a folder, also through archives. */
 export type Way = readonly [typed: string, ...names: string[]];
@@ -7,11 +8,30 @@ export function pathOf(way: Way): string {
   return way.length === 1 ? way[0] : join(way[0], ...way.slice(1).map((it) => it.normalize('NFC')));
 }
 
+/** Whether `way` leads to `outer`, or to something inside it. */
+export function isWithin(outer: Way, way: Way): boolean {
+  return outer.every((name, i) => name === way[i]);
+}
+
+/** Something that the instructor has to settle before a mark can be trusted. */
+export interface Question {
+  /** What's unclear, and how to settle it. */
+  readonly text: string;
+  /** The id of the only exercise whose mark depends on it. Default: all of them. */
+  readonly exercise?: string | undefined;
+}
+
+/** A question about files, before it's known whose they are. */
+export interface FileQuestion extends Question {
+  readonly ways: readonly Way[];
+  /** Whether it only arises for an exercise at which the files' owner has no other attempt. */
+  readonly isOnlyIfMissing?: boolean;
+}
+
 /** A sentence for everything that may be somebody's work, and isn't graded. */
 export class LeftOut {
   readonly sentences: string[] = [];
-  /** Whether a mark may be missing or wrong until the instructor does something. */
-  isIncomplete = false;
+  readonly questions: FileQuestion[] = [];
   /** The gravest sentence about each item, and about everything around it. */
   readonly #reasons = new Map<string, { sentence: string; isFailure: boolean }>();
 
@@ -20,13 +40,24 @@ export class LeftOut {
     this.#add(`${pathOf(way)} isn't graded: ${why}.`, way, false);
   }
 
-  /** For what can't be read. */
-  fail(way: Way, why: string): void {
-    this.#add(`${pathOf(way)} isn't graded: ${why}.`, way, true);
+  /** For what may have been meant as an attempt, such as `lamport-clock.js`. */
+  suspect(way: Way, why: string, exercise?: Exercise): void {
+    this.note(way, why);
+    const file = exercise?.file ?? "a file with the exercise's name, such as lamport-clock.ts";
+    const text = `${this.sentences.at(-1)} If it's an attempt, replace it with ${file}. Otherwise remove it.`;
+    this.questions.push({ text, ways: [way], exercise: exercise?.id, isOnlyIfMissing: true });
   }
 
-  ask(question: string, way?: Way): void {
-    this.#add(question, way ?? [], true);
+  /** For what can't be read. */
+  fail(way: Way, why: string, subject = pathOf(way)): void {
+    const sentence = `${subject} isn't graded: ${why}.`;
+    this.#add(sentence, way, true);
+    this.questions.push({ text: `${sentence} Then remove the unreadable one.`, ways: [way] });
+  }
+
+  ask(text: string, ways: readonly Way[], exercise?: Exercise): void {
+    this.sentences.push(text);
+    this.questions.push({ text, ways, exercise: exercise?.id });
   }
 
   about(way: Way): string | undefined {
@@ -39,7 +70,6 @@ export class LeftOut {
 
   #add(sentence: string, way: readonly string[], isFailure: boolean): void {
     this.sentences.push(sentence);
-    this.isIncomplete ||= isFailure;
     for (let at = way; at.length > 0 && !this.hasFailed(at); at = at.slice(0, -1))
       this.#reasons.set(at.join('/'), { sentence, isFailure });
   }

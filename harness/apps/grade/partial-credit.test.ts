@@ -4,6 +4,7 @@ import { corrected } from './corrections.ts';
 import { type Graded, sumOf } from './grade-checkout.ts';
 import { remarksOnMarks } from './grade-table.ts';
 import { junit } from './junit.ts';
+import { studentReport } from './student-report.ts';
 
 const WHY = 'The points add up to 90, but unsafe code gets at most 75.';
 const guarantees = [
@@ -17,14 +18,14 @@ const ada: Graded = {
 };
 
 test('reports fail a level with partial credit, add up to the mark, and say why', () => {
-  expect(classroom(ada)).toMatchObject({
+  expect(classroom(studentReport(ada))).toMatchObject({
     status: 'fail',
     tests: [
       { status: 'fail', score: 10 },
       { status: 'pass', score: 65, message: WHY },
     ],
   });
-  expect(junit(ada)).toContain(`75 of 100 points. ${WHY}`);
+  expect(junit(studentReport(ada))).toContain(`75 of 100 points. ${WHY}`);
   expect(remarksOnMarks(ada)).toContain(`22: ${WHY.slice(0, -1)}`);
 });
 

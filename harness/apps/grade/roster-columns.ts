@@ -26,7 +26,7 @@ const TITLES = {
   identifier: /^(?:roster)?identifier$/,
   'GitHub login': /^githubusername$/,
   'number or login':
-    /^(?:sis(?:user|login)id|(?:id|student|matriculation|matrikel|matr)(?:id|number|nummer|no|nr)|username|login|email(?:address|adresse)?)$/,
+    /^(?:sid|sis(?:user|login)id|(?:id|student|matriculation|matrikel|matr)(?:id|number|nummer|no|nr)|username|login|email(?:address|adresse)?)$/,
   group: /^(?:groups?|groupname|team|gruppe)$/,
   status: /^status$/,
 };

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { ARCHIVE } from './archive.ts';
+import type { Submitter } from './gradescope-export.ts';
 import { uploadOn } from './platforms.ts';
 import type { Roster, Student } from './roster.ts';
 import type { Work } from './work.ts';
@@ -13,12 +14,14 @@ export interface Owner {
 /** Looks hand-ins up in a class list. */
 export class RosterIndex {
   readonly #platform: Roster['platform'];
+  readonly #students: readonly Student[];
   readonly #byId = new Map<string, Student>();
   readonly #byName = new Map<string, Set<Owner>>();
   readonly #groups = new Map<string, { students: Student[]; group: string }>();
 
   constructor({ platform, students }: Roster) {
     this.#platform = platform;
+    this.#students = students;
     for (const student of students) {
       const { id, name, aliases, group } = student;
       if (id) this.#byId.set(id, student);
@@ -36,7 +39,8 @@ export class RosterIndex {
   }
 
   /** Everybody whom it fits. The platform's id decides, and without one, the outermost name that fits anybody. */
-  ownersOf({ way, name, upload }: Work): readonly Owner[] {
+  ownersOf({ way, name, upload, submitter }: Work): readonly Owner[] {
+    if (submitter) return this.#studentsLike(submitter).map((it) => ({ students: [it] }));
     // A group's upload has the id of one member, or of the group.
     const team = upload && this.#groups.get(keyOf(upload.name));
     if (team) return [team];
@@ -51,6 +55,16 @@ export class RosterIndex {
     const owners = parts.map((part) => this.#namedIn(part)).find((it) => it.length > 0) ?? [];
     const withId = owners.filter(({ students }) => students[0] === student);
     return withId.length > 0 ? withId : owners;
+  }
+
+  /** The student number or the email address decides, and if neither is listed, the whole name. */
+  #studentsLike({ name, id, email }: Submitter): readonly Student[] {
+    const keys = new Set([id, email].filter(Boolean).map((it) => it.toLowerCase()));
+    // In a platform's list, the first alias is its own id, which may equal somebody else's student number.
+    const known = this.#students.filter(({ aliases }) =>
+      aliases.slice(this.#platform ? 1 : 0).some((it) => keys.has(it.toLowerCase())),
+    );
+    return known.length > 0 ? known : this.#students.filter((it) => isSameName(it.name, name));
   }
 
   #namedIn(text: string): readonly Owner[] {

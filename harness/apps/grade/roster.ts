@@ -26,6 +26,8 @@ export interface Student extends SheetRow {
   /** What else they may be called in a file's name: logins and student numbers. */
   readonly aliases: readonly string[];
   readonly isLate: boolean;
+  /** Moodle's download also has the files of those who never pressed Submit. */
+  readonly isDraft: boolean;
 }
 
 /** @throws UserError if it has nobody, no column of names, somebody twice, or is ambiguous */
@@ -139,7 +141,7 @@ function plainStudent(row: SheetRow): Student {
   const cells = row.cells.filter(Boolean).map(idIn);
   const id = (cells.length > 1 && cells.findLast((cell) => /[\d@]/.test(cell))) || '';
   const name = cells.filter((cell) => cell !== id).join(', ');
-  return { ...row, name, id, group: '', aliases: [id], isLate: false };
+  return { ...row, name, id, group: '', aliases: [id], isLate: false, isDraft: false };
 }
 
 function studentIn(
@@ -164,6 +166,7 @@ function studentIn(
     group: under('group')[0] ?? '',
     aliases: [id, ...under('number or login').map(idIn)],
     isLate: under('status').some((status) => /\blate\b/i.test(status)),
+    isDraft: under('status').some((status) => /^draft\b/i.test(status)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
@@ -9,6 +10,7 @@ import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports } from './exports.ts';
 import { ZIP_NAMES } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
+import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuse } from './item.ts';
 import { EMPTY, LeftOut, pathOf, TOO_LARGE, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
@@ -50,13 +52,15 @@ export class Search {
     if (this.#innerArchives > MAX_INNER_ARCHIVES) refuse('unpack it first');
     const { folder, trouble } = opened(item);
     if (trouble && itemsIn(folder).length === 0) refuse(trouble);
-    if (trouble) this.#leftOut.ask(`The end of ${pathOf(way)} isn't graded: ${trouble}.`, way);
+    if (trouble) this.#leftOut.fail(way, trouble, `The end of ${pathOf(way)}`);
     const works = this.look(folder, way, isAll, archives + 1);
     return works.length > MAX_PEOPLE ? refuse(TOO_LARGE) : works;
   }
 
   #lookInFolder(folder: Item, way: Way, isAll: boolean, archives: number): readonly Work[] {
     const all = itemsIn(folder);
+    const metadata = all.find(({ name }) => name === METADATA);
+    if (metadata && !isInUpload(way)) return this.#lookInExport(metadata, all, way, archives);
     const own = this.#checkoutAt(folder, all, way);
     const list = all.filter(({ name }) => name === COLLECTION || name === TABLE);
     const collection = list[0] && tried(() => collectionIn(folder.path ?? copied(list)));
@@ -80,7 +84,7 @@ export class Search {
     const uploads = new Set(found.filter((work) => work.way.slice(way.length).some(isUpload)));
     const others = found.filter((work) => !uploads.has(work));
     // Nobody has to be asked whose the parts of one upload are.
-    const asked = uploadOn(way) ? new LeftOut() : this.#leftOut;
+    const asked = isInUpload(way) ? new LeftOut() : this.#leftOut;
     const works = [...joinedByName(way, own, others, asked), ...uploads];
     const people = peopleAmong(works.map((work) => work.way[way.length] ?? ''));
     const failed = rest.filter(({ name }) => this.#leftOut.hasFailed([...way, name]));
@@ -101,23 +105,46 @@ export class Search {
     return works;
   }
 
+  /** In Gradescope's export, everything in a submission's folder counts for each of its submitters. */
+  #lookInExport(metadata: Item, all: readonly Item[], way: Way, archives: number): readonly Work[] {
+    const listed = submittersIn(metadata);
+    const items = new Map(
+      all.filter((it) => it !== metadata && !isOurs(it)).map((it) => [it.name, it]),
+    );
+    return [...new Set([...listed.keys(), ...items.keys()])].flatMap((name): Work[] => {
+      const inner: Way = [...way, name];
+      const item = items.get(name);
+      const works = item && !isStray(item, way) ? this.look(item, inner, false, archives) : [];
+      const work = { way: inner, attempts: works.flatMap(({ attempts }) => attempts) };
+      const submitters = listed.get(name) ?? [];
+      const group = submitters.length > 1 ? name : undefined;
+      if (submitters.length > 0)
+        return submitters.map((submitter) => ({ ...work, name: submitter.name, submitter, group }));
+      // The number of a submission that isn't listed mustn't be taken for a student's.
+      if (isSubmission(name)) return [{ ...work, submitter: { name, id: '', email: '' } }];
+      return works.length > 0 || item?.list ? [work] : [];
+    });
+  }
+
   /** Names what has no attempt in it, if it may have been meant as one. */
   #nameOther(item: Item, way: Way, near: 'checkout' | 'class' | 'work' | 'nothing'): void {
     // Blackboard's receipt.
     if (item.name.endsWith('.txt') && uploadNamed(item.name)?.file === '') return;
+    if (!exerciseByExports(item) && this.#exercises.some((it) => isHandedOut(item, it))) return;
+    const [named, another] = item.list ? [] : exercisesNamed(item.name);
+    const exercise = named && !another ? named : exerciseByExports(item);
     const isCode = !item.list && isTypeScript(item.name);
-    if (item.isLink && near !== 'checkout') this.#leftOut.note(way, UNREADABLE);
-    else if (isCode && near === 'checkout')
-      this.#leftOut.note(way, "it isn't named after an exercise");
-    else if (isCode && (near !== 'nothing' || uploadOn(way) !== undefined))
-      this.#leftOut.ask(`Which exercise is ${pathOf(way)} for? ${RENAME}`, way);
-    else if (!item.list && exercisesNamed(item.name).length > 0)
-      this.#leftOut.note(way, ARCHIVE.test(item.name) ? EMPTY : "its name doesn't end in .ts");
+    const suspect = (why: string) => this.#leftOut.suspect(way, why, exercise);
+    if (item.isLink && near !== 'checkout') suspect(UNREADABLE);
+    else if (isCode && near === 'checkout' && !exercise) this.#leftOut.note(way, UNNAMED);
+    else if (isCode && (near !== 'nothing' || isInUpload(way))) suspect(UNNAMED);
+    else if (ARCHIVE.test(item.name)) suspect(EMPTY);
+    else if (named || (near !== 'checkout' && isInUpload(way) && item.name.endsWith('.js')))
+      suspect(whyNotTypeScript(item.name));
     // Git's branch has such a folder in place of a clone.
     else if (way.length === 2 && near !== 'checkout' && item.path && item.list?.().length === 0)
       this.#leftOut.note(way, `${EMPTY}. ${CLONE}`);
-    else if (near === 'class' || (near === 'work' && item.list) || ARCHIVE.test(item.name))
-      this.#leftOut.note(way, EMPTY);
+    else if (near === 'class' || (near === 'work' && item.list)) this.#leftOut.note(way, EMPTY);
   }
 
   /** The work in a folder of `NN-name/` folders, or in its `exercises/`. */
@@ -147,9 +174,11 @@ export class Search {
     const taken = named[0]
       ? named
       : items.filter((it) => exerciseByExports(it)?.id === exercise.id);
-    for (const item of taken.length > 0 ? similar : items)
-      if ((isTypeScript(item.name) || similar.includes(item)) && !taken.includes(item))
-        this.#leftOut.note([...way, item.name], `only ${exercise.file} counts`);
+    for (const item of items.filter((it) => !taken.includes(it) && !isHandedOut(it, exercise))) {
+      const isAlike = similar.includes(item) || exerciseByExports(item)?.id === exercise.id;
+      if (isAlike || ARCHIVE.test(item.name) || (taken.length === 0 && isTypeScript(item.name)))
+        this.#leftOut.suspect([...way, item.name], `only ${exercise.file} counts`, exercise);
+    }
     return taken.flatMap((item) =>
       this.#attempt(item, { exercise, way: [...way, item.name], isLoose: false }),
     );
@@ -161,7 +190,7 @@ export class Search {
       if (item.size > MAX_BYTES) refuse(TOO_LONG);
       const name = attempt.exercise.file;
       const path = item.path ?? join(copied([{ ...item, name }]), name);
-      if (attempt.isLoose && 'cannot' in foreignAttempt(path)) refuse(UNREADABLE);
+      if ('cannot' in foreignAttempt(path)) refuse(UNREADABLE);
       return [{ ...attempt, path }];
     } catch (error) {
       this.#leftOut.fail(attempt.way, (error as Error).message);
@@ -186,11 +215,26 @@ export function hasHandIns(folder: Item): boolean {
   return items.some((it) => (it.list ? personIn(it.name) : isArchive(it) || uploadNamed(it.name)));
 }
 
+/** Whether a platform says whose everything at the end of this way is. */
+function isInUpload(way: Way): boolean {
+  return uploadOn(way) !== undefined || way.slice(1).some(isSubmission);
+}
+
+function whyNotTypeScript(name: string): string {
+  const [ending] = /\.\w+\.ts$/i.exec(name) ?? [];
+  return ending ? `a ${ending} file isn't an attempt` : "its name doesn't end in .ts";
+}
+
 /** Only the instructor's own links are followed, and not in circles. Others could lead anywhere. */
 function isStray({ isLink, path = '' }: Item, around: Way): boolean {
   if (!isLink) return false;
   const real = (at: string) => join(realPath(at), sep);
   return around.length > 1 || (tried(() => real(dirname(path)).startsWith(real(path))) ?? true);
+}
+
+/** Whether a file of this name comes with the exercise's stub, such as its tour or a figure. */
+function isHandedOut({ name }: Item, { file, stub }: Exercise): boolean {
+  return name.toLowerCase() !== file && existsSync(join(dirname(stub), name));
 }
 
 function isOurs({ name, list }: Item): boolean {
@@ -211,5 +255,5 @@ const MAX_LEVELS = 100;
 const MAX_INNER_ARCHIVES = 20;
 const MAX_PEOPLE = 20_000;
 const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
-const RENAME = "It's graded once it has that file's name, such as lamport-clock.ts.";
+const UNNAMED = "it isn't named after an exercise";
 const CLONE = 'If it was a clone, git has stored only a link: push it as a ZIP file';

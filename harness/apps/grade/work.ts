@@ -2,7 +2,8 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { blankOf } from '../../workspace/exercises/blank.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { copyNumberOf, exercisesNamed, ownerIn, peopleAmong, personIn } from './file-names.ts';
+import { exercisesNamed, ownerIn, peopleAmong, personIn } from './file-names.ts';
+import type { Submitter } from './gradescope-export.ts';
 import { type LeftOut, pathOf, type Way } from './left-out.ts';
 import { accountOf, type Upload, uploadNamed, uploadOn } from './platforms.ts';
 import { folded } from '../../workspace/exercises/typed-path.ts';
@@ -19,6 +20,9 @@ export interface Work {
   readonly name?: string | undefined;
   /** Who a course platform says they are, if that's believed. */
   readonly upload?: Upload | undefined;
+  /** Who Gradescope says they are. Each member of a group has the same way. */
+  readonly submitter?: Submitter;
+  readonly group?: string | undefined;
 }
 
 export interface Attempt {
@@ -75,7 +79,10 @@ export function joinedByName(
     )
       return [{ ...together(first.way, works), name: [...way.slice(1), owner].join('/') }];
     const paths = works.map((each) => pathOf(each.way)).join(' and ');
-    leftOut.ask(`Are ${paths} one person's? Each has a row, until you remove or rename them.`);
+    leftOut.ask(
+      `Are ${paths} one person's? Each has a row, until you remove or rename them.`,
+      works.map((each) => each.way),
+    );
     return works;
   });
   if (own === undefined) return others;
@@ -101,16 +108,21 @@ export function joinedByPlatform(all: readonly Work[], leftOut: LeftOut): readon
     const upload = uploadOn(way);
     if (upload === undefined) return works;
     if (isOnePerson(works, upload, uploads)) return [{ ...merged(works), upload }];
-    const around = (work: Work) =>
-      work.way.slice(
-        0,
-        work.way.findIndex((it, i) => i > 0 && uploadNamed(it)),
-      );
-    return [...groupedBy(works, (work) => around(work).join('/')).values()].flatMap((inside) => {
-      const [typed = '', ...names] = around(inside[0] as Work);
-      return joinedByName([typed, ...names], undefined, inside, leftOut);
-    });
+    return [...groupedBy(works, (work) => downloadOf(work).join('/')).values()].flatMap(
+      (inside) => {
+        const [typed = '', ...names] = downloadOf(inside[0] as Work);
+        return joinedByName([typed, ...names], undefined, inside, leftOut);
+      },
+    );
   });
+}
+
+/** The way to the folder or archive that has the upload in it. */
+function downloadOf({ way }: Pick<Work, 'way'>): readonly string[] {
+  return way.slice(
+    0,
+    way.findIndex((it, i) => i > 0 && uploadNamed(it)),
+  );
 }
 
 /** Several hand-ins of one person as one. */
@@ -151,6 +163,8 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[
       else
         leftOut.ask(
           `Which counts, ${path} or ${pathOf(each.way)}? Until you remove one, ${isTie ? 'neither' : 'the first'} does.`,
+          [best.way, each.way],
+          best.exercise,
         );
     }
     return isTie ? [] : [best];
@@ -160,15 +174,18 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[
 /** Above 0 if `a` is known to be the later one. A checkout has stubs that nobody meant to hand in. */
 function later(a: Attempt, b: Attempt): number {
   const [one, other] = [uploadOn(a.way), uploadOn(b.way)];
-  const copies = ({ way }: Attempt) => Math.max(...way.slice(1).map(copyNumberOf));
   const byStub = Number(isUntouched(b)) - Number(isUntouched(a));
-  if (one === undefined || other === undefined) return byStub;
-  return one.time - other.time || byStub || one.serial - other.serial || copies(a) - copies(b);
+  if (byStub !== 0 || !one || !other || accountOf(one) !== accountOf(other)) return byStub;
+  // A download of Canvas only has the current submission, so the ids of its files aren't versions.
+  const isOneSubmission =
+    one.isLate === other.isLate && downloadOf(a).join('/') === downloadOf(b).join('/');
+  return one.time - other.time || (isOneSubmission ? 0 : one.serial - other.serial);
 }
 
 /** The right name in the right folder is best. */
 function aptness({ exercise, way, isLoose }: Attempt): number {
-  return way.at(-1) === exercise.file ? (isLoose ? 1 : 2) : 0;
+  const name = way.at(-1) as string;
+  return (uploadNamed(name)?.file ?? name) === exercise.file ? (isLoose ? 1 : 2) : 0;
 }
 
 function together(way: Way, works: readonly Work[]): Work {
@@ -181,7 +198,8 @@ function overlap(works: readonly Work[]): boolean {
   return new Set(ids).size < ids.length;
 }
 
-function written({ attempts }: Work): readonly Attempt[] {
+/** The attempts that aren't untouched stubs. */
+export function written({ attempts }: Work): readonly Attempt[] {
   return attempts.filter((each) => !isUntouched(each));
 }
 
@@ -193,10 +211,10 @@ function isUntouched(attempt: Attempt): boolean {
       exercise.id,
       [unwrittenStub(exercise), blankOf(exercise) ?? []].flat().map(withoutLayout),
     );
-  return stubs.get(exercise.id)!.includes(codeOf(attempt));
+  return stubs.get(exercise.id)!.includes(withoutLayout(codeOf(attempt)));
 }
 
-/** Names count, unlike in the check for copies: the wrong variable may be all that a second version mends. */
+/** A formatter may have run over a stub. */
 function withoutLayout(code: string): string {
   return code.replaceAll(/[\s;,'"]/g, '');
 }
@@ -204,7 +222,7 @@ function withoutLayout(code: string): string {
 function codeOf(attempt: Attempt): string {
   if (!texts.has(attempt)) {
     const read = foreignAttempt(attempt.path);
-    texts.set(attempt, 'value' in read ? withoutLayout(read.value) : '');
+    texts.set(attempt, 'value' in read ? read.value.trim() : '');
   }
   return texts.get(attempt) as string;
 }

@@ -12,14 +12,8 @@ import {
   unfinished,
 } from '../../workspace/exercises/catalog.ts';
 import { from } from '../options.ts';
-import {
-  type Checkout,
-  checkoutsAmong,
-  type Enrolment,
-  NOT_HANDED_IN,
-} from '../../apps/grade/checkouts.ts';
-import { classroom } from '../../apps/grade/classroom.ts';
-import { classroom50, submissionIn } from '../../apps/grade/classroom50.ts';
+import { type Checkout, checkoutsAmong, type Enrolment } from '../../apps/grade/checkouts.ts';
+import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, type Copy, remarksOn } from '../../apps/grade/copies.ts';
 import {
   corrected,
@@ -27,12 +21,18 @@ import {
   readCorrections,
   uncapped,
 } from '../../apps/grade/corrections.ts';
-import { gradebookFor, type GradebookOptions } from '../../apps/grade/gradebook.ts';
+import {
+  checkTotal,
+  gradebookFor,
+  type GradebookOptions,
+  isBystander,
+} from '../../apps/grade/gradebook.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
+import { openQuestions, questionList } from '../../apps/grade/questions.ts';
 import { describeRoster, readRoster } from '../../apps/grade/roster.ts';
 import { gradeCheckouts, type Graded } from '../../apps/grade/grade-checkout.ts';
 import { gradeSheet, gradeTable } from '../../apps/grade/grade-table.ts';
-import { junit } from '../../apps/grade/junit.ts';
+import { type FormatOptions, formatsIn, writeReports } from '../../apps/grade/formats.ts';
 import {
   joined,
   type Part,
@@ -61,7 +61,7 @@ export const command = new Command()
   .option('--overwrite [ids...]', "replace these students' marks there, or all but the excused")
   .option('--csv <file>', 'write a table for a spreadsheet as well', fileName)
   .option('--feedback <folder>', 'write a page for each person, and one about the class', fileName)
-  .option('--show-private', 'with --feedback: show the counterexamples of private guarantees')
+  .option('--show-private', 'show students the counterexamples of private guarantees')
   .option('--semicolons', 'separate its cells as Excel expects where 1,5 is a number')
   .option(
     '--corrections <file>',
@@ -73,27 +73,28 @@ export const command = new Command()
   .option('--part <nth/of>', 'grade only a part of the checkouts, for example 3/20', readPart)
   .option('--classroom', "print what GitHub's autograding reporter takes")
   .option('--classroom50', 'write the result.json of Classroom 50 as well')
+  .option(
+    '--gradescope <file>',
+    "write the results.json of Gradescope's autograder as well",
+    fileName,
+  )
   .option('--junit <file>', 'write a JUnit report as well')
   .action(async (checkouts: readonly string[], options: GradeOptions) => {
     process.exitCode = (await grade([...checkouts, ...(options.from ?? [])], options)) ? 0 : 1;
   });
 
-interface GradeOptions extends GradebookOptions {
+interface GradeOptions extends GradebookOptions, FormatOptions {
   readonly from?: readonly string[];
   readonly only?: readonly string[];
   readonly roster?: string;
   readonly gradebook?: string;
   readonly csv?: string;
   readonly feedback?: string;
-  readonly showPrivate?: boolean;
   readonly semicolons?: boolean;
   readonly corrections?: string;
   readonly cap?: number;
   readonly json?: boolean;
   readonly part?: Part;
-  readonly classroom?: boolean;
-  readonly classroom50?: boolean;
-  readonly junit?: string;
 }
 
 /**
@@ -112,8 +113,12 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
       '--semicolons belongs to --csv.',
       `npm run grade ${pasted(typed[0] ?? '.')} -- --csv grades.csv --semicolons`,
     );
-  if (options.showPrivate && options.feedback === undefined)
-    throw new UserError('--show-private belongs to --feedback.', HELP);
+  const isForOne = formatsIn(options).length > 0;
+  if (options.showPrivate && options.feedback === undefined && !isForOne)
+    throw new UserError(
+      "--show-private belongs to --feedback, or to an autograder's report.",
+      HELP,
+    );
   const numbers = typed.filter(
     (name) => /^\d\d$/.test(name) && !typedPath(name, workingDirectory()),
   );
@@ -139,18 +144,18 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     throw new UserError('Results keep their people, so --roster belongs to the parts.', HELP);
   const earlier = isJoined ? joined(typed) : undefined;
   const found = isJoined ? checkoutsAmong([]) : checkoutsAmong(typed, roster);
-  const { leftOut = [], isIncomplete = false } = earlier ?? found;
-  for (const line of leftOut) process.stderr.write(` ${visible(line)}\n`);
-  const isForOne = options.junit !== undefined || options.classroom || options.classroom50;
+  const { leftOut = [] } = earlier ?? found;
   // A copy that somebody keeps in their checkout is no second person.
   const isOneCheckout = typed.length === 1 && found.checkouts[0]?.checkout === typed[0];
   const all = isForOne && isOneCheckout ? found.checkouts.slice(0, 1) : found.checkouts;
   const [only] = all;
-  if (all.length === 1 && only?.folder instanceof UserError && only.checkout === typed[0])
+  if (all.length === 1 && only?.folder instanceof UserError && only.checkout === typed[0]) {
+    list(leftOut);
     throw only.folder;
+  }
   if (isForOne && ((earlier?.checkouts ?? all).length > 1 || options.part !== undefined))
     throw new UserError(ONE_ONLY, `npm run grade ${pasted(typed[0] ?? '.')} -- --json`);
-  const submission = options.classroom50 ? submissionIn(process.env) : undefined;
+  if (options.classroom50) submissionIn(process.env);
   const { modules, cap } = courseFor(all, options);
   const counted = earlier
     ? exercises().filter(({ id }) => earlier.checkouts[0]?.exercises.some((each) => each.id === id))
@@ -159,6 +164,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     process.stderr.write(`${paragraph(sentence)}\n`);
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
   const corrections = correctionsFor(people, counted, options, await checkedPrivatePoints(counted));
+  const weights = new Map(modules.map(({ id, weight }) => [id, weight]));
+  if (gradebook) checkTotal(earlier?.checkouts[0]?.exercises ?? counted, weights);
   // Nobody should wait ten minutes to hear that a file can't be written.
   for (const file of [options.junit, options.csv, options.gradebook])
     if (file) save(resolve(workingDirectory(), file), '', 'a');
@@ -167,8 +174,15 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   if (feedback) save(join(feedback, CLASS_PAGE), '', 'a');
 
   const tested = earlier?.checkouts ?? (await graded(all, counted, options.part));
-  const weights = new Map(modules.map(({ id, weight }) => [id, weight]));
-  const grades = tested.map((each) => corrected(each, corrections, options.cap ?? cap, weights));
+  const grades = tested
+    .map((each) => corrected(each, corrections, options.cap ?? cap, weights))
+    .map((each) =>
+      roster && isBystander(each, roster, options) ? each : withOpenQuestions(each, earlier),
+    );
+  const { unowned } = found;
+  const questions = [...grades.flatMap((each) => each.questions ?? []), ...unowned];
+  const isIncomplete = questions.length > 0 || earlier?.isIncomplete === true;
+  list(leftOut.filter((sentence) => !questions.some(({ text }) => text.startsWith(sentence))));
   for (const sentence of uncapped(grades, options.cap ?? cap)) say(sentence);
   const first = grades[0] as Graded;
   // One's own checkout has the solutions after catch-up, and that's no news.
@@ -178,8 +192,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const results: Results = { checkouts, leftOut, isIncomplete, part: options.part };
   // The other sentences stand in somebody's row.
   const rowless = leftOut.filter((each) => !grades.some(({ trouble }) => trouble === each));
-  if (options.classroom) process.stdout.write(`${JSON.stringify(classroom(first))}\n`);
-  else process.stdout.write(options.json ? resultsText(results) : gradeTable(grades, copies));
+  if (!options.classroom)
+    process.stdout.write(options.json ? resultsText(results) : gradeTable(grades, copies));
   write(options.csv, () => gradeSheet(grades, copies, rowless, options.semicolons ? ';' : ','));
   if (options.csv && !options.semicolons && (1.5).toLocaleString() === '1,5') say(SEMICOLONS);
   if (gradebook) {
@@ -188,8 +202,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     say(`Import ${options.gradebook} into ${roster?.platform}.`);
     for (const sentence of sentences) say(sentence);
   }
-  write(options.junit, () => junit(first));
-  if (submission) write('result.json', () => json(classroom50(first, submission, new Date())));
+  if (isForOne) writeReports(first, options);
   if (feedback) {
     const sources = all.flatMap(({ checkout, folder }) =>
       typeof folder === 'string' ? [[checkout, folder] as const] : [],
@@ -205,15 +218,23 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
     for (const sentence of aboutZip) say(sentence);
   }
-  return !isIncomplete && grades.every(({ trouble = NOT_HANDED_IN }) => trouble === NOT_HANDED_IN);
+  process.stderr.write(questionList(grades, unowned));
+  return !isIncomplete;
+}
+
+/** Saved results without `questions` only say that somebody has one. */
+function withOpenQuestions(person: Graded, earlier: Results | undefined): Graded {
+  const text = "These results are incomplete, and don't say for whom. Grade the hand-ins again.";
+  const { questions = earlier?.isIncomplete ? [{ text }] : [] } = person;
+  return { ...person, questions: openQuestions({ ...person, questions }) };
 }
 
 /** What this checkout's course file says. An autograder runs in the student's checkout, where that's the student's file. */
 function courseFor(
   all: readonly Checkout[],
-  { classroom, classroom50 }: GradeOptions,
+  { classroom, classroom50, gradescope }: GradeOptions,
 ): Pick<Course, 'modules' | 'cap'> {
-  if ((classroom || classroom50) && !all.some(isStrangers)) return { modules: [] };
+  if ((classroom || classroom50 || gradescope) && !all.some(isStrangers)) return { modules: [] };
   const { modules, cap, isCustom } = course();
   return { modules: isCustom ? modules : [], cap };
 }
@@ -222,11 +243,11 @@ function courseFor(
 function correctionsFor(
   people: readonly Pick<Graded, 'name' | 'checkout'>[],
   counted: readonly Exercise[],
-  { corrections, classroom, classroom50 }: GradeOptions,
+  { corrections, classroom, classroom50, gradescope }: GradeOptions,
   privatePoints: ReadonlyMap<string, number>,
 ): readonly Correction[] {
   if (corrections === undefined) return [];
-  if (classroom || classroom50)
+  if (classroom || classroom50 || gradescope)
     throw new UserError("An autograder's report has no place for corrections.", HELP);
   return readCorrections(corrections, people, counted, say, privatePoints);
 }
@@ -246,8 +267,8 @@ async function graded(
     if (process.stderr.isTTY) say(`grading ${nth + 1} of ${chosen.length}: ${chosen[nth]?.name} …`);
   });
   return chosen.map(
-    ({ checkout, name, id, isLate, group, returnTo }, nth) =>
-      ({ checkout, name, id, isLate, group, returnTo, ...grades[nth] }) as Graded,
+    ({ checkout, name, id, isLate, group, returnTo, questions }, nth) =>
+      ({ checkout, name, id, isLate, group, returnTo, questions, ...grades[nth] }) as Graded,
   );
 }
 
@@ -298,17 +319,18 @@ function percentage(typed: string): number {
   throw new InvalidArgumentError('It has to be a whole number from 0 to 100.');
 }
 
-function json(value: object): string {
-  return `${JSON.stringify(value, undefined, 2)}\n`;
-}
-
 /** Not where the grades go, so that those can go through a pipe. */
 function say(sentences: string): void {
   process.stderr.write(`${paragraph(visible(sentences))}\n`);
+}
+
+/** Like `say`, but a line for each sentence, so that its paths can be copied. */
+function list(sentences: readonly string[]): void {
+  for (const sentence of sentences) process.stderr.write(` ${visible(sentence)}\n`);
 }
 
 /** Without any checkout, it's this one. */
 const HERE = { checkout: 'here', name: 'here', folder: undefined };
 const SEMICOLONS = 'If Excel shows everything in one column, add --semicolons.';
 const HELP = 'npm run grade -- --help';
-const ONE_ONLY = '--junit, --classroom and --classroom50 are for one checkout.';
+const ONE_ONLY = '--junit, --classroom, --classroom50 and --gradescope are for one checkout.';

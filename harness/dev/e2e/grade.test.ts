@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
 import { classroom } from '../../apps/grade/classroom.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
+import { studentReport } from '../../apps/grade/student-report.ts';
 import { command } from './command.ts';
 import type { Grade } from '../../apps/grade/grade-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -38,6 +39,8 @@ describe('npm run grade', () => {
     save(at('in/leeada_101_9001_clock.ts'), `${solution}}`);
     save(at('in/leeada_LATE_102_9002_mine.ts'), solution);
     save(at('in/project1_103_9003_clock.ts'), solution);
+    save(at('in/eve_107_9004_lamport-clock.ts'), solution);
+    save(at('in/eve_107_9005_more.rar'), '');
     const people = [
       'Lee, Ada;101;A;;',
       'Lee, Ada;102;A;;',
@@ -45,6 +48,7 @@ describe('npm run grade', () => {
       '=Bo;104;A;;Project 1',
       'Cleo;105;A;EX;',
       'Dan;106;A;3;',
+      'Eve;107;A;;',
     ];
     save(
       at('list.csv'),
@@ -70,7 +74,7 @@ describe('npm run grade', () => {
       ]);
     for (const input of ['list.csv', 'mine.csv', 'in/leeada_101_9001_clock.ts'])
       expect(grade('--gradebook', at(input)).stderr).toMatch(/another\s+file/);
-    const { exitCode } = grade(
+    const { exitCode, stderr } = grade(
       '--gradebook',
       at('up.csv'),
       '--assignment',
@@ -91,7 +95,8 @@ describe('npm run grade', () => {
       '',
     ]);
     expect(readFileSync(at('all.csv'), 'utf8').match(/"\d+","late"$/gm)).toEqual(['"102","late"']);
-    expect(exitCode).toBe(0);
+    expect(stderr).toMatch(/1 open question[^]*\n Eve\n.*more.rar isn't graded: unpack it.*\n$/);
+    expect(exitCode).toBe(1);
   });
 
   test('prints a row for each checkout in a folder and a column for each exercise', () => {
@@ -243,7 +248,8 @@ test("GitHub's reporter adds up the scores, out of the most there could be", () 
     { id: 'one-round-trip', verdict: 'error', points: 0, of: 10, story: 'no end' },
   ] as const;
   const exercises = [{ id: '00-majority-quorum', points: 10, of: 35, guarantees }];
-  expect(classroom({ points: 10, of: 35, exercises })).toEqual({
+  const report = studentReport({ name: 'ada', checkout: 'ada', points: 10, of: 35, exercises });
+  expect(classroom(report)).toEqual({
     version: 1,
     status: 'fail',
     max_score: 35,

@@ -1,0 +1,49 @@
+// Reads who submitted what in Gradescope's export of submissions: `submission_1001/` folders, and one YAML file.
+
+import { parse } from 'yaml';
+import { tried } from '../../workspace/system/tried.ts';
+import { type Item, refuse } from './item.ts';
+
+/** What Gradescope doesn't know about a student is empty. */
+export interface Submitter {
+  readonly name: string;
+  /** The university's student number. */
+  readonly id: string;
+  readonly email: string;
+}
+
+export const METADATA = 'submission_metadata.yml';
+
+export function isSubmission(name: string): boolean {
+  return /^submission_\d+$/.test(name);
+}
+
+/**
+ * The submitters, by the name of their folder. A group has several.
+ *
+ * @throws an error if the file has another shape
+ */
+export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submitter[]> {
+  const entries = tried(() => {
+    // In this schema every value is a string, so a student number keeps its leading zeros.
+    const all = parse(metadata.read().toString(), {
+      schema: 'failsafe',
+      logLevel: 'error',
+    }) as Metadata;
+    return Object.entries(all).map(([folder, submission]) => {
+      const submitters = submission[':submitters'].map((it) => ({
+        name: it[':name']?.trim() || folder,
+        id: it[':sid']?.trim() ?? '',
+        email: it[':email']?.trim() ?? '',
+      }));
+      return [folder, submitters] as const;
+    });
+  });
+  return new Map(entries ?? refuse(`its ${METADATA} is damaged, so export the submissions again`));
+}
+
+/** The keys are Ruby's symbols. */
+type Metadata = Record<
+  string,
+  { ':submitters': Partial<Record<':name' | ':sid' | ':email', string>>[] }
+>;

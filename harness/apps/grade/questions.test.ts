@@ -1,0 +1,235 @@
+// From hand-ins to the upload. An attempt's text is its mark, so no code has to run.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import AdmZip from 'adm-zip';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { tried } from '../../workspace/system/tried.ts';
+import { checkoutsAmong } from './checkouts.ts';
+import { corrected } from './corrections.ts';
+import { type ExerciseGrade, sumOf } from './grade-checkout.ts';
+import { checkTotal, gradebookFor, type GradebookOptions } from './gradebook.ts';
+import { openQuestions } from './questions.ts';
+import { readRoster } from './roster.ts';
+
+type Files = Readonly<Record<string, string | Buffer>>;
+const COUNTED = ['00', '01'].map((number) => findExercise(number));
+const QUORUM = 'exercises/00-majority-quorum/majority-quorum.ts';
+const CLOCK = 'exercises/01-lamport-clock/lamport-clock.ts';
+const CANVAS =
+  'Student,ID,SIS User ID,SIS Login ID,Section\nAda,101,007,,A\nBob,102,,b@x.example,A';
+const MOODLE =
+  'Identifier,Full name,Status,Grade,Maximum grade\n101,Ada,Submitted,,200\n102,Bob,,,200';
+const METADATA = `---
+submission_102:
+  :submitters:
+  - :name: A. Lee
+    :sid: '007'
+  :created_at: 2026-05-07 14:30:00.000000000 Z
+submission_101:
+  :submitters:
+  - :name: B. Kim
+    :sid:
+    :email: B@x.example
+`;
+
+/** The uploaded marks by id, and the open questions. `adasMarks` are corrections. */
+function uploadOf(
+  files: Files,
+  list = CANVAS,
+  adasMarks: readonly number[] = [],
+  options?: GradebookOptions,
+) {
+  const home = makeTemporaryFolder();
+  for (const [name, data] of Object.entries(files)) save(join(home, 'class', name), data);
+  save(join(home, 'list.csv'), list);
+  const roster = readRoster(join(home, 'list.csv'));
+  const { checkouts, unowned } = checkoutsAmong([join(home, 'class')], roster);
+  const corrections = adasMarks.map((points, line) => ({
+    line,
+    checkout: checkouts[0]!.checkout,
+    id: COUNTED[line]!.id,
+    points,
+    comment: undefined,
+  }));
+  const grades = checkouts.map(({ folder, ...person }) => {
+    const exercises = COUNTED.map(({ id, file }): ExerciseGrade => {
+      const text = tried(() => readFileSync(join(String(folder), id, file), 'utf8'));
+      const mark = { id, points: Number(text) || 0, of: 100 };
+      return {
+        ...mark,
+        guarantees: text === undefined ? [] : [{ ...mark, verdict: 'holds', story: '' }],
+      };
+    });
+    const trouble = typeof folder === 'string' ? {} : { trouble: folder.message };
+    return corrected({ ...person, ...sumOf(exercises), ...trouble }, corrections);
+  });
+  const rows = gradebookFor(roster, options)(grades).text.matchAll(/"(10\d)",".*?",(\d+)/g);
+  return {
+    marks: Object.fromEntries([...rows].map(([, id, mark]) => [id, Number(mark)])),
+    questions: [...grades.flatMap(openQuestions), ...unowned].map(({ text }) => text),
+  };
+}
+
+function zip(files: Files): Buffer {
+  const archive = new AdmZip();
+  for (const [name, data] of Object.entries(files)) archive.addFile(name, Buffer.from(data));
+  return archive.toBuffer();
+}
+
+function prefixed(files: Files, prefix: (nth: number) => string): Files {
+  return Object.fromEntries(
+    Object.entries(files).map(([name, it], nth) => [prefix(nth) + name, it]),
+  );
+}
+
+const BOBS = { 'bob_102_800_lamport-clock.ts': '7' };
+/** Each grades these files of Ada's, beside Bob's 7 points. */
+const PLATFORMS = {
+  Canvas: (files: Files) => uploadOf({ ...prefixed(files, (nth) => `ada_101_90${nth}_`), ...BOBS }),
+  zipped: (files: Files) => uploadOf({ 'ada_101_900_kata-1.zip': zip(files), ...BOBS }),
+  folders: (files: Files) =>
+    uploadOf({ ...prefixed(files, () => 'ada/'), 'bob/lamport-clock.ts': '7' }),
+  Moodle: (files: Files) =>
+    uploadOf(
+      {
+        ...prefixed(files, () => 'Ada_101_assignsubmission_file/'),
+        'Bob_102_assignsubmission_file/lamport-clock.ts': '7',
+      },
+      MOODLE,
+    ),
+  Gradescope: (files: Files) =>
+    uploadOf({
+      'export.zip': zip({
+        ...prefixed(files, () => 'export/submission_102/'),
+        'export/submission_101/lamport-clock.ts': '7',
+        'export/submission_metadata.yml': METADATA,
+      }),
+    }),
+};
+const TIDY: readonly Files[] = [
+  { 'one.zip': zip({ 'lamport-clock.ts': '90', 'tour.ts': '' }) },
+  { 'majority-quorum.ts': '50', 'lamport-clock.ts': '40' },
+  { 'majority-quorum-1.ts': '50', 'lamport-clock-1.ts': '40', 'lamport-clock.pdf': '' },
+  {
+    'lamport-clock.ts': '90',
+    'lamport-clock.test.ts': '',
+    'README.md': '',
+    'report.pdf': '',
+    '.DS_Store': '',
+  },
+  {
+    'kata.zip': zip({ [QUORUM]: '50', [CLOCK]: '40', 'harness/a.ts': '', 'vitest.config.ts': '' }),
+  },
+];
+
+test.each(Object.entries(PLATFORMS))('%s: no tidy hand-in raises a question', (_, upload) => {
+  for (const files of TIDY)
+    expect(upload(files)).toEqual({ marks: { 101: 90, 102: 7 }, questions: [] });
+});
+
+test('a stray, doubled or unreadable file leaves a mark the same, or withholds it with a question', () => {
+  const name = fc
+    .tuple(
+      fc.constantFrom('lamport-clock', 'LamportClock', 'notes', 'kata', 'bob'),
+      fc.constantFrom('', '-old', '-2', ' (1)', ' copy'),
+      fc.constantFrom('.ts', '.ts', '.ts.txt', '.js', '.zip', '.rar', '.pdf'),
+    )
+    .map((parts) => parts.join(''));
+  const content = fc.constantFrom<string | Buffer>(
+    '1',
+    '4,0',
+    '',
+    'Rar!\x1A\x07',
+    zip({ [CLOCK]: '2' }),
+    zip({ [CLOCK]: '3' }).subarray(0, -30),
+  );
+  const property = fc.property(
+    fc.constantFrom(...Object.entries(PLATFORMS)),
+    fc.constantFrom(...TIDY),
+    fc.dictionary(name, content, { minKeys: 1, maxKeys: 2 }),
+    ([, upload], files, extra) => {
+      fc.pre(Object.keys(extra).every((it) => !(it in files)));
+      const { marks, questions } = upload({ ...files, ...extra });
+      expect(marks).toEqual(questions.length > 0 ? { 102: 7 } : { 101: 90, 102: 7 });
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 100 });
+}, 60_000);
+
+test.each([
+  [{ 'lamport-clock.rar': '' }, 'unpack it first'],
+  [{ 'lamport-clock.js': '40' }, 'replace it with lamport-clock.ts'],
+  [{ 'mine.ts': '40' }, "isn't named after an exercise"],
+  [
+    { 'a.zip': zip({ [CLOCK]: unwrittenStub(COUNTED[1]!), [`${CLOCK}.txt`]: '40' }) },
+    'only lamport-clock.ts counts',
+  ],
+])("an attempt that wasn't read doesn't count as 0: %#", (files, why) => {
+  for (const upload of Object.values(PLATFORMS))
+    expect(upload({ 'majority-quorum.ts': '50', ...files })).toEqual({
+      marks: { 102: 7 },
+      questions: [expect.stringContaining(why)],
+    });
+});
+
+test('a test file is named as one', () => {
+  const { questions } = PLATFORMS.Canvas({ 'lamport-clock.test.ts': '' });
+  expect(questions.join()).toContain("a .test.ts file isn't an attempt");
+});
+
+test("a correction settles its exercise's question, and an exercise that doesn't count has none", () => {
+  const doubled = (name: string) => ({
+    [`ada/${CLOCK}`]: '40',
+    [`ada/${name}.ts`]: '1',
+    [`ada/${name}-old.ts`]: '2',
+  });
+  expect(uploadOf(doubled('majority-quorum'), CANVAS, [5]).marks).toEqual({ 101: 45 });
+  expect(uploadOf(doubled('lamport-clock'), CANVAS, [5]).marks).toEqual({});
+  expect(uploadOf(doubled('single-value-paxos')).marks).toEqual({ 101: 40 });
+});
+
+test('a student without a hand-in needs a correction for each exercise, and a regrade leaves them alone', () => {
+  expect(uploadOf(BOBS, CANVAS, [5])).toEqual({
+    marks: { 102: 7 },
+    questions: [expect.stringContaining('Correct 01 too')],
+  });
+  expect(uploadOf(BOBS, CANVAS, [0, 0]).marks).toEqual({ 101: 0, 102: 7 });
+  expect(uploadOf(BOBS, CANVAS, [0, 0], { overwrite: ['102'] }).marks).toEqual({ 102: 7 });
+});
+
+test("Moodle's draft is a question", () => {
+  const files = { 'Ada_101_assignsubmission_file/lamport-clock.ts': '40' };
+  expect(uploadOf(files, MOODLE.replace('Submitted', 'Draft (not submitted)'))).toEqual({
+    marks: {},
+    questions: [expect.stringContaining('empty its Status')],
+  });
+});
+
+test("Gradescope's group counts for each member, and strangers are named", () => {
+  expect(
+    uploadOf({
+      'submission_metadata.yml':
+        'submission_1:\n  :submitters:\n  - :name: Ada\n  - :name: Bob\n  - :name: Eve',
+      'submission_1/lamport-clock.ts': '40',
+      'submission_101/majority-quorum.ts': '1',
+    }),
+  ).toEqual({
+    marks: { 101: 40, 102: 40 },
+    questions: [
+      expect.stringMatching(/^Eve .* fits nobody/),
+      expect.stringMatching(/^submission_101 .* fits nobody/),
+    ],
+  });
+});
+
+test('a total of 0 of 0 is refused', () => {
+  const weights = new Map([[COUNTED[0]!.id, 0]]);
+  expect(() => checkTotal(COUNTED.slice(0, 1), weights)).toThrow('0 of 0');
+  expect(() => checkTotal(COUNTED, weights)).not.toThrow();
+});
