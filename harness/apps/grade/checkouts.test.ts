@@ -119,7 +119,7 @@ test("names everybody in a course's archive, and finds work next to a checkout",
     leftOut: [
       expect.stringContaining("lamport-clock copy.ts isn't graded"),
       "course.zip/bob isn't graded: there are no exercises in it.",
-      `Which counts, course.zip/ada/exercises/${ATTEMPT} or course.zip/ada/lamport-clock.ts? Until you remove one, the first does.`,
+      `Which counts, course.zip/ada/exercises/${ATTEMPT} or course.zip/ada/lamport-clock.ts? Remove the one that doesn't.`,
     ],
   });
 });
@@ -301,7 +301,7 @@ describe('one person is one row', () => {
         "ada/clock.ts isn't graded: it isn't named after an exercise.",
         "ada/lamport-clock.js isn't graded: its name doesn't end in .ts.",
         expect.stringContaining("Are kata (1).zip and kata.zip one person's?"),
-        expect.stringMatching(/^Which counts, bob.* or bob.*neither does/),
+        expect.stringMatching(/^Which counts, bob.* or bob.*Remove the one/),
       ],
       isIncomplete: true,
     });

@@ -12,13 +12,13 @@ import { type ReturnAddress, returnAddressOf } from './feedback/return-address.t
 import { METADATA } from './gradescope-export.ts';
 import { itemAt } from './item.ts';
 import {
-  type FileQuestion,
   isWithin,
   LeftOut,
   pathOf,
   type Question,
   TOO_LONG,
   UNREADABLE,
+  type UnusedFile,
   type Way,
 } from './left-out.ts';
 import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
@@ -87,6 +87,9 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
     question,
     owners: question.ways.flatMap((way) => rowsAt(way, rows, accounts, index)),
   }));
+  const unused = new Map(rows.map((row): [Row, UnusedFile[]] => [row, []]));
+  for (const file of leftOut.unused)
+    for (const row of rowsAt(file.way, rows, accounts, index)) unused.get(row)?.push(file);
   const checkouts = rows.map((row: Row, nth): Checkout => {
     const own = asked.filter(({ owners }) => owners.includes(row));
     const ways = [row, ...row.attempts].map(({ way }) => way);
@@ -94,7 +97,11 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
       checkout: paths[nth] as string,
       name: names[nth] as string,
       folder: folders[nth] as string | UserError,
-      questions: [...(row.questions ?? []), ...own.flatMap((it) => askedOf(row, it.question))],
+      questions: [
+        ...(row.questions ?? []),
+        ...own.map(({ question: { text, exercise } }) => ({ text, exercise })),
+        ...questionsOnMissing(row, unused.get(row) ?? []),
+      ],
       taught: row.taught,
       id: row.id || undefined,
       isLate: row.isLate || ways.some((way) => uploadOn(way)?.isLate) || undefined,
@@ -105,9 +112,7 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
   return {
     checkouts,
     leftOut: [...new Set(leftOut.sentences)],
-    unowned: asked.flatMap(({ question, owners }) =>
-      owners.length > 0 || question.isOnlyIfMissing ? [] : question,
-    ),
+    unowned: asked.flatMap(({ question, owners }) => (owners.length > 0 ? [] : question)),
   };
 }
 
@@ -139,11 +144,20 @@ function rowsAt(
   );
 }
 
-function askedOf(row: Row, { text, exercise, isOnlyIfMissing }: FileQuestion): readonly Question[] {
-  if (!isOnlyIfMissing) return [{ text, exercise }];
+/** A question for each exercise that's missing while a file of the same person went unused. */
+function questionsOnMissing(row: Row, unused: readonly UnusedFile[]): readonly Question[] {
+  // A hand-in without any attempt is a question already.
+  if (unused.length === 0 || (row.attempts.length === 0 && row.trouble?.message !== NOT_HANDED_IN))
+    return [];
   const attempted = new Set(written(row).map((it) => it.exercise.id));
-  const ids = exercise ? [exercise] : exercises().map(({ id }) => id);
-  return ids.filter((id) => !attempted.has(id)).map((id) => ({ text, exercise: id }));
+  return exercises().flatMap(({ id, file }): Question[] => {
+    const files = unused.filter(({ exercise = id }) => exercise === id);
+    if (attempted.has(id) || files.length === 0) return [];
+    const paths = files.slice(0, MAX_PATHS).map(({ way }) => pathOf(way));
+    if (files.length > MAX_PATHS) paths.push(`${files.length - MAX_PATHS} more`);
+    const text = `There's no attempt at ${id}. Is it in ${paths.join(' or ')}? If so, copy its code into a file called ${file} in their hand-in. If not, confirm 0 with a correction.`;
+    return [{ text, exercise: id, isPrecaution: true }];
+  });
 }
 
 /** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */
@@ -217,7 +231,7 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
         handIns: rows,
         questions,
         name,
-        id,
+        id: id || rows.find((row) => row.submitter)?.submitter?.id,
         isLate,
         group,
       };
@@ -352,4 +366,5 @@ function numbered(names: readonly string[]): readonly string[] {
   return [...taken];
 }
 
+const MAX_PATHS = 3;
 const NEXT = 'npm run grade -- --help';

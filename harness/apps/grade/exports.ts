@@ -11,8 +11,7 @@ export function exerciseByExports(item: Item): Exercise | undefined {
   if (!isTypeScript(item.name) || item.isLink || item.size > MAX_BYTES) return undefined;
   const own = exportsOf(tried(() => savedText(item.read())) ?? '');
   if (own.size === 0) return undefined;
-  stubs ??= exercises().map((it) => ({ exercise: it, names: exportsOf(unwrittenStub(it)) }));
-  const [best, second] = stubs
+  const [best, second] = stubExports()
     .map(({ exercise, names }) => {
       const shared = [...names].filter((name) => own.has(name)).length;
       return { exercise, similarity: shared / (names.size + own.size - shared) };
@@ -20,6 +19,23 @@ export function exerciseByExports(item: Item): Exercise | undefined {
     .filter(({ similarity }) => similarity > MIN_SIMILARITY)
     .toSorted((a, b) => b.similarity - a.similarity);
   return best?.similarity === second?.similarity ? undefined : best?.exercise;
+}
+
+/** The other exercises whose exports this attempt has too, as when somebody pastes two into one file. */
+export function otherExercisesIn(code: string, { id }: Exercise): readonly Exercise[] {
+  const own = exportsOf(code);
+  const expected = stubExports().find(({ exercise }) => exercise.id === id)?.names;
+  return stubExports()
+    .filter(({ names }) => [...names].every((name) => own.has(name)))
+    .filter(({ names }) => [...names].some((name) => !expected?.has(name)))
+    .map(({ exercise }) => exercise);
+}
+
+function stubExports(): NonNullable<typeof stubs> {
+  return (stubs ??= exercises().map((it) => ({
+    exercise: it,
+    names: exportsOf(unwrittenStub(it)),
+  })));
 }
 
 /** Without a parser, because code with a missing brace is an attempt too. */

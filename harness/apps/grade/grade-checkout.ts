@@ -207,8 +207,13 @@ export function errorIn({ guarantees }: ExerciseGrade): GuaranteeGrade | undefin
 /** `hangs in total-order`, `error in large-clusters`, or `couldn't run` if no guarantee could. */
 export function errorRemark(grade: ExerciseGrade): string | undefined {
   const first = grade.guarantees.find(isError);
-  const remark = grade.guarantees.every(isError) ? "couldn't run" : `error in ${first?.id}`;
+  const remark = couldNotRun(grade) ? "couldn't run" : `error in ${first?.id}`;
   return hangIn(grade) ?? (first && remark);
+}
+
+/** Whether the attempt ran for no guarantee at all, as when it can't be loaded. */
+export function couldNotRun({ guarantees }: ExerciseGrade): boolean {
+  return guarantees.length > 0 && guarantees.every(isError);
 }
 
 function isError({ verdict, story }: GuaranteeGrade): boolean {

@@ -55,7 +55,7 @@ export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | 
   return `\n${parts.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** For a spreadsheet. An exercise that isn't in a checkout has an empty cell, and what was left out has a row. */
+/** For a spreadsheet. An exercise that isn't in a checkout has an empty cell, as has a total with an open question. What was left out has a row. */
 export function gradeSheet(
   grades: readonly Graded[],
   copies: readonly Copy[] | undefined,
@@ -68,7 +68,8 @@ export function gradeSheet(
     const doubt = person.questions?.length ? ['open question'] : [];
     const remarks = [...doubt, ...remarksOnMarks(person), ...remarksOn(person, copies)].join('; ');
     const each = exercises.map((it) => (hasMark(it) ? it.points : ''));
-    return [name, checkout, ...each, points, of, remarks, id, isLate ? 'late' : ''];
+    const total = doubt.length > 0 ? '' : points;
+    return [name, checkout, ...each, total, of, remarks, id, isLate ? 'late' : ''];
   });
   const head = ['name', 'checkout', ...ids, 'total', 'of', 'remarks', 'id', 'late'];
   const others = leftOut.map((sentence) =>

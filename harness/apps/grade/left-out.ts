@@ -19,40 +19,40 @@ export interface Question {
   readonly text: string;
   /** The id of the only exercise whose mark depends on it. Default: all of them. */
   readonly exercise?: string | undefined;
+  /** Whether the mark may well be right, so that only a run with a gradebook fails for it. */
+  readonly isPrecaution?: true;
 }
 
 /** A question about files, before it's known whose they are. */
 export interface FileQuestion extends Question {
   readonly ways: readonly Way[];
-  /** Whether it only arises for an exercise at which the files' owner has no other attempt. */
-  readonly isOnlyIfMissing?: boolean;
+}
+
+/** A file that may hold an attempt which is missing. */
+export interface UnusedFile {
+  readonly way: Way;
+  /** The id of the exercise whose code went unused, if the rest of the file is graded. */
+  readonly exercise?: string;
 }
 
 /** A sentence for everything that may be somebody's work, and isn't graded. */
 export class LeftOut {
   readonly sentences: string[] = [];
   readonly questions: FileQuestion[] = [];
+  readonly unused: UnusedFile[] = [];
   /** The gravest sentence about each item, and about everything around it. */
   readonly #reasons = new Map<string, { sentence: string; isFailure: boolean }>();
 
-  /** For what's left out rightly, such as an earlier submission. */
+  /** For what raises no question by itself, such as an earlier submission. */
   note(way: Way, why: string): void {
     this.#add(`${pathOf(way)} isn't graded: ${why}.`, way, false);
-  }
-
-  /** For what may have been meant as an attempt, such as `lamport-clock.js`. */
-  suspect(way: Way, why: string, exercise?: Exercise): void {
-    this.note(way, why);
-    const file = exercise?.file ?? "a file with the exercise's name, such as lamport-clock.ts";
-    const text = `${this.sentences.at(-1)} If it's an attempt, replace it with ${file}. Otherwise remove it.`;
-    this.questions.push({ text, ways: [way], exercise: exercise?.id, isOnlyIfMissing: true });
   }
 
   /** For what can't be read. */
   fail(way: Way, why: string, subject = pathOf(way)): void {
     const sentence = `${subject} isn't graded: ${why}.`;
     this.#add(sentence, way, true);
-    this.questions.push({ text: `${sentence} Then remove the unreadable one.`, ways: [way] });
+    this.questions.push({ text: `${sentence} Then remove the unusable one.`, ways: [way] });
   }
 
   ask(text: string, ways: readonly Way[], exercise?: Exercise): void {
@@ -76,6 +76,7 @@ export class LeftOut {
 }
 
 export const EMPTY = 'there are no exercises in it';
+export const EMPTY_FILE = "it's empty, so ask for it again";
 export const TOO_LARGE = "it's too large, so unpack it yourself";
 export const TOO_LONG = 'it has more than a megabyte, so ask for a shorter one';
 export const UNREADABLE = "it's a link or can't be read, so ask for it again";

@@ -13,8 +13,9 @@ import { tried } from '../../workspace/system/tried.ts';
 import { checkoutsAmong } from './checkouts.ts';
 import { corrected } from './corrections.ts';
 import { type ExerciseGrade, sumOf } from './grade-checkout.ts';
+import { gradeSheet } from './grade-table.ts';
 import { checkTotal, gradebookFor, type GradebookOptions } from './gradebook.ts';
-import { openQuestions } from './questions.ts';
+import { openQuestions, uploadQuestions } from './questions.ts';
 import { readRoster } from './roster.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
@@ -120,7 +121,7 @@ const TIDY: readonly Files[] = [
     'lamport-clock.ts': '90',
     'lamport-clock.test.ts': '',
     'README.md': '',
-    'report.pdf': '',
+    'Thumbs.db': '',
     '.DS_Store': '',
   },
   {
@@ -164,11 +165,16 @@ test('a stray, doubled or unreadable file leaves a mark the same, or withholds i
 
 test.each([
   [{ 'lamport-clock.rar': '' }, 'unpack it first'],
-  [{ 'lamport-clock.js': '40' }, 'replace it with lamport-clock.ts'],
-  [{ 'mine.ts': '40' }, "isn't named after an exercise"],
+  [{ 'lamport-clock.js': '40' }, 'a file called lamport-clock.ts'],
+  [{ 'Aufgabe 2.docx': zip({ 'word/document.xml': '40' }) }, 'Aufgabe 2.docx'],
+  [{ 'ex1.patch': '40' }, 'ex1.patch?'],
+  [{ 'onlinetext.html': '40' }, 'onlinetext.html?'],
+  [{ 'majority-quorum.ts': COUNTED.map((it) => unwrittenStub(it)).join('') }, 'no attempt at 01'],
+  [{ 'lamport-clock.ts': '' }, "it's empty"],
+  [{ 'mine.ts': '40' }, 'mine.ts?'],
   [
     { 'a.zip': zip({ [CLOCK]: unwrittenStub(COUNTED[1]!), [`${CLOCK}.txt`]: '40' }) },
-    'only lamport-clock.ts counts',
+    'lamport-clock.ts.txt?',
   ],
 ])("an attempt that wasn't read doesn't count as 0: %#", (files, why) => {
   for (const upload of Object.values(PLATFORMS))
@@ -176,6 +182,18 @@ test.each([
       marks: { 102: 7 },
       questions: [expect.stringContaining(why)],
     });
+});
+
+test("code that couldn't run is an upload's question, and has no total until a correction confirms its 0", () => {
+  const mark = { id: COUNTED[0]!.id, points: 0, of: 100 };
+  const guarantees = [{ ...mark, verdict: 'error', story: 'Unexpected token' } as const];
+  const tested = { name: 'Ada', checkout: 'ada', ...sumOf([{ ...mark, guarantees }]) };
+  const asked = { ...tested, questions: uploadQuestions(tested) };
+  expect(openQuestions(tested)).toEqual([]);
+  expect(openQuestions(asked)[0]?.text).toContain('0 to confirm');
+  expect(gradeSheet([asked], [], [])).toContain('"ada",0,"",100');
+  const zero = { ...mark, line: 1, checkout: 'ada', comment: undefined };
+  expect(openQuestions(corrected(asked, [zero]))).toEqual([]);
 });
 
 test('a test file is named as one', () => {

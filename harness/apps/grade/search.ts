@@ -3,16 +3,26 @@ import { dirname, join, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts';
+import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
 import { ARCHIVE, isArchive, opened } from './archive.ts';
-import { exerciseByExports } from './exports.ts';
+import { exerciseByExports, otherExercisesIn } from './exports.ts';
 import { ZIP_NAMES } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuse } from './item.ts';
-import { EMPTY, LeftOut, pathOf, TOO_LARGE, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
+import {
+  EMPTY,
+  EMPTY_FILE,
+  LeftOut,
+  pathOf,
+  TOO_LARGE,
+  TOO_LONG,
+  UNREADABLE,
+  type Way,
+} from './left-out.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
 import { type Attempt, joinedByName, type Work } from './work.ts';
 import { tried } from '../../workspace/system/tried.ts';
@@ -100,6 +110,8 @@ export class Search {
       const isHandIn =
         isUpload(item.name) || (near === 'class' && (isNew || failed.includes(item)));
       if (isHandIn) works.push({ way: inner, attempts: [] });
+      // The files in a folder have had their turn.
+      if ((!item.list || item.isLink) && !failed.includes(item)) this.#recordUnused(item, inner);
       if (!this.#leftOut.about(inner)) this.#nameOther(item, inner, isHandIn ? 'class' : near);
     }
     return works;
@@ -126,25 +138,30 @@ export class Search {
     });
   }
 
+  /** Remembers what isn't graded, unless it comes from the student's system, from the platform or from us. */
+  #recordUnused(item: Item, way: Way): void {
+    const name = uploadNamed(item.name)?.file || item.name;
+    const isFromUs =
+      [ROOT, join(ROOT, 'exercises')].some((folder) => existsSync(join(folder, name))) ||
+      this.#exercises.some((it) => isHandedOut({ ...item, name }, it));
+    if (JUNK.test(name) || isReceipt(item) || (isFromUs && !exerciseByExports(item))) return;
+    this.#leftOut.unused.push({ way });
+  }
+
   /** Names what has no attempt in it, if it may have been meant as one. */
   #nameOther(item: Item, way: Way, near: 'checkout' | 'class' | 'work' | 'nothing'): void {
-    // Blackboard's receipt.
-    if (item.name.endsWith('.txt') && uploadNamed(item.name)?.file === '') return;
+    if (isReceipt(item)) return;
     if (!exerciseByExports(item) && this.#exercises.some((it) => isHandedOut(item, it))) return;
-    const [named, another] = item.list ? [] : exercisesNamed(item.name);
-    const exercise = named && !another ? named : exerciseByExports(item);
     const isCode = !item.list && isTypeScript(item.name);
-    const suspect = (why: string) => this.#leftOut.suspect(way, why, exercise);
-    if (item.isLink && near !== 'checkout') suspect(UNREADABLE);
-    else if (isCode && near === 'checkout' && !exercise) this.#leftOut.note(way, UNNAMED);
-    else if (isCode && (near !== 'nothing' || isInUpload(way))) suspect(UNNAMED);
-    else if (ARCHIVE.test(item.name)) suspect(EMPTY);
-    else if (named || (near !== 'checkout' && isInUpload(way) && item.name.endsWith('.js')))
-      suspect(whyNotTypeScript(item.name));
+    const note = (why: string) => this.#leftOut.note(way, why);
+    if (item.isLink && near !== 'checkout') note(UNREADABLE);
+    else if (isCode && (near !== 'nothing' || isInUpload(way))) note(UNNAMED);
+    else if (ARCHIVE.test(item.name)) note(EMPTY);
+    else if (!item.list && exercisesNamed(item.name)[0]) note(whyNotTypeScript(item.name));
     // Git's branch has such a folder in place of a clone.
     else if (way.length === 2 && near !== 'checkout' && item.path && item.list?.().length === 0)
-      this.#leftOut.note(way, `${EMPTY}. ${CLONE}`);
-    else if (near === 'class' || (near === 'work' && item.list)) this.#leftOut.note(way, EMPTY);
+      note(isInUpload(way) ? EMPTY : `${EMPTY}. ${CLONE}`);
+    else if (near === 'class' || (near === 'work' && item.list)) note(EMPTY);
   }
 
   /** The work in a folder of `NN-name/` folders, or in its `exercises/`. */
@@ -155,6 +172,8 @@ export class Search {
     if (folders.length === 0) return undefined;
     const at: Way = inner[0] ? [...way, 'exercises'] : way;
     const attempts = folders.flatMap((each) => this.#attemptsIn(each, [...at, each.name]));
+    for (const item of itemsIn(below).filter((it) => !this.#exerciseOf(it) && !isOurs(it)))
+      this.#recordUnused(item, [...way, 'exercises', item.name]);
     const isAsItIs =
       attempts.length > 0 &&
       !this.#leftOut.hasFailed(at) &&
@@ -175,9 +194,10 @@ export class Search {
       ? named
       : items.filter((it) => exerciseByExports(it)?.id === exercise.id);
     for (const item of items.filter((it) => !taken.includes(it) && !isHandedOut(it, exercise))) {
+      this.#recordUnused(item, [...way, item.name]);
       const isAlike = similar.includes(item) || exerciseByExports(item)?.id === exercise.id;
       if (isAlike || ARCHIVE.test(item.name) || (taken.length === 0 && isTypeScript(item.name)))
-        this.#leftOut.suspect([...way, item.name], `only ${exercise.file} counts`, exercise);
+        this.#leftOut.note([...way, item.name], `only ${exercise.file} counts`);
     }
     return taken.flatMap((item) =>
       this.#attempt(item, { exercise, way: [...way, item.name], isLoose: false }),
@@ -190,7 +210,11 @@ export class Search {
       if (item.size > MAX_BYTES) refuse(TOO_LONG);
       const name = attempt.exercise.file;
       const path = item.path ?? join(copied([{ ...item, name }]), name);
-      if ('cannot' in foreignAttempt(path)) refuse(UNREADABLE);
+      const read = foreignAttempt(path);
+      if ('cannot' in read)
+        refuse(!item.isLink && item.read().toString().trim() === '' ? EMPTY_FILE : UNREADABLE);
+      for (const { id } of otherExercisesIn(read.value, attempt.exercise))
+        this.#leftOut.unused.push({ way: attempt.way, exercise: id });
       return [{ ...attempt, path }];
     } catch (error) {
       this.#leftOut.fail(attempt.way, (error as Error).message);
@@ -218,6 +242,11 @@ export function hasHandIns(folder: Item): boolean {
 /** Whether a platform says whose everything at the end of this way is. */
 function isInUpload(way: Way): boolean {
   return uploadOn(way) !== undefined || way.slice(1).some(isSubmission);
+}
+
+/** Blackboard adds a receipt to each submission. */
+function isReceipt({ name }: Item): boolean {
+  return name.endsWith('.txt') && uploadNamed(name)?.file === '';
 }
 
 function whyNotTypeScript(name: string): string {
@@ -255,5 +284,6 @@ const MAX_LEVELS = 100;
 const MAX_INNER_ARCHIVES = 20;
 const MAX_PEOPLE = 20_000;
 const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
+const JUNK = /^(?:\.|thumbs\.db$|desktop\.ini$)/i;
 const UNNAMED = "it isn't named after an exercise";
 const CLONE = 'If it was a clone, git has stored only a link: push it as a ZIP file';

@@ -162,7 +162,7 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[
       if (later(best, each) > 0) leftOut.note(each.way, `${path} came later`);
       else
         leftOut.ask(
-          `Which counts, ${path} or ${pathOf(each.way)}? Until you remove one, ${isTie ? 'neither' : 'the first'} does.`,
+          `Which counts, ${path} or ${pathOf(each.way)}? Remove the one that doesn't.`,
           [best.way, each.way],
           best.exercise,
         );

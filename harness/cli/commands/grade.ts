@@ -11,6 +11,7 @@ import {
   numberOf,
   unfinished,
 } from '../../workspace/exercises/catalog.ts';
+import { plural } from '../../engine/text/plural.ts';
 import { from } from '../options.ts';
 import { type Checkout, checkoutsAmong, type Enrolment } from '../../apps/grade/checkouts.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
@@ -28,7 +29,7 @@ import {
   isBystander,
 } from '../../apps/grade/gradebook.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
-import { openQuestions, questionList } from '../../apps/grade/questions.ts';
+import { openQuestions, questionList, uploadQuestions } from '../../apps/grade/questions.ts';
 import { describeRoster, readRoster } from '../../apps/grade/roster.ts';
 import { gradeCheckouts, type Graded } from '../../apps/grade/grade-checkout.ts';
 import { gradeSheet, gradeTable } from '../../apps/grade/grade-table.ts';
@@ -174,14 +175,21 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   if (feedback) save(join(feedback, CLASS_PAGE), '', 'a');
 
   const tested = earlier?.checkouts ?? (await graded(all, counted, options.part));
-  const grades = tested
-    .map((each) => corrected(each, corrections, options.cap ?? cap, weights))
-    .map((each) =>
-      roster && isBystander(each, roster, options) ? each : withOpenQuestions(each, earlier),
+  const isConcerned = (person: Graded) => !(roster && isBystander(person, roster, options));
+  const grades = tested.map((each) => {
+    const person = corrected(
+      each,
+      isConcerned(each) ? corrections : [],
+      options.cap ?? cap,
+      weights,
     );
+    return withOpenQuestions(person, earlier, options);
+  });
   const { unowned } = found;
   const questions = [...grades.flatMap((each) => each.questions ?? []), ...unowned];
-  const isIncomplete = questions.length > 0 || earlier?.isIncomplete === true;
+  const isIncomplete =
+    questions.some(({ isPrecaution }) => gradebook || !isPrecaution) ||
+    earlier?.isIncomplete === true;
   list(leftOut.filter((sentence) => !questions.some(({ text }) => text.startsWith(sentence))));
   for (const sentence of uncapped(grades, options.cap ?? cap)) say(sentence);
   const first = grades[0] as Graded;
@@ -193,13 +201,20 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   // The other sentences stand in somebody's row.
   const rowless = leftOut.filter((each) => !grades.some(({ trouble }) => trouble === each));
   if (!options.classroom)
-    process.stdout.write(options.json ? resultsText(results) : gradeTable(grades, copies));
+    process.stdout.write(
+      options.json ? resultsText(results) : gradeTable(grades.filter(isConcerned), copies),
+    );
   write(options.csv, () => gradeSheet(grades, copies, rowless, options.semicolons ? ';' : ','));
   if (options.csv && !options.semicolons && (1.5).toLocaleString() === '1,5') say(SEMICOLONS);
   if (gradebook) {
     const { text, sentences } = gradebook(grades);
     write(options.gradebook, () => text);
-    say(`Import ${options.gradebook} into ${roster?.platform}.`);
+    const withheld = grades.filter((each) => each.id && each.questions?.length).length;
+    const caveat =
+      withheld > 0
+        ? ` It withholds ${plural(withheld, 'mark')}, until you settle the open questions below.`
+        : '';
+    say(`Import ${options.gradebook} into ${roster?.platform}.${caveat}`);
     for (const sentence of sentences) say(sentence);
   }
   if (isForOne) writeReports(first, options);
@@ -210,7 +225,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     const isHere = typed.length === 0;
     const aboutZip = await writeFeedback(
       feedback,
-      checkouts,
+      checkouts.filter(isConcerned),
       new Map(isHere ? [['here', undefined]] : sources),
       rowless,
       options.showPrivate,
@@ -223,10 +238,15 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
 }
 
 /** Saved results without `questions` only say that somebody has one. */
-function withOpenQuestions(person: Graded, earlier: Results | undefined): Graded {
+function withOpenQuestions(
+  person: Graded,
+  earlier: Results | undefined,
+  { gradebook }: GradeOptions,
+): Graded {
   const text = "These results are incomplete, and don't say for whom. Grade the hand-ins again.";
   const { questions = earlier?.isIncomplete ? [{ text }] : [] } = person;
-  return { ...person, questions: openQuestions({ ...person, questions }) };
+  const all = [...questions, ...(gradebook ? uploadQuestions(person) : [])];
+  return { ...person, questions: openQuestions({ ...person, questions: all }) };
 }
 
 /** What this checkout's course file says. An autograder runs in the student's checkout, where that's the student's file. */

@@ -87,7 +87,6 @@ describe('npm run grade', () => {
     expect(readFileSync(at('up.csv'), 'utf8').split('\n')).toEqual([
       '"Student","ID","Section","Clocks (7)"',
       '"Points Possible","","",20',
-      '"Lee, Ada","101","A",0',
       '"Lee, Ada","102","A",20',
       '"王伟","103","A",20',
       `"'=Bo","104","A",20`,
@@ -95,7 +94,8 @@ describe('npm run grade', () => {
       '',
     ]);
     expect(readFileSync(at('all.csv'), 'utf8').match(/"\d+","late"$/gm)).toEqual(['"102","late"']);
-    expect(stderr).toMatch(/1 open question[^]*\n Eve\n.*more.rar isn't graded: unpack it.*\n$/);
+    expect(stderr).toMatch(/withholds 2 marks[^]*\(101\)\n +01-lamport-clock couldn't run/);
+    expect(stderr).toMatch(/2 open questions[^]*\n Eve\n.*more.rar isn't graded: unpack it.*\n$/);
     expect(exitCode).toBe(1);
   });
 

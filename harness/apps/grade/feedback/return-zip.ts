@@ -76,4 +76,4 @@ const FIRST_LINE = '<!-- Your feedback: rename this file to feedback.html, and o
 const CHECK_GROUPS =
   "Check the names that Moodle lists before you confirm: an older importer takes a group's id for a student's.";
 const RENAME =
-  "Canvas names each page after the file that was handed in. Tell students to rename it to feedback.html, unless it's a ZIP.";
+  'Canvas names each page after the file that was handed in. Tell students who get a page with a name like paxos.ts to rename it to feedback.html, and open that.';
