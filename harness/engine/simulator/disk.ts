@@ -74,6 +74,10 @@ export class DiskContents {
     return this.#current.get(key);
   }
 
+  get hasUnflushedWrites(): boolean {
+    return this.#unflushed.length > 0;
+  }
+
   /** The values that no crash takes. */
   flushed(): Iterable<unknown> {
     return this.#durable.values();

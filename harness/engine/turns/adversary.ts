@@ -120,7 +120,13 @@ export class Adversary {
     const moves = this.#moves;
     const odds = this.#odds;
     const { servers } = this.#stage;
-    odds.preempts = odds.shifts = odds.crashes = odds.skips = odds.heals = 0;
+    odds.preempts =
+      odds.shifts =
+      odds.interruptions =
+      odds.halfDoneCrashes =
+      odds.skips =
+      odds.heals =
+        0;
     moves.endsAtAnswer = true;
     if (moves.is(4)) {
       this.#askMinority(1);

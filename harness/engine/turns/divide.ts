@@ -3,7 +3,7 @@ import { count } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { type Incident, incidentsIn } from './incidents.ts';
 import { CLIENTS, type Service } from './turn.ts';
-import { MAX_NEWS, newsIn } from './wording.ts';
+import { describeNews } from './news.ts';
 
 export interface Division extends Pick<Service, 'says'> {
   /** A message that takes longer was delayed by a fault. */
@@ -27,7 +27,7 @@ export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
       const toClients = events.filter((event) => 'to' in event && event.to === CLIENTS);
       const answers = toClients.filter(({ kind }) => kind === 'deliver');
       const marked = toClients.filter(({ index }) => marks.includes(index));
-      const news = abridged(newsIn(events, { answers, marked, says }), MAX_NEWS);
+      const news = describeNews(events, { answers, marked, says });
       const text = `at ${count(Math.round(trace.timeAt(from)))} ms, ${deeds}`;
       return { from, text: news === '' ? text : `${text} → ${news}` };
     });

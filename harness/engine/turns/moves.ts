@@ -2,7 +2,7 @@ import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Odds, Temper } from './odds.ts';
 import type { Posted, Stage } from './stage.ts';
-import type { Crash, RequestKind, Turn } from './turn.ts';
+import type { Interruption, RequestKind, Turn } from './turn.ts';
 
 export type Servers = readonly ProcessId[];
 
@@ -20,6 +20,8 @@ export class Moves {
   readonly #odds: Odds;
   readonly #temper: Temper;
   #hasProbed = false;
+  /** False once a server's timeouts have got nothing done in this run. An election may need the timers of several servers. */
+  #isSteerable = true;
 
   constructor(stage: Stage, draw: Draw, odds: Odds, temper: Temper) {
     this.#stage = stage;
@@ -83,15 +85,22 @@ export class Moves {
 
   /**
    * The server in charge has priority: its timers run until it gets something done with a majority, such as an
-   * election. Returns whether it got a request, and that was answered.
+   * election. If that leads nowhere, the majority runs freely. Returns whether it got a request, and that was answered.
    */
   lead(asks: boolean): boolean {
     const stage = this.#stage;
     this.audience = this.grown(this.audience, this.half);
-    const request = asks || !stage.hasTimer(this.who) ? this.ask() : undefined;
+    if (!this.#isSteerable || this.is(this.#odds.freeTakeovers)) return this.#leadFreely();
+    const flushesBefore = stage.flushes();
+    const times = this.is(this.#odds.bursts) ? this.#draw.integer(2, 3) : 1;
+    const request = asks || !stage.hasTimer(this.who) ? this.ask(this.anyKind(), times) : undefined;
     const isAnswered = () => request !== undefined && stage.isAnswered(request);
     const isOver = () => this.fuel <= 0 || this.audience.length < this.half || isAnswered();
     for (let round = 0, ignored = 0; round < MAX_ROUNDS && !isOver(); round++) {
+      if (round === FRUITLESS_ROUNDS && stage.flushes() === flushesBefore) {
+        this.#isSteerable = flushesBefore > 0;
+        return this.#leadFreely();
+      }
       const roundTrip = 2 * this.audience.length;
       this.talk('wake');
       const { arrivals } = stage;
@@ -112,7 +121,23 @@ export class Moves {
           this.#play(id, 'wake', isHeard ? this.#groupWithout(id) : []);
       }
     }
-    return isAnswered();
+    return request === undefined || isOver() ? isAnswered() : this.#leadFreely();
+  }
+
+  /** A majority runs freely until a request is answered, or until this walk's faults interrupt it. */
+  #leadFreely(): boolean {
+    const stage = this.#stage;
+    const odds = this.#odds;
+    const turn = this.#turn(this.who, this.anyKind(), this.audience, {
+      isFree: true,
+      leavesOlder: true,
+    });
+    turn.interruption = this.#drawInterruption(this.fuel < Infinity || this.is(odds.preempts));
+    if (this.is(odds.doubles)) turn.doubles = true;
+    this.#playAndProbe(turn);
+    this.#handOver(stage.answerer ?? stage.interrupter.firstToFlush ?? this.who);
+    if (this.endsAtAnswer || stage.interrupter.victim) this.fuel = 0;
+    return stage.isAnswered(turn.id);
   }
 
   /** The server in charge goes on with its last talk that was cut. Returns false if it has none, or has heard news since. */
@@ -189,14 +214,15 @@ export class Moves {
         break;
       }
     if (this.endsAtAnswer) turn.endsAtAnswer = true;
-    if (this.is(odds.stutters)) turn.stutters = true;
-    if (this.is(odds.crashes)) turn.crash = this.#crash();
+    if (this.is(odds.doubles)) turn.doubles = true;
+    turn.interruption = this.#drawInterruption(false);
     if (this.is(odds.skips)) turn.losesAnswers = true;
     if (odds.skips > 0) turn.skips = PLACES.filter(() => this.is(odds.skips));
     this.#playAndProbe(turn);
     this.fuel -= stage.arrivals;
     if (stage.wasCut && turn.next) this.audience = turn.next;
     if ((stage.wasCut && !turn.next) || (this.endsAtAnswer && stage.answerer)) this.fuel = 0;
+    if (stage.interrupter.victim) this.fuel = 0;
     return turn.id;
   }
 
@@ -215,13 +241,18 @@ export class Moves {
     return [this.who, ...this.audience].filter((id) => id !== server);
   }
 
-  #crash(): Crash {
+  #drawInterruption(isPreempted: boolean): Interruption | undefined {
     const draw = this.#draw;
-    return {
-      server: draw.pick([this.who, ...this.audience]),
-      afterEffect: draw.integer(1, draw.pick([2, 4, 8])),
-      loss: draw.pick(['unflushed', 'unflushed', 'nothing', 'torn-tail']),
-    };
+    const flushes = FLUSHES_PER_TAKEOVER * (this.audience.length + 1);
+    if (isPreempted) return { at: 'flush', nth: draw.integer(1, flushes), loss: undefined };
+    if (this.is(this.#odds.interruptions)) {
+      const nth = draw.integer(1, draw.pick([2, flushes]));
+      if (this.#temper.crashes === false) return { at: 'flush', nth, loss: undefined };
+      if (this.is(2)) return { at: 'flush', nth, loss: 'nothing' };
+      return { at: 'write', nth, loss: draw.pick(['unflushed', 'nothing', 'torn-tail']) };
+    }
+    if (!this.is(this.#odds.halfDoneCrashes)) return undefined;
+    return { at: 'half-done', nth: draw.integer(1, draw.pick([1, 3, 8])), loss: 'unflushed' };
   }
 
   /** A recent message. A rare type is as likely as a heartbeat. */
@@ -300,9 +331,9 @@ export class Moves {
       next: undefined,
       endsAtAnswer: undefined,
       skips: undefined,
-      stutters: undefined,
+      doubles: undefined,
       losesAnswers: undefined,
-      crash: undefined,
+      interruption: undefined,
     };
   }
 }
@@ -316,6 +347,10 @@ function isAlike(a: Posted, b: Posted): boolean {
 const NONE = {};
 /** The most timeouts that a server gets to have something done. */
 const MAX_ROUNDS = 6;
+/** If so many timeouts make no server flush, the others' timers have to run, too. */
+const FRUITLESS_ROUNDS = 3;
+/** A server flushes about so often until a new leader has its first answer: a promise, a log, and an entry. */
+const FLUSHES_PER_TAKEOVER = 3;
 /** About so many old messages arrive in an echo, and twice as many in a thorough one. */
 const ECHOES = 8;
 /** An old message is one of the last so many. */

@@ -38,11 +38,18 @@ export function drawOdds(draw: Draw, { crashes = true }: Temper, hasRivals: bool
     preempts,
     shifts: pick([0, 0, 2, 4], [0, 0, 2]),
     reads: pick([0, 2, 5]),
-    stutters: pick([0, 0, 0, 2], [0]),
-    skips: pick([0, 0, 0, 6], [0]),
+    doubles: pick([0, 0, 0, 2], [0, 0, 0, 0, 0, 2]),
+    skips: pick([0, 0, 0, 6], [0, 0, 0, 0, 0, 6]),
+    /** A server that takes charge gets several requests at once. */
+    bursts: pick([0, 0, 0, 2]),
+    /** A takeover is a free turn, even if the design could be steered through it. */
+    freeTakeovers: draw.chance(12) ? 1 : 0,
     /** After a move, a server gets many of its old messages. */
     echoes: pick([0, 0, 1, 3], [0, 0, 1]),
-    crashes: crashes ? pick([0, 0, 3], [0]) : 0,
+    /** A turn is interrupted at one of its first flushes or writes. */
+    interruptions: pick([0, 0, 3], [0]),
+    /** A server crashes in a handler that's half done. Most turns have no such moment, and then this costs nothing. */
+    halfDoneCrashes: crashes ? pick([0, 0, 1, 2]) : 0,
     /** The audience of a server that takes charge restarts first. */
     amnesia: crashes ? pick([0, 0, 0, 1, 3], [0, 1]) : 0,
   };

@@ -46,13 +46,16 @@ function* withPlainerTurns(all: Turns): Shrinking {
 }
 
 function* plainer(turn: Turn): Iterable<Turn> {
-  const { others, times = 1 } = turn;
+  const { others, interruption, times = 1 } = turn;
   for (const field of DETAILS) if (turn[field] !== undefined) yield { ...turn, [field]: undefined };
   for (const cut of CUTS)
     if (turn[cut] !== undefined) yield { ...turn, [cut]: undefined, next: undefined };
   if (turn.skips && turn.skips.length > 1)
     for (const i of turn.skips.keys()) yield { ...turn, skips: turn.skips.toSpliced(i, 1) };
   for (let less = times - 1; less > 0; less >>= 1) yield { ...turn, times: times - less };
+  if (interruption?.loss) yield { ...turn, interruption: { ...interruption, loss: undefined } };
+  for (let nth = 1; interruption && nth < interruption.nth; nth++)
+    yield { ...turn, interruption: { ...interruption, nth } };
   if (turn.isFree) {
     yield { id: turn.id, who: turn.who, act: 'wake', others };
     yield { ...turn, isFree: undefined };
@@ -62,6 +65,8 @@ function* plainer(turn: Turn): Iterable<Turn> {
 
 const DETAILS = [
   'crash',
+  'interruption',
+  'doubles',
   'stutters',
   'skips',
   'losesAnswers',
@@ -81,11 +86,13 @@ function* rewritten(turns: Turns, variantsOf: (turns: Turns) => Iterable<Turns>)
 
 /** Runs with a restart after a talk, in place of a crash within it. A crash suggests that its moment matters. */
 function* withRestarts(turns: Turns): Iterable<Turns> {
-  for (const [i, { crash, ...turn }] of turns.entries()) {
-    if (crash === undefined) continue;
-    const restart = { id: turn.id, who: crash.server, act: 'restart', others: [] } as const;
-    for (const reactions of [turn.reactions, 1, 2])
-      yield turns.toSpliced(i, 1, { ...turn, reactions }, restart);
+  for (const [i, { crash, interruption, ...turn }] of turns.entries()) {
+    const victims = crash ? [crash.server] : interruption?.loss ? [turn.who, ...turn.others] : [];
+    for (const who of victims) {
+      const restart = { id: turn.id, who, act: 'restart', others: [] } as const;
+      for (const reactions of turn.isFree ? [undefined] : [turn.reactions, 1, 2])
+        yield turns.toSpliced(i, 1, { ...turn, reactions }, restart);
+    }
   }
 }
 

@@ -4,6 +4,7 @@ import type { ProcessId } from '../simulator/process.ts';
 import { scramble } from '../simulator/random.ts';
 import type { Timer } from '../simulator/timers.ts';
 import { CODES } from '../simulator/trace.ts';
+import { Interrupter } from './interruption.ts';
 import { Steered } from './steered.ts';
 import { CLIENTS, type RequestKind, type Service, type Turn, type TurnClients } from './turn.ts';
 
@@ -39,7 +40,12 @@ export class Stage {
   wasCut = false;
   /** For each turn whose talk was cut or ended at an answer: the last message that had arrived. */
   readonly cutAfter: (Posted | undefined)[] = [];
+  /** For each turn that was cut at a disk operation: the index of that handler in the trace. */
+  readonly cutInHandler: (number | undefined)[] = [];
+  readonly interrupter: Interrupter;
   readonly #clients: TurnClients;
+  /** The replies to copies that don't arrive in their turn, by their indexes in the trace. */
+  readonly #heldBack = new Set<number>();
   #taken = 0;
 
   constructor(service: Service) {
@@ -48,6 +54,7 @@ export class Stage {
       processes: service.servers,
       clients: { [CLIENTS]: service.clients },
     });
+    this.interrupter = new Interrupter(this.world);
     this.world.boot().settle();
     this.#clients = this.world.machine(CLIENTS).instance as unknown as TurnClients;
     this.servers = this.world.ids.slice(0, -1);
@@ -58,31 +65,42 @@ export class Stage {
   /** @throws what a handler or the service's check throws */
   play(turn: Turn): void {
     const { world } = this;
-    const { crash, times = 1 } = turn;
+    const { times = 1 } = turn;
+    const crash = turn.isFree ? undefined : turn.crash;
     world.allowWorkFor(times);
     this.turns.push(turn);
     this.starts.push(world.trace.length);
     this.answerer = undefined;
     this.arrivals = 0;
     this.wasCut = false;
-    if (turn.isFree) return this.#runFreely(turn);
+    this.interrupter.beginTurn(turn.interruption);
     if (crash) {
       const { id, crashes, effects } = world.machine(crash.server);
       world.loseAtCrash(id, crashes + 1, crash.loss);
       world.crashAfterEffect(id, effects + crash.afterEffect);
     }
-    if (turn.atOnce)
+    if (turn.isFree) this.#runFreely(turn);
+    else if (turn.atOnce)
       this.#talk(turn, Array.from({ length: times }, () => this.#begin(turn)).flat());
     else for (let i = 0; i < times; i++) this.#talk(turn, this.#begin(turn));
-    if (!crash) return;
-    world.machine(crash.server).mishaps.crashAfter.clear();
-    world.restart(crash.server).settle();
-    this.#collect(turn);
+    const { victim, hasCut, handler } = this.interrupter;
+    if (hasCut) this.cutInHandler[this.turns.length - 1] = handler;
+    for (const server of [crash?.server, victim]) {
+      if (server === undefined) continue;
+      world.machine(server).mishaps.crashAfter.clear();
+      world.restart(server).settle();
+      this.#collect(turn);
+    }
   }
 
   /** Whether the last request of a turn has its answer. */
   isAnswered(turn: number): boolean {
     return this.#clients.isAnswered?.(this.asked.get(turn) as number) ?? this.#clients.open === 0;
+  }
+
+  /** The number of flushes in this run, over all servers. */
+  flushes(): number {
+    return this.world.machines.reduce((sum, { flushes }) => sum + flushes, 0);
   }
 
   hasTimer(server: ProcessId): boolean {
@@ -156,7 +174,7 @@ export class Stage {
     const { world } = this;
     for (const untilMs = world.nowMs + MAX_SILENCE_MS; world.nowMs < untilMs;) {
       const timer = world.nextTimer(machine);
-      if (timer === undefined) break;
+      if (timer === undefined || this.interrupter.victim) break;
       world.waitFor(timer);
       const sent = this.#collect(turn);
       if (sent.length > 0) return sent;
@@ -172,7 +190,8 @@ export class Stage {
     let isOver = turn.endsAtAnswer === true && this.answerer !== undefined;
     let last: Posted | undefined;
     let place = 0;
-    const isHeard = ({ to }: Posted) => to === who || others.includes(to);
+    const isHeard = ({ to, index }: Posted) =>
+      (to === who || others.includes(to)) && !this.#heldBack.has(index);
     const cut = (audience: typeof next) => {
       this.wasCut = true;
       this.cutAfter[this.turns.length - 1] ??= last;
@@ -188,9 +207,11 @@ export class Stage {
       if (hop === hops) cut(next);
       const flying = sent;
       for (const message of flying) {
+        isOver ||= this.interrupter.hasCut;
         if (isOver || !isHeard(message) || skips?.includes(place++)) continue;
         const before = world.sent.length;
         this.#deliver((last = message));
+        if (turn.doubles) this.#deliverCopy(message, before);
         this.arrivals++;
         if (message.to === who && world.sent.length > before) reactions--;
         if (turn.endsAtAnswer && this.#hasAnswered(before)) cut(undefined);
@@ -224,7 +245,8 @@ export class Stage {
       this.#ask(turn, i === 0 ? turn.who : undefined);
       while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
         if (this.#awaitAnswer(turn, machines, flying)) continue;
-        if (2 * group.length > this.servers.length) service.onStuck?.(world);
+        const hasFaults = turn.doubles || this.interrupter.victim;
+        if (!hasFaults && 2 * group.length > this.servers.length) service.onStuck?.(world);
         return;
       }
     }
@@ -241,8 +263,14 @@ export class Stage {
     const punctualUntilMs = world.nowMs + PUNCTUAL_MS;
     while (this.#clients.open === open) {
       for (let sent = this.#take(turn.id); sent; sent = this.#take(turn.id)) {
-        const { to } = sent;
-        if (to === turn.who || to === CLIENTS || turn.others.includes(to)) flying.push(sent);
+        const { to, index } = sent;
+        const isHeard = to === turn.who || turn.others.includes(to);
+        if (to === CLIENTS || (isHeard && !this.#heldBack.has(index))) flying.push(sent);
+      }
+      if (this.interrupter.victim) {
+        // No more timers run, because a heartbeat would repair what the crash has done.
+        this.#talk(turn, flying);
+        return false;
       }
       let atMs = flying[0] ? world.arrivalMs(flying[0].index) : Infinity;
       let first: Timer | undefined;
@@ -261,9 +289,27 @@ export class Stage {
         world.runFor(Math.ceil(olderFromMs - world.nowMs));
       else if (atMs > untilMs) return false;
       else if (first) world.waitFor(first, atMs);
-      else this.#arrive(flying.shift() as Posted);
+      else {
+        const message = flying.shift() as Posted;
+        const sentBefore = world.sent.length;
+        this.#arrive(message);
+        if (turn.doubles) this.#deliverCopy(message, sentBefore);
+      }
     }
     return true;
+  }
+
+  /**
+   * Delivers a message between servers once more, right after its original. If the original has caused replies, those to
+   * the copy are held back. Otherwise each hop would have twice the messages of the last.
+   */
+  #deliverCopy(message: Posted, sentBeforeOriginal: number): void {
+    if (message.from === CLIENTS || message.to === CLIENTS || this.interrupter.hasCut) return;
+    const { sent } = this.world;
+    const sentBeforeCopy = sent.length;
+    this.#arrive(message);
+    if (sentBeforeCopy === sentBeforeOriginal) return;
+    for (const index of sent.slice(sentBeforeCopy)) this.#heldBack.add(index);
   }
 
   /** A short timer is a part of handling a message, as in a group commit. */

@@ -129,8 +129,61 @@ test.for<[string, ...Partial<Turn>[]]>([
     'a is asked "take", talks to b → b crashes right after a write, b loses unflushed writes',
     { others: ['b'], crash: { server: 'b', afterEffect: 1, loss: 'unflushed' } },
   ],
+  [
+    `a is asked "take", runs freely with b until b gets 'claim' and flushes`,
+    { others: ['b'], isFree: true, interruption: { at: 'flush', nth: 2 } },
+  ],
+  [
+    `a is asked "take", talks to b until a gets 'take' and flushes`,
+    { others: ['b'], interruption: { at: 'flush', nth: 1 } },
+  ],
+  [
+    'a is asked "take", runs freely with b → b crashes right after a flush',
+    { others: ['b'], isFree: true, interruption: { at: 'flush', nth: 2, loss: 'nothing' } },
+  ],
+  [
+    'a is asked "take", talks to b → answer 1',
+    { others: ['b'], interruption: { at: 'half-done', nth: 1, loss: 'unflushed' } },
+  ],
 ])('plays and tells: %s', ([line, ...turns]) => {
   expect(toldTurns(played(turns)).at(-1)?.text).toBe(line);
+});
+
+test.for([true, undefined] as const)(
+  'a copy comes right after its original (free: %s)',
+  (isFree) => {
+    const { trace } = played([{ others: ['b', 'c'], doubles: true, isFree }]).world;
+    const claims = trace
+      .all('deliver')
+      .filter(({ message }) => (message as Message).type === 'claim');
+    expect(claims.map(({ to }) => to)).toEqual(['b', 'b', 'c', 'c']);
+  },
+);
+
+test('a line keeps the note that only one server made', () => {
+  class Talkative extends Dispenser {
+    override save(n: number): void {
+      this.note('hears');
+      if (this.id === 'b') this.note('leads');
+      for (const round of [1, 2, 3, 4]) this.note(`waits ${round}`);
+      super.save(n);
+    }
+  }
+  expect(toldTurns(played([{ others: ['b', 'c'] }], serviceOf(Talkative)))[0]?.text).toContain(
+    '→ a hears (b and c too), …, a waits 4 (b and c too), b leads, answer 1',
+  );
+});
+
+test('a crash between two flushes is found in 20 runs, however much the handler does before', () => {
+  class ClearsFirst extends Dispenser {
+    override save(n: number): void {
+      for (let i = 0; i < 10; i++) this.disk.write('padding', i);
+      super.save(0);
+      super.save(n);
+    }
+  }
+  const { story } = judged(turnRuns(serviceOf(ClearsFirst)), { runs: 20 });
+  expect(story.replaceAll(/\s+/g, ' ')).toContain('crashes after a flush and another write');
 });
 
 test('a timer is late, but never early', () => {
@@ -148,6 +201,7 @@ test('only a majority that runs freely can be stuck', () => {
   }
   const service: Service = { ...serviceOf(Mute), onStuck: ({ trace }) => stuck('silence', trace) };
   expect(() => played([{ isFree: true }, { others: ['b'] }], service)).not.toThrow();
+  expect(() => played([{ isFree: true, others: ['b'], doubles: true }], service)).not.toThrow();
   expect(() => played([{ isFree: true, others: ['b'] }], service)).toThrow('silence');
 });
 

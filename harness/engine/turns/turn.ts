@@ -40,11 +40,27 @@ export interface Turn {
   readonly from?: ProcessId | undefined;
   readonly type?: string | undefined;
   readonly back?: number | undefined;
-  /** Each message between servers arrives twice. */
+  /** Each message between servers arrives twice in a row. */
+  readonly doubles?: true | undefined;
+  /** Each message between servers arrives again after the others of its hop. Only examples and stored runs have this. */
   readonly stutters?: true | undefined;
   readonly losesAnswers?: true | undefined;
-  /** A server crashes after so many sends and disk operations of this turn, and is back for the next. */
+  /** A server crashes after so many sends and disk operations of this turn, and is back for the next. Only examples and stored runs have this. */
   readonly crash?: Crash | undefined;
+  readonly interruption?: Interruption | undefined;
+}
+
+/** A turn, free or not, is cut at a disk operation, or the server that does the operation crashes there. */
+export interface Interruption {
+  /**
+   * A handler is `half-done` while it has unflushed writes, and has already flushed or sent something. A crash then keeps
+   * one half of its work, and takes the other.
+   */
+  readonly at: 'flush' | 'write' | 'half-done';
+  /** Which of the turn's moments of that kind it is, over all servers, from 1. */
+  readonly nth: number;
+  /** What the crash takes from the disk. The server is back for the next turn. Without a loss, no server crashes, and the turn ends with that handler. */
+  readonly loss?: Crash['loss'] | undefined;
 }
 
 export interface Crash {

@@ -1,8 +1,9 @@
 import { list } from '../scripted/wording.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import type { Posted, Stage } from './stage.ts';
-import { CLIENTS, type Service, type Turn } from './turn.ts';
+import { describeNews } from './news.ts';
+import type { Stage } from './stage.ts';
+import { CLIENTS, type Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
 
@@ -11,8 +12,8 @@ export function toldTurns(stage: Stage): NonNullable<Trace['turns']> {
   return stage.starts.map((from, nth) => {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
-    const news = outcomeOf(turn, events, stage).join(', ');
-    const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, stage.cutAfter[nth], stage)}`;
+    const news = outcomeOf(turn, events, stage);
+    const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, nth, stage)}`;
     return { from, text: news === '' ? deed : `${deed} → ${news}` };
   });
 }
@@ -46,50 +47,40 @@ function deedOf(
   return `is asked ${requests.join(' and ') || 'nothing'}${act === 'retry' ? ' again' : ''}`;
 }
 
-function talkOf(turn: Turn, last: Posted | undefined, { servers }: Stage): string {
+function talkOf(
+  turn: Turn,
+  nth: number,
+  { servers, cutAfter, cutInHandler, world }: Stage,
+): string {
   const { act, next, skips } = turn;
   const others = turn.others.toSorted();
-  if (turn.isFree) return `, runs freely${others.length > 0 ? ` with ${list(others)}` : ''}`;
+  const [last, handler] = [cutAfter[nth], cutInHandler[nth]];
+  const diskCut = handler === undefined ? '' : describeDiskCut(turn, world.trace.at(handler));
+  const twice = turn.doubles || turn.stutters ? ' (all arrives twice)' : '';
+  if (turn.isFree)
+    return `, runs freely${others.length > 0 ? ` with ${list(others)}` : ''}${diskCut}${twice}`;
   if (others.length === 0)
     return act === 'restart' || act === 'late' || servers.length === 1 ? '' : ', alone';
   const until = last ? ` until ${last.to} gets '${last.type}'` : '';
   const then = next?.length ? `, then to ${list(next.toSorted())}` : '';
   const lost = skips ? ` (${skips.length === 1 ? 'a message is' : 'some messages are'} lost)` : '';
-  return `, talks to ${list(others)}${until}${then}${turn.stutters ? ' (all arrives twice)' : ''}${lost}`;
+  return `, talks to ${list(others)}${until}${then}${last && !then ? '' : diskCut}${twice}${lost}`;
 }
 
-/** The news of a turn. Of many, only the first and the last ones. */
-function outcomeOf({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string[] {
+/** Says in which handler a turn was cut at a disk operation. */
+function describeDiskCut({ interruption }: Turn, handler: TraceEvent): string {
+  const operation = interruption?.at === 'flush' ? 'flushes' : 'writes';
+  const cause =
+    handler.kind === 'deliver'
+      ? `gets '${typeOf(handler.message)}' and `
+      : handler.kind === 'timeout'
+        ? 'times out and '
+        : '';
+  return ` until ${handler.process} ${cause}${operation}`;
+}
+
+function outcomeOf({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string {
   const answers = events.filter((event) => event.kind === 'send' && event.to === CLIENTS);
   const says = (message: never) => `${service.says(message)}${losesAnswers ? ' (lost)' : ''}`;
-  const news = newsIn(events, { answers, says, tellsCrashes: act !== 'restart' });
-  return news.length > MAX_NEWS ? news.toSpliced(1, news.length - MAX_NEWS + 1, '…') : news;
+  return describeNews(events, { answers, says, tellsCrashes: act !== 'restart' });
 }
-
-interface NewsOptions extends Pick<Service, 'says'> {
-  readonly answers: Events;
-  readonly marked?: Events;
-  readonly tellsCrashes?: boolean;
-}
-
-/** The servers' own notes, lost writes, and the marked answers or else the last ones. */
-export function newsIn(events: Events, { answers, marked = [], says, tellsCrashes }: NewsOptions) {
-  const isLastOnly = marked.length === 0 && answers.length > 2;
-  const told = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
-  const news = events.flatMap((event, i) => {
-    const { kind, process } = event;
-    if (kind === 'note') return event.about === undefined ? `${process} ${event.text}` : [];
-    if (kind === 'forgot') return `${process} loses unflushed writes`;
-    if (kind === 'crash' && tellsCrashes) {
-      const last = events.slice(0, i).findLast((each) => each.kind !== 'log');
-      const effect = last?.kind === 'flush' ? 'a flush' : 'a write';
-      return `${process} crashes right after ${last?.kind === 'send' ? `sending '${typeOf(last.message)}'` : effect}`;
-    }
-    if (!('message' in event) || !told.includes(event)) return [];
-    return `${isLastOnly ? 'last answer' : 'answer'} ${says(event.message as never)}`;
-  });
-  return [...new Set(news)];
-}
-
-/** So many fit into two lines. */
-export const MAX_NEWS = 4;

@@ -1,0 +1,72 @@
+// Says what came of one turn of a counterexample: the servers' own notes, crashes, and answers to clients.
+import { list } from '../scripted/wording.ts';
+import { typeOf } from '../simulator/message-pattern.ts';
+import type { TraceEvent } from '../simulator/trace.ts';
+import type { Service } from './turn.ts';
+
+type Events = readonly TraceEvent[];
+
+interface NewsOptions extends Pick<Service, 'says'> {
+  readonly answers: Events;
+  /** The answers that the failure is about. Without any, the last answers are told. */
+  readonly marked?: Events;
+  readonly tellsCrashes?: boolean;
+}
+
+/**
+ * The news in a turn's events, in about two lines. Equal notes of several servers are told once. If there's still too
+ * much, the most common kinds of note go first, because the rare one is the decision: many follow, and one leads.
+ */
+export function describeNews(events: Events, options: NewsOptions): string {
+  const { answers, marked = [], says, tellsCrashes } = options;
+  const isLastOnly = marked.length === 0 && answers.length > 2;
+  const shownAnswers = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
+  const notes = events.flatMap((it) => (it.kind === 'note' && it.about === undefined ? it : []));
+  const authorsByText = new Map<string, Set<string>>();
+  const countsByKind = new Map<string, number>();
+  for (const { text, process } of notes) {
+    authorsByText.set(text, (authorsByText.get(text) ?? new Set<string>()).add(process));
+    countsByKind.set(withoutNumbers(text), (countsByKind.get(withoutNumbers(text)) ?? 0) + 1);
+  }
+
+  /** Each item, with the number of notes of its kind. */
+  const news = new Map<string, number>();
+  for (const [i, event] of events.entries()) {
+    const { kind, process } = event;
+    if (kind === 'note' && event.about === undefined) {
+      const [first, ...others] = authorsByText.get(event.text) ?? [];
+      const too = others.length > 0 ? ` (${list(others.toSorted())} too)` : '';
+      news.set(`${first} ${event.text}${too}`, countsByKind.get(withoutNumbers(event.text)) ?? 1);
+    } else if (kind === 'forgot') news.set(`${process} loses unflushed writes`, 0);
+    else if (kind === 'crash' && tellsCrashes)
+      news.set(`${process} crashes ${describeCrashPoint(events.slice(0, i))}`, 0);
+    else if ('message' in event && shownAnswers.includes(event))
+      news.set(`${isLastOnly ? 'last answer' : 'answer'} ${says(event.message as never)}`, 0);
+  }
+  // Of equally rare items, the later ones stay.
+  const rarestFirst = [...news].toReversed().toSorted(([, a], [, b]) => a - b);
+  const kept = new Map(rarestFirst.slice(0, MAX_NEWS));
+  return [...news.keys()]
+    .map((text) => (kept.has(text) ? text : '…'))
+    .filter((text, i, all) => text !== all[i - 1])
+    .join(', ');
+}
+
+function withoutNumbers(text: string): string {
+  return text.replaceAll(/\d+/g, '');
+}
+
+/** Where in its handler a server crashed, from the events before the crash. */
+function describeCrashPoint(before: Events): string {
+  const last = before.findLast(({ kind }) => kind !== 'log');
+  if (last?.kind === 'send') return `right after sending '${typeOf(last.message)}'`;
+  if (last?.kind === 'flush') return 'right after a flush';
+  const firstHalf = before.findLast(
+    ({ kind, cause }) => cause === last?.cause && (kind === 'flush' || kind === 'send'),
+  );
+  if (firstHalf?.kind === 'send') return `after sending '${typeOf(firstHalf.message)}' and a write`;
+  return firstHalf ? 'after a flush and another write in one handler' : 'right after a write';
+}
+
+/** So many items fit into two lines. */
+const MAX_NEWS = 4;
