@@ -241,11 +241,13 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
 function withOpenQuestions(
   person: Graded,
   earlier: Results | undefined,
-  { gradebook }: GradeOptions,
+  { gradebook, roster, csv }: GradeOptions,
 ): Graded {
   const text = "These results are incomplete, and don't say for whom. Grade the hand-ins again.";
   const { questions = earlier?.isIncomplete ? [{ text }] : [] } = person;
-  const all = [...questions, ...(gradebook ? uploadQuestions(person) : [])];
+  // With a class list, the table is the upload for any other platform.
+  const isUpload = gradebook || (roster && csv);
+  const all = [...questions, ...(isUpload ? uploadQuestions(person) : [])];
   return { ...person, questions: openQuestions({ ...person, questions: all }) };
 }
 
