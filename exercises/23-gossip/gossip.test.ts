@@ -18,7 +18,7 @@ import {
 } from './checks/budgets.ts';
 import { type Event, sizesOf } from './checks/events.ts';
 import { chartOf, formatter } from './checks/formatter.ts';
-import { death, eventsWith, losses, partition, restarts } from './checks/generators.ts';
+import { death, eventsWith, losses, orLull, partition, restarts } from './checks/generators.ts';
 import { allKnowAll, NO_CREATION, noCreation } from './checks/invariants.ts';
 import { Load } from './checks/load.ts';
 import { checkOneAmongTwenty, OPENINGS } from './checks/openings.ts';
@@ -72,7 +72,7 @@ liveness(
   'restart',
   'A server that restarts catches up, and its new numbers spread.',
   { points: 15, marking, runs: 300 },
-  spreadsDespite(OPENINGS.restart, restarts, losses, anyPartition, death),
+  spreadsDespite(OPENINGS.restart, orLull(restarts), losses, anyPartition, death),
 );
 
 // ── Twenty servers, and a hundred numbers a second ───────────────────────────────────────────────

@@ -108,6 +108,23 @@ export default mistakes({
     lesson:
       'Under load, a fault leaves a server far behind. To limit a message, send the oldest part of what it lacks.',
   },
+  'offers only the logs that grew in the last minute': {
+    edit: [
+      [
+        "private ownLog = '';",
+        "private ownLog = '';\n  private grewAt = new Map<string, number>();",
+      ],
+      [LEARNS, `${LEARNS}\n    this.grewAt.set(name, this.now());`],
+      [
+        'if (index < log.length)',
+        'if (index < log.length && this.now() < this.grewAt.get(name)! + 60_000)',
+      ],
+    ],
+    breaks: 'restart',
+    keeps: ['loss', 'partition', 'death'],
+    lesson:
+      'A server can lack a number of any age. A rumour may die out, but anti-entropy has to cover all the data.',
+  },
   'also sends each number to all at once': {
     edit: [TELLS, SENDS_TO_ALL],
     breaks: 'twenty-servers',

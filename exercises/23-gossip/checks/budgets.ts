@@ -2,7 +2,7 @@
 // messages, latency and bytes. A failure shows a chart.
 // A flood is a server that sends far too much, and an invented number is one that no client told (`noCreation`). `most` is
 // a budget for each number told, and `context` is added to a failure's sentence.
-import { count, failsWithChart, quantile } from '#harness';
+import { count, failsWithChart, type ProcessId, quantile, show } from '#harness';
 import { chartOf } from './formatter.ts';
 import { noCreation, whoLacks } from './invariants.ts';
 import { type Load, SERVERS } from './load.ts';
@@ -50,8 +50,21 @@ export function checkBytes(load: Load, what: 'bytes' | 'written', most: number):
   ].map((each = 0) => count(Math.ceil(each)));
   const does = what === 'bytes' ? `sends ${bytes} bytes` : `writes ${bytes} bytes to its disk`;
   const sentence = `After ${load.seconds} s, ${load.ids[busiest]} ${does} for each number, and the budget is ${count(most)}. In the first second, it was ${atFirst}. The median server is at ${median}.`;
-  failsWithChart('stuck', sentence, chartOf(load, what));
+  const types = what === 'bytes' ? describeTypes(load, load.ids[busiest]!) : '';
+  failsWithChart('stuck', sentence + types, chartOf(load, what));
 }
+
+/** A further sentence on the message types that cost a server most, if its messages have a `type`. */
+function describeTypes(load: Load, id: ProcessId): string {
+  const shares = load
+    .sharesByType(id)
+    .slice(0, MAX_TYPES)
+    .map(([type, share]) => `${show(type)} ${Math.round(share * 100)}%`);
+  return shares.length === 0 ? '' : ` Bytes of ${id} by message type: ${shares.join(', ')}.`;
+}
+
+/** So many message types fit in a line. */
+const MAX_TYPES = 3;
 
 /** A design that's too slow or too costly isn't unsafe, so it counts as stuck. */
 function fail(load: Load, sentence: string): never {

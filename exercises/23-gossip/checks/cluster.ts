@@ -65,6 +65,8 @@ export class Cluster {
     const processes = Object.fromEntries(this.ids.map((id) => [id, maker]));
     // The meter stops a flood, however long the run is.
     this.world = simulate({ ...options, processes, latencyMs: LATENCY_MS, maxEvents: Infinity });
+    // Freezing each write would slow down a design that rewrites its whole disk for each number.
+    for (const id of this.ids) this.world.machine(id).contents.freezes = false;
     this.meter = new Meter(this.ids, this.world);
     this.#countCosts = costsOf(this.world.trace, this.meter, isDrawn ? Infinity : KEPT_BYTES);
     this.world.boot();

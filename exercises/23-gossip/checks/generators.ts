@@ -7,6 +7,10 @@ import { describe, type Event, type Restart, SIZES } from './events.ts';
 /** Single numbers are short, and no two sets of them have the same sum or XOR, so a simple checksum will do. */
 const NUMBERS = [41, 7, 300, 18, 650, 90, 1_234];
 const AUDITED_NUMBERS = [2_500, 5_000, 10_000, 20_000];
+/** A number gets this old during a lull. That outlasts a design's window of one or two minutes. */
+const LULL_MS = 128_000;
+/** Lulls are rare, because gossip goes on during one, which costs as much as many other runs. */
+const RUNS_PER_LULL = 30;
 
 /** What the events of one run share. */
 class Scene {
@@ -179,6 +183,25 @@ export const restarts: Source = (scene) =>
     scene.restarts.push(restart);
     return restart;
   });
+
+/** A server needs a number that has grown old: it has been cut off ever since, or it restarts after a quiet time. */
+const lull: Source = (scene) => {
+  const [process, ...others] = scene.servers();
+  const atMs = scene.place(scene.nearbyMs());
+  return [
+    { kind: 'tell', process: others[0], atMs, n: scene.unusedNumbers.shift()! },
+    scene.draw.pick<Event>([
+      { kind: 'partition', groups: [[process], others.toSorted()], atMs, forMs: LULL_MS },
+      { kind: 'restart', process, atMs: atMs + LULL_MS, downMs: 0 },
+    ]),
+  ];
+};
+
+/** The usual events in most runs, and a lull in a few. Only a level with hundreds of runs can count on one. */
+export const orLull =
+  (usual: Source): Source =>
+  (scene) =>
+    scene.draw.chance(RUNS_PER_LULL) ? lull(scene) : usual(scene);
 
 /**
  * Generates runs in which clients tell numbers. Each has the faults of `always`. It may have those of `sometimes`, load,

@@ -64,6 +64,11 @@ export class Load extends Cluster {
     return this.meter.used(what, from, until).map((used) => used / Math.max(1, numbers));
   }
 
+  /** Each message type's share of the bytes that a server has sent in the last ten seconds. */
+  sharesByType(id: ProcessId): readonly [string, number][] {
+    return this.meter.sharesByType(id, Math.max(0, this.seconds - WINDOW_SECONDS), this.seconds);
+  }
+
   /** What all servers together have used for one number, in the last ten seconds. */
   total(what: keyof Usage): number {
     return this.perNumber(what).reduce((a, b) => a + b);

@@ -12,12 +12,17 @@ export interface Usage {
   toItself: number;
 }
 
+interface SecondOfUsage extends Usage {
+  /** The part of `bytes` that's in messages of each `type`. */
+  readonly bytesByType: Map<string, number>;
+}
+
 /** A server floods if it has more messages than this in one second, or more timeouts. The budgets leave it 75 messages. */
 const MAX_PER_SECOND = 500;
 /** What a server may send in one second, times the size of the cluster. This stops messages that grow without end. */
 const MAX_BYTES_PER_SECOND = 25_000;
 
-/** Counts what each server uses in each second. It never sees the contents of a message. */
+/** Counts what each server uses in each second. Of a message, it only sees the size and the `type`. */
 export class Meter {
   /** A sentence about the first server that floods, or never comes to rest. */
   flood: string | undefined;
@@ -25,7 +30,7 @@ export class Meter {
   totalBytes = 0;
   readonly #ids: readonly ProcessId[];
   readonly #clock: { readonly nowMs: number };
-  readonly #seconds: Map<ProcessId, Usage>[] = [];
+  readonly #seconds: Map<ProcessId, SecondOfUsage>[] = [];
   readonly #sentTo: Map<ProcessId, Map<ProcessId, number>>;
 
   constructor(ids: readonly ProcessId[], clock: { readonly nowMs: number }) {
@@ -34,13 +39,13 @@ export class Meter {
     this.#sentTo = new Map(ids.map((id) => [id, new Map()]));
   }
 
-  sends(from: ProcessId, to: ProcessId, bytes: number): void {
+  sends(from: ProcessId, to: ProcessId, bytes: number, type?: string): void {
     const usage = this.#currentUsage(from);
     this.totalBytes += bytes;
-    const sentTo = this.#sentTo.get(from)!;
-    sentTo.set(to, (sentTo.get(to) ?? 0) + 1);
+    addTo(this.#sentTo.get(from)!, to, 1);
     usage[from === to ? 'toItself' : 'messages']++;
     if (from !== to) usage.bytes += bytes;
+    if (from !== to && type !== undefined) addTo(usage.bytesByType, type, bytes);
     const maxBytes = MAX_BYTES_PER_SECOND * this.#ids.length;
     if (usage.messages + usage.toItself > MAX_PER_SECOND) {
       const own = usage.toItself > 0 ? ` ${usage.toItself} of them go to itself.` : '';
@@ -70,15 +75,36 @@ export class Meter {
     return this.#ids.map((id) => seconds.reduce((sum, all) => sum + (all.get(id)?.[what] ?? 0), 0));
   }
 
+  /** The types of a server's messages in a span of seconds, each with its share of the bytes. The largest comes first. */
+  sharesByType(id: ProcessId, from: number, until: number): readonly [string, number][] {
+    const total = this.used('bytes', from, until)[this.#ids.indexOf(id)]!;
+    const shares = new Map<string, number>();
+    for (const usage of this.#seconds.slice(from, until).flatMap((all) => all.get(id) ?? []))
+      for (const [type, bytes] of usage.bytesByType) addTo(shares, type, bytes / total);
+    return [...shares].toSorted(([, a], [, b]) => b - a);
+  }
+
   /** The number of messages between two servers, in both directions. */
   between(a: ProcessId, b: ProcessId): number {
     return (this.#sentTo.get(a)!.get(b) ?? 0) + (this.#sentTo.get(b)!.get(a) ?? 0);
   }
 
-  #currentUsage(id: ProcessId): Usage {
+  #currentUsage(id: ProcessId): SecondOfUsage {
     const all = (this.#seconds[Math.floor(this.#clock.nowMs / 1_000)] ??= new Map());
     if (!all.has(id))
-      all.set(id, { messages: 0, bytes: 0, written: 0, flushes: 0, timeouts: 0, toItself: 0 });
+      all.set(id, {
+        messages: 0,
+        bytes: 0,
+        written: 0,
+        flushes: 0,
+        timeouts: 0,
+        toItself: 0,
+        bytesByType: new Map(),
+      });
     return all.get(id)!;
   }
+}
+
+function addTo(sums: Map<string, number>, key: string, amount: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + amount);
 }

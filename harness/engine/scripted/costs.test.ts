@@ -20,7 +20,7 @@ class Spender extends Process {
 test('each cost is told once, with its size', () => {
   const world = simulate({ processes: { anna: Spender, ben: Spender } }).boot();
   const heard: string[] = [];
-  const hear = (...words: unknown[]) => heard.push(words.join(' '));
+  const hear = (...words: unknown[]) => heard.push(words.join(' ').trimEnd());
   const catchUp = costsOf(world.trace, {
     sends: hear,
     writes: hear,

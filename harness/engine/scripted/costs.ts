@@ -1,8 +1,8 @@
 import { CODES, type ProcessId, type Trace } from '../simulator/trace.ts';
 
-/** Hears what processes use up, and nothing about the contents of their messages and disks. */
+/** Hears what processes use up, and nothing about the contents of their messages and disks but a message's `type`. */
 export interface CostListener {
-  sends(from: ProcessId, to: ProcessId, bytes: number): void;
+  sends(from: ProcessId, to: ProcessId, bytes: number, type?: string): void;
   writes(id: ProcessId, bytes: number): void;
   flushes(id: ProcessId): void;
   timesOut(id: ProcessId, timer: string): void;
@@ -30,7 +30,7 @@ export function costsOf(trace: Trace, listener: CostListener, keptBytes = Infini
       const id = trace.processes[trace.whereAt(index)]!;
       const data = trace.dataAt(index);
       if (code === CODES.send)
-        listener.sends(id, trace.processes[trace.numberAt(index)]!, weigh(data));
+        listener.sends(id, trace.processes[trace.numberAt(index)]!, weigh(data), typeOf(data));
       else if (code === CODES.timeout) listener.timesOut(id, data as string);
       else if (code === CODES.write) listener.writes(id, weigh((data as { value: unknown }).value));
       else if (code === CODES.append) listener.writes(id, (data as { text: string }).text.length);
@@ -40,6 +40,11 @@ export function costsOf(trace: Trace, listener: CostListener, keptBytes = Infini
       if (code === CODES.deliver || code === CODES.lose) trace.dropPayload(trace.causeAt(index));
     }
   };
+}
+
+function typeOf(message: unknown): string | undefined {
+  const { type } = Object(message);
+  return typeof type === 'string' ? type : undefined;
 }
 
 /**
