@@ -86,7 +86,8 @@ describe('npm run trace', () => {
   });
 
   test.each([
-    ['22', 'replicates', 'leaves the design to you', 1],
+    ['22', 'replicates', 'Next: npm run trace 22 replicates', 1],
+    ['22', '', 'npm run trace 22 minority-lost', 0],
     ['19', 'none', 'has no short run to watch', 1],
     ['05', 'one-proposer', 'events of one-proposer, our solution at work', 0],
     ['05 promise', '', 'only takes an exercise', 2],

@@ -7,6 +7,7 @@ function redirectConsole(): void {
     const original = console[name].bind(console);
     console[name] = (...args: unknown[]) => {
       if (running.handler !== '') {
+        if (running.host) linesInHandlers++;
         running.host?.log(args.map((arg) => (typeof arg === 'string' ? arg : show(arg))).join(' '));
         return;
       }
@@ -16,6 +17,9 @@ function redirectConsole(): void {
     };
   }
 }
+
+/** The number of lines that handlers have printed so far, in all runs. */
+export let linesInHandlers = 0;
 
 /** Sets the function that's called for each line outside handlers. */
 export function onPrint(newListener: typeof listener): void {

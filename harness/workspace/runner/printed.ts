@@ -6,7 +6,11 @@ import {
   type JudgeOptions,
   type Outcome,
 } from '../../engine/guarantee/judge.ts';
-import { onPrint, printedInCase } from '../../engine/simulator/redirect-console.ts';
+import {
+  linesInHandlers,
+  onPrint,
+  printedInCase,
+} from '../../engine/simulator/redirect-console.ts';
 import { STEPS } from '../../engine/simulator/trace.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 
@@ -32,27 +36,35 @@ export function judgeWithOutput(guarantee: Guarantee, options: JudgeOptions): Wo
     // An example ends with its failure, but a search goes on to other runs.
     if (hasPrinted && guarantee.check.kind !== 'once') run.play();
     outside = [...printedInCase];
-    inHandlers = logsOfLastStep(run);
+    inHandlers = lastLogs(run);
     options.onFailure?.(run);
   };
+  const linesBefore = linesInHandlers;
   const outcome = judge(guarantee, { ...options, onFailure });
   onPrint(undefined);
-  const notInDiagram = inHandlers.filter((line) => !outcome.story.includes(line));
-  const printed = [...notInDiagram, ...outside]
+  // The diagram may have some of these lines, too. Without those, it would seem that they were never printed.
+  const printed = [...inHandlers, ...outside]
     .slice(-MAX_LINES)
     .map((line) => shorten(line, MAX_LENGTH));
-  return { ...outcome, ...(printed.length > 0 && { printed }), ...(ranAway ? { ranAway } : {}) };
+  const hasUnseenLogs = outcome.verdict === 'holds' && linesInHandlers > linesBefore;
+  return {
+    ...outcome,
+    ...(hasUnseenLogs && { hasUnseenLogs }),
+    ...(printed.length > 0 && { printed }),
+    ...(ranAway ? { ranAway } : {}),
+  };
 }
 
-function logsOfLastStep({ trace, marks }: FailingRun): readonly string[] {
-  const stepOf = (at: number) =>
-    trace?.events.findLast(({ kind, index }) => index <= at && STEPS.has(kind));
-  const from = stepOf(marks.at(-1) ?? Infinity)?.index ?? 0;
-  const to =
-    trace?.events.find(({ kind, index }) => index > from && STEPS.has(kind))?.index ?? Infinity;
-  return (trace?.all('log') ?? [])
-    .filter(({ index }) => from < index && index < to)
-    .map(({ text }) => text);
+/** The last lines that handlers printed until the end of the failing step, each with its process. */
+function lastLogs({ trace, marks }: FailingRun): readonly string[] {
+  if (trace === undefined) return [];
+  const lastMark = marks.length > 0 ? Math.max(...marks) : Infinity;
+  const nextStep = trace.events.find(({ kind, index }) => index > lastMark && STEPS.has(kind));
+  return trace
+    .all('log')
+    .filter(({ index }) => index < (nextStep?.index ?? Infinity))
+    .slice(-MAX_LINES)
+    .map(({ process, text }) => `${process}: ${text}`);
 }
 
 const ONE_LINE = { depth: 6, compact: true, breakLength: Infinity };
