@@ -15,6 +15,11 @@ export interface FuzzOptions {
    * `storms`, if three of `processes` have one class, and messages may be lost or delayed.
    */
   readonly quorumStorms?: number;
+  /**
+   * At last, small workloads are played again with each of their messages lost, and with each possible crash: at most so
+   * many runs. Default: as many as `runs`, up to 250. It's 0 with `runs: 1`, or if you set a kind of storm to 0.
+   */
+  readonly singleFaults?: number;
   /** Another seed gives other runs. Default: always the same one. */
   readonly seed?: number;
   /** The virtual time of a plain run, and of the calm after a storm. Default: 6,000. */

@@ -1,4 +1,4 @@
-// The search of the library's `fuzz`, as the check of a guarantee.
+// The random search of the library's `fuzz`, as the check of a guarantee.
 import { type Check, type GivenCheck, inSequence } from './given.ts';
 import { randomRuns, type RunOptions } from './random-runs.ts';
 import { StormRuns } from './storm-runs.ts';
@@ -13,8 +13,19 @@ import {
   type System,
 } from './system.ts';
 
-/** How many runs of each kind a search plays, in this order. The library's `FuzzOptions` explains them. */
-type RunCounts = Readonly<Record<'runs' | 'storms' | 'aimedStorms' | 'quorumStorms', number>>;
+/** How many runs of each kind a search plays. The library's `FuzzOptions` explains them. */
+type RunCounts = Readonly<Record<'runs' | (typeof STORM_KINDS)[number]['option'], number>>;
+
+/** The kinds of storms, in the order in which they follow the plain runs. `prepare` makes a generator draw that kind. */
+export const STORM_KINDS = [
+  { option: 'storms', noun: 'storm', prepare: () => {} },
+  { option: 'aimedStorms', noun: 'aimed storm', prepare: (storms: StormRuns) => storms.aim() },
+  {
+    option: 'quorumStorms',
+    noun: 'quorum storm',
+    prepare: (storms: StormRuns) => storms.strikeQuorums(),
+  },
+] as const;
 
 /** Fills in the defaults. @throws RuleBroken if a kind of run doesn't fit the system */
 export function runCountsFor(system: AnySystem, asked: Partial<RunCounts>): RunCounts {
@@ -38,7 +49,7 @@ export function runCountsFor(system: AnySystem, asked: Partial<RunCounts>): RunC
 
 /**
  * A property-based test of a system, for `safety` and `liveness`. It takes the same system as the library's `fuzz`, and
- * the same numbers of runs. The guarantee has the seed, and handlers can't be async.
+ * the same numbers of runs and storms. The guarantee has the seed, and handlers can't be async.
  *
  * @throws RuleBroken if the system is no test
  */
@@ -60,15 +71,11 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       runs,
       unseen,
     });
-    const newStorms = () => new StormRuns(system, options, () => system.eventually !== undefined);
-    const [aimed, atQuorums] = [newStorms(), newStorms()];
-    aimed.aim();
-    atQuorums.strikeQuorums();
-    return [
-      partOf(counts.runs),
-      partOf(counts.storms, newStorms()),
-      partOf(counts.aimedStorms, aimed),
-      partOf(counts.quorumStorms, atQuorums),
-    ];
+    const stormParts = STORM_KINDS.map(({ option, prepare }) => {
+      const storms = new StormRuns(system, options, () => system.eventually !== undefined);
+      prepare(storms);
+      return partOf(counts[option], storms);
+    });
+    return [partOf(counts.runs), ...stormParts];
   });
 }

@@ -238,9 +238,23 @@ function titleOf({ head, end }: Part): { type: string; statusText?: string } {
  * failure many times, and shrinking renumbers the requests.
  */
 function breaksWithinBody(request: string): boolean {
-  const draw = (name: string, max: number) =>
-    new RandomStream(settings.seed ?? 0, name).integer(0, max);
-  return [false, false, true][draw('broken bodies', 3)] ?? draw(request, 1) === 1;
+  const seed = settings.seed ?? 0;
+  const arrives = lostBodiesWith(seed);
+  return arrives ? arrives === 'half' : new RandomStream(seed, request).integer(0, 1) === 1;
+}
+
+/** How much of each lost response arrives in a run with this seed. It's undefined if that varies. */
+function lostBodiesWith(seed: number): 'none' | 'half' | undefined {
+  return (['none', 'none', 'half'] as const)[new RandomStream(seed, 'broken bodies').integer(0, 3)];
+}
+
+/** Derives a run's seed, with which so much of each lost response arrives. */
+export function seedForLostBodies(arrives: 'none' | 'half', searchSeed: number): number {
+  const seeds = new RandomStream(searchSeed, 'run seeds');
+  for (;;) {
+    const seed = seeds.integer(0, 2 ** 30);
+    if (lostBodiesWith(seed) === arrives) return seed;
+  }
 }
 
 /** The defaults of undici, which is Node's `fetch`. */
