@@ -1,9 +1,15 @@
 import { createHash } from 'node:crypto';
 import { DEFAULT_SEED } from '../engine/guarantee/guarantee.ts';
 import type { Outcome } from '../engine/guarantee/judge.ts';
+import { whySearchAgain } from '../engine/guarantee/stored-run.ts';
 import type { Exercise } from '../workspace/exercises/catalog.ts';
 import { isProject } from '../workspace/exercises/curriculum.ts';
-import { type Failure, lastFailureOf, versionOf } from '../workspace/progress/last-failure.ts';
+import {
+  type Failure,
+  keepUnplayable,
+  lastFailureOf,
+  versionOf,
+} from '../workspace/progress/last-failure.ts';
 import { focusOf, isRed } from '../workspace/runner/focus.ts';
 import { type ExerciseResult, run, type RunOptions } from '../workspace/runner/run.ts';
 
@@ -21,6 +27,16 @@ export function idleSoakOf(exercise: Exercise): Soak {
   // A project's round takes several times as long.
   return { seed: DEFAULT_SEED, rounds: isProject(exercise) ? 3 : 10 };
 }
+
+/** What `npm run soak` tries. Unless somebody asks for a number of runs, a project's levels keep their proportions. */
+export function longSoakOf(exercise: Exercise, seed: number, runs?: number): Soak {
+  if (runs === undefined)
+    return { seed, rounds: ROUNDS, runs: isProject(exercise) ? undefined : RUNS_PER_ROUND };
+  return { seed, rounds: Math.ceil(runs / RUNS_PER_ROUND), runs: Math.min(runs, RUNS_PER_ROUND) };
+}
+
+const ROUNDS = 20;
+const RUNS_PER_ROUND = 1_000;
 
 type Options = Pick<RunOptions, 'from' | 'signal' | 'isInBackground' | 'trace'>;
 
@@ -46,15 +62,17 @@ export async function soakedWhileIdle(
   return undefined;
 }
 
-/** A green result with the counterexample that another seed found earlier. Undefined unless that still fails. */
+/** A green result with the counterexample that another seed or release found earlier. Undefined unless that still fails. */
 export async function rechecked(
   green: ExerciseResult,
   options: Options,
   failure: Failure | undefined = lastFailureOf(green.exercise, options.from),
+  onUnplayable?: (sentence: string) => void,
 ): Promise<ExerciseResult | undefined> {
   if (green.verdict !== 'holds' || failure === undefined) return undefined;
   const { guarantee: only, seed, runs, failing: replay, tests } = failure;
-  if (seed === DEFAULT_SEED || tests !== versionOf(green.exercise)) return undefined;
+  // The green result already covers the model checker's runs, and a search with the usual seed.
+  if (replay ? replay.route : seed === DEFAULT_SEED) return undefined;
   const [again] = await run([green.exercise], {
     ...options,
     only,
@@ -63,7 +81,11 @@ export async function rechecked(
     replay,
     onlySeeded: true,
   });
-  return withCounterexample(green, again?.guarantees ?? []);
+  const outcome = again?.guarantees[0];
+  if (outcome === undefined) return undefined;
+  if (outcome.unplayable) onUnplayable?.(`${outcome.unplayable} ${keepUnplayable(failure)}`);
+  if (replay && whySearchAgain(outcome, tests !== versionOf(green.exercise))) return undefined;
+  return withCounterexample(green, [outcome]);
 }
 
 /** The points stay, because a mark mustn't depend on how long somebody waits. `not decided` is no counterexample. */

@@ -4,19 +4,24 @@ import { askedExercise } from '../../workspace/progress/asked-exercise.ts';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
-import { rememberFailure } from '../../workspace/progress/last-failure.ts';
+import { failureIn, rememberFailure } from '../../workspace/progress/last-failure.ts';
 import { exercise, from, runs, seed } from '../options.ts';
-import { focusOf } from '../../workspace/runner/focus.ts';
+import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
+import { shareCommand } from '../screen/screen.ts';
 import { wholeExplanation } from '../screen/whole-explanation.ts';
-import { idleSoakOf, type Soak, soakRounds } from '../soaking.ts';
+import { idleSoakOf, longSoakOf, soakRounds } from '../soaking.ts';
 import { pasted, workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { plural } from '../../engine/text/plural.ts';
 
 export const command = new Command()
   .description('Tries fresh random schedules until one breaks a guarantee, or enough were tried.')
   .addArgument(exercise())
-  .addOption(runs('how many schedules for each guarantee').default(20_000, '20,000'))
+  .addOption(
+    runs(
+      'how many schedules for each guarantee (default: 20,000, or 20 times the usual in a project)',
+    ),
+  )
   .addOption(seed())
   .addOption(
     new Option('--idle', 'tries exactly what a green npm start tries while it waits').conflicts([
@@ -32,7 +37,7 @@ export const command = new Command()
 interface SoakOptions {
   readonly from?: string;
   readonly idle?: boolean;
-  readonly runs: number;
+  readonly runs?: number;
   readonly seed?: number;
 }
 
@@ -41,7 +46,9 @@ async function soak(query: string | undefined, options: SoakOptions): Promise<bo
   const exercise = askedExercise(query);
   const from =
     options.from === undefined ? undefined : attemptsFolder(options.from, workingDirectory());
-  const plan = options.idle ? idleSoakOf(exercise) : planOf(options);
+  const plan = options.idle
+    ? idleSoakOf(exercise)
+    : longSoakOf(exercise, options.seed ?? randomInt(2 ** 31), options.runs);
   const { seed, rounds, runs } = plan;
   process.stdout.write(
     `\n ${exercise.id}: ${plural(rounds, 'round')} of ${runs ?? 'the usual number of'} schedules, from seed ${seed}\n\n`,
@@ -55,6 +62,7 @@ async function soak(query: string | undefined, options: SoakOptions): Promise<bo
     const again = (id: string) =>
       `${theirs}--only ${id} --seed ${own}${runs ? ` --runs ${runs}` : ''}`;
     process.stdout.write(await broken(result, from, again));
+    if (isRed(result)) process.stdout.write(`${shareCommand(failureIn(result, { runs }))}\n`);
     return false;
   }
   process.stdout.write(`\n ${HELD}\n`);
@@ -79,9 +87,4 @@ async function broken(
   return `\n${await wholeExplanation(exercise, focus, from)}\n\n Again: ${again}\n`;
 }
 
-function planOf({ runs, seed = randomInt(2 ** 31) }: SoakOptions): Soak {
-  return { seed, rounds: Math.ceil(runs / RUNS_PER_ROUND), runs: Math.min(runs, RUNS_PER_ROUND) };
-}
-
-const RUNS_PER_ROUND = 1_000;
 const HELD = "Nothing broke, though we can't try everything.\n Next: npm start";

@@ -112,7 +112,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const { rounds } = idleSoakOf(exercise);
       view.say(LOOKING(rounds), 'soak');
       const options = { signal, isInBackground: true };
-      const known = await rechecked(green, options, soaked);
+      const known = await rechecked(green, options, soaked, (why) => view.say(why, 'once'));
       const result = known ?? (await soakedWhileIdle(green, options));
       if (signal.aborted) return;
       if (result === undefined) return view.say(NOTHING_FOUND(rounds), 'soak');
@@ -217,5 +217,5 @@ const LOOKING = (rounds: number) =>
   `Trying ${rounds} more seeds meanwhile. Your points won't change.`;
 const NOTHING_FOUND = (rounds: number) => `${rounds} more seeds found no counterexample.`;
 const FOUND = 'Another seed found this counterexample. Your points and progress stay.';
-const STILL_FAILS = 'This run of another seed still fails. Your points and progress stay.';
+const STILL_FAILS = 'This earlier run still fails. Your points and progress stay.';
 const NO_TOKEN = "There's no failure to share.";

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { gitKnows } from '../../base/git.js';
 import { RELEASES } from '../../compat/releases.ts';
+import { failureFrom } from '../../workspace/progress/last-failure.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -31,6 +32,9 @@ describe.each(RELEASES)('release $commit', ({ commit, version }) => {
     // With an address for its link, it builds no page.
     const { said, exitCode } = checkout.told('replay', ...args, '--page', 'file:///kata.html');
     expect(said).toMatch(/✗ true-outcome .* votes as a majority/);
+    const { failing } =
+      what === 'token' ? failureFrom(args[1]!) : JSON.parse(storedBy(commit, 'lastFailure'));
+    expect(said.includes('stored without its run')).toBe(failing === undefined);
     expect(exitCode).toBe(1);
   });
 });

@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { decodeLink } from '../../apps/playground/link.ts';
+import { failureFrom } from '../../workspace/progress/last-failure.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
 const checkout = copyCheckout();
@@ -58,9 +59,10 @@ describe('npm run replay', () => {
     expect(checkout.told('replay').stdout).toContain('at 50 ms athens writes to argos');
   });
 
-  test('tells the same story from a short token', () => {
+  test('tells the same story from a short token, which has the run in it', () => {
     rmSync(memory);
-    expect(token.length).toBeLessThan(200);
+    expect(token.length).toBeLessThan(400);
+    expect(failureFrom(token).failing?.values).toEqual(JSON.parse(remembered).failing.values);
     expect(storyIn(checkout.told('replay', '--token', token).stdout)).toBe(storyIn(failed));
   });
 
@@ -113,6 +115,19 @@ describe('npm run replay', () => {
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'an older' }));
     const { said } = checkout.told('replay');
     expect(said).toMatch(/^ The tests have changed .* ✓ clock-condition holds now\./);
+  });
+
+  test('names an impossible step, searches again, and keeps the run', () => {
+    const stored = JSON.parse(remembered);
+    stored.failing.values[0].unshift({ kind: 'flood', process: 'athens' });
+    writeFileSync(memory, JSON.stringify(stored));
+    writeFileSync(stub, wrong);
+    const { said, stdout } = checkout.told('replay', '--page', 'file:///kata.html');
+    expect(said).toContain("fault 1 is impossible now. There's no fault 'flood'");
+    expect(storyIn(stdout)).toBe(storyIn(failed));
+    const [copy = ''] = /\.kata\/unplayable-\w+\.json/.exec(said) ?? [];
+    for (const file of [copy, '.kata/last-failure.json'])
+      expect(JSON.parse(checkout.read(file))).toEqual(stored);
   });
 
   test.each([

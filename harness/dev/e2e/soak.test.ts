@@ -2,6 +2,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { command } from './command.ts';
+import { longSoakOf, rechecked } from '../../cli/soaking.ts';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { failureIn } from '../../workspace/progress/last-failure.ts';
+import { run } from '../../workspace/runner/run.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -28,12 +32,18 @@ describe('npm run soak', () => {
     expect([new Set(seedsOf(stdout)).size, exitCode]).toEqual([10, 0]);
   });
 
+  test("keeps the proportions of a project's levels, unless it gets a number of runs", () => {
+    expect(longSoakOf(findExercise('22'), 1)).toEqual({ seed: 1, rounds: 20, runs: undefined });
+    expect(longSoakOf(findExercise('22'), 1, 50)).toEqual({ seed: 1, rounds: 1, runs: 50 });
+    expect(longSoakOf(findExercise('05'), 1)).toEqual({ seed: 1, rounds: 20, runs: 1_000 });
+  });
+
   test('draws fresh seeds by default', () => {
     const args = ['soak', '01', '--from', 'solutions', '--runs', '1'];
     expect(seedsOf(command(args).stdout)).not.toEqual(seedsOf(command(args).stdout));
   });
 
-  test('stops at the first failure, and prints the command that shows it again', () => {
+  test('stops at the first failure, and prints the command that shows it again', async () => {
     const solution = readFileSync(join(ROOT, 'solutions', clock, 'lamport-clock.ts'), 'utf8');
     mkdirSync(join(folder, clock));
     writeFileSync(
@@ -49,8 +59,18 @@ describe('npm run soak', () => {
       ) ?? [];
     const only = ['--only', 'letters-move-clocks', '--seed', seed, '--runs', runs];
     const again = command(['test', '01', '--from', folder, ...only]);
+    expect(stdout).toMatch(/ Share: npm run replay -- --token \S+\n$/);
     expect(story).not.toBe('');
     expect(again.stdout).toContain(story);
+
+    // A green `npm start` plays a stored run, too, even one of other tests and of the usual seed.
+    const exercise = findExercise('01');
+    const red = (await run([exercise], { from: folder, only: 'clock-condition' }))[0]!;
+    const stored = { ...failureIn(red, {})!, tests: 'older' };
+    const found = await rechecked({ ...red, verdict: 'holds' }, { from: folder }, stored);
+    expect(found?.guarantees).toMatchObject([
+      { verdict: 'violated', runs: 1, failing: stored.failing },
+    ]);
   });
 
   test('says that a stub is still to do', () => {

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../simulator/process.ts';
-import { type Draw, Lists } from './lists.ts';
-import { describeFault, type Fault, type FaultKind, within } from './plan.ts';
+import { type Draw, findUnknown, Lists } from './lists.ts';
+import { describeFault, type Fault, type FaultKind, within, FAULT_KINDS, namedIn } from './plan.ts';
 
 export interface FaultPlanOptions {
   /** The processes that faults may hit. */
@@ -34,7 +34,7 @@ export function faultPlans(options: FaultPlanOptions): Lists<Fault> {
       `faultPlans: '${between}' happens between two processes; name two or more`,
     );
   }
-  return new Lists('fault', describeAmong, (draw) => {
+  const generate = (draw: Draw) => {
     const plan = kinds.flatMap((kind) => {
       if (draw.chance(2)) return [];
       const isCrash = kind.startsWith('crash');
@@ -47,7 +47,15 @@ export function faultPlans(options: FaultPlanOptions): Lists<Fault> {
       );
     });
     return withinCrashes(plan, options.crashes ?? MAX_CRASHES);
-  });
+  };
+  const whyImpossible = (fault: Fault, ids: readonly ProcessId[]) =>
+    findUnknown('fault', [fault.kind], FAULT_KINDS) ??
+    findUnknown('process', namedIn(fault), [
+      ...options.processes,
+      ...(options.mayCrash ?? []),
+      ...ids,
+    ]);
+  return new Lists('fault', describeAmong, generate, whyImpossible);
 }
 
 function drawFault(kind: FaultKind, options: FaultPlanOptions, draw: Draw): Fault {

@@ -13,6 +13,18 @@ export interface Draw {
   chance(oneIn: number): boolean;
 }
 
+type WhyImpossible<Item> = (item: Item, ids: readonly ProcessId[]) => string | undefined;
+
+/** The sentence for the first of `names` that isn't among the `known` ones, such as a server in a stored run. */
+export function findUnknown(
+  noun: string,
+  names: readonly (string | undefined)[],
+  known: readonly string[],
+): string | undefined {
+  const unknown = names.find((name) => name !== undefined && !known.includes(name));
+  return unknown && `There's no ${noun} '${unknown}', only ${[...new Set(known)].join(', ')}.`;
+}
+
 /**
  * Generated lists that shrink by *delta debugging* (Zeller and Hildebrandt 2002): first we remove large chunks,
  * then smaller ones, then single items. After that, we move times closer to 0, and try single items once more.
@@ -23,21 +35,29 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
   readonly noun: string;
   readonly #describe: (item: never, ids?: readonly ProcessId[]) => string;
   readonly #generate: (draw: Draw, random: fc.Random) => readonly Item[];
+  readonly #whyImpossible: WhyImpossible<never> | undefined;
 
   constructor(
     noun: string,
     describe: (item: Item, ids?: readonly ProcessId[]) => string,
     generate: (draw: Draw, random: fc.Random) => readonly Item[],
+    whyImpossible?: WhyImpossible<Item>,
   ) {
     super();
     this.noun = noun;
     this.#describe = describe;
     this.#generate = generate;
+    this.#whyImpossible = whyImpossible;
   }
 
   /** Describes an item in a few words, for a story about the processes `ids`. */
   describe(item: Item, ids?: readonly ProcessId[]): string {
     return this.#describe(item as never, ids);
+  }
+
+  /** Why an item of a stored run can't be played, in a sentence. Its run has the processes `ids`. */
+  whyImpossible(item: Item, ids: readonly ProcessId[]): string | undefined {
+    return this.#whyImpossible?.(item as never, ids);
   }
 
   override generate(random: fc.Random): fc.Value<readonly Item[]> {

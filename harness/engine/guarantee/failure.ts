@@ -29,8 +29,8 @@ export interface RunFailure extends Pick<
   readonly isViolation?: boolean;
   /** If a row of a table failed: its words, and then its cells. */
   readonly row?: readonly string[] | undefined;
-  /** Whether the mistake is in the check, and not in the attempt. */
-  readonly isSlip?: boolean;
+  /** The mistake, if it's in the check, and not in the attempt. */
+  readonly slip?: string;
   readonly ranAway?: boolean;
   /** The traces of that run's worlds, if anybody wants them. */
   readonly traces?: readonly Trace[] | undefined;
@@ -100,7 +100,7 @@ export function failureFrom(error: unknown): RunFailure {
   if (cause instanceof SlipError)
     return {
       ...withoutRun('error', `There's a mistake in the tests. ${cause.message}`),
-      isSlip: true,
+      slip: cause.message,
     };
   if (cause instanceof BadSchedule) {
     if (cause.trace) return { how: 'stuck', sentence: cause.message, trace: cause.trace, marks };

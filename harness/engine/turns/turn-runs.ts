@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { drawWith, Lists } from '../faults/lists.ts';
+import { drawWith, findUnknown, Lists } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
 import { scramble } from '../simulator/random.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -21,7 +21,7 @@ export interface TurnOptions extends Temper {
 
 /** A property-based test of a replicated service of any design. Its counterexample is a short list of turns. */
 export function turnRuns(service: Service, options: TurnOptions = {}): Check {
-  const runs = new TurnLists();
+  const runs = new TurnLists(Object.keys(service.servers));
   return {
     kind: 'given',
     lists: [runs],
@@ -49,15 +49,27 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
 /** A safety bug shows in a wrong answer far more often than once in so many stuck runs. */
 const STUCK_RUNS = 30;
 
+const ACTS = Object.keys({
+  read: true,
+  write: true,
+  wake: true,
+  retry: true,
+  late: true,
+  restart: true,
+} satisfies Record<Turn['act'], true>);
+
 /** A new list is empty, because the adversary makes up each turn from the last. Its first run fills it, if it fails. */
 class TurnLists extends Lists<Turn> {
   #fresh: { readonly turns: readonly Turn[]; readonly seed: number } | undefined;
 
-  constructor() {
+  constructor(servers: readonly string[]) {
     super(
       'turn',
       ({ who, act }) => `${who}: ${act}`,
       (draw) => (this.#fresh = { turns: [], seed: draw.integer(0, 2 ** 30) }).turns,
+      ({ act, who, others = [], next = [], from, crash }) =>
+        findUnknown('act', [act], ACTS) ??
+        findUnknown('server', [who, ...others, ...next, from, crash?.server], servers),
     );
   }
 

@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import type { Failing } from '../../engine/guarantee/search.ts';
+import { storable } from '../../engine/guarantee/stored-run.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { checkFiles } from '../exercises/check-files.ts';
 import { UserError } from '../../base/user-error.js';
 import { focusOf } from '../runner/focus.ts';
+import { tried } from '../system/tried.ts';
 import { forget, remember, remembered } from './state-dir.ts';
 import type { ExerciseResult, RunOptions } from '../runner/run.ts';
 
@@ -35,17 +37,15 @@ export function failureIn(
 ): Failure | undefined {
   if (focus === undefined) return undefined;
   const { id: guarantee, seed, failing } = focus;
-  const failure = {
+  return {
     exercise: exercise.id,
     tests: versionOf(exercise),
     guarantee,
     seed,
     runs,
     from,
+    failing: storable(failing),
   };
-  // JSON can't say everything, for example Infinity. Then the run is searched for again.
-  const isPlain = isDeepStrictEqual(failing, JSON.parse(JSON.stringify(failing ?? null)));
-  return isPlain ? { ...failure, failing } : failure;
 }
 
 /** Remembers the first failure, or the one in `focus`. */
@@ -55,8 +55,18 @@ export function rememberFailure(
   focus?: Outcome,
 ): void {
   const failure = results.map((result) => failureIn(result, asked, focus)).find(Boolean);
-  if (failure === undefined) return;
-  remember(FILE, `${JSON.stringify(failure, undefined, 2)}\n`);
+  if (failure !== undefined) store(FILE, failure);
+}
+
+/** Copies a run that can't be played to where the next failure won't replace it. Returns the sentence that says where. */
+export function keepUnplayable(failure: Failure): string {
+  const file = `unplayable-${digestOf(JSON.stringify(failure.failing))}.json`;
+  store(file, failure);
+  return remembered(file) === undefined ? '' : `The run stays in .kata/${file}.`;
+}
+
+function store(file: string, failure: Failure): void {
+  remember(file, `${JSON.stringify(failure, undefined, 2)}\n`);
 }
 
 /** The guarantee whose story was on the screen last, if it was about this exercise. */
@@ -84,19 +94,24 @@ export function lastFailure(): Failure {
   return failure;
 }
 
-/** A failure as text to send to somebody. A long run is left out, and searched for again. */
+/** A failure as text to send to somebody. A run that's too long for a command line is left out. */
 export function tokenOf({ from: _, ...failure }: Failure): string | undefined {
   const { failing: __, ...found } = failure;
   return [failure, found]
-    .map((each) => Buffer.from(JSON.stringify(each)).toString('base64url'))
+    .map((each) => COMPRESSED + deflateRawSync(JSON.stringify(each)).toString('base64url'))
     .find(({ length }) => length < LONGEST_TOKEN);
 }
 
 /** @throws UserError if it's not a token */
 export function failureFrom(token: string): Failure {
-  const failure = parse(Buffer.from(token.trim(), 'base64url').toString('utf8'));
+  const failure = parse(tried(() => jsonIn(token.trim())) ?? '');
   if (failure === undefined) throw new UserError(NO_TOKEN, 'npm run replay');
   return failure;
+}
+
+function jsonIn(token: string): string {
+  if (!token.startsWith(COMPRESSED)) return Buffer.from(token, 'base64url').toString('utf8');
+  return inflateRawSync(Buffer.from(token.slice(COMPRESSED.length), 'base64url')).toString('utf8');
 }
 
 /** A digest of an exercise's tests and checks. Line endings don't count. */
@@ -104,7 +119,11 @@ export function versionOf({ test }: Pick<Exercise, 'test'>): string {
   const source = checkFiles({ test })
     .map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n'))
     .join('');
-  return createHash('sha256').update(source).digest('hex').slice(0, 8);
+  return digestOf(source);
+}
+
+function digestOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }
 
 function parse(text: string): Failure | undefined {
@@ -137,7 +156,10 @@ function isFailing({ values, runSeed, before, route }: Failing): boolean {
 }
 
 const FILE = 'last-failure.json';
-const LONGEST_TOKEN = 200;
+/** In characters. The whole command stays below 4 kB, where a plain terminal cuts a line. */
+const LONGEST_TOKEN = 4_000;
+/** A token's first letter. Those of releases up to 0.5.0 aren't compressed, and begin with `e`. */
+const COMPRESSED = 'z';
 const NONE = "Nothing has failed yet, or .kata can't be written.";
 const CORRUPT = '.kata/last-failure.json is damaged. The next failure replaces it.';
 const NO_TOKEN = "This isn't a token. Copy the whole text after --token.";

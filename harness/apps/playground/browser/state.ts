@@ -2,6 +2,7 @@
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import { achievedIn, type Achievement } from '../../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
+import { storable } from '../../../engine/guarantee/stored-run.ts';
 import type { Route } from '../../../engine/guarantee/walk-through.ts';
 import type { Link } from '../link.ts';
 import { type Exercise, stepsIn } from './exercise.ts';
@@ -215,11 +216,13 @@ export function replyOf(state: State): Reply | undefined {
 export function linkOf(state: State): Link | undefined {
   const play = paneOf(state) === 'play' ? state.play : undefined;
   if (isStub(state) && !play?.hasChoice) return undefined;
+  const shown = play === undefined ? shownOutcome(state) : undefined;
   return {
     tests: state.exercise.version,
     code: isStub(state) ? undefined : state.text,
-    guarantee: (play === undefined ? shownOutcome(state) : exploredOutcome(state))?.id,
+    guarantee: (play === undefined ? shown : exploredOutcome(state))?.id,
     route: play?.route,
+    replay: shown?.failing && { seed: shown.seed, failing: storable(shown.failing) },
   };
 }
 

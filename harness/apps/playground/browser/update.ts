@@ -255,6 +255,7 @@ function judge(state: State): Update {
     skipsTodo: writtenSteps(text, exercise.steps).some(Boolean),
     first: arrived?.guarantee ?? shownOutcome(state)?.id,
     replay: arrived?.replay,
+    chosen: arrived?.route,
     ask: isAsked ? { name: 'majority', with: 4 } : undefined,
   };
   const timeoutMs = exercise.outage ? OUTAGE_TIMEOUT_MS : TIMEOUT_MS;
@@ -309,9 +310,10 @@ function record(state: State, report: ThreadMessage): Update {
     case 'judging':
       return [{ ...state, judging: report.id, trouble: undefined }];
     case 'judged': {
-      const { outcome, shortest, run } = report;
+      const { outcome, shortest, run, note } = report;
       const counterexample = outcome.explored ? run && new Play(run) : state.counterexample;
-      return recordOutcome({ ...state, counterexample }, outcome, shortest);
+      const recorded = recordOutcome({ ...state, counterexample }, outcome, shortest);
+      return note === undefined ? recorded : [...recorded, { kind: 'note', sentence: note }];
     }
     case 'walked':
       return [{ ...idle, play: new Play(report.run) }];

@@ -10,21 +10,16 @@ import { nameOf, place } from '../../../attempt/syntax.ts';
 import { markedIn } from '../../../engine/guarantee/attempted.ts';
 import { failureFrom } from '../../../engine/guarantee/failure.ts';
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
-import {
-  type FailingRun,
-  judge,
-  type JudgeOptions,
-  type Outcome,
-} from '../../../engine/guarantee/judge.ts';
+import { judge, type JudgeOptions, type Outcome } from '../../../engine/guarantee/judge.ts';
 import { reconciled } from '../../../engine/guarantee/reconcile.ts';
 import {
   type Route,
-  routeOf,
   type WalkThrough,
   walkThrough,
 } from '../../../engine/guarantee/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Exercise } from './exercise.ts';
+import { impossibleChoice, type Judged, judged, telling } from './judged.ts';
 import { recordReplay, type Replay } from './replay.ts';
 
 export interface Job {
@@ -37,6 +32,8 @@ export interface Job {
   readonly first: string | undefined;
   /** How to find that one's run again, if it came with a link. */
   readonly replay?: Link['replay'];
+  /** The steps that a link's author chose by hand. */
+  readonly chosen?: Link['route'];
   /** A function of the attempt to call before anything is judged, and its argument. */
   readonly ask: { readonly name: string; readonly with: number } | undefined;
   /** For tests: judges only these guarantees, by their ids, and in this way. */
@@ -58,6 +55,7 @@ export type ThreadMessage = { readonly number: number } & (
       readonly kind: 'judged';
       readonly outcome: Outcome;
       readonly shortest?: Route | undefined;
+      readonly note?: Judged['note'];
       readonly run?: WalkThrough | undefined;
     }
   | { readonly kind: 'walked'; readonly run: WalkThrough }
@@ -133,12 +131,15 @@ async function work(job: Job): Promise<void> {
     const options = again?.[guarantee.id];
     if (again !== undefined && options === undefined) continue;
     thread.postMessage({ number, kind: 'judging', id: guarantee.id });
-    const { outcome, shortest } =
-      options === undefined
-        ? judged(guarantee, guarantee.id === first ? replay : undefined, skipsTodo)
-        : { outcome: judge(guarantee, options) };
+    const {
+      outcome,
+      shortest,
+      note = impossibleChoice(guarantee, guarantee === explored ? job.chosen : undefined),
+    }: Judged = options === undefined
+      ? judged(guarantee, guarantee.id === first ? replay : undefined, skipsTodo)
+      : { outcome: judge(guarantee, options) };
     const run = shortest && walkThrough(guarantee, shortest);
-    thread.postMessage({ number, kind: 'judged', outcome, shortest, run });
+    thread.postMessage({ number, kind: 'judged', outcome, shortest, note, run });
     outcomes.push(outcome);
     await messages();
     if (latest !== job) return thread.postMessage({ number, kind: 'stopped' });
@@ -170,45 +171,6 @@ function answer(exported: Record<string, unknown>, ask: NonNullable<Job['ask']>)
   } catch {
     return undefined;
   }
-}
-
-const telling = { plain: true, width: 72 };
-
-function judged(
-  guarantee: Guarantee,
-  replay: Link['replay'],
-  skipsTodo: boolean | undefined,
-): { outcome: Outcome; shortest?: Route | undefined } {
-  // An exploration records only the run that breaks the guarantee.
-  if (guarantee.check.kind === 'explored') {
-    let failing: FailingRun | undefined;
-    const outcome = judge(guarantee, {
-      telling,
-      skipsTodo,
-      trace: true,
-      onFailure: (run) => (failing = run),
-    });
-    return { outcome, shortest: routeOf(guarantee, failing?.trace) };
-  }
-  const { seed, runs, failing } = replay ?? {};
-  const outcome = judge(guarantee, {
-    telling,
-    seed,
-    runs,
-    skipsTodo,
-    replay: failing,
-    creditsReplay: true,
-  });
-  // Other tests may not understand the link's run, so it only counts if it's still a counterexample.
-  if (replay?.isOfOtherTests && failing && outcome.verdict !== 'violated')
-    return judged(guarantee, { ...replay, failing: undefined }, skipsTodo);
-  // One run that holds earns no points.
-  if (outcome.verdict !== 'violated' && outcome.verdict !== 'error')
-    return replay === undefined ? { outcome } : judged(guarantee, undefined, skipsTodo);
-  if (outcome.chart !== undefined) return { outcome };
-  // Recording all runs would take time, so the shortest failing one runs again.
-  const { picture } = judge(guarantee, { telling, seed, trace: true, replay: outcome.failing });
-  return { outcome: { ...outcome, picture } };
 }
 
 /** Resolves when the messages that have arrived meanwhile are read. */

@@ -1,0 +1,65 @@
+// The way of a run from "Share" on one page to the verdict on a page with other tests.
+import { expect, test } from 'vitest';
+import { faultPlans } from '../../../engine/faults/fault-plans.ts';
+import { given } from '../../../engine/guarantee/given.ts';
+import { collect, safety } from '../../../engine/guarantee/guarantee.ts';
+import { violated } from '../../../engine/guarantee/verdict.ts';
+import { encodeLink } from '../link.ts';
+import type { Exercise } from './exercise.ts';
+import { type FromLink, fromLink } from './incoming.ts';
+import { judged } from './judged.ts';
+import { initialState, linkOf } from './state.ts';
+import { update } from './update.ts';
+
+const exercise = {
+  id: '01-loss',
+  stub: '',
+  steps: [],
+  promises: [{ id: 'no-loss' }],
+  tests: { names: [] },
+  version: 'old',
+} as unknown as Exercise;
+const [guarantee] = await collect(async () => {
+  const check = given(faultPlans({ processes: ['a', 'b'] }), (faults) => {
+    if (faults.some(({ kind }) => kind === 'lose')) violated('A message is lost.');
+  });
+  safety('no-loss', 'No message is lost.', {}, check);
+});
+const searched = judged(guarantee!, undefined).outcome;
+
+async function sharedAndOpened(fault: object) {
+  const state = initialState(exercise, 'my code');
+  const outcome = { ...searched, failing: { values: [[fault]], runSeed: 1, before: [1] } };
+  const link = linkOf({ ...state, outcomes: new Map([[outcome.id, outcome]]) });
+  const came = await fromLink(
+    `#01=${await encodeLink(link!)}`,
+    { ...exercise, version: 'new' },
+    '',
+  );
+  const result = judged(guarantee!, (came as FromLink).link.replay);
+  const [, ...effects] = update(state, {
+    kind: 'reported',
+    word: '',
+    report: { kind: 'judged', number: 1, ...result },
+  });
+  const note = effects.find((effect) => effect.kind === 'note')?.sentence;
+  return { values: result.outcome.failing?.values, note };
+}
+
+test("plays a link's run, which no search would find", async () => {
+  const fault = { kind: 'lose', from: 'a', to: 'b', nth: 4711 };
+  expect(await sharedAndOpened(fault)).toEqual({ values: [[fault]], note: undefined });
+});
+
+test.each([
+  [
+    { kind: 'lose', from: 'a', to: 'c', nth: 1 },
+    "fault 1 is impossible now. There's no process 'c'",
+  ],
+  [{ kind: 'delay', from: 'a', to: 'b', nth: 1, byMs: 1 }, 'The tests have changed'],
+])('says why it searches again for %j', async (fault, why) => {
+  expect(await sharedAndOpened(fault)).toEqual({
+    values: searched.failing?.values,
+    note: expect.stringContaining(why),
+  });
+});

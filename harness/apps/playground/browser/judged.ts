@@ -1,0 +1,58 @@
+// Judges one guarantee for the page. If a link has brought a run, that run is played first.
+import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
+import { type FailingRun, judge, type Outcome } from '../../../engine/guarantee/judge.ts';
+import { whySearchAgain } from '../../../engine/guarantee/stored-run.ts';
+import { type Route, routeOf } from '../../../engine/guarantee/walk-through.ts';
+import type { Link } from '../link.ts';
+
+export interface Judged {
+  readonly outcome: Outcome;
+  /** The steps to the failure of an exhaustive guarantee. */
+  readonly shortest?: Route | undefined;
+  /** Why the outcome isn't that of the link's run. */
+  readonly note?: string | undefined;
+}
+
+export const telling = { plain: true, width: 72 };
+
+export function judged(guarantee: Guarantee, replay: Link['replay'], skipsTodo?: boolean): Judged {
+  const { seed, runs, failing, isOfOtherTests = false } = replay ?? {};
+  const isExplored = guarantee.check.kind === 'explored';
+  let found: FailingRun | undefined;
+  const outcome = judge(guarantee, {
+    telling,
+    seed,
+    runs,
+    skipsTodo,
+    replay: failing,
+    creditsReplay: true,
+    // An exploration records only the run that breaks the guarantee.
+    trace: isExplored,
+    onFailure: (run) => (found = run),
+  });
+  const why = failing && whySearchAgain(outcome, isOfOtherTests);
+  if (replay && why) {
+    const searched = judged(guarantee, { ...replay, failing: undefined }, skipsTodo);
+    return { ...searched, note: `${why} So we searched again.` };
+  }
+  if (outcome.verdict !== 'violated' && outcome.verdict !== 'error') {
+    // One run that holds earns no points, and neither does another seed.
+    const isUsualSearch = (isExplored ? failing : replay) === undefined;
+    return isUsualSearch ? { outcome } : judged(guarantee, undefined, skipsTodo);
+  }
+  if (isExplored) return { outcome, shortest: routeOf(guarantee, found?.trace) };
+  if (outcome.chart !== undefined) return { outcome };
+  // Recording all runs would take time, so the shortest failing one runs again.
+  const { picture } = judge(guarantee, { telling, seed, trace: true, replay: outcome.failing });
+  return { outcome: { ...outcome, picture } };
+}
+
+/** The sentence for the first of a link's chosen steps that an exhaustive guarantee can't follow. */
+export function impossibleChoice(
+  guarantee: Guarantee,
+  route: Route | undefined,
+): string | undefined {
+  if (route === undefined) return undefined;
+  return judge(guarantee, { replay: { values: [], runSeed: 0, before: [], route }, quick: true })
+    .unplayable;
+}
