@@ -119,8 +119,11 @@ function* merged(turns: Turns): Iterable<Turns> {
     const writes = some.reduce((sum, { act, times = 1 }) => sum + (act === 'write' ? times : 0), 0);
     const { id, who, others } = some[to - 1] as Turn;
     if (writes < 2 || (others.length === 0 && some.some((each) => each.who !== who))) continue;
-    for (const times of [writes, writes + 1, writes + 2])
-      yield turns.toSpliced(0, to, { id, who, act: 'write', others, times, isFree: true });
+    const rest = turns
+      .slice(to)
+      .map((turn) => (turn.act === 'retry' && (turn.of ?? 0) < id ? { ...turn, of: id } : turn));
+    for (let times = writes; times <= writes + to; times++)
+      yield [{ id, who, act: 'write', others, times, isFree: true }, ...rest];
   }
 }
 

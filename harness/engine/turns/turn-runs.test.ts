@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
+import { drawWith } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
 import { judge, type JudgeOptions } from '../guarantee/judge.ts';
 import { stuck, violated } from '../guarantee/verdict.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
+import { Moves } from './moves.ts';
+import { drawOdds } from './odds.ts';
 import { smaller } from './shrink.ts';
 import { Stage } from './stage.ts';
 import { turnRuns } from './turn-runs.ts';
@@ -41,6 +44,10 @@ class Unflushed extends Dispenser {
   override save(n: number): void {
     this.disk.write('highest', (this.highest = n));
   }
+}
+
+class Mute extends Dispenser {
+  override receive(): void {}
 }
 
 class Takers extends Process<Message> {
@@ -186,6 +193,15 @@ test('a crash between two flushes is found in 20 runs, however much the handler 
   expect(story.replaceAll(/\s+/g, ' ')).toContain('crashes after a flush and another write');
 });
 
+test('a takeover that timeouts do not bring about is played freely, and can be cut', () => {
+  const stage = new Stage(serviceOf(Mute));
+  const draw = drawWith((min) => min);
+  const odds = { ...drawOdds(draw, {}, true), freeTakeovers: 0, preempts: 1 };
+  new Moves(stage, draw, odds, {}).lead(true);
+  expect(stage.turns[0]?.isFree).toBeUndefined();
+  expect(stage.turns.at(-1)).toMatchObject({ isFree: true, interruption: { at: 'flush' } });
+});
+
 test('a timer is late, but never early', () => {
   const timeouts = (...between: Partial<Turn>[]) =>
     played([{}, ...between, { act: 'wake' }])
@@ -196,9 +212,6 @@ test('a timer is late, but never early', () => {
 });
 
 test('only a majority that runs freely can be stuck', () => {
-  class Mute extends Dispenser {
-    override receive(): void {}
-  }
   const service: Service = { ...serviceOf(Mute), onStuck: ({ trace }) => stuck('silence', trace) };
   expect(() => played([{ isFree: true }, { others: ['b'] }], service)).not.toThrow();
   expect(() => played([{ isFree: true, others: ['b'], doubles: true }], service)).not.toThrow();
