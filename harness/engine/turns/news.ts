@@ -65,7 +65,11 @@ function describeCrashPoint(before: Events): string {
     ({ kind, cause }) => cause === last?.cause && (kind === 'flush' || kind === 'send'),
   );
   if (firstHalf?.kind === 'send') return `after sending '${typeOf(firstHalf.message)}' and a write`;
-  return firstHalf ? 'after a flush and another write in one handler' : 'right after a write';
+  if (firstHalf === undefined) return 'right after a write';
+  const handler = before.findLast(({ index }) => index === firstHalf.cause);
+  const occasion =
+    handler?.kind === 'deliver' ? `for '${typeOf(handler.message)}'` : 'in one handler';
+  return `after a flush and another write ${occasion}`;
 }
 
 /** So many items fit into two lines. */

@@ -80,7 +80,12 @@ function describeDiskCut({ interruption }: Turn, handler: TraceEvent): string {
 }
 
 function outcomeOf({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string {
-  const answers = events.filter((event) => event.kind === 'send' && event.to === CLIENTS);
+  // A run ends when a wrong answer arrives, so later answers that are still under way would hide that one.
+  const arrived = new Set(events.flatMap(({ kind, cause }) => (kind === 'deliver' ? cause : [])));
+  const answers = events.filter(
+    (event) =>
+      event.kind === 'send' && event.to === CLIENTS && (losesAnswers || arrived.has(event.index)),
+  );
   const says = (message: never) => `${service.says(message)}${losesAnswers ? ' (lost)' : ''}`;
   return describeNews(events, { answers, says, tellsCrashes: act !== 'restart' });
 }

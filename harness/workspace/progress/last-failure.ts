@@ -62,7 +62,7 @@ export function rememberFailure(
 export function keepUnplayable(failure: Failure): string {
   const file = `unplayable-${digestOf(JSON.stringify(failure.failing))}.json`;
   store(file, failure);
-  return remembered(file) === undefined ? '' : `The run stays in .kata/${file}.`;
+  return remembered(file) === undefined ? '' : `The stored run is kept in .kata/${file}.`;
 }
 
 function store(file: string, failure: Failure): void {
