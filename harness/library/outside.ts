@@ -42,16 +42,15 @@ export function siteHere(): Site {
 }
 
 /** The error for a wait that the simulation can't end. Its run isn't played again, because it touches the real world. */
-export function refusal({ who, handler, stack }: Site, what: string): Runaway {
+export function refusal({ who, handler, stack }: Site, what: string, remedy?: string): Runaway {
   const from = packageIn(stack);
   if (stack?.includes('node:internal/modules/esm/load:')) what = 'a module that import() loads';
-  const remedy =
-    from?.name === 'pg'
-      ? 'Add a database from postgres() to your processes'
-      : 'Turn that part of it off, or stand in for it';
+  remedy ??= from
+    ? (REMEDIES.get(from.name) ?? 'Turn that part of it off, or stand in for it')
+    : 'Do that before fuzz, or replace it with a message, a timer or this.disk';
   const advice = from
     ? `The package ${from.name} does that at ${from.at}. ${remedy}.`
-    : 'Do that before fuzz, or replace it with a message, a timer or this.disk.';
+    : `${remedy}.`;
   const at = whereIn(stack);
   return new Runaway(
     `${who} waits for something outside the simulation${handler}: ${what}. ${advice}`,
@@ -59,6 +58,11 @@ export function refusal({ who, handler, stack }: Site, what: string): Runaway {
   );
 }
 
+/** By the names of packages. */
+const REMEDIES = new Map([
+  ['pg', 'Add a database from postgres() to your processes'],
+  ['postgres', 'Only the driver pg is simulated, so use that with a database from postgres()'],
+]);
 /** The usual ten end within Node or a package, before the caller's line. */
 const FRAMES = 60;
 /** By Node's names for them. */

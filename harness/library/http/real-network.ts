@@ -1,10 +1,11 @@
+import { Socket as UdpSocket } from 'node:dgram';
 import { Agent } from 'node:http';
-import { Socket } from 'node:net';
+import { Server, Socket } from 'node:net';
 import { refusal, siteHere } from '../outside.ts';
 import { Connections } from './connections.ts';
 
 /**
- * Stops a process before it opens a real connection, or uses one that a pool has kept alive. Returns the function that
+ * Stops a process before it opens a real port or connection, or writes to one that is open. Returns the function that
  * removes these guards.
  */
 export function guardRealNetwork(): () => void {
@@ -15,6 +16,10 @@ export function guardRealNetwork(): () => void {
   );
   const guards = [
     guard(Socket.prototype, 'connect', 'a real network'),
+    guardWrites(),
+    guard(Server.prototype, 'listen', 'a real network', 'Call serve(app) instead of listen()'),
+    guard(UdpSocket.prototype, 'bind', 'a real network'),
+    guard(UdpSocket.prototype, 'send', 'a real network'),
     guard(
       Agent.prototype,
       'addRequest',
@@ -33,12 +38,47 @@ export function guardRealNetwork(): () => void {
   return () => guards.forEach((remove) => remove?.());
 }
 
-function guard(owner: object, key: string, what: string): () => void {
+/**
+ * Drops what a process writes to a real socket, and fails its run when the handler ends. If the write threw, a client
+ * could keep the bytes, and send them after `fuzz`. The socket is closed in the end, or its client would wait for ever.
+ */
+function guardWrites(): () => void {
+  const refused = new Set<Socket>();
+  const guards = ['write', 'end'].map((key) =>
+    intercept(Socket.prototype, key, (socket, proceed) => {
+      const isUnconnected = socket.pending && !socket.connecting;
+      if (isUnconnected || OUTPUT_FDS.has(Reflect.get(socket, 'fd'))) return proceed();
+      refused.add(socket);
+      refusal(siteHere(), 'a real network, through a connection that was already open');
+      return key === 'end' ? socket : true;
+    }),
+  );
+  return () => {
+    for (const remove of guards) remove();
+    for (const socket of refused) socket.destroy();
+  };
+}
+
+/** stdout and stderr are sockets, too, if they lead to a terminal or a pipe. */
+const OUTPUT_FDS = new Set<unknown>([1, 2]);
+
+function guard(owner: object, key: string, what: string, remedy?: string): () => void {
+  return intercept(owner, key, () => {
+    throw refusal(siteHere(), what, remedy);
+  });
+}
+
+/** Replaces a method within processes. Returns the function that puts the method back. */
+function intercept<T extends object>(
+  owner: T,
+  key: string,
+  inProcess: (self: T, proceed: () => unknown) => unknown,
+): () => void {
   const real = Reflect.get(owner, key) as () => unknown;
   const isOwn = Object.hasOwn(owner, key);
-  Reflect.set(owner, key, function (this: unknown, ...args: unknown[]) {
-    if (Connections.active === undefined) return Reflect.apply(real, this, args);
-    throw refusal(siteHere(), what);
+  Reflect.set(owner, key, function (this: T, ...args: unknown[]) {
+    const proceed = () => Reflect.apply(real, this, args);
+    return Connections.active === undefined ? proceed() : inProcess(this, proceed);
   });
   return () => (isOwn ? Reflect.set(owner, key, real) : Reflect.deleteProperty(owner, key));
 }

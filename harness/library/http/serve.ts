@@ -12,22 +12,38 @@ type Handler = (request: Request) => Response | Promise<Response>;
 /** Loosely typed, so that a project needs no types of Node. */
 // oxlint-disable-next-line typescript/no-explicit-any
 type Listener = (request: any, response: any) => unknown;
-type App = Handler | { readonly fetch: Handler } | Listener;
+type Fastify = { ready(): PromiseLike<unknown>; readonly routing: Listener };
+type App = Handler | { readonly fetch: Handler } | Listener | Fastify;
 
 /**
  * Lets the running process answer `fetch('http://its-name/…')`. Call it in `start()`, with a `(Request) => Response`
- * handler, an object that has one as `fetch`, or a `(req, res)` listener of `node:http`. With a promise of one,
+ * handler, an object that has one as `fetch`, a `(req, res)` listener of `node:http`, or a Fastify app. With a promise of one,
  * connections are refused until that is fulfilled.
  */
 export function serve(app: Handler | { readonly fetch: Handler }): void;
-export function serve(app: Listener | Promise<App>): void;
+export function serve(app: Listener | Fastify | Promise<App>): void;
 export function serve(app: App | Promise<App>): void {
   const connections = Connections.active;
   if (connections === undefined)
     throw new RuleBroken("serve() only works in fuzz(), so call it in a process's start().");
+  listen(connections, app);
+}
+
+function listen(connections: Connections, app: App | Promise<App>): void {
+  if (isFastify(app)) return listen(connections, listenerOf(app));
   if (!(app instanceof Promise)) return connections.listen(behindParser(serverOf(app)));
   connections.listen(async () => 'connection refused');
-  void app.then((ready) => connections.listen(behindParser(serverOf(ready))));
+  void app.then((ready) => listen(connections, ready));
+}
+
+function isFastify(app: unknown): app is Fastify {
+  const { ready, routing } = (app ?? {}) as Partial<Fastify>;
+  return typeof ready === 'function' && typeof routing === 'function';
+}
+
+async function listenerOf(app: Fastify): Promise<Listener> {
+  await app.ready();
+  return (request, response) => app.routing(request, response);
 }
 
 /** Node's server answers by itself what its parser refuses. */
@@ -45,12 +61,12 @@ function answer(output: Output, status: number): End {
   return 'complete';
 }
 
-function serverOf(app: App): Server {
+function serverOf(app: Exclude<App, Fastify>): Server {
   if (typeof app === 'function')
     return app.length > 1 ? fromListener(app as RequestListener) : fromHandler(app as Handler);
   if (typeof app?.fetch === 'function') return fromHandler((request) => app.fetch(request));
   throw new RuleBroken(
-    'serve() takes (request) => response, an object with such a fetch, or a (req, res) listener.',
+    'serve() takes (request) => response, an object with such a fetch, a (req, res) listener, or a Fastify app.',
   );
 }
 
