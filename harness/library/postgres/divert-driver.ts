@@ -5,11 +5,17 @@ import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { isSimulated } from '../stand-ins.ts';
-import { type Client, loadDriver } from './driver.ts';
+import { type Client, loadDriver, watchDrivers } from './driver.ts';
 import { SimulatedSocket } from './socket.ts';
 
+/** Diverts the project's `pg` at this path, and every other copy. */
+export function divertDrivers(path: string): void {
+  if (diverted.size === 0) watchDrivers(divertDriver);
+  divertDriver(path);
+}
+
 /** Gives `pg` simulated sockets within processes. Its pool, parser and errors stay as they are, and so does all of it elsewhere. */
-export function divertDriver(path: string): void {
+function divertDriver(path: string): void {
   if (diverted.has(path)) return;
   diverted.add(path);
   const pg = loadDriver(path);
@@ -74,7 +80,7 @@ function checkListener(emitter: EventEmitter, [event, error]: unknown[]): void {
   const { id, hasCrashed } = running.host as Machine;
   if (hasCrashed) return;
   throw new RuleBroken(
-    `pg emitted "${(error as Error).message}" in ${id}, and an 'error' event without a listener ends Node. A pool and its clients each need one: pool.on('error', log).on('connect', (client) => client.on('error', log))`,
+    `pg emitted "${(error as Error).message}" in ${id}, and an 'error' event without a listener ends Node. A pool and its clients each need one: pool.on('error', log).on('connect', (client) => client.on('error', log)). If a package makes the pool, see "Packages over pg" in POSTGRES.md.`,
     'nowhere',
   );
 }

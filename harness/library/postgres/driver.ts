@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import { createRequire } from 'node:module';
+import { createRequire, Module } from 'node:module';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 
@@ -20,7 +20,7 @@ export interface Client extends EventEmitter {
   readonly database: string;
   readonly processID: number;
   ssl: unknown;
-  readonly connection: { stream: Duplex; ssl: unknown };
+  readonly connection: EventEmitter & { stream: Duplex; ssl: unknown };
   connect(): Promise<unknown>;
   query<Row>(sql: string, parameters?: readonly unknown[]): Promise<{ rows: Row[] }>;
   end(): Promise<void>;
@@ -33,9 +33,28 @@ export function findDriver(): string {
   try {
     return load.resolve('pg', { paths: [process.cwd(), fileURLToPath(import.meta.url)] });
   } catch {
+    // pnpm hides a package's own dependencies from the project.
+    const [loaded] = loadedDrivers();
+    if (loaded !== undefined) return loaded;
     throw new Error('postgres() needs the package pg in your project: npm install pg');
   }
 }
+
+/** Calls back with the path of each copy of `pg`, now or when it has loaded. A package such as pg-promise has its own. */
+export function watchDrivers(onDriver: (path: string) => void): void {
+  for (const path of loadedDrivers()) onDriver(path);
+  const loadModule = Reflect.get(Module.prototype, 'load') as () => void;
+  Reflect.set(Module.prototype, 'load', function (this: Module, ...args: unknown[]) {
+    Reflect.apply(loadModule, this, args);
+    if (MAIN_FILE.test(this.filename)) onDriver(this.filename);
+  });
+}
+
+function loadedDrivers(): string[] {
+  return Object.keys(load.cache).filter((path) => MAIN_FILE.test(path));
+}
+
+const MAIN_FILE = /node_modules[\\/]pg[\\/]lib[\\/]index\.js$/;
 
 export function loadDriver(path: string): Driver {
   return load(path) as Driver;

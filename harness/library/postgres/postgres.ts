@@ -4,8 +4,9 @@ import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins.ts';
 import { Database } from './database.ts';
-import { divertDriver, onlyReaching } from './divert-driver.ts';
+import { divertDrivers, onlyReaching } from './divert-driver.ts';
 import { findDriver } from './driver.ts';
+import { adviceOn, withMigrationRole } from './migration-role.ts';
 import { Sessions } from './sessions.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
@@ -41,14 +42,12 @@ export async function postgres(
   if (url !== undefined && !(/^postgres(ql)?:\/\//.test(url) && URL.canParse(url)))
     refuse('url has to look like postgres://user:password@host:5432/postgres.');
   const driver = findDriver();
-  divertDriver(driver);
+  divertDrivers(driver);
   const database = await Database.create(driver, url);
   try {
     database.ask('begin', EPOCH_MS);
-    for (const [name, setup] of Object.entries({ schema, seed })) {
-      if (typeof setup === 'function') await onlyReaching(database.url, setup);
-      database.ask('setUp', name, typeof setup === 'string' ? setup : '');
-    }
+    const migrate = () => setUp(database, { schema, seed });
+    await (url === undefined ? migrate() : withMigrationRole(driver, database.url, migrate));
     database.ask('takeSnapshot');
   } catch (error) {
     await database.stop();
@@ -73,6 +72,18 @@ export async function postgres(
       return database.rows(sql, parameters, dateOf(this.#machine)) as Row[];
     }
   };
+}
+
+async function setUp(database: Database, setups: Record<string, Setup>): Promise<void> {
+  for (const [name, setup] of Object.entries(setups)) {
+    if (typeof setup === 'function')
+      await onlyReaching(database.url, setup).catch((cause: Error) => {
+        const advice = adviceOn(cause);
+        if (advice === '') throw cause;
+        throw new Error(`The ${name} of postgres() failed: ${cause.message}.${advice}`, { cause });
+      });
+    database.ask('setUp', name, typeof setup === 'string' ? setup : '');
+  }
 }
 
 const OPTIONS = ['schema', 'seed', 'url'];

@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from '../driver.ts';
+import { dropRoles } from '../migration-role.ts';
 import { startServer, type Undo } from './server.ts';
 
 export type KeeperOrder = { readonly driver: string; readonly url: string | undefined };
@@ -58,7 +59,10 @@ async function createDatabase(server: string): Promise<string> {
   await client.end();
   if (order.url !== undefined)
     undos.push(async () => {
-      await (await connect(order.driver, server)).query(`drop database ${name} with (force)`);
+      const admin = await connect(order.driver, server);
+      await admin.query(`drop database ${name} with (force)`);
+      // A migration that hasn't come to its end leaves the roles of `withMigrationRole`.
+      await admin.query(dropRoles(name));
     });
   url.pathname = name;
   // Some tools let these win over the path.
