@@ -37,6 +37,8 @@ export interface KeptRun {
   readonly durationMs: number;
   /** Without it, each HTTP response is one message that arrives whole or not at all, as up to version 0.3.0. */
   readonly splitsResponses?: boolean;
+  /** Without it, PostgreSQL has whole milliseconds, and a write outside a transaction is one step, as up to version 0.5.0. */
+  readonly preciseSql?: boolean;
   readonly calls: readonly object[];
   readonly faults: readonly object[];
 }

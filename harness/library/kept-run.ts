@@ -29,9 +29,13 @@ export function keptRun(
   return { ...how, calls: calls.map(keptCall), faults };
 }
 
-/** Whether HTTP responses may come in parts: in a search, and in a kept run that says so. */
-export function splitsResponses(replay: KeptRun | undefined): boolean {
-  return replay === undefined || replay?.splitsResponses === true;
+/** The parts of the simulation that a run lacks if it was kept before they existed. */
+export type Fidelity = Pick<KeptRun, 'splitsResponses' | 'preciseSql'>;
+
+/** A search has all parts of the simulation, and a kept run has those that it names. */
+export function fidelityOf(replay: KeptRun | undefined): Required<Fidelity> {
+  const has = (part: keyof Fidelity) => replay === undefined || replay?.[part] === true;
+  return { splitsResponses: has('splitsResponses'), preciseSql: has('preciseSql') };
 }
 
 function keptCall({ argument: given, ...call }: TimedCall): KeptCall {

@@ -10,6 +10,7 @@ import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
+import type { Fidelity } from './kept-run.ts';
 import { Sessions } from './postgres/sessions.ts';
 import { turnEventLoop } from './stand-in-process.ts';
 import type { Tally } from './tally.ts';
@@ -23,11 +24,17 @@ export class Player {
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
-  readonly #splitsResponses: boolean;
+  readonly #fidelity: Required<Fidelity>;
 
-  constructor({ sometimes = {} }: AnySystem, splitsResponses = true) {
-    this.#splitsResponses = splitsResponses;
+  constructor({ sometimes = {} }: AnySystem, fidelity: Required<Fidelity>) {
+    this.#fidelity = fidelity;
     this.unseen = new Set(Object.keys(sometimes));
+  }
+
+  /** What a replay of the latest run has to know. */
+  get usedFidelity(): Fidelity {
+    const { splitsResponses } = this.#fidelity;
+    return { splitsResponses, ...(Sessions.current?.usesPreciseSql && { preciseSql: true }) };
   }
 
   /** Returns the function that stops watching promises and sockets. */
@@ -58,9 +65,9 @@ export class Player {
       remembersOnly,
     };
     const awaits = this.#awaits;
-    const connections = new Connections(this.#splitsResponses);
+    const connections = new Connections(this.#fidelity.splitsResponses);
     Connections.current = connections;
-    const sessions = new Sessions();
+    const sessions = new Sessions(this.#fidelity.preciseSql);
     Sessions.current = sessions;
     let events: Iterator<Run> | undefined;
     let run: Run | undefined;

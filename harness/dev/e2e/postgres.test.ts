@@ -11,6 +11,7 @@ import type * as Library from '../../library/index.ts';
 import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { NAME, projectWithLibrary } from './packed-library.ts';
+import { ALIKE, DIFFERENT, MIGRATION, ONE_JOB, play, type Sessions } from './postgres-sessions.ts';
 import type { Folder } from './small-kata.ts';
 
 type Sql = (text: string | object, parameters?: unknown[]) => Promise<any[]>;
@@ -111,6 +112,11 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   });
 
   const isCovered = (rows: Rows) => rows('select sum(balance) from accounts')[0].sum >= 0;
+  const isNeverNegative = (rows: Rows) =>
+    rows('select from accounts where balance < 0').length === 0;
+  const claim = (locking: string) => (pool: any) =>
+    pool.query(`update accounts set balance = balance - 100
+      where id = (select id from accounts where balance > 0 limit 1 ${locking})`);
   const BUGS: Record<string, [make: (isRight: boolean) => object, shows: RegExp]> = {
     'a missing FOR UPDATE, through drizzle': [
       (isRight) => {
@@ -140,6 +146,10 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
         }, isCovered),
       /repeatable.*sum=200.*sum=200/,
     ],
+    'a claim in one statement, without a lock': [
+      (isRight) => systemOf(claim(isRight ? 'for update skip locked' : ''), isNeverNegative),
+      /update accounts.*update accounts.*waits for a lock/,
+    ],
     'a retry after the answer to COMMIT was lost': [
       (isRight) => {
         const insert = 'insert into payouts (key) values ($1) on conflict do nothing';
@@ -155,6 +165,59 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   test.each(Object.entries(BUGS))('finds %s, and passes the repair', async (_, [make, shows]) => {
     expect(await told(library.fuzz(make(false) as never))).toMatch(shows);
     await library.fuzz(make(true) as never, { runs: 30 });
+  });
+
+  describe('compared with a plain server', () => {
+    let Migrated: typeof Db;
+    const plain = () => url.replace('/postgres?', '/plain?');
+    beforeAll(async () => {
+      await onServer('create database plain');
+      await onServer(MIGRATION, plain());
+      const schema = (address: string) => onServer(MIGRATION, address);
+      Migrated = await library.postgres({ schema, seed: ONE_JOB, url });
+      return Migrated.stop;
+    });
+    const simulated = (sessions: Sessions) => resultOf((pool) => play(sessions, pool), Migrated);
+    const real = (sessions: Sessions) =>
+      onServer(ONE_JOB, plain()).then(() =>
+        play(sessions, makePool({ connectionString: plain() })),
+      );
+
+    test.each(Object.entries(ALIKE))('%s: alike in two runs', async (_, sessions) => {
+      const result = await real(sessions);
+      expect([await simulated(sessions), await simulated(sessions)]).toEqual([result, result]);
+    });
+
+    test.each(Object.entries(DIFFERENT))('%s: named by a warning', async (name, sessions) => {
+      expect(await simulated(sessions)).not.toEqual(await real(sessions));
+      expect(log.mock.lastCall?.[0]).toContain(name);
+    });
+
+    test("an extension's UUIDs are seeded, and those of uuidv7() rise", async () => {
+      const draw: Sessions = (a) =>
+        a('select uuidv7(), public.uuid_generate_v4() from generate_series(1, 9)');
+      const rows: any[] = await simulated(draw);
+      expect(await simulated(draw)).toEqual(
+        rows.toSorted((a, b) => (a.uuidv7 < b.uuidv7 ? -1 : 1)),
+      );
+    });
+  });
+
+  test('a run that version 0.5.0 kept replays to the same failure', async () => {
+    const { sql, run, failure } = load(join(import.meta.dirname, 'postgres-kept-run.json'));
+    const system = systemOf(
+      (pool) => pool.query(sql).catch(() => pool.query(sql)),
+      () => true,
+      ['a'],
+    );
+    system.invariant = ({ db }: any) => db.rows('select p::text from payouts p')[1]?.p ?? true;
+    expect(await told(library.fuzz(system, { replay: run }))).toContain(failure);
+  });
+
+  test('an invariant sees a lock, although nothing was committed', async () => {
+    const isFree = (rows: Rows) => !rows("select from pg_locks where locktype = 'advisory'")[0];
+    const system = systemOf((pool) => pool.query('select pg_advisory_lock(1)'), isFree);
+    expect(await told(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(/^invariant failed/);
   });
 
   test('a run in which one COMMIT frees four waiters replays alike, 20 times of 20', async () => {
@@ -205,6 +268,37 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     expect(await told(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
       /db.rows\('table payouts'\) is \[\].*waits for its pool/,
     );
+  });
+
+  test('an exhausted pool shows among ten open transactions', async () => {
+    const order = (pool: any, nth: number) =>
+      transaction(pool, async (sql) => {
+        await sql('insert into payouts (key) values ($1)', ['k'.repeat(30 + nth)]);
+        await pool.query('table accounts');
+      });
+    const work: Work = (pool) => Promise.all([...Array(10).keys()].map((nth) => order(pool, nth)));
+    const system = { ...systemOf(work, () => true, ['a']), faults: [], eventually: () => false };
+    expect(await told(library.fuzz(system, ONCE))).toMatch(
+      /begin #\d+ \(left open\).*waits for its pool: 10 of 10/,
+    );
+  });
+
+  test('a transaction that goes back to the pool shows with the next BEGIN', async () => {
+    const work: Work = async (pool) => {
+      await pool.query('begin');
+      for (let nth = 1; nth < 40; nth++) await pool.query(`select 1 as ${'k'.repeat(nth)}`);
+      await transaction(pool, (sql) => sql('delete from accounts'));
+    };
+    const system = systemOf(work, (rows) => rows('table accounts').length > 0, ['a']);
+    expect(await told(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(
+      /begin #2 \(left open\).*begin #42 \(the transaction of #2 is still open\)/,
+    );
+  });
+
+  test('a search in which no statement succeeds says so', async () => {
+    const log = vi.spyOn(console, 'log');
+    await resultOf((pool) => transaction(pool, (sql) => sql(SEED)).catch(() => 'refused'));
+    expect(log.mock.lastCall?.[0]).toContain('db answered its one request with error 23505');
   });
 
   test('timeouts count virtual time', async () => {
@@ -270,7 +364,6 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
 
   test.each([
     ['table acounts', '"acounts" does not exist'],
-    ['listen jobs', "LISTEN can't be simulated"],
     ['copy accounts from stdin', "COPY can't be simulated"],
     ['select pg_sleep(1)', 'pg_sleep() takes real time'],
     ['/* tidy */ drop database template1', 'it changes the server'],
@@ -282,6 +375,8 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   });
 
   test.each([
+    ['listen jobs; notify jobs', 'LISTEN (it hears nothing)'],
+    ['begin; delete from accounts; commit', 'a text that writes and commits'],
     ['select txid_current() > 0', "txid_current isn't simulated"],
     ["insert into accounts values ('one')", 'with the error 22P02'],
   ])('a pass warns of %s', async (sql, warning) => {

@@ -4,8 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { Runaway } from '../../engine/simulator/runaway.ts';
+import { remarks } from '../outcome.ts';
 import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
 import type { Actions, Reply, ThreadData } from './real/thread.ts';
+import { unsimulatedIn } from './sql.ts';
 
 /**
  * A real database. A thread has its sockets, and this one blocks until that answers. So to the simulator, a statement is
@@ -19,6 +21,8 @@ export class Database {
   readonly #hasReplied = new Int32Array(new SharedArrayBuffer(4));
   /** Invariants ask after every step, but few steps commit anything. */
   readonly #rows = new Map<string, { rows: readonly object[]; onlyAtMs: number | undefined }>();
+  /** The keys of the answers about locks and the like, which any statement may change. */
+  readonly #fleetingKeys: string[] = [];
   #version = 0;
   #whyGone: string | undefined;
 
@@ -39,7 +43,7 @@ export class Database {
     if ('error' in report) throw new Error(report.error);
     keeper.unref();
     keeper.channel?.unref();
-    const database = new Database(keeper, { driver, url: report.url, isOwnServer: !url });
+    const database = new Database(keeper, { driver, url: report.url });
     await once(database.#thread, 'message');
     database.#thread.unref();
     return database;
@@ -73,6 +77,7 @@ export class Database {
     const reply = receiveMessageOnPort(this.#channel.port1)?.message as Reply;
     if ('error' in reply) throw new Runaway(reply.error);
     if (reply.version !== this.#version) this.#rows.clear();
+    if (name !== 'rows') for (const key of this.#fleetingKeys.splice(0)) this.#rows.delete(key);
     this.#version = reply.version;
     return reply.value as never;
   }
@@ -81,7 +86,14 @@ export class Database {
     const key = parameters.length > 0 ? sql + serialize(parameters).toString('latin1') : sql;
     let found = this.#rows.get(key);
     if (found === undefined || (found.onlyAtMs ?? nowMs) !== nowMs) {
-      const { rows, readsClock } = this.ask('rows', sql, parameters, nowMs);
+      warnOf(
+        unsimulatedIn(
+          sql,
+          parameters.filter((each) => typeof each === 'string'),
+        ),
+      );
+      const { rows, readsClock, readsServerState } = this.ask('rows', sql, parameters, nowMs);
+      if (readsServerState) this.#fleetingKeys.push(key);
       found = { rows, onlyAtMs: readsClock ? nowMs : undefined };
       this.#rows.set(key, found);
     }
@@ -96,6 +108,13 @@ export class Database {
     this.#keeper.disconnect();
     await once(this.#keeper, 'exit');
   }
+}
+
+export function warnOf(unsimulated: string | undefined): void {
+  if (unsimulated !== undefined)
+    remarks.add(
+      `Warning: PostgreSQL's ${unsimulated} isn't simulated, so a run may differ from a real one, or not replay.`,
+    );
 }
 
 /** The build puts the programs of `real/` next to the library's bundle. */

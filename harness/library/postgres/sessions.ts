@@ -7,10 +7,18 @@ import { remarks } from '../outcome.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf } from '../stand-ins.ts';
-import type { Database } from './database.ts';
+import { type Database, warnOf } from './database.ts';
 import type { Outcome } from './real/scheduler.ts';
 import { unsimulatedIn } from './sql.ts';
-import { bytesOf, errorFrame, errorIn, type Frame, type Statement, WELCOME } from './wire.ts';
+import {
+  bytesOf,
+  errorFrame,
+  errorIn,
+  type Frame,
+  type Statement,
+  statementIn,
+  WELCOME,
+} from './wire.ts';
 import { answerText, withoutValues } from './wording.ts';
 
 export type Failure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
@@ -56,6 +64,17 @@ export class Sessions extends Transport<Exchange> {
 
   readonly #databases = new Map<Machine, Database>();
   readonly #all: Session[] = [];
+  readonly #preciseSql: boolean;
+
+  constructor(preciseSql: boolean) {
+    super();
+    this.#preciseSql = preciseSql;
+  }
+
+  /** Whether the run has a database, and is played with `preciseSql`. */
+  get usesPreciseSql(): boolean {
+    return this.#preciseSql && this.#databases.size > 0;
+  }
 
   /** Called at each start of a database's process. The first of a run puts the seed back. */
   listen(server: Machine, database: Database): void {
@@ -63,7 +82,7 @@ export class Sessions extends Transport<Exchange> {
     if ([...this.#databases.values()].includes(database))
       throw new Runaway(`${server.id} needs a call of postgres() of its own.`, 'nowhere');
     this.#databases.set(server, database);
-    for (const name of database.ask('reset')) warnOf(name);
+    for (const name of database.ask('reset', this.#preciseSql)) warnOf(name);
   }
 
   /** Connects the running process. */
@@ -135,7 +154,7 @@ export class Sessions extends Transport<Exchange> {
     if (statement === undefined) return this.#answer(exchange, WELCOME, 'connected');
     exchange.state = 'running';
     session.lastRun = exchange;
-    warnOf(unsimulatedIn(statement.sql));
+    warnOf(unsimulatedIn(statement.sql, statementIn(statement.frames, new Map()).parameters));
     const context = { settings, nowMs: dateOf(server), seed: server.random() };
     this.#report(database.ask('run', index, { ...statement, ...context }));
   }
@@ -145,12 +164,26 @@ export class Sessions extends Transport<Exchange> {
     for (const outcome of outcomes) {
       const exchange = this.#all[outcome.session]?.latest as Exchange;
       if ('blockers' in outcome) this.#wait(exchange, outcome);
+      else if ('awaitsCommit' in outcome) this.#commitLater(exchange);
       else {
+        if (outcome.couldNotRace)
+          warnOf(
+            'race with a text that writes and commits by itself (send BEGIN and COMMIT apart)',
+          );
         this.#answer(exchange, outcome.answer, answerText(outcome.answer));
         if (outcome.idleTimeoutMs > 0) this.#endWhenIdle(exchange, outcome.idleTimeoutMs);
       }
     }
     for (const { session } of outcomes) this.#closeIfAbandoned(this.#all[session] as Session);
+  }
+
+  #commitLater(exchange: Exchange): void {
+    const { index, client, server, database } = exchange.session;
+    exchange.blockers &&= [];
+    const isDue = () => exchange.state === 'running';
+    this.#after(COMMIT_MS, server, `commits ${client.id}'s ${exchange.id}`, isDue, () =>
+      this.#report(database.ask('commit', index, dateOf(server))),
+    );
   }
 
   #answer(exchange: Exchange, answer: readonly Frame[], type: string): void {
@@ -173,6 +206,8 @@ export class Sessions extends Transport<Exchange> {
     const isFirstWait = exchange.blockers === undefined;
     if (`${exchange.blockers}` === `${blockers}`) return;
     exchange.blockers = blockers;
+    if (/\b(lock|statement)_timeout\b/i.test(exchange.statement?.sql ?? ''))
+      warnOf('timeout that is set in the text that waits (send SET apart)');
     const holders = new Set(blockers.map((each) => this.#all[each]?.client.id));
     server.note(`${client.id}'s ${id} waits for a lock of ${[...holders].join(' and ')}`);
     const cancel = (afterMs: number, why: keyof typeof CANCELLED, isDue: () => boolean) =>
@@ -182,9 +217,10 @@ export class Sessions extends Transport<Exchange> {
         server,
         `${client.id}'s ${id}: ${why}`,
         () => exchange.state === 'running' && isDue(),
-        () => this.#report(database.ask('cancel', index, CANCELLED[why])),
+        () => this.#report(database.ask('cancel', index, CANCELLED[why], dateOf(server))),
       );
-    if (isFirstWait) cancel(timeouts.statementMs, 'statement_timeout', () => true);
+    if (isFirstWait)
+      cancel(timeouts.statementMs, 'statement_timeout', () => exchange.blockers?.length !== 0);
     cancel(timeouts.lockMs, 'lock_timeout', () => exchange.blockers === blockers);
     cancel(DEADLOCK_TIMEOUT_MS, 'deadlock', () => this.#waitsForItself(exchange));
   }
@@ -219,7 +255,7 @@ export class Sessions extends Transport<Exchange> {
     // An answer ends with the state of the transaction, and I means that there's none.
     if (session.lastRun && session.lastRun.answer?.at(-1)?.body !== 'I')
       session.server.note(`rolls back ${session.client.id}'s transaction of ${session.lastRun.id}`);
-    this.#report(session.database.ask('close', session.index));
+    this.#report(session.database.ask('close', session.index, dateOf(session.server)));
   }
 
   protected crashed(index: number): void {
@@ -265,11 +301,8 @@ export class Sessions extends Transport<Exchange> {
   }
 }
 
-function warnOf(unsimulated: string | undefined): void {
-  if (unsimulated !== undefined)
-    remarks.add(`Warning: PostgreSQL's ${unsimulated} isn't simulated, so a run may not replay.`);
-}
-
+/** So long, a write outside a transaction holds its locks, and no other session sees its rows. */
+const COMMIT_MS = 5;
 /** Syntax errors and unknown names, but neither "already exists" nor "permission denied". */
 const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
 /** A value that doesn't fit its type, or a missing one. */

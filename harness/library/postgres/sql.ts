@@ -34,7 +34,6 @@ export const CHANGES_SERVER =
 
 const REFUSED: readonly (readonly [RegExp, string])[] = [
   [CHANGES_SERVER, 'it changes the server, and not only the database of the test'],
-  [/(^|;)\s*listen\b/i, "LISTEN can't be simulated. Poll instead"],
   [/(^|;)\s*copy\b/i, "COPY can't be simulated. Use INSERT or SELECT"],
   [/(^|;)\s*prepare\s+transaction\b/i, 'a prepared transaction would outlive its run'],
   [/(^|;)\s*(vacuum|analy[sz]e)\b/i, 'the statistics of VACUUM or ANALYZE would outlive their run'],
@@ -42,10 +41,29 @@ const REFUSED: readonly (readonly [RegExp, string])[] = [
   [/\bpg_(cancel|terminate)_backend\s*\(/i, 'it signals a real process. Use statement_timeout'],
 ];
 
-/** The first thing in some SQL whose value the simulation doesn't decide. */
-export function unsimulatedIn(sql: string): string | undefined {
-  return UNSIMULATED.exec(sql)?.[0];
+/** The first thing in some SQL, or among its parameters, that the simulation doesn't do as a real server does. */
+export function unsimulatedIn(
+  sql: string,
+  parameters: readonly (string | null)[] = [],
+): string | undefined {
+  if (/(^|;)\s*listen\b/i.test(codeOf(sql))) return 'LISTEN (it hears nothing)';
+  const [time] = TIME_IN_WORDS.exec(`${sql} '${parameters.join("' '")}'`) ?? [];
+  if (time) return `${time} as a time (write now() without quotes)`;
+  const [, keyword] = KEYWORD_IN_EXECUTE.exec(sql) ?? [];
+  return keyword ? `${keyword} in EXECUTE (write now())` : UNSIMULATED.exec(sql)?.[0];
 }
 
+/** The server parses these with its real clock, in code that no catalog can replace. */
+const TIME_IN_WORDS = /'\s*(now(\(\))?|today|tomorrow|yesterday)( [\d:]+)?\s*'/i;
+const KEYWORD_IN_EXECUTE =
+  /\bexecute\b[^;]*[^"\w](current_timestamp|localtimestamp|current_date)\b/i;
 const UNSIMULATED =
-  /\b(timeofday|gen_random_bytes|gen_salt|uuid_generate_v1\w*|pg_backend_pid|txid_current|pg_current_xact_id)(?=\s*\()|\bage\([^,()]*\)|\b(current_time|localtime|xmin|transaction_timeout|idle_session_timeout)\b|'(now|today)'(?=::)/i;
+  /\b(timeofday|gen_random_bytes|gen_salt|uuid_generate_v1\w*|pg_backend_pid|txid_current|pg_current_xact_id)(?=\s*\()|\b(age|uuidv7)\([^,()]+\)|\b(current_time|localtime|xmin|pg_stat_\w+|(transaction|idle_session|deadlock|show\s+\w+)_timeout)\b/i;
+
+/** These three may match too much, which only costs time. */
+export const READS_CLOCK =
+  /\b(now|uuidv7|localtimestamp|current_date|(current|clock|statement|transaction)_timestamp)\b/i;
+export const READS_SERVER_STATE =
+  /\bpg_(lock|stat|blocking|sequence|try_advisory)|last_value|_seq\b/i;
+export const SETS_CUSTOM_SETTING =
+  /\bset_config\s*\((?!\s*'\w+')|\b(re)?set\s+(local\s+|session\s+)?"?(?!kata\.)\w+"?\./i;

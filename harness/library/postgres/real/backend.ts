@@ -34,6 +34,10 @@ export class Backend {
     return this.send([query(sql)]);
   }
 
+  end(): void {
+    this.#socket.end(bytesOf([{ type: 'X', body: '' }]));
+  }
+
   #read(chunk: Buffer): void {
     const bytes = this.#unread.length > 0 ? Buffer.concat([this.#unread, chunk]) : chunk;
     const frames = framesIn(bytes);

@@ -1,5 +1,5 @@
 import type { Client } from '../driver.ts';
-import { codeOf } from '../sql.ts';
+import { codeOf, SETS_CUSTOM_SETTING } from '../sql.ts';
 import {
   errorIn,
   type Frame,
@@ -10,8 +10,10 @@ import {
   withSql,
 } from '../wire.ts';
 import type { Backend } from './backend.ts';
+import type { Clock } from './clock.ts';
+import type { SchemaFacts } from './schema.ts';
 import { CHANGES_SCHEMA, WRITES } from './snapshot.ts';
-import { setClock, TIMEOUTS, withStandIns } from './stand-ins.ts';
+import { TICKS, TIMEOUTS, withStandIns } from './stand-ins.ts';
 
 /** A statement, with its connection's settings, and the time and the seed that the simulation gives it. */
 export interface Job extends Statement {
@@ -24,7 +26,12 @@ export interface Job extends Statement {
 type Timeouts = Readonly<Record<'statementMs' | 'lockMs' | 'idleMs', number>>;
 
 export type Outcome = { readonly session: number } & (
-  | { readonly answer: readonly Frame[]; readonly idleTimeoutMs: number }
+  | {
+      readonly answer: readonly Frame[];
+      readonly idleTimeoutMs: number;
+      readonly couldNotRace: boolean;
+    }
+  | { readonly awaitsCommit: true }
   | { readonly blockers: readonly number[]; readonly timeouts: Timeouts }
 );
 
@@ -39,7 +46,13 @@ interface Session {
   timeouts: Timeouts;
   /** Whether it has ever named a timeout. Only then are they read again after each statement. */
   setsTimeouts?: boolean;
-  beganMs: number;
+  /** When its statement and its transaction began. */
+  nowUs: number;
+  beganUs: number;
+  /** A backend never forgets the name of a setting like `app.user`, so it can't serve another session. */
+  hasCustomSetting: boolean;
+  /** Set for a write outside a transaction. It gets one from us, so that others can run before it commits. */
+  loneWrite?: { result?: readonly Frame[] } | undefined;
   hasUncommittedWrites?: boolean;
 }
 
@@ -55,7 +68,10 @@ export class Scheduler {
   readonly written = new Set<string>();
   /** Grows whenever the committed rows may have changed. */
   version = 0;
+  #schema!: SchemaFacts;
+  #isPrecise = true;
   readonly #admin: Client;
+  readonly #clock: Clock;
   readonly #connect: (settings: string) => Promise<Backend>;
   /** By their settings. A new backend costs as much as a whole run. */
   readonly #idle = new Map<string, Backend[]>();
@@ -65,21 +81,47 @@ export class Scheduler {
   readonly #blocked = new Set<Session>();
   readonly #outcomes: Outcome[] = [];
 
-  constructor(admin: Client, connect: (settings: string) => Promise<Backend>) {
+  constructor(admin: Client, clock: Clock, connect: (settings: string) => Promise<Backend>) {
     this.#admin = admin;
+    this.#clock = clock;
     this.#connect = connect;
+  }
+
+  /** Begins a run, once the last one's sessions are closed and its tables are restored. */
+  async reset(schema: SchemaFacts, isPrecise: boolean): Promise<void> {
+    this.#schema = schema;
+    this.#isPrecise = isPrecise;
+    this.written.clear();
+    this.version++;
+    await this.#clock.reset(isPrecise);
   }
 
   async run(index: number, job: Job): Promise<Outcome[]> {
     const session = this.#sessions.get(index) ?? (await this.#open(index, job));
     session.job = job;
-    if (session.backend.status === 'I') session.beganMs = job.nowMs;
+    session.nowUs = await this.#advanceClock(job.nowMs);
+    session.hasCustomSetting ||= SETS_CUSTOM_SETTING.test(job.sql);
+    session.setsTimeouts ||= job.frames.some(
+      ({ type, body }) => (this.#isPrecise || type !== 'B') && /_timeout/i.test(body),
+    );
+    if (session.backend.status === 'I') {
+      session.beganUs = session.nowUs;
+      if (this.#isPrecise && isLoneWrite(job.sql, this.#schema)) session.loneWrite = {};
+    }
     await this.#attempt(session);
     return this.#wakeOthers();
   }
 
+  /** Ends a statement that awaits its commit. */
+  async commit(index: number, nowMs: number): Promise<Outcome[]> {
+    await this.#advanceClock(nowMs);
+    await this.#commit(this.#sessions.get(index) as Session);
+    return this.#wakeOthers();
+  }
+
   /** Ends a statement that waits, with this error. */
-  async cancel(index: number, error: Frame): Promise<Outcome[]> {
+  async cancel(index: number, error: Frame, nowMs: number): Promise<Outcome[]> {
+    await this.#advanceClock(nowMs);
     const session = this.#sessions.get(index) as Session;
     if (session.answer === undefined) this.#send(session, false);
     const answer =
@@ -89,7 +131,8 @@ export class Scheduler {
     return this.#wakeOthers();
   }
 
-  async close(index: number): Promise<Outcome[]> {
+  async close(index: number, nowMs: number): Promise<Outcome[]> {
+    await this.#advanceClock(nowMs);
     const session = this.#sessions.get(index);
     if (session !== undefined) await this.#release(session);
     return this.#wakeOthers();
@@ -104,12 +147,25 @@ export class Scheduler {
     await Promise.all([...this.#sessions.values()].map((session) => this.#release(session)));
   }
 
+  #advanceClock(nowMs: number): Promise<number> {
+    return this.#clock.advance(nowMs, this.#blocked.size > 0);
+  }
+
   async #open(index: number, job: Job): Promise<Session> {
-    const { settings, nowMs } = job;
+    const { settings } = job;
     const backend = this.#idle.get(settings)?.pop() ?? (await this.#connect(settings));
     const timeouts = this.#defaultTimeouts.get(settings) ?? (await timeoutsOf(backend));
     this.#defaultTimeouts.set(settings, timeouts);
-    const session = { index, backend, job, blockers: [], timeouts, beganMs: nowMs };
+    const session = {
+      index,
+      backend,
+      job,
+      blockers: [],
+      timeouts,
+      nowUs: 0,
+      beganUs: 0,
+      hasCustomSetting: this.#schema.setsCustomSetting,
+    };
     this.#sessions.set(index, session);
     return session;
   }
@@ -119,7 +175,8 @@ export class Scheduler {
     this.#sessions.delete(index);
     if (backend.status !== 'I') await backend.query('rollback');
     await backend.query(FORGET_SESSION);
-    this.#idle.set(job.settings, [...(this.#idle.get(job.settings) ?? []), backend]);
+    if (session.hasCustomSetting) backend.end();
+    else this.#idle.set(job.settings, [...(this.#idle.get(job.settings) ?? []), backend]);
     this.#hasMoved(session);
   }
 
@@ -141,27 +198,50 @@ export class Scheduler {
     if (mayWait) return;
     await this.#interrupt(session);
     if (hasSavepoint) await backend.query(UNDO);
+    if (session.loneWrite) await backend.query('rollback');
     // A statement can't be prepared twice under one name.
     const parse = job.frames.find(({ type }) => type === 'P');
     if (parse)
       await backend.send([{ type: 'C', body: `S${parse.body.split('\0')[0]}\0` }, query('')]);
   }
 
+  /** A commit may fail or wait, too: for a deferred constraint, or under SERIALIZABLE. */
+  async #commit(session: Session): Promise<void> {
+    this.#sendFrames(session, [query('commit')]);
+    const answer = await this.#settle(session);
+    if (answer === undefined) this.#blocked.add(session);
+    else await this.#finish(session, answer);
+  }
+
   #send(session: Session, hasSavepoint: boolean): void {
-    const { backend, job, beganMs } = session;
+    const { backend, job, nowUs, beganUs } = session;
     // Unlike a SELECT, a SET doesn't take the transaction's snapshot.
-    const prelude = `${setClock(job.nowMs, beganMs)}; set seed = ${job.seed}`;
-    if (backend.status !== 'E')
-      backend.query(hasSavepoint ? `${prelude}; savepoint kata` : prelude).catch(() => {});
-    session.answer = backend
-      .send(job.frames.map((frame) => withSql(frame, withStandIns)))
-      .then((frames) => frames.filter((frame) => !this.#takeNotice(session, frame)));
+    const prelude = [this.#clock.sqlForStatement(nowUs, beganUs), `set seed = ${job.seed}`];
+    if (hasSavepoint) prelude.push('savepoint kata');
+    if (session.loneWrite) prelude.push('begin');
+    if (backend.status !== 'E') backend.query(prelude.join(';')).catch(() => {});
+    this.#sendFrames(
+      session,
+      job.frames.map((frame) => withSql(frame, withStandIns)),
+    );
+  }
+
+  #sendFrames(session: Session, frames: readonly Frame[]): void {
+    session.answer = session.backend
+      .send(frames)
+      .then((answer) => answer.filter((frame) => !this.#takeNotice(session, frame)));
     session.answer.catch(() => {});
   }
 
+  /** Returns whether the client mustn't get this frame: one of our notices, or a NOTIFY, which comes in real time. */
   #takeNotice(session: Session, frame: Frame): boolean {
-    const notice = frame.type === 'N' ? reportIn(frame) : undefined;
-    if (notice?.code !== WRITES) return false;
+    if (frame.type !== 'N') return frame.type === 'A';
+    const notice = reportIn(frame);
+    if (notice.code === TICKS) {
+      this.#clock.observe(Number(notice.message));
+      return true;
+    }
+    if (notice.code !== WRITES) return false;
     this.written.add(notice.message);
     session.hasUncommittedWrites = true;
     return true;
@@ -190,7 +270,7 @@ export class Scheduler {
   }
 
   async #finish(session: Session, answer: readonly Frame[]): Promise<void> {
-    const { index, backend, job } = session;
+    const { index, backend, loneWrite } = session;
     session.answer = undefined;
     this.#blocked.delete(session);
     this.#hasMoved(session);
@@ -199,16 +279,27 @@ export class Scheduler {
       throw new Error(
         `A process sent ${error.message}, which would outlive its run. Move it to the schema of postgres().`,
       );
+    if (loneWrite && !loneWrite.result) {
+      loneWrite.result = answer.slice(0, -1);
+      // A failed statement, or a poll that finds no rows, has nothing to race with.
+      const hasRows = answer.some(({ type, body }) => type === 'C' && !body.endsWith(' 0\0'));
+      if (error || !hasRows) return this.#commit(session);
+      this.#outcomes.push({ session: index, awaitsCommit: true });
+      return;
+    }
+    session.loneWrite = undefined;
     const isIdle = backend.status === 'I';
+    const wasOneStep = this.#isPrecise && isIdle && !loneWrite && session.beganUs === session.nowUs;
+    const couldNotRace = wasOneStep && !error && session.hasUncommittedWrites === true;
     if (session.hasUncommittedWrites && (isIdle || answer.some(({ body }) => body === 'COMMIT\0')))
       this.version++;
     session.hasUncommittedWrites &&= !isIdle;
-    session.setsTimeouts ||= /_timeout/i.test(job.sql);
     if (session.setsTimeouts && backend.status !== 'E')
       session.timeouts = await timeoutsOf(backend);
     this.#outcomes.push({
       session: index,
-      answer,
+      answer: loneWrite?.result?.concat(answer.filter(({ type }) => type !== 'C')) ?? answer,
+      couldNotRace,
       idleTimeoutMs: isIdle ? 0 : session.timeouts.idleMs,
     });
   }
@@ -237,6 +328,22 @@ export class Scheduler {
     return this.#outcomes.splice(0);
   }
 }
+
+/** Whether some SQL may write or lock, and means the same between BEGIN and COMMIT. */
+function isLoneWrite(sql: string, schema: SchemaFacts): boolean {
+  const code = codeOf(sql);
+  if (!code.split(';').every((statement) => FITS_IN_TRANSACTION.test(statement))) return false;
+  if (/(^|;)\s*(call|do)\b/i.test(code))
+    return !schema.hasCommittingProcedure && !/\b(commit|rollback)\b/i.test(sql);
+  return (
+    WRITES_OR_LOCKS.test(code) ||
+    schema.volatileFunctions.some((name) => sql.toLowerCase().includes(name))
+  );
+}
+
+const FITS_IN_TRANSACTION =
+  /^[\s(]*($|(select|insert|update|delete|merge|with|execute|notify|call|do)\b)/i;
+const WRITES_OR_LOCKS = /\b(insert|update|delete|merge|execute|share)\b|_xact_lock/i;
 
 function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
@@ -269,4 +376,4 @@ const CANNOT_BE_WITHDRAWN =
   /(^|;)\s*(begin|start|commit|end|rollback|abort|savepoint|release|set|call|do|fetch|move)\b/i;
 /** DISCARD ALL, but it keeps the plans of triggers and functions. */
 const FORGET_SESSION = `close all; set session authorization default; reset role; reset all; deallocate all;
-  discard temp; discard sequences; select pg_advisory_unlock_all()`;
+  unlisten *; discard temp; discard sequences; select pg_advisory_unlock_all()`;

@@ -1,5 +1,5 @@
 import type { Client } from '../driver.ts';
-import { isTheirs } from './stand-ins.ts';
+import { isTheirs } from './schema.ts';
 
 /** The code of the notice that a statement writes to a table. Its message is the table's oid. */
 export const WRITES = 'KATA1';

@@ -1,25 +1,19 @@
 /** The thread that has the real sockets of a `Database`. It does one action at a time. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { type Client, connect } from '../driver.ts';
-import { CHANGES_SERVER, codeOf } from '../sql.ts';
+import { READS_CLOCK, READS_SERVER_STATE, unsimulatedIn } from '../sql.ts';
 import type { Frame } from '../wire.ts';
 import { Backend } from './backend.ts';
+import { Clock } from './clock.ts';
+import { adaptSchema, type SchemaFacts } from './schema.ts';
 import { type Job, Scheduler } from './scheduler.ts';
+import { runScript } from './script.ts';
 import { takeSnapshot } from './snapshot.ts';
-import {
-  adaptSchema,
-  type SchemaFacts,
-  setClock,
-  standIns,
-  TIMEOUTS,
-  withStandIns,
-  withStoredTimeouts,
-} from './stand-ins.ts';
+import { restartUuids, standIns, TIMEOUTS, withStandIns, withStoredTimeouts } from './stand-ins.ts';
 
 export interface ThreadData {
   readonly driver: string;
   readonly url: string;
-  readonly isOwnServer: boolean;
   readonly port: MessagePort;
   readonly hasReplied: Int32Array;
 }
@@ -39,7 +33,7 @@ const SETTINGS = [
   'log_min_messages=fatal',
 ].map((each) => `-c ${each}`);
 
-const { driver, url, isOwnServer, port, hasReplied } = workerData as ThreadData;
+const { driver, url, port, hasReplied } = workerData as ThreadData;
 
 function connectWith(settings = ''): Promise<Client> {
   const address = new URL(url);
@@ -49,58 +43,70 @@ function connectWith(settings = ''): Promise<Client> {
 }
 
 const admin = await connectWith();
+const clock = new Clock(admin);
 const scheduler = new Scheduler(
   admin,
+  clock,
   async (settings) => new Backend(await connectWith(withStoredTimeouts(settings))),
 );
 let reader: Client;
 let schema: SchemaFacts;
+let unsimulatedInSeed: string | undefined;
+/** Whether the current run has `preciseSql`. */
+let isPrecise: boolean | undefined;
+const databaseSettings = () => (isPrecise ? schema.settings : '');
 let restore: Awaited<ReturnType<typeof takeSnapshot>>;
 
 const actions = {
   begin: async (epochMs: number) => void (await admin.query(standIns(epochMs))),
 
   async setUp(option: string, sql: string) {
-    if (!isOwnServer && CHANGES_SERVER.test(codeOf(sql)))
-      throw new Error(`The ${option} changes more than its own database, so leave url out.`);
+    if (option === 'schema') await admin.query(restartUuids(1));
+    else unsimulatedInSeed = unsimulatedIn(sql);
     // On a connection of its own, because a dump changes settings.
     const client = await connectWith();
-    await client.query(`set seed = 0; ${withStandIns(sql)}`).catch(({ message }: Error) => {
-      throw new Error(`The ${option} of postgres() failed: ${message}.`);
-    });
+    await runScript(client, option, withStandIns(sql));
     await client.end();
     schema = await adaptSchema(admin);
   },
 
   async takeSnapshot() {
     restore = await takeSnapshot(admin);
-    // No other session moves while an invariant reads, so a wait for a lock would never end.
-    reader = await connectWith('-c default_transaction_read_only=on -c lock_timeout=1s');
   },
 
   /** Begins a run. Resolves with what the schema uses that isn't simulated. */
-  async reset() {
+  async reset(preciseSql: boolean) {
+    if (isPrecise !== preciseSql) {
+      isPrecise = preciseSql;
+      await reader?.end();
+      // No other session moves while an invariant reads, so a wait for a lock would never end.
+      reader = await connectWith(
+        `${withStoredTimeouts(databaseSettings())} -c default_transaction_read_only=on -c lock_timeout=1s`,
+      );
+    }
     await scheduler.closeAll();
     await restore(scheduler.written);
-    scheduler.written.clear();
-    scheduler.version++;
-    return schema.unsimulated;
+    await scheduler.reset(schema, preciseSql);
+    return [...schema.unsimulated, unsimulatedInSeed];
   },
 
   async rows(sql: string, parameters: readonly unknown[], nowMs: number) {
     const adapted = withStandIns(sql);
-    const readsClock = schema.readsClock || adapted !== sql;
-    if (readsClock) await reader.query(setClock(nowMs));
+    const readsClock = schema.readsClock || READS_CLOCK.test(sql);
+    const readsServerState = isPrecise && (schema.readsServerState || READS_SERVER_STATE.test(sql));
+    if (readsClock) await reader.query(clock.sqlForInvariant(nowMs));
     const { rows } = await reader.query<object>(adapted, parameters).catch(({ code, message }) => {
       throw new Error(code === '55P03' ? TABLE_IS_LOCKED : `rows() failed: ${message}.`);
     });
     if (rows === undefined) throw new Error('rows() takes one statement at a time.');
-    return { rows, readsClock };
+    return { rows, readsClock, readsServerState };
   },
 
-  run: (session: number, job: Job) => scheduler.run(session, job),
-  cancel: (session: number, error: Frame) => scheduler.cancel(session, error),
-  close: (session: number) => scheduler.close(session),
+  run: (session: number, job: Job) =>
+    scheduler.run(session, { ...job, settings: `${databaseSettings()} ${job.settings}` }),
+  commit: (session: number, nowMs: number) => scheduler.commit(session, nowMs),
+  cancel: (session: number, error: Frame, nowMs: number) => scheduler.cancel(session, error, nowMs),
+  close: (session: number, nowMs: number) => scheduler.close(session, nowMs),
   closeAll: () => scheduler.closeAll(),
 };
 
