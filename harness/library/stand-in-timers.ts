@@ -29,9 +29,9 @@ class Timer {
     this.#ms = ms;
     this.#run = () => {
       if (!repeats) this.#freeName();
-      const result = context.runInAsyncScope(call, this, ...args);
+      // Node ignores the result, so a lazy query that the callback returns must not run here either.
+      context.runInAsyncScope(call, this, ...args);
       if (repeats) this.refresh();
-      return result;
     };
     this.refresh();
   }

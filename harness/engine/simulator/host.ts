@@ -14,6 +14,7 @@ import { RuleBroken } from './rule-broken.ts';
 import { settings } from './run-settings.ts';
 import { beginStep, countLine, isTooMany, repeatingPlace, Runaway } from './runaway.ts';
 import { show } from './show.ts';
+import { isThenable } from './thenable.ts';
 
 /** A Process class, or a function that makes one (for roles that need a constructor argument). */
 export type Maker<P extends Process<never>> = (new () => P) | (() => P);
@@ -167,7 +168,11 @@ export class Host implements Surroundings {
   }
 
   #leave(returned: unknown): void {
-    if (returned !== undefined && settings.awaits !== true) refusePromise(returned, this.handler);
+    if (returned !== undefined && isThenable(returned)) {
+      if (settings.awaits !== true) refusePromise(returned, this.handler);
+      // This starts a lazy query, whose failure is then an unhandled rejection of the process.
+      void Promise.resolve(returned);
+    }
     if (running.broken !== undefined) throw running.broken;
     leaveHandler();
     this.#isRunning = false;
@@ -307,11 +312,9 @@ function isClass<P extends Process<never>>(maker: Maker<P>): maker is new () => 
   return /^class\b/.test(Function.prototype.toString.call(maker));
 }
 
-function refusePromise(returned: unknown, handler: string): void {
-  if (typeof returned !== 'object' || returned === null || !('then' in returned)) return;
-  if (typeof returned.then !== 'function') return;
+function refusePromise(returned: PromiseLike<unknown>, handler: string): never {
   // Nobody waits for it, so an error in it must not count as unhandled.
-  (returned as Promise<unknown>).then(undefined, () => {});
+  returned.then(undefined, () => {});
   throw new RuleBroken(
     `${culprit()} returned a promise from ${handler}. ${NO_PROMISES}`,
     'nowhere',
