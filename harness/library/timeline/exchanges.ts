@@ -8,6 +8,7 @@ export function envelopeOf(event: TraceEvent): Partial<Envelope> {
 /** The request that an entry carries, answers or reports as failed, by its client and id: `shop #3`. */
 export function requestOf(event: TraceEvent): string | undefined {
   if (event.kind === 'step') {
+    if (COMMITS.test(event.label)) return event.label.replace(COMMITS, '$1 $2');
     const [, id, client = event.process] =
       / (#\d+): (?:(\S+) has hung up)?/.exec(event.label) ?? [];
     return id && `${client} ${id}`;
@@ -16,6 +17,9 @@ export function requestOf(event: TraceEvent): string | undefined {
   const { $request, $response } = envelopeOf(event);
   return $request ? `${event.from} ${$request}` : $response && `${event.to} ${$response}`;
 }
+
+/** The step in which a database commits a write outside a transaction, a moment after it ran. */
+const COMMITS = /^commits (.+)'s (#\d+)$/;
 
 /** Looks up which entries of a trace belong together. */
 export class Exchanges {
@@ -65,7 +69,10 @@ export class Exchanges {
     const answer = this.around(arrival).find(
       ({ kind, index }) => kind === 'send' && index > arrival.index,
     );
-    if (answer?.at !== arrival.at) return undefined;
+    if (answer === undefined) return undefined;
+    const step = this.causeOf(answer);
+    const waitMs = step?.kind === 'step' && COMMITS.test(step.label) ? this.#usualMs : 0;
+    if (answer.at > arrival.at + waitMs) return undefined;
     const isOvertaken = this.#trace.events
       .slice(arrival.index + 1, answer.index)
       .some(({ kind, process }) => kind === 'deliver' && process === arrival.process);

@@ -44,9 +44,7 @@ export function foldRepeats(
   const byRound = new Map<Round | undefined, Compared[]>();
   for (const row of compare(rows, clues)) addTo(byRound, rounds[row.event.index], row);
   const isRoutine = (round?: Round) =>
-    byRound
-      .get(round)
-      ?.every(({ isCommon, kind }) => isCommon && kind !== 'fault' && kind !== 'call');
+    byRound.get(round)?.every(({ isCommon, kind }) => isCommon && !NEVER_ROUTINE.has(kind));
   const last = new Set(marks.flatMap((mark) => [rounds[mark], rounds[mark]?.parent]));
 
   const kept = new Map<number, Kept>();
@@ -71,7 +69,7 @@ export function foldRepeats(
       if (kind === 'detail' && !marks.includes(event.index))
         return isWork || !isCommon ? RANKS.context : RANKS.routine;
       if (markedSteps.has(step)) return RANKS.marked;
-      if (kind === 'fault') return RANKS.fault;
+      if (kind === 'fault' || kind === 'clue') return RANKS.fault;
       if (changing.has(step) && !isRepeat) return RANKS.state;
       if (kind === 'mishap') return RANKS.mishap;
       if (isWork || (!isCommon && told.length === 1))
@@ -131,6 +129,7 @@ function frequencies(texts: readonly string[]): (place: number) => number {
   return (place) => counts.get(texts[place] as string) as number;
 }
 
-const WORK = new Set<Row['kind']>(['fault', 'mishap', 'state', 'call']);
+const NEVER_ROUTINE = new Set<Row['kind']>(['fault', 'clue', 'call']);
+const WORK = new Set<Row['kind']>([...NEVER_ROUTINE, 'mishap', 'state']);
 /** What happens only twice is often the bug. */
 const MIN_REPEATS = 3;

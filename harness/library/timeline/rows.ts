@@ -12,8 +12,8 @@ export interface Row {
   readonly event: TraceEvent;
   /** The entry whose handler it belongs to, or else `event`. */
   readonly step: TraceEvent;
-  /** A `mishap` is a message or request that went wrong. `state` is a change to what the failed check read. */
-  readonly kind: 'fault' | 'mishap' | 'call' | 'message' | 'state' | 'note' | 'detail';
+  /** A `mishap` is a message or request that went wrong. `state` is a change to what the failed check read. A `clue` is a likely cause. */
+  readonly kind: 'fault' | 'clue' | 'mishap' | 'call' | 'message' | 'state' | 'note' | 'detail';
   /** `shop`, or `shop→billing`. */
   readonly who: string;
   readonly text: string;
@@ -144,6 +144,8 @@ export function rowsOf(
     if (event.kind !== 'step') return [{ kind: KINDS[event.kind] ?? 'fault', text }];
     const [request] = exchanges.around(event);
     if (request === undefined) return [{ kind: 'call', text }];
+    const isTold = exchanges.effectsOf(event).some((effect) => promptAnswers.has(effect));
+    if (isTold) return [];
     return [{ kind: request.process === event.process ? 'mishap' : 'detail', text }];
   }
 

@@ -3,6 +3,7 @@ import type { Trace } from '../../engine/simulator/trace.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten, wrap } from '../../engine/text/wrap.ts';
 import { EPOCH_MS } from '../stand-ins.ts';
+import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
 import { foldRepeats, type Kept, RANKS, type Violation } from './repeats.ts';
 import { roundsIn } from './rounds.ts';
@@ -20,7 +21,7 @@ export class Timeline {
 
   constructor(trace: Trace, exchanges: Exchanges, violation: Violation, width: number) {
     const { marks } = violation;
-    const all = rowsOf(trace, exchanges, marks);
+    const all = withConnectionClues(rowsOf(trace, exchanges, marks), trace);
     const folded = foldRepeats(all, roundsIn(trace, exchanges), violation);
     // If a run is stuck, the poll that never finds its work is half of the cause.
     const poll = marks.length === 0 && mostRepeated(folded);
