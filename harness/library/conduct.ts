@@ -9,6 +9,10 @@ export interface Conduct {
   readonly facts: readonly Fact[];
   /** Equal for two plays if each process drew as many random numbers in both. */
   readonly draws: string;
+  /** The processes that sent a message. */
+  readonly senders: ReadonlySet<string>;
+  /** The processes in which a call was rejected. */
+  readonly rejecters: ReadonlySet<string>;
 }
 
 interface Fact {
@@ -31,7 +35,8 @@ export interface Difference {
 
 /** Call it once, when the run is over, because it draws from the world's random numbers. */
 export function conductOf(world: Simulation | undefined): Conduct {
-  if (world === undefined) return { facts: [], draws: '' };
+  if (world === undefined)
+    return { facts: [], draws: '', senders: new Set(), rejecters: new Set() };
   const events = world.trace.events
     .filter(({ kind }) => kind !== 'log')
     .map((event) => ({
@@ -48,7 +53,20 @@ export function conductOf(world: Simulation | undefined): Conduct {
     })),
   );
   const draws = machines.map(({ randomness }) => randomness.fraction()).join();
-  return { facts: [...events, ...fields], draws };
+  const rejections = world.trace.all('note').filter(({ text }) => /^\S+ fails: /.test(text));
+  return {
+    facts: [...events, ...fields],
+    draws,
+    senders: new Set(world.trace.all('send').map(({ process }) => process)),
+    rejecters: new Set(rejections.map(({ process }) => process)),
+  };
+}
+
+/** A process that did its work at first, and now rejects calls without sending anything, as behind an open circuit breaker. */
+export function findBlockedProcess(first: Conduct, again: Conduct): string | undefined {
+  return [...again.rejecters].find(
+    (id) => !again.senders.has(id) && first.senders.has(id) && !first.rejecters.has(id),
+  );
 }
 
 function inFull(event: TraceEvent): string | undefined {

@@ -47,6 +47,11 @@ function deduplicating(seen = new Set<string>()): Handler {
   };
 }
 
+function withMemoizedToken(): () => Promise<Response> {
+  let token: number | undefined;
+  return async () => post(`${(token ??= (await post('login')).status)}`);
+}
+
 const QUIET_PASS = /^fuzz passed(?!.*Warning)/;
 
 describe('state that outlives a run', () => {
@@ -57,18 +62,38 @@ describe('state that outlives a run', () => {
     );
   });
 
-  test('a memoized token is refused', async () => {
-    let token: unknown;
-    const pay = async () => post(`${(token ??= (await post('login')).status)}`);
-    expect(await told(pay)).toMatch(/^A run went differently.*First: .*login/);
+  test('a memoized token passes with a warning', async () => {
+    const pay = withMemoizedToken();
+    expect(await told(pay)).toMatch(/^fuzz passed.*Warning.*First: .*login/);
+  });
+
+  test('a memoized token passes although it shifts the faults', async () => {
+    const pay = withMemoizedToken();
+    expect(await told(pay, ok, { faults: ['lose', 'crash'] })).toMatch(/^fuzz passed.*Warning/);
+  });
+
+  test('a circuit breaker that a fault opens for all later runs is refused', async () => {
+    let failures = 0;
+    const pay = async (): Promise<unknown> =>
+      failures > 0 ? down() : post().catch(() => (failures++, pay()));
+    expect(await told(pay, ok, { faults: ['lose'] }, { runs: 50 })).toMatch(
+      /^A run went differently.*shop now rejects calls/,
+    );
   });
 
   const calls = [{ id: 'shop', method: 'pay', atMs: 0 }];
   const replay = { seed: 1, isStorm: true, durationMs: 100, calls, faults: [] };
-  test.each([{}, { replay }])('a set of random keys is refused (%#)', async (options) => {
+  test.each([{}, { replay }])('a set of random keys gets a warning (%#)', async (options) => {
     expect(await told(() => post(crypto.randomUUID()), deduplicating(), {}, options)).toMatch(
-      /^A run went differently.*charges is 1 Again: .*charges is 0/,
+      /^fuzz passed.*Warning: this pass may hide a bug.*charges is 1 Again: .*charges is 0/,
     );
+  });
+
+  test('a replay fits although its repeat has no login', async () => {
+    const pay = withMemoizedToken();
+    const faults = [{ kind: 'lose', from: 'shop', to: 'billing', nth: 2 }];
+    const options = { replay: { ...replay, faults } };
+    expect(await told(pay, ok, { faults: ['lose'] }, options)).toMatch(/^fuzz passed/);
   });
 
   test('a violation that only comes from earlier runs is no counterexample', async () => {
@@ -136,9 +161,15 @@ describe('work that never got done', () => {
   const status = (code: number) => () => new Response(null, { status: code });
 
   test.each([
-    [down, ok, /^shop.pay never returned in any run \(pay fails: down\)/],
+    [down, ok, /^fuzz passed.*Warning: shop.pay never returned in any run \(pay fails: down\)/],
     [() => new Promise(() => {}), ok, /^shop.pay never returned in any run,/],
-    [post, status(404), /^billing answered all 20 requests with 404/],
+    [post, status(401), /^fuzz passed.*Warning: billing answered all 20 requests with 401/],
+    [
+      () => post().catch(ok),
+      Response.error,
+      /^fuzz passed.*Warning: no request to billing succeeded/,
+    ],
+    [post, status(404), /^fuzz passed.*Warning: billing answered all 20 requests with 404/],
     [post, down, /^billing answered all 20 requests with 500 \(.*throws: down\)/],
     [post, status(503), /^fuzz passed.*Warning: billing answered all 20 requests with 503/],
     [() => new Promise(() => setInterval(ok, 2_000)), ok, /^fuzz passed.*Warning: shop.pay never/],
@@ -148,11 +179,45 @@ describe('work that never got done', () => {
 
   test('is only a warning if sometimes says what has to happen', async () => {
     const sometimes = { 'a call': (_: object, history: unknown[]) => history.length > 0 };
-    expect(await told(down, ok, { sometimes })).toMatch(/^fuzz passed.*Warning: shop.pay never/);
+    expect(await told(post, down, { sometimes })).toMatch(
+      /^fuzz passed.*Warning: billing answered/,
+    );
   });
 
   test('is a warning if it only gets done in another phase', async () => {
     const slow = () => new Promise((resolve) => setTimeout(resolve, 30_000));
     expect(await told(slow, ok, {}, { storms: 3 })).toMatch(/^fuzz passed.* in any plain run/);
+  });
+});
+
+describe('a lazy query, which has then but is no promise', () => {
+  const query = () => ({
+    // oxlint-disable-next-line unicorn/no-thenable
+    then: (resolve: () => void, reject: () => void) => down().then(resolve, reject),
+  });
+  class Shop extends Service {
+    pay(): unknown {
+      this.setTimer('soon', 1);
+      return this.send('shop', 'hello');
+    }
+    health(): void {}
+    override receive(): void {}
+    override timeout(): void {}
+  }
+  const toldWith = (methods: object, mayReject = () => false) => {
+    const shop = () => Object.assign(new Shop(), methods);
+    return told(ok, ok, { processes: { shop }, invariant: () => true, mayReject });
+  };
+
+  test.each(['pay', 'start', 'receive', 'timeout'])('runs if %s returns it', async (name) => {
+    expect(await toldWith({ [name]: query })).toMatch(/^shop threw Error.*down/);
+  });
+
+  test('may reject as mayReject allows', async () => {
+    expect(await toldWith({ pay: query }, () => true)).toMatch(/^fuzz passed.*pay fails: down/);
+  });
+
+  test("doesn't run if a callback of setTimeout returns it, as in Node", async () => {
+    expect(await toldWith({ pay: () => void setTimeout(query) })).toMatch(QUIET_PASS);
   });
 });

@@ -2,7 +2,13 @@ import type { RunFailure } from '../engine/guarantee/failure.ts';
 import { refuse } from '../engine/guarantee/system.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';
-import { type Conduct, conductOf, type Difference, differenceOf } from './conduct.ts';
+import {
+  type Conduct,
+  conductOf,
+  type Difference,
+  differenceOf,
+  findBlockedProcess,
+} from './conduct.ts';
 import { remarks } from './outcome.ts';
 
 type Play = () => Promise<RunFailure | undefined>;
@@ -14,16 +20,18 @@ interface Sample {
 
 /** The determinism check: plays a few runs again, to notice state that outlives a run, and so a crash too. */
 export class Repeats {
-  readonly #player: { readonly world: Simulation | undefined };
+  readonly #player: { world: Simulation | undefined };
   readonly #samples: Sample[] = [];
   /** The kinds of things that processes do in the samples. */
   readonly #covered = new Set<string>();
   #offers = 0;
   #difference: Difference | undefined;
+  /** The process that no longer does its work in a sample. */
+  #blocked: string | undefined;
   /** That of a sample, which had passed at first. */
   #failure: RunFailure | undefined;
 
-  constructor(player: { readonly world: Simulation | undefined }) {
+  constructor(player: { world: Simulation | undefined }) {
     this.#player = player;
   }
 
@@ -42,15 +50,19 @@ export class Repeats {
     await this.#repeat(sample);
   }
 
-  /** Called after a phase of the search. @throws RuleBroken if a sample goes differently now, or did so before */
-  async demandSame(): Promise<void> {
+  /** Called after a phase of the search. @throws RuleBroken if a sample fails now, or no longer does its work */
+  async demandWork(): Promise<void> {
     await this.#repeatAll();
-    if (this.#difference?.isId === false) refuse(explain(DIFFERED, this.#difference));
+    if (this.#blocked === undefined) return;
+    const opening = `A run went differently when we repeated it: ${this.#blocked} now rejects calls without sending anything.`;
+    refuse(explain(opening, this.#difference));
   }
 
-  /** Called before a pass. Names a value that no replay will bring back. */
-  remarkOnIds(): void {
-    if (this.#difference) remarks.add([NEW_VALUE, ...linesOf(this.#difference)].join('\n'));
+  /** Called before a pass. It only warns, because a harmless memoized token looks like a cache that hides a bug. */
+  warnOfDifference(): void {
+    const difference = this.#difference;
+    if (difference?.isId) remarks.add([NEW_VALUE, ...linesOf(difference)].join('\n'));
+    else if (difference) remarks.add(explain(DIFFERED, difference));
   }
 
   /** Called before a counterexample is shown. @throws RuleBroken if runs that have passed fail now, too */
@@ -77,6 +89,11 @@ export class Repeats {
   async #repeat({ first, play }: Sample): Promise<void> {
     if (this.#failure) return;
     const again = await this.#conductIn(play);
+    const blocked = findBlockedProcess(first, again);
+    if (blocked !== undefined) {
+      this.#blocked = blocked;
+      this.#difference = differenceOf(first, again);
+    }
     if (this.#difference?.isId === false || !differenceOf(first, again)) return;
     const third = this.#failure ? again : await this.#conductIn(play);
     const difference = differenceOf(first, again, third);
@@ -84,8 +101,12 @@ export class Repeats {
   }
 
   async #conductIn(play: Play): Promise<Conduct> {
+    const { world } = this.#player;
     this.#failure = await play();
-    return conductOf(this.#player.world);
+    const conduct = conductOf(this.#player.world);
+    // The faults of a replay have to fit its first play. A repeat may lack a login, which shifts them.
+    this.#player.world = world;
+    return conduct;
   }
 }
 
@@ -122,7 +143,8 @@ const CONTEXT = 75;
 const MAX_OFFERS = 50;
 /** Each is repeated once at first, and once after each phase. */
 const MAX_SAMPLES = 8;
-const DIFFERED = 'A run went differently when we repeated it.';
+const DIFFERED =
+  'Warning: this pass may hide a bug, because a run went differently when we repeated it.';
 const NOT_AGAIN = 'A run failed, but not when we repeated it.';
 const DOUBTFUL =
   'Warning: this counterexample may need earlier runs, because one of those went differently when we repeated it.';

@@ -143,3 +143,29 @@ test('a call begins after a slow one has returned', async () => {
   );
   expect(await told(search)).toContain('read after write');
 });
+
+test('a call that gives up unless another comes soon passes, with a warning', async () => {
+  class Door extends Service {
+    isOpen = false;
+    hasEntered = false;
+    async enter() {
+      await new Promise((resolve) => setTimeout(resolve, 200));
+      if (!this.isOpen) throw new Error('still shut');
+      this.hasEntered = true;
+    }
+    open() {
+      this.isOpen = true;
+    }
+  }
+  await fuzz(
+    {
+      processes: { door: Door, other: Door },
+      calls: { door: { enter: [undefined], open: [undefined] } },
+      faults: ['lose'],
+      invariant: () => true,
+      eventually: ({ door }) => door.hasEntered,
+    },
+    SYSTEMATIC,
+  );
+  expect(console.log).toHaveBeenLastCalledWith(expect.stringMatching(/Warning.*still\sshut/s));
+});

@@ -4,13 +4,15 @@ import fc from 'fast-check';
 import type { FaultPlan } from '../engine/faults/plan.ts';
 import { workloads } from '../engine/guarantee/random-runs.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
+import { allowsRejection } from '../engine/guarantee/rejections.ts';
 import { StormRuns } from '../engine/guarantee/storm-runs.ts';
 import { type AnySystem, refuse } from '../engine/guarantee/system.ts';
 import type { Run, TimedCall } from '../engine/guarantee/system-run.ts';
-import { count } from '../engine/simulator/show.ts';
+import { count, messageOf } from '../engine/simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
 import type { FuzzOptions } from './fuzz-options.ts';
 import { seedForLostBodies } from './http/connections.ts';
+import { remarks } from './outcome.ts';
 
 type Calls = readonly TimedCall[];
 
@@ -49,6 +51,8 @@ export class SingleFaults {
   #storms!: StormRuns;
   #latest!: Run;
   #tried = 0;
+  /** The message of a rejection that has ended the latest run without failing it. */
+  #excused: string | undefined;
 
   constructor(system: AnySystem, options: Options) {
     this.#system = system;
@@ -63,13 +67,13 @@ export class SingleFaults {
     const lists = byMethod(drawn);
     // A later call of a list may count on those before it, so only the first comes alone.
     if (this.#system.invariant && drawn.length > 1)
-      for (const list of lists) yield* this.#survey(spaced(list.slice(0, 1), 0), false);
+      for (const list of lists) yield* this.#survey(spaced(list.slice(0, 1), 0), 'alone');
     const firstMs = Math.min(...drawn.map(({ atMs }) => atMs));
     const overlapping = drawn.map((call) => ({ ...call, atMs: call.atMs - firstMs }));
-    yield* this.#survey(overlapping, true);
+    yield* this.#survey(overlapping, 'overlapping');
     const gapMs = longestCallMs(this.#latest) + pauseMs;
     for (const order of [lists, lists.toReversed()])
-      yield* this.#survey(spaced(order.flat(), gapMs), true);
+      yield* this.#survey(spaced(order.flat(), gapMs), 'apart');
     for (const { trial } of this.#planned.toSorted((a, b) => a.rank - b.rank).slice(0, maxFaults)) {
       this.#tried++;
       yield this.#prepare(trial);
@@ -78,9 +82,11 @@ export class SingleFaults {
 
   /** Plays the latest trial, or a shrunk version of it. */
   *events(values: Values, unseen?: Set<string>): Iterable<Run> {
+    this.#excused = undefined;
     for (const run of this.#storms.events(values, unseen)) {
       this.#latest = run;
       yield run;
+      if (this.#excused !== undefined) return;
     }
   }
 
@@ -93,12 +99,20 @@ export class SingleFaults {
   }
 
   /** Yields a workload without faults, and plans a trial for each of that run's fault points. */
-  *#survey(calls: Calls, isWhole: boolean): Iterable<Trial> {
+  *#survey(calls: Calls, timing: 'alone' | 'overlapping' | 'apart'): Iterable<Trial> {
     if (this.#workloads.some((each) => isDeepStrictEqual(each, calls))) return;
-    this.#workloads.push(calls);
+    const isWhole = timing !== 'alone';
     const { seed, maxFaultMs = Infinity } = this.#options;
     const calm: Trial = { values: [calls, []], runSeed: seedForLostBodies('none', seed), isWhole };
-    yield this.#prepare(calm);
+    // A right call may give up unless another comes soon, as it does in random runs.
+    yield this.#prepare(calm, timing !== 'overlapping');
+    if (this.#excused !== undefined) {
+      remarks.add(
+        `Warning: a call fails without faults if it comes alone or apart from the others (${this.#excused}), so single faults left that workload out.`,
+      );
+      return;
+    }
+    this.#workloads.push(calls);
     const { trace } = this.#latest.world;
     this.#plan(calm, faultPoints(trace, this.#system, maxFaultMs));
     if (bodyLosses(trace, this.#system).length === 0) return;
@@ -117,8 +131,14 @@ export class SingleFaults {
     }
   }
 
-  #prepare(trial: Trial): Trial {
-    const system = trial.isWhole ? this.#system : { ...this.#system, eventually: () => true };
+  #prepare(trial: Trial, excusesRejections = false): Trial {
+    const system = { ...this.#system };
+    if (!trial.isWhole) system.eventually = () => true;
+    if (excusesRejections)
+      system.mayReject = (error) => {
+        if (!allowsRejection(this.#system, error)) this.#excused = messageOf(error);
+        return true;
+      };
     this.#storms = new StormRuns(system, this.#options, () => true);
     return trial;
   }

@@ -15,6 +15,7 @@ interface Method {
 }
 
 interface Server {
+  requests: number;
   answers: number;
   readonly statuses: Set<string>;
   hasWorked?: boolean;
@@ -22,7 +23,14 @@ interface Server {
   error?: string | undefined;
 }
 
-/** Notices a vacuous pass: a method that never returns, or an HTTP server that only answers with errors. */
+/** A response of HTTP has `statusText`, one of SQL has `shape`, and one of a Service has neither. */
+interface Answer {
+  readonly type: string;
+  readonly statusText?: string;
+  readonly shape?: string;
+}
+
+/** Notices a vacuous pass: a method that never returns, or a server or database where no request succeeds. */
 export class WorkDone {
   readonly #methods = new Map<string, Method>();
   readonly #servers = new Map<string, Server>();
@@ -33,7 +41,7 @@ export class WorkDone {
   }
 
   /**
-   * Only warns of what right tests do, too: a backup that refuses all writes, an endless loop, a stub that's always down.
+   * Only warns of what right tests do, too: a call or a request that must be refused, an endless loop, a stub that's always down.
    *
    * @throws RuleBroken otherwise, unless the system says with `sometimes` which work it expects
    */
@@ -42,22 +50,26 @@ export class WorkDone {
       if (mayBeMeant || Object.keys(sometimes).length > 0) remarks.add(`Warning: ${finding}.`);
       else refuse(wrap(`${finding}, so its work was never tested. ${ADVICE}`, 80).join('\n'));
     };
-    for (const [id, { answers, statuses, hasWorked, error }] of this.#servers) {
-      if (hasWorked || answers < MIN_TRIES) continue;
+    for (const [id, { requests, answers, statuses, hasWorked, error }] of this.#servers) {
+      if (hasWorked) continue;
       const all = [...statuses].toSorted();
-      object(
-        `${id} answered all ${count(answers)} requests with ${all.join(' or ')}${aside(error)}`,
-        error === undefined && all.every((status) => status.startsWith('5')),
-      );
+      const isBroken = error !== undefined && all.every((status) => status.startsWith('5'));
+      const share = answers === 1 ? 'its one request' : `all ${count(answers)} requests`;
+      if (answers > 0)
+        object(
+          `${id} answered ${share} with ${all.join(' or ')}${aside(error)}`,
+          !isBroken || answers < MIN_TRIES,
+        );
+      else if (requests >= MIN_TRIES) object(`no request to ${id} succeeded`, true);
     }
     const returning = [...this.#methods.values()].filter(hasReturned).map(({ op }) => op);
     for (const [name, { op, counts, rejection, mayLoop }] of this.#methods) {
       const empty = [...counts].find(([, each]) => each.calls >= MIN_TRIES && each.returned === 0);
       if (empty === undefined) continue;
-      const mayBeEndless = rejection === undefined && (mayLoop || eventually !== undefined);
+      const mayBeEndless = mayLoop || eventually !== undefined;
       object(
         `${name} never returned in ${empty[0]}${aside(rejection)}`,
-        returning.includes(op) || mayBeEndless,
+        rejection !== undefined || returning.includes(op) || mayBeEndless,
       );
     }
   }
@@ -84,23 +96,38 @@ export class WorkDone {
   #addAnswers(trace: Trace): void {
     const failing = new Map<string, Server>();
     for (let at = 0; at < trace.length; at++) {
-      if (trace.codeAt(at) !== CODES.send) continue;
-      const message = trace.dataAt(at);
+      const code = trace.codeAt(at);
+      if (code !== CODES.send && code !== CODES.deliver) continue;
+      const message = trace.dataAt(code === CODES.send ? at : trace.causeAt(at));
       if (typeof message !== 'object') continue;
-      const { type, statusText, $response } = Object(message);
-      if ($response === undefined || statusText === undefined) continue;
+      const { $request, $response } = Object(message);
+      if ((code === CODES.send ? $response : $request) === undefined) continue;
       const id = trace.processes[trace.whereAt(at)] as string;
-      const server: Server = this.#servers.get(id) ?? { answers: 0, statuses: new Set() };
+      const server: Server = this.#servers.get(id) ?? {
+        requests: 0,
+        answers: 0,
+        statuses: new Set(),
+      };
       this.#servers.set(id, server);
-      server.hasWorked ||= !NOT_SERVED.test(type);
-      if (server.hasWorked) continue;
+      if ($request !== undefined) server.requests++;
+      if ($request !== undefined || server.hasWorked) continue;
+      const status = statusOf(Object(message));
+      server.hasWorked = status === SUCCESS;
+      if (status === undefined || server.hasWorked) continue;
       server.answers++;
-      server.statuses.add(type);
+      server.statuses.add(status);
       failing.set(id, server);
     }
     for (const [id, server] of failing)
       server.error ??= saidBy(id, trace).find((text) => /Error\b| throws: /.test(text));
   }
+}
+
+/** `SUCCESS`, or how a request failed. Undefined for what says neither, such as a later part of a body or a `BEGIN`. */
+function statusOf({ type, statusText, shape }: Answer): string | undefined {
+  if (statusText !== undefined) return /^[45]/.test(type) ? type : SUCCESS;
+  if (shape === undefined) return type.endsWith(' returns') ? SUCCESS : undefined;
+  return SQL_WITHOUT_WORK.test(type) ? undefined : (/^error \w{5}(?=:)/.exec(type)?.[0] ?? SUCCESS);
 }
 
 function hasReturned({ counts }: Method): boolean {
@@ -120,6 +147,8 @@ function aside(text: string | undefined): string {
 const ANY_RUN = 'any run';
 /** Fewer calls or requests may all fail by chance. */
 const MIN_TRIES = 20;
-/** No such route, or a server error. */
-const NOT_SERVED = /^(404|405|5\d\d)/;
+const SUCCESS = 'success';
+/** These succeed around statements that all fail. */
+const SQL_WITHOUT_WORK =
+  /^(connected|BEGIN|START TRANSACTION|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)$/;
 const ADVICE = "Fix that, or if it's intended, say with sometimes what has to happen instead.";
