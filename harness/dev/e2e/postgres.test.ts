@@ -12,9 +12,9 @@ import { findPrograms, startServer, type Undo } from '../../library/postgres/rea
 import { ROOT } from '../../workspace/system/paths.js';
 import { NAME, projectWithLibrary } from './packed-library.ts';
 import { ALIKE, DIFFERENT, MIGRATION, ONE_JOB, play, type Sessions } from './postgres-sessions.ts';
+import { type Sql, transaction } from './postgres-transaction.ts';
 import type { Folder } from './small-kata.ts';
 
-type Sql = (text: string | object, parameters?: unknown[]) => Promise<any[]>;
 type Work = (pool: any, id: string) => Promise<unknown>;
 type Rows = Library.Postgres['rows'];
 
@@ -38,20 +38,6 @@ const makePool = (config?: object) =>
   new (load('pg').Pool)(config)
     .on('error', ignore)
     .on('connect', (client: any) => client.on('error', ignore));
-
-async function transaction<T>(pool: any, work: (sql: Sql) => Promise<T>, begin = 'begin') {
-  const client = await pool.connect();
-  try {
-    await client.query(begin);
-    const result = await work(async (...args) => (await client.query(...args)).rows);
-    await client.query('commit');
-    client.release();
-    return result;
-  } catch (error) {
-    client.release(error);
-    throw error;
-  }
-}
 
 /** Each client does the work once. */
 function systemOf(work: Work, holds: (rows: Rows) => boolean, clients = ['a', 'b']): any {
@@ -193,6 +179,11 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       expect(log.mock.lastCall?.[0]).toContain(name);
     });
 
+    test("a warning says that the seed's time survives a Date", async () => {
+      await simulated((a) => a('table jobs').then(([job]: any) => a('select $1 < now()', job.at)));
+      expect(log.mock.lastCall?.[0]).toContain("microsecond in the seed's now()");
+    });
+
     test("an extension's UUIDs are seeded, and those of uuidv7() rise", async () => {
       const draw: Sessions = (a) =>
         a('select uuidv7(), public.uuid_generate_v4() from generate_series(1, 9)');
@@ -331,7 +322,8 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       create table rest partition of "My app".jobs default;
       create view jobs as select *, now() as seen from "My app".jobs;
       create function touch() returns trigger language plpgsql as 'begin new.touched = NOW(); return new; end';
-      create trigger touch before insert on rest for each row execute function touch()`;
+      create trigger touch before insert on rest for each row execute function touch();
+      alter function touch set lock_timeout = 1; create policy past on rest using (made < current_timestamp)`;
     const insert = `insert into "My app".jobs (note) values ('now() für') returning note`;
     const schema = (address: string) => onServer(migration, address);
     const Migrated = await library.postgres({ schema, seed: insert, url });
@@ -346,6 +338,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       { id: 2, twice: 4, made: began, touched: began, seen: began, note: 'now() für' },
     ];
     expect([await resultOf(work, Migrated), await resultOf(work, Migrated)]).toEqual([rows, rows]);
+    expect(log.mock.lastCall?.[0]).toMatch(/timeout in the function touch[^]*row-level security/);
   });
 
   test('a new connection has nothing of an earlier one', async () => {

@@ -6,7 +6,7 @@ import { running } from '../../engine/simulator/running.ts';
 import { remarks } from '../outcome.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
-import { dateOf } from '../stand-ins.ts';
+import { dateOf, EPOCH_MS } from '../stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
 import type { Outcome } from './real/scheduler.ts';
 import { unsimulatedIn } from './sql.ts';
@@ -65,6 +65,8 @@ export class Sessions extends Transport<Exchange> {
   readonly #databases = new Map<Machine, Database>();
   readonly #all: Session[] = [];
   readonly #preciseSql: boolean;
+  /** Whether an answer had the seed's `now()`, which lacks microseconds because all kept runs share the seed. */
+  #hasSentSeedTime = false;
 
   constructor(preciseSql: boolean) {
     super();
@@ -154,7 +156,10 @@ export class Sessions extends Transport<Exchange> {
     if (statement === undefined) return this.#answer(exchange, WELCOME, 'connected');
     exchange.state = 'running';
     session.lastRun = exchange;
-    warnOf(unsimulatedIn(statement.sql, statementIn(statement.frames, new Map()).parameters));
+    const { parameters } = statementIn(statement.frames, new Map());
+    warnOf(unsimulatedIn(statement.sql, parameters));
+    if (this.#hasSentSeedTime && parameters.some((each) => Date.parse(`${each}`) === EPOCH_MS))
+      warnOf("microsecond in the seed's now() (insert such rows in a call)");
     const context = { settings, nowMs: dateOf(server), seed: server.random() };
     this.#report(database.ask('run', index, { ...statement, ...context }));
   }
@@ -190,6 +195,7 @@ export class Sessions extends Transport<Exchange> {
     const { client, server } = exchange.session;
     exchange.state = 'answered';
     exchange.answer = answer;
+    this.#hasSentSeedTime ||= answer.some(({ body }) => SEED_TIME.test(body));
     // A loop that catches all errors would hide these, and never do its work.
     const code = errorIn(answer)?.code ?? '';
     if (MISTAKE.test(code)) refuse(`${client.id}'s statement ${exchange.id} can't work: ${type}.`);
@@ -303,6 +309,8 @@ export class Sessions extends Transport<Exchange> {
 
 /** So long, a write outside a transaction holds its locks, and no other session sees its rows. */
 const COMMIT_MS = 5;
+/** The epoch, as the server writes it in any time zone. */
+const SEED_TIME = /(2024-01-01|2023-12-31) \d\d:\d\d:00(?!\.)/;
 /** Syntax errors and unknown names, but neither "already exists" nor "permission denied". */
 const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
 /** A value that doesn't fit its type, or a missing one. */

@@ -29,7 +29,7 @@ export function whyRefused(sql: string): string | undefined {
 }
 
 /** Matches code that reaches beyond its own database. */
-export const CHANGES_SERVER =
+const CHANGES_SERVER =
   /(^|;)\s*((create|alter|drop)\s+(database|role|user|group|system|tablespace|subscription)|(drop|reassign)\s+owned|(grant|revoke|comment)\b[^;]*\bon\s+database)\b/i;
 
 const REFUSED: readonly (readonly [RegExp, string])[] = [

@@ -66,7 +66,9 @@ const UNSIMULATED = `
   union all
   select split_part(setting, '=', 1) from ${SETTINGS} and setting ~ '^(transaction|idle_session|deadlock)_timeout='
   union all
-  select 'row-level security without SET ROLE' from pg_class where relrowsecurity`;
+  select format('call of your own %s() without its schema', proname) from ${FUNCTIONS} and proname in ('uuidv4', 'uuidv7')
+  union all
+  select 'row-level security without SET ROLE' from pg_policy`;
 
 const DEFINITIONS = `
   select format('alter table only %s alter %I set default %s', adrelid::regclass, attname, pg_get_expr(adbin, adrelid)) as sql,
