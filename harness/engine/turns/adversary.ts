@@ -1,42 +1,44 @@
+// Generates one test run for a replicated service, without knowing its protocol. Each choice depends on what the servers
+// have done so far. At any time the adversary drives one server, which can reach only some peers. That server need not be the
+// protocol's leader: driving it is how the adversary tries to make it one.
+//
+// A run has two phases. A random walk lets rival servers take over from each other, and interrupts them. Then an audit
+// sends the requests that would show any damage to a client, because only the answers to clients are judged.
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { Moves } from './moves.ts';
-import { drawMoves, drawOdds, type Move, type Odds, type Temper } from './odds.ts';
+import { drawMoves, drawOdds, type Move, type Odds, type AdversaryOptions } from './odds.ts';
 import type { Stage } from './stage.ts';
 
-/**
- * Makes up a run from what the servers do, without knowing their protocol. A walk is a few random moves, in which rivals
- * take charge and are preempted. Then an audit brings any damage to the eyes of a client.
- */
 export class Adversary {
   readonly #stage: Stage;
   readonly #draw: Draw;
-  readonly #temper: Temper;
+  readonly #options: AdversaryOptions;
   readonly #odds: Odds;
   readonly #moves: Moves;
-  /** The server that was in charge before this one. */
+  /** The server that was driven before the current one. */
   #rival: ProcessId;
 
-  constructor(stage: Stage, draw: Draw, temper: Temper) {
+  constructor(stage: Stage, draw: Draw, options: AdversaryOptions) {
     this.#stage = stage;
     this.#draw = draw;
-    this.#temper = temper;
-    this.#odds = drawOdds(draw, temper, stage.servers.length > 1);
-    this.#moves = new Moves(stage, draw, this.#odds, temper);
-    this.#rival = this.#moves.who;
+    this.#options = options;
+    this.#odds = drawOdds(draw, options, stage.servers.length > 1);
+    this.#moves = new Moves(stage, draw, this.#odds, options);
+    this.#rival = this.#moves.driven;
   }
 
   /** Plays one run. */
   play(): void {
     const moves = this.#moves;
-    const { bulk } = this.#temper;
-    if (bulk && moves.is(2)) moves.audience = moves.grown([], Infinity);
+    const { bulk } = this.#options;
+    if (bulk && moves.oneIn(2)) moves.reachable = moves.addRandomPeers([], Infinity);
     if (bulk) this.#writeMany();
     for (let walks = bulk ? LONG_RUN_WALKS : 1; ;) {
       this.#walk();
       this.#audit();
       if (--walks === 0) return;
-      Object.assign(this.#odds, drawOdds(this.#draw, this.#temper, moves.half > 0));
+      Object.assign(this.#odds, drawOdds(this.#draw, this.#options, moves.peersForMajority > 0));
     }
   }
 
@@ -46,23 +48,28 @@ export class Adversary {
     const odds = this.#odds;
     const { servers } = this.#stage;
     const choice = drawMoves(draw);
-    moves.fuel = this.#stage.turns.length > 0 && moves.is(2) ? Infinity : 0;
+    moves.deliveriesLeft = this.#stage.turns.length > 0 && moves.oneIn(2) ? Infinity : 0;
     for (let left = draw.pick(odds.isDuel ? DUEL_MOVES : MOVES); left > 0; left--) {
-      const switches = moves.is(odds.switches) || (moves.fuel <= 0 && !moves.is(4));
-      if (switches) this.#switch();
-      else if (moves.is(3)) moves.regroup();
+      const isTakeover =
+        moves.oneIn(odds.takeovers) || (moves.deliveriesLeft <= 0 && !moves.oneIn(4));
+      if (isTakeover) this.#takeOver();
+      else if (moves.oneIn(3)) moves.repartition();
       const longest = draw.pick([2, 4, 8]) * Math.max(1, servers.length - 1);
-      moves.fuel = moves.is(odds.cuts) ? draw.integer(1, longest) : Infinity;
-      moves.endsAtAnswer = moves.is(2);
-      const resumes = switches && moves.is(odds.resumes) && moves.resumeOwn();
+      moves.deliveriesLeft = moves.oneIn(odds.cuts) ? draw.integer(1, longest) : Infinity;
+      moves.endsAtAnswer = moves.oneIn(2);
+      const resumes = isTakeover && moves.oneIn(odds.resumes) && moves.resumeOwn();
       if (!resumes)
-        this.#move(switches && (odds.isDuel || !moves.is(4)) ? 'lead' : draw.pick(choice));
-      if (switches && moves.is(odds.retries)) moves.retry(1);
-      if (switches && moves.is(odds.strands)) this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
-      if (!moves.is(odds.echoes)) continue;
-      // After an answer, its witnesses have something to forget. Before it, the server in charge waits for replies.
-      const hasWitness = this.#stage.answerer !== undefined && moves.audience.length > 0;
-      moves.echo(draw.pick(moves.is(4) ? servers : hasWitness ? moves.audience : [moves.who]));
+        this.#move(isTakeover && (odds.isDuel || !moves.oneIn(4)) ? 'lead' : draw.pick(choice));
+      if (isTakeover && moves.oneIn(odds.retries)) moves.retry(1);
+      if (isTakeover && moves.oneIn(odds.minorityRequests))
+        this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
+      if (!moves.oneIn(odds.redeliveries)) continue;
+      // After an answer, old messages may make a peer drop what it has acknowledged. Before an answer, the driven server
+      // may take them for the replies that it waits for.
+      const hasPeersWithAnswer = this.#stage.answerer !== undefined && moves.reachable.length > 0;
+      moves.redeliverOldMessages(
+        draw.pick(moves.oneIn(4) ? servers : hasPeersWithAnswer ? moves.reachable : [moves.driven]),
+      );
     }
   }
 
@@ -70,49 +77,57 @@ export class Adversary {
     const moves = this.#moves;
     switch (move) {
       case 'lead':
-        return moves.lead(moves.is(2));
+        return moves.lead(moves.oneIn(2));
       case 'ask':
-        return moves.ask(moves.anyKind(), this.#draw.pick([1, 1, 1, 2, 4]));
-      case 'wake':
-        return moves.talk('wake');
+        return moves.ask(moves.drawRequestKind(), this.#draw.pick([1, 1, 1, 2, 4]));
+      case 'timeOut':
+        return moves.playTurn('wake');
       case 'resume':
         return moves.resumeAny();
-      case 'late':
+      case 'deliverLate':
         return moves.deliverLate();
       case 'restart':
-        return moves.restart(moves.is(2) ? moves.who : this.#draw.pick(this.#stage.servers));
+        return moves.restart(moves.oneIn(2) ? moves.driven : this.#draw.pick(this.#stage.servers));
       case 'retry':
         return moves.retry(1);
-      case 'free':
-        return moves.is(3) ? this.#writeMany() : moves.runFreely(moves.anyKind());
+      case 'runFreely':
+        return moves.oneIn(3) ? this.#writeMany() : moves.runFreely(moves.drawRequestKind());
     }
   }
 
   #writeMany(): void {
-    const { bulk = USUAL_BULK } = this.#temper;
+    const { bulk = USUAL_BULK } = this.#options;
     const most = Math.ceil(bulk * this.#draw.pick([0.25, 0.5, 0.5, 1]));
     this.#moves.runFreely('write', this.#draw.integer(1, most));
   }
 
-  /** Another server takes charge: mostly one that has heard nothing, with a majority that overlaps as little as it can. */
-  #switch(): void {
+  /** Drives another server: mostly one that was cut off, with a majority that overlaps the last one as little as it can. */
+  #takeOver(): void {
     const moves = this.#moves;
-    const { who, half } = moves;
+    const { driven: who, peersForMajority } = moves;
     // A server without rivals can only take over from its earlier life.
-    if (half === 0) return void (moves.is(this.#odds.amnesia) && moves.restart(who));
+    if (peersForMajority === 0)
+      return void (moves.oneIn(this.#odds.peerRestarts) && moves.restart(who));
     const outsiders = moves.outsiders();
     const others = this.#stage.servers.filter((id) => id !== who);
-    const strays = moves.is(this.#odds.strays);
-    const candidates = strays || outsiders.length === 0 ? others : outsiders;
-    moves.who =
-      !strays && candidates.includes(this.#rival) ? this.#rival : this.#draw.pick(candidates);
+    const isRandomRival = moves.oneIn(this.#odds.randomRivals);
+    const candidates = isRandomRival || outsiders.length === 0 ? others : outsiders;
+    moves.driven =
+      !isRandomRival && candidates.includes(this.#rival)
+        ? this.#rival
+        : this.#draw.pick(candidates);
     this.#rival = who;
-    if (moves.is(this.#odds.heals)) moves.audience = moves.grown([], Infinity);
-    else if (strays && moves.is(2)) moves.regroup();
-    else moves.audience = moves.grown(moves.grown([], half, outsiders), half, others);
-    if (!moves.is(this.#odds.amnesia)) return;
-    if (moves.is(4)) moves.restart(moves.who);
-    for (const id of moves.audience) moves.restart(id);
+    if (moves.oneIn(this.#odds.heals)) moves.reachable = moves.addRandomPeers([], Infinity);
+    else if (isRandomRival && moves.oneIn(2)) moves.repartition();
+    else
+      moves.reachable = moves.addRandomPeers(
+        moves.addRandomPeers([], peersForMajority, outsiders),
+        peersForMajority,
+        others,
+      );
+    if (!moves.oneIn(this.#odds.peerRestarts)) return;
+    if (moves.oneIn(4)) moves.restart(moves.driven);
+    for (const id of moves.reachable) moves.restart(id);
   }
 
   /** A majority has to answer. Then a server that was left out gets each chance to contradict it. */
@@ -121,87 +136,90 @@ export class Adversary {
     const odds = this.#odds;
     const { servers } = this.#stage;
     odds.preempts =
-      odds.shifts =
+      odds.partitionShifts =
       odds.interruptions =
       odds.halfDoneCrashes =
-      odds.skips =
+      odds.losses =
       odds.heals =
         0;
     moves.endsAtAnswer = true;
-    if (moves.is(4)) {
+    // Look for an answer that no majority has confirmed.
+    if (moves.oneIn(4)) {
       this.#askMinority(1);
-      if (moves.is(2)) moves.echo(moves.who, true);
+      if (moves.oneIn(2)) moves.redeliverOldMessages(moves.driven, true);
     }
-    if (moves.is(2)) {
-      if (moves.is(2)) moves.regroup();
+    if (moves.oneIn(2)) {
+      if (moves.oneIn(2)) moves.repartition();
       this.#getAnswer();
-      if (moves.is(2)) this.#shakeWitnesses();
+      if (moves.oneIn(2)) this.#disturbPeers();
     }
-    const loner = (moves.who = moves.is(4) ? this.#draw.pick(servers) : moves.who);
-    this.#switch();
-    const isOther = (id: ProcessId) => id !== loner;
-    moves.audience = moves.grown(
-      moves.audience.filter(isOther),
-      moves.half,
+    // Look for a lost write: a majority without one server, usually the last leader, takes over and answers.
+    const leftOut = (moves.driven = moves.oneIn(4) ? this.#draw.pick(servers) : moves.driven);
+    this.#takeOver();
+    const isOther = (id: ProcessId) => id !== leftOut;
+    moves.reachable = moves.addRandomPeers(
+      moves.reachable.filter(isOther),
+      moves.peersForMajority,
       servers.filter(isOther),
     );
-    if (moves.is(2) || !this.#getAnswer()) moves.runFreely(moves.is(4) ? 'read' : 'write');
-    if (moves.is(odds.retries)) this.#repeatWrites();
-    if (moves.is(4)) this.#shakeWitnesses();
-    this.#rival = moves.who;
-    moves.audience = moves.outsiders().filter(isOther);
-    moves.who = loner;
-    moves.fuel = Infinity;
-    moves.ask(moves.is(3) ? 'write' : 'read');
-    moves.echo(loner, true);
-    if (moves.is(2)) return;
-    moves.fuel = Infinity;
-    if (moves.is(2)) moves.lead(true);
+    if (moves.oneIn(2) || !this.#getAnswer()) moves.runFreely(moves.oneIn(4) ? 'read' : 'write');
+    if (moves.oneIn(odds.retries)) this.#repeatWrites();
+    if (moves.oneIn(4)) this.#disturbPeers();
+    // Look for a stale read or a second leader: now the server that was left out is asked.
+    this.#rival = moves.driven;
+    moves.reachable = moves.outsiders().filter(isOther);
+    moves.driven = leftOut;
+    moves.deliveriesLeft = Infinity;
+    moves.ask(moves.oneIn(3) ? 'write' : 'read');
+    moves.redeliverOldMessages(leftOut, true);
+    if (moves.oneIn(2)) return;
+    moves.deliveriesLeft = Infinity;
+    if (moves.oneIn(2)) moves.lead(true);
     else moves.runFreely('read');
   }
 
-  /** Returns whether the server in charge gets a request answered. */
+  /** Returns whether the driven server gets a request answered. */
   #getAnswer(): boolean {
     const moves = this.#moves;
-    moves.fuel = Infinity;
-    if (moves.is(2)) moves.resumeOwn();
-    return moves.fuel <= 0 || moves.lead(true);
+    moves.deliveriesLeft = Infinity;
+    if (moves.oneIn(2)) moves.resumeOwn();
+    return moves.deliveriesLeft <= 0 || moves.lead(true);
   }
 
-  /** The server in charge is asked while only a minority hears it. */
+  /** The driven server is asked while only a minority hears it. */
   #askMinority(times: number): void {
     const moves = this.#moves;
-    moves.audience = moves.grown([], moves.half - 1);
-    moves.fuel = Infinity;
-    moves.ask(times > 1 ? 'write' : moves.anyKind(), times);
+    moves.reachable = moves.addRandomPeers([], moves.peersForMajority - 1);
+    moves.deliveriesLeft = Infinity;
+    moves.ask(times > 1 ? 'write' : moves.drawRequestKind(), times);
   }
 
-  /** The server in charge may have got the old writes' effects, but not the knowledge that they're done. */
+  /** Looks for a write that counts twice: a new leader may have a write's effect, but no record of its request. */
   #repeatWrites(): void {
     const moves = this.#moves;
     moves.endsAtAnswer = false;
-    moves.fuel = Infinity;
+    moves.deliveriesLeft = Infinity;
     moves.retry(AUDITED_WRITES);
     moves.ask('read');
     moves.endsAtAnswer = true;
   }
 
-  /** The witnesses of an answer get each chance to forget it. */
-  #shakeWitnesses(): void {
+  /** The peers that have confirmed an answer restart and get old messages, which must not make them forget it. */
+  #disturbPeers(): void {
     const moves = this.#moves;
-    for (const id of moves.audience) {
-      if (moves.is(2)) moves.restart(id);
-      moves.echo(id, true);
+    for (const id of moves.reachable) {
+      if (moves.oneIn(2)) moves.restart(id);
+      moves.redeliverOldMessages(id, true);
     }
   }
 }
 
-/** The moves of a walk. */
+/** The number of moves in a walk is drawn from these. */
 const MOVES = [4, 5, 6, 7, 8, 9, 10, 11];
 const DUEL_MOVES = [2, 3, 3, 4, 4, 5];
-/** An audit repeats so many writes. That's all of most runs. */
+/** An audit repeats up to so many writes. Most runs have no more. */
 const AUDITED_WRITES = 6;
 /** The writes that a long run begins with take as long as a few walks, so several share them. */
 const LONG_RUN_WALKS = 3;
-/** The most writes of a free turn, unless the temper has its own `bulk`. */
+/** The most writes of a free turn, unless the options have their own `bulk`. */
 const USUAL_BULK = 16;

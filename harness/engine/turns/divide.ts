@@ -1,3 +1,5 @@
+// Summarises the trace of an ordinary simulation in a few numbered sections, which the screen calls turns. Each begins at a
+// request or a fault, and says what came of it. A run of thousands of events then fits on one screen.
 import { list } from '../scripted/wording.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
@@ -17,18 +19,19 @@ interface Span {
   readonly incidents: readonly Incident[];
 }
 
-/** For a formatter's `divides`: tells a run with real timers in a few turns, which begin at its requests and faults. */
+/** Returns the function for a formatter's `divides`. Its `marks` are the indexes of the events that show the failure. */
 export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
   return (trace: Trace, marks: readonly number[]): NonNullable<Trace['turns']> => {
     const spans = spansOf(trace, incidentsIn(trace, maxLatencyMs));
-    return fewer(spans, marks).map(({ from, to, incidents }) => {
-      const deeds = abridged(deedsOf(incidents, says), MAX_DEEDS) || 'the servers start';
+    return joinSpans(spans, marks).map(({ from, to, incidents }) => {
+      const causes =
+        abridged(describeIncidents(incidents, says), MAX_INCIDENTS) || 'the servers start';
       const events = trace.events.slice(from, to);
       const toClients = events.filter((event) => 'to' in event && event.to === CLIENTS);
       const answers = toClients.filter(({ kind }) => kind === 'deliver');
       const marked = toClients.filter(({ index }) => marks.includes(index));
       const news = describeNews(events, { answers, marked, says });
-      const text = `at ${count(Math.round(trace.timeAt(from)))} ms, ${deeds}`;
+      const text = `at ${count(Math.round(trace.timeAt(from)))} ms, ${causes}`;
       return { from, text: news === '' ? text : `${text} → ${news}` };
     });
   };
@@ -53,7 +56,7 @@ function spansOf(trace: Trace, all: readonly Incident[]): readonly Span[] {
 }
 
 /** Joins neighbours: plain requests first, then faults, and last of all the marked turns and the final one. */
-function fewer(all: readonly Span[], marks: readonly number[]): readonly Span[] {
+function joinSpans(all: readonly Span[], marks: readonly number[]): readonly Span[] {
   const end = all.at(-1)?.to ?? 0;
   const matters = ({ from, to }: Span) => to === end || marks.some((it) => it >= from && it < to);
   const costOf = (left: Span, right: Span) =>
@@ -72,7 +75,10 @@ function fewer(all: readonly Span[], marks: readonly number[]): readonly Span[] 
 }
 
 /** Incidents of one kind in a row are told as one. */
-function deedsOf(incidents: readonly Incident[], says: Division['says']): readonly string[] {
+function describeIncidents(
+  incidents: readonly Incident[],
+  says: Division['says'],
+): readonly string[] {
   const keyOf = (incident?: Incident) =>
     incident?.kind === 'fault' ? incident.text : incident?.kind;
   const firsts = [...incidents.entries()].filter(
@@ -102,5 +108,5 @@ const VERBS = { crash: 'crashes', restart: 'restarts', pause: 'pauses', resume: 
 /** So many fit into a window of 24 rows, with the sentence and the timers of five servers. */
 const MAX_TURNS = 8;
 /** These keep a turn within about three lines. */
-const MAX_DEEDS = 6;
+const MAX_INCIDENTS = 6;
 const MAX_NAMED = 3;

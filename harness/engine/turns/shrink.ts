@@ -1,3 +1,5 @@
+// Shrinks a counterexample that's a list of turns, each of which is one event at one server and the messages that follow.
+// It removes turns as delta debugging does, simplifies single turns, and replaces several turns with one.
 import type { Turn } from './turn.ts';
 
 type Turns = readonly Turn[];
@@ -5,14 +7,14 @@ type Turns = readonly Turn[];
 export type Shrinking = Generator<Turns, Turns, boolean>;
 
 /** Shrinks a failing run, until no turn and no detail of a turn can go. */
-export function* smaller(all: Turns): Shrinking {
+export function* shrinkTurns(all: Turns): Shrinking {
   let turns = all;
   for (let before; before !== turns;) {
     before = turns;
     turns = yield* withoutChunks(turns);
     turns = yield* withPlainerTurns(turns);
-    turns = yield* rewritten(turns, withRestarts);
-    turns = yield* rewritten(turns, merged);
+    turns = yield* applyWhileFailing(turns, withRestarts);
+    turns = yield* applyWhileFailing(turns, withMergedTurns);
     if (before === turns) turns = yield* withoutAPair(turns);
   }
   return turns;
@@ -34,7 +36,7 @@ function* withPlainerTurns(all: Turns): Shrinking {
   let turns = all;
   for (let i = 0; i < turns.length;) {
     const before = turns;
-    for (const turn of plainer(turns[i] as Turn)) {
+    for (const turn of simplerTurns(turns[i] as Turn)) {
       const candidate = turns.with(i, turn);
       if (!(yield candidate)) continue;
       turns = candidate;
@@ -45,7 +47,7 @@ function* withPlainerTurns(all: Turns): Shrinking {
   return turns;
 }
 
-function* plainer(turn: Turn): Iterable<Turn> {
+function* simplerTurns(turn: Turn): Iterable<Turn> {
   const { others, interruption, times = 1 } = turn;
   for (const field of DETAILS) if (turn[field] !== undefined) yield { ...turn, [field]: undefined };
   for (const cut of CUTS)
@@ -63,6 +65,7 @@ function* plainer(turn: Turn): Iterable<Turn> {
   for (const other of others) yield { ...turn, others: others.filter((id) => id !== other) };
 }
 
+/** The optional fields that a turn may do without. */
 const DETAILS = [
   'crash',
   'interruption',
@@ -75,16 +78,20 @@ const DETAILS = [
   'endsAtAnswer',
   'atOnce',
 ] as const;
+/** The fields that cut a turn's messages short. */
 const CUTS = ['hops', 'arrivals', 'reactions'] as const;
 
 /** Takes the first of a run's variants that still fails, again and again. */
-function* rewritten(turns: Turns, variantsOf: (turns: Turns) => Iterable<Turns>): Shrinking {
+function* applyWhileFailing(
+  turns: Turns,
+  variantsOf: (turns: Turns) => Iterable<Turns>,
+): Shrinking {
   for (const variant of variantsOf(turns))
-    if (yield variant) return yield* rewritten(variant, variantsOf);
+    if (yield variant) return yield* applyWhileFailing(variant, variantsOf);
   return turns;
 }
 
-/** Runs with a restart after a talk, in place of a crash within it. A crash suggests that its moment matters. */
+/** Runs with a restart after an exchange, in place of a crash within it. A crash suggests that its moment matters. */
 function* withRestarts(turns: Turns): Iterable<Turns> {
   for (const [i, { crash, interruption, ...turn }] of turns.entries()) {
     const victims = crash ? [crash.server] : interruption?.loss ? [turn.who, ...turn.others] : [];
@@ -97,8 +104,8 @@ function* withRestarts(turns: Turns): Iterable<Turns> {
 }
 
 /** Runs in which one turn does the work of several. */
-function* merged(turns: Turns): Iterable<Turns> {
-  // A request is first made where it was repeated.
+function* withMergedTurns(turns: Turns): Iterable<Turns> {
+  // A retry becomes the request itself, and the original turn goes.
   for (const [i, turn] of turns.entries()) {
     const first = turn.act === 'retry' && turns.find(({ id }) => id === turn.of);
     if (first)
@@ -106,14 +113,15 @@ function* merged(turns: Turns): Iterable<Turns> {
         .with(i, { ...turn, act: first.act, of: undefined })
         .filter((each) => each !== first);
   }
-  // A turn gets the audience of the next one, which only passed its news on.
+  // A turn reaches the next turn's servers directly, and the next turn goes.
   for (const [i, turn] of turns.slice(0, -1).entries()) {
     const { who, others } = turns[i + 1] as Turn;
     const heard = new Set([...turn.others, who, ...others].filter((id) => id !== turn.who));
     if (heard.size > turn.others.length)
       yield turns.toSpliced(i, 2, { ...turn, others: [...heard] });
   }
-  // Some turns only fill the log. Free requests do that, too, and others stand in for a new leader's own entries.
+  // The first turns may only serve to fill the log, so one turn with as many writes replaces them. It may need more
+  // writes, in place of the entries that new leaders add by themselves.
   for (let to = turns.length - 1; to > 1; to--) {
     const some = turns.slice(0, to);
     const writes = some.reduce((sum, { act, times = 1 }) => sum + (act === 'write' ? times : 0), 0);
@@ -127,7 +135,7 @@ function* merged(turns: Turns): Iterable<Turns> {
   }
 }
 
-/** Two servers that each time out once less are still in step. */
+/** Removes two turns at once. If two servers have to reach the same term, one timeout can only go together with the other's. */
 function* withoutAPair(turns: Turns): Shrinking {
   for (let i = 0; i < turns.length; i++) {
     for (let j = i + 2; j < turns.length; j++) {

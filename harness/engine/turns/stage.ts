@@ -1,3 +1,6 @@
+// Executes turns on a simulated cluster. A turn is one event at one server, and the exchange of messages that follows among
+// a chosen group of servers. There are two schedulers. `#exchange` delivers messages hop by hop, while timeouts are held back.
+// `#runFreely` is an ordinary simulation of the group, in which messages and timers come in the order of their times.
 import type { Machine } from '../simulator/machine.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -9,7 +12,7 @@ import { Steered } from './steered.ts';
 import { CLIENTS, type RequestKind, type Service, type Turn, type TurnClients } from './turn.ts';
 
 /** A message between two processes. */
-export interface Posted {
+export interface SentMessage {
   /** The index of its send in the trace. */
   readonly index: number;
   readonly from: ProcessId;
@@ -20,7 +23,7 @@ export interface Posted {
   hasArrived: boolean;
 }
 
-/** Plays turns with a service, and keeps what an adversary can see of them. */
+/** One run. Its public fields are what the generator needs to choose the next turn, and the counterexample to describe each. */
 export class Stage {
   readonly world: Steered;
   readonly service: Service;
@@ -29,24 +32,26 @@ export class Stage {
   readonly turns: Turn[] = [];
   readonly starts: number[] = [];
   /** All messages between servers. */
-  readonly posted: Posted[] = [];
-  /** The same by their receivers. */
-  readonly inboxes = new Map<ProcessId, Posted[]>();
+  readonly messages: SentMessage[] = [];
+  /** The messages between servers, by their receivers. */
+  readonly inboxes = new Map<ProcessId, SentMessage[]>();
   /** The last request of each turn, by the turn's id. */
-  readonly asked = new Map<number, number>();
-  /** Of the last turn: who sent an answer, how many messages of its talk arrived, and whether it got to its cut. */
+  readonly requestsByTurn = new Map<number, number>();
+  /** The server that answered a client in the last turn. */
   answerer: ProcessId | undefined;
+  /** How many messages of the last turn's exchange arrived. */
   arrivals = 0;
+  /** Whether the last turn's exchange reached the point at which it was to be cut short. */
   wasCut = false;
-  /** For each turn whose talk was cut or ended at an answer: the last message that had arrived. */
-  readonly cutAfter: (Posted | undefined)[] = [];
+  /** For each turn whose exchange was cut or ended at an answer: the last message that had arrived. */
+  readonly cutAfter: (SentMessage | undefined)[] = [];
   /** For each turn that was cut at a disk operation: the index of that handler in the trace. */
   readonly cutInHandler: (number | undefined)[] = [];
   readonly interrupter: Interrupter;
   readonly #clients: TurnClients;
   /** The replies to copies that don't arrive in their turn, by their indexes in the trace. */
   readonly #heldBack = new Set<number>();
-  #taken = 0;
+  #messagesSeen = 0;
 
   constructor(service: Service) {
     this.service = service;
@@ -59,7 +64,7 @@ export class Stage {
     this.#clients = this.world.machine(CLIENTS).instance as unknown as TurnClients;
     this.servers = this.world.ids.slice(0, -1);
     for (const id of this.servers) this.inboxes.set(id, []);
-    while (this.#take(-1));
+    while (this.#nextNewMessage(-1));
   }
 
   /** @throws what a handler or the service's check throws */
@@ -81,21 +86,24 @@ export class Stage {
     }
     if (turn.isFree) this.#runFreely(turn);
     else if (turn.atOnce)
-      this.#talk(turn, Array.from({ length: times }, () => this.#begin(turn)).flat());
-    else for (let i = 0; i < times; i++) this.#talk(turn, this.#begin(turn));
+      this.#exchange(turn, Array.from({ length: times }, () => this.#begin(turn)).flat());
+    else for (let i = 0; i < times; i++) this.#exchange(turn, this.#begin(turn));
     const { victim, hasCut, handler } = this.interrupter;
     if (hasCut) this.cutInHandler[this.turns.length - 1] = handler;
     for (const server of [crash?.server, victim]) {
       if (server === undefined) continue;
       world.machine(server).mishaps.crashAfter.clear();
       world.restart(server).settle();
-      this.#collect(turn);
+      this.#routeNewMessages(turn);
     }
   }
 
   /** Whether the last request of a turn has its answer. */
   isAnswered(turn: number): boolean {
-    return this.#clients.isAnswered?.(this.asked.get(turn) as number) ?? this.#clients.open === 0;
+    return (
+      this.#clients.isAnswered?.(this.requestsByTurn.get(turn) as number) ??
+      this.#clients.open === 0
+    );
   }
 
   /** The number of flushes in this run, over all servers. */
@@ -116,7 +124,7 @@ export class Stage {
   }
 
   /** Lets the turn's event happen, and returns the messages that it causes. */
-  #begin(turn: Turn): readonly Posted[] {
+  #begin(turn: Turn): readonly SentMessage[] {
     const { world } = this;
     const { who, act, of = 0 } = turn;
     const machine = world.machine(who);
@@ -125,25 +133,25 @@ export class Stage {
       world.loseAtCrash(who, machine.crashes + 1, 'unflushed');
       world.crash(who).runFor(1).restart(who).settle();
     } else if (act === 'late') {
-      if (turn.type === undefined) return this.#leftOver(turn);
+      if (turn.type === undefined) return this.#undeliveredMessages(turn);
       const message = this.#lateMessage(turn);
-      if (message) this.#deliver(message);
+      if (message) this.#deliverAndSettle(message);
     } else if (act === 'retry') {
-      const request = this.asked.get(of);
+      const request = this.requestsByTurn.get(of);
       if (request !== undefined)
         world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
     } else {
       this.#ask(turn, who);
     }
-    return this.#collect(turn);
+    return this.#routeNewMessages(turn);
   }
 
   /** If shrinking has removed the message that a turn means, it's the nearest one of its kind. */
-  #lateMessage({ who, of = 0, from, type, back = 0 }: Turn): Posted | undefined {
+  #lateMessage({ who, of = 0, from, type, back = 0 }: Turn): SentMessage | undefined {
     const inbox = this.inboxes.get(who) ?? [];
-    let found: Posted | undefined;
+    let found: SentMessage | undefined;
     for (let i = inbox.length - 1, left = back; i >= 0 && left >= 0; i--) {
-      const message = inbox[i] as Posted;
+      const message = inbox[i] as SentMessage;
       if (message.turn > of || message.from !== from || message.type !== type) continue;
       found = message;
       left--;
@@ -151,12 +159,12 @@ export class Stage {
     return found;
   }
 
-  /** The messages with which a turn resumes a talk: those that were sent at the same time as the last that didn't arrive. */
-  #leftOver({ who, others, of = 0, from }: Turn): readonly Posted[] {
+  /** The messages with which a turn resumes an exchange: those that were sent at the same time as the last that didn't arrive. */
+  #undeliveredMessages({ who, others, of = 0, from }: Turn): readonly SentMessage[] {
     const { trace } = this.world;
-    const batch: Posted[] = [];
-    for (let i = this.posted.length - 1; i >= 0; i--) {
-      const it = this.posted[i] as Posted;
+    const batch: SentMessage[] = [];
+    for (let i = this.messages.length - 1; i >= 0; i--) {
+      const it = this.messages[i] as SentMessage;
       if (batch[0] && trace.timeAt(it.index) < trace.timeAt(batch[0].index)) break;
       const fits = from === undefined ? it.to === who : it.from === from && others.includes(it.to);
       if (fits && it.turn <= of && !it.hasArrived) batch.unshift(it);
@@ -166,31 +174,31 @@ export class Stage {
 
   #ask({ id, act }: Turn, server: ProcessId | undefined): void {
     this.world.call(CLIENTS, 'asks', () => {
-      this.asked.set(id, this.#clients.request(act as RequestKind, server));
+      this.requestsByTurn.set(id, this.#clients.request(act as RequestKind, server));
     });
   }
 
-  #wake(turn: Turn, machine: Machine): readonly Posted[] {
+  #wake(turn: Turn, machine: Machine): readonly SentMessage[] {
     const { world } = this;
     for (const untilMs = world.nowMs + MAX_SILENCE_MS; world.nowMs < untilMs;) {
       const timer = world.nextTimer(machine);
       if (timer === undefined || this.interrupter.victim) break;
       world.waitFor(timer);
-      const sent = this.#collect(turn);
+      const sent = this.#routeNewMessages(turn);
       if (sent.length > 0) return sent;
     }
     return [];
   }
 
   /** Delivers messages hop by hop: first these, then those that they cause, and so on. */
-  #talk(turn: Turn, first: readonly Posted[]): void {
+  #exchange(turn: Turn, first: readonly SentMessage[]): void {
     const { world } = this;
     const { who, next, skips } = turn;
     let { others, hops, arrivals = Infinity, reactions = Infinity } = turn;
     let isOver = turn.endsAtAnswer === true && this.answerer !== undefined;
-    let last: Posted | undefined;
+    let last: SentMessage | undefined;
     let place = 0;
-    const isHeard = ({ to, index }: Posted) =>
+    const isHeard = ({ to, index }: SentMessage) =>
       (to === who || others.includes(to)) && !this.#heldBack.has(index);
     const cut = (audience: typeof next) => {
       this.wasCut = true;
@@ -205,24 +213,24 @@ export class Stage {
       hop++
     ) {
       if (hop === hops) cut(next);
-      const flying = sent;
-      for (const message of flying) {
+      const inFlight = sent;
+      for (const message of inFlight) {
         isOver ||= this.interrupter.hasCut;
         if (isOver || !isHeard(message) || skips?.includes(place++)) continue;
         const before = world.sent.length;
-        this.#deliver((last = message));
+        this.#deliverAndSettle((last = message));
         if (turn.doubles) this.#deliverCopy(message, before);
         this.arrivals++;
         if (message.to === who && world.sent.length > before) reactions--;
         if (turn.endsAtAnswer && this.#hasAnswered(before)) cut(undefined);
         else if (--arrivals <= 0 || reactions <= 0) cut(next);
       }
-      sent = this.#collect(turn);
+      sent = this.#routeNewMessages(turn);
       if (isOver) return;
       if (!turn.stutters) continue;
-      for (const message of flying) if (message.hasArrived) this.#deliver(message);
+      for (const message of inFlight) if (message.hasArrived) this.#deliverAndSettle(message);
       // If the replies to both copies arrived, each hop would have twice the messages of the last.
-      const more = this.#collect(turn);
+      const more = this.#routeNewMessages(turn);
       if (!sent.some(isHeard)) sent = more;
     }
   }
@@ -240,11 +248,11 @@ export class Stage {
     const { world, service } = this;
     const group = [turn.who, ...turn.others];
     const machines = [...group, CLIENTS].map((id) => world.machine(id));
-    const flying: Posted[] = [];
+    const inFlight: SentMessage[] = [];
     for (let i = 0; i < (turn.times ?? 1); i++) {
       this.#ask(turn, i === 0 ? turn.who : undefined);
       while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
-        if (this.#awaitAnswer(turn, machines, flying)) continue;
+        if (this.#awaitAnswer(turn, machines, inFlight)) continue;
         const hasFaults = turn.doubles || this.interrupter.victim;
         if (!hasFaults && 2 * group.length > this.servers.length) service.onStuck?.(world);
         return;
@@ -253,29 +261,31 @@ export class Stage {
   }
 
   /** Returns false if no open request is answered in time. */
-  #awaitAnswer(turn: Turn, machines: readonly Machine[], flying: Posted[]): boolean {
+  #awaitAnswer(turn: Turn, machines: readonly Machine[], inFlight: SentMessage[]): boolean {
     const { world, service } = this;
     const { open } = this.#clients;
     world.allowWorkFor(1);
     const start = this.starts.at(-1) as number;
-    const olderFromMs = turn.leavesOlder ? Math.ceil(world.trace.timeAt(start)) + OLDER_WAIT_MS : 0;
-    const untilMs = Math.max(world.nowMs, olderFromMs) + service.patienceMs;
+    const olderRetriesFromMs = turn.leavesOlder
+      ? Math.ceil(world.trace.timeAt(start)) + OLDER_WAIT_MS
+      : 0;
+    const untilMs = Math.max(world.nowMs, olderRetriesFromMs) + service.patienceMs;
     const punctualUntilMs = world.nowMs + PUNCTUAL_MS;
     while (this.#clients.open === open) {
-      for (let sent = this.#take(turn.id); sent; sent = this.#take(turn.id)) {
+      for (let sent = this.#nextNewMessage(turn.id); sent; sent = this.#nextNewMessage(turn.id)) {
         const { to, index } = sent;
         const isHeard = to === turn.who || turn.others.includes(to);
-        if (to === CLIENTS || (isHeard && !this.#heldBack.has(index))) flying.push(sent);
+        if (to === CLIENTS || (isHeard && !this.#heldBack.has(index))) inFlight.push(sent);
       }
       if (this.interrupter.victim) {
         // No more timers run, because a heartbeat would repair what the crash has done.
-        this.#talk(turn, flying);
+        this.#exchange(turn, inFlight);
         return false;
       }
-      let atMs = flying[0] ? world.arrivalMs(flying[0].index) : Infinity;
+      let atMs = inFlight[0] ? world.arrivalMs(inFlight[0].index) : Infinity;
       let first: Timer | undefined;
       for (const machine of machines) {
-        const skipsOlder = machine.id === CLIENTS && world.nowMs < olderFromMs;
+        const skipsOlder = machine.id === CLIENTS && world.nowMs < olderRetriesFromMs;
         const timer = world.nextTimer(machine, Infinity, skipsOlder ? start : 0);
         if (timer === undefined) continue;
         let dueMs = world.dueMs(timer);
@@ -285,14 +295,14 @@ export class Stage {
         first = timer;
         atMs = dueMs;
       }
-      if (atMs > olderFromMs && world.nowMs < olderFromMs)
-        world.runFor(Math.ceil(olderFromMs - world.nowMs));
+      if (atMs > olderRetriesFromMs && world.nowMs < olderRetriesFromMs)
+        world.runFor(Math.ceil(olderRetriesFromMs - world.nowMs));
       else if (atMs > untilMs) return false;
       else if (first) world.waitFor(first, atMs);
       else {
-        const message = flying.shift() as Posted;
+        const message = inFlight.shift() as SentMessage;
         const sentBefore = world.sent.length;
-        this.#arrive(message);
+        this.#deliver(message);
         if (turn.doubles) this.#deliverCopy(message, sentBefore);
       }
     }
@@ -303,49 +313,50 @@ export class Stage {
    * Delivers a message between servers once more, right after its original. If the original has caused replies, those to
    * the copy are held back. Otherwise each hop would have twice the messages of the last.
    */
-  #deliverCopy(message: Posted, sentBeforeOriginal: number): void {
+  #deliverCopy(message: SentMessage, sentBeforeOriginal: number): void {
     if (message.from === CLIENTS || message.to === CLIENTS || this.interrupter.hasCut) return;
     const { sent } = this.world;
     const sentBeforeCopy = sent.length;
-    this.#arrive(message);
+    this.#deliver(message);
     if (sentBeforeCopy === sentBeforeOriginal) return;
     for (const index of sent.slice(sentBeforeCopy)) this.#heldBack.add(index);
   }
 
-  /** A short timer is a part of handling a message, as in a group commit. */
-  #deliver(message: Posted): void {
+  /** Delivers a message, and lets a short timer of its receiver run out. Such a timer is a part of handling it, as in a group commit. */
+  #deliverAndSettle(message: SentMessage): void {
     const { world } = this;
-    this.#arrive(message);
+    this.#deliver(message);
     if (message.to === CLIENTS) return;
     const timer = world.nextTimer(world.machine(message.to), ROUND_TRIP_MS);
     if (timer) world.waitFor(timer);
   }
 
-  #arrive(message: Posted): void {
+  #deliver(message: SentMessage): void {
     message.hasArrived = true;
     this.world.arrive(message.index);
     if (message.to === CLIENTS) this.service.check(this.world, this.turns);
   }
 
   /** Delivers the new messages from and to clients, and returns those between servers. */
-  #collect({ id, losesAnswers }: Turn): readonly Posted[] {
-    const { length } = this.posted;
-    for (let sent = this.#take(id); sent; sent = this.#take(id))
-      if (sent.from === CLIENTS || (sent.to === CLIENTS && !losesAnswers)) this.#deliver(sent);
-    return this.posted.slice(length);
+  #routeNewMessages({ id, losesAnswers }: Turn): readonly SentMessage[] {
+    const { length } = this.messages;
+    for (let sent = this.#nextNewMessage(id); sent; sent = this.#nextNewMessage(id))
+      if (sent.from === CLIENTS || (sent.to === CLIENTS && !losesAnswers))
+        this.#deliverAndSettle(sent);
+    return this.messages.slice(length);
   }
 
   /** The next message that the stage hasn't seen yet. */
-  #take(turn: number): Posted | undefined {
+  #nextNewMessage(turn: number): SentMessage | undefined {
     const { trace, ids, sent } = this.world;
-    if (this.#taken === sent.length) return undefined;
-    const index = sent[this.#taken++] as number;
+    if (this.#messagesSeen === sent.length) return undefined;
+    const index = sent[this.#messagesSeen++] as number;
     const from = ids[trace.whereAt(index)] as ProcessId;
     const to = ids[trace.numberAt(index)] as ProcessId;
     const message = { index, from, to, type: typeOf(trace.dataAt(index)), turn, hasArrived: false };
     if (to === CLIENTS) this.answerer = from;
     else if (from !== CLIENTS) {
-      this.posted.push(message);
+      this.messages.push(message);
       this.inboxes.get(to)?.push(message);
     }
     return message;
@@ -354,11 +365,11 @@ export class Stage {
 
 /** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
 const OLDER_WAIT_MS = 1_500;
-/** A design may talk for ever. */
+/** An exchange ends after so many hops, because servers may reply to each other for ever. */
 const MAX_HOPS = 16;
-/** A server that says nothing for so long has nothing to say. */
+/** A turn waits so long for a server's timers to make it send something. */
 const MAX_SILENCE_MS = 2_000;
 /** After so long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either. */
 const PUNCTUAL_MS = 2_000;
-/** A shorter timer is no timeout. */
+/** A timer that's shorter than a round trip can't be waiting for a reply. */
 const ROUND_TRIP_MS = 20;

@@ -6,11 +6,11 @@ import { stuck, violated } from '../guarantee/verdict.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import { Moves } from './moves.ts';
 import { drawOdds } from './odds.ts';
-import { smaller } from './shrink.ts';
+import { shrinkTurns } from './shrink.ts';
 import { Stage } from './stage.ts';
 import { turnRuns } from './turn-runs.ts';
 import type { Service, Turn } from './turn.ts';
-import { toldTurns } from './wording.ts';
+import { describeTurns } from './wording.ts';
 
 type Message = { readonly type: 'take' | 'claim' | 'grant' | 'ticket'; readonly n: number };
 
@@ -153,7 +153,7 @@ test.for<[string, ...Partial<Turn>[]]>([
     { others: ['b'], interruption: { at: 'half-done', nth: 1, loss: 'unflushed' } },
   ],
 ])('plays and tells: %s', ([line, ...turns]) => {
-  expect(toldTurns(played(turns)).at(-1)?.text).toBe(line);
+  expect(describeTurns(played(turns)).at(-1)?.text).toBe(line);
 });
 
 test.for([true, undefined] as const)(
@@ -176,7 +176,7 @@ test('a line keeps the note that only one server made', () => {
       super.save(n);
     }
   }
-  expect(toldTurns(played([{ others: ['b', 'c'] }], serviceOf(Talkative)))[0]?.text).toContain(
+  expect(describeTurns(played([{ others: ['b', 'c'] }], serviceOf(Talkative)))[0]?.text).toContain(
     '→ a hears (b and c too), …, a waits 4 (b and c too), b leads, answer 1',
   );
 });
@@ -257,7 +257,7 @@ test('shrinking leaves only the turns and details that a failure needs', () => {
   const turn = { who: 'a', act: 'write', others: ['b', 'c'], times: 40, stutters: true } as const;
   const needed = ({ id, times = 1, others }: Turn) =>
     id === 5 && times >= 13 && others.includes('c');
-  const shrinking = smaller(Array.from({ length: 9 }, (_, id) => ({ ...turn, id })));
+  const shrinking = shrinkTurns(Array.from({ length: 9 }, (_, id) => ({ ...turn, id })));
   let next = shrinking.next(true);
   while (!next.done) next = shrinking.next(next.value.some(needed));
   expect(next.value).toEqual([{ id: 5, who: 'a', act: 'write', others: ['c'], times: 13 }]);

@@ -1,16 +1,19 @@
+// Connects the adversary to fast-check. The adversary chooses each turn (an event at a server, and who hears of it) from what
+// the servers have done so far, so a run can't be generated in advance. fast-check therefore gets an empty list and a seed.
+// If the run fails, its turns are recorded in that list, which can then be shrunk, stored and replayed without the adversary.
 import fc from 'fast-check';
 import { drawWith, findUnknown, Lists } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
 import { scramble } from '../simulator/random.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { Adversary } from './adversary.ts';
-import type { Temper } from './odds.ts';
-import { type Shrinking, smaller } from './shrink.ts';
+import type { AdversaryOptions } from './odds.ts';
+import { type Shrinking, shrinkTurns } from './shrink.ts';
 import { Stage } from './stage.ts';
 import type { Service, Turn } from './turn.ts';
-import { toldTurns } from './wording.ts';
+import { describeTurns } from './wording.ts';
 
-export interface TurnOptions extends Temper {
+export interface TurnOptions extends AdversaryOptions {
   /** Runs that are tried before the generated ones, and are shrunk like them. */
   readonly examples?: readonly (readonly Omit<Turn, 'id'>[])[];
   /** The average work that a run may take. See `Check`. */
@@ -38,7 +41,7 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
         else new Adversary(stage, drawFrom(seed), options).play();
       } catch (error) {
         if (seed !== undefined) turns.push(...stage.turns);
-        stage.world.trace.turns = toldTurns(stage);
+        stage.world.trace.turns = describeTurns(stage);
         throw error;
       }
       options.onPass?.(stage.world);
@@ -46,7 +49,7 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
   };
 }
 
-/** A safety bug shows in a wrong answer far more often than once in so many stuck runs. */
+/** The search goes on past so many runs without progress, because a wrong answer is the better counterexample. */
 const STUCK_RUNS = 30;
 
 const ACTS = Object.keys({
@@ -58,7 +61,6 @@ const ACTS = Object.keys({
   restart: true,
 } satisfies Record<Turn['act'], true>);
 
-/** A new list is empty, because the adversary makes up each turn from the last. Its first run fills it, if it fails. */
 class TurnLists extends Lists<Turn> {
   #fresh: { readonly turns: readonly Turn[]; readonly seed: number } | undefined;
 
@@ -81,7 +83,7 @@ class TurnLists extends Lists<Turn> {
   }
 
   override shrink(turns: readonly Turn[], context: unknown): fc.Stream<fc.Value<readonly Turn[]>> {
-    const shrinking = (context as Shrinking | undefined) ?? smaller(turns);
+    const shrinking = (context as Shrinking | undefined) ?? shrinkTurns(turns);
     function* candidates() {
       for (let next = shrinking.next(true); !next.done; next = shrinking.next(false))
         yield new fc.Value(next.value, shrinking);

@@ -1,42 +1,50 @@
+// A test of a replicated service is a list of turns. In a turn, one event happens at one server, and the messages that
+// follow from it are delivered among a chosen group of servers. We call those messages the turn's exchange. All other
+// messages stay in the network, as in a partition, and a later turn may deliver them. For example:
+//
+//   { id: 0, who: 's1', act: 'wake', others: ['s2'], arrivals: 1 }   s1 times out, and only one message reaches s2.
+//
+// A turn names no point in time, so it keeps its meaning when shrinking removes other turns. Turns are stored in files and
+// links, so their fields keep their names and meanings.
 import type { Maker } from '../simulator/host.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 
-/** One thing happens to one server, and then some servers talk about it. A turn has no time, so it survives shrinking. */
 export interface Turn {
   /** Grows from turn to turn. Shrinking leaves gaps, and may split a turn into two with one id. */
   readonly id: number;
+  /** The server at which the event happens. */
   readonly who: ProcessId;
   /**
    * `wake`: its timers run out until it sends something. `retry` repeats a request. `late` delivers an old message of a
-   * `type`. Without a type, it resumes an earlier talk: the last messages that didn't arrive then arrive now.
+   * `type`. Without a type, it resumes an earlier exchange: the last messages that didn't arrive then arrive now.
    */
   readonly act: RequestKind | 'wake' | 'retry' | 'late' | 'restart';
   /** The servers that hear and are heard, besides `who`. */
   readonly others: readonly ProcessId[];
   /** The number of requests, one after the other. Default: 1. */
   readonly times?: number | undefined;
-  /** The requests all arrive before the talk begins. */
+  /** The requests all arrive before the exchange begins. */
   readonly atOnce?: true | undefined;
-  /** For a request: the timers of these servers and of the clients run, too, until all requests are answered. */
+  /** Makes a request's turn a free turn, which is an ordinary simulation: the timers of these servers and of the clients run, too, until all requests are answered. */
   readonly isFree?: true | undefined;
   /** A free turn ends when its own requests are answered. Older ones are repeated only after a while. */
   readonly leavesOlder?: true | undefined;
-  /** The talk is cut after so many messages between servers. Without any cut, it ends when all is said. */
+  /** The exchange is cut after so many messages between servers. Without any cut, it ends when no message is left. */
   readonly arrivals?: number | undefined;
-  /** The talk is cut when so many messages have made `who` send something. */
+  /** The exchange is cut when so many messages have made `who` send something. */
   readonly reactions?: number | undefined;
-  /** The talk is cut after so many message delays. Only examples and stored runs have this. */
+  /** The exchange is cut after so many message delays. Only examples and stored runs have this. */
   readonly hops?: number | undefined;
-  /** After the cut, `who` talks to these servers instead. */
+  /** After the cut, `who` reaches these servers instead. */
   readonly next?: readonly ProcessId[] | undefined;
-  /** The talk ends as soon as a server sends an answer. */
+  /** The exchange ends as soon as a server sends an answer. */
   readonly endsAtAnswer?: true | undefined;
-  /** The messages of the talk that don't arrive, by their places in it, from 0. */
+  /** The messages of the exchange that don't arrive, by their places in it, from 0. */
   readonly skips?: readonly number[] | undefined;
   /** For `retry` and `late`: the id of the turn that sent the message. */
   readonly of?: number | undefined;
-  /** For `late`: the last such message up to that turn, or the one that's `back` places before it. A talk resumes with the messages `from` a server, or else with those to `who`. */
+  /** For `late`: the last such message up to that turn, or the one that's `back` places before it. An exchange resumes with the messages `from` a server, or else with those to `who`. */
   readonly from?: ProcessId | undefined;
   readonly type?: string | undefined;
   readonly back?: number | undefined;
@@ -94,7 +102,7 @@ export interface Service {
   readonly writes: string;
   /** Called after each answer, with the turns so far. It throws if the run is wrong. */
   readonly check: (world: Simulation, turns: readonly Turn[]) => void;
-  /** Whether a server's disk seems to have the last answered write. It only says when an audit is worth it. */
+  /** Whether a server's disk seems to have the last answered write. It only steers the search, and decides no verdict. */
   readonly keepsLastAnswer?: (world: Simulation, server: ProcessId) => boolean;
   /** A free turn ends after so long without an answer. */
   readonly patienceMs: number;

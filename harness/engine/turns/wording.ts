@@ -1,3 +1,6 @@
+// Writes the line for each turn of a counterexample: the event, the servers that heard of it, and the result. For example:
+//
+//   s1 times out, talks to s3 until s1 gets 'vote' → s1 leads term 1
 import { list } from '../scripted/wording.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
@@ -7,18 +10,18 @@ import { CLIENTS, type Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
 
-/** One line for each turn that was played: its event, who heard of it, and what came of it. */
-export function toldTurns(stage: Stage): NonNullable<Trace['turns']> {
+/** The text of each turn that was played, with the index of its first event in the trace. */
+export function describeTurns(stage: Stage): NonNullable<Trace['turns']> {
   return stage.starts.map((from, nth) => {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
-    const news = outcomeOf(turn, events, stage);
-    const deed = `${turn.who} ${deedOf(turn, events, stage)}${talkOf(turn, nth, stage)}`;
-    return { from, text: news === '' ? deed : `${deed} → ${news}` };
+    const news = describeResult(turn, events, stage);
+    const cause = `${turn.who} ${describeEvent(turn, events, stage)}${describeExchange(turn, nth, stage)}`;
+    return { from, text: news === '' ? cause : `${cause} → ${news}` };
   });
 }
 
-function deedOf(
+function describeEvent(
   { act, from, type, atOnce }: Turn,
   events: Events,
   { service, starts, world }: Stage,
@@ -47,7 +50,7 @@ function deedOf(
   return `is asked ${requests.join(' and ') || 'nothing'}${act === 'retry' ? ' again' : ''}`;
 }
 
-function talkOf(
+function describeExchange(
   turn: Turn,
   nth: number,
   { servers, cutAfter, cutInHandler, world }: Stage,
@@ -79,7 +82,7 @@ function describeDiskCut({ interruption }: Turn, handler: TraceEvent): string {
   return ` until ${handler.process} ${cause}${operation}`;
 }
 
-function outcomeOf({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string {
+function describeResult({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string {
   // A run ends when a wrong answer arrives, so later answers that are still under way would hide that one.
   const arrived = new Set(events.flatMap(({ kind, cause }) => (kind === 'deliver' ? cause : [])));
   const answers = events.filter(
