@@ -177,6 +177,14 @@ describe('work that never got done', () => {
     expect(await told(pay, handler)).toMatch(expected);
   });
 
+  test('shows the rejection and a run without faults if no call ever returns', async () => {
+    const pay = () => fetch('http://billing/NaN', { method: 'PUT' }).then(down);
+    const more = { calls: { shop: { pay: [undefined] } }, faults: ['lose'] };
+    expect(await told(pay, () => new Response('undefined'), more)).toMatch(
+      /^No call ever.*\(shop.pay fails: down\)\. Here is a run without faults.*PUT \/NaN #1.*200 undefined #1/,
+    );
+  });
+
   test('is only a warning if sometimes says what has to happen', async () => {
     const sometimes = { 'a call': (_: object, history: unknown[]) => history.length > 0 };
     expect(await told(post, down, { sometimes })).toMatch(

@@ -11,6 +11,7 @@ import type * as Library from '../../library/index.ts';
 import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { NAME, projectWithLibrary } from './packed-library.ts';
+import { testGuards } from './postgres-guards.ts';
 import { ALIKE, DIFFERENT, MIGRATION, ONE_JOB, play, type Sessions } from './postgres-sessions.ts';
 import { type Sql, transaction } from './postgres-transaction.ts';
 import type { Folder } from './small-kata.ts';
@@ -73,7 +74,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   const log = vi.spyOn(console, 'log').mockImplementation(ignore);
 
   beforeAll(async () => {
-    project = projectWithLibrary('pg@8.23.1', 'drizzle-orm@0.45.4');
+    project = projectWithLibrary('pg@8.23.1', 'drizzle-orm@0.45.4', 'fastify@5.12.10');
     undos.push(() => remove(project.root));
     load = createRequire(join(project.root, 'package.json'));
     library = load(NAME);
@@ -406,6 +407,8 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     await (await library.postgres({ schema: SCHEMA, url })).stop();
     expect([await onServer('table precious'), await databases()]).toEqual([[{ n: 1 }], before]);
   });
+
+  testGuards(() => ({ root: project.root, url }));
 
   test('bad options, and a machine without PostgreSQL, get one sentence', async () => {
     const refusalOf = (options: object) => told(library.postgres({ schema: '', ...options }));

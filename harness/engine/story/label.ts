@@ -28,7 +28,9 @@ export function sentenceFor(
 ): string | undefined {
   try {
     const said = say?.(message as never);
-    return said === undefined || /\bundefined\b|\bNaN\b/.test(said) ? undefined : said;
+    const gap = /\bundefined\b|\bNaN\b/;
+    // A string in the message may have those words itself, as in `GET /orders/undefined`.
+    return gap.test(said ?? '') && !gap.test(JSON.stringify(message)) ? undefined : said;
   } catch {
     return undefined;
   }

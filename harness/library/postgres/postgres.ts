@@ -2,6 +2,9 @@ import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
+import { messageOf } from '../../engine/simulator/show.ts';
+import { whereIn } from '../../engine/simulator/stack.ts';
+import { shorten } from '../../engine/text/wrap.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins.ts';
 import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';
@@ -77,13 +80,25 @@ export async function postgres(
 async function setUp(database: Database, setups: Record<string, Setup>): Promise<void> {
   for (const [name, setup] of Object.entries(setups)) {
     if (typeof setup === 'function')
-      await onlyReaching(database.url, setup).catch((cause: Error) => {
-        const advice = adviceOn(cause);
-        if (advice === '') throw cause;
-        throw new Error(`The ${name} of postgres() failed: ${cause.message}.${advice}`, { cause });
+      await onlyReaching(database.url, setup).catch((error: unknown) => {
+        const where = error instanceof Error && whereIn(error.stack);
+        // The error isn't attached as a cause, because Node would print all of pg's fields below the sentence.
+        throw new Error(
+          `The ${name} of postgres() failed${where ? ` at ${where}` : ''}: ${messageWithCauses(error)}.${adviceOn(error)}`,
+        );
       });
     database.ask('setUp', name, typeof setup === 'string' ? setup : '');
   }
 }
 
+/** An error's message on one line. drizzle's only quotes the statement, and has the server's reason as its `cause`. */
+function messageWithCauses(error: unknown): string {
+  const message = messageOf(error)
+    .replaceAll(/\s+/g, ' ')
+    .replace(/[.: ]+$/, '');
+  const { cause } = Object(error);
+  return cause ? `${shorten(message, MAX_WRAPPER_LETTERS)}: ${messageWithCauses(cause)}` : message;
+}
+
+const MAX_WRAPPER_LETTERS = 120;
 const OPTIONS = ['schema', 'seed', 'url'];

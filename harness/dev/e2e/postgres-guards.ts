@@ -1,12 +1,11 @@
 /** What migrations can't do to a given server, and packages that bring their own server or driver. */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { copy, remove } from '../../base/platform/files.js';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { copy } from '../../base/platform/files.js';
 import { told } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
-import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
-import { NAME, projectWithLibrary } from './packed-library.ts';
+import { NAME } from './packed-library.ts';
 
 let root: string;
 let load: NodeJS.Require;
@@ -28,18 +27,12 @@ async function ask(address: string, ...statements: string[]): Promise<unknown[]>
 const serverState = () =>
   ask(url, 'table pg_roles', 'table pg_db_role_setting', 'select datname from pg_database');
 
-describe.runIf(findPrograms())('the packed library, on a given server', () => {
-  const undos: Undo[] = [];
-
-  beforeAll(async () => {
-    ({ root } = projectWithLibrary('pg@8.23.1', 'fastify@5.12.10'));
-    undos.push(() => remove(root));
+/** Declares the tests within a suite that has installed the library and started a server, which takes long. */
+export function testGuards(getFixture: () => { root: string; url: string }): void {
+  beforeAll(() => {
+    ({ root, url } = getFixture());
     load = createRequire(join(root, 'package.json'));
     library = load(NAME);
-    url = await startServer(undos);
-  });
-  afterAll(async () => {
-    for (const undo of undos.toReversed()) await undo();
   });
 
   test.each([
@@ -83,6 +76,16 @@ describe.runIf(findPrograms())('the packed library, on a given server', () => {
     expect(await told(library.postgres({ schema, url }))).toContain(sentence);
   });
 
+  test("a function's error is one sentence, also if a package has wrapped it", async () => {
+    const schema = (at: string) =>
+      ask(at, 'table acounts').catch((cause) => {
+        throw new Error('Failed query:\ntable acounts', { cause });
+      });
+    await expect(library.postgres({ schema, url })).rejects.toThrow(
+      /^The schema of postgres\(\) failed.*: table acounts: relation "acounts" does not exist\.$/,
+    );
+  });
+
   test('Fastify answers with rows from a second copy of pg', async () => {
     const Db = await library.postgres({ schema: 'create table t as select 7 as n', url });
     onTestFinished(Db.stop);
@@ -105,4 +108,4 @@ describe.runIf(findPrograms())('the packed library, on a given server', () => {
     await library.fuzz(system, { runs: 1, storms: 0 });
     expect(answer).toEqual([{ n: 7 }]);
   });
-});
+}
