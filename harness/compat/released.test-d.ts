@@ -1,5 +1,5 @@
 // The exports of '#harness' in release 811bf451, as the compiler declared them. released.test.ts holds today's against
-// them. Add to this file at a release, and never change or remove a line.
+// them. Never change or remove a line.
 //
 // A class with private fields only fits itself, and unions such as Fault may grow. So their names stand for today's
 // types here, and what they had at the release is listed as their Members.

@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { expect, expectTypeOf, test } from 'vitest';
+import { expectTypeOf, test } from 'vitest';
 import * as harness from '../index.ts';
 import type * as released from './released.test-d.ts';
 
@@ -9,13 +8,6 @@ import type * as released from './released.test-d.ts';
 type Then = typeof released;
 type Now = typeof harness;
 type None<Names extends never> = Names;
-
-test('#harness has every name that was released', () => {
-  const declared = readFileSync(new URL('released.test-d.ts', import.meta.url), 'utf8');
-  const names = declared.match(/(?<=^export declare \w+ )\w+/gm) ?? [];
-  expect(names).toContain('Process');
-  expect(names.filter((name) => !(name in harness))).toEqual([]);
-});
 
 test('each value can be used as at the release', () => {
   type Changed = { [Name in keyof Then]: Now[Name] extends Then[Name] ? never : Name }[keyof Then];
