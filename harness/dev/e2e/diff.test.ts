@@ -124,7 +124,7 @@ describe('step by step', () => {
   const room = join(checkout.root, 'class');
   save(join(room, 'ada', paxos), ownPaxos());
   save(join(room, 'bob', paxos), right.replace('= accepted;\n    }', '= accepted;'));
-  save(join(room, 'bobby', stub.replace('exercises/', '')), '');
+  save(join(room, 'bobby', stub.replace('exercises/', '')), '// Another exercise.');
   const diff = (...args: string[]) => checkout.told('diff', '05', ...args, '--from', 'class');
 
   test('leads to a reversed sort in a Paxos with its own names and helpers', () => {
