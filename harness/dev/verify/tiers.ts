@@ -16,8 +16,7 @@ export const SLOW_TIERS = {
   },
   e2e: {
     what: 'commands, servers and sandboxes as real processes',
-    // `npm test` is what people do all day, so its own test counts as quick.
-    files: ['harness/**/*.e2e.test.ts', 'harness/dev/e2e/!(test).test.ts'],
+    files: ['harness/**/*.e2e.test.ts', 'harness/dev/e2e/*.test.ts'],
   },
   browser: {
     what: 'the pages and the slides in Chromium',
@@ -27,5 +26,5 @@ export const SLOW_TIERS = {
 
 export type SlowTier = keyof typeof SLOW_TIERS;
 
-/** For each test and hook. It's only there to name one that hangs: the slowest takes half a minute. */
+/** For each test and hook. It's only there to name one that hangs. */
 export const TEST_TIMEOUT_MS = 600_000;

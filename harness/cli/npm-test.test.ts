@@ -1,11 +1,12 @@
+// An end-to-end test in the quick tier, because `npm test` is what people run all day.
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { askedExercise } from '../../workspace/progress/asked-exercise.ts';
-import { exercises } from '../../workspace/exercises/catalog.ts';
-import { command } from './command.ts';
-import { ROOT } from '../../workspace/system/paths.js';
-import { copy } from '../../base/platform/files.js';
-import { clock, edited, folder, json, type Report } from './clock-attempts.ts';
+import { askedExercise } from '../workspace/progress/asked-exercise.ts';
+import { exercises } from '../workspace/exercises/catalog.ts';
+import { command } from '../dev/e2e/command.ts';
+import { ROOT } from '../workspace/system/paths.js';
+import { copy } from '../base/platform/files.js';
+import { clock, edited, folder, json, type Report } from '../dev/e2e/clock-attempts.ts';
 
 describe('npm test', () => {
   test('gives the solutions in a whole checkout full points, and exits with 0', () => {
