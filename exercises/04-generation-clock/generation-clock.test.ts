@@ -7,61 +7,21 @@ import {
   listOf,
   liveness,
   property,
-  Protocol,
   safety,
   yourRuns,
 } from '#harness';
-import { cluster, coordinators, replicas, replicasIn, withRivals } from './checks/cluster.ts';
-import { type Invariant, ofCoordinators, ofReplicas } from './checks/invariants.ts';
-import {
-  answerFits,
-  coordinatorGoesOn,
-  jumpsAhead,
-  rejectIsTrue,
-  replicaAnswers,
-  stepsDown,
-} from './checks/obligations.ts';
+import { coordinators, replicas, replicasIn } from './checks/cluster.ts';
+import { oneLeader } from './checks/invariants.ts';
 import { anyCampaigns, anyRequests, oldCoordinator, oldReplica } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { isMajority, ongoing, promisesFor } from './checks/state.ts';
 import { covers, eastLeads, inCluster, inWords, thenEastAlone } from './checks/timed-runs.ts';
-import { common, replica, slower } from './checks/protocol.ts';
+import { coordinator, generationClock, replica } from './checks/protocol.ts';
 import { formatter } from './checks/formatter.ts';
-import { wrongLeader } from './checks/wording.ts';
 
 drawnAs(formatter);
 
-/** Invariant: a generation has one leader. That has asked for it since its restart, and has promises from a majority. */
-const oneLeader: Invariant = (fact, history, next) => {
-  const { leaders, campaigns } = history.state;
-  if (next.leaders.length === leaders.length) return;
-  const leader = next.leaders.findLast(({ by }) => by === fact.by)!;
-  const isFirst = leaders.every(({ generation }) => generation !== leader.generation);
-  const hasAsked = ongoing(campaigns, leader);
-  const hasWon = isMajority(promisesFor(leader, history), history);
-  return isFirst && hasAsked && hasWon ? undefined : wrongLeader(leader, history);
-};
-
-/** Your replicas, and your coordinator as east. In a table, its rivals are stubs. */
-export const generationClock = new Protocol({
-  ...common,
-  cluster: withRivals,
-  invariants: { ...ofReplicas, ...ofCoordinators, oneLeader },
-  rules: [rejectIsTrue, answerFits, stepsDown, jumpsAhead],
-  obligations: [replicaAnswers, ...coordinatorGoesOn],
-  variants: (table) => [table.rows, slower(table)],
-  isExcused: (run) => run.context.hasOwnWay,
-});
-
-/** Your coordinator alone. The replicas are stubs. */
-const coordinator = new Protocol({
-  ...common,
-  cluster: (size) => cluster(size, ['east'], replicas),
-  invariants: { ...ofCoordinators, oneLeader },
-  rules: [stepsDown, jumpsAhead],
-  obligations: coordinatorGoesOn,
-});
-
+// The central invariant is `oneLeader`, in checks/invariants.ts.
+export { generationClock, oneLeader };
 export const drawing = (text: string) => generationClock.drawing(text);
 
 // An example shows one run. Time runs down, and each replica has a column for its answers:

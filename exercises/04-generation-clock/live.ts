@@ -1,6 +1,6 @@
 import type { Live } from '#harness';
-import { generationClock } from './generation-clock.test.ts';
 import { calls, cluster, coordinators, labels, messages, replicasIn } from './checks/cluster.ts';
+import { generationClock } from './checks/protocol.ts';
 
 /** `npm run live 04`: every second somebody else wants to lead, and the old leaders go on writing. */
 export const live: Live = {

@@ -15,36 +15,19 @@ import {
   intoTheCalm,
   LEADERLESS,
 } from '../shared/election/cluster.ts';
-import { messageTermIn } from '../shared/election/facts.ts';
 import { attempt, only } from './checks/cluster.ts';
 import { election } from './checks/formatter.ts';
-import { falseTransfer, joinedFromNowhere, tooFewPreVotes } from './checks/invariants.ts';
-import { gameWith, protocolWith } from './checks/protocol.ts';
+import { noTermForNothing } from './checks/invariants.ts';
+import { gameWith, protocolWith, raft } from './checks/protocol.ts';
 import { checkLeaderStays, covers, holding, runOf } from './checks/runs.ts';
 import { small } from './checks/small-systems.ts';
-import { preVotesFor, type RaftRule, termKnownTo, wasToldToTakeOver } from './checks/state.ts';
 import { inTheLab } from './checks/topologies.ts';
 import * as walks from './checks/walks.ts';
-import { allRemedies } from './election-stall-lab.ts';
 
 drawnAs(election);
 
-/** Invariant: a term only begins with a campaign, and that takes a majority of pre-votes or the leader's word. */
-const noTermForNothing: RaftRule = (fact, history, _next, trace) => {
-  const { state, members } = history;
-  if (fact.type !== 'RequestVote') {
-    const message = messageTermIn(fact);
-    const isFromNowhere = message?.does === 'says' && message.term > termKnownTo(fact.by, state);
-    return isFromNowhere ? joinedFromNowhere(message) : undefined;
-  }
-  if (wasToldToTakeOver(fact, state)) return undefined;
-  if (fact.isTransfer) return falseTransfer(fact);
-  const yeses = preVotesFor(fact, state).filter(({ term }) => term === fact.term);
-  return yeses.length > members.length / 2 ? undefined : tooFewPreVotes(fact, history, trace);
-};
-
-// The invariant gets the name 'terms'. It also judges the game, and the examples with PreVote.
-export const raft = protocolWith(noTermForNothing, allRemedies);
+export { raft };
+// The central invariant, from checks/invariants.ts, gets the name 'terms'. It judges the game, and all runs with PreVote.
 const withStickiness = protocolWith(noTermForNothing, only('stickiness'));
 const withPreVote = protocolWith(noTermForNothing, only('preVote'));
 const withCheckQuorum = protocolWith(noTermForNothing, only('checkQuorum'));

@@ -10,34 +10,18 @@ import {
   yourRuns,
 } from '#harness';
 import { WORKERS } from './checks/cluster.ts';
-import { WITHOUT_TIME } from './checks/invariants.ts';
+import { tokensOnlyGrow, WITHOUT_TIME } from './checks/invariants.ts';
 import { loneLedger, manyLeases } from './checks/lone-ledger.ts';
 import { duringRequests, loneWorker, longLife } from './checks/lone-worker/walks.ts';
-import { protocolsWith } from './checks/protocol.ts';
+import { game, leases, ledger } from './checks/protocol.ts';
 import { allWorkIsDone, covers, inCluster, inWords, FAULTS_END_MS } from './checks/runs.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { type LeaseRule, lockWriteIn } from './checks/state.ts';
-import { staleWrite } from './checks/wording.ts';
 import { leasesAndTokens } from './checks/formatter.ts';
 
 drawnAs(leasesAndTokens);
 
-/** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */
-const tokensOnlyGrow: LeaseRule = (fact, { state: past }, _next, trace) => {
-  const write = lockWriteIn(fact);
-  const { lock, newest } = past;
-  // Token 0 stands for a deleted lock. That shows in the next lease.
-  if (!write || write.token === 0 || !lock || !newest) return undefined;
-  const renews = write.worker === lock.worker && write.token === lock.token;
-  const isFine =
-    write.worker === ''
-      ? write.by === lock.worker || write.by === '' || lock.worker === ''
-      : renews || write.token > newest.token;
-  return isFine ? undefined : staleWrite(write, past, trace);
-};
-
-// All invariants judge the examples and the game, too.
-export const { ledger, leases, game } = protocolsWith(tokensOnlyGrow);
+// The central invariant is `tokensOnlyGrow`, in checks/invariants.ts.
+export { game, leases, ledger, tokensOnlyGrow };
 export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and a lease lasts for one second. A column says what the ledger answers,

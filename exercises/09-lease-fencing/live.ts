@@ -1,10 +1,10 @@
 // Runs the attempt as real processes, and judges their trace by the invariants of the tests.
 import type { Live, Process } from '#harness';
-import { leases } from './lease-fencing.test.ts';
 import { Ledger, type Message, Worker } from './lease-fencing.ts';
 import { Bridge, objectStore } from './checks/bridge.ts';
 import { messages, WORKERS, works } from './checks/cluster.ts';
 import { WITHOUT_TIME } from './checks/invariants.ts';
+import { leases } from './checks/protocol.ts';
 
 /** `npm run live 09`: two workers take their lock from a real object store, over HTTP. */
 export const live: Live<Process<Message>> = {

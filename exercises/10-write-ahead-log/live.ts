@@ -1,8 +1,8 @@
 // Runs the attempt as a real process, and judges its trace by the invariants of the tests.
 import { type Live, type Process, StubPeer } from '#harness';
-import { wal } from './write-ahead-log.test.ts';
 import { type Message, Store } from './write-ahead-log.ts';
 import { clients } from './checks/cluster.ts';
+import { wal } from './checks/protocol.ts';
 
 /** `npm run live 10`: pull the plug of a real process, while two clients write. */
 export const live: Live<Process<Message>> = {

@@ -1,48 +1,18 @@
 import fc from 'fast-check';
 import { drawnAs, example, exhaustive, listOf, property, safety, yourRuns } from '#harness';
-import { actionIn } from './checks/actions.ts';
 import { HOLES, LOSSES } from './checks/cluster.ts';
-import { mayStop } from './checks/invariants.ts';
-import { protocolsWith } from './checks/protocol.ts';
+import { durable, flushedFirst } from './checks/invariants.ts';
+import { game, wal } from './checks/protocol.ts';
 import { covers, inWords, playSteps } from './checks/runs.ts';
 import { smallSystem } from './checks/small-systems.ts';
-import { indexOf, isSame, type LogRule } from './checks/state.ts';
 import * as sweeps from './checks/sweeps.ts';
 import { long, ODD_VALUES } from './checks/values.ts';
-import {
-  cutTooEarly,
-  lostEntries,
-  stoppedForNothing,
-  toldTooEarly,
-  wrongEntry,
-} from './checks/wording.ts';
 import { writeAheadLog } from './checks/formatter.ts';
 
 drawnAs(writeAheadLog);
 
-/** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
-const flushedFirst: LogRule = (fact, { state: past }, _next, trace) => {
-  const action = actionIn(fact);
-  if (action === undefined) return undefined;
-  const removes = action.does === 'says rewound' && (action.to ?? 0) < past.log.length;
-  if (removes && past.cut !== 'done') return cutTooEarly(action, past);
-  return indexOf(past, action) < past.safe ? undefined : toldTooEarly(action, past, trace);
-};
-
-/** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
-const durable: LogRule = (fact, { state: past }, _next, trace) => {
-  const action = actionIn(fact);
-  if (action === undefined) return undefined;
-  if (action.does === 'stops' && !mayStop(past)) return stoppedForNothing(action, past, trace);
-  if (action.entries === undefined) return undefined;
-  const wrong = action.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
-  if (wrong >= 0) return wrongEntry(action, wrong, past);
-  const lost = past.log.slice(action.entries.length, past.rewindsTo).filter((entry) => entry.told);
-  return lost.length === 0 ? undefined : lostEntries(action, lost, past, trace);
-};
-
-// All invariants judge the examples and the game, too.
-export const { wal, game } = protocolsWith(flushedFirst, durable);
+// The central invariants are `flushedFirst` and `durable`, in checks/invariants.ts.
+export { durable, flushedFirst, game, wal };
 export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and the column on the right says what `db`, the store, answers or

@@ -4,8 +4,8 @@ import { operations } from '../shared/client-operations.ts';
 import { checkHistory, historyOf } from '../shared/linearizable-history.ts';
 import type { Entry, RaftServer } from './replicated-log.ts';
 import { messages } from './checks/cluster.ts';
-import { raft } from './replicated-log.test.ts';
 import { RegisterClient, RegisterServer } from './checks/live-register.ts';
+import { raft } from './checks/protocol.ts';
 
 const ids = ['s1', 's2', 's3'] as const;
 

@@ -10,34 +10,17 @@ import {
   yourRuns,
 } from '#harness';
 import { clients, servers } from './checks/cluster.ts';
-import { protocolsWith } from './checks/protocol.ts';
+import { exactlyOnce } from './checks/invariants.ts';
+import { account, game, withExpire } from './checks/protocol.ts';
 import { covers, inCluster, inWords } from './checks/runs.ts';
-import { isLate, isSame } from './checks/server.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { type AccountRule, actionIn, balanceBefore } from './checks/state.ts';
 import { lateCopies, longLife, quickLogs, slowLogs } from './checks/walks.ts';
 import { sameLog } from './checks/formatter.ts';
-import { notOnce } from './checks/wording.ts';
 
 drawnAs(sameLog);
 
-/** Invariant, for each entry of the log: a new request counts, a copy gets the old reply, and all servers agree. */
-const exactlyOnce: AccountRule = (fact, { state: past }, _next, trace) => {
-  const entry = actionIn(fact);
-  if (entry === undefined) return undefined;
-  const { n, request, reply, balance } = entry;
-  const before = balanceBefore(past, n);
-  const copies = past.filter((each) => each.n < n && isSame(each.request, request));
-  const mayCount = copies[0] === undefined || isLate(request, copies[0].request);
-  const counts = balance === before + request.command && reply === balance;
-  const repeats = balance === before && copies.some((each) => each.reply === reply);
-  const other = past.find((each) => each.n === n) ?? entry;
-  const agrees = reply === other.reply && balance === other.balance;
-  return agrees && (repeats || (mayCount && counts)) ? undefined : notOnce(entry, past, trace);
-};
-
-// The invariant judges the examples and the game, too.
-export const { account, withExpire, game } = protocolsWith(exactlyOnce);
+// The central invariant is `exactlyOnce`, in checks/invariants.ts.
+export { account, exactlyOnce, game, withExpire };
 export const drawing = (table: string) => game.drawing(table);
 
 // An example shows one run. Time runs down, and each server has a column for its replies. `alice adds 10 as 1` means

@@ -1,7 +1,7 @@
 // Runs the attempt as real processes, and judges their trace by the invariant of the tests.
 import type { Live } from '#harness';
-import { account } from './idempotent-receiver.test.ts';
 import { servers } from './checks/cluster.ts';
+import { account } from './checks/protocol.ts';
 import { Client, Log, Server } from './checks/server.ts';
 
 /** A server that doesn't note its calls of `expire`, because a real time has 13 digits. */

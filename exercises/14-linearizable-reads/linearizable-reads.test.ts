@@ -3,78 +3,33 @@ import {
   example,
   exhaustive,
   faultPlans,
-  type Schedule,
-  linearizable,
   liveness,
   property,
   Protocol,
-  register,
   safety,
   type Trace,
   yourRuns,
 } from '#harness';
-import { cluster, connectClients, FIVE, gameCluster, THREE } from './checks/cluster.ts';
-import { faultVerbs } from './checks/fault-verbs.ts';
+import { FIVE, gameCluster, THREE } from './checks/cluster.ts';
 import { gameVerbs } from './checks/game-verbs.ts';
-import { invariants, leadershipConfirmed } from './checks/invariants.ts';
-import { loadVerbs } from './checks/load-verbs.ts';
+import { leadershipConfirmed, linearizability } from './checks/invariants.ts';
 import { lastingTroubles, loadWalks, longLife } from './checks/loads.ts';
 import { logWalks } from './checks/log-walks.ts';
-import { messages } from './checks/messages.ts';
 import { collectsBriefly, noDiskWrites } from './checks/obligations.ts';
 import { partnerWalks } from './checks/partner-walks.ts';
+import { basics, confirmed, definition, readIndex, rules, upToDate } from './checks/protocol.ts';
 import { readWalks } from './checks/read-walks.ts';
 import { CALM_MS, covers, readAndWrite, readInTheEnd, TROUBLE_MS } from './checks/real-time.ts';
 import { smallSystems } from './checks/small-systems.ts';
-import { explainStaleRead } from './checks/stale-reads.ts';
-import {
-  initial,
-  next,
-  noted,
-  OBSERVED,
-  type ReadProtocol,
-  type ReadRule,
-} from './checks/state.ts';
-import { variants } from './checks/variants.ts';
-import { verbs } from './checks/verbs.ts';
 import { formatter } from './checks/formatter.ts';
 
 drawnAs(formatter);
 
-/**
- * Invariant: the clients can't tell the cluster from a single variable (a register). Their reads and writes fit into
- * one order in which each read gets the last write, and what was done before another began comes before it.
- */
-const linearizability: ReadRule = (fact, history, { operations }) => {
-  if (noted(fact).value === undefined) return;
-  const answer = linearizable(operations, register);
-  return answer.verdict === 'yes' ? undefined : explainStaleRead(answer, history);
-};
-
-const rules = [noDiskWrites, collectsBriefly];
-const definition = {
-  cluster,
-  setUp: connectClients,
-  sizes: [3, 4, 5],
-  messages,
-  observes: OBSERVED,
-  state: { initial, next },
-  invariants: { linearizable: linearizability },
-  rules,
-  obligations: [],
-  verbs: [...verbs, ...faultVerbs, ...loadVerbs],
-  variants: (table: Schedule) => variants(table, basics),
-  scriptedTimers: [],
-};
-const upToDate = { invariants: { ...definition.invariants, ...invariants } };
+// The central invariant is `linearizability`, in checks/invariants.ts.
+export { linearizability, readIndex, rules };
 const noStaleReads = Object.keys(upToDate.invariants);
-const confirmed = { rules: [...rules, leadershipConfirmed] };
-/** The whole protocol, with all invariants and rules. */
-export const readIndex = new Protocol({ ...definition, ...upToDate, ...confirmed });
 
-// Three parts of that protocol, so that no guarantee judges what another one teaches.
-/** Judges what clients see, and the brief's minor rules. */
-const basics: ReadProtocol = new Protocol(definition);
+// Guarantees use parts of `readIndex`, so that none judges what another one teaches. `basics` judges what clients see.
 /** Also judges whether a majority had confirmed the leader before each value. */
 const confirmation = new Protocol({ ...definition, ...confirmed });
 /** Also judges whether each value was committed since its read arrived. */

@@ -2,9 +2,9 @@
 import { linearizable, type Live, register } from '#harness';
 import { operations } from '../shared/client-operations.ts';
 import { historyOf } from '../shared/linearizable-history.ts';
-import { readIndex } from './linearizable-reads.test.ts';
 import { Client } from './checks/client.ts';
 import { messages } from './checks/messages.ts';
+import { readIndex } from './checks/protocol.ts';
 import { Server } from './checks/server.ts';
 
 const ids = ['s1', 's2', 's3'] as const;

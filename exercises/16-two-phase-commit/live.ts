@@ -1,8 +1,8 @@
-// Runs the attempt as real processes, to show how participants block. The test file's invariants judge what they do.
+// Runs the attempt as real processes, to show how participants block. The grader's invariants judge what they do.
 import { type Live, Process, type ProcessId } from '#harness';
 import { Coordinator, type Message, Participant } from './two-phase-commit.ts';
 import { agency, messages, participants } from './checks/cluster.ts';
-import { protocol } from './two-phase-commit.test.ts';
+import { bothSides } from './checks/protocol.ts';
 
 /** A trip begins each second. With decisions this slow, most kills of the agency leave the participants in doubt. */
 const DECISION_MS = 800;
@@ -81,5 +81,5 @@ export const live: Live<LiveCoordinator | LiveParticipant | Customer> = {
     label: 'books a trip',
     act: (client) => client instanceof Customer && client.book(),
   }),
-  judge: (trace) => void protocol.check(trace, participants),
+  judge: (trace) => void bothSides.check(trace, participants),
 };

@@ -1,8 +1,8 @@
-// Runs the attempt as real processes, with an operator who changes the members. The test file's invariants judge the run.
+// Runs the attempt as real processes, with an operator who changes the members. The grader's invariants judge the run.
 import { type Live, Process, type ProcessId } from '#harness';
 import type { Message, RaftServer } from './membership-change.ts';
-import { raft } from './membership-change.test.ts';
 import { servers, toggle } from './checks/cluster.ts';
+import { raft } from './checks/protocol.ts';
 import { timedServerOf } from './checks/timers.ts';
 
 interface AddOrRemove {

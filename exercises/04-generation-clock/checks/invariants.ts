@@ -1,4 +1,4 @@
-// Safety. The central invariant, `oneLeader`, is in the test file.
+// Safety. The central invariant is `oneLeader`.
 // In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
 // and 'got prepare' one that it received. A rule objects by returning a sentence, and the earlier facts that show it.
 // `state.yeses` are the replicas' 'promise' and 'accepted' messages. A campaign is one try of a coordinator to become
@@ -7,13 +7,15 @@ import { type Fact, needsHistory, type Rule, when } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
   answersTo,
-  ongoing,
-  ofOwner,
   type GenerationHistory,
+  isMajority,
+  ofOwner,
+  ongoing,
+  promisesFor,
   type State,
   thisCampaign,
 } from './state.ts';
-import { yesInWords } from './wording.ts';
+import { wrongLeader, yesInWords } from './wording.ts';
 
 export type Invariant = Rule<Message, State>;
 
@@ -75,3 +77,14 @@ export const ofCoordinators = {
 /** Whether a stub sent this message. Stubs aren't judged, because a table may let them ask for any generation. */
 export const isFromStub = (fact: Fact<Message>, history: GenerationHistory) =>
   history.causeOf(fact, 'call')?.label.startsWith('sends');
+
+/** Invariant: a generation has one leader. That has asked for it since its restart, and has promises from a majority. */
+export const oneLeader: Invariant = (fact, history, next) => {
+  const { leaders, campaigns } = history.state;
+  if (next.leaders.length === leaders.length) return;
+  const leader = next.leaders.findLast(({ by }) => by === fact.by)!;
+  const isFirst = leaders.every(({ generation }) => generation !== leader.generation);
+  const hasAsked = ongoing(campaigns, leader);
+  const hasWon = isMajority(promisesFor(leader, history), history);
+  return isFirst && hasAsked && hasWon ? undefined : wrongLeader(leader, history);
+};

@@ -1,8 +1,15 @@
-// What the protocols of this exercise share, and the protocol that judges a replica alone.
+// Puts the cluster, the invariants and the verbs together: a protocol for whole clusters, and one for each side alone.
 import { Protocol, rowOf, type Schedule } from '#harness';
-import { cluster, messages } from './cluster.ts';
-import { ofReplicas } from './invariants.ts';
-import { answerFits, rejectIsTrue, replicaAnswers } from './obligations.ts';
+import { cluster, messages, replicas, withRivals } from './cluster.ts';
+import { ofCoordinators, ofReplicas, oneLeader } from './invariants.ts';
+import {
+  answerFits,
+  coordinatorGoesOn,
+  jumpsAhead,
+  rejectIsTrue,
+  replicaAnswers,
+  stepsDown,
+} from './obligations.ts';
 import { initial, next } from './state.ts';
 import { verbs } from './verbs.ts';
 import { firstNumbering } from './numbering.ts';
@@ -16,6 +23,26 @@ export const common = {
   scriptedTimers: [],
   sizes: [3, 4, 5],
 };
+
+/** Your replicas, and your coordinator as east. In a table, its rivals are stubs. */
+export const generationClock = new Protocol({
+  ...common,
+  cluster: withRivals,
+  invariants: { ...ofReplicas, ...ofCoordinators, oneLeader },
+  rules: [rejectIsTrue, answerFits, stepsDown, jumpsAhead],
+  obligations: [replicaAnswers, ...coordinatorGoesOn],
+  variants: (table) => [table.rows, slower(table)],
+  isExcused: (run) => run.context.hasOwnWay,
+});
+
+/** Your coordinator alone. The replicas are stubs. */
+export const coordinator = new Protocol({
+  ...common,
+  cluster: (size) => cluster(size, ['east'], replicas),
+  invariants: { ...ofCoordinators, oneLeader },
+  rules: [stepsDown, jumpsAhead],
+  obligations: coordinatorGoesOn,
+});
 
 /** One replica, so it can be tested before the coordinator is written. Whoever asks it is a stub. */
 export const replica = new Protocol({

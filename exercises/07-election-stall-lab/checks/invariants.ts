@@ -1,15 +1,16 @@
-// The invariants of plain Raft, which no remedy may break, and the sentences for the test file's invariant about terms.
+// The invariants of plain Raft, which no remedy may break, and the invariant about terms with its sentences.
 import { type Fact, type History, type Trace, when } from '#harness';
 import { hasOneLeader, hasOneVote, shortOfMajority } from '../../shared/election-invariants.ts';
 import {
   actionAt,
   heartbeatIn,
+  messageTermIn,
   type StampedAction,
   voteIn,
   winIn,
 } from '../../shared/election/facts.ts';
 import type { Message } from '../election-stall-lab.ts';
-import { preVotesFor, type RaftRule, type State } from './state.ts';
+import { preVotesFor, type RaftRule, type State, termKnownTo, wasToldToTakeOver } from './state.ts';
 
 /** A server has one vote in a term. */
 const oneVotePerTerm: RaftRule = (fact, { state }, _next, trace) => {
@@ -52,3 +53,17 @@ export function falseTransfer(request: Request): Violation {
   const what = `${request.by} claimed that the leader had told it to take over in term ${request.term}`;
   return [`${what}${when(request)}, but no leader did.`];
 }
+
+/** Invariant: a term only begins with a campaign, and that takes a majority of pre-votes or the leader's word. */
+export const noTermForNothing: RaftRule = (fact, history, _next, trace) => {
+  const { state, members } = history;
+  if (fact.type !== 'RequestVote') {
+    const message = messageTermIn(fact);
+    const isFromNowhere = message?.does === 'says' && message.term > termKnownTo(fact.by, state);
+    return isFromNowhere ? joinedFromNowhere(message) : undefined;
+  }
+  if (wasToldToTakeOver(fact, state)) return undefined;
+  if (fact.isTransfer) return falseTransfer(fact);
+  const yeses = preVotesFor(fact, state).filter(({ term }) => term === fact.term);
+  return yeses.length > members.length / 2 ? undefined : tooFewPreVotes(fact, history, trace);
+};

@@ -9,7 +9,7 @@ import { drawnCluster, electionVariants } from '../../shared/election/variants.t
 import { allRemedies, type Message, type Settings } from '../election-stall-lab.ts';
 import { attemptWith, type Context, messages, OPERATOR } from './cluster.ts';
 import { gameVerbs } from './game-verbs.ts';
-import { plainRaft } from './invariants.ts';
+import { noTermForNothing, plainRaft } from './invariants.ts';
 import { initial, next, type RaftRule, type State } from './state.ts';
 import { NO_LATENCY, verbs } from './verbs.ts';
 
@@ -19,7 +19,7 @@ const LATENCY_MS = 1;
 export type Raft = Protocol<Message, string, State, Context>;
 
 /**
- * The protocol that plays the examples, with these remedies on. `termsInvariant` comes from the test file: a server only
+ * The protocol that plays the examples, with these remedies on. `termsInvariant` checks that a server only
  * starts a term with a majority of pre-votes, or on the leader's order.
  */
 export function protocolWith(termsInvariant: RaftRule, remedies: Settings): Raft {
@@ -109,3 +109,6 @@ function readSetUp(size: number, rows: readonly Row[], remedies: Settings) {
     firstWords: new Set(setUpRows.flatMap(({ deed }) => deed.split(' ', 1))),
   };
 }
+
+/** The protocol with all remedies on. */
+export const raft = protocolWith(noTermForNothing, allRemedies);

@@ -1,10 +1,24 @@
-// Safety. Each invariant gets a fact, and returns a sentence if it objects. The test file has the one about tokens.
+// Safety. Each invariant gets a fact, and returns a sentence if it objects.
 // The state has the last write to the `lock`, the last one that made anna its holder (`anna's`), and the highest tokens
 // that the ledger was `shown` and has `served`. A write's `worker` is the holder, which is empty for a free lock.
 import { declareRules, type Trace, type TraceEvent, violates, when } from '#harness';
 import { leaseMs } from '../lease-fencing.ts';
 import { type LeaseRule, ledgerActionIn, lockWriteIn, tokenIn } from './state.ts';
-import { watchedHint } from './wording.ts';
+import { staleWrite, watchedHint } from './wording.ts';
+
+/** Invariant: a write to the lock renews or frees the writer's own lease, or has a higher token than all before. */
+export const tokensOnlyGrow: LeaseRule = (fact, { state: past }, _next, trace) => {
+  const write = lockWriteIn(fact);
+  const { lock, newest } = past;
+  // Token 0 stands for a deleted lock. That shows in the next lease.
+  if (!write || write.token === 0 || !lock || !newest) return undefined;
+  const renews = write.worker === lock.worker && write.token === lock.token;
+  const isFine =
+    write.worker === ''
+      ? write.by === lock.worker || write.by === '' || lock.worker === ''
+      : renews || write.token > newest.token;
+  return isFine ? undefined : staleWrite(write, past, trace);
+};
 
 /** A worker only takes over when the lock hasn't changed for a whole lease. The model checker has no time, and skips this. */
 const hasRunOut: LeaseRule = (fact, { state: { lock } }, _next, trace) => {

@@ -3,7 +3,7 @@ import { Protocol, type Run } from '#harness';
 import type { Message } from '../lease-fencing.ts';
 import { cluster, ledgerAlone, messages } from './cluster.ts';
 import { Context } from './context.ts';
-import { supporting } from './invariants.ts';
+import { supporting, tokensOnlyGrow } from './invariants.ts';
 import { type LedgerRun, ledgerVerbs, newLedgerContext } from './ledger-verbs.ts';
 import { initial, type LeaseRule, next, type Past } from './state.ts';
 import { FAST_NETWORK, ledgerVariants, workerVariants } from './variants.ts';
@@ -14,9 +14,10 @@ const FAST_LATENCY_MS = 1;
 /** Short, because a slow network would hide that a worker waits for less than a lease. */
 const GAME_LATENCY_MS = 2;
 
-/**
- * Returns the protocols for the ledger alone, for workers with leases, and for the game. The test file has the invariant.
- */
+// All invariants judge the examples and the game, too.
+export const { ledger, leases, game } = protocolsWith(tokensOnlyGrow);
+
+/** Returns the protocols for the ledger alone, for workers with leases, and for the game. */
 export function protocolsWith(tokensOnlyGrow: LeaseRule) {
   const common = {
     sizes: [1],

@@ -1,12 +1,41 @@
-// What clients may be told, and when the store may stop. The test file has the invariants about flushing and recovery.
+// What clients may be told, what the store has to recover, and when it may stop.
 // `past.log` has the entries that the log should have, such as `a=blue`. An entry's `told` is the action by which a
 // client first heard of it, or its recovery. From then on, the entry counts.
 import { when } from '#harness';
 import { Log } from '../write-ahead-log.ts';
 import { type Action, actionIn } from './actions.ts';
-import { indexOf, keyOf, type LogRule, type Past } from './state.ts';
+import { indexOf, isSame, keyOf, type LogRule, type Past } from './state.ts';
 import { named } from './visible.ts';
-import { howItWasTold, whyUnexpected } from './wording.ts';
+import {
+  cutTooEarly,
+  howItWasTold,
+  lostEntries,
+  stoppedForNothing,
+  toldTooEarly,
+  whyUnexpected,
+  wrongEntry,
+} from './wording.ts';
+
+/** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
+export const flushedFirst: LogRule = (fact, { state: past }, _next, trace) => {
+  const action = actionIn(fact);
+  if (action === undefined) return undefined;
+  const removes = action.does === 'says rewound' && (action.to ?? 0) < past.log.length;
+  if (removes && past.cut !== 'done') return cutTooEarly(action, past);
+  return indexOf(past, action) < past.safe ? undefined : toldTooEarly(action, past, trace);
+};
+
+/** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
+export const durable: LogRule = (fact, { state: past }, _next, trace) => {
+  const action = actionIn(fact);
+  if (action === undefined) return undefined;
+  if (action.does === 'stops' && !mayStop(past)) return stoppedForNothing(action, past, trace);
+  if (action.entries === undefined) return undefined;
+  const wrong = action.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
+  if (wrong >= 0) return wrongEntry(action, wrong, past);
+  const lost = past.log.slice(action.entries.length, past.rewindsTo).filter((entry) => entry.told);
+  return lost.length === 0 ? undefined : lostEntries(action, lost, past, trace);
+};
 
 /** The store only confirms an entry to the client that wrote it, and a read shows the newest value that counts. */
 export const shown: LogRule = (fact, { state: past }) => {

@@ -3,12 +3,15 @@ import { Protocol } from '#harness';
 import { KINDS } from './actions.ts';
 import { cluster, type LogProtocol, type LogRun, ManualFlushStore, messages } from './cluster.ts';
 import { gameVerbs, Model } from './game-verbs.ts';
-import { shown } from './invariants.ts';
+import { durable, flushedFirst, shown } from './invariants.ts';
 import { EMPTY, type LogRule, next } from './state.ts';
 import { variants } from './variants.ts';
 import { verbs } from './verbs.ts';
 
-/** Returns the protocols for the tests and for the game. The arguments are the test file's invariants. */
+// All invariants judge the examples and the game, too.
+export const { wal, game } = protocolsWith(flushedFirst, durable);
+
+/** Returns the protocols for the tests and for the game, with these two invariants. */
 export function protocolsWith(flushesBeforeTelling: LogRule, recoversItsLog: LogRule) {
   const common = {
     sizes: [1],

@@ -17,7 +17,14 @@ import {
   sharedPrefixLength,
   votersFor,
 } from './state.ts';
-import { showEntry, showEntryAt, showLog, whyApplied, whyConfirmed } from './wording.ts';
+import {
+  removedApplied,
+  showEntry,
+  showEntryAt,
+  showLog,
+  whyApplied,
+  whyConfirmed,
+} from './wording.ts';
 
 // ── The Raft paper's Figure 3 ────────────────────────────────────────────────────────────────────
 
@@ -176,7 +183,19 @@ const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) 
   ];
 };
 
-// The invariants of each stage of the test file, which adds `staysDone`. A new one usually goes into `all`.
+/** Invariant: when a server saves its log, it keeps each of its entries that any server has applied. */
+export const staysDone: RaftRule = (fact, history, after) => {
+  const { logs, committed, terms } = history.state;
+  const index = firstRemoved(fact, history.state, after);
+  if (!index || !isSameEntry(logs[fact.by]![index - 1], committed[index - 1])) return;
+  // A server that hasn't heard of the committing term wasn't counted, and may still follow an older leader.
+  const first = firstToApply(index, history);
+  const committedIn = first ? history.stateBefore(first).terms[first.by]! : 0;
+  if (history.causeOf(fact, 'got AppendEntries') && terms[fact.by]! < committedIn) return;
+  return removedApplied(fact, index, history);
+};
+
+// The invariants of each stage of the test file. protocol.ts adds `staysDone`. A new one usually goes into `all`.
 // The model checker leaves out those with `needsHistory`.
 export const ofLogs = {
   electionSafety: needsHistory(electionSafety),

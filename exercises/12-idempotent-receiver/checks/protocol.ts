@@ -2,6 +2,7 @@
 import { Protocol, type Run } from '#harness';
 import { tableCluster } from './cluster.ts';
 import { GameContext, gameVerbs } from './game-verbs.ts';
+import { exactlyOnce } from './invariants.ts';
 import { type Message, NeedsExpire, Server } from './server.ts';
 import { type AccountRule, initial, next, type Past } from './state.ts';
 import { variants } from './variants.ts';
@@ -11,10 +12,10 @@ import { showDisk } from './wording.ts';
 /** How long a message takes in the examples. In the game, it takes no time. */
 const LATENCY_MS = 10;
 
-/**
- * `once` is the test file's invariant: each request counts once. `account` plays the examples, and `game` the players'
- * tables.
- */
+// The invariant judges the examples and the game, too.
+export const { account, withExpire, game } = protocolsWith(exactlyOnce);
+
+/** `once` is the invariant that each request counts once. `account` plays the examples, and `game` the players' tables. */
 export function protocolsWith(once: AccountRule) {
   const common = {
     sizes: [],

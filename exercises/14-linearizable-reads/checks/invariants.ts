@@ -1,8 +1,18 @@
-// The two conditions of Raft's ReadIndex (Ongaro 2014, §6.4). They're judged whenever a server sends a value, so they
-// catch a mistake even if no client happens to see a stale one. Linearizability itself is in the test file.
-import { list, show } from '#harness';
-import { type ReadRule, requestKey } from './state.ts';
-import { marks } from './stale-reads.ts';
+// Linearizability, and the two conditions of Raft's ReadIndex (Ongaro 2014, §6.4). The conditions are judged whenever a
+// server sends a value, so they catch a mistake even if no client happens to see a stale one.
+import { linearizable, list, register, show } from '#harness';
+import { noted, type ReadRule, requestKey } from './state.ts';
+import { explainStaleRead, marks } from './stale-reads.ts';
+
+/**
+ * Invariant: the clients can't tell the cluster from a single variable (a register). Their reads and writes fit into
+ * one order in which each read gets the last write, and what was done before another began comes before it.
+ */
+export const linearizability: ReadRule = (fact, history, { operations }) => {
+  if (noted(fact).value === undefined) return;
+  const answer = linearizable(operations, register);
+  return answer.verdict === 'yes' ? undefined : explainStaleRead(answer, history);
+};
 
 /** A read gets a value that was the committed one at some moment since the read first arrived. */
 const upToDate: ReadRule = (fact, { state: { reads, committed } }) => {

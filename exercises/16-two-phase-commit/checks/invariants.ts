@@ -1,5 +1,5 @@
-// The invariants that atomicity rests on. Each gets a vote, a decision or a call of `finish`, and returns a sentence if it
-// objects. The test file has atomicity itself.
+// Atomicity, and the invariants that it rests on. Each gets a vote, a decision or a call of `finish`, and returns a
+// sentence if it objects.
 // In such an action, the server `by` `does` something in the transaction `tx`, and `what` is yes or no for a vote, and
 // otherwise commit or abort. The `state` lists each transaction's earlier actions, and `members` are the participants. An
 // action after a sentence gets marked in the diagram.
@@ -86,7 +86,14 @@ const decisionIsFinal = onNewAction((action, { state, members }) => {
   return [`${describe(first)}, and then to ${action.what} it${when(action)}.`, first];
 });
 
-/** The invariants, under the names by which guarantees choose them. */
+/** Invariant: whenever a participant finishes a transaction, none has finished it the other way. */
+export const atomicity = onNewAction((action, { state }) => {
+  if (action.does !== 'finishes') return undefined;
+  const other = earlier(state, action.tx, 'finishes').find(({ what }) => what !== action.what);
+  return other && contradiction(other, action);
+});
+
+/** The other invariants, under the names by which guarantees choose them. */
 export const supporting = {
   votes: voteIsFinal,
   unanimous,

@@ -2,7 +2,7 @@
 import { Protocol, type ProtocolDefinition, StubPeer } from '#harness';
 import type { Message } from '../two-phase-commit.ts';
 import { agency, cluster, messages, participants } from './cluster.ts';
-import { supporting } from './invariants.ts';
+import { atomicity, supporting } from './invariants.ts';
 import {
   actionIn,
   type CommitProtocol,
@@ -24,7 +24,10 @@ const nextWithoutTraffic: typeof next = (state, fact) => {
   return action && !isTraffic(action.tx) ? next(state, fact) : state;
 };
 
-/** The test file states the central invariant. */
+// Atomicity, and the invariants that it rests on, judge every kind of run.
+export const { bothSides, loneCoordinator, loneParticipant } = protocolsWith(atomicity);
+
+/** Makes the three protocols, with this invariant about atomicity. */
 export function protocolsWith(
   atomicity: CommitRule,
 ): Record<'bothSides' | 'loneParticipant' | 'loneCoordinator', CommitProtocol> {

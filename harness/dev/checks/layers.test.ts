@@ -38,7 +38,7 @@ test('the engine never imports compat/, not even where a comment silences the li
 });
 
 describe.runIf(isAll)('the linter', () => {
-  const REFUSED: readonly (readonly [folder: string, code: string])[] = [
+  const REFUSED: readonly (readonly [folder: string, code: string, name?: string])[] = [
     ['harness/base', `import 'chalk';`],
     ['harness/base', `import '../updater/plan.js';`],
     ['harness/workspace/progress', `import '../../updater/plan.js';`],
@@ -66,11 +66,14 @@ describe.runIf(isAll)('the linter', () => {
     ['harness/cli', `import '../../exercises/shared/a.ts';`],
     ['slides/player', `import '../../harness/workspace/system/a.ts';`],
     ['harness/cli', `import '../compat/names.ts';`],
-    ['exercises/01-lamport-clock', `import { Puppet } from '#harness';`],
-    ['exercises/01-lamport-clock', `import '../shared/whiteboards.ts';`],
+    ['exercises/01-lamport-clock', `import { Puppet } from '#harness';`, 'lamport-clock.test'],
+    ['exercises/01-lamport-clock', `import '../shared/whiteboards.ts';`, 'lamport-clock'],
     ['harness/engine/scripted/protocol', `import type { A } from '../../../compat/a.ts';`],
     ['exercises/01-lamport-clock/checks', `export { a } from '../a.test.ts';`],
     ['exercises/01-lamport-clock/checks/deep', `import type { A } from '../../a.test.ts';`],
+    ['exercises/08-cap-lab', `import { a } from './cap-lab.test.ts';`, 'live'],
+    ['exercises/08-cap-lab', `import * as a from './cap-lab.test.ts';`, 'tour'],
+    ['exercises/08-cap-lab', `export { a } from './cap-lab.test.ts';`, 'lab'],
     ['exercises/shared', `import '#harness';`],
     ['exercises/05-paxos', `import 'node:fs';`],
     ['exercises/05-paxos', `import '../06-raft/raft.ts';`],
@@ -90,6 +93,9 @@ describe.runIf(isAll)('the linter', () => {
   const ALLOWED: typeof REFUSED = [
     ['harness/engine/simulator', `import './b.ts';`],
     ['exercises/15-own/checks', `import '../a.test.ts';`],
+    ['exercises/15-own', `import { a } from './own.test.ts';`, 'live'],
+    ['exercises/08-cap-lab', `import { drawing } from './cap-lab.test.ts';`, 'more.test'],
+    ['exercises/08-cap-lab', `import './mine.test.ts';`, 'cap-lab.test'],
     ['exercises/15-own', `import { Puppet } from '#harness'; import '../shared/whiteboards.ts';`],
     ['harness/engine/faults', `import 'fast-check';`],
     ['harness/cli', `import '../engine/simulator/a.ts'; import 'node:fs';`],
@@ -97,8 +103,8 @@ describe.runIf(isAll)('the linter', () => {
     ['harness/updater', `import '../base/platform/files.js'; import { rmdirSync } from 'node:fs';`],
     ['harness/base/platform', `import { realpathSync } from 'node:fs'; process.kill(1, 0);`],
   ];
-  const samples = [...REFUSED, ...ALLOWED].map(([folder, code], i) => {
-    return { file: `${folder}/sample-${i}.ts`, code, isRefused: i < REFUSED.length };
+  const samples = [...REFUSED, ...ALLOWED].map(([folder, code, name], i) => {
+    return { file: `${folder}/${name ?? `sample-${i}`}.ts`, code, isRefused: i < REFUSED.length };
   });
   let refused: readonly string[] = [];
 
