@@ -1,8 +1,10 @@
+// Lets a passing check show a measurement besides its ✓, such as a chart of how fast a service recovered from overload,
+// or a scorecard of a design's costs. The check calls `achieves`, and the judge collects the result.
 import type { Chart } from '../story/charts/chart.ts';
 import type { Scorecard } from '../story/scorecard.ts';
 import type { Verdict } from './verdict.ts';
 
-/** What the code achieved in a guarantee that holds, as plain data. */
+/** A measurement of the code under test, as plain data. */
 export interface Achievement {
   /** It has to stand on its own, because a small window has no room for more. */
   readonly sentence: string;
@@ -15,25 +17,25 @@ export interface Achievement {
  * run to compare with. The last call counts, and none changes a verdict.
  */
 export function achieves(describe: () => Achievement): void {
-  latest = describe;
+  latestDescriber = describe;
 }
 
-let latest: (() => Achievement) | undefined;
+let latestDescriber: (() => Achievement) | undefined;
 
 /** Runs a check. Returns its result, and a function that describes what it achieved. */
 export function withAchievement<Result>(
   check: () => Result,
 ): readonly [Result, () => Achievement | undefined] {
-  const outer = latest;
-  latest = undefined;
+  const outerDescriber = latestDescriber;
+  latestDescriber = undefined;
   try {
-    return [check(), described.bind(undefined, latest)];
+    return [check(), describeSafely.bind(undefined, latestDescriber)];
   } finally {
-    latest = outer;
+    latestDescriber = outerDescriber;
   }
 }
 
-function described(describe: typeof latest): Achievement | undefined {
+function describeSafely(describe: typeof latestDescriber): Achievement | undefined {
   try {
     return describe?.();
   } catch (error) {
@@ -41,7 +43,7 @@ function described(describe: typeof latest): Achievement | undefined {
   }
 }
 
-/** The achievements to show. A guarantee can lose its tick to another one's counterexample, and then has none. */
+/** The achievements of the guarantees that still hold. Another guarantee's counterexample may have revoked a pass. */
 export function achievedIn(
   outcomes: readonly { readonly verdict: Verdict; readonly achieved?: Achievement | undefined }[],
 ): readonly Achievement[] {

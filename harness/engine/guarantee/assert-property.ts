@@ -1,3 +1,5 @@
+// Stands in for fast-check's `fc.assert` in the exercises' test files. It defaults to the kata's seed, so that a
+// verdict is reproducible, and attaches the simulator's trace to a counterexample, so that the report can draw the run.
 import fc from 'fast-check';
 import { beginCase } from '../simulator/redirect-console.ts';
 import { settings, worlds } from '../simulator/run-settings.ts';
@@ -5,18 +7,20 @@ import { running } from '../simulator/running.ts';
 import { show } from '../simulator/show.ts';
 import { Falsified } from './verdict.ts';
 
-/** `fc.assert` for test files: with the kata's seed, and a counterexample unless the reporter has a story of its own. */
+/** @throws Falsified with the counterexample, unless `options.reporter` returns, or throws an error of its own */
 export function assertProperty(
   property: fc.IProperty<unknown[]>,
   options: fc.Parameters<unknown[]> = {},
 ): void {
-  if (property.isAsync() && running.check !== '')
+  const isInGuarantee = running.check !== '';
+  if (property.isAsync() && isInGuarantee)
     throw new Error("A guarantee can't wait for fc.asyncProperty(). Use fc.property().");
   const reporter = (details: fc.RunDetails<unknown[]>) => {
     const { failed, counterexample, errorInstance: cause } = details;
-    const before = worlds.last;
+    const earlierTrace = worlds.last;
     if (counterexample !== null && !property.isAsync()) {
-      // Shrinking may have ended with a case that passes, and its output would mislead.
+      // Run the counterexample again. Shrinking may have ended with a passing case, whose output and trace would
+      // mislead.
       beginCase();
       fc.check(property, {
         seed: details.seed,
@@ -25,10 +29,12 @@ export function assertProperty(
         endOnFailure: true,
       });
     }
-    const trace = worlds.last === before ? undefined : worlds.last;
+    // `worlds.last` is the trace of the latest simulation. If it's unchanged, the property has simulated nothing.
+    const trace = worlds.last === earlierTrace ? undefined : worlds.last;
     try {
       if (options.reporter) return options.reporter(details);
     } catch (error) {
+      // If the reporter only rethrows the property's error, that error is thrown below, with its counterexample.
       if (error !== cause) throw error;
     }
     if (counterexample !== null)

@@ -1,30 +1,39 @@
-/** Whether an error always fails a test of the library. Neither `mayReject` nor a response may hide it. */
+// Tells bugs from errors that are normal under faults. A call may well fail with a timeout or a lost connection, and a
+// test can allow that with `mayReject`. A programming error or a failed assertion must never pass as such a failure.
+
+/**
+ * Whether an error always fails a test, even if `mayReject` matches it, or a server would turn it into an error
+ * response.
+ */
 export function isBug(error: unknown): boolean {
-  return isMistake(error) || kindsOf(error).some((kind) => ASSERTION.test(kind));
+  return isProgrammingError(error) || errorNames(error).some((name) => ASSERTION_NAME.test(name));
 }
 
-/** Whether an error is a bug, but no failed assertion. From an invariant, such an error is no counterexample. */
-export function isMistake(error: unknown): boolean {
-  const [name, className] = kindsOf(error);
-  if (name === undefined || !MISTAKES.includes(name)) return false;
+/**
+ * Whether an error shows faulty or unfinished code, such as a TypeError or a misuse of the simulator. An invariant that
+ * throws one is itself defective, and hasn't found a counterexample.
+ */
+export function isProgrammingError(error: unknown): boolean {
+  const [name, className] = errorNames(error);
+  if (name === undefined || !PROGRAMMING_ERRORS.includes(name)) return false;
   // Somebody's own subclass is thrown on purpose.
   if (name in globalThis && className !== name) return false;
   return name !== 'TypeError' || !NETWORK_FAILURES.includes((error as Error).message);
 }
 
-/** Whether the sentence of a failure tells of an error that `mayReject` could allow. */
-export function tellsOfRejection(sentence: string): boolean {
-  const [found, name, message] = / threw (?:(\w+)[^:]*: (.*))?/.exec(sentence) ?? [];
+/** Whether a failure message, such as "alice threw TimeoutError: …", is about an error that `mayReject` could allow. */
+export function tellsOfRejection(failureMessage: string): boolean {
+  const [found, name, message] = / threw (?:(\w+)[^:]*: (.*))?/.exec(failureMessage) ?? [];
   return found !== undefined && !isBug({ name, message, constructor: { name } });
 }
 
 /** An error's name and that of its class. They differ for Jest's failed assertions. */
-function kindsOf(error: unknown): readonly string[] {
+function errorNames(error: unknown): readonly string[] {
   const { name, constructor } = Object(error) as Error;
   return [name, constructor?.name].map(String);
 }
 
-const MISTAKES = ['TypeError', 'ReferenceError', 'BadHistory', 'RuleBroken', 'ToDo'];
-const ASSERTION = /^(\w*Assertion|JestExtend)Error$/;
+const PROGRAMMING_ERRORS = ['TypeError', 'ReferenceError', 'BadHistory', 'RuleBroken', 'ToDo'];
+const ASSERTION_NAME = /^(\w*Assertion|JestExtend)Error$/;
 /** The messages of the TypeErrors from Node's `fetch`, if a connection fails before or within a response. */
 const NETWORK_FAILURES = ['fetch failed', 'terminated'];

@@ -1,3 +1,6 @@
+// Runs a check once, and turns whatever it throws into a `RunFailure`. The class of the error decides what the learner
+// is told: that a property is violated, that a `todo()` is left, that their code threw, or that the test itself is
+// wrong.
 import type { Finding } from '../story/report.ts';
 import { Shared } from '../simulator/forbid-shared-variables.ts';
 import { FieldMissing } from '../simulator/message-fields.ts';
@@ -17,7 +20,7 @@ import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './todo.ts';
 import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion, sentenceOf } from './verdict.ts';
 
-/** What went wrong in one run of a check. */
+/** What went wrong in one run of a check. `how` is the kind of failure, and `marks` are the trace entries that show it. */
 export interface RunFailure extends Pick<
   Finding,
   'sentence' | 'how' | 'where' | 'trace' | 'marks' | 'chart'
@@ -25,18 +28,22 @@ export interface RunFailure extends Pick<
   readonly invariant?: string | undefined;
   /** The name of what broke, if that's no invariant. */
   readonly rule?: string | undefined;
-  /** A check saw something bad happen. Not so if the run was stuck, or broke a rule of the brief or of the simulator. */
+  /**
+   * Whether a safety property broke. A stuck run doesn't count, nor does a broken rule of the exercise or the
+   * simulator.
+   */
   readonly isViolation?: boolean;
-  /** If a row of a table failed: its words, and then its cells. */
+  /** If a scripted schedule failed at a row of its table: that row's action, followed by its cells. */
   readonly row?: readonly string[] | undefined;
-  /** The mistake, if it's in the check, and not in the attempt. */
+  /** The message, if the mistake is in the check, and not in the code under test. */
   readonly slip?: string;
+  /** Whether the simulator had to stop the code, as in an endless loop. */
   readonly ranAway?: boolean;
-  /** The traces of that run's worlds, if anybody wants them. */
+  /** The traces of all simulations in that run, if `settings.traces` collects them. */
   readonly traces?: readonly Trace[] | undefined;
 }
 
-/** Runs a check once; undefined if it passed. */
+/** Resets what the previous run has left, and runs a check once. Returns its failure, or undefined if it passed. */
 export function failureIn(
   id: string,
   run: () => unknown,
@@ -77,9 +84,10 @@ export function failureFrom(error: unknown): RunFailure {
   // If the script gave up, no entry shows why. Then the whole run is drawn.
   const marks = trace?.all('throw').map((event) => event.index) ?? [];
   if (cause instanceof ToDo) {
-    const sentence = `${cause.message}${gotItsOwn(trace)}`;
-    return { ...withoutRun('to do', sentence), where: fromHere(whereIn(cause.stack)) };
+    const sentence = `${cause.message}${ownMessageHint(trace)}`;
+    return { ...withoutRun('to do', sentence), where: relativePath(whereIn(cause.stack)) };
   }
+  // A check has rejected the run. The subclass `BrokenRule` is for a requirement that safety doesn't depend on.
   if (cause instanceof Broken) {
     const at = cause.evidence?.at.flatMap((event) => (event === undefined ? [] : [event.index]));
     const rule = cause instanceof BrokenRule ? cause.rule : undefined;
@@ -117,12 +125,13 @@ export function failureFrom(error: unknown): RunFailure {
       trace: trace ?? (worlds.made > 0 ? worlds.last : undefined),
       marks,
     };
-  const ofCheck = errorOfCheck(cause);
-  if (ofCheck !== undefined) return { how: 'error', ...ofCheck, trace, marks };
+  const checkError = errorOfCheck(cause);
+  if (checkError !== undefined) return { how: 'error', ...checkError, trace, marks };
   const sentence = errorText(cause, stopped?.process);
-  // Such code runs, but it fails on real machines, or for those who read its messages.
+  // Code that shares variables between processes, or omits a message's field, runs here. But it fails on real machines,
+  // or for those who read its messages.
   const how = cause instanceof Shared || cause instanceof FieldMissing ? 'violated' : 'error';
-  const where = fromHere(whereOf(cause));
+  const where = relativePath(sourceLocation(cause));
   return { how, sentence, where, trace, marks, ranAway: cause instanceof Runaway };
 }
 
@@ -132,12 +141,13 @@ function errorOfCheck(error: unknown): Pick<RunFailure, 'sentence' | 'where'> | 
   const where = blamedCheck(error.stack);
   if (where === undefined) return undefined;
   if (error instanceof RuleBroken) {
-    // The simulator checks most of its rules after a handler has returned, so their stacks say nothing.
+    // This is a misuse of the simulator. Most are noticed after a handler has returned, so their stacks say nothing.
     const sentence = error.message.replace(/^Your code called/, 'The check called');
     return sentence === error.message ? undefined : { sentence, where };
   }
-  const doubt = error instanceof TypeError && !error.message.endsWith('.') ? `. ${UNEXPECTED}` : '';
-  return { sentence: `The check threw ${error.name}: ${error.message}${doubt}`, where };
+  const hint =
+    error instanceof TypeError && !error.message.endsWith('.') ? `. ${UNEXPECTED_VALUE_HINT}` : '';
+  return { sentence: `The check threw ${error.name}: ${error.message}${hint}`, where };
 }
 
 function withCounterexample({ message, cause, traceOf }: Falsified): RunFailure {
@@ -156,13 +166,13 @@ function withCounterexample({ message, cause, traceOf }: Falsified): RunFailure 
 }
 
 /** Nobody expects a message from themselves, but `broadcast` also reaches its sender. */
-function gotItsOwn(trace: Trace | undefined): string {
+function ownMessageHint(trace: Trace | undefined): string {
   const last = trace?.events.findLast(({ kind }) => STEPS.has(kind));
   if (last?.kind !== 'deliver' || last.from !== last.to) return '';
   return ` ${last.to} got there with a message of its own, because broadcast() also reaches the sender. Those in this.peers are the others.`;
 }
 
-function whereOf(error: unknown): string | undefined {
+function sourceLocation(error: unknown): string | undefined {
   if (error instanceof CannotLoad || error instanceof RuleBroken) return error.where;
   return error instanceof Error ? blamed(error.stack).at : undefined;
 }
@@ -172,17 +182,17 @@ export function errorText(error: unknown, id = 'Your code'): string {
   if (error instanceof RuleBroken || error instanceof CannotLoad) return error.message;
   // Each browser has its own words for it.
   const frozen = /read.?only|extensible|delete|define property/;
-  const hint = error instanceof TypeError && frozen.test(error.message) ? `. ${FROZEN}` : '';
+  const hint = error instanceof TypeError && frozen.test(error.message) ? `. ${FROZEN_HINT}` : '';
   const { called } = blamed(error.stack);
   return `${id} threw ${error.name}${called ? ` in ${called}()` : ''}: ${error.message}${hint}`;
 }
 
 /** A path as the learner would type it, relative to where the command runs. */
-function fromHere(where: string | undefined): string | undefined {
+function relativePath(where: string | undefined): string | undefined {
   const here = `${process.cwd().replaceAll('\\', '/')}/`;
   return where?.startsWith(here) ? where.slice(here.length) : where;
 }
 
-const UNEXPECTED =
+const UNEXPECTED_VALUE_HINT =
   "Either the check has a mistake, or it didn't expect what it got from your code.";
-const FROZEN = 'Received messages and built-ins are frozen, so change a copy: { ...message }.';
+const FROZEN_HINT = 'Received messages and built-ins are frozen, so change a copy: { ...message }.';

@@ -1,4 +1,8 @@
-// The random search of the library's `fuzz`, as the check of a guarantee.
+// Offers the random search of the library's `fuzz` as the check of an exercise's guarantee. It has four phases:
+// - Plain runs, whose calls and faults are drawn in advance.
+// - Storms, in which a fault injector watches the run, and strikes where something has just happened.
+// - Aimed storms, which also hold calls back for moments when processes may disagree, such as the end of an outage.
+// - Quorum storms, in which each broadcast reaches only a bare majority.
 import { type Check, type GivenCheck, inSequence } from './given.ts';
 import { randomRuns, type RunOptions } from './random-runs.ts';
 import { StormRuns } from './storm-runs.ts';
@@ -13,7 +17,7 @@ import {
   type System,
 } from './system.ts';
 
-/** How many runs of each kind a search plays. The library's `FuzzOptions` explains them. */
+/** How many runs each phase plays. */
 type RunCounts = Readonly<Record<'runs' | (typeof STORM_KINDS)[number]['option'], number>>;
 
 /** The kinds of storms, in the order in which they follow the plain runs. `prepare` makes a generator draw that kind. */
@@ -28,16 +32,17 @@ export const STORM_KINDS = [
 ] as const;
 
 /** Fills in the defaults. @throws RuleBroken if a kind of run doesn't fit the system */
-export function runCountsFor(system: AnySystem, asked: Partial<RunCounts>): RunCounts {
-  const kinds = kindsOf(system);
-  const canAim = methodsOf(system).length > 0 && kinds.length > 0;
+export function runCountsFor(system: AnySystem, requested: Partial<RunCounts>): RunCounts {
+  const faultKinds = kindsOf(system);
+  const hasCallsAndFaults = methodsOf(system).length > 0 && faultKinds.length > 0;
   const hasQuorums =
-    replicasOf(system).length > 0 && (kinds.includes('lose') || kinds.includes('delay'));
-  const { runs = 1_000, storms = runs } = asked;
-  const { aimedStorms = canAim ? storms : 0 } = asked;
-  // `aimedStorms: 0` asks for the search of version 0.1.0.
-  const { quorumStorms = hasQuorums && asked.aimedStorms !== 0 ? storms : 0 } = asked;
-  if (aimedStorms > 0 && !canAim) refuse('aimedStorms needs a system with calls and faults.');
+    replicasOf(system).length > 0 && (faultKinds.includes('lose') || faultKinds.includes('delay'));
+  const { runs = 1_000, storms = runs } = requested;
+  const { aimedStorms = hasCallsAndFaults ? storms : 0 } = requested;
+  // `aimedStorms: 0` turns quorum storms off, too: tests use it to keep the search of version 0.1.0, which had neither.
+  const { quorumStorms = hasQuorums && requested.aimedStorms !== 0 ? storms : 0 } = requested;
+  if (aimedStorms > 0 && !hasCallsAndFaults)
+    refuse('aimedStorms needs a system with calls and faults.');
   if (quorumStorms > 0 && !hasQuorums)
     refuse(
       "quorumStorms needs three processes of one class, and 'lose' or 'delay' among the faults.",
@@ -51,31 +56,33 @@ export function runCountsFor(system: AnySystem, asked: Partial<RunCounts>): RunC
  * A property-based test of a system, for `safety` and `liveness`. It takes the same system as the library's `fuzz`, and
  * the same numbers of runs and storms. The guarantee has the seed, and handlers can't be async.
  *
- * @throws RuleBroken if the system is no test
+ * @throws RuleBroken if the system's definition or an option is invalid
  */
 export function fuzzing<P extends Makers, C extends Makers = {}>(
-  typed: System<P, C>,
+  typedSystem: System<P, C>,
   options: Partial<RunCounts> & RunOptions = {},
 ): Check {
-  const system = typed as unknown as AnySystem;
-  const plain = randomRuns(system, options);
+  const system = typedSystem as unknown as AnySystem;
+  const plainRuns = randomRuns(system, options);
   const counts = runCountsFor(system, options);
   checkKnown('option', Object.keys(options), [...Object.keys(counts), 'durationMs', 'maxFaultMs']);
-  // Storms learn from those before them, so each search needs new generators.
+  // A generator adapts to the lengths and the rare steps of its earlier storms, so a reproducible search needs new
+  // ones.
   return inSequence(() => {
+    // All phases share the `sometimes` conditions that no run has met yet.
     const unseen = new Set(Object.keys(system.sometimes ?? {}));
-    const partOf = (runs: number, storms?: StormRuns): GivenCheck => ({
-      ...plain,
-      values: storms ?? plain.values,
-      run: (values) => void [...(storms ?? plain).events(values, unseen)],
+    const makePhase = (runs: number, storms?: StormRuns): GivenCheck => ({
+      ...plainRuns,
+      values: storms ?? plainRuns.values,
+      run: (values) => void [...(storms ?? plainRuns).events(values, unseen)],
       runs,
       unseen,
     });
-    const stormParts = STORM_KINDS.map(({ option, prepare }) => {
+    const stormPhases = STORM_KINDS.map(({ option, prepare }) => {
       const storms = new StormRuns(system, options, () => system.eventually !== undefined);
       prepare(storms);
-      return partOf(counts[option], storms);
+      return makePhase(counts[option], storms);
     });
-    return [partOf(counts.runs), ...stormParts];
+    return [makePhase(counts.runs), ...stormPhases];
   });
 }

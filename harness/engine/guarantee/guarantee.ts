@@ -1,3 +1,6 @@
+// The API with which an exercise's test file declares its tests: `example`, `safety`, `liveness` and `exhaustive`. Each
+// call registers a guarantee, which has an id, a sentence that states it (its `promise`), points, and a check. Nothing
+// runs here: `collect` returns a file's guarantees, and judge.ts runs them.
 import type { Exploration, UntimedEvent } from '../model-checker/exploration.ts';
 import type { AnyFormatter, Formatter } from '../story/formatter.ts';
 import type { Process } from '../simulator/process.ts';
@@ -5,9 +8,9 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { running } from '../simulator/running.ts';
 import { callingCheckLine } from '../simulator/stack.ts';
 import { type Check, inSequence } from './given.ts';
-import type { Topic } from './heading.ts';
+import type { GuaranteeStatement } from './heading.ts';
 import type { Marking } from './marking.ts';
-import { type Proof, proofIn } from './proof.ts';
+import { type Proof, findProof } from './proof.ts';
 import { beginRuleNames, type RuleNames } from '../slips/rule-names.ts';
 import { refusePromise } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
@@ -27,13 +30,14 @@ export interface GuaranteeOptions {
   /** The invariants that it states, as functions or by name. If one breaks in another guarantee's run, this one fails, too. */
   readonly invariants?: readonly NamedRule[];
   /**
-   * Further rules that its promise and its hints are about: names, or the functions among a protocol's `rules` and
-   * `obligations`. A counterexample gets the heading and the hints of a guarantee that states or explains the rule
-   * that broke, and preferably its own. Points don't depend on this.
+   * Further rules that this guarantee's sentence and hints are about: names, or the functions among a protocol's
+   * `rules` (what a process must not do) and `obligations` (what it has to do soon). A counterexample gets the heading
+   * and the hints of a guarantee that states or explains the broken rule, preferably the one that ran. Points don't
+   * depend on this.
    */
   readonly explains?: readonly NamedRule[];
   /**
-   * The ids of the guarantees that its proof needs. If one is violated, this one has no tick, and the model checker looks
+   * The ids of the guarantees that are its premises. If one is violated, this one doesn't pass, and the model checker looks
    * for a run that goes on to break its first invariant.
    */
   readonly restsOn?: readonly string[];
@@ -47,15 +51,16 @@ export interface GuaranteeOptions {
 }
 
 /** One property, and how it's tested. Its id is its name everywhere. */
-export interface Guarantee extends Topic {
+export interface Guarantee extends GuaranteeStatement {
   readonly kind: GuaranteeKind;
   readonly points: number;
   readonly marking?: Marking | undefined;
   readonly restsOn?: readonly string[] | undefined;
-  /** The same for all guarantees of a file. */
+  /** The main safety property of its file, and the invariants from which that follows. */
   readonly proof?: Proof<Guarantee> | undefined;
-  /** What its file has declared, and the names in its options that aren't among that. */
+  /** The names of the invariants and rules that its file has declared. */
   readonly names?: RuleNames;
+  /** A complaint for each name in its options that its file doesn't define. */
   readonly slips?: readonly Slip[];
   readonly runs: number;
   readonly covers: Readonly<Record<string, number>>;
@@ -68,9 +73,9 @@ export interface Guarantee extends Topic {
 
 /** Sets the state formatter of all guarantees after it. */
 export function drawnAs<Message extends { readonly type: string }>(
-  board: Formatter<Message>,
+  newFormatter: Formatter<Message>,
 ): void {
-  formatter = board as unknown as AnyFormatter;
+  formatter = newFormatter as unknown as AnyFormatter;
 }
 
 let formatter: AnyFormatter | undefined;
@@ -154,7 +159,8 @@ type KnownOnly<Option extends string> = {
   readonly [Key in Option]?: Key extends keyof Exploration ? unknown : 'no such option';
 };
 
-// People know these from vitest. One that stayed in a file would change its mark, so the command chooses what runs.
+// People know `.only` and `.skip` from vitest. A forgotten one would change the grade, so both throw, and name the
+// command that runs a single guarantee.
 for (const declare of [example, safety, liveness, exhaustive])
   Object.assign(declare, {
     only: (id: string) => refuseModifier('only', id),
@@ -190,14 +196,14 @@ export async function collect(load: () => Promise<unknown>): Promise<readonly Gu
   } finally {
     receiver = undefined;
   }
-  const proof = proofIn(collected);
+  const proof = findProof(collected);
   const ids = collected.map(({ id }) => id);
   return collected.map((each) => ({
     ...each,
     proof,
-    topics: collected,
+    siblings: collected,
     names,
-    slips: names.slipsIn(each, ids),
+    slips: names.findUnknownNames(each, ids),
   }));
 }
 
@@ -248,7 +254,7 @@ function register(
   });
 }
 
-/** The seed of random schedules. It's the same for everyone, so that a room agrees on what's green. */
+/** The seed of random schedules. It's the same for everyone, so that the same code gets the same verdict. */
 export const DEFAULT_SEED = 2024;
 const DEFAULT_POINTS = 10;
 const DEFAULT_RUNS = 200;

@@ -1,26 +1,40 @@
-/** A guarantee, as far as the heading of a counterexample needs it. */
-export interface Topic {
+// Chooses the heading of a counterexample. Most runs are checked against all rules of an exercise, so a test of
+// liveness may find two leaders. Its own sentence would then mislead, and the heading quotes the guarantee that's about
+// the broken rule: "This run breaks the rule of election-safety: …".
+
+/** What a guarantee (a named, tested property) says, and which rules it's about. */
+export interface GuaranteeStatement {
   readonly id: string;
+  /** The sentence that states the guarantee. */
   readonly promise: string;
   readonly invariants?: readonly string[] | undefined;
+  /** The names of further rules that its sentence and its hints cover. */
   readonly explains?: readonly string[] | undefined;
-  /** All guarantees of its file. */
-  readonly topics?: readonly Topic[] | undefined;
+  /** All guarantees of its test file, including itself. */
+  readonly siblings?: readonly GuaranteeStatement[] | undefined;
 }
 
 /**
- * Most runs are judged by all rules of an exercise, so a run can fail without contradicting its own guarantee. This
- * returns the guarantee that is about the broken rule then. It prefers one that states the rule as its invariant.
+ * Finds the sibling that's about a broken rule, preferably one that states it as an invariant. Returns undefined if the
+ * guarantee is about that rule itself, or if no sibling is.
  */
-export function otherTopic(guarantee: Topic, rule: string | undefined): Topic | undefined {
+export function findRuleOwner(
+  guarantee: GuaranteeStatement,
+  rule: string | undefined,
+): GuaranteeStatement | undefined {
   if (!rule) return undefined;
-  const states = ({ invariants }: Topic) => invariants?.includes(rule);
-  const explains = (topic: Topic) => topic.explains?.includes(rule);
-  if (states(guarantee) || explains(guarantee)) return undefined;
-  return guarantee.topics?.find(states) ?? guarantee.topics?.find(explains);
+  const statesRule = ({ invariants }: GuaranteeStatement) => invariants?.includes(rule);
+  const explains = (candidate: GuaranteeStatement) => candidate.explains?.includes(rule);
+  if (statesRule(guarantee) || explains(guarantee)) return undefined;
+  return guarantee.siblings?.find(statesRule) ?? guarantee.siblings?.find(explains);
 }
 
 /** What follows the guarantee's id in the heading of its counterexample. */
-export function headingOf(guarantee: Topic, other: Topic | undefined): string {
-  return other ? `This run breaks the rule of ${other.id}: ${other.promise}` : guarantee.promise;
+export function headingOf(
+  guarantee: GuaranteeStatement,
+  ruleOwner: GuaranteeStatement | undefined,
+): string {
+  return ruleOwner
+    ? `This run breaks the rule of ${ruleOwner.id}: ${ruleOwner.promise}`
+    : guarantee.promise;
 }

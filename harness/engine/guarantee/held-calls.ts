@@ -1,3 +1,7 @@
+// Times the calls of an "aimed storm": a random run with a few faults, whose calls are aimed at the moments when
+// processes may disagree, such as the end of an outage. A bug like a stale read only shows if a call comes just then,
+// and random times seldom hit that window. So the generated calls are held back until the fault injector
+// (faults/ambush.ts) asks for some.
 import type { Share } from '../faults/ambush.ts';
 import type { Draw } from '../faults/lists.ts';
 import type { Storm } from '../faults/storm.ts';
@@ -8,9 +12,9 @@ import type { TimedCall } from './system-run.ts';
 type Calls = readonly TimedCall[];
 type AddCall = (call: TimedCall) => void;
 
-/** The calls of an aimed storm, which get their times while it runs. Those of one method keep their order. */
+/** Holds the calls of one run, and gives each its time when it's released. The calls of one method keep their order. */
 export class HeldCalls {
-  /** With these, an ordinary storm repeats the run. */
+  /** The released calls with their times. A replay schedules them in advance, and holds nothing back. */
   readonly released: TimedCall[] = [];
   readonly #draw: Draw;
   #held: Calls;
@@ -22,46 +26,67 @@ export class HeldCalls {
     this.#draw = draw;
   }
 
-  /** Some runs begin with a few calls, so that there's data to lose. */
+  /** Connects to the run. One run in six releases half of its calls right away, so that there's data to lose. */
   begin(world: Simulation, addCall: AddCall, forMs: number): void {
     this.#world = world;
     this.#addCall = addCall;
     if (this.#draw.chance(6)) this.#release(this.#firstHalf(), forMs);
   }
 
+  /** Releases a part of the held calls, at random times in the window of `forMs` that begins at `fromMs`. */
   releaseSome(share: Share, fromMs: number, forMs: number): void {
-    const release = () => this.#release(this.#some(share), forMs);
+    const release = () => this.#release(this.#selectCalls(share), forMs);
     if (fromMs > this.#world.nowMs + 1) this.#world.faultAt(Math.floor(fromMs), release);
     else release();
   }
 
-  /** Moves a run on that would end, because `eventually` may count on each call. Returns false if none is left. */
+  /**
+   * Releases calls when the run would otherwise end, because the liveness check (`eventually`) may rely on every call
+   * being made. Returns false if no call is left.
+   */
   releaseMore(forMs: number): boolean {
     if (this.#held.length === 0) return false;
-    // A system that's idle without calls needs some for the faults to hit, and some to aim.
+    // An idle system only gets half: those calls make traffic for the faults to hit, and the rest can still be aimed.
     this.#release(this.#world.isQuiet ? this.#firstHalf() : this.#held, forMs);
     return true;
   }
 
   /** For a shrunk workload: gives the nth call of each method the time at which its nth call was released. */
-  timed(calls: Calls): Calls {
-    const left = [...calls];
-    return this.released.flatMap((old) => {
-      const i = left.findIndex((call) => nameOf(call) === nameOf(old));
-      return i < 0 ? [] : [{ ...(left.splice(i, 1)[0] as TimedCall), atMs: old.atMs }];
+  withReleaseTimes(calls: Calls): Calls {
+    const untimedCalls = [...calls];
+    return this.released.flatMap((releasedCall) => {
+      const i = untimedCalls.findIndex(
+        (call) => qualifiedMethod(call) === qualifiedMethod(releasedCall),
+      );
+      return i < 0
+        ? []
+        : [{ ...(untimedCalls.splice(i, 1)[0] as TimedCall), atMs: releasedCall.atMs }];
     });
   }
 
-  #some(share: Share): Calls {
+  #selectCalls(share: Share): Calls {
     if (share === 'all' || this.#held.length === 0) return this.#held;
-    const callsOf = (id: string) => this.#held.filter((call) => call.id === id);
-    if (share === 'one caller') return callsOf(this.#draw.pick(this.#held).id);
-    const roles = new Map<string, string>();
+    if (share === 'one caller') return this.#heldCallsOf(this.#draw.pick(this.#held).id);
+    return this.#oneMethodPerCaller();
+  }
+
+  /** Picks different methods for the callers where possible, so that one only reads while another writes. */
+  #oneMethodPerCaller(): Calls {
+    const methodByCaller = new Map<string, string>();
     for (const id of new Set(this.#held.map((call) => call.id))) {
-      const free = callsOf(id).filter(({ method }) => ![...roles.values()].includes(method));
-      roles.set(id, this.#draw.pick(free.length > 0 ? free : callsOf(id)).method);
+      const unclaimedCalls = this.#heldCallsOf(id).filter(
+        ({ method }) => ![...methodByCaller.values()].includes(method),
+      );
+      methodByCaller.set(
+        id,
+        this.#draw.pick(unclaimedCalls.length > 0 ? unclaimedCalls : this.#heldCallsOf(id)).method,
+      );
     }
-    return this.#held.filter(({ id, method }) => roles.get(id) === method);
+    return this.#held.filter(({ id, method }) => methodByCaller.get(id) === method);
+  }
+
+  #heldCallsOf(id: string): Calls {
+    return this.#held.filter((call) => call.id === id);
   }
 
   #firstHalf(): Calls {
@@ -82,15 +107,15 @@ export class HeldCalls {
   }
 }
 
-/** Paces the first run of an aimed storm, which goes on until no call is held. */
+/** Steps through the first run of an aimed storm, and doesn't let it end while a call is still held. */
 export class AimedPacer extends StormPacer {
   readonly #storm: Storm;
   readonly #held: HeldCalls;
-  /** Calls that aren't aimed are spread as in a plain run. */
+  /** The window for calls that the fault injector hasn't asked for. */
   readonly #spreadMs: number;
 
   constructor(world: Simulation, storm: Storm, durationMs: number, held: HeldCalls) {
-    super(world, storm, durationMs, CALM_STEPS);
+    super(world, storm, durationMs, MAX_RECOVERY_STEPS);
     this.#storm = storm;
     this.#held = held;
     this.#spreadMs = durationMs / 20;
@@ -109,9 +134,9 @@ export class AimedPacer extends StormPacer {
   }
 }
 
-function nameOf({ id, method }: TimedCall): string {
+function qualifiedMethod({ id, method }: TimedCall): string {
   return `${id}.${method}`;
 }
 
-/** So long a run waits for a rare step, after its last fault or call. */
-const CALM_STEPS = 40;
+/** How many steps a run waits, after its last fault or call, for a moment that's worth aiming at. */
+const MAX_RECOVERY_STEPS = 40;

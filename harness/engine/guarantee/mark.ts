@@ -1,7 +1,10 @@
+// Computes the mark (the grade) for a whole exercise from the outcomes of its guarantees, which are its tests. The mark
+// is the sum of their points, unless a cap lowers it. It also says whether the code is unsafe, and explains any partial
+// credit or cap.
 import type { Outcome } from './judge.ts';
 import { passes } from './marking.ts';
 
-/** For people. `--fix` writes it into solutions/GRADING.md. */
+/** The grading policy in words, for feedback pages and hand-outs. `verify --fix` writes it into solutions/GRADING.md. */
 export const RULE = [
   'A guarantee that holds earns its points, and the mark is their sum.',
   'A todo() counts as an empty body, and a stub gets 0.',
@@ -18,51 +21,52 @@ export interface Mark {
   readonly unsafe?: string | undefined;
 }
 
-/** How far an attempt has got. */
+/** How far a learner has got with the exercise's steps, which are its numbered TODOs. */
 export interface Work {
-  /** For each step, from 1 on. Empty if the exercise has no steps. */
+  /** Whether each step is written, beginning with step 1. Empty if the exercise has no steps. */
   readonly written: readonly boolean[];
-  /** The steps that each guarantee needs, as in the brief's table: `1, 2`, `1–5` or `all`. */
+  /** The steps that each guarantee needs, as in the exercise's README: `1, 2`, `1–5` or `all`. */
   readonly needs: Readonly<Record<string, string>>;
 }
 
-type Judged = Pick<
+type GradedOutcome = Pick<
   Outcome,
   'id' | 'kind' | 'verdict' | 'points' | 'of' | 'marking' | 'isViolation' | 'broke' | 'invariants'
 >;
 
-/** Marks an attempt, given the reconciled outcomes of all its guarantees. */
-export function markOf(outcomes: readonly Judged[], work: Work): Mark {
-  const points = sumOf(outcomes);
-  // An outage has no steps, and is unsafe on purpose.
-  if (work.written.length === 0) return capped(outcomes, false);
-  // In an instructor's own exercise, a guarantee may hold for the stub.
+/** Grades a learner's code. It takes all outcomes, after reconcile.ts has revoked the passes that others refute. */
+export function markOf(outcomes: readonly GradedOutcome[], work: Work): Mark {
+  const points = sumPoints(outcomes);
+  // The exercises that reproduce real outages have no steps. Their given code is unsafe on purpose, which costs
+  // nothing.
+  if (work.written.length === 0) return cappedMark(outcomes, false);
+  // Untouched code earns nothing, although it may pass some guarantees of an instructor's own exercise.
   if (!work.written.some(Boolean) && outcomes.some((each) => each.points === 0))
     return { points: 0, why: points === 0 ? [] : ['No step is written yet.'] };
-  const unsafe = unsafeIn(outcomes, work)?.id;
-  return { ...capped(outcomes, unsafe !== undefined), unsafe };
+  const unsafe = findUnsafeGuarantee(outcomes, work)?.id;
+  return { ...cappedMark(outcomes, unsafe !== undefined), unsafe };
 }
 
 /** Adds the points of private guarantees to the mark for the public ones, which stays as the student saw it. */
 export function withPrivatePoints(
   mark: Mark,
-  publicOutcomes: readonly Judged[],
-  privateOutcomes: readonly Judged[],
+  publicOutcomes: readonly GradedOutcome[],
+  privateOutcomes: readonly GradedOutcome[],
 ): Mark {
-  const earned = sumOf(privateOutcomes);
+  const earned = sumPoints(privateOutcomes);
   // Private points can lift a mark above a cap, so the reason has to say which points the cap is about.
   const { why } =
-    earned > 0 ? capped(publicOutcomes, mark.unsafe !== undefined, 'public points') : mark;
+    earned > 0 ? cappedMark(publicOutcomes, mark.unsafe !== undefined, 'public points') : mark;
   return {
     points: mark.points + earned,
-    why: [...why, ...partialCreditIn(privateOutcomes)],
-    unsafe: mark.unsafe ?? unsafeIn(privateOutcomes, { written: [], needs: {} })?.id,
+    why: [...why, ...explainPartialCredit(privateOutcomes)],
+    unsafe: mark.unsafe ?? findUnsafeGuarantee(privateOutcomes, { written: [], needs: {} })?.id,
   };
 }
 
-/** What may limit a mark: the `marking` of its guarantees, and a course's percentage for unsafe code. */
+/** What may limit a mark: the `marking` of its guarantees, and the percentage of the maximum that a course allows unsafe code. */
 interface Limits {
-  readonly outcomes?: readonly Judged[];
+  readonly outcomes?: readonly GradedOutcome[];
   readonly course?: { readonly percent: number; readonly of: number };
 }
 
@@ -86,23 +90,27 @@ export function capOn(
 }
 
 /** The sum of the points, or the lowest cap that applies, with a sentence for partial credit and one for that cap. */
-function capped(outcomes: readonly Judged[], isUnsafe: boolean, unit?: 'public points'): Mark {
-  const sum = sumOf(outcomes);
-  const why = partialCreditIn(outcomes);
+function cappedMark(
+  outcomes: readonly GradedOutcome[],
+  isUnsafe: boolean,
+  unit?: 'public points',
+): Mark {
+  const sum = sumPoints(outcomes);
+  const why = explainPartialCredit(outcomes);
   const cap = capOn(sum, isUnsafe, { outcomes });
   if (cap === undefined) return { points: sum, why };
   const reason = `The ${unit ?? 'points'} add up to ${sum}, but ${cap.rule}${unit ? ` ${unit}` : ''}.`;
   return { points: cap.most, why: [...why, reason] };
 }
 
-function partialCreditIn(outcomes: readonly Judged[]): readonly string[] {
+function explainPartialCredit(outcomes: readonly GradedOutcome[]): readonly string[] {
   const halved = outcomes.filter((each) => !passes(each) && each.points > 0).map(({ id }) => id);
   return halved.length === 0
     ? []
     : [`Half points, because the fixed opening runs pass: ${halved.join(', ')}.`];
 }
 
-function sumOf(outcomes: readonly Judged[]): number {
+function sumPoints(outcomes: readonly GradedOutcome[]): number {
   return outcomes.reduce((total, { points }) => total + points, 0);
 }
 
@@ -116,7 +124,10 @@ export function markText({
 }
 
 /** The guarantee that states an invariant which broke, or else the most general one with a safety violation. */
-function unsafeIn(outcomes: readonly Judged[], { written, needs }: Work): Judged | undefined {
+function findUnsafeGuarantee(
+  outcomes: readonly GradedOutcome[],
+  { written, needs }: Work,
+): GradedOutcome | undefined {
   // A test without a named invariant may also fail because a step does nothing yet.
   const violations = outcomes.filter(({ id, verdict, isViolation, broke }) => {
     const hasItsSteps = stepsNamed(needs[id], written.length).every((step) => written[step - 1]);

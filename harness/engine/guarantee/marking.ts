@@ -1,11 +1,13 @@
+// Partial credit and caps in grading. By default, a guarantee (one test of an exercise) earns all of its points or
+// none. In a large exercise, one small bug can fail many guarantees, and would cost nearly everything. Partial credit
+// softens that, and caps keep code with a basic fault from scoring high.
 import type { Verdict } from './verdict.ts';
 
-/** How a guarantee counts, where all or nothing would charge one slip at every guarantee that meets it. */
 export interface Marking {
   /**
-   * It earns half of its points, rounded down, if a run fails only after its check's fixed `examples` have passed, or if
-   * it only fails because of another guarantee. A run that runs away or breaks a rule of the brief earns nothing.
-   * Code that does nothing must fail those examples.
+   * The guarantee earns half of its points, rounded down, if a run fails only after its check's fixed `examples` have
+   * passed, or if it only fails because of another guarantee. Code that never ends, or does what the exercise forbids,
+   * earns nothing. Choose examples that fail for code that does nothing.
    */
   readonly partialCredit?: boolean;
   /** The most points for the whole exercise while this guarantee earns nothing. */
@@ -14,19 +16,20 @@ export interface Marking {
   readonly capIfUnsafe?: number;
 }
 
-interface Scored {
+interface ScoredOutcome {
   readonly verdict: Verdict;
   readonly points: number;
+  /** The maximum points. */
   readonly of: number;
   readonly marking?: Marking | undefined;
 }
 
 /** Whether a guarantee holds, or is still to do and holds with `todo()` as an empty body. */
-export function passes({ verdict, points, of }: Scored): boolean {
+export function passes({ verdict, points, of }: ScoredOutcome): boolean {
   return verdict === 'holds' || (verdict === 'to do' && points > 0 && points >= of);
 }
 
-/** The points of a guarantee that works in part. They're whole, as the room and Classroom 50 need them. */
-export function partialCreditOf({ of, marking }: Pick<Scored, 'of' | 'marking'>): number {
+/** The points of a guarantee that works in part. The workshop's dashboard and the autograder Classroom 50 need integers. */
+export function partialCreditOf({ of, marking }: Pick<ScoredOutcome, 'of' | 'marking'>): number {
   return marking?.partialCredit ? Math.floor(of / 2) : 0;
 }

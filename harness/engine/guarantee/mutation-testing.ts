@@ -17,24 +17,27 @@ import { Broken, BrokenRule } from './verdict.ts';
  * when a search begins, so it may reach a step that's still to do
  */
 export function passesAll(systems: () => Readonly<Record<string, AnySystem>>): Check {
-  type All = readonly (readonly [name: string, runs: RandomRuns])[];
-  const build = (): All => Object.entries(systems()).map(([name, it]) => [name, withRules(it)]);
-  const firstOf = ([first]: All) => first?.[1] as RandomRuns;
-  let all: All | undefined;
+  type Programs = readonly (readonly [name: string, runs: RandomRuns])[];
+  const build = (): Programs =>
+    Object.entries(systems()).map(([name, it]) => [name, guardedRuns(it)]);
+  const runsOfFirst = ([first]: Programs) => first?.[1] as RandomRuns;
+  let programs: Programs | undefined;
   return {
     kind: 'given',
     get lists() {
-      return firstOf((all ??= build())).lists;
+      return runsOfFirst((programs ??= build())).lists;
     },
+    // A search begins by reading `values`, so this builds the systems anew. `lists` and `run` then reuse them.
     get values() {
-      return firstOf((all = build())).values;
+      return runsOfFirst((programs = build())).values;
     },
     run(values) {
-      for (const [name, runs] of (all ??= build())) {
+      for (const [name, runs] of (programs ??= build())) {
         beginCase();
         try {
           runs.run(values);
         } catch (error) {
+          // `Broken` is the test's report of a violation. The program is right, so the test is to blame.
           if (!(error instanceof Broken)) throw error;
           const sentence = `False alarm: ${name} is right, but your ${error.message}`;
           throw new BrokenRule('false alarm', sentence, error.evidence, false);
@@ -50,8 +53,8 @@ export function passesAll(systems: () => Readonly<Record<string, AnySystem>>): C
  * @throws RuleBroken if the test itself can't run
  */
 export function failsWithin(runs: number, system: AnySystem): boolean {
-  const check = withRules(system);
-  const test = { id: RULES, kind: 'safety', promise: '', points: 0, covers: {} } as const;
+  const check = guardedRuns(system);
+  const test = { id: CHECK_ID, kind: 'safety', promise: '', points: 0, covers: {} } as const;
   const { failure } = withSettings({ traces: undefined, remembers: false }, () =>
     search({ ...test, runs, check }, settings.walkSeed, { shrinks: false }),
   );
@@ -62,14 +65,17 @@ export function failsWithin(runs: number, system: AnySystem): boolean {
   throw new RuleBroken(failure.sentence, failure.where ? { at: failure.where } : 'nowhere');
 }
 
-/** An attempt's predicates may not read a clock, or count their calls in a variable. A library's may. */
-function withRules(system: AnySystem): RandomRuns {
+/**
+ * Random runs in which the attendee's predicates may not read a clock, or count their calls in a variable. `randomRuns`
+ * lifts those guards for the library's users, and `inCheck` puts them back.
+ */
+function guardedRuns(system: AnySystem): RandomRuns {
   return randomRuns({
     ...system,
-    invariant: (...seen) => inCheck(RULES, () => system.invariant?.(...seen) ?? true),
-    eventually: (...seen) => inCheck(RULES, () => system.eventually?.(...seen) ?? true),
+    invariant: (...args) => inCheck(CHECK_ID, () => system.invariant?.(...args) ?? true),
+    eventually: (...args) => inCheck(CHECK_ID, () => system.eventually?.(...args) ?? true),
   });
 }
 
-/** The rules hold in a check of any name. */
-const RULES = 'a test';
+/** Any id but the empty one turns the guards on. */
+const CHECK_ID = 'a test';

@@ -1,22 +1,31 @@
+// Makes the verdicts of an exercise's guarantees (its tested properties) agree with each other. Each is judged by its
+// own runs, so one may pass by luck although another one's counterexample refutes it.
 import { type Finding, report, sentenceIn, type Telling } from '../story/report.ts';
 import type { Outcome } from './judge.ts';
 import { partialCreditOf, passes } from './marking.ts';
 
 /**
- * Takes the tick from each guarantee that was only lucky: its invariant broke in the run of another one, or a guarantee
- * that it rests on is violated. One that all others rest on has to hold. The other outcomes stay the same objects.
+ * Revokes the pass of a guarantee in these cases, and returns all other outcomes as the same objects:
+ *
+ * - It's violated if its invariant broke in another guarantee's run, or in the follow-up search (`consequence`) for
+ *   one.
+ * - It's not decided if one of its premises (`restsOn`) is violated.
+ * - It's not decided if a premise that all other guarantees share fails to pass, for whatever reason.
  */
-export function reconciled(outcomes: readonly Outcome[], telling?: Telling): readonly Outcome[] {
-  const seeing = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
+export function reconciled(
+  outcomes: readonly Outcome[],
+  reportFormat?: Telling,
+): readonly Outcome[] {
+  const revokePass = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
     const { id, promise } = outcome;
-    const story = report({ id, promise, sentence, how, marks: [], schedule: [] }, telling);
+    const story = report({ id, promise, sentence, how, marks: [], schedule: [] }, reportFormat);
     const points = partialCreditOf(outcome);
     // A guarantee that's still to do stays so. It only loses its points.
     if (outcome.verdict === 'to do') return { ...outcome, points };
     return { ...outcome, verdict: how, points, story, shownBy: other.id } as Outcome;
   };
 
-  const byInvariants = outcomes.map((outcome) => {
+  const afterInvariants = outcomes.map((outcome) => {
     const { invariants = [] } = outcome;
     if (!passes(outcome)) return outcome;
     const other = outcomes.find(
@@ -24,13 +33,13 @@ export function reconciled(outcomes: readonly Outcome[], telling?: Telling): rea
     );
     if (other !== undefined) {
       const sentence = `${sentenceIn(other.story)} See ${other.id} for that run.`;
-      return seeing(outcome, other, 'violated', sentence);
+      return revokePass(outcome, other, 'violated', sentence);
     }
-    const further = outcomes.find(({ consequence }) => consequence?.id === outcome.id);
-    if (further === undefined || outcome.verdict !== 'holds') return outcome;
+    const withFollowUp = outcomes.find(({ consequence }) => consequence?.id === outcome.id);
+    if (withFollowUp === undefined || outcome.verdict !== 'holds') return outcome;
     return {
       ...outcome,
-      ...further.consequence,
+      ...withFollowUp.consequence,
       verdict: 'violated',
       points: partialCreditOf(outcome),
       isViolation: true,
@@ -38,16 +47,16 @@ export function reconciled(outcomes: readonly Outcome[], telling?: Telling): rea
   });
   const isViolated = ({ verdict, isViolation, shownBy }: Outcome) =>
     verdict === 'violated' && (isViolation || shownBy);
-  const carriesAll = ({ id }: Outcome) =>
+  const isPremiseOfAll = ({ id }: Outcome) =>
     outcomes.every((other) => other.id === id || other.restsOn?.includes(id));
-  const failed = byInvariants.filter(
-    (each) => isViolated(each) || (carriesAll(each) && !passes(each)),
+  const failedPremises = afterInvariants.filter(
+    (each) => isViolated(each) || (isPremiseOfAll(each) && !passes(each)),
   );
-  return byInvariants.map((outcome) => {
-    const premise = failed.find(({ id }) => outcome.restsOn?.includes(id));
+  return afterInvariants.map((outcome) => {
+    const premise = failedPremises.find(({ id }) => outcome.restsOn?.includes(id));
     if (!passes(outcome) || premise === undefined) return outcome;
     const fails = premise.verdict === 'violated' ? 'is violated' : "doesn't hold";
     const sentence = `no run broke it, but it rests on ${premise.id}, which ${fails}.`;
-    return seeing(outcome, premise, 'not decided', sentence);
+    return revokePass(outcome, premise, 'not decided', sentence);
   });
 }

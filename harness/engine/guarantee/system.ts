@@ -7,7 +7,7 @@ import type { Process, ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { inCheck } from '../simulator/running.ts';
 import { isLiteral, messageOf, show } from '../simulator/show.ts';
-import { isMistake } from './bugs.ts';
+import { isProgrammingError } from './bugs.ts';
 import { locateInvariants, objectionIn } from './invariant-result.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
@@ -189,7 +189,7 @@ export function demand(
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
   } catch (error) {
     // A mistake in the test is no counterexample, and neither is a step that's still to do.
-    if (isMistake(error)) throw error;
+    if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
   }
   const why = objectionIn(answer, predicate, name, 'fails')?.[0];

@@ -1,3 +1,6 @@
+// Plays one chosen path through a model-checked system, without a search. In the playground, a person picks each
+// delivery, timeout or fault to provoke a bug by hand, and needs to know what can happen next. The same code replays a
+// counterexample that the model checker has found. A `Route` goes in, and a `WalkThrough` comes out.
 import type { Budgets, Exploration } from '../model-checker/exploration.ts';
 import type { Transition } from '../model-checker/transitions.ts';
 import { Steps } from '../model-checker/steps.ts';
@@ -5,12 +8,12 @@ import { type Thrown, Walk } from '../model-checker/walk.ts';
 import { type TraceData, traceData } from '../story/trace-data.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { Guarantee } from './guarantee.ts';
-import { nameOf, variantsOf } from './step-names.ts';
+import { transitionName, crashVariants } from './step-names.ts';
 import { Broken } from './verdict.ts';
 
 /** A path through a model's states. Its transitions are named, so it can be replayed on other code. */
 export interface Route {
-  /** Which of the guarantee's small systems, from 0. If there's no such one, it's the largest. */
+  /** The index of one of the guarantee's systems. If it's out of range, the largest system is used. */
   readonly system: number;
   readonly path: readonly string[];
   /** After the path, the run is in a livelock. So it's judged there as if it had ended. */
@@ -22,18 +25,19 @@ export interface WalkThrough extends Route {
   readonly trace: TraceData;
   /** What the run broke, if anything. */
   readonly sentence: string | undefined;
-  /** It has more faults than the tests try. So right code may break in it, and nobody judges how it ends. */
+  /** Whether the run has more faults than the tests try. Right code may then break, so its final state isn't judged. */
   readonly isBeyond: boolean;
   /** One for each step, and another one for what may come next. */
   readonly turns: readonly Turn[];
   /** The number of small systems. */
   readonly systems: number;
-  /** What's different in this one. */
+  /** The description that sets this system apart from the guarantee's others. */
   readonly about: string | undefined;
 }
 
+/** The names of the transitions that are possible before one step of the run. */
 export interface Turn {
-  /** The first entry of the step. */
+  /** The index in the trace at which the step begins. */
   readonly entry: number;
   /** Everything that may happen at that moment, if nothing goes wrong. */
   readonly choices: readonly string[];
@@ -54,36 +58,40 @@ export function walkThrough(guarantee: Guarantee, route: Route): WalkThrough {
   };
 }
 
-/** Like `walkThrough`, with the `Walk` itself and its violation. */
+/**
+ * Does the work of `walkThrough`. Returns the model checker's execution (`walk`), and what was thrown in it, if
+ * anything.
+ */
 export function followed({ check, formatter }: Guarantee, route: Route) {
   const systems = check.kind === 'explored' ? check.explorations() : [];
-  const system = systems[route.system] ?? systems.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0];
+  const system =
+    systems[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
   if (system === undefined) throw new Error('only an exhaustive guarantee has steps to choose');
   const steps = new Steps(system, () => false);
   // One run is cheap, so it needn't find out first whether the time matters.
   steps.readsClock = true;
   const walk = new Walk(steps);
   Object.assign(walk.trace, formatter);
-  const named = (transition: Transition) => nameOf(transition, steps, formatter);
+  const nameOf = (transition: Transition) => transitionName(transition, steps, formatter);
   const turns: Turn[] = [];
   const path: string[] = [];
-  const left = (budget: keyof Budgets) =>
+  const budgetLeft = (budget: keyof Budgets) =>
     (system[budget] ?? 0) -
     walk.transitions.filter((transition) => budgetsOf(transition).includes(budget)).length;
-  const isBeyond = () => Object.values(BUDGET_OF).some((budget) => left(budget) < 0);
+  const isOverBudget = () => Object.values(BUDGET_OF).some((budget) => budgetLeft(budget) < 0);
   let violation: Thrown | undefined;
   for (;;) {
     const next = walk.next();
-    const transitions = next.filter(({ kind }) => kind !== 'timeout' || left('timeouts') > 0);
-    const isOver = transitions.length === 0 && left('crashes') === 0 && !isBeyond();
-    const isCircling = route.isEndless === true && path.length === route.path.length;
-    violation = walk.judge(system.watch, isOver || isCircling);
+    const transitions = next.filter(({ kind }) => kind !== 'timeout' || budgetLeft('timeouts') > 0);
+    const isOver = transitions.length === 0 && budgetLeft('crashes') === 0 && !isOverBudget();
+    const isInLivelock = route.isEndless === true && path.length === route.path.length;
+    violation = walk.judge(system.watch, isOver || isInLivelock);
     if (violation !== undefined) break;
     const faults = [
       ...next.filter((it) => !transitions.includes(it)),
       ...walk.faults(system.losses),
     ];
-    const names = (some: readonly Transition[]) => [...new Set(some.map(named))];
+    const names = (some: readonly Transition[]) => [...new Set(some.map(nameOf))];
     turns.push({
       entry: walk.trace.length,
       choices: names(transitions),
@@ -91,19 +99,19 @@ export function followed({ check, formatter }: Guarantee, route: Route) {
       timeouts: names(next.filter(({ kind }) => kind === 'timeout')),
     });
     const [forced] =
-      transitions.length === 1 && turns.length < MAX_FORCED ? names(transitions) : [];
+      transitions.length === 1 && turns.length < MAX_FORCED_STEPS ? names(transitions) : [];
     const name = route.path[path.length] ?? forced ?? '';
     const transition = [...transitions, ...faults]
-      .flatMap((each) => [each, ...variantsOf(each, name)])
-      .find((each) => named(each) === name);
+      .flatMap((each) => [each, ...crashVariants(each, name)])
+      .find((each) => nameOf(each) === name);
     if (transition === undefined) break;
     path.push(name);
     try {
       walk.apply(transition);
-    } catch (by) {
-      // A process of the tests may judge, too.
-      const { cause } = by as Error;
-      violation = { by: cause instanceof Broken ? cause : by, mark: walk.trace.length - 1 };
+    } catch (error) {
+      // A process that the test supplies may report a violation from its handler. The simulator wraps that error.
+      const { cause } = error as Error;
+      violation = { by: cause instanceof Broken ? cause : error, mark: walk.trace.length - 1 };
       break;
     }
   }
@@ -112,7 +120,7 @@ export function followed({ check, formatter }: Guarantee, route: Route) {
     path,
     walk,
     violation,
-    isBeyond: isBeyond(),
+    isBeyond: isOverBudget(),
     turns,
     systems: systems.length,
     about: system.about,
@@ -124,7 +132,7 @@ export function routeOf(guarantee: Guarantee, trace: Trace | undefined): Route |
   const walk = trace && Walk.of(trace);
   if (walk === undefined) return undefined;
   const path = walk.transitions.map((transition) =>
-    nameOf(transition, walk.steps, guarantee.formatter),
+    transitionName(transition, walk.steps, guarantee.formatter),
   );
   // The search tries one system after the other, so it's the first in which this path breaks the guarantee.
   for (const isEndless of [false, true]) {
@@ -138,7 +146,7 @@ export function routeOf(guarantee: Guarantee, trace: Trace | undefined): Route |
   return undefined;
 }
 
-function sizeOf({ processes, clients }: Exploration<never>): number {
+function countProcesses({ processes, clients }: Exploration<never>): number {
   return Object.keys({ ...processes, ...clients }).length;
 }
 
@@ -156,5 +164,5 @@ const BUDGET_OF: Partial<Record<Transition['kind'], keyof Budgets>> = {
   lose: 'loses',
   repeat: 'copies',
 };
-/** Some systems go on for ever. */
-const MAX_FORCED = 100;
+/** A step without an alternative is taken automatically, but only up to this length, since some systems go on for ever. */
+const MAX_FORCED_STEPS = 100;

@@ -1,41 +1,46 @@
-// Whatever a check returns is understood, refused, or reported as a slip. `who` begins a sentence.
+// Catches checks that would pass without testing anything, by looking at what they return: a promise that nothing
+// awaits, an `expect(x)` without a matcher, or a `false` that nothing reads. Such a mistake in a test is called a slip.
+// `refuseSlip` ends the check with an error, and `recordSlip` only leaves a note for the test's author.
 import { recordSlip, refuseSlip } from './slips.ts';
 import { usage } from './usage.ts';
 
 /** Whatever a check finds after an `await` comes too late, so it would always hold. @throws SlipError for a promise */
-export function refusePromise<T>(result: T, who: string): T {
+export function refusePromise<T>(result: T, subject: string): T {
   if (!(result instanceof Promise)) return result;
   result.catch(() => {});
-  refuseSlip(`${who} returned a promise. Remove async and await from it.`, 'async');
+  refuseSlip(`${subject} returned a promise. Remove async and await from it.`, 'async');
 }
 
 /**
- * For a check that can only object by throwing. A result that looks like a verdict is a slip. It changes no verdict,
- * because `() => isBad && violated(…)` returns false when all is well.
+ * Inspects the result of a check that can only fail by throwing. A result that looks like a verdict is recorded as a
+ * slip. It doesn't fail the check, because `() => isBad && violated(…)` returns false when all is well.
  *
- * @throws SlipError for a promise, or a test that nothing has judged
+ * @param subject begins the message, as in "The check"
+ * @throws SlipError for a promise, or an unfinished assertion
  */
-export function discardResult(result: unknown, who: string): void {
-  if (refusePromise(result, who) === undefined || isPassedAssertion(result)) return;
-  // A verb is found by its pattern.
-  const quotes = /'.*'/.exec(who) ?? [];
-  const idle = describeIdleResult(result);
-  if (idle !== undefined) refuseSlip(`${who} returned ${idle}`, ...quotes);
+export function discardResult(result: unknown, subject: string): void {
+  if (refusePromise(result, subject) === undefined || isPassedAssertion(result)) return;
+  // If the subject has a part in quotes, `npm run verify` searches the source for it, to name the line.
+  const quotes = /'.*'/.exec(subject) ?? [];
+  const advice = describeUnfinishedAssertion(result);
+  if (advice !== undefined) refuseSlip(`${subject} returned ${advice}`, ...quotes);
   const report = (sentence: string) =>
     recordSlip({ sentence, quotes: [...quotes], related: 'return ' });
   if (typeof result === 'function')
-    report(`${who} returns a function, which is never called. Remove the \`() =>\` before it.`);
-  // A predicate is only ever true for the solution, so `verify` has to report that, too.
+    report(`${subject} returns a function, which is never called. Remove the \`() =>\` before it.`);
+  // `verify`, which sets `usage`, runs the right solution. A predicate returns true for that, so true is reported
+  // there.
   else if (result === false || (result === true && usage))
-    report(`${who} returns true or false, ${UNREAD}`);
+    report(`${subject} returns true or false, ${UNREAD_RESULT_ADVICE}`);
   else if (typeof result === 'string' || hasSentence(result))
-    report(`${who} returns a sentence, ${UNREAD}`);
+    report(`${subject} returns a sentence, ${UNREAD_RESULT_ADVICE}`);
 }
 
-const UNREAD = 'which changes no verdict. Call violated() to object, and return nothing.';
+const UNREAD_RESULT_ADVICE =
+  'which changes no verdict. Call violated() to object, and return nothing.';
 
-/** Says what a result is, and what to do, if it's a test that nothing has judged. Otherwise undefined. */
-export function describeIdleResult(result: unknown): string | undefined {
+/** Advice for a result that's an assertion or a property which can't fail as it stands. Undefined for any other result. */
+export function describeUnfinishedAssertion(result: unknown): string | undefined {
   if (typeof result !== 'object' || result === null) return undefined;
   if ('__flags' in result && lacksMatcher(result))
     return 'expect(…), which checks nothing until a matcher is called, as in expect(a).toBe(b).';

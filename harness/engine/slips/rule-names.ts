@@ -1,16 +1,19 @@
+// Catches misspelt names in a test file. A guarantee's options refer to invariants, rules and other guarantees by name,
+// and a name that matches nothing would silently have no effect. So the declared names are collected while the file
+// loads, and each unknown one is reported as a `Slip`, a mistake in the tests.
 import type { Slip } from './slips.ts';
 
 /** The names that the checks of one test file can report, and that its guarantees may refer to. */
 export class RuleNames {
   readonly invariants = new Set<string>();
-  /** Rules of the brief and obligations. Breaking one isn't unsafe. */
+  /** The requirements that safety doesn't depend on: what the exercise forbids, and what a process has to do soon. */
   readonly rules = new Set<string>();
   /** Whether the file has a `Protocol`, which declares names. Only then is an unknown name an error. */
   isStrict = false;
 
-  /** The names in a guarantee's options that nothing in its file defines. `ids` are the file's guarantees. */
-  slipsIn(options: NamingOptions, ids: readonly string[]): readonly Slip[] {
-    const unknown = (option: keyof NamingOptions, known: readonly string[], advice = '') =>
+  /** Returns a complaint for each name in a guarantee's options that nothing in its file defines. */
+  findUnknownNames(options: NamingOptions, guaranteeIds: readonly string[]): readonly Slip[] {
+    const checkOption = (option: keyof NamingOptions, known: readonly string[], advice = '') =>
       (options[option] ?? [])
         .filter((name) => !known.includes(name))
         .map((name) => ({
@@ -18,9 +21,9 @@ export class RuleNames {
           quotes: [`'${name}'`],
         }));
     return [
-      ...unknown('invariants', [...this.invariants], DECLARE_IT),
-      ...unknown('explains', [...this.invariants, ...this.rules], DECLARE_IT),
-      ...unknown('restsOn', ids),
+      ...checkOption('invariants', [...this.invariants], DECLARE_IT),
+      ...checkOption('explains', [...this.invariants, ...this.rules], DECLARE_IT),
+      ...checkOption('restsOn', guaranteeIds),
     ];
   }
 }
@@ -39,7 +42,7 @@ export function beginRuleNames(): RuleNames {
 }
 
 /**
- * Declares the names that a check passes to `violates` (`invariants`), or to `breaksRule` and `owes` (`rules`), so that
+ * Declares the names under which a check fails with `violates` (`invariants`), or `breaksRule` and `owes` (`rules`), so that
  * guarantees can refer to them. Call it at the top of that check's file. A `Protocol` declares the names of its own functions.
  */
 export function declareRules(names: {

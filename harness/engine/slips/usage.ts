@@ -1,22 +1,25 @@
+// Finds vacuous checks, which pass because a part of them never applies. Whatever a check mentions is declared under a
+// key, such as `timer election`, and has to be used in some run. A key that stays unused is reported as a `Slip`, a
+// mistake in the tests: perhaps the timer's name is misspelt.
 import type { Slip } from './slips.ts';
 
 /**
- * Finds vacuous checks by one rule: whatever a check declares or looks for has to be used in some run. An attempt may
- * do without a timer or a row, so this changes no verdict, and only `npm run verify` keeps these books.
+ * The declared and the used keys of an exercise. Only `npm run verify` tracks them. They change no verdict, because a
+ * learner's code may be right without, say, that timer.
  */
 export class Usage {
   /** The id of the guarantee that's being judged. */
   guarantee = '';
-  /** Whether the solution is being judged. A known mistake can use things, but declares none. */
+  /** Whether the reference solution is running. A mutant of it can use keys, but declares none. */
   isSolution = true;
-  /** Whether the running table has been made wrong on purpose. */
+  /** Whether the running scripted schedule has been made wrong on purpose, to see whether its check notices. */
   isProvoking = false;
-  /** Which invariants, rules and obligations judge. The first to object ends a run, and so can mask the others. */
+  /** Selects the rules that are checked. The first rule to fail ends a run, and can mask others unless it's turned off. */
   isOn: (name: string) => boolean = () => true;
   readonly #declared = new Map<string, { slip: Slip; guarantee: string; chancesLeft: number }>();
   readonly #used = new Set<string>();
 
-  /** Says that `key` has to be used. If that's a matter of luck, it only counts once it has had so many `chances`. */
+  /** Requires that `key` is used. If that takes luck, it's only reported once it has been declared `chances` times. */
   declare(key: string, slip: Slip, chances = 1): void {
     if (!this.isSolution) return;
     const entry = this.#declared.get(key) ?? {
@@ -43,7 +46,7 @@ export class Usage {
       .map(([key, { slip, guarantee }]) => ({ ...slip, key, guarantee }));
   }
 
-  /** Keeps the books while a guarantee is judged. */
+  /** Makes this the global `usage` while a guarantee is judged. */
   during<T>(guarantee: string, judge: () => T): T {
     this.guarantee = guarantee;
     // oxlint-disable-next-line typescript/no-this-alias -- the engine reports to this variable
