@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import { StormRuns } from '../engine/guarantee/storm-runs.ts';
-import { failureOf, told } from './failure-of.ts';
+import { failureOf, failureText } from './failure-of.ts';
 import { fuzz, modelCheck, Process, Service, type System } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
@@ -34,7 +34,7 @@ describe('aimed storms', () => {
   test('make a call just after a rare step, which is shrunk and can be replayed', async () => {
     const system = { ...pair, invariant: ({ a }: { a: Standby }) => !a.wasSurprised };
     const result = fuzz(system, { runs: 60 });
-    expect(await told(result)).toMatch(/shrunk to 1 of \d calls? and 1 of \d+ fault/);
+    expect(await failureText(result)).toMatch(/shrunk to 1 of \d calls? and 1 of \d+ fault/);
     const { run } = await failureOf(result);
     const again = await failureOf(fuzz(system, { replay: JSON.parse(JSON.stringify(run)) }));
     expect(again.run).toEqual(run);
@@ -113,20 +113,20 @@ describe('a process that stays down', () => {
 
   test('shows a client that only waits for a restart', async () => {
     const result = tested(asking('a'));
-    expect(await told(result)).toMatch(
+    expect(await failureText(result)).toMatch(
       /no answer without a .* 1 of \d+ faults?: .*· a crashes [^·]*for good/,
     );
     const { run } = await failureOf(result);
     const replay = JSON.parse(JSON.stringify(run));
     expect((await failureOf(fuzz(asking('a'), { replay }))).run).toEqual(run);
     const without = asking('a', { mayStayDown: ['b'] });
-    expect(await told(tested(without))).toBe('passed');
+    expect(await failureText(tested(without))).toBe('passed');
     await expect(fuzz(without, { replay })).rejects.toThrow("mayStayDown doesn't allow a");
   });
 
   test('is the only one, unless the test groups them', async () => {
     expect((await tested(asking('ab'))).tried).toMatch(/ In [1-9]\d*, a process stayed/);
-    const text = await told(tested(asking('ab', { mayStayDown: [['a', 'b']] })));
+    const text = await failureText(tested(asking('ab', { mayStayDown: [['a', 'b']] })));
     expect(text).toContain('no answer without a and b');
   });
 

@@ -6,20 +6,20 @@ import { forgetBroken, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { checkResource } from './outside.ts';
 import { ticks } from './stand-ins.ts';
-import { Strangers } from './strangers.ts';
+import { ForeignPromises } from './foreign-promises.ts';
 
-/** A promise that a process has made. */
-interface Owned {
+/** The process that has made a promise. It's stored on the promise itself. */
+interface PromiseOwner {
   readonly machine: Machine;
   /** The number of the machine's crashes until then. Undefined if it was down. */
-  readonly life: number | undefined;
+  readonly incarnation: number | undefined;
   /** The promise that it waits for. */
-  readonly parent: Owned | undefined;
+  readonly parent: PromiseOwner | undefined;
   /** Whether some code has got its result. */
   isHandled: boolean;
 }
 
-type Marked = Promise<unknown> & { [owner: symbol]: Owned | undefined };
+type TaggedPromise = Promise<unknown> & { [owner: symbol]: PromiseOwner | undefined };
 
 /**
  * Lets handlers use `await`. Each promise belongs to the process that made it, and the code behind it runs as that
@@ -31,40 +31,40 @@ export class Awaits {
   isPending = false;
   /** An infinite loop has ended the test, or it has ended by itself. */
   isOver = false;
-  /** The key of a promise's `Owned`. A WeakMap would take a tenth of a run's time. */
-  readonly #owner = Symbol('owner');
-  readonly #open = new Set<Promise<unknown>>();
+  /** The key of a promise's `PromiseOwner`. A WeakMap would take a tenth of a run's time. */
+  readonly #ownerKey = Symbol('owner');
+  readonly #unsettled = new Set<Promise<unknown>>();
   readonly #settled: Promise<unknown>[] = [];
-  readonly #strangers = new Strangers();
-  /** The machines whose code has gone on, each with its first failure. */
-  readonly #woken = new Map<Machine, { readonly error: unknown } | undefined>();
+  readonly #foreignPromises = new ForeignPromises();
+  /** The machines whose code has resumed after an `await` in this event, each with its first failure. */
+  readonly #resumed = new Map<Machine, { readonly error: unknown } | undefined>();
   #isInStep: (machine: Machine) => boolean = () => false;
-  #leave: (() => void) | undefined;
+  #leaveProcess: (() => void) | undefined;
 
-  /** Returns the function that stops watching. */
+  /** Installs Node's hooks for promises and async resources. Returns the function that removes them. */
   watch(): () => void {
     const stop = promiseHooks.createHook({
-      init: (promise, parent) => this.#made(promise, parent),
+      init: (promise, parent) => this.#recordOwner(promise, parent),
       settled: (promise) => {
         const owner = this.#ownerOf(promise);
         if (owner === undefined) {
-          this.#strangers.settled(promise);
-          this.isPending ||= this.#strangers.hasNews;
+          this.#foreignPromises.settled(promise);
+          this.isPending ||= this.#foreignPromises.needsJudging;
           return;
         }
         this.isPending = true;
-        this.#open.delete(promise);
+        this.#unsettled.delete(promise);
         this.#settled.push(promise);
       },
-      before: (promise) => this.#enter(promise),
-      after: () => this.#leave?.(),
+      before: (promise) => this.#enterProcess(promise),
+      after: () => this.#leaveProcess?.(),
     });
     const resources = createHook({
       // Node 24 then skips its bookkeeping for each promise. Node 20 ignores the option.
       trackPromises: false,
       init: (_id, type, _trigger, resource) => {
-        if (type === 'PROMISE' || running.handler === '') return;
-        if (type === 'Microtask') this.#adopt(resource as AsyncResource);
+        if (type === 'PROMISE' || !isProcessRunning()) return;
+        if (type === 'Microtask') this.#adoptMicrotask(resource as AsyncResource);
         else checkResource(type);
       },
     } as HookCallbacks).enable();
@@ -72,7 +72,7 @@ export class Awaits {
       this.isOver = true;
       stop();
       resources.disable();
-      this.#strangers.end();
+      this.#foreignPromises.end();
     };
   }
 
@@ -82,19 +82,19 @@ export class Awaits {
     // As in Node: all ticks, then all microtasks, until neither is left.
     do {
       for (let tick = ticks.shift(); tick !== undefined; tick = ticks.shift()) {
-        this.#enter(tick.promise);
+        this.#enterProcess(tick.promise);
         tick.run();
-        this.#leave?.();
+        this.#leaveProcess?.();
       }
-      await microtasks(this);
+      await waitForMicrotasks(this);
     } while (ticks.length > 0);
-    if (this.#strangers.hasNews)
-      await this.#strangers.judge((machine, error) => this.#fail(machine, error));
+    if (this.#foreignPromises.needsJudging)
+      await this.#foreignPromises.judge((machine, error) => this.#fail(machine, error));
     // Node would only report an unhandled rejection when the test is over.
     const unhandled = this.#settled.splice(0).filter((each) => !this.#ownerOf(each)?.isHandled);
     for (const promise of unhandled) {
-      const { machine, life } = this.#ownerOf(promise) as Owned;
-      promise.catch((error: unknown) => life !== undefined && this.#fail(machine, error));
+      const { machine, incarnation } = this.#ownerOf(promise) as PromiseOwner;
+      promise.catch((error: unknown) => incarnation !== undefined && this.#fail(machine, error));
     }
     // They're settled, so one turn of the microtasks is enough.
     if (unhandled.length > 0) await Promise.resolve();
@@ -103,83 +103,98 @@ export class Awaits {
 
   /** @throws RunStopped if the code behind an `await` has failed */
   endSteps(world: Simulation): void {
-    for (const [machine, failure] of this.#woken) {
+    for (const [machine, failure] of this.#resumed) {
       if (this.#isInStep(machine)) world.afterAwait(machine, failure);
       else if (failure !== undefined) throw failure.error;
     }
-    this.#woken.clear();
+    this.#resumed.clear();
   }
 
   /** After a run: what's left of it has no effect on the next, and its errors don't count. */
   async abandon(): Promise<void> {
     if (this.isPending) await this.drain(undefined, 0);
-    for (const promise of this.#open) promise.catch(() => {});
-    this.#open.clear();
-    this.#woken.clear();
+    for (const promise of this.#unsettled) promise.catch(() => {});
+    this.#unsettled.clear();
+    this.#resumed.clear();
   }
 
-  #ownerOf(promise: Promise<unknown>): Owned | undefined {
-    return (promise as Marked)[this.#owner];
+  #ownerOf(promise: Promise<unknown>): PromiseOwner | undefined {
+    return (promise as TaggedPromise)[this.#ownerKey];
   }
 
-  #made(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
-    if (running.handler === '') return;
+  #recordOwner(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
+    if (!isProcessRunning()) return;
     const machine = running.host as Machine;
     const waitsFor = parent && this.#ownerOf(parent);
-    const life = machine.up && !machine.hasCrashed ? machine.crashes : undefined;
-    (promise as Marked)[this.#owner] = { machine, life, parent: waitsFor, isHandled: false };
-    this.#open.add(promise);
+    const incarnation = machine.up && !machine.hasCrashed ? machine.crashes : undefined;
+    (promise as TaggedPromise)[this.#ownerKey] = {
+      machine,
+      incarnation,
+      parent: waitsFor,
+      isHandled: false,
+    };
+    this.#unsettled.add(promise);
     this.isPending = true;
-    if (parent !== undefined && waitsFor === undefined) this.#strangers.meet(parent);
+    if (parent !== undefined && waitsFor === undefined) this.#foreignPromises.recordWait(parent);
   }
 
   /** Node's web streams have kept the real `queueMicrotask`. Its callback would run as no process, with the real clock. */
-  #adopt(microtask: AsyncResource): void {
+  #adoptMicrotask(microtask: AsyncResource): void {
     const owned = Promise.resolve();
     const run = microtask.runInAsyncScope.bind(microtask);
     microtask.runInAsyncScope = (...args) => {
-      this.#enter(owned);
+      this.#enterProcess(owned);
       try {
         return run(...args);
       } finally {
-        this.#leave?.();
+        this.#leaveProcess?.();
       }
     };
   }
 
-  #enter(promise: Promise<unknown>): void {
+  /**
+   * Makes a promise's owner the running process, just before Node runs the promise's callback. The callback is only
+   * legitimate during a step of that process, and in the incarnation that made the promise.
+   */
+  #enterProcess(promise: Promise<unknown>): void {
     const owner = this.#ownerOf(promise);
     if (owner === undefined) return;
-    const { machine, life, parent } = owner;
+    const { machine, incarnation, parent } = owner;
     if (parent !== undefined) parent.isHandled = true;
     // A crash in this very step leaves the rest of the step to run, without any effect.
-    const isDue = this.#isInStep(machine) && life === machine.crashes - (machine.up ? 0 : 1);
-    if (life !== undefined && !isDue)
-      this.#fail(machine, new RuleBroken(`${machine.id} ${SHARED}`, 'nowhere'));
-    if (isDue && !this.#woken.has(machine)) this.#woken.set(machine, undefined);
+    const mayResume =
+      this.#isInStep(machine) && incarnation === machine.crashes - (machine.up ? 0 : 1);
+    if (incarnation !== undefined && !mayResume)
+      this.#fail(machine, new RuleBroken(`${machine.id} ${SHARED_PROMISE}`, 'nowhere'));
+    if (mayResume && !this.#resumed.has(machine)) this.#resumed.set(machine, undefined);
+    // A hook can't cancel a callback. But a machine that counts as crashed has no effects, such as sends or writes.
     const { hasCrashed } = machine;
-    machine.hasCrashed ||= !isDue;
+    machine.hasCrashed ||= !mayResume;
     machine.setRunning(true);
-    this.#leave = () => {
-      this.#leave = undefined;
+    this.#leaveProcess = () => {
+      this.#leaveProcess = undefined;
       machine.setRunning(false);
-      if (!isDue) machine.hasCrashed = hasCrashed;
+      if (!mayResume) machine.hasCrashed = hasCrashed;
       if (running.broken !== undefined) this.#fail(machine, running.broken);
       forgetBroken();
     };
   }
 
   #fail(machine: Machine, error: unknown): void {
-    this.#woken.set(machine, this.#woken.get(machine) ?? { error });
+    this.#resumed.set(machine, this.#resumed.get(machine) ?? { error });
   }
 }
 
+function isProcessRunning(): boolean {
+  return running.handler !== '';
+}
+
 /** Called from a microtask, it resolves when no others are left, because only then Node runs its next tick. */
-function microtasks(test: { readonly isOver: boolean }): Promise<void> {
+function waitForMicrotasks(test: { readonly isOver: boolean }): Promise<void> {
   return new Promise((resolve) => nextTick(() => test.isOver || resolve()));
 }
 
 /** Taken now, because a test may install fake timers. */
 const { nextTick } = process;
-const SHARED =
+const SHARED_PROMISE =
   'waited for a promise that another process settled, or that it made before a crash. Processes share no memory, so send a message.';

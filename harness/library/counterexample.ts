@@ -1,3 +1,4 @@
+// Turns a failing run of `fuzz` into the error that the test shows.
 import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
 import { tellsOfRejection } from '../engine/guarantee/bugs.ts';
 import { pictureOf } from '../engine/guarantee/judge.ts';
@@ -7,41 +8,54 @@ import { scheduleOf } from '../engine/guarantee/search.ts';
 import { count } from '../engine/simulator/show.ts';
 import { wrap, wrapInto } from '../engine/text/wrap.ts';
 import type { KeptRun } from './fuzz-options.ts';
-import { remarks } from './outcome.ts';
+import { warnings } from './test-lifecycle.ts';
 import { saveInCache, savePicture } from './picture.ts';
-import { storyOf, WIDTH } from './story.ts';
-import { addWording } from './wording.ts';
+import { renderReport, WIDTH } from './report.ts';
+import { installFormatters } from './wording.ts';
 
-/** The counterexample as text that fits on one screen, with its `run`. */
-export function errorOf(check: RandomRuns, found: Found, run: KeptRun): Error {
+/**
+ * Saves the run as a page for the browser and as JSON for `replay`. Returns an error that has the `run`, and whose
+ * message fits on one screen: what happened, the paths of both files, advice, and the test's warnings.
+ */
+export function reportCounterexample(check: RandomRuns, found: Found, run: KeptRun): Error {
   const { failure } = found;
   const failing = failure.ranAway ? { ...found, values: [] } : found;
   const schedule = failure.how === 'to do' ? [] : scheduleOf(check, failure, failing);
-  if (failure.trace) addWording(failure.trace);
+  if (failure.trace) installFormatters(failure.trace);
   const advice = adviceFor(found, run).flatMap((text) => wrap(text, WIDTH - 2));
-  // The remarks would be added below the message, however many they are.
-  const remarked = wrapInto(
-    [...remarks].join('\n').replaceAll('\n\n', '\n'),
+  // The warnings are shortened here and then cleared, so that they aren't appended in full when the test ends.
+  const warningLines = wrapInto(
+    [...warnings].join('\n').replaceAll('\n\n', '\n'),
     WIDTH,
-    MAX_REMARK_LINES,
+    MAX_WARNING_LINES,
   ).filter(Boolean);
-  remarks.clear();
-  const story = storyOf(failure, schedule, HEIGHT - FOOT_LINES - advice.length - remarked.length);
+  warnings.clear();
+  const report = renderReport(
+    failure,
+    schedule,
+    SCREEN_LINES - FOOTER_LINES - advice.length - warningLines.length,
+  );
   const picture = pictureOf('', failure, []);
-  const page = picture && savePicture(picture, story);
-  const file = failure.trace && saveInCache(() => `${JSON.stringify(run, undefined, 2)}\n`, 'json');
-  const foot = [page && `For the browser: ${page}`, file && `For { replay }: ${file}`, ...advice]
+  const htmlPath = picture && savePicture(picture, report);
+  const replayPath =
+    failure.trace && saveInCache(() => `${JSON.stringify(run, undefined, 2)}\n`, 'json');
+  const footer = [
+    htmlPath && `For the browser: ${htmlPath}`,
+    replayPath && `For { replay }: ${replayPath}`,
+    ...advice,
+  ]
     .flatMap((line) => (line ? ` ${line}\n` : []))
-    .concat(remarked.join('\n'))
+    .concat(warningLines.join('\n'))
     .join('');
-  return Object.assign(new Error(`${story}\n${foot && `\n${foot}`}`), { run });
+  return Object.assign(new Error(`${report}\n${footer && `\n${footer}`}`), { run });
 }
 
 function adviceFor({ failure, values }: Found, run: KeptRun): readonly string[] {
   const advice: string[] = [];
   if (failure.how === 'error' && tellsOfRejection(failure.sentence) && run.calls.length > 0)
     advice.push('If a call may fail like this, allow it with mayReject.');
-  const longestMs = Math.max(0, ...(values[1] as FaultPlan).map(lengthOf));
+  const [, faults] = values;
+  const longestMs = Math.max(0, ...(faults as FaultPlan).map(lengthOf));
   if (run.isStorm && longestMs > run.durationMs / 20)
     advice.push(
       `This takes a fault of ${count(longestMs)} ms. If your code needn't survive one that long, set { maxFaultMs }.`,
@@ -49,7 +63,7 @@ function adviceFor({ failure, values }: Found, run: KeptRun): readonly string[] 
   return advice;
 }
 
-const HEIGHT = 40;
+const SCREEN_LINES = 40;
 /** Two paths, with an empty line before them and one at the end. */
-const FOOT_LINES = 4;
-const MAX_REMARK_LINES = 11;
+const FOOTER_LINES = 4;
+const MAX_WARNING_LINES = 11;

@@ -7,7 +7,7 @@ import { compress } from 'hono/compress';
 import { etag } from 'hono/etag';
 import { jwt, sign } from 'hono/jwt';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { told } from './failure-of.ts';
+import { failureText } from './failure-of.ts';
 import { fuzz, modelCheck, Process } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
@@ -75,7 +75,7 @@ test('the callbacks of a web stream run in their process', async () => {
 test('a refusal names the package, its line and ours', async () => {
   const curve = { name: 'ECDSA', namedCurve: 'P-256' };
   const { privateKey } = await crypto.subtle.generateKey(curve, true, ['sign']);
-  expect(await told(savedBy(async () => await sign({}, privateKey, 'ES256')))).toMatch(
+  expect(await failureText(savedBy(async () => await sign({}, privateKey, 'ES256')))).toMatch(
     /may be random\. The package hono does that at hono\/\S+\.js:\d+.*dependencies\.test\.ts:\d+/,
   );
 });
@@ -113,10 +113,10 @@ test('process.exit fails an invariant, and modelCheck', async () => {
     receive(): void {}
   }
   const processes = { a: Quitter };
-  expect(await told(fuzz({ processes, invariant: () => process.exit(0) }))).toMatch(
+  expect(await failureText(fuzz({ processes, invariant: () => process.exit(0) }))).toMatch(
     /^Your code called process.exit\(0\)/,
   );
-  expect(await told(modelCheck({ processes, invariant: () => true }))).toMatch(
+  expect(await failureText(modelCheck({ processes, invariant: () => true }))).toMatch(
     /^a called process.exit\(0\)/,
   );
 });
@@ -154,9 +154,11 @@ test("a module's promise is refused if a file or a process settles it", async ()
   let open = (_?: unknown) => {};
   const gate = () => new Promise((resolve) => (open = resolve));
   const read = gate().then(() => stat('.'));
-  expect(await told(savedBy(() => Promise.all([open(), read])))).toMatch(refused);
+  expect(await failureText(savedBy(() => Promise.all([open(), read])))).toMatch(refused);
   const shared = gate();
-  expect(await told(savedBy(() => Promise.all([setTimeout(open, 5), shared])))).toMatch(refused);
+  expect(await failureText(savedBy(() => Promise.all([setTimeout(open, 5), shared])))).toMatch(
+    refused,
+  );
 });
 
 test.each([
@@ -164,5 +166,5 @@ test.each([
   [() => Reflect.get(null as never, 'field'), /^a threw TypeError(?!.*mayReject)/],
   [() => expect(1).toBe(2), /^expected 1 to be 2/],
 ])('mayReject allows a failed fetch, but no bug: %#', async (act, outcome) => {
-  expect(await told(savedBy(act))).toMatch(outcome);
+  expect(await failureText(savedBy(act))).toMatch(outcome);
 });

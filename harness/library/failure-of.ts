@@ -6,6 +6,6 @@ export function failureOf(result: Promise<unknown>): Promise<{ message: string; 
 }
 
 /** For tests: the message of a failure in one line, or 'passed'. */
-export async function told(result: Promise<unknown>): Promise<string> {
+export async function failureText(result: Promise<unknown>): Promise<string> {
   return (await failureOf(result)).message.replaceAll(/\s+/g, ' ');
 }

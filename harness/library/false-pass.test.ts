@@ -9,7 +9,12 @@ const ok = () => new Response();
 const down = () => Promise.reject(new Error('down'));
 
 /** What fuzz prints or throws, in one line. */
-async function told(pay: () => unknown, handler: Handler = ok, more = {}, options?: FuzzOptions) {
+async function fuzzOutput(
+  pay: () => unknown,
+  handler: Handler = ok,
+  more = {},
+  options?: FuzzOptions,
+) {
   class Shop extends Service {
     pay = async () => void (await pay());
     health(): void {}
@@ -57,26 +62,28 @@ const QUIET_PASS = /^fuzz passed(?!.*Warning)/;
 describe('state that outlives a run', () => {
   test('a limit that is reached late is refused, with the event and the remedy', async () => {
     let left = 15;
-    expect(await told(() => (left-- > 0 ? post() : down()))).toMatch(
+    expect(await fuzzOutput(() => (left-- > 0 ? post() : down()))).toMatch(
       /^A run went differently.*First: .*shop sends billing.*Again: .*pay fails: down.*isolate\(\)/,
     );
   });
 
   test('a memoized token passes with a warning', async () => {
     const pay = withMemoizedToken();
-    expect(await told(pay)).toMatch(/^fuzz passed.*Warning.*First: .*login/);
+    expect(await fuzzOutput(pay)).toMatch(/^fuzz passed.*Warning.*First: .*login/);
   });
 
   test('a memoized token passes although it shifts the faults', async () => {
     const pay = withMemoizedToken();
-    expect(await told(pay, ok, { faults: ['lose', 'crash'] })).toMatch(/^fuzz passed.*Warning/);
+    expect(await fuzzOutput(pay, ok, { faults: ['lose', 'crash'] })).toMatch(
+      /^fuzz passed.*Warning/,
+    );
   });
 
   test('a circuit breaker that a fault opens for all later runs is refused', async () => {
     let failures = 0;
     const pay = async (): Promise<unknown> =>
       failures > 0 ? down() : post().catch(() => (failures++, pay()));
-    expect(await told(pay, ok, { faults: ['lose'] }, { runs: 50 })).toMatch(
+    expect(await fuzzOutput(pay, ok, { faults: ['lose'] }, { runs: 50 })).toMatch(
       /^A run went differently.*shop now rejects calls/,
     );
   });
@@ -84,7 +91,7 @@ describe('state that outlives a run', () => {
   const calls = [{ id: 'shop', method: 'pay', atMs: 0 }];
   const replay = { seed: 1, isStorm: true, durationMs: 100, calls, faults: [] };
   test.each([{}, { replay }])('a set of random keys gets a warning (%#)', async (options) => {
-    expect(await told(() => post(crypto.randomUUID()), deduplicating(), {}, options)).toMatch(
+    expect(await fuzzOutput(() => post(crypto.randomUUID()), deduplicating(), {}, options)).toMatch(
       /^fuzz passed.*Warning: this pass may hide a bug.*charges is 1 Again: .*charges is 0/,
     );
   });
@@ -93,18 +100,18 @@ describe('state that outlives a run', () => {
     const pay = withMemoizedToken();
     const faults = [{ kind: 'lose', from: 'shop', to: 'billing', nth: 2 }];
     const options = { replay: { ...replay, faults } };
-    expect(await told(pay, ok, { faults: ['lose'] }, options)).toMatch(/^fuzz passed/);
+    expect(await fuzzOutput(pay, ok, { faults: ['lose'] }, options)).toMatch(/^fuzz passed/);
   });
 
   test('a violation that only comes from earlier runs is no counterexample', async () => {
     let paid = 0;
-    expect(await told(() => paid++, ok, { invariant: () => paid < 10 })).toMatch(
+    expect(await fuzzOutput(() => paid++, ok, { invariant: () => paid < 10 })).toMatch(
       /^A run passed, but failed when we repeated it.*outlives a run/,
     );
   });
 
   test('a failure that vanishes shows what differed', async () => {
-    expect(await told(() => post('a').then(() => post('b')), deduplicating())).toMatch(
+    expect(await fuzzOutput(() => post('a').then(() => post('b')), deduplicating())).toMatch(
       /^A run failed, but not when we repeated it.*First: .*Again: /,
     );
   });
@@ -113,7 +120,7 @@ describe('state that outlives a run', () => {
     let requests = 0;
     const app = new Hono().post('/charges', ok);
     const pay = () => post().then(() => console.info(requests++));
-    expect(await told(pay, (request) => app.fetch(request))).toMatch(QUIET_PASS);
+    expect(await fuzzOutput(pay, (request) => app.fetch(request))).toMatch(QUIET_PASS);
   });
 
   test('shared metrics in a public field pass', async () => {
@@ -123,7 +130,7 @@ describe('state that outlives a run', () => {
       override start = () => this.note(`${this.metrics.add(Math.random()).size > 0}`);
     }
     const system = { processes: { shop: Shop }, calls: {}, invariant: () => true };
-    expect(await told(ok, ok, system)).toMatch(QUIET_PASS);
+    expect(await fuzzOutput(ok, ok, system)).toMatch(QUIET_PASS);
   });
 
   test('a lazy random id passes, although it shifts the jitter', async () => {
@@ -132,12 +139,12 @@ describe('state that outlives a run', () => {
       await post((id ??= crypto.randomUUID()) + crypto.randomUUID());
       setTimeout(() => {}, Math.random() * 1_000);
     };
-    expect(await told(pay)).toMatch(QUIET_PASS);
+    expect(await fuzzOutput(pay)).toMatch(QUIET_PASS);
   });
 
   test('ids from a counter pass, and are named', async () => {
     let id = 0;
-    expect(await told(() => post(`id-${id++}`))).toMatch(/^fuzz passed.*Warning.*id-0.*id-1/);
+    expect(await fuzzOutput(() => post(`id-${id++}`))).toMatch(/^fuzz passed.*Warning.*id-0.*id-1/);
   });
 
   test('modelCheck refuses it, too', async () => {
@@ -174,27 +181,29 @@ describe('work that never got done', () => {
     [post, status(503), /^fuzz passed.*Warning: billing answered all 20 requests with 503/],
     [() => new Promise(() => setInterval(ok, 2_000)), ok, /^fuzz passed.*Warning: shop.pay never/],
   ])('is named although another method returns (%#)', async (pay, handler, expected) => {
-    expect(await told(pay, handler)).toMatch(expected);
+    expect(await fuzzOutput(pay, handler)).toMatch(expected);
   });
 
   test('shows the rejection and a run without faults if no call ever returns', async () => {
     const pay = () => fetch('http://billing/NaN', { method: 'PUT' }).then(down);
     const more = { calls: { shop: { pay: [undefined] } }, faults: ['lose'] };
-    expect(await told(pay, () => new Response('undefined'), more)).toMatch(
+    expect(await fuzzOutput(pay, () => new Response('undefined'), more)).toMatch(
       /^No call ever.*\(shop.pay fails: down\)\. Here is a run without faults.*PUT \/NaN #1.*200 undefined #1/,
     );
   });
 
   test('is only a warning if sometimes says what has to happen', async () => {
     const sometimes = { 'a call': (_: object, history: unknown[]) => history.length > 0 };
-    expect(await told(post, down, { sometimes })).toMatch(
+    expect(await fuzzOutput(post, down, { sometimes })).toMatch(
       /^fuzz passed.*Warning: billing answered/,
     );
   });
 
   test('is a warning if it only gets done in another phase', async () => {
     const slow = () => new Promise((resolve) => setTimeout(resolve, 30_000));
-    expect(await told(slow, ok, {}, { storms: 3 })).toMatch(/^fuzz passed.* in any plain run/);
+    expect(await fuzzOutput(slow, ok, {}, { storms: 3 })).toMatch(
+      /^fuzz passed.* in any plain run/,
+    );
   });
 });
 
@@ -214,7 +223,7 @@ describe('a lazy query, which has then but is no promise', () => {
   }
   const toldWith = (methods: object, mayReject = () => false) => {
     const shop = () => Object.assign(new Shop(), methods);
-    return told(ok, ok, { processes: { shop }, invariant: () => true, mayReject });
+    return fuzzOutput(ok, ok, { processes: { shop }, invariant: () => true, mayReject });
   };
 
   test.each(['pay', 'start', 'receive', 'timeout'])('runs if %s returns it', async (name) => {

@@ -1,28 +1,30 @@
 // These types are published, so they import nothing: a project needn't have fast-check.
 
+/** `fuzz` searches in five phases. The first five options set their sizes, in the order in which they run. */
 export interface FuzzOptions {
   /** The number of plain runs, whose calls and faults all come early. Default: 1,000. */
   readonly runs?: number;
-  /** After those, so many runs with races, and with long and repeated faults throughout. Default: as many as `runs`. */
+  /** The number of storms: runs with races, and with long and repeated faults throughout. Default: as many as `runs`. */
   readonly storms?: number;
   /**
-   * After those, so many storms whose calls wait for the end of a fault or for a rare step. Default: as many as `storms`.
-   * With 0, the search is that of version 0.1.0.
+   * The number of storms that test recovery. They hold calls back until a fault has just ended, or has provoked a kind
+   * of step that seldom happens, such as an election. Default: as many as `storms`. With 0, the later phases are off by
+   * default, too.
    */
   readonly aimedStorms?: number;
   /**
-   * After those, so many storms in which each broadcast only reaches a bare majority of the replicas. Default: as many as
+   * The number of storms in which each broadcast only reaches a bare majority of the replicas. Default: as many as
    * `storms`, if three of `processes` have one class, and messages may be lost or delayed.
    */
   readonly quorumStorms?: number;
   /**
-   * At last, small workloads are played again with each of their messages lost, and with each possible crash: at most so
-   * many runs. Default: as many as `runs`, up to 250. It's 0 with `runs: 1`, or if you set a kind of storm to 0.
+   * The limit for systematic runs, which repeat small workloads with each message lost in turn, and with each possible
+   * crash. Default: as many as `runs`, up to 250. It's 0 with `runs: 1`, or if you set a kind of storm to 0.
    */
   readonly singleFaults?: number;
   /** Another seed gives other runs. Default: always the same one. */
   readonly seed?: number;
-  /** The virtual time of a plain run, and of the calm after a storm. Default: 6,000. */
+  /** The virtual time of a plain run, and of the recovery after a storm's last fault. Default: 6,000. */
   readonly durationMs?: number;
   /** The longest outage that the code has to survive. Default: two minutes, or four times its longest timer. */
   readonly maxFaultMs?: number;
@@ -30,7 +32,7 @@ export interface FuzzOptions {
   readonly replay?: KeptRun;
 }
 
-/** A run of `fuzz`, as JSON can store it. */
+/** A run of `fuzz` that was saved as JSON, to be replayed. */
 export interface KeptRun {
   readonly seed: number;
   readonly isStorm: boolean;

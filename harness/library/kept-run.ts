@@ -1,3 +1,5 @@
+// Converts a failing run to JSON and back, for the option `replay`. The code may have changed since the run was saved,
+// so a replay is refused if its calls or faults no longer apply.
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import { describeFault, type Fault, isForGood, namedIn } from '../engine/faults/plan.ts';
@@ -13,48 +15,51 @@ type KeptCall = Omit<TimedCall, 'argument'> & {
   readonly argument?: unknown;
   readonly serialized?: string;
 };
-/** `hits` is what `targetOf` said in the run that failed. */
+/** `hits` is what the fault struck in the run that failed, such as "a message 'vote'". */
 type KeptFault = Fault & { readonly hits?: string };
 
-export function keptRun(
-  how: Omit<KeptRun, 'calls' | 'faults'>,
+export function serializeRun(
+  runSettings: Omit<KeptRun, 'calls' | 'faults'>,
   values: Values,
   world: Simulation | undefined,
 ): KeptRun {
   const [calls, plan] = values as [TimedCall[], Fault[]];
   const faults = plan.map((fault) => {
-    const hits = targetOf(fault, world);
+    const hits = describeTarget(fault, world);
     return hits === undefined ? fault : { ...fault, hits };
   });
-  return { ...how, calls: calls.map(keptCall), faults };
+  return { ...runSettings, calls: calls.map(serializeCall), faults };
 }
 
 /** The parts of the simulation that a run lacks if it was kept before they existed. */
-export type Fidelity = Pick<KeptRun, 'splitsResponses' | 'preciseSql'>;
+export type SimulationFeatures = Pick<KeptRun, 'splitsResponses' | 'preciseSql'>;
 
 /** A search has all parts of the simulation, and a kept run has those that it names. */
-export function fidelityOf(replay: KeptRun | undefined): Required<Fidelity> {
-  const has = (part: keyof Fidelity) => replay === undefined || replay?.[part] === true;
+export function featuresFor(replay: KeptRun | undefined): Required<SimulationFeatures> {
+  const has = (part: keyof SimulationFeatures) => replay === undefined || replay?.[part] === true;
   return { splitsResponses: has('splitsResponses'), preciseSql: has('preciseSql') };
 }
 
-function keptCall({ argument: given, ...call }: TimedCall): KeptCall {
+function serializeCall({ argument: given, ...call }: TimedCall): KeptCall {
   const argument = thawed(given);
   if (argument === undefined) return call;
-  const survives = (copy: () => unknown) => {
+  const survivesCopy = (copy: () => unknown) => {
     try {
       return isDeepStrictEqual(copy(), argument);
     } catch {
       return false;
     }
   };
-  if (survives(() => JSON.parse(JSON.stringify(argument)))) return { ...call, argument };
-  const canBeKept = survives(() => deserialize(serialize(argument)));
+  if (survivesCopy(() => JSON.parse(JSON.stringify(argument)))) return { ...call, argument };
+  const canBeKept = survivesCopy(() => deserialize(serialize(argument)));
   return { ...call, serialized: canBeKept ? serialize(argument).toString('base64') : '' };
 }
 
-/** @throws RuleBroken if it's no run, or has something that the system hasn't */
-export function valuesOf(
+/**
+ * Returns a saved run's calls and faults.
+ * @throws RuleBroken if the run is malformed, or names a call, process or kind of fault that the system lacks
+ */
+export function parseRun(
   run: KeptRun,
   system: AnySystem,
 ): readonly [readonly TimedCall[], readonly KeptFault[]] {
@@ -70,7 +75,8 @@ export function valuesOf(
     );
   const calls = (run.calls as KeptCall[]).map(({ argument, serialized, ...call }) => {
     const name = `${call.id}.${call.method}`;
-    if (!(call.method in (system.calls?.[call.id] ?? {}))) unfit(`${name} isn't among the calls`);
+    if (!(call.method in (system.calls?.[call.id] ?? {})))
+      refuseOutdatedReplay(`${name} isn't among the calls`);
     if (serialized === '')
       refuse(`The argument of ${name} was no plain data, so this run can't be replayed.`);
     return {
@@ -80,30 +86,37 @@ export function valuesOf(
   });
   const faults = run.faults as KeptFault[];
   for (const fault of faults) {
-    if (!kindsOf(system).includes(fault.kind)) unfit(`faults doesn't allow its '${fault.kind}'`);
+    if (!kindsOf(system).includes(fault.kind))
+      refuseOutdatedReplay(`faults doesn't allow its '${fault.kind}'`);
     for (const id of namedIn(fault))
-      if (!namesOf(system).includes(id)) unfit(`there's no process ${id}`);
+      if (!namesOf(system).includes(id)) refuseOutdatedReplay(`there's no process ${id}`);
   }
   const down = [...new Set(faults.filter(isForGood).flatMap(namedIn))];
   const allows = (group: string | readonly string[]) =>
     down.every((id) => [group].flat().includes(id));
   // A replay that's written by hand may keep a process down without the option.
   if (down.length > 0 && system.mayStayDown?.some(allows) === false)
-    unfit(`mayStayDown doesn't allow ${down.join(' with ')}`);
+    refuseOutdatedReplay(`mayStayDown doesn't allow ${down.join(' with ')}`);
   return [calls, faults];
 }
 
 /** @throws RuleBroken if a fault has missed its target, so that the run's pass means nothing */
-export function checkFit(faults: readonly KeptFault[], world: Simulation | undefined): void {
+export function checkFaultsHitTargets(
+  faults: readonly KeptFault[],
+  world: Simulation | undefined,
+): void {
   for (const fault of faults) {
-    const now = targetOf(fault, world) ?? 'nothing';
+    const now = describeTarget(fault, world) ?? 'nothing';
     if (fault.hits !== undefined && fault.hits !== now)
-      unfit(`"${describeFault(fault)}" hit ${fault.hits}, and now it hits ${now}`);
+      refuseOutdatedReplay(`"${describeFault(fault)}" hit ${fault.hits}, and now it hits ${now}`);
   }
 }
 
-/** What a fault hit that counts messages or effects. Those with a time always hit. */
-function targetOf(fault: Fault, world: Simulation | undefined): string | undefined {
+/**
+ * What a fault such as "lose the 3rd message" struck in this run. It's undefined if the fault missed, and for faults at
+ * a fixed time, which can't miss.
+ */
+function describeTarget(fault: Fault, world: Simulation | undefined): string | undefined {
   if (world === undefined) return undefined;
   if (fault.kind === 'crash-mid-step')
     return world.machine(fault.process).effects >= fault.afterEffect ? 'a step' : undefined;
@@ -116,6 +129,6 @@ function targetOf(fault: Fault, world: Simulation | undefined): string | undefin
   return typeof type === 'string' ? `a message '${type}'` : 'a message';
 }
 
-function unfit(why: string): never {
+function refuseOutdatedReplay(why: string): never {
   refuse(`This replay no longer fits the code (${why}), so run fuzz without it.`);
 }

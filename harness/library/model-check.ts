@@ -1,5 +1,7 @@
 import { promiseHooks } from 'node:v8';
 import type { FaultKind } from '../engine/faults/plan.ts';
+import type { Check } from '../engine/guarantee/given.ts';
+import { judge, type Outcome } from '../engine/guarantee/judge.ts';
 import {
   type AnySystem,
   checkSystem,
@@ -17,9 +19,12 @@ import {
 } from '../engine/guarantee/system.ts';
 import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
+import { withSettings } from '../engine/simulator/run-settings.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
 import { count } from '../engine/simulator/show.ts';
-import { checkCounts, messageFor, outcomeOf, passed, test } from './outcome.ts';
+import { checkCounts } from './check-counts.ts';
+import { savePicture } from './picture.ts';
+import { printPass, runExclusively } from './test-lifecycle.ts';
 import { Progress } from './progress.ts';
 
 export interface ModelCheckOptions {
@@ -39,7 +44,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
   typed: System<P, C>,
   options: ModelCheckOptions = {},
 ): Promise<{ readonly states: number; readonly tried: string }> {
-  return test(modelCheck, (cleanUp) => {
+  return runExclusively(modelCheck, (cleanUp) => {
     const system = typed as unknown as AnySystem;
     checkCounts(options, { faults: 1, timeouts: 0, states: 1 });
     checkSystem(system);
@@ -93,11 +98,11 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
       },
     };
     cleanUp(refusePromises());
-    const outcome = outcomeOf({
+    const outcome = runCheck({
       kind: 'explored',
       explorations: () => [model as never],
     });
-    if (outcome.verdict !== 'holds') throw new Error(messageFor(outcome));
+    if (outcome.verdict !== 'holds') throw new Error(reportFailure(outcome));
     const { explored, tried = '' } = outcome;
     if (explored?.all !== true)
       refuse(
@@ -110,8 +115,26 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         'Every run ends with a timer running, so eventually was never judged. Raise { timeouts }, or use fuzz.',
       );
     demandSeen(unseen);
-    return { states: explored.states, tried: passed('modelCheck', tried) };
+    return { states: explored.states, tried: printPass('modelCheck', tried) };
   });
+}
+
+function runCheck(check: Check): Outcome {
+  const guarantee = { id: 'test', promise: '', points: 0, runs: 1, covers: {}, check };
+  return withSettings({ awaits: false }, () =>
+    judge({ ...guarantee, kind: 'safety' }, { trace: true }),
+  );
+}
+
+/** Saves a failure's page for the browser, and returns its report with that path. */
+function reportFailure(outcome: Pick<Outcome, 'story' | 'picture'>): string {
+  // Without its heading, because the test has a name of its own.
+  const story = outcome.story
+    .slice(outcome.story.indexOf('\n\n'))
+    .replaceAll(/^ {1,2}/gm, '')
+    .trim();
+  const file = outcome.picture && savePicture(outcome.picture, story);
+  return file === undefined ? `${story}\n` : `${story}\n\n For the browser: ${file}\n`;
 }
 
 /** A look at the clock for each state would slow the search. */

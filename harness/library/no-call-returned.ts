@@ -2,8 +2,8 @@
 import type { Trace } from '../engine/simulator/trace.ts';
 import { plural } from '../engine/text/plural.ts';
 import { shorten } from '../engine/text/wrap.ts';
-import { storyOf } from './story.ts';
-import { addWording } from './wording.ts';
+import { renderReport } from './report.ts';
+import { installFormatters } from './wording.ts';
 
 /** A run in which calls were made, and none returned. */
 export interface ExampleRun {
@@ -30,8 +30,8 @@ export function explainNoCallReturned(examples: readonly ExampleRun[]): string {
   ]
     .filter(Boolean)
     .join(' ');
-  addWording(trace);
-  return `${storyOf({ how: 'error', sentence, trace, marks: [] }, [], MAX_LINES)}\n`;
+  installFormatters(trace);
+  return `${renderReport({ how: 'error', sentence, trace, marks: [] }, [], MAX_LINES)}\n`;
 }
 
 /** The run's first rejected call, as in `shop.pay fails: gave up`. */

@@ -1,48 +1,53 @@
+// Refuses real I/O in a simulated process. A file, a socket or a real timer answers at a time that no seed controls, so
+// the run couldn't be repeated.
 import { Runaway } from '../engine/simulator/runaway.ts';
 import { culprit, inHandler } from '../engine/simulator/running.ts';
 import { packageIn, whereIn } from '../engine/simulator/stack.ts';
 
-/** Refuses a process's new async resource if it's a file, a socket or a real timer. That's thrown when its handler ends. */
+/**
+ * Fails the running process if its new async resource is real I/O. An async hook mustn't throw, so the error is only
+ * constructed. Its constructor registers it with the simulator, which throws it when the handler ends.
+ */
 export function checkResource(type: string): void {
   // A Blob in memory is read at once, and watching for a stream's end opens nothing.
-  if (isComputing || type === 'BLOBREADER' || type === 'STREAM_END_OF_STREAM') return;
+  if (areResourcesAllowed || type === 'BLOBREADER' || type === 'STREAM_END_OF_STREAM') return;
   // Node 24's FormData draws its boundary with the randomInt that it found when it loaded.
-  if (type === 'RANDOMBYTESREQUEST' && siteHere().stack?.includes('at extractBody')) return;
+  if (type === 'RANDOMBYTESREQUEST' && captureCallSite().stack?.includes('at extractBody')) return;
   if (/^(Timeout|Immediate|[A-Z\d_]+)$/.test(type))
-    refusal(siteHere(), RESOURCES.find(([starts]) => starts.test(type))?.[1] ?? type);
+    refusal(captureCallSite(), RESOURCES.find(([starts]) => starts.test(type))?.[1] ?? type);
 }
 
 /** Runs a synchronous function of Node's, such as `gzipSync`, which announces a resource although nothing waits. */
-export function computing<T>(compute: () => T): T {
-  const before = isComputing;
-  isComputing = true;
+export function allowSyncResources<T>(compute: () => T): T {
+  const before = areResourcesAllowed;
+  areResourcesAllowed = true;
   try {
     return compute();
   } finally {
-    isComputing = before;
+    areResourcesAllowed = before;
   }
 }
 
-let isComputing = false;
+let areResourcesAllowed = false;
 
 /** Who is running which line. */
-export interface Site {
+export interface CallSite {
   readonly who: string;
   readonly handler: string;
   readonly stack?: string;
 }
 
-export function siteHere(): Site {
+export function captureCallSite(): CallSite {
   const site = { who: culprit(), handler: inHandler() };
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = FRAMES;
+  Error.stackTraceLimit = STACK_FRAMES;
   Error.captureStackTrace(site);
   Error.stackTraceLimit = stackTraceLimit;
   return site;
 }
 
 /** The error for a wait that the simulation can't end. Its run isn't played again, because it touches the real world. */
-export function refusal({ who, handler, stack }: Site, what: string, remedy?: string): Runaway {
+export function refusal({ who, handler, stack }: CallSite, what: string, remedy?: string): Runaway {
   const from = packageIn(stack);
   if (stack?.includes('node:internal/modules/esm/load:')) what = 'a module that import() loads';
   remedy ??= from
@@ -63,9 +68,9 @@ const REMEDIES = new Map([
   ['pg', 'Add a database from postgres() to your processes'],
   ['postgres', 'Only the driver pg is simulated, so use that with a database from postgres()'],
 ]);
-/** The usual ten end within Node or a package, before the caller's line. */
-const FRAMES = 60;
-/** By Node's names for them. */
+/** V8's default of ten stack frames would end within Node or a package, before the user's line. */
+const STACK_FRAMES = 60;
+/** Patterns for Node's types of async resources, each with the words for an error message. */
 const RESOURCES = [
   [/^(FS|FILE)/, 'a file'],
   [/^(TCP|UDP|GETADDR|HTTP)/, 'a real network'],

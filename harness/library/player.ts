@@ -10,7 +10,7 @@ import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
-import type { Fidelity } from './kept-run.ts';
+import type { SimulationFeatures } from './kept-run.ts';
 import { Sessions } from './postgres/sessions.ts';
 import { turnEventLoop } from './stand-in-process.ts';
 import type { Tally } from './tally.ts';
@@ -19,21 +19,21 @@ import type { Tally } from './tally.ts';
 export class Player {
   /** The names in `sometimes` that no run has made true. */
   readonly unseen: Set<string>;
-  /** That of the latest run, if it got as far as having one. */
+  /** The simulation of the latest run. It's undefined if that run failed before its first event. */
   world: Simulation | undefined;
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
-  readonly #fidelity: Required<Fidelity>;
+  readonly #features: Required<SimulationFeatures>;
 
-  constructor({ sometimes = {} }: AnySystem, fidelity: Required<Fidelity>) {
-    this.#fidelity = fidelity;
+  constructor({ sometimes = {} }: AnySystem, features: Required<SimulationFeatures>) {
+    this.#features = features;
     this.unseen = new Set(Object.keys(sometimes));
   }
 
   /** What a replay of the latest run has to know. */
-  get usedFidelity(): Fidelity {
-    const { splitsResponses } = this.#fidelity;
+  get usedFeatures(): SimulationFeatures {
+    const { splitsResponses } = this.#features;
     return { splitsResponses, ...(Sessions.current?.usesPreciseSql && { preciseSql: true }) };
   }
 
@@ -47,7 +47,10 @@ export class Player {
     };
   }
 
-  /** From the entry `remembersFrom` on, the run's trace says how each step changed its process. */
+  /**
+   * Plays one run with the calls and faults in `values`. Returns its failure, or counts it in `tally` if it passes.
+   * From the index `remembersFrom` on, the trace also records how each step changed its process's fields.
+   */
   async play(
     runs: Pick<RandomRuns, 'events'>,
     values: Values,
@@ -56,7 +59,7 @@ export class Player {
     remembersFrom?: number,
   ): Promise<RunFailure | undefined> {
     const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
-    const ours = {
+    const runSettings = {
       ...settings,
       seed,
       awaits: true,
@@ -65,15 +68,18 @@ export class Player {
       remembersOnly,
     };
     const awaits = this.#awaits;
-    const connections = new Connections(this.#fidelity.splitsResponses);
+    const connections = new Connections(this.#features.splitsResponses);
     Connections.current = connections;
-    const sessions = new Sessions(this.#fidelity.preciseSql);
+    const sessions = new Sessions(this.#features.preciseSql);
     Sessions.current = sessions;
     let events: Iterator<Run> | undefined;
     let run: Run | undefined;
-    let from = 0;
-    /** Returns false at the run's end. */
-    const untilAwait = () => {
+    let eventStart = 0;
+    /**
+     * Completes the previous event, and plays more until a process makes or settles a promise. The simulator is
+     * synchronous, so it then has to pause while Node runs the promise's callbacks. Returns false at the run's end.
+     */
+    const playUntilAwait = () => {
       events ??= runs.events(values, this.unseen)[Symbol.iterator]();
       if (run !== undefined) {
         awaits.endSteps(run.world);
@@ -81,7 +87,7 @@ export class Player {
         sessions.observe(run.world);
       }
       do {
-        from = run?.world.trace.length ?? 0;
+        eventStart = run?.world.trace.length ?? 0;
         const { done, value } = events.next();
         if (done) return false;
         run = value;
@@ -91,20 +97,22 @@ export class Player {
       return true;
     };
     try {
-      while (withAllSettings(ours, untilAwait)) await awaits.drain(run?.world, from);
-      tally.add(run as Run, values[1] as FaultPlan);
+      while (withAllSettings(runSettings, playUntilAwait))
+        await awaits.drain(run?.world, eventStart);
+      const [, faults] = values;
+      tally.add(run as Run, faults as FaultPlan);
       return undefined;
     } catch (error) {
       return failureFrom(error);
     } finally {
       this.world = run?.world;
       await awaits.abandon();
-      await this.#release(connections);
+      await this.#letFinalizersRun(connections);
     }
   }
 
   /** Node frees a `Request` and its signal with finalizers, which only run when its event loop turns. */
-  async #release({ size }: Connections): Promise<void> {
+  async #letFinalizersRun({ size }: Connections): Promise<void> {
     this.#requests += size;
     if (this.#requests < REQUESTS_PER_TURN) return;
     this.#requests = 0;

@@ -1,6 +1,6 @@
 import { fuzz, type FuzzOptions, Process, serve, Service } from './index.ts';
 import { expect, test, vi } from 'vitest';
-import { failureOf, told } from './failure-of.ts';
+import { failureOf, failureText } from './failure-of.ts';
 
 vi.spyOn(console, 'log').mockImplementation(() => {});
 /** Without storms, a bug can't be found by luck. */
@@ -68,7 +68,7 @@ test.each([
     const { message, run } = await failureOf(search({ ...SYSTEMATIC, seed }));
     expect(message).toContain(cause);
     expect(run.faults).toHaveLength(1);
-    expect(await told(search({ replay: run }))).toContain(cause);
+    expect(await failureText(search({ replay: run }))).toContain(cause);
   }
 });
 
@@ -118,7 +118,9 @@ test.each([
 });
 
 test('single faults need a fault that they can use', async () => {
-  expect(await told(diaries({ faults: ['delay'] }, SYSTEMATIC))).toContain('singleFaults needs');
+  expect(await failureText(diaries({ faults: ['delay'] }, SYSTEMATIC))).toContain(
+    'singleFaults needs',
+  );
 });
 
 test('a call begins after a slow one has returned', async () => {
@@ -141,7 +143,7 @@ test('a call begins after a slow one has returned', async () => {
     },
     SYSTEMATIC,
   );
-  expect(await told(search)).toContain('read after write');
+  expect(await failureText(search)).toContain('read after write');
 });
 
 test('a call that gives up unless another comes soon passes, with a warning', async () => {

@@ -12,7 +12,7 @@ import { count, messageOf } from '../engine/simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
 import type { FuzzOptions } from './fuzz-options.ts';
 import { seedForLostBodies } from './http/connections.ts';
-import { remarks } from './outcome.ts';
+import { warnings } from './test-lifecycle.ts';
 
 type Calls = readonly TimedCall[];
 
@@ -20,7 +20,7 @@ interface Trial {
   readonly values: readonly [Calls, FaultPlan];
   readonly runSeed: number;
   /** Whether it has all calls of the system's lists. `eventually` may count on each, so it only judges such a run. */
-  readonly isWhole: boolean;
+  readonly hasAllCalls: boolean;
 }
 
 interface Options {
@@ -40,19 +40,25 @@ export function singleFaultsFor({ faults = [] }: AnySystem, asked: FuzzOptions, 
   return singleFaults;
 }
 
-/** Its runs are storms with a given plan, so they wait for long timeouts, and shrink and replay as storms do. */
+/**
+ * Plans and plays one trial for each fault. `StormRuns`, which plays the random runs with many faults, plays these too,
+ * with a fixed plan. So trials wait for long timeouts, and can be shrunk and replayed.
+ */
 export class SingleFaults {
   readonly #system: AnySystem;
   readonly #options: Options;
-  /** The rank of a trial is the number of earlier ones of its shape, so that heartbeats can't use up the budget. */
+  /**
+   * A trial's rank counts the earlier trials that strike the same kind of message or step. Low ranks run first, so that
+   * heartbeats can't use up the budget.
+   */
   readonly #planned: { readonly trial: Trial; readonly rank: number }[] = [];
   readonly #timesSeen = new Map<string, number>();
   readonly #workloads: Calls[] = [];
   #storms!: StormRuns;
-  #latest!: Run;
+  #latestRun!: Run;
   #tried = 0;
   /** The message of a rejection that has ended the latest run without failing it. */
-  #excused: string | undefined;
+  #excusedRejection: string | undefined;
 
   constructor(system: AnySystem, options: Options) {
     this.#system = system;
@@ -67,13 +73,13 @@ export class SingleFaults {
     const lists = byMethod(drawn);
     // A later call of a list may count on those before it, so only the first comes alone.
     if (this.#system.invariant && drawn.length > 1)
-      for (const list of lists) yield* this.#survey(spaced(list.slice(0, 1), 0), 'alone');
+      for (const list of lists) yield* this.#runBaseline(spaceCalls(list.slice(0, 1), 0), 'alone');
     const firstMs = Math.min(...drawn.map(({ atMs }) => atMs));
     const overlapping = drawn.map((call) => ({ ...call, atMs: call.atMs - firstMs }));
-    yield* this.#survey(overlapping, 'overlapping');
-    const gapMs = longestCallMs(this.#latest) + pauseMs;
+    yield* this.#runBaseline(overlapping, 'overlapping');
+    const gapMs = longestCallMs(this.#latestRun) + pauseMs;
     for (const order of [lists, lists.toReversed()])
-      yield* this.#survey(spaced(order.flat(), gapMs), 'apart');
+      yield* this.#runBaseline(spaceCalls(order.flat(), gapMs), 'apart');
     for (const { trial } of this.#planned.toSorted((a, b) => a.rank - b.rank).slice(0, maxFaults)) {
       this.#tried++;
       yield this.#prepare(trial);
@@ -82,16 +88,16 @@ export class SingleFaults {
 
   /** Plays the latest trial, or a shrunk version of it. */
   *events(values: Values, unseen?: Set<string>): Iterable<Run> {
-    this.#excused = undefined;
+    this.#excusedRejection = undefined;
     for (const run of this.#storms.events(values, unseen)) {
-      this.#latest = run;
+      this.#latestRun = run;
       yield run;
-      if (this.#excused !== undefined) return;
+      if (this.#excusedRejection !== undefined) return;
     }
   }
 
   /** Says how much was covered. */
-  tell(): string {
+  summarize(): string {
     const { length } = this.#planned;
     const share = this.#tried === length ? 'all' : `${count(this.#tried)} of`;
     const some = (n: number, noun: string) => `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
@@ -99,44 +105,49 @@ export class SingleFaults {
   }
 
   /** Yields a workload without faults, and plans a trial for each of that run's fault points. */
-  *#survey(calls: Calls, timing: 'alone' | 'overlapping' | 'apart'): Iterable<Trial> {
+  *#runBaseline(calls: Calls, timing: 'alone' | 'overlapping' | 'apart'): Iterable<Trial> {
     if (this.#workloads.some((each) => isDeepStrictEqual(each, calls))) return;
-    const isWhole = timing !== 'alone';
+    const hasAllCalls = timing !== 'alone';
     const { seed, maxFaultMs = Infinity } = this.#options;
-    const calm: Trial = { values: [calls, []], runSeed: seedForLostBodies('none', seed), isWhole };
+    const baseline: Trial = {
+      values: [calls, []],
+      runSeed: seedForLostBodies('none', seed),
+      hasAllCalls,
+    };
     // A right call may give up unless another comes soon, as it does in random runs.
-    yield this.#prepare(calm, timing !== 'overlapping');
-    if (this.#excused !== undefined) {
-      remarks.add(
-        `Warning: a call fails without faults if it comes alone or apart from the others (${this.#excused}), so single faults left that workload out.`,
+    yield this.#prepare(baseline, timing !== 'overlapping');
+    if (this.#excusedRejection !== undefined) {
+      warnings.add(
+        `Warning: a call fails without faults if it comes alone or apart from the others (${this.#excusedRejection}), so single faults left that workload out.`,
       );
       return;
     }
     this.#workloads.push(calls);
-    const { trace } = this.#latest.world;
-    this.#plan(calm, faultPoints(trace, this.#system, maxFaultMs));
+    const { trace } = this.#latestRun.world;
+    this.#planTrials(baseline, faultPoints(trace, this.#system, maxFaultMs));
     if (bodyLosses(trace, this.#system).length === 0) return;
-    // Another seed may send other messages, so it needs its own run without faults.
-    const halving = { ...calm, runSeed: seedForLostBodies('half', seed) };
-    yield this.#prepare(halving);
-    this.#plan(halving, bodyLosses(this.#latest.world.trace, this.#system));
+    // A lost HTTP response can also break halfway through its body. The run's seed decides that, and another seed may
+    // send other messages, so these trials need their own baseline.
+    const halfBodyBaseline = { ...baseline, runSeed: seedForLostBodies('half', seed) };
+    yield this.#prepare(halfBodyBaseline);
+    this.#planTrials(halfBodyBaseline, bodyLosses(this.#latestRun.world.trace, this.#system));
   }
 
-  #plan(calm: Trial, points: readonly FaultPoint[]): void {
+  #planTrials(baseline: Trial, points: readonly FaultPoint[]): void {
     for (const { plan, shape } of points) {
-      const key = `${calm.isWhole} ${calm.runSeed} ${shape}`;
+      const key = `${baseline.hasAllCalls} ${baseline.runSeed} ${shape}`;
       const rank = this.#timesSeen.get(key) ?? 0;
       this.#timesSeen.set(key, rank + 1);
-      this.#planned.push({ trial: { ...calm, values: [calm.values[0], plan] }, rank });
+      this.#planned.push({ trial: { ...baseline, values: [baseline.values[0], plan] }, rank });
     }
   }
 
   #prepare(trial: Trial, excusesRejections = false): Trial {
     const system = { ...this.#system };
-    if (!trial.isWhole) system.eventually = () => true;
+    if (!trial.hasAllCalls) system.eventually = () => true;
     if (excusesRejections)
       system.mayReject = (error) => {
-        if (!allowsRejection(this.#system, error)) this.#excused = messageOf(error);
+        if (!allowsRejection(this.#system, error)) this.#excusedRejection = messageOf(error);
         return true;
       };
     this.#storms = new StormRuns(system, this.#options, () => true);
@@ -159,7 +170,7 @@ function byMethod(calls: Calls): readonly Calls[] {
   return names.map((name) => calls.filter((call) => nameOf(call) === name));
 }
 
-function spaced(calls: Calls, gapMs: number): Calls {
+function spaceCalls(calls: Calls, gapMs: number): Calls {
   return calls.map((call, i) => ({ ...call, atMs: i * gapMs }));
 }
 

@@ -1,5 +1,5 @@
 import zlib from 'node:zlib';
-import { computing } from './outside.ts';
+import { allowSyncResources } from './outside.ts';
 import { bytesOf } from './stand-in-subtle.ts';
 
 /** For each class of the web, the function of zlib that does the work of each format. */
@@ -24,7 +24,7 @@ export function codecStream(convert: (input: Buffer) => Buffer): TransformStream
       transform: (chunk) =>
         void chunks.push(Buffer.from(typeof chunk === 'string' ? chunk : bytesOf(chunk))),
       flush: (output) =>
-        output.enqueue(new Uint8Array(computing(() => convert(Buffer.concat(chunks))))),
+        output.enqueue(new Uint8Array(allowSyncResources(() => convert(Buffer.concat(chunks))))),
     },
     undefined,
     { highWaterMark: 1 },

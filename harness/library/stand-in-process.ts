@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import type { Machine } from '../engine/simulator/machine.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
-import { refusal, siteHere } from './outside.ts';
+import { refusal, captureCallSite } from './outside.ts';
 import type { Callback } from './stand-in-timers.ts';
 import { isSimulated } from './stand-ins.ts';
 
@@ -76,7 +76,7 @@ function exit(code?: number): never {
 }
 
 function kill(pid: number, signal: string | number = 'SIGTERM'): true {
-  if (pid !== process.pid) throw refusal(siteHere(), 'a signal to a real process');
+  if (pid !== process.pid) throw refusal(captureCallSite(), 'a signal to a real process');
   if (signal === 0) return true;
   if (emitter().listenerCount(`${signal}`) === 0) crash(`process.kill() with ${signal}`);
   setImmediate(() => emitter().emit(`${signal}`, signal));

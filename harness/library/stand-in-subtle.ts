@@ -7,7 +7,7 @@ import {
   verify,
   type webcrypto,
 } from 'node:crypto';
-import { computing } from './outside.ts';
+import { allowSyncResources } from './outside.ts';
 
 type Algorithm = string | { name: string; hash?: Algorithm; saltLength?: number };
 type Bytes = ArrayBuffer | ArrayBufferView;
@@ -48,7 +48,7 @@ function atOnce<A extends unknown[]>(
   return (...args: A): unknown => {
     let result: unknown;
     try {
-      result = computing(() => compute(...args));
+      result = allowSyncResources(() => compute(...args));
     } catch {
       result = undefined;
     }

@@ -8,7 +8,7 @@ import { refuse } from '../engine/guarantee/system.ts';
 import '../engine/simulator/forbid-clock-and-random.ts';
 import type { Machine } from '../engine/simulator/machine.ts';
 import { running } from '../engine/simulator/running.ts';
-import { computing } from './outside.ts';
+import { allowSyncResources } from './outside.ts';
 import { CODECS, codecStream } from './stand-in-compression.ts';
 import { subtle } from './stand-in-subtle.ts';
 import { type Callback, callbackTimers, promiseTimers, timeoutSignal } from './stand-in-timers.ts';
@@ -107,7 +107,7 @@ export function replace(
 function allowComputing(owner: object, names: RegExp): void {
   for (const name of Object.keys(owner).filter((key) => names.test(key))) {
     const real = Reflect.get(owner, name) as Callback;
-    replace(owner, { [name]: (...args) => computing(() => real(...args)) });
+    replace(owner, { [name]: (...args) => allowSyncResources(() => real(...args)) });
   }
 }
 

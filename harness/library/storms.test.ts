@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { failureOf, told } from './failure-of.ts';
+import { failureOf, failureText } from './failure-of.ts';
 import { fuzz, linearizable, Process, register, Service } from './index.ts';
 
 beforeAll(() => void vi.spyOn(console, 'log').mockImplementation(() => {}));
@@ -27,11 +27,11 @@ test.each([100, 60_000])(
   'a fault outlasts a timeout of ten times %i ms, unless that is ruled out',
   async (beatMs) => {
     const system = detector(beatMs);
-    expect(await told(fuzz(system, { runs: 100 }))).toMatch(
+    expect(await failureText(fuzz(system, { runs: 100 }))).toMatch(
       /shrunk to 1 of \d+ faults?: .* maxFaultMs/,
     );
-    expect(await told(fuzz(system, { runs: 100, storms: 0 }))).toBe('passed');
-    expect(await told(fuzz(system, { runs: 100, maxFaultMs: 6 * beatMs }))).toBe('passed');
+    expect(await failureText(fuzz(system, { runs: 100, storms: 0 }))).toBe('passed');
+    expect(await failureText(fuzz(system, { runs: 100, maxFaultMs: 6 * beatMs }))).toBe('passed');
   },
 );
 
@@ -45,7 +45,7 @@ test('a fault outlasts a deadline of a minute that no timer shows', async () => 
     { processes: { a: Expiring, b: Expiring }, faults: ['delay'], invariant: ({ a }) => !a.isLate },
     { runs: 100 },
   );
-  expect(await told(result)).toMatch(/This takes a fault of 6\d,\d+ ms/);
+  expect(await failureText(result)).toMatch(/This takes a fault of 6\d,\d+ ms/);
 });
 
 test('a long counterexample counts the faults that it has no room for, and folds idle polls', async () => {
@@ -57,12 +57,12 @@ test('a long counterexample counts the faults that it has no room for, and folds
     }
     receive(): void {}
   }
-  const crashes = await told(
+  const crashes = await failureText(
     fuzz({ processes: { a: Fragile }, faults: ['crash'], invariant: ({ a }) => a.boots < 12 }),
   );
   expect(crashes.match(/· a crashes/g)).toHaveLength(5);
   expect(crashes).toContain('… and 6 more faults');
-  const stuck = await told(fuzz({ ...detector(100), faults: [], eventually: () => false }));
+  const stuck = await failureText(fuzz({ ...detector(100), faults: [], eventually: () => false }));
   expect(stuck).toMatch(/\d+ repeats folded/);
 });
 
@@ -98,7 +98,7 @@ test('after a pause, the code behind an await runs before the next message, as i
     { processes: { a: Careful, b: Careful }, faults: ['pause'], invariant: ({ a }) => a.most <= 1 },
     { runs: 100 },
   );
-  expect(await told(result)).toBe('passed');
+  expect(await failureText(result)).toBe('passed');
 });
 
 test('a call that may be rejected has an unknown outcome, and its client goes on', async () => {
@@ -122,8 +122,8 @@ test('a call that may be rejected has an unknown outcome, and its client goes on
       },
       { runs: 100 },
     );
-  expect(await told(rejecting('TimeoutError'))).toBe('passed');
-  expect(await told(rejecting('AbortError'))).toMatch(/^alice threw TimeoutError/);
+  expect(await failureText(rejecting('TimeoutError'))).toBe('passed');
+  expect(await failureText(rejecting('AbortError'))).toMatch(/^alice threw TimeoutError/);
 });
 
 describe('a kept failure', () => {
@@ -160,10 +160,10 @@ describe('a kept failure', () => {
     [{ ...paying(), faults: [] }, "faults doesn't allow its 'duplicate'"],
   ])('passes only as long as it fits: %#', async (changed, sentence) => {
     const { run } = await failureOf(fuzz(paying()));
-    expect(await told(fuzz(changed as never, { replay: run }))).toContain(sentence);
+    expect(await failureText(fuzz(changed as never, { replay: run }))).toContain(sentence);
   });
 
   test.each([null, 'run.json', {}])('is not %j', async (replay) => {
-    expect(await told(fuzz(paying(), { replay: replay as never }))).toMatch(/^replay needs/);
+    expect(await failureText(fuzz(paying(), { replay: replay as never }))).toMatch(/^replay needs/);
   });
 });

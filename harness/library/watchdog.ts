@@ -1,3 +1,6 @@
+// Stops infinite loops in the code under test. A worker thread polls `stuckMs()` on the main thread. If one handler has
+// run for too long, the worker pauses the main thread in the debugger, and calls `stop()` there. That records the
+// loop's line and cleans up. If it returns true, the worker terminates the running code.
 import { url as debuggerUrl } from 'node:inspector';
 import { promiseHooks } from 'node:v8';
 import { isMainThread, Worker } from 'node:worker_threads';
@@ -15,12 +18,13 @@ import {
  * Rejects if a handler never returns. The kata compiles counters into its exercises, but can't do that to other people's
  * code. So a thread interrupts this one now and then, through the inspector, which only reaches the main thread.
  */
-export async function stoppingLoops<T>(run: () => Promise<T>, onStop: () => void): Promise<T> {
+export async function withLoopWatchdog<T>(run: () => Promise<T>, onStop: () => void): Promise<T> {
   if (!isMainThread || debuggerUrl() !== undefined) return run();
   thread ??= startThread();
   const stopped = new Promise<never>((_, reject) => {
     let last = { handlers: -1, ms: 0 };
-    // Now and then, a loop survives its termination. It's no handler any more then, but has to be stopped again.
+    // Now and then, a loop survives its termination. By then no handler counts as running, so this flag keeps the watch
+    // on.
     let isStopping = false;
     const stuckMs = () => {
       const now = { handlers: running.handlers, ms: process.cpuUsage().user / 1_000 };
@@ -28,32 +32,35 @@ export async function stoppingLoops<T>(run: () => Promise<T>, onStop: () => void
       return running.handler === '' && !isStopping ? 0 : now.ms - last.ms;
     };
     const stop = () => {
-      if (stuckMs() < LOOP_MS) return false;
+      if (stuckMs() < MAX_HANDLER_CPU_MS) return false;
       const loop = new Runaway(`${culprit()} is stuck in an infinite loop${inHandler()}.`);
-      // Between two awaits, no line of theirs is running.
-      if (loop.where === undefined && stuckMs() < 2 * LOOP_MS) return forgetBroken();
+      // The pause may fall between two awaits, where the stack has no line of the user's. Then discard the error, and
+      // try again at the next poll.
+      if (loop.where === undefined && stuckMs() < 2 * MAX_HANDLER_CPU_MS) return forgetBroken();
+      // Termination skips all `finally` blocks, so their work is done here.
       leaveEverything();
       forgetAsyncStack();
       if (!isStopping) onStop();
       isStopping = true;
       last.handlers = -1;
-      // The microtasks end with the loop.
+      // Termination also discards all queued microtasks, so the rejection has to come later.
       const { sentence, where } = failureFrom(loop);
       setImmediate(() => reject(new Error(where ? `${sentence}\n at ${where}` : sentence)));
       return true;
     };
-    Reflect.set(globalThis, Symbol.for(LOOK), { stuckMs, stop });
+    Reflect.set(globalThis, Symbol.for(PROBE_KEY), { stuckMs, stop });
   });
   Atomics.store(isWatched, 0, 1);
   try {
-    // All microtasks end with a loop. So those of others go first, such as the test runner's reporter.
+    // Microtasks that are already queued, such as those of the test's reporter, run first. A termination would discard
+    // them.
     return await Promise.race([new Promise((resolve) => setImmediate(resolve)).then(run), stopped]);
   } finally {
     Atomics.store(isWatched, 0, 0);
   }
 }
 
-/** Node aborts if code ends without unwinding that stack. It only clears it after an uncaught exception that was handled. */
+/** Node aborts if code ends without unwinding its stack of async contexts. It only clears it after an uncaught exception that was handled. */
 function forgetAsyncStack(): void {
   process.setUncaughtExceptionCaptureCallback(() => {});
   // What a promise hook throws is uncaught at once, while the loop is still on the stack.
@@ -75,16 +82,16 @@ function startThread(): Worker {
       isLooking = true;
       const session = new Session();
       const ask = async (call) =>
-        (await session.post('Runtime.evaluate', { expression: 'globalThis[Symbol.for("${LOOK}")].' + call })).result.value;
+        (await session.post('Runtime.evaluate', { expression: 'globalThis[Symbol.for("${PROBE_KEY}")].' + call })).result.value;
       session.connectToMainThread();
-      if ((await ask('stuckMs()')) >= ${LOOP_MS}) {
+      if ((await ask('stuckMs()')) >= ${MAX_HANDLER_CPU_MS}) {
         const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
         await Promise.all([session.post('Debugger.enable'), session.post('Debugger.pause'), paused]);
         await session.post('Debugger.resume', { terminateOnResume: (await ask('stop()')) === true });
       }
       session.disconnect();
       isLooking = false;
-    }, ${LOOK_MS});`;
+    }, ${POLL_MS});`;
   const worker = new Worker(source, { eval: true, execArgv: [], workerData: isWatched });
   worker.unref();
   return worker;
@@ -94,7 +101,6 @@ function startThread(): Worker {
 const { setImmediate } = globalThis;
 let thread: Worker | undefined;
 const isWatched = new Int32Array(new SharedArrayBuffer(4));
-const LOOK = 'kata.look';
-const LOOK_MS = 200;
-/** Of the processor's time, in one step. */
-const LOOP_MS = 2_000;
+const PROBE_KEY = 'kata.look';
+const POLL_MS = 200;
+const MAX_HANDLER_CPU_MS = 2_000;

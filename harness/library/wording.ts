@@ -1,16 +1,19 @@
 import { changedFields } from '../engine/simulator/changes.ts';
-import type { Sentences, Trace, TraceEvent } from '../engine/simulator/trace.ts';
+import type { Sentences, Trace } from '../engine/simulator/trace.ts';
 import { withFieldNames } from '../engine/story/field-names.ts';
 import { label } from '../engine/story/label.ts';
 import { shorten } from '../engine/text/wrap.ts';
-import { envelopeOf, requestOf } from './timeline/exchanges.ts';
+import { findOrigins } from './timeline/origins.ts';
 
-/** Makes a counterexample readable without a formatter: objects keep their field names, and a timer names its request. */
-export function addWording(trace: Trace): void {
+/**
+ * Gives a trace default formatters for messages (`says`) and timers (`timeouts`), since the library's users write none.
+ * Objects keep their field names, and a timer names the call or request that set it.
+ */
+export function installFormatters(trace: Trace): void {
   const says: Sentences = new Proxy(trace.says ?? {}, {
-    get: (known, type: string) => (Object.hasOwn(known, type) ? known[type] : messageText),
+    get: (known, type: string) => (Object.hasOwn(known, type) ? known[type] : formatMessage),
   });
-  const origins = originsIn(trace);
+  const origins = findOrigins(trace);
   trace.says = says;
   trace.timeouts = (timer, index = -1) => {
     const origin = origins.get(index);
@@ -25,7 +28,7 @@ export function addWording(trace: Trace): void {
 }
 
 /** `take {amount=7} #3` for a request or a response, and `vote term=2` for any other message. */
-function messageText(message: Readonly<Record<string, unknown>>): string {
+function formatMessage(message: Readonly<Record<string, unknown>>): string {
   const { type, body, $headers, $request, $response } = message;
   const id = $request ?? $response;
   if (id === undefined) return withFieldNames(message);
@@ -34,30 +37,5 @@ function messageText(message: Readonly<Record<string, unknown>>): string {
   return [label(type), ...argument, ...headers, id].join(' ');
 }
 
-type Origin = Extract<TraceEvent, { kind: 'step' | 'deliver' }>;
-
-/**
- * By the index of an entry: the call or request that its process was working on. Responses carry that on.
- * A timer only hands on a request that is still unanswered, or a loop would name its first cause forever.
- */
-export function originsIn({ events }: Trace): ReadonlyMap<number, Origin | undefined> {
-  const origins = new Map<number, Origin | undefined>();
-  const waiting = new Map<string, Origin | undefined>();
-  const answered = new Set<string>();
-  const isOpen = (origin?: Origin) =>
-    origin?.kind === 'deliver' && !answered.has(requestOf(origin) as string);
-  for (const event of events) {
-    const { $request, $response } = envelopeOf(event);
-    let origin = event.kind === 'step' ? event : origins.get(event.cause ?? -1);
-    if (events[event.cause ?? -1]?.kind === 'timeout' && !isOpen(origin)) origin = undefined;
-    if (event.kind === 'send' && $response) answered.add(requestOf(event) as string);
-    if (event.kind === 'deliver')
-      origin = $request ? event : waiting.get(`${event.to} ${$response}`);
-    if (event.kind === 'send' && $request) waiting.set(`${event.from} ${$request}`, origin);
-    origins.set(event.index, origin);
-  }
-  return origins;
-}
-
-/** A row of the diagram has about 70. */
+/** A row of the diagram has about 70 letters, and also needs room for the timer's name and effect. */
 const MAX_ORIGIN_LETTERS = 44;

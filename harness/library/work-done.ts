@@ -3,7 +3,7 @@ import { type AnySystem, refuse } from '../engine/guarantee/system.ts';
 import { count } from '../engine/simulator/show.ts';
 import { CODES, type Trace } from '../engine/simulator/trace.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';
-import { remarks } from './outcome.ts';
+import { warnings } from './test-lifecycle.ts';
 
 interface Method {
   readonly op: string;
@@ -47,7 +47,7 @@ export class WorkDone {
    */
   judge({ sometimes = {}, eventually }: AnySystem): void {
     const object = (finding: string, mayBeMeant: boolean) => {
-      if (mayBeMeant || Object.keys(sometimes).length > 0) remarks.add(`Warning: ${finding}.`);
+      if (mayBeMeant || Object.keys(sometimes).length > 0) warnings.add(`Warning: ${finding}.`);
       else refuse(wrap(`${finding}, so its work was never tested. ${ADVICE}`, 80).join('\n'));
     };
     for (const [id, { requests, answers, statuses, hasWorked, error }] of this.#servers) {

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { copy } from '../../base/platform/files.js';
-import { told } from '../../library/failure-of.ts';
+import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
 import { NAME } from './packed-library.ts';
 
@@ -43,7 +43,7 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
     ],
   ])("a migration as %s can't change the server", async (_, schema) => {
     const before = await serverState();
-    expect(await told(library.postgres({ schema, url }))).toContain('so leave url out');
+    expect(await failureText(library.postgres({ schema, url }))).toContain('so leave url out');
     expect(await serverState()).toEqual(before);
   });
 
@@ -73,7 +73,7 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
     ],
     ['create table a (n int);\nCOPY a FROM stdin;\n1\n\\.', 'line 2: only psql can run COPY'],
   ])('the error in %j names its line', async (schema, sentence) => {
-    expect(await told(library.postgres({ schema, url }))).toContain(sentence);
+    expect(await failureText(library.postgres({ schema, url }))).toContain(sentence);
   });
 
   test("a function's error is one sentence, also if a package has wrapped it", async () => {

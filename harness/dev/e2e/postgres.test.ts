@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { remove } from '../../base/platform/files.js';
-import { told } from '../../library/failure-of.ts';
+import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
 import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -150,7 +150,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   };
 
   test.each(Object.entries(BUGS))('finds %s, and passes the repair', async (_, [make, shows]) => {
-    expect(await told(library.fuzz(make(false) as never))).toMatch(shows);
+    expect(await failureText(library.fuzz(make(false) as never))).toMatch(shows);
     await library.fuzz(make(true) as never, { runs: 30 });
   });
 
@@ -203,13 +203,15 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       ['a'],
     );
     system.invariant = ({ db }: any) => db.rows('select p::text from payouts p')[1]?.p ?? true;
-    expect(await told(library.fuzz(system, { replay: run }))).toContain(failure);
+    expect(await failureText(library.fuzz(system, { replay: run }))).toContain(failure);
   });
 
   test('an invariant sees a lock, although nothing was committed', async () => {
     const isFree = (rows: Rows) => !rows("select from pg_locks where locktype = 'advisory'")[0];
     const system = systemOf((pool) => pool.query('select pg_advisory_lock(1)'), isFree);
-    expect(await told(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(/^invariant failed/);
+    expect(await failureText(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(
+      /^invariant failed/,
+    );
   });
 
   test('a run in which one COMMIT frees four waiters replays alike, 20 times of 20', async () => {
@@ -227,7 +229,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     // A message names its page by a hash of the whole trace.
     const messages = new Set<string>();
     for (let nth = 0; nth < 20; nth++)
-      messages.add(await told(library.fuzz(system, { replay: run })));
+      messages.add(await failureText(library.fuzz(system, { replay: run })));
     expect([...messages]).toEqual([expect.stringMatching(/^invariant failed.*\.html/)]);
     expect(seen.size).toBe(1);
   });
@@ -257,7 +259,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       await pool.query('insert into payouts default values');
     };
     const eventually = ({ db }: any) => db.rows('table payouts').length > 0;
-    expect(await told(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
+    expect(await failureText(library.fuzz({ ...systemOf(leak, () => true), eventually }))).toMatch(
       /db.rows\('table payouts'\) is \[\].*waits for its pool/,
     );
   });
@@ -270,7 +272,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       });
     const work: Work = (pool) => Promise.all([...Array(10).keys()].map((nth) => order(pool, nth)));
     const system = { ...systemOf(work, () => true, ['a']), faults: [], eventually: () => false };
-    expect(await told(library.fuzz(system, ONCE))).toMatch(
+    expect(await failureText(library.fuzz(system, ONCE))).toMatch(
       /begin #\d+ \(left open\).*waits for its pool: 10 of 10/,
     );
   });
@@ -282,13 +284,12 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
       await transaction(pool, (sql) => sql('delete from accounts'));
     };
     const system = systemOf(work, (rows) => rows('table accounts').length > 0, ['a']);
-    expect(await told(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(
+    expect(await failureText(library.fuzz({ ...system, faults: [] }, ONCE))).toMatch(
       /begin #2 \(left open\).*begin #42 \(the transaction of #2 is still open\)/,
     );
   });
 
   test('a search in which no statement succeeds says so', async () => {
-    const log = vi.spyOn(console, 'log');
     await resultOf((pool) => transaction(pool, (sql) => sql(SEED)).catch(() => 'refused'));
     expect(log.mock.lastCall?.[0]).toContain('db answered its one request with error 23505');
   });
@@ -365,7 +366,7 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     ['drop table payouts', 'sent DROP TABLE'],
     [{ text: 'table accounts', rows: 1 }, "a cursor of pg can't be simulated"],
   ])('%j is refused by name, even if the code catches it', async (sql, why) => {
-    expect(await told(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
+    expect(await failureText(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
   });
 
   test.each([
@@ -380,13 +381,13 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
 
   test('a pool without listeners, a mistake in rows() and modelCheck each get a sentence', async () => {
     const careless: Work = () => hold(new (load('pg').Pool)(), 10);
-    expect(await told(library.fuzz(systemOf(careless, () => true)))).toContain(
+    expect(await failureText(library.fuzz(systemOf(careless, () => true)))).toContain(
       "an 'error' event without a listener ends Node",
     );
     const writing = systemOf(careless, (rows) => rows('delete from payouts').length === 0);
-    expect(await told(library.fuzz(writing))).toContain('cannot execute DELETE');
+    expect(await failureText(library.fuzz(writing))).toContain('cannot execute DELETE');
     const checking = library.modelCheck({ processes: { db: Db }, invariant: () => true });
-    expect(await told(checking)).toContain('so use fuzz');
+    expect(await failureText(checking)).toContain('so use fuzz');
   });
 
   test("it never changes a database that it didn't create, and removes its own", async () => {
@@ -397,13 +398,15 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
     onTestFinished(() => open.end());
     const client = await open.connect();
     const wipe = () => client.query('delete from precious');
-    expect(await told(resultOf(wipe))).toContain('outlives its process');
-    expect(await told(library.postgres({ schema: wipe, url }))).toContain("isn't the test's");
+    expect(await failureText(resultOf(wipe))).toContain('outlives its process');
+    expect(await failureText(library.postgres({ schema: wipe, url }))).toContain(
+      "isn't the test's",
+    );
     client.release();
     const byUrl = () => codeOf(makePool({ connectionString: url }).query('delete from precious'));
-    expect(await told(resultOf(byUrl))).toContain('"precious" does not exist');
+    expect(await failureText(resultOf(byUrl))).toContain('"precious" does not exist');
     const schema = 'alter database postgres set work_mem = 64';
-    expect(await told(library.postgres({ schema, url }))).toContain('more than its own');
+    expect(await failureText(library.postgres({ schema, url }))).toContain('more than its own');
     await (await library.postgres({ schema: SCHEMA, url })).stop();
     expect([await onServer('table precious'), await databases()]).toEqual([[{ n: 1 }], before]);
   });
@@ -411,7 +414,8 @@ describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed',
   testGuards(() => ({ root: project.root, url }));
 
   test('bad options, and a machine without PostgreSQL, get one sentence', async () => {
-    const refusalOf = (options: object) => told(library.postgres({ schema: '', ...options }));
+    const refusalOf = (options: object) =>
+      failureText(library.postgres({ schema: '', ...options }));
     expect(await refusalOf({ schema: 'create tabel a', url })).toMatch(/^The schema .*"tabel"\.$/);
     expect(await refusalOf({ url: 'localhost' })).toContain('has to look like postgres://');
     expect(await refusalOf({ url: url.replace(/:\w+@/, ':wrong@') })).toContain(

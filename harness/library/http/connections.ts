@@ -7,29 +7,29 @@ import { running } from '../../engine/simulator/running.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import type { Failure } from './failures.ts';
-import { type Received, Reception } from './reception.ts';
+import { type Received, ResponseReader } from './response-reader.ts';
 import { StepEnd } from './step-end.ts';
-import { Transmission } from './transmission.ts';
+import { ResponseWriter } from './response-writer.ts';
 import { hasBody, type Part, preview, type Server, type WireRequest } from './wire.ts';
 
 /** One request and its response. Their messages only carry what a diagram shows. */
 interface Connection {
   readonly id: string;
   /** Such as `POST /charges`. */
-  readonly line: string;
+  readonly requestLine: string;
   readonly client: Machine;
   readonly server: Machine;
   readonly request: WireRequest;
   hasArrived: boolean;
-  readonly reception: Reception;
-  /** Set while the server works. */
-  work?: Transmission | undefined;
+  readonly reader: ResponseReader;
+  /** The server's end, from the request's arrival until the response ends or the server crashes. */
+  writer?: ResponseWriter | undefined;
   /** The parts of the response that the server has sent. */
   readonly parts: Part[];
   /** The indexes of the parts that have reached the client, in any order. */
   readonly arrived: Set<number>;
   /** The number of parts that the client has taken, in order. */
-  taken: number;
+  partsRead: number;
 }
 
 /** `$part` is an index into `parts`, and is left out for the first. */
@@ -37,7 +37,7 @@ type Message = Envelope & { readonly $part?: number };
 
 /** The HTTP connections of one run. Like TCP, it hides duplicates and reordering, and turns losses and crashes into errors. */
 export class Connections extends Transport<Connection> {
-  /** Those of the run that is being played. */
+  /** The connections of the run that is being played. */
   static current: Connections | undefined;
 
   /** Undefined unless a process of `fuzz` is running. */
@@ -74,23 +74,23 @@ export class Connections extends Transport<Connection> {
       const { method, url } = request;
       const server = this.#machineAt(url);
       const id = nextRequestId(client);
-      const line = `${method} ${url.pathname}${url.search}`;
+      const requestLine = `${method} ${url.pathname}${url.search}`;
       const hangUp = () => this.#hangUp(connection);
-      const reception = new Reception({ method, signal, resolve, reject, hangUp });
+      const reader = new ResponseReader({ method, signal, resolve, reject, hangUp });
       const connection: Connection = {
         id,
-        line,
+        requestLine,
         client,
         server,
         request,
         hasArrived: false,
-        reception,
+        reader,
         parts: [],
         arrived: new Set(),
-        taken: 0,
+        partsRead: 0,
       };
       this.track(connection, client, server);
-      client.send(server.id, { type: line, ...preview(request), $request: id });
+      client.send(server.id, { type: requestLine, ...preview(request), $request: id });
       this.#failIfSilent(connection, 'headers timeout');
     });
   }
@@ -107,17 +107,17 @@ export class Connections extends Transport<Connection> {
   }
 
   protected received(connection: Connection, { $response, $part = 0 }: Message): void {
-    if ($response) this.#take(connection, $part);
+    if ($response) this.#receivePart(connection, $part);
     else if (!connection.hasArrived) void this.#answer(connection);
   }
 
-  #take(connection: Connection, index: number): void {
-    const { reception, parts, arrived, taken } = connection;
+  #receivePart(connection: Connection, index: number): void {
+    const { reader, parts, arrived, partsRead } = connection;
     arrived.add(index);
-    while (arrived.has(connection.taken)) reception.take(parts[connection.taken++] as Part);
-    if (!reception.isOpen || connection.taken === taken) return;
+    while (arrived.has(connection.partsRead)) reader.take(parts[connection.partsRead++] as Part);
+    if (!reader.isOpen || connection.partsRead === partsRead) return;
     // A body that is shorter than its content-length leaves the client waiting.
-    if (parts[connection.taken - 1]?.end)
+    if (parts[connection.partsRead - 1]?.end)
       this.#fail(connection, 'connection closed', KEEP_ALIVE_MS);
     else this.#failIfSilent(connection, 'body timeout');
   }
@@ -133,18 +133,18 @@ export class Connections extends Transport<Connection> {
       );
     }
     connection.hasArrived = true;
-    const work = new Transmission(this.#splitsResponses, this.#stepEnd, (part) =>
+    const writer = new ResponseWriter(this.#splitsResponses, this.#stepEnd, (part) =>
       this.#send(connection, part),
     );
-    connection.work = work;
-    if (!connection.reception.isOpen) this.#hangUp(connection);
-    work.end(await listening.answer(request, work, work.signal));
+    connection.writer = writer;
+    if (!connection.reader.isOpen) this.#hangUp(connection);
+    writer.end(await listening.answer(request, writer, writer.signal));
   }
 
   #send(connection: Connection, part: Part): void {
     const { id, client, server, parts } = connection;
     if (server.hasCrashed) return;
-    if (part.end) connection.work = undefined;
+    if (part.end) connection.writer = undefined;
     const $part = parts.push(part) - 1;
     server.send(client.id, {
       ...titleOf(part),
@@ -156,9 +156,9 @@ export class Connections extends Transport<Connection> {
 
   protected crashed(index: number): void {
     for (const connection of this.requests.values()) {
-      if (connection.client.index === index) connection.reception.hangUp();
-      if (connection.server.index !== index || connection.work === undefined) continue;
-      connection.work = undefined;
+      if (connection.client.index === index) connection.reader.hangUp();
+      if (connection.server.index !== index || connection.writer === undefined) continue;
+      connection.writer = undefined;
       this.#fail(connection, 'connection closed', NOTICE_MS);
     }
   }
@@ -170,7 +170,7 @@ export class Connections extends Transport<Connection> {
     connection.hasArrived = true;
     // Nothing gets through a partition that was there before the message left.
     const wasUnderWay = why === LOST || (why === CUT && sentMs < this.world.nowMs);
-    if (!isRequest && !message.$part && wasUnderWay) this.#maySpareHead(connection);
+    if (!isRequest && !message.$part && wasUnderWay) this.#maybeDeliverHalfResponse(connection);
     if (why === CUT)
       this.#fail(
         connection,
@@ -182,46 +182,55 @@ export class Connections extends Transport<Connection> {
   }
 
   /** Of a lost response, the headers and half of the body may still arrive. */
-  #maySpareHead(connection: Connection): void {
-    const { client, id, request, reception, parts } = connection;
+  #maybeDeliverHalfResponse(connection: Connection): void {
+    const { client, id, request, reader, parts } = connection;
     const { head, body } = parts[0] as Part;
     if (!this.#splitsResponses || !head || !body.length || !hasBody(request.method, head)) return;
     if (!breaksWithinBody(client.id + id)) return;
-    // No copy of the response arrives after this.
-    connection.taken = Infinity;
+    // No part has this index, so a duplicate of the response that arrives later is ignored.
+    connection.partsRead = Infinity;
     this.world.faultAt(this.world.nowMs + NOTICE_MS, () =>
-      this.#tell(connection, `${head.status} arrives with half of its body`, () =>
-        reception.take({ head, body: body.subarray(0, body.length >> 1) }),
+      this.#notifyClient(connection, `${head.status} arrives with half of its body`, () =>
+        reader.take({ head, body: body.subarray(0, body.length >> 1) }),
       ),
     );
   }
 
-  #fail(connection: Connection, failure: Failure, afterMs: number, isDue = () => true): void {
-    const { reception } = connection;
+  #fail(
+    connection: Connection,
+    failure: Failure,
+    afterMs: number,
+    stillApplies = () => true,
+  ): void {
+    const { reader } = connection;
     this.world.faultAt(this.world.nowMs + afterMs, () => {
-      const what = reception.isWithinBody ? `${failure} within the body` : failure;
-      if (isDue()) this.#tell(connection, what, () => reception.fail(failure));
+      const what = reader.isWithinBody ? `${failure} within the body` : failure;
+      if (stillApplies()) this.#notifyClient(connection, what, () => reader.fail(failure));
     });
   }
 
   #failIfSilent(connection: Connection, failure: Failure): void {
-    const { taken } = connection;
-    this.#fail(connection, failure, SILENCE_TIMEOUT_MS, () => connection.taken === taken);
+    const { partsRead } = connection;
+    this.#fail(connection, failure, SILENCE_TIMEOUT_MS, () => connection.partsRead === partsRead);
   }
 
-  /** Makes a step of the client, if that still waits. */
-  #tell({ client, line, id, reception }: Connection, what: string, act: () => void): void {
-    if (reception.isOpen) this.world.call(client.id, `${line} ${id}: ${what}`, act);
+  /** Runs `act` as a labelled step of the client, unless the client has stopped waiting for the response. */
+  #notifyClient(
+    { client, requestLine, id, reader }: Connection,
+    what: string,
+    act: () => void,
+  ): void {
+    if (reader.isOpen) this.world.call(client.id, `${requestLine} ${id}: ${what}`, act);
   }
 
   /** The client waits no longer. Tells the server, if that still works on the request. */
   #hangUp(connection: Connection): void {
-    const { client, server, line, id, parts } = connection;
+    const { client, server, requestLine, id, parts } = connection;
     if (parts.at(-1)?.end) return;
     this.world.faultAt(this.world.nowMs + NOTICE_MS, () => {
-      if (connection.work?.signal.aborted !== false) return;
-      this.world.call(server.id, `${line} ${id}: ${client.id} has hung up`, () =>
-        connection.work?.abort(),
+      if (connection.writer?.signal.aborted !== false) return;
+      this.world.call(server.id, `${requestLine} ${id}: ${client.id} has hung up`, () =>
+        connection.writer?.abort(),
       );
     });
   }
@@ -229,7 +238,7 @@ export class Connections extends Transport<Connection> {
 
 function titleOf({ head, end }: Part): { type: string; statusText?: string } {
   if (!head) return { type: end === 'complete' ? 'body ends' : (end ?? 'body goes on') };
-  // The nemesis ignores digits, so it tells responses apart by their status text.
+  // Fault injection groups messages by their text without digits, so it needs the status text to tell 200 from 500.
   return { type: end ? `${head.status}` : `${head.status} begins`, statusText: head.statusText };
 }
 
@@ -248,7 +257,7 @@ function lostBodiesWith(seed: number): 'none' | 'half' | undefined {
   return (['none', 'none', 'half'] as const)[new RandomStream(seed, 'broken bodies').integer(0, 3)];
 }
 
-/** Derives a run's seed, with which so much of each lost response arrives. */
+/** Finds a seed for a run in which each lost response is lost entirely (`none`), or breaks within its body (`half`). */
 export function seedForLostBodies(arrives: 'none' | 'half', searchSeed: number): number {
   const seeds = new RandomStream(searchSeed, 'run seeds');
   for (;;) {

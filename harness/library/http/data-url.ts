@@ -1,6 +1,6 @@
 import { Body } from './body.ts';
 import { fetchFailed } from './failures.ts';
-import type { Received } from './reception.ts';
+import type { Received } from './response-reader.ts';
 
 /** The response that a `data:` URL holds. @throws TypeError if it's malformed */
 export function contentOf({ pathname, search }: URL): Received {

@@ -4,7 +4,7 @@ import { replace } from '../stand-ins.ts';
 import { Connections } from './connections.ts';
 import { contentOf } from './data-url.ts';
 import { fetchFailed } from './failures.ts';
-import type { Received } from './reception.ts';
+import type { Received } from './response-reader.ts';
 import { type Draft, onWire, redirected } from './request.ts';
 import { responseOf } from './response.ts';
 import { headerOf, readAll } from './wire.ts';

@@ -48,7 +48,7 @@ export function fromListener(listener: RequestListener): Server {
       socket.on('timeout', () => res.emit('timeout', socket) || socket.destroy());
       socket.on('close', () => {
         clearTimeout(idle);
-        if (output.isSplit && !res.writableEnded)
+        if (output.isStreaming && !res.writableEnded)
           req.destroy(Object.assign(new Error('aborted'), { code: 'ECONNRESET' }));
       });
       res.on('finish', () => {

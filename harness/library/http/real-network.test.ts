@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { told } from '../failure-of.ts';
+import { failureText } from '../failure-of.ts';
 import { fuzz, Service } from '../index.ts';
 
 function inProcess(work: () => unknown) {
@@ -26,7 +26,7 @@ test.each(['write', 'end'] as const)(
     const client = connect((server.address() as AddressInfo).port, '127.0.0.1');
     const [[peer]] = await Promise.all([once(server, 'connection'), once(client, 'connect')]);
     client.write('before');
-    expect(await told(inProcess(() => client[method]('delete')))).toContain('already open');
+    expect(await failureText(inProcess(() => client[method]('delete')))).toContain('already open');
     expect(await text(peer as Socket)).toBe('before');
   },
 );
@@ -37,14 +37,16 @@ test('a process sends no datagram', async () => {
   await once(socket, 'listening');
   const send = (word: string) => socket.send(word, socket.address().port, '127.0.0.1');
   const first = once(socket, 'message');
-  expect(await told(inProcess(() => send('within')))).toContain('a real network');
+  expect(await failureText(inProcess(() => send('within')))).toContain('a real network');
   send('after');
   expect(`${(await first)[0]}`).toBe('after');
 });
 
 test('listen() leads to serve(), and opens no port', async () => {
   const server = createServer();
-  expect(await told(inProcess(() => server.listen(0, '127.0.0.1')))).toContain('Call serve(app)');
+  expect(await failureText(inProcess(() => server.listen(0, '127.0.0.1')))).toContain(
+    'Call serve(app)',
+  );
   expect(server.address()).toBeNull();
 });
 

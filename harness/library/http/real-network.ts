@@ -1,7 +1,7 @@
 import { Socket as UdpSocket } from 'node:dgram';
 import { Agent } from 'node:http';
 import { Server, Socket } from 'node:net';
-import { refusal, siteHere } from '../outside.ts';
+import { refusal, captureCallSite } from '../outside.ts';
 import { Connections } from './connections.ts';
 
 /**
@@ -49,7 +49,7 @@ function guardWrites(): () => void {
       const isUnconnected = socket.pending && !socket.connecting;
       if (isUnconnected || OUTPUT_FDS.has(Reflect.get(socket, 'fd'))) return proceed();
       refused.add(socket);
-      refusal(siteHere(), 'a real network, through a connection that was already open');
+      refusal(captureCallSite(), 'a real network, through a connection that was already open');
       return key === 'end' ? socket : true;
     }),
   );
@@ -64,7 +64,7 @@ const OUTPUT_FDS = new Set<unknown>([1, 2]);
 
 function guard(owner: object, key: string, what: string, remedy?: string): () => void {
   return intercept(owner, key, () => {
-    throw refusal(siteHere(), what, remedy);
+    throw refusal(captureCallSite(), what, remedy);
   });
 }
 

@@ -1,5 +1,5 @@
 import type { Body } from './body.ts';
-import type { Received } from './reception.ts';
+import type { Received } from './response-reader.ts';
 
 interface Fetched extends Received {
   readonly url: string;

@@ -85,10 +85,10 @@ function fromHandler(handler: Handler): Server {
       const { status } = response;
       const statusText = response.statusText || (STATUS_CODES[status] ?? '');
       output.writeHead({ status, statusText, headers: [...response.headers] });
-      hasBegun = output.isSplit;
+      hasBegun = output.isStreaming;
       const reader = response.body?.getReader();
       // Without a client, an endless stream would go on for ever.
-      output.onUnwanted = () => void reader?.cancel().catch(() => {});
+      output.onClientGone = () => void reader?.cancel().catch(() => {});
       await readAll(reader, (chunk) => output.write(chunk));
       return 'complete';
     } catch (error) {

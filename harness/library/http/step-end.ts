@@ -1,3 +1,5 @@
+// Finds the end of a process's step, so that all that a server writes in the step can leave as one message. `ticks` is
+// the simulated queue of `process.nextTick`.
 import { ticks } from '../stand-ins.ts';
 
 /**
@@ -5,40 +7,43 @@ import { ticks } from '../stand-ins.ts';
  * because two would wait for each other.
  */
 export class StepEnd {
-  readonly #calls = new Set<() => void>();
+  readonly #callbacks = new Set<() => void>();
   #isWaiting = false;
-  #tick: (typeof ticks)[number] | undefined;
+  #queuedTick: (typeof ticks)[number] | undefined;
 
-  add(call: () => void): void {
-    this.#calls.add(call);
-    if (!this.#isWaiting) this.#wait();
+  add(callback: () => void): void {
+    this.#callbacks.add(callback);
+    if (!this.#isWaiting) this.#queueTick();
   }
 
-  delete(call: () => void): void {
-    this.#calls.delete(call);
-    if (this.#calls.size > 0 || this.#tick === undefined) return;
-    // This saves each ordinary response a turn of the ticks.
-    ticks.splice(ticks.indexOf(this.#tick), 1);
-    this.#tick = undefined;
+  delete(callback: () => void): void {
+    this.#callbacks.delete(callback);
+    if (this.#callbacks.size > 0 || this.#queuedTick === undefined) return;
+    // Most responses end within their step. Removing the unneeded tick saves a pass over the queue.
+    ticks.splice(ticks.indexOf(this.#queuedTick), 1);
+    this.#queuedTick = undefined;
     this.#isWaiting = false;
   }
 
-  /** Ticks run when no microtask is left. So nothing follows a tick that is alone in its turn. */
-  #wait(): void {
+  /**
+   * Ticks only run once no microtask is left. So if ours is the only tick in the queue, the process is idle. Any other
+   * tick may start more work, and then ours queues up again.
+   */
+  #queueTick(): void {
     this.#isWaiting = true;
     const promise = Promise.resolve();
     void promise.then(() => {
-      this.#tick = { promise, run: this.#run.bind(this, ticks.length === 0) };
-      ticks.push(this.#tick);
+      this.#queuedTick = { promise, run: this.#runIfIdle.bind(this, ticks.length === 0) };
+      ticks.push(this.#queuedTick);
     });
   }
 
   /** It's async so that an error becomes a rejection of the running process. */
-  async #run(wasFirst: boolean): Promise<void> {
-    this.#tick = undefined;
-    if (!wasFirst || ticks.length > 0) return this.#wait();
+  async #runIfIdle(wasFirst: boolean): Promise<void> {
+    this.#queuedTick = undefined;
+    if (!wasFirst || ticks.length > 0) return this.#queueTick();
     this.#isWaiting = false;
-    for (const call of this.#calls) call();
-    this.#calls.clear();
+    for (const callback of this.#callbacks) callback();
+    this.#callbacks.clear();
   }
 }

@@ -31,9 +31,9 @@ export interface Part {
 /** Where a server writes its response. */
 export interface Output {
   /** If false, nothing leaves before the response has ended. */
-  readonly isSplit: boolean;
+  readonly isStreaming: boolean;
   /** Called if the response is under way, and the client has left. */
-  onUnwanted?: () => void;
+  onClientGone?: () => void;
   writeHead(head: Head): void;
   write(chunk: Uint8Array): void;
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { Runaway } from '../../engine/simulator/runaway.ts';
-import { remarks } from '../outcome.ts';
+import { warnings } from '../test-lifecycle.ts';
 import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
 import type { Actions, Reply, ThreadData } from './real/thread.ts';
 import { unsimulatedIn } from './sql.ts';
@@ -112,7 +112,7 @@ export class Database {
 
 export function warnOf(unsimulated: string | undefined): void {
   if (unsimulated !== undefined)
-    remarks.add(
+    warnings.add(
       `Warning: PostgreSQL's ${unsimulated} isn't simulated, so a run may differ from a real one, or not replay.`,
     );
 }

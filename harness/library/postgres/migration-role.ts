@@ -1,12 +1,12 @@
 /**
- * Keeps migrations from changing more of a given server than their own database. PostgreSQL's privileges do that, so it
- * holds for any SQL from any driver or program.
+ * Confines migrations to the test's scratch database, when the user supplies the server. PostgreSQL's own privileges
+ * enforce that, so it holds for any SQL from any driver or program.
  */
 import { connect } from './driver.ts';
 
 /**
- * While `migrate` runs, each new connection to the scratch database has a role that owns nothing else. The role is named
- * like the database. If `migrate` fails, the keeper drops it.
+ * While `migrate` runs, each new connection to the scratch database has a role that owns nothing else. The role is
+ * named like the database. If `migrate` fails, the role is dropped later, together with the database.
  */
 export async function withMigrationRole(
   driver: string,
@@ -16,7 +16,7 @@ export async function withMigrationRole(
   const name = new URL(url).pathname.slice(1);
   const admin = await connect(driver, url);
   try {
-    await admin.query(createRoles(name) + superuserInDdl(name));
+    await admin.query(createRolesSql(name) + superuserDuringDdlSql(name));
     await migrate();
     await admin.query(`drop function kata.switch_role cascade;
       alter role session_user in database ${name} reset role;
@@ -27,17 +27,17 @@ export async function withMigrationRole(
 }
 
 /** The sentence to append to a migration's error, if that's about a missing privilege. Some tools wrap it as a `cause`. */
-export function adviceOn(error: unknown): string {
+export function adviceOnPrivileges(error: unknown): string {
   if (!(error instanceof Error)) return '';
   return Reflect.get(error, 'code') === INSUFFICIENT_PRIVILEGE
     ? ' With a url, a migration lacks the rights to change more than its own database, so leave url out.'
-    : adviceOn(error.cause);
+    : adviceOnPrivileges(error.cause);
 }
 
 const INSUFFICIENT_PRIVILEGE = '42501';
 
 /** The role `…_ddl` owns what a migration makes. Its member inherits that ownership, but is no superuser. */
-const createRoles = (name: string) => `
+const createRolesSql = (name: string) => `
   create role ${name}_ddl superuser;
   create role ${name} bypassrls in role ${name}_ddl;
   alter database ${name} owner to ${name};
@@ -71,11 +71,12 @@ const HAS_PARAMETER_ACL = "to_regclass('pg_parameter_acl') is not null";
 const LOCK_PARAMETER_ACL = 'lock pg_parameter_acl in share row exclusive mode';
 
 /**
- * CREATE EXTENSION and OWNER TO need a superuser. Event triggers don't fire for roles, databases, tablespaces or ALTER
- * SYSTEM, so they can lend those rights to the other commands. An extension's commands are nested, hence the depth.
- * Triggers fire in the order of their names, and the others need those rights, too.
+ * Makes a migration a superuser for the length of each DDL command, because CREATE EXTENSION and OWNER TO need that.
+ * Event triggers switch the role. They don't fire for roles, databases, tablespaces or ALTER SYSTEM, so those stay
+ * forbidden. An extension's commands are nested, hence the depth. Triggers fire in the order of their names, so `a_`
+ * and `z_` give the rights to the triggers between them, too.
  */
-const superuserInDdl = (name: string) => `
+const superuserDuringDdlSql = (name: string) => `
   create function kata.switch_role() returns event_trigger language plpgsql as $$
   declare
     depth int := coalesce(nullif(current_setting('kata.ddl_depth', true), ''), '0');

@@ -9,7 +9,7 @@ import { dateOf, EPOCH_MS } from '../stand-ins.ts';
 import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';
 import { findDriver } from './driver.ts';
-import { adviceOn, withMigrationRole } from './migration-role.ts';
+import { adviceOnPrivileges, withMigrationRole } from './migration-role.ts';
 import { Sessions } from './sessions.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
@@ -84,7 +84,7 @@ async function setUp(database: Database, setups: Record<string, Setup>): Promise
         const where = error instanceof Error && whereIn(error.stack);
         // The error isn't attached as a cause, because Node would print all of pg's fields below the sentence.
         throw new Error(
-          `The ${name} of postgres() failed${where ? ` at ${where}` : ''}: ${messageWithCauses(error)}.${adviceOn(error)}`,
+          `The ${name} of postgres() failed${where ? ` at ${where}` : ''}: ${messageWithCauses(error)}.${adviceOnPrivileges(error)}`,
         );
       });
     database.ask('setUp', name, typeof setup === 'string' ? setup : '');

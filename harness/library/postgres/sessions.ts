@@ -3,7 +3,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
-import { remarks } from '../outcome.ts';
+import { warnings } from '../test-lifecycle.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins.ts';
@@ -59,7 +59,7 @@ interface Exchange {
 
 /** The database connections of one run. Like TCP, it hides duplicates, and turns losses and crashes into errors. */
 export class Sessions extends Transport<Exchange> {
-  /** Those of the run that is being played. */
+  /** The sessions of the run that is being played. */
   static current: Sessions | undefined;
 
   readonly #databases = new Map<Machine, Database>();
@@ -200,7 +200,7 @@ export class Sessions extends Transport<Exchange> {
     const code = errorIn(answer)?.code ?? '';
     if (MISTAKE.test(code)) refuse(`${client.id}'s statement ${exchange.id} can't work: ${type}.`);
     if (BAD_VALUE.test(code))
-      remarks.add(
+      warnings.add(
         `Warning: ${server.id} has refused a value of ${client.id} with the error ${code}.`,
       );
     server.send(client.id, { type, shape: withoutValues(type), $response: exchange.id });
@@ -307,7 +307,7 @@ export class Sessions extends Transport<Exchange> {
   }
 }
 
-/** So long, a write outside a transaction holds its locks, and no other session sees its rows. */
+/** For this long, a write outside a transaction holds its locks, and no other session sees its rows. */
 const COMMIT_MS = 5;
 /** The epoch, as the server writes it in any time zone. */
 const SEED_TIME = /(2024-01-01|2023-12-31) \d\d:\d\d:00(?!\.)/;

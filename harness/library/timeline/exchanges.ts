@@ -5,10 +5,11 @@ export function envelopeOf(event: TraceEvent): Partial<Envelope> {
   return Object('message' in event ? event.message : undefined);
 }
 
-/** The request that an entry carries, answers or reports as failed, by its client and id: `shop #3`. */
+/** The request that an event carries, answers or reports as failed, by its client and id: `shop #3`. */
 export function requestOf(event: TraceEvent): string | undefined {
   if (event.kind === 'step') {
-    if (COMMITS.test(event.label)) return event.label.replace(COMMITS, '$1 $2');
+    if (COMMIT_LABEL.test(event.label)) return event.label.replace(COMMIT_LABEL, '$1 $2');
+    // The label is like `GET /a #3: connection reset` on the client, or `GET /a #3: shop has hung up` on the server.
     const [, id, client = event.process] =
       / (#\d+): (?:(\S+) has hung up)?/.exec(event.label) ?? [];
     return id && `${client} ${id}`;
@@ -19,14 +20,17 @@ export function requestOf(event: TraceEvent): string | undefined {
 }
 
 /** The step in which a database commits a write outside a transaction, a moment after it ran. */
-const COMMITS = /^commits (.+)'s (#\d+)$/;
+const COMMIT_LABEL = /^commits (.+)'s (#\d+)$/;
 
-/** Looks up which entries of a trace belong together. */
+/**
+ * An index of a trace, by cause and by request. With it, a timeline can put a response next to its request, point out
+ * late messages, and leave out timeouts that no longer mattered.
+ */
 export class Exchanges {
   readonly #trace: Trace;
   readonly #effects = new Map<number | undefined, TraceEvent[]>();
   readonly #byRequest = new Map<string | undefined, TraceEvent[]>();
-  readonly #usualMs: number;
+  readonly #minLatencyMs: number;
 
   constructor(trace: Trace) {
     this.#trace = trace;
@@ -34,9 +38,9 @@ export class Exchanges {
       if (event.cause !== undefined) addTo(this.#effects, event.cause, event);
       if (requestOf(event) !== undefined) addTo(this.#byRequest, requestOf(event), event);
     }
-    this.#usualMs = trace
+    this.#minLatencyMs = trace
       .all('deliver')
-      .reduce((least, event) => Math.min(least, this.#travelMs(event) || least), Infinity);
+      .reduce((least, event) => Math.min(least, this.#latencyMs(event) || least), Infinity);
   }
 
   /** What a step did, or what became of a message that was sent. */
@@ -48,30 +52,30 @@ export class Exchanges {
     return this.#trace.events[cause];
   }
 
-  /** All entries about the same request, beginning with its sending. */
-  around(event: TraceEvent): readonly TraceEvent[] {
+  /** All events about the same request, beginning with its sending. */
+  eventsOfRequest(event: TraceEvent): readonly TraceEvent[] {
     return this.#byRequest.get(requestOf(event)) ?? [];
   }
 
   isLate(arrival: TraceEvent): boolean {
-    return this.#travelMs(arrival) > 2 * this.#usualMs;
+    return this.#latencyMs(arrival) > 2 * this.#minLatencyMs;
   }
 
   /** Whether a message should have arrived by the end of the run, but hasn't. */
   isHeldUp(sent: TraceEvent): boolean {
     const endMs = this.#trace.timeAt(this.#trace.length - 1);
-    return this.effectsOf(sent).length === 0 && endMs - sent.at > 2 * this.#usualMs;
+    return this.effectsOf(sent).length === 0 && endMs - sent.at > 2 * this.#minLatencyMs;
   }
 
   /** The sending of a request's answer, if that was given at once and no fault has hit it. */
   promptAnswerTo(arrival: TraceEvent): TraceEvent | undefined {
     if (arrival.kind !== 'deliver' || !envelopeOf(arrival).$request) return undefined;
-    const answer = this.around(arrival).find(
+    const answer = this.eventsOfRequest(arrival).find(
       ({ kind, index }) => kind === 'send' && index > arrival.index,
     );
     if (answer === undefined) return undefined;
     const step = this.causeOf(answer);
-    const waitMs = step?.kind === 'step' && COMMITS.test(step.label) ? this.#usualMs : 0;
+    const waitMs = step?.kind === 'step' && COMMIT_LABEL.test(step.label) ? this.#minLatencyMs : 0;
     if (answer.at > arrival.at + waitMs) return undefined;
     const isOvertaken = this.#trace.events
       .slice(arrival.index + 1, answer.index)
@@ -83,29 +87,35 @@ export class Exchanges {
   }
 
   /** The request that was sent when a timer was set, if its client still waits when the timer runs out. */
-  overdueAt(timeout: TraceEvent): TraceEvent | undefined {
+  findOverdueRequest(timeout: TraceEvent): TraceEvent | undefined {
     const isSettled = (sent: TraceEvent) =>
-      this.around(sent).some(
+      this.eventsOfRequest(sent).some(
         ({ kind, process, index }) =>
           (kind === 'deliver' || kind === 'step') &&
           process === sent.process &&
           index < timeout.index,
       );
-    return this.#requestsWith(timeout).find((sent) => !isSettled(sent));
+    return this.#requestsGuardedBy(timeout).find((sent) => !isSettled(sent));
   }
 
-  /** Whether a timer ran out to no effect, when the requests that it guarded were over. Fields aren't looked at. */
-  isSpent(event: TraceEvent): boolean {
+  /**
+   * Whether a timer ran out to no effect, after the requests that it guarded were over. A changed field doesn't count
+   * as an effect here.
+   */
+  isObsoleteTimeout(event: TraceEvent): boolean {
     if (event.kind !== 'timeout' || this.effectsOf(event).length > 0) return false;
-    return this.#requestsWith(event).length > 0 && this.overdueAt(event) === undefined;
+    return (
+      this.#requestsGuardedBy(event).length > 0 && this.findOverdueRequest(event) === undefined
+    );
   }
 
-  #requestsWith(timeout: TraceEvent): readonly TraceEvent[] {
+  /** The requests that were sent in the step that set this timer. */
+  #requestsGuardedBy(timeout: TraceEvent): readonly TraceEvent[] {
     const siblings = this.#effects.get(this.causeOf(timeout)?.cause) ?? [];
     return siblings.filter((it) => it.kind === 'send' && envelopeOf(it).$request);
   }
 
-  #travelMs(arrival: TraceEvent): number {
+  #latencyMs(arrival: TraceEvent): number {
     return arrival.at - this.#trace.timeAt(arrival.cause as number);
   }
 }

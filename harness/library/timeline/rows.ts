@@ -1,46 +1,48 @@
+// Turns a run's events into the rows of a timeline, such as `shop→billing  POST /charges #1 ⇒ 201`. A message gets its
+// row where it arrives, and shares it with an immediate answer. Changed fields get rows of their own.
 import { changedFields, type FieldChange, type Fields } from '../../engine/simulator/changes.ts';
 import { show } from '../../engine/simulator/show.ts';
 import { STEPS, type Trace, type TraceEvent } from '../../engine/simulator/trace.ts';
 import { differences } from '../../engine/story/changed.ts';
 import { joined, label } from '../../engine/story/label.ts';
 import { words } from '../../engine/story/words.ts';
-import { originsIn } from '../wording.ts';
 import { envelopeOf, type Exchanges } from './exchanges.ts';
+import { findOrigins } from './origins.ts';
 
-/** One thing that a timeline can tell. */
 export interface Row {
   readonly event: TraceEvent;
-  /** The entry whose handler it belongs to, or else `event`. */
+  /** The delivery, timeout or call whose handler caused `event`, or else `event` itself. */
   readonly step: TraceEvent;
   /** A `mishap` is a message or request that went wrong. `state` is a change to what the failed check read. A `clue` is a likely cause. */
   readonly kind: 'fault' | 'clue' | 'mishap' | 'call' | 'message' | 'state' | 'note' | 'detail';
   /** `shop`, or `shop→billing`. */
   readonly who: string;
   readonly text: string;
-  /** Of a request that was answered at once. */
+  /** The response, if the row is a request that was answered at once. */
   readonly answer?: string | undefined;
 }
 
-type Content = Pick<Row, 'kind' | 'text'> & Partial<Row>;
+type RowContent = Pick<Row, 'kind' | 'text'> & Partial<Row>;
 
-/** All rows of a run, in order. A marked step always has one. */
+/** All rows of a run, in order. The events in `marks`, at which the check failed, always get one. */
 export function rowsOf(
   trace: Trace,
   exchanges: Exchanges,
   marks: readonly number[],
 ): readonly Row[] {
-  const origins = originsIn(trace);
+  const origins = findOrigins(trace);
   const promptAnswers = new Set<TraceEvent | undefined>();
   const lastFields = new Map<string, Fields>();
   const lastWritten = new Map<string, unknown>();
-  const said = (event: TraceEvent) => label('message' in event && event.message, trace.says);
+  const messageLabel = (event: TraceEvent) =>
+    label('message' in event && event.message, trace.says);
 
-  function ofMessage(event: Extract<TraceEvent, { kind: 'deliver' | 'lose' }>): Content[] {
+  function messageRows(event: Extract<TraceEvent, { kind: 'deliver' | 'lose' }>): RowContent[] {
     const sent = exchanges.causeOf(event) as TraceEvent;
     if (promptAnswers.has(sent) && !marks.includes(event.index)) return [];
     const answer = exchanges.promptAnswerTo(event);
     promptAnswers.add(answer);
-    const remarks = [
+    const annotations = [
       exchanges.effectsOf(sent).some((it) => it.kind === 'deliver' && it.index < event.index) &&
         'again',
       exchanges.isLate(event) && `sent ${Math.round(sent.at)}`,
@@ -49,21 +51,21 @@ export function rowsOf(
     const isLogin = answer !== undefined && envelopeOf(answer).type === 'connected';
     return [
       {
-        kind: remarks.length > 0 ? 'mishap' : isLogin ? 'detail' : 'message',
+        kind: annotations.length > 0 ? 'mishap' : isLogin ? 'detail' : 'message',
         who: `${event.from}→${event.to}`,
-        text: said(event) + (remarks.length > 0 ? ` (${remarks.join(', ')})` : ''),
+        text: messageLabel(event) + (annotations.length > 0 ? ` (${annotations.join(', ')})` : ''),
         answer:
           answer &&
-          said(answer)
+          messageLabel(answer)
             .replace(/ #\d+$/, '')
             .replace(`${envelopeOf(event).type} `, ''),
       },
     ];
   }
 
-  function ofTimeout(event: Extract<TraceEvent, { kind: 'timeout' }>): Content[] {
+  function timeoutRows(event: Extract<TraceEvent, { kind: 'timeout' }>): RowContent[] {
     const timer = `timer ${event.timer.replace(/ \d+$/, '')}`;
-    const overdue = exchanges.overdueAt(event);
+    const overdue = exchanges.findOverdueRequest(event);
     if (overdue)
       return [
         {
@@ -78,24 +80,26 @@ export function rowsOf(
     return isSilent ? [] : [{ kind: 'detail', text: `${timer} runs out` }];
   }
 
-  function ofChange(step: TraceEvent, change: FieldChange, verb = ''): Content[] {
-    const isRead = trace.fieldsRead?.has(`${step.process}.${change.name.split('.')[0]}`);
-    // The list of calls says as much as their immediate changes.
+  function changeRows(step: TraceEvent, change: FieldChange, verb = ''): RowContent[] {
+    const isReadByCheck = trace.fieldsRead?.has(`${step.process}.${change.name.split('.')[0]}`);
+    // What a call changes at once is only a detail, because the report already lists the call with its argument.
     const isCall =
-      step.kind === 'step' && exchanges.around(step).length === 0 && !marks.includes(step.index);
+      step.kind === 'step' &&
+      exchanges.eventsOfRequest(step).length === 0 &&
+      !marks.includes(step.index);
     const origin = step.kind === 'timeout' ? origins.get(step.index) : undefined;
     const why =
       origin?.kind === 'deliver' ? ` (for ${origin.from}'s ${envelopeOf(origin).$request})` : '';
     return differences(change, (value) => joined(show(value)), MAX_VALUE_LETTERS)
       .slice(0, MAX_DIFFERENCES)
       .map((text) => ({
-        kind: isRead && !isCall ? 'state' : 'detail',
+        kind: isReadByCheck && !isCall ? 'state' : 'detail',
         text: verb + joined(text) + why,
       }));
   }
 
   /** A restart is compared with the fields before the crash, which shows what was forgotten. */
-  function ofFields(step: TraceEvent): Content[] {
+  function changedFieldRows(step: TraceEvent): RowContent[] {
     const after = trace.changes?.get(step.index)?.after;
     if (after === undefined) return [];
     const before = lastFields.get(step.process) ?? after;
@@ -108,27 +112,27 @@ export function rowsOf(
             it.kind === 'write' && it.key === field.name && show(it.value) === show(field.after),
         );
     return changedFields({ before, after }).flatMap((field) =>
-      isWritten(field) ? [] : ofChange(step, field),
+      isWritten(field) ? [] : changeRows(step, field),
     );
   }
 
-  function ofWrite(
+  function diskWriteRows(
     { process, key, value }: Extract<TraceEvent, { kind: 'write' }>,
     step: TraceEvent,
-  ): Content[] {
+  ): RowContent[] {
     const before =
       lastWritten.get(`${process} ${key}`) ?? trace.changes?.get(step.index)?.before.get(key);
     const isSame = show(before) === show(value);
     lastWritten.set(`${process} ${key}`, value);
     return isSame
       ? [{ kind: 'detail', text: `writes ${key}, unchanged` }]
-      : ofChange(step, { name: key, before, after: value }, 'writes ');
+      : changeRows(step, { name: key, before, after: value }, 'writes ');
   }
 
-  function ofEntry(event: TraceEvent, step: TraceEvent): Content[] {
-    if (event.kind === 'deliver' || event.kind === 'lose') return ofMessage(event);
-    if (event.kind === 'timeout') return ofTimeout(event);
-    if (event.kind === 'write') return ofWrite(event, step);
+  function eventRows(event: TraceEvent, step: TraceEvent): RowContent[] {
+    if (event.kind === 'deliver' || event.kind === 'lose') return messageRows(event);
+    if (event.kind === 'timeout') return timeoutRows(event);
+    if (event.kind === 'write') return diskWriteRows(event, step);
     if (event.kind === 'forgot')
       for (const [key, left] of event.left) lastWritten.set(`${event.process} ${key}`, left);
     if (event.kind === 'send' && exchanges.isHeldUp(event))
@@ -136,23 +140,24 @@ export function rowsOf(
         {
           kind: 'mishap',
           who: `${event.from}→${event.to}`,
-          text: `${said(event)} (sent, and still on its way)`,
+          text: `${messageLabel(event)} (sent, and still on its way)`,
         },
       ];
-    if (UNTOLD.has(event.kind)) return [];
+    if (EVENTS_WITHOUT_ROW.has(event.kind)) return [];
     const text = joined(words(event, trace));
-    if (event.kind !== 'step') return [{ kind: KINDS[event.kind] ?? 'fault', text }];
-    const [request] = exchanges.around(event);
+    if (event.kind !== 'step') return [{ kind: ROW_KIND_BY_EVENT[event.kind] ?? 'fault', text }];
+    // An event of the kind 'step' is a call, or the transport's notice about a request, such as a connection reset.
+    const [request] = exchanges.eventsOfRequest(event);
     if (request === undefined) return [{ kind: 'call', text }];
-    const isTold = exchanges.effectsOf(event).some((effect) => promptAnswers.has(effect));
-    if (isTold) return [];
+    const isShownAsAnswer = exchanges.effectsOf(event).some((effect) => promptAnswers.has(effect));
+    if (isShownAsAnswer) return [];
     return [{ kind: request.process === event.process ? 'mishap' : 'detail', text }];
   }
 
   return trace.events.flatMap((event) => {
     const cause = exchanges.causeOf(event);
     const step = cause && STEPS.has(cause.kind) && !STEPS.has(event.kind) ? cause : event;
-    const contents = [...ofEntry(event, step), ...ofFields(event)];
+    const contents = [...eventRows(event, step), ...changedFieldRows(event)];
     const writes = exchanges.effectsOf(event).some(({ kind }) => kind === 'write');
     if (contents.length === 0 && !writes && marks.includes(event.index))
       contents.push({ kind: 'note', text: words(event, trace) });
@@ -160,7 +165,7 @@ export function rowsOf(
   });
 }
 
-const UNTOLD = new Set<TraceEvent['kind']>([
+const EVENTS_WITHOUT_ROW = new Set<TraceEvent['kind']>([
   'start',
   'send',
   'duplicate',
@@ -168,7 +173,7 @@ const UNTOLD = new Set<TraceEvent['kind']>([
   'timer-cancel',
   'flush',
 ]);
-const KINDS: Partial<Record<TraceEvent['kind'], Row['kind']>> = {
+const ROW_KIND_BY_EVENT: Partial<Record<TraceEvent['kind'], Row['kind']>> = {
   note: 'note',
   log: 'detail',
   append: 'detail',

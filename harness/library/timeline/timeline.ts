@@ -5,14 +5,14 @@ import { shorten, wrap } from '../../engine/text/wrap.ts';
 import { EPOCH_MS } from '../stand-ins.ts';
 import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
-import { foldRepeats, type Kept, RANKS, type Violation } from './repeats.ts';
+import { foldRepeats, type RankedRow, RANKS, type Violation } from './folding.ts';
 import { roundsIn } from './rounds.ts';
 import { rowsOf } from './rows.ts';
 
 /** A run as a list, which is denser than a diagram: repeats are folded, and a request shares a row with its answer. */
 export class Timeline {
-  readonly #rows: readonly Kept[];
-  readonly #marked: ReadonlySet<Kept | undefined>;
+  readonly #rows: readonly RankedRow[];
+  readonly #marked: ReadonlySet<RankedRow | undefined>;
   readonly #width: number;
   readonly #clockLetters: number;
   readonly #whoLetters: number;
@@ -50,7 +50,7 @@ export class Timeline {
     return this.#table(best, layout);
   }
 
-  #table(chosen: readonly Kept[], layout: Layout): readonly string[] {
+  #table(chosen: readonly RankedRow[], layout: Layout): readonly string[] {
     const rows = this.#rows.filter((row) => chosen.includes(row));
     const body = rows.flatMap((row) =>
       this.#draw(layout.isTight ? withDitto(row, rows) : row, this.#marked.has(row), layout),
@@ -62,7 +62,7 @@ export class Timeline {
   }
 
   /** Counts what's missing, and names the most repeated request if no row does. */
-  #foot(shown: readonly Kept[]): readonly string[] {
+  #foot(shown: readonly RankedRow[]): readonly string[] {
     const dropped = this.#rows.length - shown.length;
     const most = mostRepeated(this.#rows);
     const example = most && !shown.includes(most) ? `, as ${most.who} ${most.text}` : '';
@@ -74,14 +74,14 @@ export class Timeline {
   }
 
   /** By rank, then the rarest, then the latest. */
-  #byImportance(): Kept[] {
-    const rankOf = (row: Kept) => (this.#marked.has(row) ? -1 : row.rank);
+  #byImportance(): RankedRow[] {
+    const rankOf = (row: RankedRow) => (this.#marked.has(row) ? -1 : row.rank);
     return this.#rows
       .toReversed()
       .toSorted((a, b) => rankOf(a) - rankOf(b) || a.frequency - b.frequency);
   }
 
-  #draw(row: Kept, isMarked: boolean, { letters, isTight }: Layout): readonly string[] {
+  #draw(row: RankedRow, isMarked: boolean, { letters, isTight }: Layout): readonly string[] {
     const { event, who, text, answer, repeats } = row;
     const last = repeats.at(-1);
     const gutter = this.#gutter(isMarked ? '✗' : ' ', Math.round(event.at));
@@ -107,14 +107,14 @@ export class Timeline {
   }
 }
 
-function mostRepeated(rows: readonly Kept[]): Kept | undefined {
+function mostRepeated(rows: readonly RankedRow[]): RankedRow | undefined {
   return rows
     .filter(({ repeats }) => repeats.length > 0)
     .toSorted((a, b) => b.repeats.length * b.text.length - a.repeats.length * a.text.length)[0];
 }
 
 /** A long request that an earlier row spells out only refers to that row. */
-function withDitto(row: Kept, rows: readonly Kept[]): Kept {
+function withDitto(row: RankedRow, rows: readonly RankedRow[]): RankedRow {
   const [, request = '', id] = /^(.*)( #\d+.*)$/.exec(row.text) ?? [];
   const first = rows.find(({ text }) => text.startsWith(`${request} #`)) ?? row;
   if (first === row || request.length < MIN_DITTO_LETTERS) return row;

@@ -1,7 +1,11 @@
-/** The microseconds of a database's virtual clock. The simulation only counts milliseconds. */
+// Gives a real PostgreSQL server the simulation's time. Our replacements for `now()` and its like read the settings
+// `kata.*`, and this file makes the SQL that sets them.
 import type { Client } from '../driver.ts';
 
-/** Each reading is later than the one before, so a timestamp that went through a `Date` differs from its column. */
+/**
+ * The simulation counts milliseconds, and this clock adds a microsecond for each reading. So, as in production, a
+ * timestamp that went through a JavaScript `Date` no longer equals its column.
+ */
 export class Clock {
   readonly #admin: Client;
   #tickUs = 1;
@@ -20,7 +24,10 @@ export class Clock {
     await this.advance(0, false);
   }
 
-  /** Resolves with the time in microseconds. A statement that waits can't be sent a SET, so it reads a sequence. */
+  /**
+   * Moves the clock on, and resolves with the time in microseconds. A session that waits for a lock can't be sent a
+   * SET, so for such waiters the time is also published in a sequence, which all transactions see at once.
+   */
   async advance(nowMs: number, hasWaiters: boolean): Promise<number> {
     const wasSetBack = nowMs < this.#nowMs;
     this.#nowMs = nowMs;

@@ -1,25 +1,26 @@
-/** Runs the text of a `schema` or a `seed`, and names the line at which it fails. */
+/** Runs the SQL that `postgres()` got as its `schema` or `seed`, and names the line at which it fails. */
 import type { Client } from '../driver.ts';
-import { adviceOn } from '../migration-role.ts';
+import { adviceOnPrivileges } from '../migration-role.ts';
 import { mapSql } from '../sql.ts';
 
 /** @throws Error with the line, unless only the commit fails */
 export async function runScript(client: Client, option: string, script: string): Promise<void> {
   const sql = mapSql(script, (code) => code.replaceAll(RESTRICT, ''), String);
+  // Strings and comments become spaces, so that patterns only match code, and positions stay the same.
   const code = mapSql(sql, String, blank);
-  const failure = (index: number | undefined, why: string) => {
+  const errorAt = (index: number | undefined, why: string) => {
     const place = index === undefined ? '' : ` in line ${sql.slice(0, index).split('\n').length}`;
     return new Error(`The ${option} of postgres() failed${place}: ${why}`);
   };
-  const forPsql = FOR_PSQL.exec(code);
-  if (forPsql)
-    throw failure(
-      forPsql.index,
-      `only psql can run ${forPsql[0]}. Remove it, or use pg_dump --inserts without --create.`,
+  const psqlCommand = PSQL_ONLY_COMMAND.exec(code);
+  if (psqlCommand)
+    throw errorAt(
+      psqlCommand.index,
+      `only psql can run ${psqlCommand[0]}. Remove it, or use pg_dump --inserts without --create.`,
     );
   await client.query('set seed = 0');
-  let completed = 0;
-  client.connection.on('commandComplete', () => completed++);
+  let completedStatements = 0;
+  client.connection.on('commandComplete', () => completedStatements++);
   // Without a statement of ours at the end, the script's last one would be blamed for a deferred constraint.
   await client.query(`${sql}\n;select`).catch((error: Error & { position?: string }) => {
     // PostgreSQL counts code points, from 1. Only errors of its parser have a position.
@@ -27,19 +28,19 @@ export async function runScript(client: Client, option: string, script: string):
       ? Array.from(sql)
           .slice(0, Number(error.position) - 1)
           .join('').length
-      : statementStarts(code)[completed];
-    throw failure(index, `${error.message}.${adviceOn(error)}`);
+      : statementStarts(code)[completedStatements];
+    throw errorAt(index, `${error.message}.${adviceOnPrivileges(error)}`);
   });
 }
 
 function statementStarts(code: string): number[] {
-  const flat = code.replaceAll(BODY, blank);
+  const flat = code.replaceAll(ATOMIC_BODY, blank);
   return [...flat.matchAll(/[^\s;][^;]*/g)].map(({ index }) => index);
 }
 
 const blank = (text: string) => ' '.repeat(text.length);
 /** pg_dump puts these lines around its output. They only switch psql's other commands off. */
 const RESTRICT = /^\\(un)?restrict \w+/gm;
-const FOR_PSQL = /\\\S*|\bcopy(?=\s[^;]*\bfrom\s+stdin\b)/i;
+const PSQL_ONLY_COMMAND = /\\\S*|\bcopy(?=\s[^;]*\bfrom\s+stdin\b)/i;
 /** The unquoted body of a function, whose semicolons don't end the statement. */
-const BODY = /\bbegin\s+atomic\b[^]*?;\s*end\b/gi;
+const ATOMIC_BODY = /\bbegin\s+atomic\b[^]*?;\s*end\b/gi;

@@ -1,5 +1,5 @@
 import type { Client } from '../driver.ts';
-import { isTheirs } from './schema.ts';
+import { isUserSchemaSql } from './schema.ts';
 
 /** The code of the notice that a statement writes to a table. Its message is the table's oid. */
 export const WRITES = 'KATA1';
@@ -77,6 +77,6 @@ const TABLES = `
       where attrelid = t.oid and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ',') as columns,
     array(select conrelid::text from pg_constraint where confrelid = t.oid
       union select inhrelid::text from pg_inherits where inhparent = t.oid) as dependents
-  from pg_class t where relkind in ('r', 'p') and ${isTheirs('relnamespace')}`;
+  from pg_class t where relkind in ('r', 'p') and ${isUserSchemaSql('relnamespace')}`;
 
-const SEQUENCES = `select oid::regclass::text as name from pg_class where relkind = 'S' and ${isTheirs('relnamespace')}`;
+const SEQUENCES = `select oid::regclass::text as name from pg_class where relkind = 'S' and ${isUserSchemaSql('relnamespace')}`;

@@ -1,29 +1,29 @@
 import type { Machine } from '../engine/simulator/machine.ts';
 import { running } from '../engine/simulator/running.ts';
 import { packageIn, whereIn } from '../engine/simulator/stack.ts';
-import { remarks } from './outcome.ts';
-import { refusal, type Site, siteHere } from './outside.ts';
+import { warnings } from './test-lifecycle.ts';
+import { refusal, type CallSite, captureCallSite } from './outside.ts';
 
 /**
  * The promises that processes wait for, but that none of them has made. Such a promise is harmless if it's settled
  * already, or never settles. If it settles in between, something outside the simulation decides what happens.
  */
-export class Strangers {
+export class ForeignPromises {
   readonly #known = new WeakSet<Promise<unknown>>();
   /** Those that were met in this step, and may be pending. */
-  readonly #met = new Map<Promise<unknown>, Site>();
-  readonly #pending = new Map<Promise<unknown>, Site>();
-  #late: Site | undefined;
+  readonly #met = new Map<Promise<unknown>, CallSite>();
+  readonly #pending = new Map<Promise<unknown>, CallSite>();
+  #late: CallSite | undefined;
 
   /** Whether `judge` has anything to do. */
-  get hasNews(): boolean {
+  get needsJudging(): boolean {
     return this.#met.size > 0 || this.#late !== undefined;
   }
 
-  meet(promise: Promise<unknown>): void {
+  recordWait(promise: Promise<unknown>): void {
     if (this.#known.has(promise)) return;
     this.#known.add(promise);
-    this.#met.set(promise, siteHere());
+    this.#met.set(promise, captureCallSite());
   }
 
   /** Called whenever a promise without an owner settles. */
@@ -45,8 +45,8 @@ export class Strangers {
     this.#met.clear();
     for (const [promise, site] of met) this.#hold(promise, site);
     if (met.length > 0) await finishReading();
-    if (this.#late !== undefined) fail(machine, refusal(this.#late, STRANGER));
-    else for (const [, site] of met) remarks.add(remarkOn(site));
+    if (this.#late !== undefined) fail(machine, refusal(this.#late, FOREIGN_PROMISE));
+    else for (const [, site] of met) warnings.add(remarkOn(site));
     this.#late = undefined;
   }
 
@@ -54,12 +54,14 @@ export class Strangers {
   end(): void {
     for (const [promise, site] of this.#pending) {
       this.#release(promise);
-      void promise.finally(() => Promise.reject(refusal(site, `${STRANGER}, settled after fuzz`)));
+      void promise.finally(() =>
+        Promise.reject(refusal(site, `${FOREIGN_PROMISE}, settled after fuzz`)),
+      );
     }
   }
 
   /** Drops the callbacks of processes, or the promise would keep every run in memory. */
-  #hold(promise: Promise<unknown>, site: Site): void {
+  #hold(promise: Promise<unknown>, site: CallSite): void {
     this.#pending.set(promise, site);
     const real = promise.then.bind(promise);
     const drop: typeof real = (...args) =>
@@ -83,11 +85,11 @@ async function finishReading(): Promise<void> {
   }
 }
 
-function remarkOn({ stack }: Site): string {
+function remarkOn({ stack }: CallSite): string {
   const at = packageIn(stack)?.at ?? whereIn(stack);
-  return `A process waited${at ? ` at ${at}` : ''} for ${STRANGER}, and that never settled. If it should, await it before fuzz.`;
+  return `A process waited${at ? ` at ${at}` : ''} for ${FOREIGN_PROMISE}, and that never settled. If it should, await it before fuzz.`;
 }
 
-const STRANGER = 'a promise that no process has made';
+const FOREIGN_PROMISE = 'a promise that no process has made';
 /** Each takes a millisecond or more. A read from a pipe may never end. */
 const MAX_TURNS = 1_000;

@@ -1,21 +1,23 @@
+// For the determinism check: records what happened in one execution of a run, and finds where two executions of the
+// same run differ.
 import { isLiteral, show } from '../engine/simulator/show.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import type { TraceEvent } from '../engine/simulator/trace.ts';
 import { sentence } from '../engine/story/sentences.ts';
 
-/** What the processes did in one play of a run. What they logged doesn't count. */
-export interface Conduct {
+/** What the processes did in one execution of a run. What they logged doesn't count. */
+export interface Fingerprint {
   /** The events, and then the fields at the end. */
-  readonly facts: readonly Fact[];
-  /** Equal for two plays if each process drew as many random numbers in both. */
-  readonly draws: string;
+  readonly observations: readonly Observation[];
+  /** Equal for two executions if each process drew as many random numbers in both. */
+  readonly nextRandomNumbers: string;
   /** The processes that sent a message. */
   readonly senders: ReadonlySet<string>;
   /** The processes in which a call was rejected. */
   readonly rejecters: ReadonlySet<string>;
 }
 
-interface Fact {
+interface Observation {
   /** Who did which kind of thing, and when. */
   readonly action: string;
   /** A sentence with all values. */
@@ -29,47 +31,47 @@ interface Fact {
 export interface Difference {
   readonly first: string;
   readonly again: string;
-  /** Only a value differs, and it's new in each play, like an id from a counter. */
-  readonly isId: boolean;
+  /** Only a value differs, and it's new in each execution, like an id from a counter. */
+  readonly isOnlyFreshId: boolean;
 }
 
 /** Call it once, when the run is over, because it draws from the world's random numbers. */
-export function conductOf(world: Simulation | undefined): Conduct {
+export function takeFingerprint(world: Simulation | undefined): Fingerprint {
   if (world === undefined)
-    return { facts: [], draws: '', senders: new Set(), rejecters: new Set() };
+    return { observations: [], nextRandomNumbers: '', senders: new Set(), rejecters: new Set() };
   const events = world.trace.events
     .filter(({ kind }) => kind !== 'log')
     .map((event) => ({
       action: `${event.at} ${event.process} ${event.kind} ${'to' in event ? event.to : ''}`,
-      text: `at ${Math.round(event.at)} ms, ${inFull(event) ?? sentence(event, world.trace)}`,
+      text: `at ${Math.round(event.at)} ms, ${describeWithValues(event) ?? sentence(event, world.trace)}`,
       ms: event.kind === 'timer-set' ? event.ms : undefined,
     }));
   const machines = world.ids.map((id) => world.machine(id));
   const fields = machines.flatMap(({ id, instance = {} }) =>
     Object.entries(Object.getOwnPropertyDescriptors(instance)).map(([name, { value }]) => ({
       action: `${id}.${name}`,
-      text: `in the end, ${id}.${name} ${outline(value)}`,
+      text: `in the end, ${id}.${name} ${summarizeValue(value)}`,
       value,
     })),
   );
-  const draws = machines.map(({ randomness }) => randomness.fraction()).join();
+  const nextRandomNumbers = machines.map(({ randomness }) => randomness.fraction()).join();
   const rejections = world.trace.all('note').filter(({ text }) => /^\S+ fails: /.test(text));
   return {
-    facts: [...events, ...fields],
-    draws,
+    observations: [...events, ...fields],
+    nextRandomNumbers,
     senders: new Set(world.trace.all('send').map(({ process }) => process)),
     rejecters: new Set(rejections.map(({ process }) => process)),
   };
 }
 
 /** A process that did its work at first, and now rejects calls without sending anything, as behind an open circuit breaker. */
-export function findBlockedProcess(first: Conduct, again: Conduct): string | undefined {
+export function findBlockedProcess(first: Fingerprint, again: Fingerprint): string | undefined {
   return [...again.rejecters].find(
     (id) => !again.senders.has(id) && first.senders.has(id) && !first.rejecters.has(id),
   );
 }
 
-function inFull(event: TraceEvent): string | undefined {
+function describeWithValues(event: TraceEvent): string | undefined {
   const who = event.process;
   if (event.kind === 'send') return `${who} sends ${event.to} ${show(event.message)}`;
   if (event.kind === 'write') return `${who} writes ${event.key}: ${show(event.value)}`;
@@ -82,7 +84,7 @@ function inFull(event: TraceEvent): string | undefined {
 const FATES = { deliver: 'arrives', lose: 'is lost', duplicate: 'is duplicated' };
 
 /** It doesn't look into objects, where packages keep their lazy initialization. */
-function outline(value: unknown): string {
+function summarizeValue(value: unknown): string {
   if (Array.isArray(value)) return `has length ${value.length}`;
   if (value instanceof Set || value instanceof Map) return `has size ${value.size}`;
   if (value !== Object(value)) return `is ${show(value)}`;
@@ -92,34 +94,36 @@ function outline(value: unknown): string {
 }
 
 /**
- * The first difference between two plays of a run that is more than an id, or else the first id. A third play tells
- * them apart: a counter gives yet another value, while a full cache or an open breaker gives the second one again.
+ * Finds the first difference in behaviour between two executions. If only fresh ids differ, it returns the first of
+ * those. A third execution tells the two apart: an id counter gives yet another value, while a full cache or an open
+ * circuit breaker gives the second value again.
  */
-export function differenceOf(
-  first: Conduct,
-  again: Conduct,
+export function findDifference(
+  first: Fingerprint,
+  again: Fingerprint,
   third = again,
 ): Difference | undefined {
   // A package that fills a pool of random bytes now and then, as nanoid does, shifts all later random values.
-  const isShifted = first.draws !== again.draws;
-  const blur = (text: string) => text.replaceAll(isShifted ? WORDS : BODY_SIZES, '_');
+  const isRandomnessShifted = first.nextRandomNumbers !== again.nextRandomNumbers;
+  const maskNoise = (text: string) =>
+    text.replaceAll(isRandomnessShifted ? WORDS : BODY_SIZES, '_');
   let id: Difference | undefined;
-  for (let i = 0; i < Math.max(first.facts.length, again.facts.length); i++) {
-    const [a, b] = [first.facts[i] ?? NOTHING, again.facts[i] ?? NOTHING];
-    const difference = { first: a.text, again: b.text, isId: false };
+  for (let i = 0; i < Math.max(first.observations.length, again.observations.length); i++) {
+    const [a, b] = [first.observations[i] ?? NOTHING, again.observations[i] ?? NOTHING];
+    const difference = { first: a.text, again: b.text, isOnlyFreshId: false };
     if (a.action !== b.action) return difference;
-    // After other jitter, the rest can't be compared.
-    if (a.ms !== b.ms) return isShifted ? id : difference;
+    // Shifted random numbers give a timer another jitter. That's harmless, but all later times differ, so stop here.
+    if (a.ms !== b.ms) return isRandomnessShifted ? id : difference;
     // All runs may be handed one object, such as a registry of metrics. Only its effects count.
     if (a.value !== undefined && a.value === b.value) continue;
-    if (blur(a.text) === blur(b.text)) continue;
-    if (b.text === third.facts[i]?.text) return difference;
-    id ??= { ...difference, isId: true };
+    if (maskNoise(a.text) === maskNoise(b.text)) continue;
+    if (b.text === third.observations[i]?.text) return difference;
+    id ??= { ...difference, isOnlyFreshId: true };
   }
   return id;
 }
 
-const NOTHING: Fact = { action: '', text: 'nothing more happens' };
+const NOTHING: Observation = { action: '', text: 'nothing more happens' };
 const WORDS = /'?[\w.+/=-]+'?/g;
 /** A long body only shows its size, which grows when an id gets another digit. */
 const BODY_SIZES = /\(\d+ bytes\)/g;

@@ -3,32 +3,35 @@ import { refuse } from '../engine/guarantee/system.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';
 import {
-  type Conduct,
-  conductOf,
+  type Fingerprint,
+  takeFingerprint,
   type Difference,
-  differenceOf,
+  findDifference,
   findBlockedProcess,
-} from './conduct.ts';
-import { remarks } from './outcome.ts';
+} from './fingerprint.ts';
+import { warnings } from './test-lifecycle.ts';
 
 type Play = () => Promise<RunFailure | undefined>;
 
 interface Sample {
-  readonly first: Conduct;
+  readonly first: Fingerprint;
   readonly play: Play;
 }
 
-/** The determinism check: plays a few runs again, to notice state that outlives a run, and so a crash too. */
-export class Repeats {
+/**
+ * Plays a few passing runs again with the same seed, and compares what happens. A difference means that state outlives
+ * a run, such as a variable in a module. That state also survives simulated crashes, so it can hide bugs.
+ */
+export class DeterminismCheck {
   readonly #player: { world: Simulation | undefined };
   readonly #samples: Sample[] = [];
   /** The kinds of things that processes do in the samples. */
-  readonly #covered = new Set<string>();
-  #offers = 0;
+  readonly #coveredActivities = new Set<string>();
+  #candidatesSeen = 0;
   #difference: Difference | undefined;
   /** The process that no longer does its work in a sample. */
-  #blocked: string | undefined;
-  /** That of a sample, which had passed at first. */
+  #blockedProcess: string | undefined;
+  /** How a sample failed when it was repeated, although it had passed at first. */
   #failure: RunFailure | undefined;
 
   constructor(player: { world: Simulation | undefined }) {
@@ -36,44 +39,54 @@ export class Repeats {
   }
 
   /**
-   * Called when a run has passed. The first run that gets somewhere is the one that fills a cache there, so it becomes a
-   * sample. It's repeated at once, before a bounded cache forgets it.
+   * Keeps the run that has just passed as a sample, if a process did something that no earlier sample has. The first
+   * run to reach some code is the one that would fill a cache there. It's repeated at once, before a bounded cache
+   * forgets it.
    */
-  async offer(play: Play): Promise<void> {
+  async sampleIfNovel(play: Play): Promise<void> {
     const { world } = this.#player;
-    if (!world || this.#offers++ >= MAX_OFFERS || this.#samples.length >= MAX_SAMPLES) return;
-    const { size } = this.#covered;
-    for (const kind of kindsIn(world)) this.#covered.add(kind);
-    if (this.#covered.size === size) return;
-    const sample = { first: conductOf(world), play };
+    if (!world || this.#candidatesSeen++ >= MAX_CANDIDATES || this.#samples.length >= MAX_SAMPLES)
+      return;
+    const { size } = this.#coveredActivities;
+    for (const kind of activitiesIn(world)) this.#coveredActivities.add(kind);
+    if (this.#coveredActivities.size === size) return;
+    const sample = { first: takeFingerprint(world), play };
     this.#samples.push(sample);
     await this.#repeat(sample);
   }
 
-  /** Called after a phase of the search. @throws RuleBroken if a sample fails now, or no longer does its work */
-  async demandWork(): Promise<void> {
+  /** Repeats all samples. @throws RuleBroken if one fails now, or no longer does its work */
+  async recheckAfterPhase(): Promise<void> {
     await this.#repeatAll();
-    if (this.#blocked === undefined) return;
-    const opening = `A run went differently when we repeated it: ${this.#blocked} now rejects calls without sending anything.`;
+    if (this.#blockedProcess === undefined) return;
+    const opening = `A run went differently when we repeated it: ${this.#blockedProcess} now rejects calls without sending anything.`;
     refuse(explain(opening, this.#difference));
   }
 
-  /** Called before a pass. It only warns, because a harmless memoized token looks like a cache that hides a bug. */
+  /**
+   * Adds any difference to the report of a pass. It's no failure, because a harmless memoized token looks like a cache
+   * that hides a bug.
+   */
   warnOfDifference(): void {
     const difference = this.#difference;
-    if (difference?.isId) remarks.add([NEW_VALUE, ...linesOf(difference)].join('\n'));
-    else if (difference) remarks.add(explain(DIFFERED, difference));
+    if (difference?.isOnlyFreshId)
+      warnings.add([NEW_VALUE, ...formatDifference(difference)].join('\n'));
+    else if (difference) warnings.add(explain(DIFFERED, difference));
   }
 
-  /** Called before a counterexample is shown. @throws RuleBroken if runs that have passed fail now, too */
-  async doubt(): Promise<void> {
+  /**
+   * Repeats all samples, and warns if the counterexample may depend on earlier runs.
+   * @throws RuleBroken if a sample fails now, too
+   */
+  async recheckBeforeCounterexample(): Promise<void> {
     await this.#repeatAll();
-    if (this.#difference?.isId === false) remarks.add(explain(DOUBTFUL, this.#difference));
+    if (this.#difference?.isOnlyFreshId === false)
+      warnings.add(explain(DOUBTFUL, this.#difference));
   }
 
   /** @throws RuleBroken for a run that failed in the world `failed`, and has just passed */
-  refuseVanished(failed: Simulation | undefined, { sentence }: RunFailure): never {
-    const difference = differenceOf(conductOf(failed), conductOf(this.#player.world));
+  refuseUnrepeatableFailure(failed: Simulation | undefined, { sentence }: RunFailure): never {
+    const difference = findDifference(takeFingerprint(failed), takeFingerprint(this.#player.world));
     refuse(explain(NOT_AGAIN, difference ?? { first: sentence, again: 'it passes' }));
   }
 
@@ -88,30 +101,30 @@ export class Repeats {
 
   async #repeat({ first, play }: Sample): Promise<void> {
     if (this.#failure) return;
-    const again = await this.#conductIn(play);
+    const again = await this.#replayForFingerprint(play);
     const blocked = findBlockedProcess(first, again);
     if (blocked !== undefined) {
-      this.#blocked = blocked;
-      this.#difference = differenceOf(first, again);
+      this.#blockedProcess = blocked;
+      this.#difference = findDifference(first, again);
     }
-    if (this.#difference?.isId === false || !differenceOf(first, again)) return;
-    const third = this.#failure ? again : await this.#conductIn(play);
-    const difference = differenceOf(first, again, third);
-    if (!this.#difference || difference?.isId === false) this.#difference = difference;
+    if (this.#difference?.isOnlyFreshId === false || !findDifference(first, again)) return;
+    const third = this.#failure ? again : await this.#replayForFingerprint(play);
+    const difference = findDifference(first, again, third);
+    if (!this.#difference || difference?.isOnlyFreshId === false) this.#difference = difference;
   }
 
-  async #conductIn(play: Play): Promise<Conduct> {
+  async #replayForFingerprint(play: Play): Promise<Fingerprint> {
     const { world } = this.#player;
     this.#failure = await play();
-    const conduct = conductOf(this.#player.world);
+    const fingerprint = takeFingerprint(this.#player.world);
     // The faults of a replay have to fit its first play. A repeat may lack a login, which shifts them.
     this.#player.world = world;
-    return conduct;
+    return fingerprint;
   }
 }
 
 /** Who starts, writes, is called with which method, and sends which type of message, without ids and arguments. */
-function* kindsIn({ trace }: Simulation): Iterable<string> {
+function* activitiesIn({ trace }: Simulation): Iterable<string> {
   for (const event of trace.events) {
     const { kind, process } = event;
     if (kind === 'start' || kind === 'write') yield `${process} ${kind}`;
@@ -121,26 +134,30 @@ function* kindsIn({ trace }: Simulation): Iterable<string> {
   }
 }
 
-function explain(opening: string, difference: Omit<Difference, 'isId'> | undefined): string {
-  const lines = difference ? [...linesOf(difference), ''] : [];
+function explain(
+  opening: string,
+  difference: Omit<Difference, 'isOnlyFreshId'> | undefined,
+): string {
+  const lines = difference ? [...formatDifference(difference), ''] : [];
   return [...wrap(`${opening} ${CAUSE}`, 80), '', ...lines, ...wrap(REMEDY, 80)].join('\n');
 }
 
 /** Long events keep their beginning, and the place where they differ. */
-function linesOf({ first, again }: Omit<Difference, 'isId'>): readonly string[] {
+function formatDifference({ first, again }: Omit<Difference, 'isOnlyFreshId'>): readonly string[] {
   let same = 0;
   while (same < first.length && first[same] === again[same]) same++;
   const cut = (text: string) =>
-    same > 2 * CONTEXT ? `${text.slice(0, CONTEXT)}…${text.slice(same - CONTEXT)}` : text;
+    same > 2 * CONTEXT_LETTERS
+      ? `${text.slice(0, CONTEXT_LETTERS)}…${text.slice(same - CONTEXT_LETTERS)}`
+      : text;
   return [`First: ${cut(first)}`, `Again: ${cut(again)}`].flatMap((line) =>
-    wrap(shorten(line, 3 * CONTEXT), 80),
+    wrap(shorten(line, 3 * CONTEXT_LETTERS), 80),
   );
 }
 
-/** In letters. */
-const CONTEXT = 75;
+const CONTEXT_LETTERS = 75;
 /** Later runs seldom get anywhere new, and looking takes time. */
-const MAX_OFFERS = 50;
+const MAX_CANDIDATES = 50;
 /** Each is repeated once at first, and once after each phase. */
 const MAX_SAMPLES = 8;
 const DIFFERED =

@@ -1,3 +1,4 @@
+// Lays out the text that reports a failed run, within a budget of lines.
 import type { RunFailure } from '../engine/guarantee/failure.ts';
 import { changedFields } from '../engine/simulator/changes.ts';
 import { messageOf } from '../engine/simulator/show.ts';
@@ -14,7 +15,7 @@ import { Timeline } from './timeline/timeline.ts';
 type Lines = readonly string[];
 
 /** A failed run in at most `height` lines: what broke, the calls and faults, and what happened. */
-export function storyOf(
+export function renderReport(
   failure: RunFailure,
   schedule: readonly ScheduleList[],
   height: number,
@@ -26,10 +27,10 @@ export function storyOf(
     ...wrapInto(wholeSentence({ how, sentence }), TEXT_WIDTH, MAX_SENTENCE_LINES),
     ...(where === undefined ? [] : [`at ${where}`]),
   ]);
-  lines.push(...paragraph(scheduleIn(schedule, height - lines.length - MIN_RUN_LINES)));
+  lines.push(...paragraph(renderSchedule(schedule, height - lines.length - MIN_RUN_LINES)));
   try {
     if (trace?.events.some(({ kind }) => kind !== 'start'))
-      lines.push(...runIn(trace, failure, height - lines.length));
+      lines.push(...renderRun(trace, failure, height - lines.length));
   } catch (error) {
     // The verdict matters more than its picture.
     lines.push(...paragraph(wrapInto(`(No picture: ${messageOf(error)})`, TEXT_WIDTH, 2)));
@@ -41,23 +42,24 @@ export function storyOf(
 }
 
 /** As many calls and faults as fit, but a few in any case. */
-function scheduleIn(schedule: readonly ScheduleList[], height: number): Lines {
+function renderSchedule(schedule: readonly ScheduleList[], height: number): Lines {
   const needed = schedule.filter(({ after }) => after.length > 0);
   if (needed.length === 0) return [];
-  let items = Math.max(height, MIN_ITEMS);
-  while (items > MIN_ITEMS && scheduleLines(needed, WIDTH, items).length > height) items--;
+  let items = Math.max(height, MIN_SCHEDULE_ITEMS);
+  while (items > MIN_SCHEDULE_ITEMS && scheduleLines(needed, WIDTH, items).length > height) items--;
   return scheduleLines(needed, WIDTH, items);
 }
 
 /** A diagram if that shows all of the run well, and otherwise a timeline. */
-function runIn(trace: Trace, failure: RunFailure, height: number): Lines {
+function renderRun(trace: Trace, failure: RunFailure, height: number): Lines {
   const isStuck = failure.how === 'stuck';
   const marks = isStuck ? [] : failure.marks;
   const exchanges = new Exchanges(trace);
   const timeline = new Timeline(trace, exchanges, { ...failure, marks }, WIDTH);
-  const state = paragraph(isStuck ? endState(trace) : changed(trace, marks, TEXT_WIDTH));
+  const state = paragraph(isStuck ? renderEndState(trace) : changed(trace, marks, TEXT_WIDTH));
   const diagram =
-    timeline.folded <= FEW_REPEATS && wholeDiagram(trace, exchanges, marks, height - state.length);
+    timeline.folded <= MAX_REPEATS_IN_DIAGRAM &&
+    renderDiagramIfItFits(trace, exchanges, marks, height - state.length);
   if (diagram) return [...state, ...diagram];
   // A timeline has the changes in its rows.
   return isStuck && height > 2 * state.length
@@ -65,26 +67,29 @@ function runIn(trace: Trace, failure: RunFailure, height: number): Lines {
     : timeline.lines(height);
 }
 
-function endState({ fieldsRead = new Map() }: Trace): Lines {
+function renderEndState({ fieldsRead = new Map() }: Trace): Lines {
   const fields = [...fieldsRead].map(([name, value]) => `${name} is ${joined(value)}`);
   return fields.length === 0 ? [] : wrapInto(`In the end, ${fields.join(', ')}.`, TEXT_WIDTH, 3);
 }
 
-/** Undefined if it would leave something out, or wrap many labels. */
-function wholeDiagram(
+/**
+ * A sequence diagram with a ✗ at the events in `marks`. It's undefined if it would leave something out, or wrap many
+ * labels.
+ */
+function renderDiagramIfItFits(
   trace: Trace,
   exchanges: Exchanges,
   marks: readonly number[],
   height: number,
 ): Lines | undefined {
-  const spent = trace.events.filter((event) => {
+  const obsoleteTimeouts = trace.events.filter((event) => {
     const changes = trace.changes?.get(event.index);
-    return exchanges.isSpent(event) && !(changes && changedFields(changes).length > 0);
+    return exchanges.isObsoleteTimeout(event) && !(changes && changedFields(changes).length > 0);
   });
-  const without = new Set(spent.map(({ index }) => index));
+  const without = new Set(obsoleteTimeouts.map(({ index }) => index));
   const { head, rows, body } = drawn(trace, { marks, without, isWhole: true, height });
   const isWhole =
-    body.length - rows.length <= MAX_WRAPPED_LINES && !body.some((line) => CUT.test(line));
+    body.length - rows.length <= MAX_WRAPPED_LINES && !body.some((line) => TRUNCATION.test(line));
   return isWhole ? [...head, ...body] : undefined;
 }
 
@@ -95,10 +100,13 @@ function paragraph(lines: Lines): string[] {
 export const WIDTH = 80;
 const TEXT_WIDTH = WIDTH - 3;
 const MAX_SENTENCE_LINES = 6;
-/** A long schedule leaves so many to the run, which has its calls and faults, too. */
+/**
+ * The lines that are reserved for the diagram or timeline. The list of calls and faults is cut first, because both show
+ * those, too.
+ */
 const MIN_RUN_LINES = 22;
-const MIN_ITEMS = 4;
-const FEW_REPEATS = 4;
+const MIN_SCHEDULE_ITEMS = 4;
+const MAX_REPEATS_IN_DIAGRAM = 4;
 const MAX_WRAPPED_LINES = 1;
 /** An ellipsis, except that of a shortened UUID. */
-const CUT = /(?<!\b[\da-f]{4})…/;
+const TRUNCATION = /(?<!\b[\da-f]{4})…/;

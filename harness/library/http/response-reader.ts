@@ -18,7 +18,7 @@ interface Client {
 }
 
 /** The client's end of a connection: makes a response of its parts, or the error that Node would. */
-export class Reception {
+export class ResponseReader {
   /** Whether the client still waits for something. */
   isOpen = true;
   readonly #client: Client;

@@ -1,0 +1,55 @@
+// What `fuzz` and `modelCheck` both do around their search: wait for their turn, install and remove the hooks into
+// Node, and report the result with its warnings.
+import { allowRich } from '../engine/simulator/plain-data.ts';
+import { wrap } from '../engine/text/wrap.ts';
+import { standInForProcess } from './stand-in-process.ts';
+import { withLoopWatchdog } from './watchdog.ts';
+
+/**
+ * Runs one test at a time, because all simulations share the hooks into Node. An error points to the place that called
+ * `caller`.
+ */
+export function runExclusively<T>(
+  caller: (...args: never[]) => unknown,
+  run: (cleanUp: (...undos: (() => void)[]) => void) => T | Promise<T>,
+): Promise<T> {
+  const failure = new Error();
+  Error.captureStackTrace(failure, caller);
+  const frames = failure.stack?.replace(/^.*/, '');
+  const undos: (() => void)[] = [];
+  const undoAll = () => undos.splice(0).forEach((undo) => undo());
+  const begin = async () => {
+    warnings.clear();
+    undos.push(standInForProcess());
+    return run((...more) => undos.push(...more));
+  };
+  const result = queue
+    .then(() => undos.push(allowRich()))
+    .then(() => withLoopWatchdog(begin, undoAll))
+    .catch(({ message: report, run: value }: Error & { run?: object }) => {
+      const message = withWarnings(report);
+      // Not enumerable, or test runners would print it below the message.
+      Object.defineProperty(failure, 'run', { value });
+      throw Object.assign(failure, { message, stack: `Error: ${message}${frames}` });
+    })
+    .finally(undoAll);
+  queue = result.catch(() => {});
+  // A promise of its own, so that Node reports the failure if nobody awaits it.
+  return result.then();
+}
+
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Sentences that go below the result of the running test, whether it passes or fails. */
+export const warnings = new Set<string>();
+
+function withWarnings(text: string): string {
+  const lines = [...warnings].flatMap((warning) => warning.split('\n'));
+  return [text, ...lines.map((line) => wrap(line, 80).join('\n'))].join('\n');
+}
+
+/** Prints what was tried, so that nobody takes a pass for more than it is. */
+export function printPass(checker: string, tried: string): string {
+  console.log(withWarnings(wrap(`${checker} passed ${tried}`, 80).join('\n')));
+  return tried;
+}
