@@ -3,7 +3,7 @@ import { attempted } from '../engine/guarantee/attempted.ts';
 import { type Detour, type PlayedTour, playTour } from '../engine/tour/play-tour.ts';
 import type { Tour } from '../engine/tour/tour.ts';
 import { type Attempt, type CompiledTests, type Evaluate, exportsOf, moduleOf } from './load.ts';
-import { failureFrom } from '../engine/guarantee/failure.ts';
+import { classifyFailure } from '../engine/guarantee/failure.ts';
 import { nameOf } from './syntax.ts';
 
 /** What a page needs to show a tour, and to play it with other code. */
@@ -41,6 +41,6 @@ export async function playTourJob(
     return playTour(loadTour(script, exported, evaluate), detour);
   } catch (error) {
     const trace = { processes: [], entries: [], marks: [] };
-    return { trace, scenes: [], clients: [], timers: [], trouble: failureFrom(error).sentence };
+    return { trace, scenes: [], clients: [], timers: [], trouble: classifyFailure(error).sentence };
   }
 }

@@ -1,6 +1,6 @@
 // Turns a failing run of `fuzz` into the error that the test shows.
 import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
-import { tellsOfRejection } from '../engine/guarantee/bugs.ts';
+import { describesAllowableError } from '../engine/guarantee/bugs.ts';
 import { pictureOf } from '../engine/guarantee/judge.ts';
 import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Found } from '../engine/guarantee/random-search.ts';
@@ -52,7 +52,7 @@ export function reportCounterexample(check: RandomRuns, found: Found, run: KeptR
 
 function adviceFor({ failure, values }: Found, run: KeptRun): readonly string[] {
   const advice: string[] = [];
-  if (failure.how === 'error' && tellsOfRejection(failure.sentence) && run.calls.length > 0)
+  if (failure.how === 'error' && describesAllowableError(failure.sentence) && run.calls.length > 0)
     advice.push('If a call may fail like this, allow it with mayReject.');
   const [, faults] = values;
   const longestMs = Math.max(0, ...(faults as FaultPlan).map(lengthOf));

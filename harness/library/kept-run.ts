@@ -2,9 +2,9 @@
 // so a replay is refused if its calls or faults no longer apply.
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
-import { describeFault, type Fault, isForGood, namedIn } from '../engine/faults/plan.ts';
+import { describeFault, type Fault, isPermanentCrash, namedIn } from '../engine/faults/plan.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
-import { type AnySystem, kindsOf, namesOf, refuse } from '../engine/guarantee/system.ts';
+import { type AnySystem, faultKindsOf, namesOf, refuse } from '../engine/guarantee/system.ts';
 import type { TimedCall } from '../engine/guarantee/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
@@ -86,12 +86,12 @@ export function parseRun(
   });
   const faults = run.faults as KeptFault[];
   for (const fault of faults) {
-    if (!kindsOf(system).includes(fault.kind))
+    if (!faultKindsOf(system).includes(fault.kind))
       refuseOutdatedReplay(`faults doesn't allow its '${fault.kind}'`);
     for (const id of namedIn(fault))
       if (!namesOf(system).includes(id)) refuseOutdatedReplay(`there's no process ${id}`);
   }
-  const down = [...new Set(faults.filter(isForGood).flatMap(namedIn))];
+  const down = [...new Set(faults.filter(isPermanentCrash).flatMap(namedIn))];
   const allows = (group: string | readonly string[]) =>
     down.every((id) => [group].flat().includes(id));
   // A replay that's written by hand may keep a process down without the option.

@@ -5,17 +5,17 @@ import { judge, type Outcome } from '../engine/guarantee/judge.ts';
 import {
   type AnySystem,
   checkSystem,
-  demand,
+  assertPredicate,
   demandSeen,
   invoke,
-  kindsOf,
+  faultKindsOf,
   labelOf,
   type Makers,
   methodsOf,
   namesOf,
   refuse,
   type System,
-  tickOff,
+  recordCoverage,
 } from '../engine/guarantee/system.ts';
 import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
@@ -56,7 +56,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
       sometimes = {},
     } = system;
     const { faults = 1, timeouts = 2, states: most = 500_000 } = options;
-    const kinds = kindsOf(system);
+    const kinds = faultKindsOf(system);
     if (system.mayStayDown) refuse('Only fuzz has mayStayDown.');
     if (system.mayReject) refuse('Only fuzz has mayReject.');
     if (kinds.includes('clock-step')) refuse("Only fuzz has the fault 'clock'.");
@@ -90,9 +90,9 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         state(all, moment) {
           if (++judged % CHECKS_PER_LOOK === 0)
             progress.report(() => `modelCheck: ${count(judged)} checks`);
-          demand(system, 'invariant', [all, []]);
-          tickOff(system, unseen, [all, []]);
-          if (moment !== 'any') demand(system, 'eventually', [all, []]);
+          assertPredicate(system, 'invariant', [all, []]);
+          recordCoverage(system, unseen, [all, []]);
+          if (moment !== 'any') assertPredicate(system, 'eventually', [all, []]);
           hasEnded ||= moment === 'last';
         },
       },

@@ -3,7 +3,7 @@ import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
 import type { Run } from '../engine/guarantee/system-run.ts';
-import { type RunFailure, failureFrom } from '../engine/guarantee/failure.ts';
+import { type RunFailure, classifyFailure } from '../engine/guarantee/failure.ts';
 import { settings, withAllSettings } from '../engine/simulator/run-settings.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { Awaits } from './awaits.ts';
@@ -103,7 +103,7 @@ export class Player {
       tally.add(run as Run, faults as FaultPlan);
       return undefined;
     } catch (error) {
-      return failureFrom(error);
+      return classifyFailure(error);
     } finally {
       this.world = run?.world;
       await awaits.abandon();

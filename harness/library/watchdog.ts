@@ -4,7 +4,7 @@
 import { url as debuggerUrl } from 'node:inspector';
 import { promiseHooks } from 'node:v8';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { failureFrom } from '../engine/guarantee/failure.ts';
+import { classifyFailure } from '../engine/guarantee/failure.ts';
 import { Runaway } from '../engine/simulator/runaway.ts';
 import {
   culprit,
@@ -44,7 +44,7 @@ export async function withLoopWatchdog<T>(run: () => Promise<T>, onStop: () => v
       isStopping = true;
       last.handlers = -1;
       // Termination also discards all queued microtasks, so the rejection has to come later.
-      const { sentence, where } = failureFrom(loop);
+      const { sentence, where } = classifyFailure(loop);
       setImmediate(() => reject(new Error(where ? `${sentence}\n at ${where}` : sentence)));
       return true;
     };

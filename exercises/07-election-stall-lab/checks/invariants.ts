@@ -1,6 +1,6 @@
 // The invariants of plain Raft, which no remedy may break, and the invariant about terms with its sentences.
 import { type Fact, type History, type Trace, when } from '#harness';
-import { hasOneLeader, hasOneVote, shortOfMajority } from '../../shared/election-invariants.ts';
+import { hasOneLeader, findDoubleVote, shortOfMajority } from '../../shared/election-invariants.ts';
 import {
   actionAt,
   heartbeatIn,
@@ -15,7 +15,7 @@ import { preVotesFor, type RaftRule, type State, termKnownTo, wasToldToTakeOver 
 /** A server has one vote in a term. */
 const oneVotePerTerm: RaftRule = (fact, { state }, _next, trace) => {
   const vote = voteIn(fact);
-  return vote && hasOneVote(vote, state, trace);
+  return vote && findDoubleVote(vote, state, trace);
 };
 
 /** Election Safety: a term has at most one leader, a majority voted for it, and no other server sends heartbeats. */

@@ -1,6 +1,6 @@
 import { type CompiledTests, type Evaluate, exportsOf, moduleOf } from '../../attempt/load.ts';
 import { applyMistake, type Mistake } from '../../engine/guarantee/mistakes.ts';
-import { failureIn } from '../../engine/guarantee/failure.ts';
+import { runCheckOnce } from '../../engine/guarantee/failure.ts';
 import { BadSchedule, type Schedule } from '../../engine/scripted/schedule.ts';
 import { RunStopped } from '../../engine/simulator/event-loop.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
@@ -93,7 +93,7 @@ export function deviationOf(
   schedule: Schedule,
 ): Deviation | undefined {
   let thrown: unknown;
-  const trouble = failureIn('catch', () => {
+  const trouble = runCheckOnce('catch', () => {
     try {
       drawing(drawn(schedule));
     } catch (error) {

@@ -1,5 +1,5 @@
 import { drawn } from '../../engine/contracts/game.ts';
-import { failureIn } from '../../engine/guarantee/failure.ts';
+import { runCheckOnce } from '../../engine/guarantee/failure.ts';
 import type { Schedule } from '../../engine/scripted/schedule.ts';
 import { withSettings } from '../../engine/simulator/run-settings.ts';
 import type { Trace } from '../../engine/simulator/trace.ts';
@@ -11,7 +11,7 @@ export function traceOf({ columns, rows }: Schedule, mutants: Mutants): TraceDat
   const text = drawn({ columns, rows: [...rows, { deed: 'the end', answers: new Map() }] });
   const traces: Trace[] = [];
   withSettings({ traces, remembers: true }, () =>
-    failureIn('catch', () => mutants.right[0]?.drawing(text)),
+    runCheckOnce('catch', () => mutants.right[0]?.drawing(text)),
   );
   const [longest] = traces.toSorted((a, b) => b.length - a.length);
   return longest && traceData(longest, []);

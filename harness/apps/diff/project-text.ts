@@ -1,4 +1,4 @@
-import { achievedIn } from '../../engine/guarantee/achievement.ts';
+import { achievementsToShow } from '../../engine/guarantee/achievement.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
@@ -22,7 +22,7 @@ export function projectText(review: Review, layout: Layout): string {
 }
 
 function scorecards({ guarantees }: ExerciseResult, { name, columns }: Layout): readonly string[] {
-  return achievedIn(guarantees).map(({ sentence, scorecard }) => {
+  return achievementsToShow(guarantees).map(({ sentence, scorecard }) => {
     const named = scorecard && { ...scorecard, designs: [name, ...scorecard.designs.slice(1)] };
     return [paragraph(sentence), ...(named ? scorecardText(named, columns) : [])].join('\n');
   });

@@ -75,7 +75,7 @@ export class OwnRun implements Side {
   }
 
   verdict(commentary: Commentary): string {
-    return told(this.judged(), commentary);
+    return closingMessage(this.judged(), commentary);
   }
 
   hasBroken(): boolean {
@@ -105,7 +105,7 @@ export class OwnRun implements Side {
 }
 
 /** What to say at the end. It's never *holds*, because this was only one run. */
-export function told({ verdict, story }: Outcome, commentary: Commentary): string {
+export function closingMessage({ verdict, story }: Outcome, commentary: Commentary): string {
   if (verdict !== 'holds') return visible(story);
   const counted = commentary.counted();
   return counted === undefined ? 'Nobody got anywhere.' : `No guarantee broke in ${counted}.`;

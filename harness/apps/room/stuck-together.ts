@@ -19,13 +19,13 @@ export async function stuckTogether(room: Room): Promise<Desk['common']> {
     .toSorted((a, b) => b.people.length - a.people.length);
   return Promise.all(
     common.map(async ({ id, people }) => {
-      return { id, stuck: people.length, show: await showing(task, id, people) };
+      return { id, stuck: people.length, show: await demoCommand(task, id, people) };
     }),
   );
 }
 
 /** Shows what most of them did. If their screens say nothing that's known, it's a classic for that guarantee. */
-async function showing(
+async function demoCommand(
   task: Exercise,
   guarantee: string,
   people: readonly Person[],

@@ -55,7 +55,7 @@ async function mistake(
   // The words that were typed, and no more of the title: the room may still be guessing.
   const again = shows(exercise, asked);
   if (tell) {
-    process.stdout.write(told(exercise, found, withMistake(exercise, found), again));
+    process.stdout.write(explainMistake(exercise, found, withMistake(exercise, found), again));
     return true;
   }
   const tried = { ...found, breaks: only ?? found.breaks };
@@ -90,7 +90,7 @@ function row({ title, breaks }: TitledMistake, longest: number): string {
   return left + wrap(typeable(title), room).join(`\n${' '.repeat(left.length)}`);
 }
 
-function told(
+function explainMistake(
   exercise: Exercise,
   { title, lesson, breaks }: TitledMistake,
   source: string,

@@ -1,4 +1,4 @@
-import { achievedIn } from '../../engine/guarantee/achievement.ts';
+import { achievementsToShow } from '../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import type { Chart } from '../../engine/story/charts/chart.ts';
 import { chartLines, chartSentences } from '../../engine/story/charts/text.ts';
@@ -13,7 +13,7 @@ export function achievedLines(
   { columns, rows }: Room,
 ): readonly string[] {
   const paragraph = (text: string) => wrap(text, columns - 2).map((line) => ` ${line}`);
-  const all = achievedIn(outcomes);
+  const all = achievementsToShow(outcomes);
   const chartText = (chart: Chart) => {
     const drawn = chartLines(chart);
     const isInWords = isPlain() || drawn.some(({ length }) => length > columns);

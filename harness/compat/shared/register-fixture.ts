@@ -201,7 +201,7 @@ export class Register<P extends Process<never>> implements Fixture {
     if (missing.length === 0) return;
     const { value } = lastOf(this.#world.trace, id) ?? {};
     const what =
-      this.#told(id).length > 0
+      this.#replicasWrittenTo(id).length > 0
         ? `${id} never sent ${show(value)} to ${list(missing)}. ${ALL}`
         : `${id} never sent out ${show(value)}, although ${this.#heard(id)} replied. That's enough.`;
     hangs(this.#world, id, what);
@@ -274,7 +274,7 @@ export class Register<P extends Process<never>> implements Fixture {
     const last = lastOf(this.#world.trace, id) as ClientOperation;
     if (last.end?.how !== 'responded') {
       const enough = `although ${this.#heard(id)} replied. That's enough`;
-      const told = this.#told(id);
+      const told = this.#replicasWrittenTo(id);
       const isTooFew = told.length > 0 && told.length < this.#options.W;
       const only = isTooFew ? ` It sent the value only to ${list(told)}.` : '';
       hangs(this.#world, id, `${named(last)} is still waiting, ${enough}.${only}`);
@@ -292,7 +292,7 @@ export class Register<P extends Process<never>> implements Fixture {
   }
 
   /** The replicas to which a client has sent a value in its last operation. */
-  #told(id: ProcessId): readonly ProcessId[] {
+  #replicasWrittenTo(id: ProcessId): readonly ProcessId[] {
     const own = this.#during(id, 'send').filter(({ process }) => process === id);
     return [...new Set(own.filter((each) => isStore(each.message as Message)).map(({ to }) => to))];
   }

@@ -14,7 +14,7 @@ import { EXCUSE, PROBE, type Site, withProbes } from '../verify/probes.ts';
 import { SiteUsage } from '../verify/site-usage.ts';
 import {
   type PlacedSlip,
-  placed,
+  locateSlip,
   placesBelow,
   placesWith,
   slipsOf,
@@ -98,7 +98,7 @@ export async function vacuityOf(
     for (const { code } of answers.wrong)
       if (judged(withoutFirstChecks(await load(code))[nth]!).verdict === 'violated') break;
   for (const { rule, code } of contrivedFor(exercise.id, answers.right)) {
-    usage.isOn = (name) => name === rule;
+    usage.isRuleEnabled = (name) => name === rule;
     for (const guarantee of await load(code)) if (!usage.isUsed(`rule ${rule}`)) judged(guarantee);
   }
   const unused = () => [
@@ -112,7 +112,7 @@ export async function vacuityOf(
     )) {
       if (unused().length === 0) return slips;
       const open = new Set(usage.unused.map(({ key }) => key));
-      usage.isOn = (name) => !isUnmasking || open.has(`rule ${name}`);
+      usage.isRuleEnabled = (name) => !isUnmasking || open.has(`rule ${name}`);
       for (const guarantee of await load(code))
         if (((breaks ?? guarantee.id) === guarantee.id) === isCatcher) judged(guarantee);
     }
@@ -136,7 +136,7 @@ function undone(
   const excused = placesBelow(exercise, EXCUSE);
   return usage.unused
     .flatMap(({ key, guarantee, ...slip }) => {
-      if (!key.startsWith('rule ')) return placed(exercise, guarantee, slip);
+      if (!key.startsWith('rule ')) return locateSlip(exercise, guarantee, slip);
       const name = slip.quotes[0]!.replaceAll(/\W/g, '.');
       const [place] = [
         `^(export )?(const|function) ${name}\\b`,

@@ -20,7 +20,7 @@ import { ourFigures } from './our-figures.ts';
 import { withQuotedCode } from './quoted-code.ts';
 import { stubOf } from './stub-of.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import { RULE } from '../../engine/guarantee/mark.ts';
+import { GRADING_POLICY } from '../../engine/guarantee/mark.ts';
 import { curriculum, type Module } from '../../workspace/exercises/course.ts';
 import { CORE, CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.ts';
 
@@ -131,7 +131,7 @@ export const WORKSHOP_PARTS: readonly Part[] = [
     write: (text) =>
       text.replace(
         /(?<=^## The rule\n\n)(?:\d\. .*\n)*/m,
-        RULE.map((line, i) => `${i + 1}. ${line}\n`).join(''),
+        GRADING_POLICY.map((line, i) => `${i + 1}. ${line}\n`).join(''),
       ),
   },
   {

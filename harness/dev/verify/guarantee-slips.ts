@@ -6,7 +6,7 @@ import type { Usage } from '../../engine/slips/usage.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { Grain } from './grain.ts';
 import type { SiteUsage } from './site-usage.ts';
-import { type PlacedSlip, placed, placeOf, placeText } from './slip-places.ts';
+import { type PlacedSlip, locateSlip, placeOf, placeText } from './slip-places.ts';
 
 /** What a guarantee's head shows without any run. */
 export function idleOptions(
@@ -17,7 +17,7 @@ export function idleOptions(
     const slips = Object.keys(covers)
       .filter((name) => !(covers[name]! > 0))
       .map((name) =>
-        placed(exercise, id, {
+        locateSlip(exercise, id, {
           sentence: `It needs '${name}' in 0% of the runs, which asks for nothing.`,
           quotes: [name],
         }),
@@ -43,7 +43,7 @@ export function unjudged(
   return invariants
     .filter((name) => !isJudged(name) && usage.isUsed(`has ${id} ${name}`))
     .map((name) =>
-      placed(exercise, id, {
+      locateSlip(exercise, id, {
         sentence: `It states ${name}, but none of its runs judges that.`,
         quotes: [`'${name}'`],
         related: '.play(',
@@ -72,5 +72,5 @@ export function whereItFails(
   }
   const rare = Object.keys(covered).find((name) => said.includes(` ${name}`));
   const quoted = rare ? [`covered('${rare}')`] : (/(?<!\w)'[^']+'/.exec(said) ?? []);
-  return placed(exercise, id, { sentence, quotes: runs === 0 ? ['runs'] : quoted });
+  return locateSlip(exercise, id, { sentence, quotes: runs === 0 ? ['runs'] : quoted });
 }

@@ -39,7 +39,7 @@ export class SiteUsage {
     const visits = this.visits[nth]!;
     const { kind } = visits.site;
     if (kind === 'assertion') return () => asserted(visits, value as () => unknown);
-    if (this.#usage.isProvoking) {
+    if (this.#usage.isScheduleMutated) {
       // A call such as `fails(…)` that refuses a wrong cell has shown that it can fail.
       visits.isUsed ||= kind === 'objection' && visits.site.text.endsWith(')');
       return value;

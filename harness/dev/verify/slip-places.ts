@@ -16,10 +16,12 @@ export interface PlacedSlip {
 }
 
 export function slipsOf(exercise: Exercise, outcomes: readonly Outcome[]): readonly PlacedSlip[] {
-  return outcomes.flatMap(({ id, slips = [] }) => slips.map((slip) => placed(exercise, id, slip)));
+  return outcomes.flatMap(({ id, slips = [] }) =>
+    slips.map((slip) => locateSlip(exercise, id, slip)),
+  );
 }
 
-export function placed(
+export function locateSlip(
   exercise: Exercise,
   id: string,
   { sentence, quotes, related, isTolerated }: Slip,

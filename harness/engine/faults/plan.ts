@@ -243,7 +243,7 @@ export function lengthOf(fault: Fault): number {
 }
 
 /** Whether a fault is a crash that no restart follows. */
-export function isForGood(fault: Fault): boolean {
+export function isPermanentCrash(fault: Fault): boolean {
   return (fault.kind === 'crash' || fault.kind === 'crash-mid-step') && fault.downMs === undefined;
 }
 

@@ -44,7 +44,7 @@ function describeSafely(describe: typeof latestDescriber): Achievement | undefin
 }
 
 /** The achievements of the guarantees that still hold. Another guarantee's counterexample may have revoked a pass. */
-export function achievedIn(
+export function achievementsToShow(
   outcomes: readonly { readonly verdict: Verdict; readonly achieved?: Achievement | undefined }[],
 ): readonly Achievement[] {
   return outcomes.flatMap(({ verdict, achieved }) => (verdict === 'holds' && achieved) || []);

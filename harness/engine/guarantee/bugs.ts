@@ -22,7 +22,7 @@ export function isProgrammingError(error: unknown): boolean {
 }
 
 /** Whether a failure message, such as "alice threw TimeoutError: …", is about an error that `mayReject` could allow. */
-export function tellsOfRejection(failureMessage: string): boolean {
+export function describesAllowableError(failureMessage: string): boolean {
   const [found, name, message] = / threw (?:(\w+)[^:]*: (.*))?/.exec(failureMessage) ?? [];
   return found !== undefined && !isBug({ name, message, constructor: { name } });
 }

@@ -44,7 +44,7 @@ export interface RunFailure extends Pick<
 }
 
 /** Resets what the previous run has left, and runs a check once. Returns its failure, or undefined if it passed. */
-export function failureIn(
+export function runCheckOnce(
   id: string,
   run: () => unknown,
   seed = USUAL_SEED,
@@ -61,7 +61,7 @@ export function failureIn(
     return undefined;
   } catch (error) {
     return {
-      ...failureFrom(error),
+      ...classifyFailure(error),
       row: Object(error).failedWords,
       traces: settings.traces?.slice(),
     };
@@ -76,7 +76,7 @@ export function withoutRun(how: RunFailure['how'], sentence: string): RunFailure
 }
 
 /** Classifies what a check threw: a violation, a step to do, or an error. */
-export function failureFrom(error: unknown): RunFailure {
+export function classifyFailure(error: unknown): RunFailure {
   if (error instanceof Falsified) return withCounterexample(error);
   const stopped = error instanceof RunStopped ? error : undefined;
   const cause = stopped === undefined ? error : stopped.cause;
@@ -154,7 +154,7 @@ function withCounterexample({ message, cause, traceOf }: Falsified): RunFailure 
   const isFalse = cause instanceof Error && cause.message === 'Property failed by returning false';
   const failure = isFalse
     ? withoutRun('violated', 'The property returned false.')
-    : failureFrom(cause);
+    : classifyFailure(cause);
   if (
     failure.how === 'to do' ||
     (failure.trace && !isAssertion(cause)) ||

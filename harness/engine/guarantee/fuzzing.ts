@@ -9,7 +9,7 @@ import { StormRuns } from './storm-runs.ts';
 import {
   type AnySystem,
   checkKnown,
-  kindsOf,
+  faultKindsOf,
   type Makers,
   methodsOf,
   refuse,
@@ -33,7 +33,7 @@ export const STORM_KINDS = [
 
 /** Fills in the defaults. @throws RuleBroken if a kind of run doesn't fit the system */
 export function runCountsFor(system: AnySystem, requested: Partial<RunCounts>): RunCounts {
-  const faultKinds = kindsOf(system);
+  const faultKinds = faultKindsOf(system);
   const hasCallsAndFaults = methodsOf(system).length > 0 && faultKinds.length > 0;
   const hasQuorums =
     replicasOf(system).length > 0 && (faultKinds.includes('lose') || faultKinds.includes('delay'));

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
-import { discardResult } from '../slips/results.ts';
+import { checkUnusedResult } from '../slips/results.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
 export type Check =
@@ -67,6 +67,6 @@ export function given<const L extends readonly [Lists<object>, ...Lists<object>[
     kind: 'given',
     lists,
     values: fc.tuple(...lists),
-    run: (values) => discardResult(run(...values), 'The check'),
+    run: (values) => checkUnusedResult(run(...values), 'The check'),
   };
 }

@@ -2,7 +2,7 @@
 // processes may disagree, such as the end of an outage. A bug like a stale read only shows if a call comes just then,
 // and random times seldom hit that window. So the generated calls are held back until the fault injector
 // (faults/ambush.ts) asks for some.
-import type { Share } from '../faults/ambush.ts';
+import type { CallSelection } from '../faults/ambush.ts';
 import type { Draw } from '../faults/lists.ts';
 import type { Storm } from '../faults/storm.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -34,8 +34,8 @@ export class HeldCalls {
   }
 
   /** Releases a part of the held calls, at random times in the window of `forMs` that begins at `fromMs`. */
-  releaseSome(share: Share, fromMs: number, forMs: number): void {
-    const release = () => this.#release(this.#selectCalls(share), forMs);
+  releaseSome(selection: CallSelection, fromMs: number, forMs: number): void {
+    const release = () => this.#release(this.#selectCalls(selection), forMs);
     if (fromMs > this.#world.nowMs + 1) this.#world.faultAt(Math.floor(fromMs), release);
     else release();
   }
@@ -64,9 +64,9 @@ export class HeldCalls {
     });
   }
 
-  #selectCalls(share: Share): Calls {
-    if (share === 'all' || this.#held.length === 0) return this.#held;
-    if (share === 'one caller') return this.#heldCallsOf(this.#draw.pick(this.#held).id);
+  #selectCalls(selection: CallSelection): Calls {
+    if (selection === 'all' || this.#held.length === 0) return this.#held;
+    if (selection === 'one caller') return this.#heldCallsOf(this.#draw.pick(this.#held).id);
     return this.#oneMethodPerCaller();
   }
 

@@ -1,7 +1,7 @@
 // A stored counterexample may be older than the tests and the code. This names the step that no longer fits them, so
 // that its replay isn't taken for a verdict. A step is an item of one of the run's lists, such as a call or a fault.
 import { worlds } from '../simulator/run-settings.ts';
-import { failureIn, type RunFailure } from './failure.ts';
+import { runCheckOnce, type RunFailure } from './failure.ts';
 import type { GivenCheck } from './given.ts';
 import type { Found } from './random-search.ts';
 
@@ -34,7 +34,7 @@ export function findImpossibleStep(
     const prefix = values.map((items, i) =>
       i < nth ? items : items.slice(0, i > nth ? 0 : length),
     );
-    return failureIn(id, () => check.run(prefix), runSeed)?.slip === complaint;
+    return runCheckOnce(id, () => check.run(prefix), runSeed)?.slip === complaint;
   };
   if (isPrefixRejected(0, 0)) return undefined;
   const culprit = steps.find(({ nth, index }) => isPrefixRejected(nth, index + 1));

@@ -22,7 +22,7 @@ type Violation<Evidence> = readonly [sentence: string, ...Evidence[]];
  * @param falseMeans is 'holds' in `property` and `Protocol`, where people's existing checks are written as `isBad && 'Why.'`
  * @throws RuleBroken if the result means neither "holds" nor "violated"
  */
-export function objectionIn<Evidence>(
+export function readInvariantResult<Evidence>(
   result: unknown,
   invariant: object,
   name: string,

@@ -5,14 +5,14 @@ import type { Outcome } from './judge.ts';
 import { passes } from './marking.ts';
 
 /** The grading policy in words, for feedback pages and hand-outs. `verify --fix` writes it into solutions/GRADING.md. */
-export const RULE = [
+export const GRADING_POLICY = [
   'A guarantee that holds earns its points, and the mark is their sum.',
   'A todo() counts as an empty body, and a stub gets 0.',
   'Nothing holds that rests on something violated. In exercise 15, a test that rejects a correct bank gets 0.',
   "In a project, some red levels earn half if their fixed opening runs pass, and a basic fault caps the mark. The project's brief says which.",
 ];
 
-/** The points of an attempt for a whole exercise, by `RULE`. */
+/** The points of an attempt for a whole exercise, by `GRADING_POLICY`. */
 export interface Mark {
   readonly points: number;
   /** Why they aren't the sum of the guarantees that pass, if they aren't. */
@@ -22,7 +22,7 @@ export interface Mark {
 }
 
 /** How far a learner has got with the exercise's steps, which are its numbered TODOs. */
-export interface Work {
+export interface StepProgress {
   /** Whether each step is written, beginning with step 1. Empty if the exercise has no steps. */
   readonly written: readonly boolean[];
   /** The steps that each guarantee needs, as in the exercise's README: `1, 2`, `1–5` or `all`. */
@@ -35,7 +35,7 @@ type GradedOutcome = Pick<
 >;
 
 /** Grades a learner's code. It takes all outcomes, after reconcile.ts has revoked the passes that others refute. */
-export function markOf(outcomes: readonly GradedOutcome[], work: Work): Mark {
+export function markOf(outcomes: readonly GradedOutcome[], work: StepProgress): Mark {
   const points = sumPoints(outcomes);
   // The exercises that reproduce real outages have no steps. Their given code is unsafe on purpose, which costs
   // nothing.
@@ -126,7 +126,7 @@ export function markText({
 /** The guarantee that states an invariant which broke, or else the most general one with a safety violation. */
 function findUnsafeGuarantee(
   outcomes: readonly GradedOutcome[],
-  { written, needs }: Work,
+  { written, needs }: StepProgress,
 ): GradedOutcome | undefined {
   // A test without a named invariant may also fail because a step does nothing yet.
   const violations = outcomes.filter(({ id, verdict, isViolation, broke }) => {

@@ -3,7 +3,7 @@ import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { refusePromise } from '../slips/results.ts';
 import { refuseSlip } from '../slips/slips.ts';
 import { type Check, given } from './given.ts';
-import { locateInvariants, objectionIn } from './invariant-result.ts';
+import { locateInvariants, readInvariantResult } from './invariant-result.ts';
 import { stuck, violated } from './verdict.ts';
 
 /** What's wrong with a run: a sentence, and the entries that show it, the breaking one last. Nothing if all is well. */
@@ -89,7 +89,7 @@ function judgeRun<Run extends { readonly trace: Trace }>(
   check: (run: Run) => unknown,
   name: 'invariant' | 'eventually',
 ): void {
-  const objection = objectionIn<TraceEvent | undefined>(check(run), check, name, 'holds');
+  const objection = readInvariantResult<TraceEvent | undefined>(check(run), check, name, 'holds');
   if (!objection) return;
   const [sentence, ...at] = objection;
   const fail = name === 'invariant' ? violated : stuck;

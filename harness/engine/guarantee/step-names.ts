@@ -39,7 +39,11 @@ export function transitionName(
 }
 
 /** The name of the transition that delivers the message of a trace's `send` entry. */
-export function arrivalOf({ process, to, label }: EntryData & { readonly kind: 'send' }): string {
+export function deliveryName({
+  process,
+  to,
+  label,
+}: EntryData & { readonly kind: 'send' }): string {
   return `${process} → ${to}: ${label}`;
 }
 

@@ -38,15 +38,15 @@ export class StormPacer implements Pacer {
    */
   step(hasOpenCall: boolean): boolean {
     this.#storm.observe();
-    const { calmMs, longestTimerMs, nemesis } = this.#storm;
+    const { recoveryStartMs, longestTimerMs, nemesis } = this.#storm;
     const { nowMs } = this.world;
-    if (nowMs <= calmMs) this.#recoverySteps = 0;
-    if (nowMs <= calmMs + this.#durationMs) this.#longestTimerMs = longestTimerMs;
+    if (nowMs <= recoveryStartMs) this.#recoverySteps = 0;
+    if (nowMs <= recoveryStartMs + this.#durationMs) this.#longestTimerMs = longestTimerMs;
     const minRecoveryMs = nemesis?.tactic.isOver ? 0 : this.#durationMs;
     const maxRecoveryMs =
       (hasOpenCall ? MAX_WAIT_FACTOR : 1) * Math.max(this.#durationMs, 3 * this.#longestTimerMs);
     const recoveryMs = this.#recoverySteps < this.#maxRecoverySteps ? maxRecoveryMs : minRecoveryMs;
-    this.endMs = Math.max(calmMs + recoveryMs, this.#extendedEndMs);
+    this.endMs = Math.max(recoveryStartMs + recoveryMs, this.#extendedEndMs);
     if (!this.#storm.step(this.endMs)) return false;
     this.steps++;
     this.#recoverySteps++;
@@ -61,16 +61,16 @@ export class StormPacer implements Pacer {
       this.#maxRecoverySteps = MANY_STEPS;
       return true;
     }
-    const { calmMs } = this.#storm;
-    const waitedMs = Math.max(this.endMs, this.world.nowMs) - calmMs;
+    const { recoveryStartMs } = this.#storm;
+    const waitedMs = Math.max(this.endMs, this.world.nowMs) - recoveryStartMs;
     // Catching up may take as long as the storm did, and so may a back-off.
     const catchUpMs =
       this.#recoverySteps < MAX_WAIT_FACTOR * MANY_STEPS
-        ? calmMs + MAX_WAIT_FACTOR * this.#longestTimerMs
+        ? recoveryStartMs + MAX_WAIT_FACTOR * this.#longestTimerMs
         : 0;
     if (waitedMs >= MAX_WAIT_FACTOR * this.#durationMs + catchUpMs) return false;
     this.#extendedEndMs =
-      calmMs + waitedMs + Math.max(this.#durationMs, waitedMs / MAX_WAIT_FACTOR);
+      recoveryStartMs + waitedMs + Math.max(this.#durationMs, waitedMs / MAX_WAIT_FACTOR);
     return true;
   }
 }

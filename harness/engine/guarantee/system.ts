@@ -8,7 +8,7 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { inCheck } from '../simulator/running.ts';
 import { isLiteral, messageOf, show } from '../simulator/show.ts';
 import { isProgrammingError } from './bugs.ts';
-import { locateInvariants, objectionIn } from './invariant-result.ts';
+import { locateInvariants, readInvariantResult } from './invariant-result.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
@@ -138,7 +138,7 @@ export function replicasOf({ processes }: AnySystem): readonly ProcessId[] {
   return largest.length >= 3 ? largest : [];
 }
 
-export function kindsOf({ faults = [] }: AnySystem): readonly FaultKind[] {
+export function faultKindsOf({ faults = [] }: AnySystem): readonly FaultKind[] {
   return [...new Set(faults)].flatMap((name) => KINDS[name]);
 }
 
@@ -175,7 +175,7 @@ export function invoke(process: object, { id, method, argument }: MethodCall): u
 }
 
 /** @throws Broken unless the system's `invariant` or `eventually` is true of these processes */
-export function demand(
+export function assertPredicate(
   system: AnySystem,
   name: 'invariant' | 'eventually',
   seen: readonly [processes: object, history: readonly Operation[], down?: readonly ProcessId[]],
@@ -192,16 +192,16 @@ export function demand(
     if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
   }
-  const why = objectionIn(answer, predicate, name, 'fails')?.[0];
+  const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
   if (why === undefined) return;
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
 }
 
 /** Removes the names whose `sometimes` is true of these processes. */
-export function tickOff(
+export function recordCoverage(
   { sometimes }: AnySystem,
   unseen: Set<string>,
-  [processes, history]: Parameters<typeof demand>[2],
+  [processes, history]: Parameters<typeof assertPredicate>[2],
 ): void {
   for (const name of unseen) {
     const answer: unknown = inCheck('', () => sometimes?.[name]?.(processes as never, history));

@@ -49,7 +49,7 @@ export interface Turn {
 
 /** Follows a route as far as it goes, and then on to the next moment at which there's a choice. */
 export function walkThrough(guarantee: Guarantee, route: Route): WalkThrough {
-  const { walk, violation, ...rest } = followed(guarantee, route);
+  const { walk, violation, ...rest } = followRoute(guarantee, route);
   const trace = traceData(walk.trace, violation === undefined ? [] : [violation.mark]);
   return {
     ...rest,
@@ -62,7 +62,7 @@ export function walkThrough(guarantee: Guarantee, route: Route): WalkThrough {
  * Does the work of `walkThrough`. Returns the model checker's execution (`walk`), and what was thrown in it, if
  * anything.
  */
-export function followed({ check, formatter }: Guarantee, route: Route) {
+export function followRoute({ check, formatter }: Guarantee, route: Route) {
   const systems = check.kind === 'explored' ? check.explorations() : [];
   const system =
     systems[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
@@ -137,7 +137,7 @@ export function routeOf(guarantee: Guarantee, trace: Trace | undefined): Route |
   // The search tries one system after the other, so it's the first in which this path breaks the guarantee.
   for (const isEndless of [false, true]) {
     for (let system = 0, systems = 1; system < systems; system++) {
-      const run = followed(guarantee, { system, path, isEndless });
+      const run = followRoute(guarantee, { system, path, isEndless });
       if (run.violation?.by instanceof Error && !run.isBeyond)
         return { system, path: run.path, isEndless };
       systems = run.systems;

@@ -1,4 +1,4 @@
-import { discardResult, refusePromise } from '../slips/results.ts';
+import { checkUnusedResult, refusePromise } from '../slips/results.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import type { UntimedEvent, StateMonitor } from './exploration.ts';
 import { copyFields } from './fields.ts';
@@ -35,7 +35,7 @@ export class MonitorStates {
   /** Whether a run may end like this. */
   mayEnd(seen: number): boolean {
     try {
-      discardResult(this.#watch.end?.(this.#seen.all[seen]), "The watch's end");
+      checkUnusedResult(this.#watch.end?.(this.#seen.all[seen]), "The watch's end");
       return true;
     } catch {
       forgetBroken();

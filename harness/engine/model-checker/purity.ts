@@ -50,21 +50,24 @@ function impure(steps: Steps, { local, stimulus, ran }: Remembered): RuleBroken 
   if (at >= 0 || before.length > now.happened.length) {
     const first = before[at < 0 ? now.happened.length : at];
     const then = at < 0 ? undefined : now.happened[at];
-    return told(`${id} first ${words(first)}, and then ${words(then)}`, now.look.places[at]);
+    return nondeterminismError(
+      `${id} first ${words(first)}, and then ${words(then)}`,
+      now.look.places[at],
+    );
   }
   const fields = steps.fieldsOf(ran.local);
   const names = new Set([...Object.keys(fields), ...Object.keys(now.fields)]);
   for (const name of names) {
     if (identities.of(fields[name]) === identities.of(now.fields[name])) continue;
-    return told(
+    return nondeterminismError(
       `${id}.${name} came out first as ${show(fields[name])}, and then as ${show(now.fields[name])}`,
       now.look.fieldPlaces.get(name),
     );
   }
-  return told(`${id} did two different things`, undefined);
+  return nondeterminismError(`${id} did two different things`, undefined);
 }
 
-function told(difference: string, place: string | undefined): RuleBroken {
+function nondeterminismError(difference: string, place: string | undefined): RuleBroken {
   return new RuleBroken(
     `${difference}, in the same step with the same fields. ${ONLY}`,
     place === undefined ? 'nowhere' : { at: place },

@@ -1,4 +1,4 @@
-import { discardResult } from '../slips/results.ts';
+import { checkUnusedResult } from '../slips/results.ts';
 import type { DiskLoss, SavedDisk } from '../simulator/disk.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
@@ -178,7 +178,7 @@ export class Steps {
     const processes = all.map((local, i) => [this.ids[i], this.#sandboxes[i]?.at(local)]);
     // A run that has only used up its timeouts isn't over.
     const isWaiting = all.some(({ timers }) => timers.length > 0);
-    discardResult(
+    checkUnusedResult(
       watch.state(Object.fromEntries(processes), isWaiting ? 'any' : moment),
       "The watch's state",
     );

@@ -18,7 +18,7 @@ export function refusePromise<T>(result: T, subject: string): T {
  * @param subject begins the message, as in "The check"
  * @throws SlipError for a promise, or an unfinished assertion
  */
-export function discardResult(result: unknown, subject: string): void {
+export function checkUnusedResult(result: unknown, subject: string): void {
   if (refusePromise(result, subject) === undefined || isPassedAssertion(result)) return;
   // If the subject has a part in quotes, `npm run verify` searches the source for it, to name the line.
   const quotes = /'.*'/.exec(subject) ?? [];

@@ -13,9 +13,9 @@ export class Usage {
   /** Whether the reference solution is running. A mutant of it can use keys, but declares none. */
   isSolution = true;
   /** Whether the running scripted schedule has been made wrong on purpose, to see whether its check notices. */
-  isProvoking = false;
+  isScheduleMutated = false;
   /** Selects the rules that are checked. The first rule to fail ends a run, and can mask others unless it's turned off. */
-  isOn: (name: string) => boolean = () => true;
+  isRuleEnabled: (name: string) => boolean = () => true;
   readonly #declared = new Map<string, { slip: Slip; guarantee: string; chancesLeft: number }>();
   readonly #used = new Set<string>();
 

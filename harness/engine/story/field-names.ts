@@ -19,15 +19,17 @@ export function byFieldNames(special?: Special): Record<string, (message: unknow
  * ```
  */
 export function withFieldNames(value: unknown, special?: Special): string {
-  const told = (part: unknown): string => {
+  const formatPart = (part: unknown): string => {
     if (typeof part !== 'object' || part === null || isRich(part)) return joined(part);
-    if (Array.isArray(part)) return `[${part.map(told).join(',')}]`;
+    if (Array.isArray(part)) return `[${part.map(formatPart).join(',')}]`;
     const words = special?.(part);
     if (words !== undefined) return words;
     const fields = Object.entries(part)
       .filter(([, field]) => field !== undefined)
-      .map(([name, field]) => (name === 'type' ? told(field) : `${name}=${told(field)}`));
+      .map(([name, field]) =>
+        name === 'type' ? formatPart(field) : `${name}=${formatPart(field)}`,
+      );
     return part === value && fields.length > 0 ? fields.join(' ') : `{${fields.join(' ')}}`;
   };
-  return told(value);
+  return formatPart(value);
 }

@@ -106,7 +106,7 @@ class ServerState {
   #advance(to: number, by?: 'restart'): readonly Fact[] {
     const [fields, disk] = [this.#fields, new Map(this.#disk)];
     while (this.#next < to) this.#apply(this.#trace.at(this.#next++));
-    const told = (about: string, before: Fields, after: Fields, remark = '') => {
+    const describeChanges = (about: string, before: Fields, after: Fields, remark = '') => {
       const all = changedFields({ before, after }).flatMap((change) =>
         before.has(change.name)
           ? differences(change, this.#write, MAX_VALUE)
@@ -117,9 +117,9 @@ class ServerState {
     const remark = by ? '(lost in the crash) ' : this.#isFlushed ? '' : '(not flushed) ';
     return [
       ...(this.#fields
-        ? told(by ? `${this.id} ${by}` : this.id, fields ?? new Map(), this.#fields)
+        ? describeChanges(by ? `${this.id} ${by}` : this.id, fields ?? new Map(), this.#fields)
         : []),
-      ...told(`${this.id} disk`, disk, this.#disk, remark),
+      ...describeChanges(`${this.id} disk`, disk, this.#disk, remark),
     ];
   }
 
@@ -147,16 +147,16 @@ function messageFacts(event: TraceEvent, trace: Trace, turns: readonly TurnSpan[
   const turnOf = (index: number) => turns.findLastIndex(({ from }) => from <= index) + 1;
   const sent = event.kind === 'send' ? event.index : (event.cause as number);
   const first = trace.events.find(({ kind, cause }) => kind === 'deliver' && cause === sent);
-  const told = (remark: string) => [
+  const describeMessage = (remark: string) => [
     fact(
       `${event.from} → ${event.to}`,
       `${remark && `(${remark}) `}${written(event.message, trace.says)}`,
     ),
   ];
-  if (first === undefined) return told("doesn't arrive");
+  if (first === undefined) return describeMessage("doesn't arrive");
   const [sentIn, arrivesIn] = [turnOf(sent), turnOf(first.index)];
   if (event.kind === 'send')
-    return sentIn === arrivesIn ? [] : told(`arrives in turn ${arrivesIn}`);
+    return sentIn === arrivesIn ? [] : describeMessage(`arrives in turn ${arrivesIn}`);
   const origin = sentIn === 0 ? 'sent at the start' : `sent in turn ${sentIn}`;
   const hasCrashed = trace
     .all('crash')
@@ -165,7 +165,7 @@ function messageFacts(event: TraceEvent, trace: Trace, turns: readonly TurnSpan[
     event !== first && 'again',
     sentIn < turnOf(event.index) ? origin : hasCrashed && 'sent before the crash',
   ];
-  return told(remarks.filter(Boolean).join(', '));
+  return describeMessage(remarks.filter(Boolean).join(', '));
 }
 
 /** A value with the names of its fields. A message in it, such as a request in a log, reads as it does elsewhere. */

@@ -1,5 +1,5 @@
 // Plays a tour, and returns it as plain data for a page or a picture.
-import { failureIn } from '../guarantee/failure.ts';
+import { runCheckOnce } from '../guarantee/failure.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import { Simulation } from '../simulator/simulation.ts';
@@ -45,7 +45,7 @@ export function playTour(tour: Tour, detour?: Detour): PlayedTour {
     endIfTakenOver();
   });
   let end: Pick<PlayedTour, 'trouble' | 'next'> = {};
-  const failure = failureIn('the tour', () => {
+  const failure = runCheckOnce('the tour', () => {
     try {
       world.boot();
       endIfTakenOver();

@@ -1,5 +1,5 @@
 // What there is to see of a cluster at one moment of a run, as markup.
-import { arrivalOf } from '../../engine/guarantee/step-names.ts';
+import { deliveryName } from '../../engine/guarantee/step-names.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import { Html, html } from '../html.ts';
@@ -166,11 +166,11 @@ export class Scenes {
 
   /** Messages that read the same share an envelope. */
   #envelopes(sends: readonly Send[], extras: Extras, look = ''): readonly Html[] {
-    const names = sends.map(arrivalOf);
+    const names = sends.map(deliveryName);
     return sends
-      .filter((it, i) => names.indexOf(arrivalOf(it)) === i)
+      .filter((it, i) => names.indexOf(deliveryName(it)) === i)
       .map((it) =>
-        this.#envelope(it, names.filter((n) => n === arrivalOf(it)).length, extras, look),
+        this.#envelope(it, names.filter((n) => n === deliveryName(it)).length, extras, look),
       );
   }
 
@@ -185,7 +185,7 @@ export class Scenes {
 
   #envelope(sent: Send, count: number, { choices = [], faults = [] }: Extras, look = ''): Html {
     const { process: from, to, label } = sent;
-    const name = arrivalOf(sent);
+    const name = deliveryName(sent);
     // A trace has only the beginning of a very long message.
     const isIt = (it: string) =>
       name.endsWith('…') ? it.startsWith(name.slice(0, -1)) : it === name;

@@ -12,7 +12,7 @@ import type { Summary } from './summary.ts';
  * another, and none is cut off.
  */
 export function drawSummary(summary: Summary, board: Board, most: number): string {
-  const parts = summary.told(most);
+  const parts = summary.foldToTopGroups(most);
   const groups = parts.filter((part): part is EventGroup => !Array.isArray(part));
   const involved = new Set(groups.flatMap(({ from, to }) => [...from, ...to]));
   const { processes } = summary.data;
@@ -100,7 +100,7 @@ function results(
     // A whole batch may be applied in one step.
     const said = spoken
       .filter(({ index }, i) => i >= spoken.length - 2 || summary.data.marks.includes(index))
-      .map((each) => told(each, summary));
+      .map((each) => entryHtml(each, summary));
     const details = summary.watched.has(step.first.index)
       ? detailsOf(step, summary, change !== '')
       : [];
@@ -126,12 +126,12 @@ function detailsOf(
     first.kind === 'deliver' && after && !effects.some(({ kind }) => kind === 'send');
   return [
     ...fields.map(([name, value]) => escape(shorten(`${name} = ${value}`, LONGEST_DETAIL))),
-    ...done.slice(-MAX_DETAILS).map((each) => told(each, summary, LONGEST_DETAIL)),
+    ...done.slice(-MAX_DETAILS).map((each) => entryHtml(each, summary, LONGEST_DETAIL)),
     ...(isSilent ? ['<b>sends nothing</b>'] : []),
   ];
 }
 
-function told({ index, words }: EntryData, { data }: Summary, longest = LONGEST): string {
+function entryHtml({ index, words }: EntryData, { data }: Summary, longest = LONGEST): string {
   const text = escape(shorten(words, longest));
   return data.marks.includes(index) ? `<strong>${text}</strong>` : text;
 }

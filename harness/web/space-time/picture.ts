@@ -194,13 +194,13 @@ export class Picture {
       lives: this.#lives,
       width,
       cursor: this.#cursor,
-      past: past === undefined ? undefined : this.causes.past(this.#told(past)),
+      past: past === undefined ? undefined : this.causes.past(this.#entriesToTraceBack(past)),
       thread: new Set(past === undefined ? [] : this.causes.thread(past)),
     };
   }
 
   /** The entries whose causal past is shown. A mark brings the earlier marks, because two that conflict may share no past. */
-  #told(index: number): readonly number[] {
+  #entriesToTraceBack(index: number): readonly number[] {
     const { marks } = this.data;
     return marks.includes(index) ? marks.filter((mark) => mark <= index) : [index];
   }

@@ -69,7 +69,7 @@ describe('the summary of a run', () => {
   });
 
   test('is never longer than it may be', () => {
-    expect(summary.told(MAX_GROUPS).filter((part) => !Array.isArray(part))).toHaveLength(
+    expect(summary.foldToTopGroups(MAX_GROUPS).filter((part) => !Array.isArray(part))).toHaveLength(
       MAX_GROUPS,
     );
   });

@@ -38,7 +38,7 @@ export class Summary {
   }
 
   /** The `most` highest-ranked groups, in the order of the run. The others are folded into lists between them. */
-  told(most: number): readonly (EventGroup | readonly EventGroup[])[] {
+  foldToTopGroups(most: number): readonly (EventGroup | readonly EventGroup[])[] {
     const chosen = new Set(this.#ranked.slice(0, most));
     const parts: (EventGroup | EventGroup[])[] = [];
     for (const group of this.#groups) {

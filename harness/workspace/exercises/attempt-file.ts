@@ -21,21 +21,23 @@ export function attemptText(path: string): string {
 export function attemptFile(path: string): string {
   const read = readAt(path);
   if (typeof read === 'string') return read;
-  throw cannotLoad(told(read, '\n'), path);
+  throw cannotLoad(problemMessage(read, '\n'), path);
 }
 
 /** The error for code that can't be parsed, if an editor or git is to blame. */
 export function flawedCode(code: string, path: string): Error | undefined {
   const flaw = flawIn(code, basename(path));
-  return flaw && cannotLoad(told(troubleOf(flaw, path), '\n'), place(path, code, flaw.offset));
+  return (
+    flaw && cannotLoad(problemMessage(troubleOf(flaw, path), '\n'), place(path, code, flaw.offset))
+  );
 }
 
 /** Why a file is missing or unusable, and what to do. Nothing is run, and typos don't count. */
 export function troubleWithFile(path: string): string | undefined {
   const read = readAt(path);
-  if (typeof read !== 'string') return told(read, ' ');
+  if (typeof read !== 'string') return problemMessage(read, ' ');
   const flaw = flawIn(read, basename(path));
-  return flaw && told(troubleOf(flaw, path), ' ');
+  return flaw && problemMessage(troubleOf(flaw, path), ' ');
 }
 
 /** A sentence about an invisible character that may be why the file fails, or none. */
@@ -111,7 +113,7 @@ function ownCommand(command: string, path: string): string | undefined {
   return `${command} ${numberOf({ id: basename(folder) })}`;
 }
 
-function told({ sentence, next }: FileProblem, between: string): string {
+function problemMessage({ sentence, next }: FileProblem, between: string): string {
   return next === undefined ? sentence : `${sentence}${between}Next: ${next}`;
 }
 

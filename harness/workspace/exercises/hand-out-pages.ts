@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { unescape } from 'node:querystring';
 import { marked } from 'marked';
 import { git } from '../../base/git.js';
-import { RULE } from '../../engine/guarantee/mark.ts';
+import { GRADING_POLICY } from '../../engine/guarantee/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
 import { withPrivateNotice } from './private-notice.ts';
@@ -23,7 +23,7 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
   }
   const onTop = `Your instructor also grades ${withPrivate.map(({ id }) => id).join(', ')} with private guarantees, whose points come on top of the public ones.`;
   const rules = [
-    ...RULE,
+    ...GRADING_POLICY,
     ...(withPrivate.length > 0 ? [onTop] : []),
     ...(cap === undefined ? [] : [`Unsafe code gets at most ${cap} % of its exercise's points.`]),
     ...(isCustom ? ["The total is the sum of each exercise's mark times its weight."] : []),

@@ -29,12 +29,12 @@ export function privateError({ id }: Exercise, what: string): UserError {
 /** The private file is compiled behind the public one, so its guarantees come last. */
 async function flawIn(part: Exercise, exercise: Exercise): Promise<string | undefined> {
   const { declaredGuarantees } = await import('./declared-guarantees.ts');
-  const { failureFrom } = await import('../../engine/guarantee/failure.ts');
+  const { classifyFailure } = await import('../../engine/guarantee/failure.ts');
   let ids: readonly string[];
   try {
     ids = (await declaredGuarantees(part, readFileSync(part.solution, 'utf8'))).map(({ id }) => id);
   } catch (error) {
-    const { sentence, where } = failureFrom(error);
+    const { sentence, where } = classifyFailure(error);
     return `doesn't load. ${sentence}${where ? ` (${where})` : ''}`;
   }
   const uses = async (tests: Exercise) =>

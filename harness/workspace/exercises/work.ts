@@ -1,9 +1,9 @@
 import { writtenSteps } from '../../attempt/steps.ts';
-import type { Work } from '../../engine/guarantee/mark.ts';
+import type { StepProgress } from '../../engine/guarantee/mark.ts';
 import type { Exercise } from './catalog.ts';
 
 /** How far some code has got in an exercise. */
-export async function workIn(code: string, exercise: Exercise): Promise<Work> {
+export async function workIn(code: string, exercise: Exercise): Promise<StepProgress> {
   const written = writtenSteps(code, exercise.steps);
   // Reading the brief takes time, and only matters while a step is missing.
   if (written.every(Boolean)) return { written, needs: {} };

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
-import type { Searched } from '../../engine/guarantee/search.ts';
+import type { SearchedSystem } from '../../engine/guarantee/search.ts';
 import type { GuaranteeInfo } from '../exercises/listed-guarantees.ts';
 import { checkedMessage } from './check-message.ts';
 import type { Job, WorkerMessage, ToJudge } from './judge-worker.ts';
@@ -95,7 +95,7 @@ class Plan {
   readonly #ids: readonly string[];
   readonly #jobs: Job[];
   /** For each divided guarantee: the number of its systems that aren't searched yet, and those in which it holds. */
-  readonly #divided = new Map<string, { open: number; holds: Record<number, Searched> }>();
+  readonly #divided = new Map<string, { open: number; holds: Record<number, SearchedSystem> }>();
 
   constructor(
     guarantees: readonly GuaranteeInfo[],
@@ -120,7 +120,7 @@ class Plan {
   }
 
   /** Once all systems are searched, one process adds them up. It searches again where something broke. */
-  searched(id: string, system: number, searched: Searched | undefined): void {
+  searched(id: string, system: number, searched: SearchedSystem | undefined): void {
     const parts = this.#divided.get(id);
     if (parts === undefined) return;
     if (searched !== undefined) parts.holds[system] = searched;

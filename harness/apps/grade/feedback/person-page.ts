@@ -1,5 +1,5 @@
 import type { Achievement } from '../../../engine/guarantee/achievement.ts';
-import { markText, RULE } from '../../../engine/guarantee/mark.ts';
+import { markText, GRADING_POLICY } from '../../../engine/guarantee/mark.ts';
 import { passes } from '../../../engine/guarantee/marking.ts';
 import { listing as callListing } from '../../../engine/story/recording/listing.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
@@ -30,7 +30,7 @@ export interface Reviewed {
   readonly trace?: TraceData | undefined;
   /** Their code, as it ran there. */
   readonly recording?: Recording | undefined;
-  /** Of a green project. */
+  /** The scorecard, if this is a project that passes. */
   readonly achieved?: Achievement | undefined;
 }
 
@@ -63,7 +63,7 @@ export function personPage(
       <footer>
         <h3>How an exercise is marked</h3>
         <ol>
-          ${RULE.map((line) => html`<li>${line}</li>`)}
+          ${GRADING_POLICY.map((line) => html`<li>${line}</li>`)}
         </ol>
         <p>${version}</p>
       </footer>`,

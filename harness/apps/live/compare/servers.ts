@@ -14,7 +14,7 @@ import { freePorts, urlOf } from '../../../workspace/system/localhost.ts';
 /** Makes three servers. Only with `hasCuts` must it be possible to cut them off. */
 export type Maker = (reaper: Reaper, listener: Listener, hasCuts: boolean) => Promise<Cluster>;
 
-/** It may know its ports for clients. Otherwise, each server names its own when it starts. */
+/** A cluster, with an optional lookup of each server's client port. Without it, a server names its port when it starts. */
 type Cluster = LiveCluster & { gatewayOf?(id: ProcessId): number | undefined };
 
 export function yours(exercise: Exercise, attempt: string): Maker {

@@ -42,7 +42,7 @@ export class ClientHistory {
   readonly #unjudged = new Map<string, number>();
   readonly #turns: Turn[] = [];
   readonly #wrong: WrongRead[] = [];
-  #told = 0;
+  #reportedCount = 0;
   #beganMs: number | undefined;
   /** From when on others may have changed keys. */
   #sharedMs = Infinity;
@@ -88,8 +88,8 @@ export class ClientHistory {
   /** The wrong reads that are new. Answers after `untilMs` wait, because reports of writes may be on their way. */
   news(untilMs: number): readonly WrongRead[] {
     this.#judge(untilMs);
-    const fresh = this.#wrong.slice(this.#told);
-    this.#told = this.#wrong.length;
+    const fresh = this.#wrong.slice(this.#reportedCount);
+    this.#reportedCount = this.#wrong.length;
     return fresh;
   }
 
@@ -169,8 +169,8 @@ export class ClientHistory {
     const but =
       newer?.answer === undefined
         ? 'no write explains that'
-        : `${newer.server} had ${did} ${told(key, newer.answer.value)} ${this.#when(newer.answer.at)}`;
-    const story = `${server} answered ${told(key, value)} ${this.#when(at)}, but ${but}.`;
+        : `${newer.server} had ${did} ${describeKeyValue(key, newer.answer.value)} ${this.#when(newer.answer.at)}`;
+    const story = `${server} answered ${describeKeyValue(key, value)} ${this.#when(at)}, but ${but}.`;
     return { at, story: `${story} ${this.#why(read)}`.trim(), kind: `${server} ${key} ${value}` };
   }
 
@@ -228,7 +228,7 @@ function revisionOf({ answer }: Request): number {
 }
 
 /** `sky = 'blue'` */
-function told(key: string, value: string | null): string {
+function describeKeyValue(key: string, value: string | null): string {
   if (value === null) return `that there's no ${key}`;
   return `${key} = '${value.length > MAX_SHOWN ? `${value.slice(0, MAX_SHOWN)}…` : value}'`;
 }

@@ -1,7 +1,7 @@
 import type { Attempt, CompiledTests, testsOf } from '../../../attempt/load.ts';
 import { type Given, probed } from '../../../attempt/record.ts';
 import { judge, type Outcome, recordingIn, replayOf } from '../../../engine/guarantee/judge.ts';
-import { followed, type WalkThrough } from '../../../engine/guarantee/walk-through.ts';
+import { followRoute, type WalkThrough } from '../../../engine/guarantee/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Telling } from '../../../engine/story/report.ts';
 
@@ -27,7 +27,7 @@ export async function recordReplay(
     return recordingIn(judge(guarantee, { ...options, telling, skipsTodo: true, record }), run);
   }
   const explored = guarantees.find(({ check }) => check.kind === 'explored')!;
-  const play = () => followed(explored, run).walk.trace;
+  const play = () => followRoute(explored, run).walk.trace;
   const { entries, marks } = run.trace;
   const trace = play();
   const recording = trace.length === entries.length ? record({ trace, marks, play }) : undefined;

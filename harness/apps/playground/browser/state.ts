@@ -1,6 +1,6 @@
 // The playground's state, and what follows from it. `update.ts` changes it, and `view.ts` shows it.
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
-import { achievedIn, type Achievement } from '../../../engine/guarantee/achievement.ts';
+import { achievementsToShow, type Achievement } from '../../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../../engine/guarantee/judge.ts';
 import { storable } from '../../../engine/guarantee/stored-run.ts';
 import type { Route } from '../../../engine/guarantee/walk-through.ts';
@@ -142,7 +142,7 @@ export function shownAchievement(state: State): Achievement | undefined {
   const [pane, shown] = [paneOf(state), shownOutcome(state)];
   if (pane !== 'green' && pane !== 'run') return undefined;
   const others = pane === 'green' ? outcomesInOrder(state) : [];
-  return achievedIn(shown === undefined ? others : [shown, ...others])[0];
+  return achievementsToShow(shown === undefined ? others : [shown, ...others])[0];
 }
 
 export function isBroken(outcome: Outcome | undefined): boolean {

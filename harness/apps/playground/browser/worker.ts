@@ -8,7 +8,7 @@ import type { Link } from '../link.ts';
 import { type Attempt, exportsOf, testsOf } from '../../../attempt/load.ts';
 import { nameOf, place } from '../../../attempt/syntax.ts';
 import { markedIn } from '../../../engine/guarantee/attempted.ts';
-import { failureFrom } from '../../../engine/guarantee/failure.ts';
+import { classifyFailure } from '../../../engine/guarantee/failure.ts';
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
 import { judge, type JudgeOptions, type Outcome } from '../../../engine/guarantee/judge.ts';
 import { reconciled } from '../../../engine/guarantee/reconcile.ts';
@@ -116,7 +116,7 @@ async function work(job: Job): Promise<void> {
     }
   };
   const guarantees = await testOf(tests)(attempt, load).catch((error) => {
-    const { sentence, where } = failureFrom(error);
+    const { sentence, where } = classifyFailure(error);
     unreadable ??= [`The tests can't be loaded. ${sentence}${where ? ` (${where})` : ''}`, ''];
     return [];
   });

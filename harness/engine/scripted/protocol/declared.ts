@@ -1,5 +1,5 @@
 // What a protocol declares, for the rule in slips/usage.ts. Only `verify` gets here.
-import { objectionIn } from '../../guarantee/invariant-result.ts';
+import { readInvariantResult } from '../../guarantee/invariant-result.ts';
 import { forgetBroken } from '../../simulator/running.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import type { Usage } from '../../slips/usage.ts';
@@ -21,13 +21,13 @@ export function declareRule<M extends Typed, S>(
     quotes: [name],
   });
   usage.use(`judges ${usage.guarantee} ${name}`);
-  if (!usage.isOn(name)) return () => undefined;
+  if (!usage.isRuleEnabled(name)) return () => undefined;
   if (usage.isUsed(key)) return rule;
   const counting: Rule<M, S> = (...args) => {
     // A rule may also object by throwing.
     let objects = true;
     try {
-      const objection = objectionIn<Stamp>(rule(...args), rule, name, 'holds');
+      const objection = readInvariantResult<Stamp>(rule(...args), rule, name, 'holds');
       objects = objection !== undefined;
       return objection;
     } finally {
@@ -76,7 +76,7 @@ const MIN_ROWS_TO_JUDGE = 30;
 
 /** A row may end its table for some answers, but the solution has to get past it somewhere. */
 export function declareDrawnRow(usage: Usage, verb: string, deed: string, goesOn: boolean): void {
-  if (usage.isProvoking || !usage.isSolution) return;
+  if (usage.isScheduleMutated || !usage.isSolution) return;
   const sentence = `The row '${deed}' always ends a table, so the rows after it are never played.`;
   if (goesOn) usage.use(`drawn ${verb}`);
   else usage.declare(`drawn ${verb}`, { sentence, quotes: [quoted(verb)], related: 'return ' });
@@ -90,14 +90,14 @@ export function declareCells(
   play: (rows: readonly Row[]) => Trace,
 ): void {
   const outcomeOf = (played: readonly Row[]) => {
-    usage.isProvoking = true;
+    usage.isScheduleMutated = true;
     try {
       return play(played).toText();
     } catch {
       forgetBroken();
       return 'fails';
     } finally {
-      usage.isProvoking = false;
+      usage.isScheduleMutated = false;
     }
   };
   let asDrawn: string | undefined;

@@ -1,4 +1,4 @@
-import { discardResult } from '../../slips/results.ts';
+import { checkUnusedResult } from '../../slips/results.ts';
 import { noteSlip, refuseSlip } from '../../slips/slips.ts';
 import { usage } from '../../slips/usage.ts';
 import { BadSchedule, Broken } from '../../guarantee/verdict.ts';
@@ -162,6 +162,6 @@ export class Interpreter<M extends Typed, S, C> {
 
 /** Whether a table goes on after a verb has returned this. */
 function goesOn({ verb }: ParsedRow<never>, result: unknown): boolean {
-  if (result && result !== true) discardResult(result, `The verb '${verb}'`);
+  if (result && result !== true) checkUnusedResult(result, `The verb '${verb}'`);
   return result !== false;
 }

@@ -1,4 +1,4 @@
-import { objectionIn } from '../../guarantee/invariant-result.ts';
+import { readInvariantResult } from '../../guarantee/invariant-result.ts';
 import { isAssertion, sentenceOf } from '../../guarantee/verdict.ts';
 import { checkLineIn } from '../../simulator/stack.ts';
 import type { Trace } from '../../simulator/trace.ts';
@@ -15,7 +15,9 @@ export function objectionOf<M extends Typed, S>(
 ): ReturnType<Rule<M, S>> {
   try {
     const result = rule(fact, history, next, trace);
-    return result === undefined ? result : objectionIn(result, rule, name ?? rule.name, 'holds');
+    return result === undefined
+      ? result
+      : readInvariantResult(result, rule, name ?? rule.name, 'holds');
   } catch (error) {
     if (!isAssertion(error)) throw error;
     const line = checkLineIn(error.stack);

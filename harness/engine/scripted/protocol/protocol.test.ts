@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureIn } from '../../guarantee/failure.ts';
+import { runCheckOnce } from '../../guarantee/failure.ts';
 import { collect } from '../../guarantee/guarantee.ts';
 import { judge } from '../../guarantee/judge.ts';
 import { Process, type ProcessId } from '../../simulator/process.ts';
@@ -82,7 +82,7 @@ const voting = (kind: typeof Voter) =>
   });
 
 const drawn = (kind: typeof Voter, ...rows: string[]) =>
-  failureIn('test', () => voting(kind).drawing(['        v', ...rows].join('\n')));
+  runCheckOnce('test', () => voting(kind).drawing(['        v', ...rows].join('\n')));
 
 test.each([
   [Voter, ['a asks  votes', 'v restarts', '40 days later', 'v receives 1 back', 'b asks  refuses']],
@@ -145,7 +145,7 @@ test('a failing schedule is shrunk, and its recorded run breaks the same invaria
   const rows = ['a asks', 'b asks', 'v restarts', 'a wins'].map((text) => row(text));
   const protocol = voting(Unflushed);
   const search = protocol.random(20, (draw) => Array.from({ length: 20 }, () => draw.pick(rows)));
-  const trace = failureIn('test', search)?.trace;
+  const trace = runCheckOnce('test', search)?.trace;
   expect(trace?.all('deliver')).toHaveLength(2);
   expect(() => protocol.check(trace!, ['v'])).toThrow('v voted twice.');
 });
@@ -165,7 +165,7 @@ test.each([
     obligations: [],
     verbs: [],
   });
-  const failure = failureIn('test', () => void protocol.check(trace, ['v']));
+  const failure = runCheckOnce('test', () => void protocol.check(trace, ['v']));
   expect(failure).toMatchObject({ rule: 'silence', invariant: undefined, isViolation: false });
 });
 
@@ -215,8 +215,8 @@ test.each([
   const generated = rows.map((text) => row(text));
   const failures = [
     drawn(kind, ...rows),
-    failureIn('test', protocol.schedule(['        v', ...rows].join('\n'))),
-    failureIn('test', () => void protocol.play(generated, 1)),
+    runCheckOnce('test', protocol.schedule(['        v', ...rows].join('\n'))),
+    runCheckOnce('test', () => void protocol.play(generated, 1)),
   ];
   for (const failure of failures) expect(failure?.invariant ?? failure).toBe(invariant);
 });

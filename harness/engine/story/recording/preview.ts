@@ -37,14 +37,14 @@ function write(value: unknown, room: number): string {
 /** The first items, until the room is used up. */
 function some<Item>(
   items: Iterable<Item>,
-  told: (item: Item, room: number) => string,
+  formatItem: (item: Item, room: number) => string,
   room: number,
 ): string {
   let text = '';
   for (const item of items) {
     if (text !== '') text += ', ';
     if (text.length >= room) return `${text}…`;
-    text += told(item, room - text.length - FOR_EACH_LEVEL);
+    text += formatItem(item, room - text.length - FOR_EACH_LEVEL);
   }
   return text;
 }

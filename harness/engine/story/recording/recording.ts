@@ -40,7 +40,7 @@ export interface RecordedCall {
 export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<Site>): Recording {
   const { trace, marks } = run;
   const effective = trace?.turns && withEffects(calls);
-  const told = (call: Call): RecordedCall => {
+  const toRecordedCall = (call: Call): RecordedCall => {
     const { name = '', params } = call.site;
     const event = trace && eventOf(call, trace);
     const who = `${call.process || 'The test'}${event ? ` at ${Math.round(event.at)} ms` : ''}`;
@@ -73,8 +73,8 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
         })
       : {};
   return {
-    suspects: suspectsAmong(calls, run, own).map(told),
-    steps: [...steps.values()].map((step) => [...step.values()].map(told)),
+    suspects: suspectsAmong(calls, run, own).map(toRecordedCall),
+    steps: [...steps.values()].map((step) => [...step.values()].map(toRecordedCall)),
     head,
     rows,
     turns: trace && turnData(trace, marks),
