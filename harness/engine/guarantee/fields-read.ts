@@ -1,3 +1,4 @@
+// An invariant that only returns false gives no reason. The counterexample then shows the fields that the invariant read.
 import { show } from '../simulator/show.ts';
 
 /** Repeats a check that has failed, and returns the fields that it reads, as `process.field`, with their values as text. */

@@ -46,7 +46,7 @@ export function drawOdds(draw: Draw, { crashes = true }: AdversaryOptions, hasRi
     reads: pick([0, 2, 5]),
     /** Each message of an exchange arrives twice. */
     duplicates: pick([0, 0, 0, 2], [0, 0, 0, 0, 0, 2]),
-    /** A single message is lost. */
+    /** A single message is lost, or a turn's answers to clients are. */
     losses: pick([0, 0, 0, 6], [0, 0, 0, 0, 0, 6]),
     /** A server that takes over gets several requests at once. */
     bursts: pick([0, 0, 0, 2]),

@@ -91,7 +91,7 @@ function* applyWhileFailing(
   return turns;
 }
 
-/** Runs with a restart after an exchange, in place of a crash within it. A crash suggests that its moment matters. */
+/** Runs with a restart after an exchange, in place of a crash within it. A reader would think that the exact moment of a crash matters. */
 function* withRestarts(turns: Turns): Iterable<Turns> {
   for (const [i, { crash, interruption, ...turn }] of turns.entries()) {
     const victims = crash ? [crash.server] : interruption?.loss ? [turn.who, ...turn.others] : [];

@@ -29,6 +29,7 @@ export type Outcome = { readonly session: number } & (
   | {
       readonly answer: readonly Frame[];
       readonly idleTimeoutMs: number;
+      /** The text wrote and committed in one step, so its races weren't tested. That gets a warning. */
       readonly couldNotRace: boolean;
     }
   | { readonly awaitsCommit: true }
@@ -61,7 +62,8 @@ interface Session {
  * answer, or waits for a lock according to `pg_blocking_pids`. Nothing is concluded from elapsed time.
  *
  * If one COMMIT woke two backends, they would race. So only one statement waits in the server. Any other that gets
- * blocked is withdrawn, and sent again when its blocker has moved, as if the network had held it up.
+ * blocked is withdrawn, and sent again when its blocker has moved, as if the network had held it up. A COMMIT, or a
+ * text that begins or ends a transaction, can't be withdrawn. So those wait in the server, too, and may race.
  */
 export class Scheduler {
   /** The oids of the tables that statements have written to. */
@@ -69,6 +71,7 @@ export class Scheduler {
   /** Grows whenever the committed rows may have changed. */
   version = 0;
   #schema!: SchemaFacts;
+  /** False for a run that was kept before version 0.6.0, which had whole milliseconds and no race between lone writes. */
   #isPrecise = true;
   readonly #admin: Client;
   readonly #clock: Clock;
