@@ -71,6 +71,8 @@ export async function rechecked(
 ): Promise<ExerciseResult | undefined> {
   if (green.verdict !== 'holds' || failure === undefined) return undefined;
   const { guarantee: only, seed, runs, failing: replay, tests } = failure;
+  // The guarantee may have gone, or be in a test file of one's own, which runs later.
+  if (!green.guarantees.some(({ id }) => id === only)) return undefined;
   // The green result already covers the model checker's runs, and a search with the usual seed.
   if (replay ? replay.route : seed === DEFAULT_SEED) return undefined;
   const [again] = await run([green.exercise], {
