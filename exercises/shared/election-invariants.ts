@@ -141,7 +141,7 @@ export function shortOfMajority(
   action: ElectionAction,
   votes: readonly { readonly from: ProcessId; readonly term: number }[],
   servers: readonly ProcessId[],
-  kind: 'vote' | 'pre-vote' = 'vote',
+  kind = 'vote',
   trace?: Trace,
 ): string | undefined {
   const { by, term } = action;
@@ -161,10 +161,11 @@ export function shortOfMajority(
 /** An answer that a candidate may not count, but probably did. If it acted without any answer, it didn't count. */
 function miscounted(
   { by, term, index = 0 }: ElectionAction,
-  kind: 'vote' | 'pre-vote',
+  kind: string,
   trace: Trace,
   late: string | undefined,
 ): string | undefined {
+  if (kind !== 'vote' && kind !== 'pre-vote') return late;
   const type = kind === 'vote' ? 'RequestVoteReply' : 'PreVoteReply';
   const answers = trace.events.slice(0, index).flatMap((event) => {
     if (event.kind !== 'deliver' || event.process !== by) return [];

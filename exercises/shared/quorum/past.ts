@@ -34,6 +34,8 @@ export interface KnownOperation extends ClientOperation {
   readonly heard: readonly MessageAction[];
   /** When a read first sent out a value, and the replicas that had replied by then. */
   readonly choice?: (Action & { readonly replied: readonly ProcessId[] }) | undefined;
+  /** @deprecated Use `choice.replied`. */
+  readonly chosenAfter?: readonly ProcessId[] | undefined;
 }
 
 export interface SentVersion extends MessageAction {
@@ -97,15 +99,16 @@ export function remember(past: QuorumPast, action: QuorumAction): QuorumPast {
     }
     case 'ends': {
       const { does: _, value: _value, ...end } = action;
-      return isOpen ? change({ end, heard: [], choice: undefined }) : past;
+      return isOpen ? change({ end, heard: [], choice: undefined, chosenAfter: undefined }) : past;
     }
     case 'hears':
       return isOpen && isPartOf(action, last) ? change({ heard: [...last.heard, action] }) : past;
     case 'sends': {
       if (isOpen && last.op === 'read' && last.choice === undefined) {
         const { by, at, index } = action;
+        const replied = replicasIn(last.heard);
         return remember(
-          change({ choice: { by, at, index, replied: replicasIn(last.heard) } }),
+          change({ choice: { by, at, index, replied }, chosenAfter: replied }),
           action,
         );
       }
