@@ -102,7 +102,8 @@ export {
 } from './quorum-invariants.ts';
 export { type Task, type Network } from './quorum-walk/moves.ts';
 export { QUORUM_WALK_INVARIANTS, type Requirement } from './quorum-walk/monitor.ts';
-export { walkQuorums, walkLong } from './quorum-walk/walker.ts';
+// This file has `walkQuorums` and `walkLong`. They're exported through compat/, to take older options, too.
+export type {} from './quorum-walk/walker.ts';
 export { RaftClient } from './raft-log/client.ts';
 export { willingVoters, winsIn, lastLeaderIn } from './raft-log/elections.ts';
 export { linksBetween } from './raft-log/links.ts';

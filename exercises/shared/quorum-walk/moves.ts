@@ -69,6 +69,10 @@ export interface Cast<T extends Task> {
   readonly patienceMs: number;
 }
 
+/** @deprecated Use `Cast`. `timesOut` stands for the network 'lossy'. Without `patienceMs`, no replies come at the last moment. */
+type OlderCast<T extends Task> = Pick<Cast<T>, 'client' | 'writers' | 'task'> &
+  Partial<Cast<T>> & { readonly timesOut: boolean };
+
 /** Few values in each walk, so that different writes often have the same one. */
 const ALPHABETS: readonly (readonly Stored[])[] = [
   ['a', 'b', 'c'],
@@ -96,12 +100,13 @@ const LONG_SILENCE_MS = 70_000;
 
 /** The moves of so many operations. Plain values make a story that's easier to read. */
 export function movesOf<T extends Task>(
-  cast: Cast<T>,
+  cast: Cast<T> | OlderCast<T>,
   length: number,
   draw: Draw,
   isPlain = true,
 ): Move<T>[] {
-  const { client, network, patienceMs } = cast;
+  const { client, patienceMs } = cast;
+  const network = cast.network ?? ('timesOut' in cast && cast.timesOut ? 'lossy' : 'mild');
   const isPartitioned = network === 'partitioned';
   const values = draw.pick(isPlain ? ALPHABETS.slice(0, 1) : ALPHABETS);
   // What a client remembers only misleads it while few others write.
@@ -116,7 +121,7 @@ export function movesOf<T extends Task>(
     const others = replicas.filter((id) => id !== client);
     const own = replicas.length - others.length;
     const reachable = isPartitioned ? replicas.slice(0, W - 1) : replicas;
-    const isLate = network === 'lossy' && draw.chance(8);
+    const isLate = network === 'lossy' && patienceMs !== undefined && draw.chance(8);
     let holders: readonly ProcessId[] = [];
     const gives = (among = reachable) => {
       const write = { key: task.key, writer: draw.pick(cast.writers), value: draw.pick(values) };

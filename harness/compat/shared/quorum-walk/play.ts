@@ -27,7 +27,7 @@ export type Move<T extends Task> =
   | { readonly does: 'all replies again'; readonly at: ProcessId }
   | { readonly does: 'close' };
 
-export function withNetwork<Options extends { readonly timesOut: boolean }>(options: Options) {
+function withNetwork<Options extends { readonly timesOut: boolean }>(options: Options) {
   return { ...options, network: options.timesOut ? 'lossy' : 'mild' } as const;
 }
 

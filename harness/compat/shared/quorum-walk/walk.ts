@@ -2,11 +2,13 @@ import { movesOf, type Task } from '../../../../exercises/shared/quorum-walk/mov
 import {
   checkWalk,
   OPERATIONS,
-  type QuorumWalk,
+  type QuorumWalk as CurrentWalk,
+  walkLong as walkCurrentLong,
 } from '../../../../exercises/shared/quorum-walk/walker.ts';
 import type { Draw } from '../../../engine/faults/lists.ts';
 import { LARGE } from '../../../engine/scripted/variants.ts';
 import { checkShortest, checkSmallest, drawFor } from '../../../engine/scripted/walks/walks.ts';
+import { list } from '../../../engine/scripted/wording.ts';
 import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
 import {
   CAPITALIZED,
@@ -18,29 +20,54 @@ import {
   NAMESAKES,
   narrowWrites,
 } from './corners.ts';
-import { type Move, play, type Stage, withNetwork } from './play.ts';
+import { type Move, play, type Stage } from './play.ts';
 import { type Interlude, INTERLUDES, stranded, type TaskOf } from './stranded.ts';
 
-export { type QuorumWalk, walkLong } from '../../../../exercises/shared/quorum-walk/walker.ts';
+/** The options that took the place of `world` and `timesOut`. */
+const CLUSTER_OPTIONS = ['network', 'replicas', 'Replica', 'Client', 'messages'] as const;
+type ClusterOption = (typeof CLUSTER_OPTIONS)[number];
 
-/** @deprecated Use the one in walker.ts. This one also takes the `world` and `timesOut` of 811bf451. */
+/** A walk has either `world` and `timesOut`, or all `CLUSTER_OPTIONS`. People couldn't extend a union of the two. */
+export interface QuorumWalk<P extends Process<never>, T extends Task>
+  extends
+    Omit<CurrentWalk<P, T>, ClusterOption>,
+    Partial<Pick<CurrentWalk<P, T>, ClusterOption>>,
+    Partial<Pick<Stage<P, T>, 'world' | 'timesOut'>> {}
+
+/** Like the one in walker.ts, but it also takes the `world` and `timesOut` of 811bf451. */
 export function walkQuorums<P extends Process<never>, T extends Task>(
   walks: number,
-  setUp: (draw: Draw, nth: number) => QuorumWalk<P, T> | (Stage<P, T> & { readonly task: () => T }),
+  setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
 ): void {
   const draw = drawFor(`${walks} walks`);
   for (let nth = 0; nth < walks; nth++) {
-    const options = setUp(draw, nth);
-    const isOld = 'timesOut' in options;
-    const moves = movesOf<T>(
-      isOld ? withNetwork(options) : options,
-      OPERATIONS,
-      draw,
-      nth < walks / 3,
-    );
-    if (isOld) checkShortest(moves, (some) => play(options, some));
-    else checkWalk(options, moves);
+    const given = setUp(draw, nth);
+    const isPlain = nth < walks / 3;
+    if ('timesOut' in given) {
+      const stage = requireOptions(given, ['world', 'timesOut']);
+      checkShortest(movesOf<T>(stage, OPERATIONS, draw, isPlain), (some) => play(stage, some));
+    } else {
+      const options = requireOptions(given, CLUSTER_OPTIONS);
+      checkWalk(options, movesOf<T>(options, OPERATIONS, draw, isPlain));
+    }
   }
+}
+
+/** Like the one in walker.ts, for a set-up that has this file's type. */
+export function walkLong<P extends Process<never>, T extends Task>(
+  setUp: (operations: number) => QuorumWalk<P, T>,
+): void {
+  walkCurrentLong<P, T>((operations) => requireOptions(setUp(operations), CLUSTER_OPTIONS));
+}
+
+/** @throws TypeError if one of these options is missing, which the type `QuorumWalk` allows */
+function requireOptions<Options, Name extends keyof Options & string>(
+  options: Options,
+  names: readonly Name[],
+) {
+  const missing = names.filter((name) => options[name] === undefined);
+  if (missing.length > 0) throw new TypeError(`Add ${list(missing)} to the set-up of this walk.`);
+  return options as Options & Required<Pick<Options, Name>>;
 }
 
 /**
@@ -52,14 +79,16 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
  * @throws Broken
  */
 export function strandValues<P extends Process<never>, T extends Task>(
-  setUp: (size: number, writers: readonly ProcessId[]) => Stage<P, T>,
+  setUp: (size: number, writers: readonly ProcessId[]) => Omit<QuorumWalk<P, T>, 'task'>,
   taskOf: (size: number) => TaskOf<T>,
 ): void {
+  const stageOf = (size: number, writers: readonly ProcessId[]): Stage<P, T> =>
+    requireOptions(setUp(size, writers), ['world', 'timesOut']);
   const [read, write] = [taskOf(3)('read'), taskOf(3)('write')];
   // Atomic reads have to spread any value. Otherwise, only its own write can mislead the client.
   const writer = read.isAtomic ? NAMESAKES[0] : undefined;
   const plays = (interludes: readonly Interlude[], size = 3) =>
-    play(setUp(size, NAMESAKES), stranded(taskOf(size), writer, interludes));
+    play(stageOf(size, NAMESAKES), stranded(taskOf(size), writer, interludes));
   const repeats = (interlude: Interlude, most: number) =>
     checkSmallest(most, (length) => plays(Array<Interlude>(length).fill(interlude)));
 
@@ -70,7 +99,7 @@ export function strandValues<P extends Process<never>, T extends Task>(
   plays([{ quietMs: LARGE.quietMs }]);
   plays(['a read finds it, and times out', { quietMs: LARGE.quietMs }]);
 
-  const stage = setUp(3, NAMESAKES);
+  const stage = stageOf(3, NAMESAKES);
   const tells = (story: readonly Move<T>[]) => checkShortest(story, (moves) => play(stage, moves));
   // Only a read depends on whether it's atomic.
   for (const task of read.isAtomic ? [read] : [read, write]) {
@@ -84,7 +113,7 @@ export function strandValues<P extends Process<never>, T extends Task>(
   if (read.key === undefined) {
     for (const holder of read.quorum.replicas.slice(0, 2)) {
       const story = CAPITALIZED.flatMap((pair) => lookalike(pair, read, read, holder));
-      checkShortest(story, (moves) => play(setUp(3, CAPITALS), moves));
+      checkShortest(story, (moves) => play(stageOf(3, CAPITALS), moves));
     }
     return;
   }
