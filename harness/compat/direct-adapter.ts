@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { DirectAnswer, DirectProtocol } from '../engine/contracts/live.ts';
+import type { DirectProtocol, DoorAnswer } from '../engine/contracts/live.ts';
 import type { ProcessId } from '../engine/simulator/process.ts';
 import { urlOf } from '../workspace/system/localhost.ts';
 import { GrpcError } from '../apps/etcd/grpc-error.ts';
@@ -10,7 +10,7 @@ export class DirectAdapter implements KeyValueService {
   #gateways: Readonly<Record<ProcessId, number>> = {};
   readonly #protocol: DirectProtocol;
   readonly #deliver: (message: unknown) => void;
-  readonly #waiting = new Map<number, (answer: DirectAnswer) => void>();
+  readonly #waiting = new Map<number, (answer: DoorAnswer) => void>();
   #nextId: number;
 
   /** `firstId` keeps the requests of different servers and lives apart. */
@@ -43,9 +43,9 @@ export class DirectAdapter implements KeyValueService {
 
   close(): void {}
 
-  async #ask(key: string, value: string | undefined): Promise<DirectAnswer> {
+  async #ask(key: string, value: string | undefined): Promise<DoorAnswer> {
     const id = this.#nextId++;
-    const answer = await new Promise<DirectAnswer>((resolve) => {
+    const answer = await new Promise<DoorAnswer>((resolve) => {
       this.#waiting.set(id, resolve);
       setTimeout(resolve, TIMEOUT_MS, { id, outcome: 'unknown' }).unref();
       this.#deliver(this.#protocol.message({ id, key, value }));

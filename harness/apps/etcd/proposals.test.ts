@@ -44,6 +44,16 @@ test('unless they would blow up the snapshot', async () => {
   await expect(answer).rejects.toThrow('request timed out');
 });
 
+test('an answer without a `leaderId` means that no leader is known', async () => {
+  const commands: string[] = [];
+  const proposals = new Proposals('s1', 1, (_, command) => commands.push(command), carryOut);
+  const answer = proposals.ask('first');
+  proposals.answered({ id: 1, outcome: 'not leader' });
+  expect(proposals.leader).toBeNull();
+  proposals.apply({ command: commands[0] ?? '', index: 1, term: 1 });
+  expect(await answer).toEqual({ did: 'first' });
+});
+
 /** The entry for a change, and the change as a server gets it from there. */
 function throughTheLog(change: object) {
   const passed = { command: '', applied: {} };

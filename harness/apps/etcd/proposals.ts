@@ -114,7 +114,7 @@ export class Proposals<Change> {
   }
 
   /** A server says what became of an entry. Only the log can tell that it's done. */
-  answered({ id, outcome, leaderId }: DoorAnswer): void {
+  answered({ id, outcome, leaderId = null }: DoorAnswer): void {
     this.leader = leaderId;
     if (this.#entry === undefined || id !== this.#number || outcome !== 'not leader') return;
     const isNews = leaderId !== null && leaderId !== this.#suspect;

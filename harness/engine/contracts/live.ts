@@ -46,16 +46,19 @@ export interface GatewayProtocol {
 export interface DoorAnswer {
   /** The request's id. */
   readonly id: number;
-  readonly outcome: 'done' | 'unknown' | 'not leader';
+  /** `nothing` is for a `DirectProtocol`'s read of a key that nobody has written. */
+  readonly outcome: 'done' | 'nothing' | 'unknown' | 'not leader';
   /** The leader, if it's known. */
-  readonly leaderId: ProcessId | null;
+  readonly leaderId?: ProcessId | null;
+  /** What a `DirectProtocol`'s read found. */
+  readonly value?: string;
 }
 
 /** A `door` as release 35043ce has it: each request of curl becomes a message, and the server's reply is the response. */
 export interface DirectProtocol {
   readonly message: (request: DoorRequest) => unknown;
   /** Undefined if a message answers nothing. */
-  readonly answer: (message: unknown) => DirectAnswer | undefined;
+  readonly answer: (message: unknown) => DoorAnswer | undefined;
   /** This tells it from the other shape. */
   readonly applied?: undefined;
 }
@@ -66,15 +69,6 @@ export interface DoorRequest {
   readonly key: string;
   /** The value to write. Undefined for a read. */
   readonly value: string | undefined;
-}
-
-export interface DirectAnswer {
-  readonly id: number;
-  /** `nothing` is for a read of a key that nobody has written. */
-  readonly outcome: DoorAnswer['outcome'] | 'nothing';
-  readonly leaderId?: ProcessId | null;
-  /** What a read found. */
-  readonly value?: string;
 }
 
 /** An entry of the log. All servers apply the same ones, in the same order. */
