@@ -1,40 +1,68 @@
-import { expectTypeOf, test } from 'vitest';
-import * as harness from '../index.ts';
-import type * as released from './released.test-d.ts';
+// What older options and fields do. dev/e2e/released-types.test.ts only sees their types.
+import { expect, expectTypeOf, test } from 'vitest';
+import { movesOf, type Task } from '../../exercises/shared/quorum-walk/moves.ts';
+import { type QuorumAction, remember } from '../../exercises/shared/quorum/past.ts';
+import { drawFor, type Live, majorityOf, shortOfMajority, simulate, StubPeer } from '../index.ts';
+import { type QuorumWalk, walkLong, walkQuorums } from './shared/quorum-walk/walk.ts';
 
-// Somebody's own exercise may import anything that was released from '#harness'. `tsc` checks the types, and its error
-// names the export that has changed.
+const task = (): Task => ({ op: 'read', quorum: majorityOf(['r1', 'r2', 'r3']) });
+const cast = { client: 'bob', writers: ['alice'], task };
 
-type Then = typeof released;
-type Now = typeof harness;
-type None<Names extends never> = Names;
-
-test('each value can be used as at the release', () => {
-  type Changed = { [Name in keyof Then]: Now[Name] extends Then[Name] ? never : Name }[keyof Then];
-  expectTypeOf<None<Changed>>().toBeNever();
+test.for([
+  [true, 'lossy'],
+  [false, 'mild'],
+] as const)('`timesOut: %s` gives the moves of a %s network', ([timesOut, network]) => {
+  expect(movesOf({ ...cast, patienceMs: 500, timesOut }, 50, drawFor('moves'))).toEqual(
+    movesOf({ ...cast, patienceMs: 500, network }, 50, drawFor('moves')),
+  );
 });
 
-test('each type takes and offers what it did at the release', () => {
-  type All = released.Types;
-  type Changed = { [Name in keyof All]: All[Name] extends true ? never : Name }[keyof All];
-  expectTypeOf<None<Changed>>().toBeNever();
+test('a cast with `timesOut` needs no `patienceMs`', () => {
+  const moves = movesOf({ ...cast, timesOut: true }, 50, drawFor('moves'));
+  expect(moves.filter(({ does }) => does === 'finish').length).toBeLessThan(50);
+  expect(moves).not.toContainEqual({ does: 'wait', ms: NaN });
 });
 
-test('Process has the protected members that it had at the release', () => {
-  type Own = harness.Process<'message'>;
-  expectTypeOf<Own['send']>().toExtend<(to: string, message: 'message') => void>();
-  expectTypeOf<Own['broadcast']>().toExtend<(message: 'message') => void>();
-  expectTypeOf<Own['setTimer']>().toExtend<(timer: string, ms: number) => void>();
-  expectTypeOf<Own['cancelTimer']>().toExtend<(timer: string) => void>();
-  expectTypeOf<Own['now']>().toExtend<() => number>();
-  expectTypeOf<Own['random']>().toExtend<() => number>();
-  expectTypeOf<Own['disk']>().toExtend<harness.Disk>();
-  expectTypeOf<Own['note']>().toExtend<(text: string, about?: unknown) => void>();
+const walk: QuorumWalk<StubPeer, Task> = {
+  ...cast,
+  timesOut: true,
+  world: (latencyMs) => {
+    throw new Error(`its own world, with a latency of ${latencyMs} ms`);
+  },
+  begins: () => {},
+  patienceMs: 500,
+  demands: [],
+};
+
+test('a `QuorumWalk` may bring its own world', () => {
+  expect(() => walkQuorums(1, () => walk)).toThrow('its own world, with a latency of 1 ms');
 });
 
-test('calls that were right at the release still compile', () => {
-  // The door of 35043ce.
-  expectTypeOf<harness.Live>({
+test('a walk names the options that it lacks', () => {
+  expect(() => walkLong(() => walk)).toThrow('Add network, replicas, Replica, Client and messages');
+});
+
+test('`shortOfMajority` takes any kind of vote', () => {
+  const { trace } = simulate({ processes: { s1: StubPeer } }).run();
+  const win = { by: 's1', does: 'leads', term: 5 };
+  expect(shortOfMajority(win, [{ from: 's2', term: 4 }], ['s1', 's2'], 'promise', trace)).toBe(
+    "only 0 of 2 promises. It needs 2, and s2's promise was for term 4.",
+  );
+});
+
+test('`chosenAfter` has the replicas that had replied when a read sent out its value', () => {
+  const copy = { by: 'bob', version: { counter: 1, writer: 'alice' }, value: 'a' };
+  const actions = [
+    { does: 'begins', by: 'bob', op: 'read' },
+    { ...copy, does: 'hears', peer: 'r1' },
+    { ...copy, does: 'sends', peer: 'r2' },
+  ] as QuorumAction[];
+  const past = actions.reduce(remember, { operations: [], sent: [] });
+  expect(past.operations[0]?.chosenAfter).toEqual(['r1']);
+});
+
+test('the compiler infers the parameters of a `door` that answers curl itself', () => {
+  expectTypeOf<Live>({
     processes: {},
     door: {
       message: ({ id, key }) => [id + 1, key],
@@ -42,8 +70,4 @@ test('calls that were right at the release still compile', () => {
     },
     judge: () => {},
   }).toBeObject();
-  expectTypeOf(harness.playAgain).toBeCallableWith([], () => ({ verbs: {} }), harness.SETTINGS);
-  expectTypeOf(harness.checkEnds).toBeCallableWith({} as harness.Trace, () =>
-    harness.majorityOf([]),
-  );
 });

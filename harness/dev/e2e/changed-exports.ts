@@ -1,136 +1,157 @@
-// Compares the declared types of a released module with today's. Types may grow, and a class with private fields is only
-// assignable to itself. So this looks for what has gone or is newly required, instead of asking for assignability.
+// Finds the exports that can't be used as in a release, by compiling the modules that old-uses.ts writes.
+import { posix } from 'node:path';
 import ts from 'typescript-service';
+import {
+  type Export,
+  type FindToday,
+  makeClassesComparable,
+  resolveAlias,
+  writeUses,
+} from './old-uses.ts';
+import { findRemovedMembers } from './removed-members.ts';
 
-const PRIMITIVE = ts.TypeFlags.StringLike | ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike;
-/** The comparison reaches an export's members, parameters and results, and then theirs. Deeper types are the engine's own. */
-const MAX_DEPTH = 2;
-
-/** A sentence for each breaking change between two declaration files of the program. */
-export function findChangedExports(
-  program: ts.Program,
-  released: string,
-  today: string,
-): readonly string[] {
-  const checker = program.getTypeChecker();
-  const exportsOf = (path: string) => {
-    const module = checker.getSymbolAtLocation(program.getSourceFile(path)!)!;
-    return new Map(
-      checker
-        .getExportsOfModule(module)
-        .map((it) => [
-          it.name,
-          it.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(it) : it,
-        ]),
-    );
-  };
-  const current = exportsOf(today);
-  return [...exportsOf(released)].flatMap(([name, then]) => {
-    const now = current.get(name);
-    if (!now) return `${name} has gone`;
-    const meanings = [
-      [ts.SymbolFlags.Value, checker.getTypeOfSymbol],
-      [ts.SymbolFlags.Type, checker.getDeclaredTypeOfSymbol],
-    ] as const;
-    return meanings.flatMap(([flag, typeOf]) =>
-      then.flags & flag ? compareTypes(checker, name, [typeOf(then), typeOf(now)], 0) : [],
-    );
-  });
+/** A module that people import. The paths are those of declaration files, with forward slashes. */
+export interface PublicModule {
+  readonly file: string;
+  readonly todaysFile: string;
+  /** Only the names that this index exports, too, are public. Default: all. */
+  readonly index?: string;
 }
 
-type ThenAndNow = readonly [then: ts.Type, now: ts.Type];
+export interface Comparison {
+  /** The folder of today's declarations. */
+  readonly folder: string;
+  readonly today: readonly PublicModule[];
+  readonly releases: readonly (readonly PublicModule[])[];
+  /** Exported types that may accept more than they did. People both write and read all others. */
+  readonly onlyWritten: readonly string[];
+  /** Types without an export that people get from us and pass back. All classes without an export are, too. */
+  readonly opaque: readonly string[];
+}
 
-function compareTypes(
-  checker: ts.TypeChecker,
-  path: string,
-  types: ThenAndNow,
-  depth: number,
-): string[] {
-  const [then, now] = [types[0].getNonNullableType(), types[1].getNonNullableType()];
-  if (alternativesOf(then).every(({ flags }) => flags & PRIMITIVE)) {
-    // A function may return fewer alternatives than it did.
-    const isNarrowerResult = path.includes('()') && checker.isTypeAssignableTo(now, then);
-    const fits =
-      isNarrowerResult ||
-      checker.isTypeAssignableTo(then, checker.getBaseConstraintOfType(now) ?? now);
-    return fits ? [] : [`${path} has another type`];
+/** For each break, such as `System can't be written as before`, the compiler's reason. */
+export type Breaks = Readonly<Record<string, string>>;
+
+const OPTIONS: ts.CompilerOptions = {
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  module: ts.ModuleKind.Preserve,
+  lib: ['lib.es2023.d.ts'],
+  types: ['node'],
+};
+
+/** The breaks since each release. A declaration is compiled once for all releases, and not at all if it's today's. */
+export function findChangedExports(comparison: Comparison): readonly Breaks[] {
+  const { folder, today, releases, onlyWritten } = comparison;
+  const written = new Map<string, string>();
+  const host = createHost(written);
+  const declared = ts.createProgram(
+    [today, ...releases].flat().map(({ file }) => file),
+    OPTIONS,
+    host,
+  );
+  const opaque = opaqueTypesOf(declared, comparison);
+
+  function usesOf(modules: readonly PublicModule[]) {
+    const exports = modules.flatMap((it) => exportsOf(declared, it));
+    const findToday: FindToday = (symbol, isBase) =>
+      exports.find((it) => it.symbol === symbol) ??
+      (isBase
+        ? undefined
+        : opaque.find((it) => it.name === symbol.name && it.symbol.flags & symbol.flags));
+    return exports.map((it) => ({
+      name: it.name,
+      text: writeUses(declared.getTypeChecker(), it, findToday, onlyWritten.includes(it.name)),
+    }));
   }
-  if (depth === MAX_DEPTH) return [];
-  const members = then
-    .getProperties()
-    .filter(isOurs)
-    .flatMap((member) => {
-      const name = `${path}.${member.name}`;
-      const current = [now, ...alternativesOf(now)]
-        .map((it) => it.getProperty(member.name))
-        .find(Boolean);
-      if (!current) return `${name} has gone`;
-      return compareTypes(
-        checker,
-        name,
-        [checker.getTypeOfSymbol(member), checker.getTypeOfSymbol(current)],
-        depth + 1,
+
+  const unchanged = new Set(usesOf(today).map(({ text }) => text));
+  const changed = releases.map((it) => usesOf(it).filter(({ text }) => !unchanged.has(text)));
+  for (const text of new Set(changed.flat().map((it) => it.text)))
+    written.set(posix.join(folder, `uses-${written.size}.d.ts`), text);
+  const program = ts.createProgram(
+    [...today.map(({ file }) => file), ...written.keys()],
+    OPTIONS,
+    host,
+  );
+  const breaks = new Map([...written].map(([path, text]) => [text, breaksIn(program, path)]));
+  return changed.map((uses) =>
+    Object.fromEntries(
+      uses.flatMap(({ name, text }) => breaks.get(text)!.map(([what, why]) => [name + what, why])),
+    ),
+  );
+}
+
+/** Parses each file once, from `written` or from the disk. */
+function createHost(written: ReadonlyMap<string, string>): ts.CompilerHost {
+  const parsed = new Map<string, ts.SourceFile>();
+  return {
+    ...ts.createCompilerHost(OPTIONS),
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+    getSourceFile(path, options) {
+      if (!parsed.has(path)) {
+        const text = written.get(path) ?? makeClassesComparable(ts.sys.readFile(path)!);
+        parsed.set(path, ts.createSourceFile(path, text, options));
+      }
+      return parsed.get(path);
+    },
+  };
+}
+
+function exportsOf(
+  program: ts.Program,
+  { file, todaysFile, index = file }: PublicModule,
+): Export[] {
+  const checker = program.getTypeChecker();
+  const moduleAt = (path: string) => checker.getSymbolAtLocation(program.getSourceFile(path)!)!;
+  return checker
+    .getExportsOfModule(moduleAt(file))
+    .filter(({ name }) => checker.tryGetMemberInModuleExports(name, moduleAt(index)))
+    .map((it) => ({
+      name: it.name,
+      todaysFile,
+      symbol: resolveAlias(checker, it),
+      isValue: checker.getTypeOfSymbol(moduleAt(file)).getProperty(it.name) !== undefined,
+    }));
+}
+
+/** Their files may move, so they're found by name. */
+function opaqueTypesOf(program: ts.Program, { folder, opaque }: Comparison): readonly Export[] {
+  return program
+    .getSourceFiles()
+    .filter((it) => it.fileName.startsWith(`${folder}/`) && ts.isExternalModule(it))
+    .flatMap(({ fileName }) => exportsOf(program, { file: fileName, todaysFile: fileName }))
+    .filter(({ name, symbol }) => symbol.flags & ts.SymbolFlags.Class || opaque.includes(name));
+}
+
+function breaksIn(program: ts.Program, path: string): (readonly [what: string, why: string])[] {
+  const checker = program.getTypeChecker();
+  const file = program.getSourceFile(path)!;
+  const errors = [
+    ...program.getSyntacticDiagnostics(file),
+    ...program.getSemanticDiagnostics(file),
+  ];
+  if (errors.length > 0)
+    return errors.map(({ start = 0, messageText }) => [
+      ` can't be ${verbOf(file.statements.find(({ end }) => start < end)) ?? 'used'} as before`,
+      ts.flattenDiagnosticMessageText(messageText, '\n'),
+    ]);
+  return file.statements
+    .filter(ts.isTypeAliasDeclaration)
+    .filter(verbOf)
+    .flatMap(({ type }) => {
+      const [old, now] = (type as ts.TypeReferenceNode).typeArguments!.map(
+        checker.getTypeFromTypeNode,
+      );
+      return findRemovedMembers(checker, [old!], [now!]).map(
+        (it) => [`${it} has gone`, ''] as const,
       );
     });
-  return [...members, ...compareSignatures(checker, path, [then, now], depth)];
 }
 
-/** Each released signature has to fit one of today's overloads. */
-function compareSignatures(
-  checker: ts.TypeChecker,
-  path: string,
-  [then, now]: ThenAndNow,
-  depth: number,
-): string[] {
-  return signaturesOf(then).flatMap((old) => {
-    const changes = signaturesOf(now)
-      // A nested function may be a callback, which may get more arguments than it did.
-      .filter((current) => depth > 0 || countRequired(current) <= countRequired(old))
-      .map((current) => [
-        ...old.parameters.flatMap(({ name }, i) => {
-          const types = [
-            old.getTypeParameterAtPosition(i),
-            current.getTypeParameterAtPosition(i),
-          ] as const;
-          // A function may need less of an instance than it did.
-          const isInstance = (types[0].getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class;
-          return isInstance ? [] : compareTypes(checker, `${path}(${name})`, types, depth + 1);
-        }),
-        ...compareTypes(
-          checker,
-          `${path}()`,
-          [old.getReturnType(), current.getReturnType()],
-          depth + 1,
-        ),
-      ]);
-    return (
-      changes.toSorted((a, b) => a.length - b.length)[0] ?? `${path} can't be called as before`
-    );
-  });
-}
-
-function alternativesOf(type: ts.Type): readonly ts.Type[] {
-  return type.isUnion() ? type.types : [type];
-}
-
-function signaturesOf(type: ts.Type): readonly ts.Signature[] {
-  return alternativesOf(type).flatMap((it) => [
-    ...it.getCallSignatures(),
-    ...it.getConstructSignatures(),
-  ]);
-}
-
-function countRequired({ parameters }: ts.Signature): number {
-  return parameters.filter(
-    ({ valueDeclaration: it }) =>
-      it && ts.isParameter(it) && !it.questionToken && !it.dotDotDotToken,
-  ).length;
-}
-
-/** Whether the kata declares a member, under a name that others can use. */
-function isOurs({ name, declarations = [] }: ts.Symbol): boolean {
-  return (
-    !/^(#|__[#@])/.test(name) &&
-    declarations.some((it) => !it.getSourceFile().fileName.includes('/node_modules/'))
-  );
+/** The `read` of a use that's called `read_0`. */
+function verbOf(statement: ts.Statement | undefined): string | undefined {
+  return /^[a-z]+(?=_\d+$)/.exec(
+    (statement as ts.DeclarationStatement | undefined)?.name?.text ?? '',
+  )?.[0];
 }
