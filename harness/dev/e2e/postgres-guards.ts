@@ -1,10 +1,15 @@
 /** What migrations can't do to a given server, and packages that bring their own server or driver. */
+import { AsyncResource } from 'node:async_hooks';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { copy } from '../../base/platform/files.js';
 import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
+import { startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { NAME } from './packed-library.ts';
 
 let root: string;
@@ -36,7 +41,8 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
   });
 
   test.each([
-    ['text', 'create table t (); do $$ begin create role ada; end $$'],
+    ['text', 'create table t (); do $$ begin alter role postgres connection limit 99; end $$'],
+    ['text that gives a new role members', 'create role staff role postgres'],
     [
       'a function',
       (at: string) => ask(at, 'reset role', 'alter database postgres set work_mem = 64'),
@@ -63,6 +69,99 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
       );
     await (await library.postgres({ schema, seed, url })).stop();
     expect(await serverState()).toEqual(before);
+  });
+
+  describe('a role that a migration creates', () => {
+    // The suite's server won't do: a role stays as long as any scratch database is in use.
+    beforeAll(async () => {
+      const undos: Undo[] = [];
+      url = await startServer(undos);
+      return async () => {
+        ({ url } = getFixture());
+        for (const undo of undos.toReversed()) await undo();
+      };
+    });
+    /** Blocks until a condition holds. PostgreSQL has no notification for locks or roles. */
+    const until = (condition: string) =>
+      `do $$ begin while not (${condition}) loop perform pg_sleep(0.01); end loop; end $$`;
+    const ifMissing = (role: string) => `do $$ begin
+      if not exists (select from pg_roles where rolname = '${role}') then create role ${role}; end if;
+    end $$;`;
+
+    test('is shared by tests that overlap, and goes with the last of them', async () => {
+      const before = await serverState();
+      const first = await library.postgres({
+        schema: 'create role app; create user "App 2" in role app',
+        url,
+      });
+      const schema = async (at: string) => {
+        const db = load('drizzle-orm/node-postgres').drizzle(at);
+        await db.execute(`${ifMissing('app')} ${ifMissing('reader')} create user "App 2"`);
+        await first.stop();
+        await db.execute('create table t (); grant select on t to app, reader, "App 2"');
+        await db.$client.end();
+      };
+      await (await library.postgres({ schema, url })).stop();
+      expect(await serverState()).toEqual(before);
+    });
+
+    test('can be created by two transactions at once', async () => {
+      const before = await serverState();
+      const untilSecondWaits = until('exists (select from pg_locks where not granted)');
+      const schema = async (at: string) => {
+        const first = new (load('pg').Client)(at);
+        await first.connect();
+        await first.query(`begin; ${ifMissing('raced')}`);
+        await Promise.all([
+          ask(at, `${ifMissing('raced')} grant usage on schema public to raced`),
+          first.query(`${untilSecondWaits}; commit`).finally(() => first.end()),
+        ]);
+      };
+      await (await library.postgres({ schema, url })).stop();
+      expect(await serverState()).toEqual(before);
+    });
+
+    test('goes after a failure too, but no role that somebody else has made or needs', async () => {
+      const other = new (load('pg').Client)(url);
+      await other.connect();
+      onTestFinished(() => other.end());
+      await other.query('create role r_before');
+      // Bound to this context, in which another database may be reached.
+      const askAsOther = AsyncResource.bind((sql: string) => other.query(sql));
+      const schema = async (at: string) => {
+        await ask(at, 'create role r_needed; create role r_own');
+        await askAsOther('create role r_meanwhile; grant usage on schema public to r_needed');
+        await ask(at, ifMissing('r_meanwhile'), 'create role r_before');
+      };
+      expect(await failureText(library.postgres({ schema, url }))).toContain(
+        '"r_before" already exists',
+      );
+      const { rows } = await other.query(
+        "select rolname from pg_roles where rolname ~ '^r_' order by 1",
+      );
+      expect(rows).toEqual(['r_before', 'r_meanwhile', 'r_needed'].map((rolname) => ({ rolname })));
+    });
+
+    test('goes if the process is killed during the migration', async () => {
+      const before = await serverState();
+      const code = `import { postgres } from '${NAME}';
+        const seed = () => new Promise(() => process.stdout.write('made', () => process.stdin.resume()));
+        await postgres({ schema: 'create role orphan', seed, url: '${url}' });`;
+      writeFileSync(join(root, 'orphan.js'), code);
+      const child = spawn(process.execPath, ['orphan.js'], { cwd: root });
+      const said = await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
+      child.kill('SIGKILL');
+      expect(`${said}`).toBe('made');
+      await ask(url, until("not exists (select from pg_roles where rolname = 'orphan')"));
+      expect(await serverState()).toEqual(before);
+    });
+
+    test('in an EXECUTE has to be created first', async () => {
+      const schema = "do $$ begin execute 'create role app'; end $$";
+      expect(await failureText(library.postgres({ schema, url }))).toContain(
+        'Create the role first',
+      );
+    });
   });
 
   test.each([

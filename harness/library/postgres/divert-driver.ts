@@ -33,8 +33,11 @@ function divertDriver(path: string): void {
     client.ssl = client.connection.ssl = false;
     Reflect.set(client.connection, 'stream', new SimulatedSocket(client.host));
   });
-  before(pg.Client.prototype, 'query', (client) => {
-    if (!isSimulated()) return checkReal(client);
+  before(pg.Client.prototype, 'query', (client, args) => {
+    if (!isSimulated()) {
+      args[0] = rewriteQuery(client, args[0]);
+      return checkReal(client);
+    }
     // A connection that was opened before `fuzz` leads to somebody's real database.
     if (Reflect.get(client.connection.stream, '_handle')) refuseSharing();
     claim(client);
@@ -85,20 +88,43 @@ function checkListener(emitter: EventEmitter, [event, error]: unknown[]): void {
   );
 }
 
-/** Runs a migration, and stops it if it ignores the URL and turns to the database of `DATABASE_URL`, say. */
-export async function onlyReaching(url: string, setUp: (url: string) => unknown): Promise<void> {
+/**
+ * Runs a migration, and stops it if it ignores the URL and turns to the database of `DATABASE_URL`, say. The SQL that it
+ * sends with `pg` goes through `rewrite`.
+ */
+export async function onlyReaching(
+  url: string,
+  setUp: (url: string) => unknown,
+  rewrite: (sql: string) => string,
+): Promise<void> {
+  const database = new URL(url).pathname.slice(1);
   const scope = new AsyncLocalStorage<string>();
   scopes.add(scope);
+  rewrites.set(database, rewrite);
   try {
-    await scope.run(new URL(url).pathname.slice(1), setUp, url);
+    await scope.run(database, setUp, url);
   } finally {
     // On Node 20, a storage slows every promise down until then.
     scope.disable();
     scopes.delete(scope);
+    rewrites.delete(database);
   }
 }
 
 const scopes = new Set<AsyncLocalStorage<string>>();
+/** For each database whose migration is running. */
+const rewrites = new Map<string, (sql: string) => string>();
+
+/** `pg` takes a string, an object with `text`, or one that submits itself, such as a cursor. The last stays as it is. */
+function rewriteQuery({ database }: Client, query: unknown): unknown {
+  const rewrite = rewrites.get(database);
+  if (rewrite === undefined) return query;
+  if (typeof query === 'string') return rewrite(query);
+  const { text, submit } = Object(query);
+  if (typeof text !== 'string' || submit) return query;
+  const rewritten = rewrite(text);
+  return rewritten === text ? query : { ...Object(query), text: rewritten };
+}
 
 function checkReal({ database }: Client): void {
   for (const scope of scopes)

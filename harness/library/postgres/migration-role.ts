@@ -2,6 +2,7 @@
  * Confines migrations to the test's scratch database, when the user supplies the server. PostgreSQL's own privileges
  * enforce that, so it holds for any SQL from any driver or program.
  */
+import { roleProcedureSql } from './created-roles.ts';
 import { connect } from './driver.ts';
 
 /**
@@ -16,9 +17,10 @@ export async function withMigrationRole(
   const name = new URL(url).pathname.slice(1);
   const admin = await connect(driver, url);
   try {
-    await admin.query(createRolesSql(name) + superuserDuringDdlSql(name));
+    await admin.query(createRolesSql(name) + roleProcedureSql(name) + superuserDuringDdlSql(name));
     await migrate();
     await admin.query(`drop function kata.switch_role cascade;
+      drop procedure kata.create_role;
       alter role session_user in database ${name} reset role;
       ${dropRoles(name)}`);
   } finally {
@@ -29,9 +31,11 @@ export async function withMigrationRole(
 /** The sentence to append to a migration's error, if that's about a missing privilege. Some tools wrap it as a `cause`. */
 export function adviceOnPrivileges(error: unknown): string {
   if (!(error instanceof Error)) return '';
-  return Reflect.get(error, 'code') === INSUFFICIENT_PRIVILEGE
-    ? ' With a url, a migration lacks the rights to change more than its own database, so leave url out.'
-    : adviceOnPrivileges(error.cause);
+  if (Reflect.get(error, 'code') !== INSUFFICIENT_PRIVILEGE) return adviceOnPrivileges(error.cause);
+  // Unlike the message, the name of the server's function is the same in every language.
+  return Reflect.get(error, 'routine') === 'CreateRole'
+    ? " With a url, this role couldn't be removed afterwards. Create the role first, and skip the statement if pg_roles has it. Or leave url out."
+    : ' With a url, a migration lacks the rights to change more than its own database, so leave url out.';
 }
 
 const INSUFFICIENT_PRIVILEGE = '42501';

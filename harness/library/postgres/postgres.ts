@@ -6,6 +6,7 @@ import { messageOf } from '../../engine/simulator/show.ts';
 import { whereIn } from '../../engine/simulator/stack.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins.ts';
+import { withRoleCalls } from './created-roles.ts';
 import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';
 import { findDriver } from './driver.ts';
@@ -49,8 +50,10 @@ export async function postgres(
   const database = await Database.create(driver, url);
   try {
     database.ask('begin', EPOCH_MS);
-    const migrate = () => setUp(database, { schema, seed });
-    await (url === undefined ? migrate() : withMigrationRole(driver, database.url, migrate));
+    const setups = { schema, seed };
+    if (url === undefined) await setUp(database, setups);
+    else
+      await withMigrationRole(driver, database.url, () => setUp(database, setups, withRoleCalls));
     database.ask('takeSnapshot');
   } catch (error) {
     await database.stop();
@@ -77,17 +80,21 @@ export async function postgres(
   };
 }
 
-async function setUp(database: Database, setups: Record<string, Setup>): Promise<void> {
+async function setUp(
+  database: Database,
+  setups: Record<string, Setup>,
+  rewrite = (sql: string) => sql,
+): Promise<void> {
   for (const [name, setup] of Object.entries(setups)) {
     if (typeof setup === 'function')
-      await onlyReaching(database.url, setup).catch((error: unknown) => {
+      await onlyReaching(database.url, setup, rewrite).catch((error: unknown) => {
         const where = error instanceof Error && whereIn(error.stack);
         // The error isn't attached as a cause, because Node would print all of pg's fields below the sentence.
         throw new Error(
           `The ${name} of postgres() failed${where ? ` at ${where}` : ''}: ${messageWithCauses(error)}.${adviceOnPrivileges(error)}`,
         );
       });
-    database.ask('setUp', name, typeof setup === 'string' ? setup : '');
+    database.ask('setUp', name, typeof setup === 'string' ? rewrite(setup) : '');
   }
 }
 

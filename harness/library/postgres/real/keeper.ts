@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { DROP_CREATED_ROLES } from '../created-roles.ts';
 import { connect } from '../driver.ts';
 import { dropRoles } from '../migration-role.ts';
 import { startServer, type Undo } from './server.ts';
@@ -63,6 +64,7 @@ async function createDatabase(server: string): Promise<string> {
       await admin.query(`drop database ${name} with (force)`);
       // A migration that hasn't come to its end leaves the roles of `withMigrationRole`.
       await admin.query(dropRoles(name));
+      await admin.query(DROP_CREATED_ROLES);
     });
   url.pathname = name;
   // Some tools let these win over the path.
