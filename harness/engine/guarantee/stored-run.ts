@@ -27,4 +27,22 @@ export function whySearchAgain(replayed: Outcome, isOfOtherTests: boolean): stri
   return isOfOtherTests && !stillFails ? CHANGED : undefined;
 }
 
+/**
+ * The warning for a terminal or a page that shows a search's result in place of a stored failure. Undefined if
+ * `replayed`, the outcome of the stored run or else of the stored seed, is about the run that failed.
+ */
+export function otherRunWarning(
+  stored: Failing | undefined,
+  replayed: Outcome,
+  isOfOtherTests: boolean,
+): string | undefined {
+  // An example's runs are in the tests, and unwritten code has none.
+  const needsNoRun =
+    replayed.verdict === 'to do' || (replayed.kind === 'example' && !isOfOtherTests);
+  if (stored === undefined && needsNoRun) return undefined;
+  const why = stored ? whySearchAgain(replayed, isOfOtherTests) : ONLY_SEED;
+  return why && `${why} So we search again with its seed, and may find another run.`;
+}
+
+const ONLY_SEED = 'This failure was stored without its run.';
 const CHANGED = 'The tests have changed since this failure, and its run is no counterexample now.';

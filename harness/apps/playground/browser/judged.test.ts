@@ -27,22 +27,18 @@ const [guarantee] = await collect(async () => {
 });
 const searched = judged(guarantee!, undefined).outcome;
 
-async function sharedAndOpened(fault: object) {
+async function sharedAndOpened(fault: object, version = 'new') {
   const state = initialState(exercise, 'my code');
   const outcome = { ...searched, failing: { values: [[fault]], runSeed: 1, before: [1] } };
   const link = linkOf({ ...state, outcomes: new Map([[outcome.id, outcome]]) });
-  const came = await fromLink(
-    `#01=${await encodeLink(link!)}`,
-    { ...exercise, version: 'new' },
-    '',
-  );
+  const came = await fromLink(`#01=${await encodeLink(link!)}`, { ...exercise, version }, '');
   const result = judged(guarantee!, (came as FromLink).link.replay);
   const [, ...effects] = update(state, {
     kind: 'reported',
     word: '',
     report: { kind: 'judged', number: 1, ...result },
   });
-  const note = effects.find((effect) => effect.kind === 'note')?.sentence;
+  const note = effects.find((effect) => effect.kind === 'warn of link')?.sentence;
   return { values: result.outcome.failing?.values, note };
 }
 
@@ -59,6 +55,17 @@ test.each([
   [{ kind: 'delay', from: 'a', to: 'b', nth: 1, byMs: 1 }, 'The tests have changed'],
 ])('says why it searches again for %j', async (fault, why) => {
   expect(await sharedAndOpened(fault)).toEqual({
+    values: searched.failing?.values,
+    note: expect.stringContaining(why),
+  });
+});
+
+test.each([
+  ["has only a seed, because JSON can't say its run", Infinity, 'stored without its run'],
+  ['has a run that holds now', 1, 'this is another run'],
+])('warns of a link from the same tests that %s', async (_, byMs, why) => {
+  const fault = { kind: 'delay', from: 'a', to: 'b', nth: 1, byMs };
+  expect(await sharedAndOpened(fault, exercise.version)).toEqual({
     values: searched.failing?.values,
     note: expect.stringContaining(why),
   });

@@ -1,7 +1,7 @@
 // Judges one guarantee for the page. If a link has brought a run, that run is played first.
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
 import { type FailingRun, judge, type Outcome } from '../../../engine/guarantee/judge.ts';
-import { whySearchAgain } from '../../../engine/guarantee/stored-run.ts';
+import { otherRunWarning } from '../../../engine/guarantee/stored-run.ts';
 import { type Route, routeOf } from '../../../engine/guarantee/walk-through.ts';
 import type { Link } from '../link.ts';
 
@@ -30,22 +30,25 @@ export function judged(guarantee: Guarantee, replay: Link['replay'], skipsTodo?:
     trace: isExplored,
     onFailure: (run) => (found = run),
   });
-  const why = failing && whySearchAgain(outcome, isOfOtherTests);
-  if (replay && why) {
-    const searched = judged(guarantee, { ...replay, failing: undefined }, skipsTodo);
-    return { ...searched, note: `${why} So we searched again.` };
-  }
-  if (outcome.verdict !== 'violated' && outcome.verdict !== 'error') {
+  const note = replay && otherRunWarning(failing, outcome, isOfOtherTests);
+  if (note && failing)
+    return { ...judged(guarantee, { ...replay, failing: undefined }, skipsTodo), note };
+  if (!hasFailed(outcome)) {
     // One run that holds earns no points, and neither does another seed.
     const isUsualSearch = (isExplored ? failing : replay) === undefined;
-    return isUsualSearch ? { outcome } : judged(guarantee, undefined, skipsTodo);
+    if (isUsualSearch) return { outcome, note };
+    const searched = judged(guarantee, undefined, skipsTodo);
+    return { ...searched, note: note ?? (hasFailed(searched.outcome) ? RUN_HOLDS : undefined) };
   }
-  if (isExplored) return { outcome, shortest: routeOf(guarantee, found?.trace) };
-  if (outcome.chart !== undefined) return { outcome };
+  if (isExplored) return { outcome, note, shortest: routeOf(guarantee, found?.trace) };
+  if (outcome.chart !== undefined) return { outcome, note };
   // Recording all runs would take time, so the shortest failing one runs again.
   const { picture } = judge(guarantee, { telling, seed, trace: true, replay: outcome.failing });
-  return { outcome: { ...outcome, picture } };
+  return { outcome: { ...outcome, picture }, note };
 }
+
+const hasFailed = ({ verdict }: Outcome) => verdict === 'violated' || verdict === 'error';
+const RUN_HOLDS = "The link's run is no counterexample now, so this is another run.";
 
 /** The sentence for the first of a link's chosen steps that an exhaustive guarantee can't follow. */
 export function impossibleChoice(

@@ -113,6 +113,8 @@ function perform(effect: Effect): void {
       return draft.replace(effect.text);
     case 'note':
       return note(effect.sentence);
+    case 'warn of link':
+      return element('linked').append(` ${effect.sentence}`);
     case 'judge':
       clearTimeout(testTimer);
       return tests.run(effect.job, effect.timeoutMs);

@@ -1,19 +1,22 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RELEASES } from '../../../compat/releases.ts';
+import { command } from '../../../dev/e2e/command.ts';
 import { storedBy } from '../../../dev/e2e/released.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { type Link, encodeLink, decodeLink } from '../link.ts';
-import { versionOf } from '../../../workspace/progress/last-failure.ts';
+import { tokenOf, versionOf } from '../../../workspace/progress/last-failure.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
 import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import { buildPlayground } from '../playground-build.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 import { questions } from './questions.ts';
+import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
 const folder = makeTemporaryFolder('kata playground ');
@@ -579,6 +582,32 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.goto(`${pathToFileURL(file).href}${link}`);
     await tab.getByText('another version of the tests').waitFor();
     await says(/but only .* was safe/, tab);
+    await tab.close();
+  });
+
+  test('the link that replay prints after a search shows the same warning', async () => {
+    const code = solutionOf(clock).replace('remote.time) + 1', 'remote.time)');
+    save(join(folder, clock.id, clock.file), code);
+    const seedOnly = {
+      exercise: clock.id,
+      tests: versionOf(clock),
+      guarantee: 'clock-condition',
+      seed: 7,
+    };
+    const options = [
+      '--token',
+      tokenOf(seedOnly)!,
+      '--from',
+      folder,
+      '--page',
+      pathToFileURL(file).href,
+    ];
+    const { stdout } = command(['replay', ...options]);
+    const [warning = ''] = stdout.trim().split('\n\n');
+    expect(warning).toContain('stored without its run');
+    const tab = await browser.newPage();
+    await tab.goto(stdout.slice(stdout.lastIndexOf('file:')).trim());
+    await tab.locator('#linked', { hasText: warning }).waitFor();
     await tab.close();
   });
 

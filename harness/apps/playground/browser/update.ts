@@ -65,6 +65,8 @@ export type Effect =
   /** `replace` keeps a copy of the text before, and `save` doesn't. */
   | { readonly kind: 'save' | 'replace'; readonly text: string }
   | { readonly kind: 'note'; readonly sentence: string }
+  /** Adds to the line above the run. A `note` is above the code, which a link may hide. */
+  | { readonly kind: 'warn of link'; readonly sentence: string }
   | { readonly kind: 'judge'; readonly job: Omit<Job, 'number'>; readonly timeoutMs: number }
   | { readonly kind: 'stop judging' }
   | { readonly kind: 'walk'; readonly route: Route }
@@ -313,7 +315,9 @@ function record(state: State, report: ThreadMessage): Update {
       const { outcome, shortest, run, note } = report;
       const counterexample = outcome.explored ? run && new Play(run) : state.counterexample;
       const recorded = recordOutcome({ ...state, counterexample }, outcome, shortest);
-      return note === undefined ? recorded : [...recorded, { kind: 'note', sentence: note }];
+      return note === undefined
+        ? recorded
+        : [...recorded, { kind: 'warn of link', sentence: note }];
     }
     case 'walked':
       return [{ ...idle, play: new Play(report.run) }];
