@@ -36,6 +36,7 @@ export class Commentary {
   readonly history = new ClientHistory();
   readonly #say: Say;
   readonly #rest: ((untilMs: number) => void) | undefined;
+  readonly #hasLeader: boolean;
   #restsUntilMs = 0;
   /** When the history is judged next, and the kind of the last wrong read. */
   #judgeMs = 0;
@@ -65,8 +66,17 @@ export class Commentary {
   #arrived = 0;
   #lost = 0;
 
-  /** `rest` stops the built-in clients for a while. Without it, they go on while people use curl. */
-  constructor(ids: readonly ProcessId[], say: Say, rest?: (untilMs: number) => void) {
+  /**
+   * @param rest Stops the built-in clients for a while. Without it, they go on while people use curl.
+   * @param hasLeader Whether the cluster is only well once a process leads, whatever else has happened.
+   */
+  constructor(
+    ids: readonly ProcessId[],
+    say: Say,
+    rest?: (untilMs: number) => void,
+    hasLeader = false,
+  ) {
+    this.#hasLeader = hasLeader;
     this.#rest = rest;
     this.#say = say;
     this.#all = new Map(ids.map((id) => [id, { state: 'starting', done: 0, doneBefore: 0 }]));
@@ -80,7 +90,7 @@ export class Commentary {
   get isWell(): boolean {
     if (this.isStarting) return false;
     if (this.#leader !== undefined) return this.#lostAt === undefined;
-    return this.#hasAnswered;
+    return !this.#hasLeader && this.#hasAnswered;
   }
 
   /** Whether clients have also got answers again, if there are any. */

@@ -33,3 +33,14 @@ test('a cut lasts until the next leader has confirmed a write', () => {
     does('write'),
   ]).toEqual([false, false, false, true]);
 });
+
+test('the first kill waits until a worker knows that it holds the lease', () => {
+  const commentary = new Commentary(['store', 'anna'], () => {}, undefined, true);
+  const targetAfter = (process: string, text: string, about: object) => {
+    commentary.happened({ kind: 'note', process, at: 1, data: { text, about } });
+    return commentary.isWell && commentary.target();
+  };
+  for (const process of ['store', 'anna']) commentary.happened({ kind: 'start', process, at: 0 });
+  expect(targetAfter('store', 'has anna 1', { by: 'anna' })).toBe(false);
+  expect(targetAfter('anna', 'holds 1', { leads: 1 })).toBe('anna');
+});

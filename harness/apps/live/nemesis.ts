@@ -15,6 +15,8 @@ export interface Side {
   readonly servers: readonly ProcessId[];
   /** The processes that drive the run. If all of them stop, it's over. */
   readonly needed: readonly ProcessId[];
+  /** Whether a script waits for the first leader. */
+  readonly hasLeader?: boolean;
   readonly cluster: (listener: Listener) => LiveCluster;
   /** Keeps an event for the verdict, as long as there's room. */
   readonly recorded?: (event: NodeEvent) => boolean;
@@ -51,6 +53,7 @@ export class Nemesis {
         (at, text, tone) => this.#screen.say(column, at, text, tone),
         // A script waits for their answers.
         script === undefined ? (untilMs) => cluster.rest(untilMs) : undefined,
+        side.hasLeader,
       );
       let isFull = false;
       const cluster: LiveCluster = side.cluster({

@@ -107,23 +107,15 @@ describe.concurrent('npm run live without a terminal', () => {
     child.kill('SIGKILL');
     await emptied(disks);
   });
+});
 
-  test('passes messages on to an object store, over HTTP', async () => {
-    // The solution's workers drop an answer that takes over 100 ms. These double their timeout until one is in time.
-    const timeout = 'override timeout(timer: string): void {';
-    const backoff = `timeouts = 0;
-      override setTimer(timer: string, ms: number): void {
-        super.setTimer(timer, timer === 'answer' ? ms * 2 ** this.timeouts : ms);
-      }
-      ${timeout}
-        if (timer === 'answer') this.timeouts++;`;
-    const from = edited('09', 'backoff', timeout, backoff);
-    // With --kills, the script waits for a finished task, and not only for a lease.
-    const { exitCode, said, left } = await ran('09', '--from', from, '--kills', '1');
-    expect(said).toMatch(/store has (anna|ben) \d+\..*(anna|ben) holds \d+/);
-    expect(said).toMatch(/No guarantee broke in \d+ answers\./);
-    expect([exitCode, left]).toEqual([0, []]);
-  });
+// Its workers ask again if an answer takes over 100 ms, so it doesn't compete with the clusters above.
+test('passes messages on to an object store, over HTTP', async () => {
+  const { exitCode, said, left } = await ran('09', '--from', 'solutions');
+  expect(said).toMatch(/store has (anna|ben) \d+\..*(anna|ben) holds \d+/);
+  expect(said).toMatch(/(anna|ben) holds \d+.* \1 is dead\./);
+  expect(said).toMatch(/No guarantee broke in \d+ answers\./);
+  expect([exitCode, left]).toEqual([0, []]);
 });
 
 test.skipIf(!hasTmux)('a paused leader is replaced, and votes again when it goes on', async () => {
