@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
-import { copyCheckout } from './copied-checkout.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { NAME, projectWithLibrary } from './packed-library.ts';
+import { Folder } from './small-kata.ts';
 
 const PROTOCOL = `import { fuzz, Process } from '${NAME}';
 
@@ -50,6 +51,9 @@ test('a project that installs the packed kata gets a library with types and a vi
     /contains fast-check\.\s+MIT License/,
   );
   expect(project.read(`node_modules/${NAME}/harness/library/HTTP.md`)).toContain('# HTTP');
+  expect(readdirSync(join(project.root, 'node_modules', NAME, '.kata/library'))).toEqual(
+    expect.arrayContaining(['postgres-keeper.js', 'postgres-thread.js']),
+  );
 
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), 'bank.ts', '--strict', '--module'];
   expect(project.run(process.execPath, [...tsc, 'preserve', '--noEmit'])).toBe('');
@@ -73,14 +77,18 @@ test.each([
   ['npm', false],
   ['pnpm', true],
 ])('whether an install that %s starts in a clone builds the library: %s', (installer, builds) => {
-  const { root } = copyCheckout({ git: true });
-  onTestFinished(() => remove(root));
+  const { root } = new Folder(makeTemporaryFolder()).write({
+    'harness/dev/package/build.js': "console.log('built');",
+  });
   const env = {
     ...process.env,
     npm_command: 'install',
     npm_config_local_prefix: root,
     npm_config_user_agent: `${installer}/12.0.0`,
   };
-  execFileSync(process.execPath, ['harness/updater/pack.js'], { cwd: root, env });
-  expect(existsSync(join(root, '.kata/library/index.js'))).toBe(builds);
+  const said = execFileSync(process.execPath, [join(ROOT, 'harness/updater/pack.js')], {
+    cwd: root,
+    env,
+  });
+  expect(said.includes('built')).toBe(builds);
 });

@@ -2,24 +2,42 @@ import { execSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { copy } from '../../base/platform/files.js';
 import { realPath } from '../../base/platform/real-path.js';
+import { ROOT } from '../../workspace/system/paths.js';
+import { buildScripts } from '../package/library.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { Folder } from './small-kata.ts';
 
 export const NAME = 'patterns-of-distributed-systems-kata';
 
-/** For tests: a project outside the checkout that has installed the packed kata, and these packages from the registry. */
-export function projectWithLibrary(...packages: readonly string[]): Folder {
-  const project = new Folder(realPath(mkdtempSync(join(tmpdir(), 'my project '))));
-  project.write({ 'package.json': '{ "type": "module" }' });
-  if (packages.length > 0)
-    execSync(`npm install --prefer-offline --no-audit --ignore-scripts ${packages.join(' ')}`, {
-      cwd: project.root,
-    });
+/** For tests: a project outside the checkout that has installed the packed kata. */
+export function projectWithLibrary(): Folder {
+  const project = emptyProject();
   const checkout = copyCheckout({ git: true });
   const kata = new Folder(checkout.root);
   project.write({ 'kata.tgz': kata.read(kata.run('npm', ['pack', '--silent'])) });
   checkout.remove();
   project.run('npm', ['install', '--save-dev', './kata.tgz', '--cache=cache']);
   return project;
+}
+
+/**
+ * For tests: a project with these packages from the registry, and the library's scripts where npm would put them. That
+ * saves the checkout, the types and the tarball.
+ */
+export async function projectWithScripts(...packages: readonly string[]): Promise<Folder> {
+  const project = emptyProject();
+  execSync(`npm install --prefer-offline --no-audit --ignore-scripts ${packages.join(' ')}`, {
+    cwd: project.root,
+  });
+  const installed = join(project.root, 'node_modules', NAME);
+  copy(join(ROOT, 'package.json'), join(installed, 'package.json'));
+  await buildScripts(join(installed, '.kata/library'));
+  return project;
+}
+
+function emptyProject(): Folder {
+  const project = new Folder(realPath(mkdtempSync(join(tmpdir(), 'my project '))));
+  return project.write({ 'package.json': '{ "type": "module" }' });
 }

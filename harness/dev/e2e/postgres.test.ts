@@ -10,7 +10,7 @@ import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
 import { findPrograms, startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { NAME, projectWithLibrary } from './packed-library.ts';
+import { NAME, projectWithScripts } from './packed-library.ts';
 import { testGuards } from './postgres-guards.ts';
 import { ALIKE, DIFFERENT, MIGRATION, ONE_JOB, play, type Sessions } from './postgres-sessions.ts';
 import { type Sql, transaction } from './postgres-transaction.ts';
@@ -69,12 +69,12 @@ async function onServer(sql: string, address = url): Promise<any[]> {
   return (await pool.query(sql).finally(() => pool.end())).rows;
 }
 
-describe.runIf(findPrograms())('the packed library, if PostgreSQL is installed', () => {
+describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', () => {
   const undos: Undo[] = [];
   const log = vi.spyOn(console, 'log').mockImplementation(ignore);
 
   beforeAll(async () => {
-    project = projectWithLibrary('pg@8.23.1', 'drizzle-orm@0.45.4', 'fastify@5.12.10');
+    project = await projectWithScripts('pg@8.23.1', 'drizzle-orm@0.45.4', 'fastify@5.12.10');
     undos.push(() => remove(project.root));
     load = createRequire(join(project.root, 'package.json'));
     library = load(NAME);

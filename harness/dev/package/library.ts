@@ -12,21 +12,26 @@ import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 /** Builds what `exports` in package.json names: one file that needs no other package, its types, the viewer, and the programs of `postgres()`. */
 export async function buildLibrary(): Promise<void> {
   remove(OUT);
-  const { output } = await bundle('index', 'index.ts');
-  for (const name of ['keeper', 'thread'])
-    await bundle(`postgres-${name}`, `postgres/real/${name}.ts`);
-  writeFileSync(join(OUT, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
-  writeFileSync(join(OUT, VIEWER), await bundleScript(TRACE_SCRIPT));
+  await buildScripts(OUT);
   writeTypes();
 }
 
-function bundle(name: string, entry: string) {
+/** Writes all of the library but its types into a folder. */
+export async function buildScripts(folder: string): Promise<void> {
+  const { output } = await bundle(folder, 'index', 'index.ts');
+  for (const name of ['keeper', 'thread'])
+    await bundle(folder, `postgres-${name}`, `postgres/real/${name}.ts`);
+  writeFileSync(join(folder, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
+  writeFileSync(join(folder, VIEWER), await bundleScript(TRACE_SCRIPT));
+}
+
+function bundle(folder: string, name: string, entry: string) {
   return build({
     input: { [name]: join(ROOT, 'harness/library', entry) },
     cwd: ROOT,
     platform: 'node',
     tsconfig: false,
-    output: { dir: OUT, codeSplitting: false },
+    output: { dir: folder, codeSplitting: false },
   });
 }
 
