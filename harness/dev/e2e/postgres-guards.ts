@@ -41,7 +41,7 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
   });
 
   test.each([
-    ['text', 'create table t (); do $$ begin alter role postgres connection limit 99; end $$'],
+    ['text', 'create table t (); do $$ begin alter database postgres connection limit 99; end $$'],
     ['text that gives a new role members', 'create role staff role postgres'],
     [
       'a function',
@@ -156,8 +156,11 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
       expect(await serverState()).toEqual(before);
     });
 
-    test('in an EXECUTE has to be created first', async () => {
-      const schema = "do $$ begin execute 'create role app'; end $$";
+    test.each([
+      "do $$ begin execute 'create role app'; end $$",
+      'create role app; alter role app login',
+      'create role app; grant app to postgres',
+    ])('has to be created first for %j', async (schema) => {
       expect(await failureText(library.postgres({ schema, url }))).toContain(
         'Create the role first',
       );

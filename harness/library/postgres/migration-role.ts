@@ -32,9 +32,9 @@ export async function withMigrationRole(
 export function adviceOnPrivileges(error: unknown): string {
   if (!(error instanceof Error)) return '';
   if (Reflect.get(error, 'code') !== INSUFFICIENT_PRIVILEGE) return adviceOnPrivileges(error.cause);
-  // Unlike the message, the name of the server's function is the same in every language.
-  return Reflect.get(error, 'routine') === 'CreateRole'
-    ? " With a url, this role couldn't be removed afterwards. Create the role first, and skip the statement if pg_roles has it. Or leave url out."
+  // Unlike the message, the name of the server's function, such as AlterRole, is the same in every language.
+  return /role/i.test(Reflect.get(error, 'routine'))
+    ? " With a url, that couldn't be undone after the test. Create the role first, and skip the statement if pg_roles has it. Or leave url out."
     : ' With a url, a migration lacks the rights to change more than its own database, so leave url out.';
 }
 
