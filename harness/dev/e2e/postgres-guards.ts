@@ -9,6 +9,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { copy } from '../../base/platform/files.js';
 import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
+import { runScript } from '../../library/postgres/real/script.ts';
 import { startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { NAME } from './packed-library.ts';
 
@@ -168,14 +169,21 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
   });
 
   test.each([
-    ["select '🙂🙂', now();\nselect 1 +\n)", 'line 3: syntax error'],
     [
       "select ';';\n-- A comment;\ncreate table a (n int references b);\nselect",
       'line 3: relation "b"',
     ],
     ['create table a (n int);\nCOPY a FROM stdin;\n1\n\\.', 'line 2: only psql can run COPY'],
   ])('the error in %j names its line', async (schema, sentence) => {
-    expect(await failureText(library.postgres({ schema, url }))).toContain(sentence);
+    const client = new (load('pg').Client)(url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    expect(await failureText(runScript(client, 'schema', schema))).toContain(sentence);
+  });
+
+  test('an error names its line, although the SQL before it is rewritten', async () => {
+    const schema = "select '🙂🙂', now(); create role ada;\nselect 1 +\n)";
+    expect(await failureText(library.postgres({ schema, url }))).toContain('line 3: syntax error');
   });
 
   test("a function's error is one sentence, also if a package has wrapped it", async () => {
