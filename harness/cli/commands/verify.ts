@@ -12,30 +12,81 @@ import { UserError } from '../../base/user-error.js';
 import { fixCommand } from '../../dev/verify/fix-command.ts';
 import { checkGenerated } from '../../dev/verify/fresh.ts';
 import { begin, missing } from '../../dev/verify/missing.ts';
-import { type Check, runTests, type TestOptions, tiersLeftOut } from '../../dev/verify/tests.ts';
+import { type Check, runTests, type TestOptions } from '../../dev/verify/tests.ts';
 import { formatFiles, runTools } from '../../dev/verify/tools.ts';
-import { SLOW_TIERS } from '../../dev/verify/tiers.ts';
+import { findChanges } from '../../dev/verify/changed-files.ts';
+import {
+  ALL,
+  QUICK,
+  QUICK_WITH_RECORDS,
+  type Scope,
+  scopeOfChanges,
+} from '../../dev/verify/scope.ts';
+import { describeTimes } from '../../dev/verify/times.ts';
+import { ROOT } from '../../workspace/system/paths.js';
 import { needSolutions } from '../../workspace/exercises/solution.ts';
+
+const SLOWEST_FILES = 15;
 
 export const command = new Command()
   .description("Runs the project's own checks: types, lint, format, and the quick tests.")
   .argument('[exercise]', 'only what concerns one exercise or outage, such as 04 or chatgpt')
   .option('--full', 'also runs the slow tests: mutation, search, end-to-end and browser')
+  .option(
+    '--changed [commit]',
+    'of all tests, only those that depend on changes since a commit (default: upstream, or HEAD)',
+  )
+  .option(
+    '--slowest [count]',
+    `prints the time of each tier, and of the slowest test files (default: ${SLOWEST_FILES})`,
+  )
   .option('--all', 'lists every test, not only those that fail')
   .option('--fix', 'first writes what follows from other files: stubs, tables, sums, format')
   .option('--runs', "instead, prints which of an exercise's runs catch which known mistakes")
   .hook('preAction', () => needSolutions())
   .action(async (query: string | undefined, options) => {
-    const { all = false, fix = false, full = false, runs = false } = options;
+    const { all = false, fix = false, runs = false } = options;
     const only = query === undefined ? undefined : folderOf(query);
     if (runs) return printRuns(only);
+    const scope = scopeOf(only, options);
+    const slowest = slowestOf(options.slowest);
     const begun = only !== undefined && fix ? begin(only) : [];
-    if (begun.length === 0) return count(await verify(only, { all, fix, full }));
+    if (begun.length === 0) return count(await verify(only, { all, fix, scope }, slowest));
     list('These files now have an example:', begun);
     console.log(`Next: make them yours, then ${fixCommand(only)}`);
   });
 
-async function verify(only: Exercise | undefined, options: TestOptions): Promise<readonly Check[]> {
+function scopeOf(
+  only: Exercise | undefined,
+  { changed, full, fix }: { changed?: string | true; full?: true; fix?: true },
+): Scope {
+  if (changed !== undefined && (full || only))
+    throw new UserError(
+      `--changed chooses the tests itself, so it goes without ${only ? 'an exercise' : '--full'}.`,
+      'npm run verify -- --changed',
+    );
+  if (changed !== undefined)
+    return scopeOfChanges(findChanges(ROOT, changed === true ? undefined : changed));
+  if (only) return { ...ALL, name: `the tests of ${only.id}` };
+  if (full) return ALL;
+  return fix ? QUICK_WITH_RECORDS : QUICK;
+}
+
+/** The number of files that `--slowest` asks for. 0 without that option. */
+function slowestOf(typed: string | true | undefined): number {
+  if (typeof typed !== 'string') return typed ? SLOWEST_FILES : 0;
+  if (/^[1-9]\d*$/.test(typed)) return Number(typed);
+  throw new UserError(
+    `--slowest takes a number of files, not '${typed}'.`,
+    'npm run verify -- --slowest 30',
+  );
+}
+
+async function verify(
+  only: Exercise | undefined,
+  options: TestOptions,
+  slowest: number,
+): Promise<readonly Check[]> {
   const asked = only === undefined ? folders() : [only];
   const lacks = asked.map((each) =>
     check(`${each.id} needs more`, missing(each), fixCommand(each)),
@@ -59,25 +110,18 @@ async function verify(only: Exercise | undefined, options: TestOptions): Promise
   const isUnfinished = unfinished().some(({ id }) => id === only?.id);
   if (isUnfinished || (only !== undefined && stuck.length > 0)) return checks;
 
-  const leftOut = tiersLeftOut(only, options);
-  const tests = only
-    ? `the tests of ${only.id}`
-    : leftOut.length > 0
-      ? 'the quick tests'
-      : 'all tests';
-  const records = options.fix && leftOut.length > 0;
-  console.log(`Checking types, lint, format and ${tests} …`);
-  if (records) console.log('The mutation tests run, too, because they record told.json.');
+  const { name, why } = options.scope;
+  console.log(`Checking types, lint, format and ${name} …`);
+  if (why) console.log(wrap(why, 80).join('\n'));
   if (options.fix) await formatFiles(only);
-  const ran = await Promise.all([runTools(only).then(tell), runTests(only, options).then(tell)]);
-  if (leftOut.length > 0) {
-    list(
-      'Left out:',
-      leftOut.map((tier) => `${tier} tests: ${SLOW_TIERS[tier].what}`),
-    );
+  const [tools, tests] = await Promise.all([runTools(only).then(tell), runTests(only, options)]);
+  tell(tests.checks);
+  if (slowest > 0) console.log(describeTimes(tests.times, slowest).join('\n'));
+  if (tests.leftOut.length > 0) {
+    list('Left out:', tests.leftOut);
     console.log('To run everything: npm run verify -- --full');
   }
-  return checks.concat(...ran);
+  return checks.concat(tools, tests.checks);
 }
 
 async function printRuns(only: Exercise | undefined): Promise<void> {

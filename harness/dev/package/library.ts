@@ -18,16 +18,16 @@ export async function buildLibrary(): Promise<void> {
 
 /** Writes all of the library but its types into a folder. */
 export async function buildScripts(folder: string): Promise<void> {
-  const { output } = await bundle(folder, 'index', 'index.ts');
+  const { output } = await bundle(folder, 'index', 'library/index.ts');
   for (const name of ['keeper', 'thread'])
-    await bundle(folder, `postgres-${name}`, `postgres/real/${name}.ts`);
+    await bundle(folder, `postgres-${name}`, `library/postgres/real/${name}.ts`);
   writeFileSync(join(folder, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
   writeFileSync(join(folder, VIEWER), await bundleScript(TRACE_SCRIPT));
 }
 
 function bundle(folder: string, name: string, entry: string) {
   return build({
-    input: { [name]: join(ROOT, 'harness/library', entry) },
+    input: { [name]: join(ROOT, 'harness', entry) },
     cwd: ROOT,
     platform: 'node',
     tsconfig: false,

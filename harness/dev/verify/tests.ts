@@ -1,11 +1,13 @@
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
 import type { Reporter } from 'vitest/reporters';
 import { type Exercise, isOutage, tourFile } from '../../workspace/exercises/catalog.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { filesOf, read } from './files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { SLOW_TIERS, type SlowTier, TEST_TIMEOUT_MS } from './tiers.ts';
+import { ALL, describeLeftOut, isInScope, type Scope, type TestFile } from './scope.ts';
+import { TEST_TIMEOUT_MS } from './tiers.ts';
+import type { FileTime } from './times.ts';
 import { watchdog } from './watchdog.ts';
 
 /** One of the things that `npm run verify` counts. */
@@ -23,23 +25,20 @@ export interface TestOptions {
   readonly all: boolean;
   /** Lets tests record what they would otherwise compare. */
   readonly fix: boolean;
-  /** Runs the slow tiers, too. */
-  readonly full: boolean;
+  readonly scope: Scope;
 }
 
-/** The slow tiers that don't run. One exercise is checked in all of them, and mutation tests record for `fix`. */
-export function tiersLeftOut(only: Exercise | undefined, { fix, full }: TestOptions): SlowTier[] {
-  const tiers = Object.keys(SLOW_TIERS) as SlowTier[];
-  return full || only !== undefined ? [] : tiers.filter((tier) => !fix || tier !== 'mutation');
+export interface TestRun {
+  readonly checks: readonly Check[];
+  readonly times: readonly FileTime[];
+  /** A line for each part of the tests that's outside of the scope. */
+  readonly leftOut: readonly string[];
 }
 
 /** Runs the tests of the harness, or those that concern one exercise. `dev/checks/asked.ts` reads what they're asked. */
-export async function runTests(
-  only: Exercise | undefined,
-  options: TestOptions,
-): Promise<readonly Check[]> {
-  const leftOut = tiersLeftOut(only, options);
-  const usesBrowser = !leftOut.includes('browser');
+export async function runTests(only: Exercise | undefined, options: TestOptions): Promise<TestRun> {
+  const { scope } = options;
+  const usesBrowser = scope.slowTiers.includes('browser');
   process.env['KATA_VERIFY'] = '1';
   process.env['KATA_NO_COURSE'] = ROOT;
   if (only !== undefined) process.env['KATA_ONLY'] = only.id;
@@ -47,14 +46,12 @@ export async function runTests(
   if (!usesBrowser) process.env['KATA_NO_BROWSER'] = '1';
   const vitest = await createVitest('test', {
     root: ROOT,
-    project: [
-      'quick*',
-      ...Object.keys(SLOW_TIERS).filter((tier) => !leftOut.includes(tier as SlowTier)),
-    ],
+    project: ['quick*', ...ALL.slowTiers],
     watch: false,
+    // A sweep has no tests if none of its exercises is asked for.
+    passWithNoTests: (only ?? scope.affected?.exercises) !== undefined,
     // Of the slides' tests in a browser, only one is about this deck.
     ...(only && {
-      passWithNoTests: true,
       testNamePattern: `^(?!in Chromium)|${only.id.slice(0, 3)}\\S* fits`,
     }),
     reporters: [
@@ -65,15 +62,35 @@ export async function runTests(
     ],
     sequence: { sequencer: SlowFirst },
   });
-  const { unhandledErrors, testModules } = await vitest.start(only ? checksOf(only) : []);
+  await vitest.standalone();
+  const ids = scope.affected?.exercises?.join('/');
+  if (ids)
+    for (const tier of scope.slowTiers) vitest.getProjectByName(tier).config.env['KATA_ONLY'] = ids;
+  const all = await vitest.globTestSpecifications(only ? checksOf(only) : []);
+  const chosen = all.filter((each) => isInScope(testFileOf(each), scope));
+  const { unhandledErrors, testModules } = await vitest.runTestSpecifications(chosen);
   await vitest.close();
   if (usesBrowser && findChromium() === undefined) process.stdout.write(NO_BROWSER);
   const checks = testModules.flatMap((module) => checksIn(module, only === undefined));
-  return [
-    ...checks,
-    ...failure('no test ran', checks.length === 0 ? [{}] : [], false),
-    ...failure('an error that no test caught', unhandledErrors as readonly TestError[], true),
-  ];
+  return {
+    checks: [
+      ...checks,
+      ...failure('no test ran', checks.length === 0 ? [{}] : [], false),
+      ...failure('an error that no test caught', unhandledErrors as readonly TestError[], true),
+    ],
+    times: testModules.map(timeOf),
+    leftOut: describeLeftOut(all.map(testFileOf), scope),
+  };
+}
+
+function testFileOf({ moduleId, project }: TestModule | TestSpecification): TestFile {
+  const tier = project.name.replace(/-.*/, '') as TestFile['tier'];
+  return { file: relative(ROOT, moduleId).replaceAll(sep, '/'), tier };
+}
+
+function timeOf(module: TestModule): FileTime {
+  const { prepareDuration, collectDuration, duration } = module.diagnostic();
+  return { ...testFileOf(module), ms: prepareDuration + collectDuration + duration };
 }
 
 function giveUp(moduleId: string): never {
@@ -166,6 +183,6 @@ class SlowFirst extends BaseSequencer {
 }
 
 /** Projects, the slowest last. A thread is only used again for the next file of the same project. */
-const SLOW = ['quick-isolated', 'search', 'e2e', 'browser', 'mutation'];
+const SLOW = ['quick-checks', 'quick-isolated', 'search', 'e2e', 'browser', 'mutation'];
 const NO_BROWSER =
   'Skipped the tests that need a browser, because there is none here.\nNext: sudo apt-get install chromium, or put the path of yours into KATA_CHROMIUM\n\n';

@@ -1,0 +1,63 @@
+// Chooses the test files for `npm run verify -- --changed`.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Exercise, folders, numberOf } from '../../workspace/exercises/catalog.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { isManual, isTest } from './dependents.ts';
+import { read } from './files.ts';
+
+export interface Affected {
+  /** The test files that depend on a change, from the root of the checkout. */
+  readonly tests: ReadonlySet<string>;
+  /** The ids of the only exercises that the sweeps have to judge. Undefined if a change concerns them all. */
+  readonly exercises: readonly string[] | undefined;
+  /** The changed files whose effect can't be followed to the tests. Any test may depend on those. */
+  readonly unplaced: readonly string[];
+}
+
+type Dependents = ReadonlyMap<string, readonly string[]>;
+
+/** Follows changed files through the graph of dependents.ts, and from an exercise to the tests that read it. */
+export function findAffected(changed: readonly string[], dependents: Dependents): Affected {
+  const all = folders();
+  const exerciseOf = (file: string) =>
+    all.find(({ id, folder }) =>
+      [folder, `solutions/${id}`].some((it) => file.startsWith(`${it}/`)),
+    );
+  const reached = reachFrom(changed, dependents);
+  const exercises = [...new Set(reached.flatMap((file) => exerciseOf(file) ?? []))];
+  const tests = reached.filter(isTest);
+  const readers = [...dependents.keys()].filter((file) => isTest(file) && reads(file, exercises));
+  // The checks that always run cover manuals, and the type checker covers deleted code.
+  const isPlaced = (file: string) =>
+    isManual(file) ||
+    (file.endsWith('.ts') && !existsSync(join(ROOT, file))) ||
+    reachFrom([file], dependents).some((each) => isTest(each) || exerciseOf(each));
+  const concernsAll = tests.some((file) => read(file).includes("'./asked.ts'"));
+  return {
+    tests: new Set([...tests, ...readers]),
+    exercises: concernsAll || exercises.length === 0 ? undefined : exercises.map(({ id }) => id),
+    unplaced: changed.filter((file) => SETTINGS.test(file) || !isPlaced(file)),
+  };
+}
+
+/** These files, and all that depend on them, directly or through others. */
+function reachFrom(files: readonly string[], dependents: Dependents): readonly string[] {
+  const reached = new Set(files);
+  // A set goes on to what was added meanwhile.
+  for (const file of reached)
+    if (!isTest(file)) for (const user of dependents.get(file) ?? []) reached.add(user);
+  return [...reached];
+}
+
+/** Whether a test sweeps over all exercises, or names one of these. */
+function reads(test: string, exercises: readonly Exercise[]): boolean {
+  if (exercises.length === 0) return false;
+  const code = read(test);
+  const isNamed = (exercise: Exercise) => new RegExp(`['/#]${numberOf(exercise)}\\b`).test(code);
+  return SWEEP.test(code) || exercises.some(isNamed);
+}
+
+const SWEEP = /\/asked\.ts'|\b(exercises|outages|exercisesAndOutages)\(\)/;
+/** Node, npm and vitest read these for every test. */
+const SETTINGS = /^(package(-lock)?\.json|vitest\.config\.ts|\.npmrc)$|tsconfig\.json$/;
