@@ -12,27 +12,25 @@ const OXFMT = 'oxfmt/bin/oxfmt';
 /** Checks types, lint and format. */
 export async function runTools(only: Exercise | undefined): Promise<readonly Check[]> {
   const types = [
-    await run('types', TSC, [
-      '-p',
-      'harness',
-      '--incremental',
-      '--tsBuildInfoFile',
-      '.kata/types.json',
-    ]),
-    await run('types in the browser', TSC, [
-      '-p',
-      'harness/web',
-      '--incremental',
-      '--tsBuildInfoFile',
-      '.kata/browser-types.json',
-    ]),
-    await run("the stubs' types, as an attendee's editor sees them", TSC, ['-p', 'exercises']),
+    await checkTypes('types', 'harness', 'types'),
+    await checkTypes('types in the browser', 'harness/web', 'browser-types'),
+    await checkTypes(
+      "the stubs' types, as an attendee's editor sees them",
+      'exercises',
+      'stub-types',
+    ),
   ];
   return [
     ...types.map((check) => (only ? withoutOtherExercises(check, only) : check)),
     await run('lint', 'oxlint/bin/oxlint', ['--deny-warnings', ...pathsOf(only)]),
     await run('the format, which --fix corrects', OXFMT, ['--list-different', ...pathsOf(only)]),
   ];
+}
+
+/** Several checkers repeat each other's work, and the tests need the other cores. */
+function checkTypes(name: string, project: string, cache: string): Promise<Check> {
+  const incremental = ['--incremental', '--tsBuildInfoFile', `.kata/${cache}.json`];
+  return run(name, TSC, ['-p', project, '--checkers', '1', ...incremental]);
 }
 
 export async function formatFiles(only: Exercise | undefined): Promise<void> {
