@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { guaranteesOf, judge } from '../dev/checks/guarantees-of.ts';
+import { judge } from '../engine/guarantee/judge.ts';
+import { guaranteesOf } from '../dev/checks/guarantees-of.ts';
 import { withBrowser } from '../dev/checks/in-browser.ts';
 import { findExercise } from '../workspace/exercises/catalog.ts';
 import { makeTemporaryFolder } from '../workspace/system/temporary-folder.ts';

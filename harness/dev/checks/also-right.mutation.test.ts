@@ -5,7 +5,8 @@ import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises, isAsked } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 
 const others = (await Promise.all(askedExercises.map(alsoRight))).flat();
@@ -13,13 +14,12 @@ const others = (await Promise.all(askedExercises.map(alsoRight))).flat();
 const sameInBrowser = await withBrowser();
 
 test.each(others)('%s, written otherwise: %s', async (_, _name, exercise, path, code) => {
-  const quick = true;
   const guarantees = await guaranteesOf(exercise, path, code);
-  const outcomes = guarantees.map((guarantee) => judge(guarantee, { quick }));
+  const outcomes = guarantees.map((guarantee) => judge(guarantee, { quick: true }));
   for (const { id, verdict, story } of outcomes) expect(verdict, `${id}\n${story}`).toBe('holds');
   // What counts states says most about a difference.
   const counted = outcomes.filter(({ explored }) => explored !== undefined);
-  await sameInBrowser(exercise, code, counted.length > 0 ? counted : outcomes, quick);
+  await sameInBrowser(exercise, code, counted.length > 0 ? counted : outcomes, SMOKE);
 });
 
 test.for(askedExercises.filter(privatePartOf))(

@@ -2,17 +2,14 @@ import { exercises, outages } from '../../workspace/exercises/catalog.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
-/** The id of the one exercise that `npm run verify NN` asks about. */
-const only = process.env['KATA_ONLY'];
+/** The ids of the only exercises to check: that of `npm run verify NN`, or those that `--changed` has found. */
+const only = process.env['KATA_ONLY']?.split('/');
 
-/** Whether the harness is checked, too, and not only one exercise. */
+/** Whether the harness is checked, too, and not only some exercises. */
 export const isAll = only === undefined;
 
-/** Not in the quick tier. For a single exercise neither, because a difference in a browser is the harness's fault. */
+/** Not in the quick tier. For single exercises neither, because a difference in a browser is the harness's fault. */
 export const comparesWithBrowser = isAll && process.env['KATA_NO_BROWSER'] === undefined;
-
-/** Whether this is a plain `npm run verify`, which leaves out what's slow. */
-export const isQuick = isAll && !comparesWithBrowser;
 
 /** With `--fix`, a check records what it would otherwise compare. */
 export const records = process.env['KATA_UPDATE'] !== undefined;
@@ -34,7 +31,9 @@ export function isAsked(name: string): boolean {
   const [named] = /(?<=^|[\\/])\d\d(?:-[\w-]+|$)/.exec(name) ?? [];
   if (named === undefined) return !isOther(name);
   // Two exercises may share a number.
-  return ids.includes(named) ? named === only : only.startsWith(named.slice(0, 2));
+  return ids.includes(named)
+    ? only.includes(named)
+    : only.some((id) => id.startsWith(named.slice(0, 2)));
 }
 
 /** Whether a path leads to an instructor's exercise, its solution or its deck. */
@@ -43,5 +42,5 @@ export function isInstructors(path: string): boolean {
 }
 
 function isOther(name: string): boolean {
-  return name !== only && allOutages.some(({ id }) => id === name);
+  return !only?.includes(name) && allOutages.some(({ id }) => id === name);
 }

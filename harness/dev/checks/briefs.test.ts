@@ -6,7 +6,8 @@ import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { hintsOf } from '../../workspace/exercises/hints.ts';
 import { filesOf } from '../verify/files.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
 /** Words before the first line of code: one screen. */

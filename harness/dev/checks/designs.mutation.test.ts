@@ -8,7 +8,8 @@ import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 import { marked } from './marked.ts';
 
 const ID = '22-key-value-store';

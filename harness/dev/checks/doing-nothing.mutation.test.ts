@@ -5,7 +5,8 @@ import { placeOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 
 // Code that does nothing breaks no invariant. So each guarantee also has to ask that something happens.
 

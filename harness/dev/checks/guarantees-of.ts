@@ -1,26 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
-import type * as touring from '../../attempt/load-tour.ts';
-import type * as loading from '../../attempt/load.ts';
-import { importCompiled } from '../../workspace/build/import-compiled.ts';
+import { playTourJob, type TourJob } from '../../attempt/load-tour.ts';
+import { type CompiledTests, type Evaluate, testsOf } from '../../attempt/load.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { inSequence, partsOf } from '../../engine/guarantee/given.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import type * as judging from '../../engine/guarantee/judge.ts';
-import type * as walking from '../../engine/guarantee/walk-through.ts';
-import type * as using from '../../engine/slips/usage.ts';
+import type { JudgeOptions } from '../../engine/guarantee/judge.ts';
 import type { TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
-// The harness as `npm test` runs it. Vitest's own modules take half as long again.
-const { testsOf } = await importCompiled<typeof loading>('attempt/load.js');
-const { playTourJob } = await importCompiled<typeof touring>('attempt/load-tour.js');
-export const { judge } = await importCompiled<typeof judging>('engine/guarantee/judge.js');
-export const { Usage } = await importCompiled<typeof using>('engine/slips/usage.js');
-export const { routeOf, walkThrough } = await importCompiled<typeof walking>(
-  'engine/guarantee/walk-through.js',
-);
+/** The options for a smoke test of a guarantee: all drawn examples, and a few walks, generated runs and states. */
+export const SMOKE: JudgeOptions = { quick: true, maxWalks: 3 };
 
 /**
  * The guarantees of an exercise for a file, or for other code in its place. They're loaded the way a browser
@@ -37,7 +28,7 @@ export async function guaranteesOf(
 }
 
 /** Returns the function that collects the guarantees of compiled tests for an attempt. */
-export function loaderOf(tests: loading.CompiledTests): ReturnType<typeof testsOf> {
+export function loaderOf(tests: CompiledTests): ReturnType<typeof testsOf> {
   return testsOf(tests, evaluate);
 }
 
@@ -61,11 +52,7 @@ export function withoutFirstChecks(guarantees: readonly Guarantee[]): readonly G
 }
 
 /** Plays an exercise's tour with some code, as its page does. */
-export async function tourWith(
-  exercise: Exercise,
-  code: string,
-  detour?: touring.TourJob['detour'],
-) {
+export async function tourWith(exercise: Exercise, code: string, detour?: TourJob['detour']) {
   const script = await compileTests(exercise, tourFile(exercise));
   return playTourJob({ script, attempt: { code, path: exercise.stub }, detour }, evaluate);
 }
@@ -73,4 +60,4 @@ export async function tourWith(
 /** By test file. Compiling the tests takes longer than most guarantees. */
 const tried = new Map<string, Promise<ReturnType<typeof testsOf>>>();
 
-const evaluate: loading.Evaluate = (script, filename) => runInThisContext(script, { filename });
+const evaluate: Evaluate = (script, filename) => runInThisContext(script, { filename });

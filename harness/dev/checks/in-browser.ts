@@ -2,7 +2,7 @@ import { afterAll, expect } from 'vitest';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { JudgeOptions, Outcome } from '../../engine/guarantee/judge.ts';
 import { comparesWithBrowser } from './asked.ts';
 
 /**
@@ -17,22 +17,21 @@ export async function withBrowser(): Promise<
     exercise: Exercise,
     code: string,
     outcomes: readonly Outcome[],
-    quick?: boolean,
+    options?: JudgeOptions,
   ) => Promise<readonly Outcome[] | void>
 > {
-  const executablePath = findChromium();
-  if (executablePath === undefined || !comparesWithBrowser) return async () => {};
+  if (findChromium() === undefined || !comparesWithBrowser) return async () => {};
   // Only now, because they take a second to load.
-  const { chromium } = await import('playwright-core');
+  const { launchChromium } = await import('../e2e/chromium.ts');
   const { bundleScript } = await import('../../workspace/build/page-script.ts');
   const program = await bundleScript('apps/playground/browser/worker.ts');
-  const browser = await chromium.launch({ executablePath });
+  const browser = await launchChromium();
   afterAll(() => browser.close());
   const page = await browser.newPage();
   await page.addScriptTag({ content: PAGE });
   await page.evaluate(`start(${JSON.stringify(program)})`);
   let latest: Exercise | undefined;
-  return async (exercise, code, outcomes, quick) => {
+  return async (exercise, code, outcomes, options) => {
     if (latest !== exercise) {
       await page.evaluate(`tests = ${JSON.stringify(await testsOnPage(exercise))}`);
       latest = exercise;
@@ -40,7 +39,12 @@ export async function withBrowser(): Promise<
     // A search is done again, so that its states are counted.
     const again = outcomes.map(({ id, failing }) => [
       id,
-      { quick, shrinks: false, replay: failing?.route ? undefined : failing, creditsReplay: true },
+      {
+        ...options,
+        shrinks: false,
+        replay: failing?.route ? undefined : failing,
+        creditsReplay: true,
+      },
     ]);
     const job = { attempt: { code, path: exercise.file }, again: Object.fromEntries(again) };
     const there = await page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`);

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
 import { type Mark, markOf } from '../../engine/guarantee/mark.ts';
 import { reconciled } from '../../engine/guarantee/reconcile.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { workIn } from '../../workspace/exercises/work.ts';
 import { stubOf } from '../verify/stub-of.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 
 /** The solution with the stub's placeholders from one step on. */
 export async function unwrittenFrom(first: number, { solution }: Exercise): Promise<string> {
@@ -14,11 +15,20 @@ export async function unwrittenFrom(first: number, { solution }: Exercise): Prom
   return (await stubOf(text.replaceAll(/(?<=^ *)private | \/\/ private$/gm, ''))).code;
 }
 
-/** The mark that `npm test` would give. */
-export async function marked(code: string, exercise: Exercise): Promise<Mark> {
+/**
+ * The mark that `npm test` would give.
+ *
+ * @param held Outcomes that are known for this code, by their ids. It gets each new one that holds.
+ */
+export async function marked(
+  code: string,
+  exercise: Exercise,
+  held = new Map<string, Outcome>(),
+): Promise<Mark> {
   const guarantees = await guaranteesOf(exercise, exercise.solution, code);
-  const outcomes = reconciled(
-    guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
+  const outcomes = guarantees.map(
+    (each) => held.get(each.id) ?? judge(each, { skipsTodo: true, shrinks: false }),
   );
-  return markOf(outcomes, await workIn(code, exercise));
+  for (const outcome of outcomes) if (outcome.verdict === 'holds') held.set(outcome.id, outcome);
+  return markOf(reconciled(outcomes), await workIn(code, exercise));
 }

@@ -1,16 +1,24 @@
 import { describe, expect, test } from 'vitest';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { askedExercises } from './asked.ts';
 import { marked, unwrittenFrom } from './marked.ts';
 
 // The marks of unfinished solutions.
 
 describe.each(askedExercises)('the marks of $id', (exercise) => {
+  // A guarantee that holds has reached no placeholder, so it doesn't matter what replaces those.
+  const held = new Map<string, Outcome>();
+
   test.for(exercise.steps.map((_, i) => i + 1))(
     'with placeholders from step %i on, it is safe, and has no less than with empty bodies',
     async (first) => {
       const code = await unwrittenFrom(first, exercise);
-      const placeholders = await marked(code, exercise);
-      const empty = await marked(code.replaceAll(/(return )?todo\([^]*?\);\n/g, '\n'), exercise);
+      const placeholders = await marked(code, exercise, held);
+      const empty = await marked(
+        code.replaceAll(/(return )?todo\([^]*?\);\n/g, '\n'),
+        exercise,
+        new Map(held),
+      );
       // An empty body can really be unsafe, such as a recovery that recovers nothing.
       expect(placeholders.unsafe).toBeUndefined();
       expect(placeholders.points).toBeGreaterThanOrEqual(empty.points);

@@ -5,7 +5,8 @@ import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
-import { guaranteesOf, judge, withoutFirstChecks } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf, withoutFirstChecks } from './guarantees-of.ts';
 
 const core = curriculum().modules.filter(({ group, id }) => group === CORE && isAsked(id));
 

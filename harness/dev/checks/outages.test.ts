@@ -6,9 +6,10 @@ import { UNRANKED } from '../../workspace/exercises/facts.ts';
 import { diffsIn, outageIn } from '../../workspace/exercises/outage.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import { applyMistake, type Edit } from '../../engine/guarantee/mistakes.ts';
-import type { Route } from '../../engine/guarantee/walk-through.ts';
+import { walkThrough, routeOf, type Route } from '../../engine/guarantee/walk-through.ts';
 import { allOutages, askedOutages } from './asked.ts';
-import { guaranteesOf, judge, routeOf, walkThrough } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 import { expectNoSlips } from './no-slips.ts';
 import { vacuityOf } from './vacuity.ts';
 

@@ -1,51 +1,40 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
-import { run } from '../../workspace/runner/run.ts';
 import { filesOf } from '../verify/files.ts';
 import { placeOf, slipsOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
-import { askedExercises, isQuick } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
-import { withBrowser } from './in-browser.ts';
+import { askedExercises, isAll } from './asked.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { expectNoSlips } from './no-slips.ts';
-import { answersTo, vacuityOf } from './vacuity.ts';
-import { ROOT } from '../../workspace/system/paths.js';
+import { testWholeSolutions } from './whole-solution.ts';
 
-const sameInBrowser = await withBrowser();
-/** As `npm test` judges them. The quick tier only gives ours their examples, a few runs and the first states. */
-const inFull = askedExercises.filter((each) => !isQuick || !isOurs(each));
-const solved = await run(inFull, { from: join(ROOT, 'solutions') });
+// Ours take too long for the quick tier, and are in solutions.mutation.test.ts.
+await testWholeSolutions(askedExercises.filter((each) => !isOurs(each)));
 
 describe.each(askedExercises.map((exercise) => [filesOf(exercise).solution, exercise] as const))(
   '%s',
   async (_, exercise) => {
-    const outcomes =
-      solved.find((result) => result.exercise.id === exercise.id)?.guarantees ??
-      (await guaranteesOf(exercise, exercise.solution)).map((each) => judge(each, { quick: true }));
+    const guarantees = await guaranteesOf(exercise, exercise.solution);
+    const outcomes = guarantees.map((each) => judge(each, SMOKE));
     const code = readFileSync(exercise.solution, 'utf8');
     const { test: testFile } = filesOf(exercise);
     // Not the file, which may have somebody's attempt in it.
     const unwritten = await guaranteesOf(exercise, exercise.stub, (await stubOf(code)).code);
 
-    test.for(outcomes)('holds: $id', async (outcome) => {
-      assert(outcome.verdict === 'holds', `Its verdict is "${outcome.verdict}":\n${outcome.story}`);
-      // Only states are worth counting twice.
-      await sameInBrowser(exercise, code, [outcome], outcome.explored === undefined);
-    });
-
-    test('has no slip in its checks', async ({ annotate }) => {
-      // The mistakes of all our exercises take too long for the quick tier.
-      if (!inFull.includes(exercise))
-        return expectNoSlips(exercise, slipsOf(exercise, outcomes), annotate);
-      const slips = await vacuityOf(
-        exercise,
-        await answersTo(exercise),
-        isOurs(exercise) ? 'names' : 'lines',
-      );
-      await expectNoSlips(exercise, slips, annotate);
-    });
+    // In all other cases, the whole solution's tests run, and would say the same.
+    const smokeTested = isAll && isOurs(exercise) ? outcomes : [];
+    test.for(smokeTested)(
+      'passes the smoke test of $id, without a slip',
+      async (outcome, { annotate }) => {
+        assert(
+          outcome.verdict === 'holds',
+          `Its verdict is "${outcome.verdict}":\n${outcome.story}`,
+        );
+        await expectNoSlips(exercise, slipsOf(exercise, [outcome]), annotate);
+      },
+    );
 
     test('is worth 100 points', () => {
       const of = outcomes.reduce((sum, each) => sum + each.of, 0);

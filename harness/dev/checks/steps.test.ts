@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { assert, test } from 'vitest';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { askedExercises } from './asked.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 
 // People write the steps in order, and wait for the ticks that the brief has announced.
 

@@ -8,7 +8,8 @@ import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { type Failure, failureFrom, tokenOf } from '../../workspace/progress/last-failure.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { read } from '../verify/files.ts';
-import { guaranteesOf, judge } from './guarantees-of.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { guaranteesOf } from './guarantees-of.ts';
 
 /** What release 372c5c70 stored for a known mistake, and the number and the digest of that run's events. */
 const RELEASED = JSON.parse(read('harness/dev/e2e/fixtures/project-runs.json')) as readonly {

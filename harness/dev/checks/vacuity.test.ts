@@ -1,8 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-// The first copy of the harness to load provides the guards. That has to be the compiled one, which judges.
-import './guarantees-of.ts';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';

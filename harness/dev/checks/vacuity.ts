@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, sep } from 'node:path';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { checkFiles } from '../../workspace/exercises/check-files.ts';
 import { bundleTests } from '../../workspace/exercises/bundle-tests.ts';
@@ -21,7 +21,8 @@ import {
 } from '../verify/slip-places.ts';
 import { unusedSites } from '../verify/unused-sites.ts';
 import { contrivedFor } from './contrived-mistakes.ts';
-import { judge, loaderOf, Usage, withoutFirstChecks } from './guarantees-of.ts';
+import { Usage } from '../../engine/slips/usage.ts';
+import { loaderOf, withoutFirstChecks } from './guarantees-of.ts';
 
 /** The code whose verdicts are known. */
 export interface Answers {
@@ -128,11 +129,7 @@ const PASSES = [true, false].flatMap((isCatcher) =>
 );
 
 /** What the engine was told of, and no run has used. A rule only counts for the exercise that defines it. */
-function undone(
-  exercise: Exercise,
-  usage: InstanceType<typeof Usage>,
-  withRules = true,
-): readonly PlacedSlip[] {
+function undone(exercise: Exercise, usage: Usage, withRules = true): readonly PlacedSlip[] {
   const excused = placesBelow(exercise, EXCUSE);
   return usage.unused
     .flatMap(({ key, guarantee, ...slip }) => {

@@ -92,7 +92,8 @@ interface Frame {
 /** The lines of a stack that are neither in the harness nor `skipped`, the innermost first. */
 function framesIn(stack: string | undefined, skipped = NEVER_BLAMED): readonly Frame[] {
   const isOurs = (at: string) =>
-    OURS.some((folder) => at.startsWith(folder)) && !/\.test\.ts:\d+:\d+$/.test(at);
+    at.includes(COMPILED) ||
+    (OURS.some((folder) => at.startsWith(folder)) && !/\.test\.ts:\d+:\d+$/.test(at));
   return allFramesIn(stack).filter(({ at }) => !skipped.test(at) && !isOurs(at));
 }
 
@@ -108,7 +109,8 @@ function allFramesIn(stack = ''): readonly Frame[] {
 }
 
 /** After a stack overflow, Node may not map the compiled harness back to its source. */
-const NEVER_BLAMED = /node_modules|^node:|<anonymous>|\.kata\/compiled\//;
+const COMPILED = '.kata/compiled/';
+const NEVER_BLAMED = /node_modules|^node:|<anonymous>/;
 /** `receive@file.ts:12:7`, as Firefox and Safari write it. */
 const IN_OTHER_BROWSERS = /^([^@\s]*)@(.+)$/;
 

@@ -23,7 +23,7 @@ export function walks<Move>(
   play: (moves: readonly Move[], nth: number) => void,
 ): void {
   const draw = drawFor('walks');
-  for (let nth = 0; nth < count; nth++)
+  for (let nth = 0; nth < Math.min(count, settings.maxWalks ?? count); nth++)
     checkShortest(movesOf(draw, nth), (moves) => play(moves, nth));
 }
 

@@ -1,0 +1,4 @@
+import { ourExercises } from './asked.ts';
+import { testWholeSolutions } from './whole-solution.ts';
+
+await testWholeSolutions(ourExercises);
