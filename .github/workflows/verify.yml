@@ -17,7 +17,7 @@ jobs:
   verify:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
-    # The full check takes most of an hour on two cores. Windows is slower at starting processes and at copying files.
+    # Windows is slower at starting processes and at copying files.
     timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 120 || 240 }}
     strategy:
       # One red cell must not hide what the other eight would have said.

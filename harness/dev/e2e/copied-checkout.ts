@@ -87,6 +87,12 @@ export function copyCheckout({
   };
 }
 
+/** Imports a file of a copy's compiled harness, such as `workspace/exercises/catalog.js`. Its root is the copy. */
+export function importFrom<Module>({ root }: CopiedCheckout, file: string): Promise<Module> {
+  const path = join(compiledFolder(realpathSync(root) + sep), 'harness', file);
+  return import(/* @vite-ignore */ pathToFileURL(path).href);
+}
+
 export function commit(root: string, path = '.'): void {
   git(root, ['add', '--all', '--', path, ':!node_modules']);
   git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'work']);

@@ -1,33 +1,61 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gitKnows, linesOf } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
+import type * as bundling from '../../workspace/exercises/bundle-tests.ts';
+import type * as catalog from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
+import { loaderOf, SMOKE } from '../checks/guarantees-of.ts';
 import { outsideOfVitest } from './command.ts';
-import { copyCheckout } from './copied-checkout.ts';
-import { IN_HISTORY } from './released.ts';
+import { copyCheckout, importFrom } from './copied-checkout.ts';
+import { distinctReleases, IN_HISTORY } from './released.ts';
 
-// The exercises of a release stand for those that instructors wrote against it.
+// The exercises of a release stand for those that instructors wrote against it. The first version of each is graded
+// with all its runs, and each later version gets a smoke test.
 
 const checkout = copyCheckout({ name: 'old exercises ' });
 afterAll(checkout.remove);
+const { findExercise } = await importFrom<typeof catalog>(
+  checkout,
+  'workspace/exercises/catalog.js',
+);
+const { bundleTests } = await importFrom<typeof bundling>(
+  checkout,
+  'workspace/exercises/bundle-tests.js',
+);
 
 /** Each line has a file's hash and its path. */
-const filesOf = (commit: string) => linesOf(gitKnows(ROOT, 'ls-tree', '-r', commit, 'exercises'));
-const idsIn = (files: readonly string[]) => [
-  ...new Set(files.flatMap((file) => /(?<=\texercises\/)\d\d-[^/]+/.exec(file) ?? [])),
+const filesOf = (commit: string) =>
+  linesOf(gitKnows(ROOT, 'ls-tree', '-r', commit, 'exercises', 'solutions'));
+const namesIn = (files: readonly string[], name: RegExp) => [
+  ...new Set(files.flatMap((file) => name.exec(file) ?? [])),
 ];
+const idsIn = (files: readonly string[]) => namesIn(files, /(?<=\texercises\/)\d\d-[^/]+/);
 const commits = IN_HISTORY.map(({ commit }) => commit);
+const trees = commits.map(filesOf);
 /** In 35043ce, 08's `cap` blames the solution for a rare, correct run. With `--runs 400`, it does so on its own harness. */
-const isSound = (commit: string, id: string) => commit !== '35043ce' || id !== '08-cap-lab';
+const soundIdsIn = (files: readonly string[], commit: string) =>
+  idsIn(files).filter((id) => commit !== '35043ce' || id !== '08-cap-lab');
+
+const IN_VITEST = '03-linearizable-register';
+/** Vitest resolves released paths in its own way. These releases each import another set of them. */
+const withOtherImports = distinctReleases((commit) => {
+  const paths = gitKnows(ROOT, 'grep', '-ho', "/shared/[^']*'", commit, `exercises/${IN_VITEST}`);
+  return [...new Set(linesOf(paths))].toSorted().join();
+}).map(({ commit }) => commit);
 
 describe.each(commits)('the exercises of release %s', (release) => {
-  const files = filesOf(release);
-  const earlier = new Set(commits.slice(0, commits.indexOf(release)).flatMap(filesOf));
+  const nth = commits.indexOf(release);
+  const earlier = new Set(trees.slice(0, nth).flat());
+  const changed = trees[nth]!.filter((file) => file.endsWith('.ts') && !earlier.has(file));
+  const graded = trees.slice(0, nth).flatMap((files, i) => soundIdsIn(files, commits[i]!));
+  const ids = soundIdsIn(changed, release);
+  const newIds = ids.filter((id) => !graded.includes(id));
   beforeAll(() => replaceExercises(checkout.root, release));
 
   const run = (...args: string[]) =>
@@ -38,26 +66,38 @@ describe.each(commits)('the exercises of release %s', (release) => {
     });
 
   test('type-check', () => {
-    const config = { extends: './harness/tsconfig.json', include: ['exercises', 'solutions'] };
-    save(join(checkout.root, 'old.json'), JSON.stringify(config));
-    expect(run('node_modules/typescript/bin/tsc', '-p', 'old.json')).toMatchObject({
+    const include = ['exercises/shared', ...namesIn(changed, /(?<=\t)\w+\/[^/]+/)];
+    save(
+      join(checkout.root, 'old.json'),
+      JSON.stringify({ extends: './harness/tsconfig.json', include }),
+    );
+    expect(
+      run('node_modules/typescript/bin/tsc', '-p', 'old.json', '--checkers', '1'),
+    ).toMatchObject({
       stdout: '',
       status: 0,
     });
   });
 
-  const changed = idsIn(files.filter((file) => file.endsWith('.ts') && !earlier.has(file))).filter(
-    (id) => isSound(release, id),
-  );
-  test.for(changed.length > 0 ? [changed] : [])('give their solutions 100 points', (ids) => {
-    const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...ids);
+  test.for(newIds.length > 0 ? [newIds] : [])('give their solutions 100 points', () => {
+    const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...newIds);
     expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(
-      ids.map((id) => ({ id, points: 100, why: [] })),
+      newIds.map((id) => ({ id, points: 100, why: [] })),
     );
   });
 
+  test.for(ids.filter((id) => graded.includes(id)))('accept the solution of %s', async (id) => {
+    const exercise = findExercise(id);
+    const load = loaderOf(await bundleTests(exercise, exercise.test, () => {}));
+    const path = exercise.solution;
+    const guarantees = await load({ code: readFileSync(path, 'utf8'), path });
+    const outcomes = guarantees.map((each) => judge(each, SMOKE));
+    expect(outcomes.flatMap(({ story }) => story || [])).toEqual([]);
+    expect(outcomes.reduce((sum, { points }) => sum + points, 0)).toBe(100);
+  });
+
   test('have labs that measure, or that an earlier release has byte for byte', () => {
-    const labs = files.filter((file) => file.endsWith('/lab.ts'));
+    const labs = trees[nth]!.filter((file) => file.endsWith('/lab.ts'));
     expect(labs).not.toEqual([]);
     for (const id of idsIn(labs.filter((file) => !earlier.has(file)))) {
       const { said, exitCode } = checkout.told('lab', id, '--from', 'solutions', '--runs', '1');
@@ -65,8 +105,8 @@ describe.each(commits)('the exercises of release %s', (release) => {
     }
   });
 
-  test('run in vitest', () => {
-    const file = '03-linearizable-register/linearizable-register.ts';
+  test.for(withOtherImports.filter((commit) => commit === release))('run in vitest', () => {
+    const file = `${IN_VITEST}/linearizable-register.ts`;
     save(join(checkout.root, 'exercises', file), checkout.read('solutions', file));
     const { stdout, stderr } = run(
       'node_modules/vitest/vitest.mjs',

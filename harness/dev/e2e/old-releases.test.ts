@@ -8,35 +8,40 @@ import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
-import { storedBy } from './released.ts';
+import { distinctReleases, storedBy } from './released.ts';
 import { hasTmux, terminal } from './terminal.ts';
 
 const checkout = copyCheckout();
 afterAll(checkout.remove);
 
 describe.each(RELEASES)('release $commit', ({ commit, version }) => {
-  const quorum = findExercise('00');
-  const wrong = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
-
   test('is in the history, with its version', ({ skip }) => {
     const manifest = gitKnows(ROOT, 'show', `${commit}:package.json`);
     const why = `Skipped the exercises and updates of ${commit}, because git's history lacks them.`;
     skip(manifest === undefined, `${why}\nNext: git fetch --unshallow`);
     expect(manifest).toContain(`"version": "${version}"`);
   });
+});
 
-  test.each(['token', 'last failure'])('its %s shows the failure again', (what) => {
-    const args = what === 'token' ? ['--token', storedBy(commit, 'token')] : [];
-    save(join(checkout.root, quorum.folder, quorum.file), wrong);
-    save(join(checkout.root, '.kata/last-failure.json'), storedBy(commit, 'lastFailure'));
-    // With an address for its link, it builds no page.
-    const { said, exitCode } = checkout.told('replay', ...args, '--page', 'file:///kata.html');
-    expect(said).toMatch(/✗ true-outcome .* votes as a majority/);
-    const { failing } =
-      what === 'token' ? failureFrom(args[1]!) : JSON.parse(storedBy(commit, 'lastFailure'));
-    expect(said.includes('stored without its run')).toBe(failing === undefined);
-    expect(exitCode).toBe(1);
-  });
+describe.each(['token', 'lastFailure'] as const)('the stored %s', (what) => {
+  const quorum = findExercise('00');
+  const wrong = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
+
+  test.each(distinctReleases((commit) => storedBy(commit, what), RELEASES))(
+    'of $commit shows the failure again',
+    ({ commit }) => {
+      const args = what === 'token' ? ['--token', storedBy(commit, 'token')] : [];
+      save(join(checkout.root, quorum.folder, quorum.file), wrong);
+      save(join(checkout.root, '.kata/last-failure.json'), storedBy(commit, 'lastFailure'));
+      // With an address for its link, it builds no page.
+      const { said, exitCode } = checkout.told('replay', ...args, '--page', 'file:///kata.html');
+      expect(said).toMatch(/✗ true-outcome .* votes as a majority/);
+      const { failing } =
+        what === 'token' ? failureFrom(args[1]!) : JSON.parse(storedBy(commit, 'lastFailure'));
+      expect(said.includes('stored without its run')).toBe(failing === undefined);
+      expect(exitCode).toBe(1);
+    },
+  );
 });
 
 const EXERCISE = ['exercises/11-replicated-log', 'solutions/11-replicated-log'];

@@ -1,10 +1,27 @@
 import { commitNamed } from '../../base/git.js';
-import { RELEASES } from '../../compat/releases.ts';
+import { type Release, RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import fixtures from './fixtures/releases.json' with { type: 'json' };
 
 /** A copy of the repository may lack the history. old-releases.test.ts says so. */
 export const IN_HISTORY = RELEASES.filter(({ commit }) => commitNamed(ROOT, commit) !== undefined);
+
+/** The oldest release for each value of `keyOf`. A test that only depends on that value needs no others. */
+export function distinctReleases(
+  keyOf: (commit: string) => unknown,
+  releases: readonly Release[] = IN_HISTORY,
+): readonly Release[] {
+  const keys = releases.map(({ commit }) => keyOf(commit));
+  return releases.filter((_, i) => keys.indexOf(keys[i]) === i);
+}
+
+/** The files and folders that have made up the updater in any release. */
+export const UPDATER = [
+  'harness/cli/launch.js',
+  'harness/cli/setup',
+  'harness/updater',
+  'harness/base',
+];
 
 interface Stored {
   /** What `npm run replay` printed after `npm test 00 true-outcome`, with `Math.ceil(n / 2)` as the majority. */

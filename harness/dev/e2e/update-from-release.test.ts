@@ -1,9 +1,10 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { extract } from 'tar';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { git } from '../../base/git.js';
+import { git, linesOf } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
-import { IN_HISTORY } from './released.ts';
+import { distinctReleases, UPDATER } from './released.ts';
 import { Folder, killUpdate, smallKata } from './small-kata.ts';
 import { copy } from '../../base/platform/files.js';
 
@@ -21,16 +22,12 @@ function checkoutsOf(release: string, outage: string): () => Folder {
     around = new Folder(dirname(ours.root));
     // The release comes first as a later commit, and today's kata by reverting that.
     rmSync(join(ours.root, 'harness'), { recursive: true });
-    const updater = [
-      'harness/cli/launch.js',
-      'harness/cli/setup',
-      'harness/updater',
-      'harness/base',
-    ];
-    for (const path of git(ROOT, ['ls-tree', '-r', '--name-only', release, ...updater]).split('\n'))
-      ours.write({
-        [path]: Buffer.from(git(ROOT, ['show', `${release}:${path}`])).toString('latin1'),
-      });
+    const file = join(around.root, 'updater.tar');
+    const paths = linesOf(git(ROOT, ['ls-tree', '-r', '--name-only', release, ...UPDATER]));
+    git(ROOT, ['archive', '-o', file, release, ...paths]);
+    extract({ file, cwd: ours.root, sync: true });
+    // Each file differs from today's, so that the update replaces the whole updater while it runs.
+    for (const path of paths) appendFileSync(join(ours.root, path), '\n');
     ours
       .write({ [moved]: undefined })
       .write({ [outage]: 'bug' })
@@ -70,7 +67,9 @@ function testKills(attendee: () => Folder): void {
   );
 }
 
-describe.each(IN_HISTORY)('a checkout of $commit', ({ commit, lacks = [] }) => {
+const updaterOf = (commit: string) => git(ROOT, ['ls-tree', commit, ...UPDATER]);
+
+describe.each(distinctReleases(updaterOf))('a checkout of $commit', ({ commit, lacks = [] }) => {
   const attendee = checkoutsOf(commit, lacks.includes('outages/') ? old : moved);
   if (lacks.includes('updater')) return testNpx(attendee);
   testKills(attendee);

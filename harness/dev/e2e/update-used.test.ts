@@ -17,8 +17,16 @@ const TESTS = `${FOLDER}/lamport-clock.test.ts`;
 const INDEX = 'exercises/shared/index.ts';
 const MISTAKES = 'solutions/01-lamport-clock/mistakes.ts';
 const BEST_RUNS = 'solutions/01-lamport-clock/best-runs.txt';
+const CORE = [
+  '00-majority-quorum',
+  '01-lamport-clock',
+  '02-quorum-reads',
+  '05-single-value-paxos',
+  '06-raft-leader-election',
+];
 const COPY = '.kata/attempts/001';
 
+const FIRST_TABLE = /(?<=\()`\r?\n[^`]+`/;
 const ADDED = `
 import { expect, it } from 'vitest';
 import { twice } from '../shared/twice.ts';
@@ -66,7 +74,7 @@ function edit(checkout: Folder, path: string, change: (text: string) => string):
 
 /** Adds tests, and pastes the file's first table as a run. */
 function withAdditions(tests: string): string {
-  const [run] = /(?<=\()`\n[^`]+`/.exec(tests) ?? [];
+  const [run] = FIRST_TABLE.exec(tests) ?? [];
   return tests.replace('drawing, ``', `drawing, ${run}`) + ADDED;
 }
 
@@ -83,6 +91,13 @@ function withCopies(tests: string): string {
   return [tests, ...copies, usesAll].join('\n');
 }
 
+/** @param said What `npm test 01` has printed */
+function expectAdditionsToPass(checkout: Folder, said: string, hasPastedRun: boolean): void {
+  for (const id of ['my-guarantee', 'it:my-test', 'it:my-file']) expect(said).toContain(`✓ ${id}`);
+  expect(said.includes('✓ your-runs')).toBe(hasPastedRun);
+  expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
+}
+
 describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
   beforeAll(() => {
     around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
@@ -93,6 +108,7 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
     publish();
   });
 
+  const haveRun = new Set<string>();
   test.each(
     [...RELEASES, { commit: 'HEAD' }].map((each, i) => ({
       lacks: [] as readonly string[],
@@ -122,37 +138,42 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
     const updated = lacks.includes('updater')
       ? checkout.run(process.execPath, [join(ours.root, 'harness/updater/create.js')])
       : checkout.kata(['update']);
-    const said = `${updated} ${checkout.kata(['test', '01', '--runs', '1'])}`;
+    // Updated checkouts only differ in their additions, so equal additions are compiled and run once.
+    const additions = [...lacks, FIRST_TABLE.exec(before.get(TESTS)!)].join();
+    const runs = !haveRun.has(additions);
+    haveRun.add(additions);
+    const said = `${updated} ${checkout.kata(runs ? ['test', '01', '--runs', '1'] : ['update'])}`;
     expect(said).toContain(`What you had added is back in ${TESTS}.`);
     expect(said).not.toMatch(/couldn't carry|isn't carried/);
     expect(said.includes('commit it again')).toBe(how === 'committed');
-    for (const id of ['my-guarantee', 'it:my-test', 'it:my-file'])
-      expect(said).toContain(`✓ ${id}`);
-    expect(said.includes('✓ your-runs')).toBe(!lacks.includes('pasted runs'));
+    expect(checkout.git('diff', '--stat', ours.git('rev-parse', 'HEAD'), '--', 'harness')).toBe('');
+    if (runs) expectAdditionsToPass(checkout, said, !lacks.includes('pasted runs'));
+    expect(checkout.read(TESTS)).toContain("it('my test'");
+    expect(checkout.read(TESTS)?.includes('yourRuns(drawing, `\n')).toBe(
+      !lacks.includes('pasted runs'),
+    );
     expect(checkout.read(TESTS)).toContain(ours.read(TESTS));
     expect(checkout.read(TESTS)).toContain("'Mine.', { points: 7 }");
     expect(checkout.read(INDEX)?.includes('twice')).toBe(!lacks.includes('shared/'));
     expect(checkout.read(MISTAKES)).toContain(MISTAKE);
-    expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
     for (const [path, text] of Object.entries(own)) expect(checkout.read(path)).toBe(text);
     for (const [path, text] of before) expect(checkout.read(`${COPY}/${path}`)).toBe(text);
     remove(checkout.root);
   });
 
-  test.each([
-    '00-majority-quorum',
-    '01-lamport-clock',
-    '02-quorum-reads',
-    '05-single-value-paxos',
-    '06-raft-leader-election',
-  ])('of 13594d3a still runs what uses the names in the test file of %s', (id) => {
+  test("of 13594d3a still runs what uses the names in the core's test files", () => {
     const checkout = checkoutOf('13594d3a');
-    const path = `exercises/${id}/${id.slice(3)}.test.ts`;
-    edit(checkout, path, withCopies);
-    const pasted = checkout.read(path)!.match(/(?<=')my-[\w-]+/g)!;
-    expect(checkout.kata(['update'])).toContain(`What you had added is back in ${path}.`);
-    const said = checkout.kata(['test', id, '--from', 'solutions']);
-    for (const each of pasted) expect(said).toContain(`✓ ${each} `);
+    const core = CORE.map((id) => {
+      const path = `exercises/${id}/${id.slice(3)}.test.ts`;
+      edit(checkout, path, withCopies);
+      return { id, path, pasted: checkout.read(path)!.match(/(?<=')my-[\w-]+/g)! };
+    });
+    const updated = checkout.kata(['update']);
+    for (const { id, path, pasted } of core) {
+      expect(updated).toContain(`What you had added is back in ${path}.`);
+      const said = checkout.kata(['test', id, '--from', 'solutions']);
+      for (const each of pasted) expect(said).toContain(`✓ ${each} `);
+    }
     remove(checkout.root);
   });
 
