@@ -6,6 +6,7 @@ import { capOn, withPrivatePoints } from '../../engine/guarantee/mark.ts';
 import { passes } from '../../engine/guarantee/marking.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
+import { cachedWithTests } from '../../workspace/exercises/compiled-tests.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
 import { type ExerciseResult, isHang, run } from '../../workspace/runner/run.ts';
@@ -108,9 +109,7 @@ export async function gradeCheckouts(
       if (isNew) await grade;
     }
   };
-  // This fills the compile cache, which a process in a sandbox can use but not write.
-  if (folders.length > 1)
-    await run(all.slice(0, 1), { from: hasSolutions() ? SOLUTIONS : undefined, isOneOfMany: true });
+  if (folders.length > 1 && all[0]) await warmUp(all[0]);
   await Promise.all(Array.from({ length: availableParallelism() }, work));
   return Promise.all(
     folders.map(async (from, nth) => ({
@@ -118,6 +117,13 @@ export async function gradeCheckouts(
       ...(from instanceof UserError && { trouble: from.message }),
     })),
   );
+}
+
+/** Leaves machine code beside the compiled harness, once. A process in a sandbox can use that cache, but not write it. */
+async function warmUp(exercise: Exercise): Promise<void> {
+  await cachedWithTests(exercise, `warm-${process.versions.v8}`, async () => {
+    await run([exercise], { from: hasSolutions() ? SOLUTIONS : undefined, isOneOfMany: true });
+  });
 }
 
 /** Judges the private guarantees, and marks an attempt whose public `result` is known. Without one, it wasn't handed in. */
