@@ -43,16 +43,19 @@ export async function handOut(folder: string): Promise<{
     const code = each.isBlank ? needBlank(each) : stubInGit(each, AGAIN);
     return [join(folder, each.folder, each.file), code] as const;
   });
+  const before = existsSync(folder) && !isEmpty(folder) ? earlierIn(folder) : undefined;
   const goodRuns = [];
   for (const each of modules) goodRuns.push([each, await goodRunOf(each)] as const);
   const isLeftOut = (path: string) =>
     taught.isCustom &&
     /^exercises\/\d\d-/.test(path) &&
     !modules.some((each) => path.startsWith(`${each.folder}/`));
-  const before = existsSync(folder) && !isEmpty(folder) ? clear(folder) : undefined;
   if (before === undefined) {
     mkdirSync(folder, { recursive: true });
     git(folder, ['init', '--quiet']);
+  } else {
+    // Its history keeps the earlier files.
+    git(folder, ['rm', '-r', '--quiet', '.']);
   }
   const env = { GIT_INDEX_FILE: join(makeTemporaryFolder(), 'index') };
   git(ROOT, ['read-tree', 'HEAD'], { env });
@@ -99,8 +102,8 @@ function isEmpty(folder: string): boolean {
   return statSync(folder).isDirectory() && readdirSync(folder).length === 0;
 }
 
-/** Takes away the files of an earlier hand-out. Its history keeps them. */
-function clear(folder: string): Earlier {
+/** The hand-out in a folder. @throws UserError if the folder has other files, or changes that aren't committed */
+function earlierIn(folder: string): Earlier {
   if (!isHandOut(folder))
     throw new UserError(`${folder} has other files, so nothing was done.`, AGAIN);
   if (git(folder, ['status', '--porcelain']) !== '')
@@ -111,7 +114,6 @@ function clear(folder: string): Earlier {
   const exercises = readdirSync(join(folder, 'exercises')).filter((name) =>
     EXERCISE_FOLDER.test(name),
   );
-  git(folder, ['rm', '-r', '--quiet', '.']);
   return { commit: git(folder, ['rev-parse', '--short', 'HEAD']), exercises };
 }
 
