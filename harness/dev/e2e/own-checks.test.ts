@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { remove } from '../../base/platform/files.js';
-import { copyCheckout } from './copied-checkout.ts';
+import { copyCheckout, copyCompiled } from './copied-checkout.ts';
 
 // People add checks of their own to an exercise. None of them may be green without having checked.
 
@@ -17,12 +17,17 @@ writeFileSync(
 
 const HEAD = `import * as h from '#harness'; const mine = (id, run) => h.example(id, 'Mine.', { points: 5 }, run);`;
 
-/** Writes a file for one test. The first of the `lines` is line 2. */
-function write(name: string, ...lines: readonly string[]): void {
+/** The first of the `lines` is line 2. Returns a function that removes the file. */
+function create(name: string, ...lines: readonly string[]): () => void {
   const path = join(kata.root, FOLDER, name);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, [HEAD, ...lines].join('\n'));
-  onTestFinished(() => remove(path));
+  return () => remove(path);
+}
+
+/** Creates a file for one test. */
+function write(name: string, ...lines: readonly string[]): void {
+  onTestFinished(create(name, ...lines));
 }
 
 function addToGiven(...lines: readonly string[]): void {
@@ -78,30 +83,6 @@ test('an assertion works or is refused, and a failure has its line', () => {
   expect(kata.told('grade', '.', '--only', '01').said).toContain(`110/${100 + 5 * CHECKS.length}`);
 });
 
-test.for(['lamport-clock.test.ts', 'mine.test.ts'])(
-  "an invariant's doubtful result has its line in %s",
-  (file) => {
-    const world = 'processes: { a: h.StubPeer }';
-    const property = (result: string) =>
-      `h.property({ generate: { faults: h.faultPlans({ processes: ['a', 'b'] }) }, run: () => h.simulate({ ${world} }).run(), invariant: () => ${result} })`;
-    const lines = [
-      `const falsy = ${property('false')};`,
-      `const number = ${property('7')};`,
-      `const object = h.fuzzing({ ${world}, eventually: () => ({}) });`,
-      "for (const [id, check] of Object.entries({ falsy, number, object })) h.safety(id, 'Mine.', {}, check);",
-    ];
-    addToGiven(...(file === 'mine.test.ts' ? [] : lines));
-    if (file === 'mine.test.ts') write(file, ...lines);
-    const { falsy, number, object } = judged();
-    expect(falsy).toMatch(/^holds/);
-    expect(number).toMatch(new RegExp(`^error.*returned 7.*at ${FOLDER}/${file}:3`));
-    expect(object).toMatch(new RegExp(`^error.*eventually returned.*at ${FOLDER}/${file}:4`));
-    expect(kata.told('test', '01', 'falsy').said).toMatch(
-      new RegExp(`Warning: .*returned false.* See ${FOLDER}/${file}:2`),
-    );
-  },
-);
-
 test.for([
   ['example.only', 'lamport-clock.test.ts'],
   ['safety.skip', 'lamport-clock.test.ts'],
@@ -119,16 +100,58 @@ const NO_CRASH = `h.safety('no-crash', 'Mine.', {}, h.given(h.faultPlans({ proce
   const { trace } = h.simulate({ processes: { a: h.StubPeer, b: h.StubPeer }, faults }).run();
   expect(trace.all('crash').length).toBe(0); }));`;
 
-test('a failed assertion has a shrunk counterexample and a diagram, in any file', () => {
-  addToGiven(NO_CRASH);
-  write('mine.test.ts', NO_CRASH);
-  const all = judged();
-  expect(all['no-crash']).toMatch(
-    /^violated 10.*expected 1 to be.*clock\.test\.ts:4 Counterexample.* ms a /,
-  );
-  expect(all['no-crash:2']).toMatch(
-    /^violated 0.*expected 1 to be.*mine\.test\.ts:4 Counterexample.* ms a /,
-  );
+describe('in the given file and in one of their own', () => {
+  const world = 'processes: { a: h.StubPeer }';
+  const property = (result: string) =>
+    `h.property({ generate: { faults: h.faultPlans({ processes: ['a', 'b'] }) }, run: () => h.simulate({ ${world} }).run(), invariant: () => ${result} })`;
+  const doubtful = (owner: string) => [
+    `const falsy = ${property('false')};`,
+    `const number = ${property('7')};`,
+    `const object = h.fuzzing({ ${world}, eventually: () => ({}) });`,
+    `for (const [id, check] of Object.entries({ falsy, number, object })) h.safety('${owner}-' + id, 'Mine.', {}, check);`,
+  ];
+  let all: Record<string, string>;
+
+  beforeAll(() => {
+    create('lamport-clock.test.ts', ...doubtful('given'), NO_CRASH, given);
+    const removeMine = create(
+      'mine.test.ts',
+      ...doubtful('own'),
+      NO_CRASH,
+      "import fc from 'fast-check'; it('small', () => fc.assert(fc.property(fc.nat(), (n) => {",
+      'expect(n).toBeLessThan(7); })));',
+    );
+    all = judged();
+    return removeMine;
+  });
+
+  test.each([
+    ['lamport-clock.test.ts', 'given'],
+    ['mine.test.ts', 'own'],
+  ])("an invariant's doubtful result has its line in %s", (file, owner) => {
+    const [falsy, number, object] = ['falsy', 'number', 'object'].map(
+      (id) => all[`${owner}-${id}`],
+    );
+    expect(falsy).toMatch(/^holds/);
+    expect(number).toMatch(new RegExp(`^error.*returned 7.*at ${FOLDER}/${file}:3`));
+    expect(object).toMatch(new RegExp(`^error.*eventually returned.*at ${FOLDER}/${file}:4`));
+    expect(kata.told('test', '01', `${owner}-falsy`).said).toMatch(
+      new RegExp(`Warning: .*returned false.* See ${FOLDER}/${file}:2`),
+    );
+  });
+
+  test('a failed assertion has a shrunk counterexample and a diagram', () => {
+    expect(all['no-crash']).toMatch(
+      /^violated 10.*expected 1 to be.*clock\.test\.ts:8 Counterexample.* ms a /,
+    );
+    expect(all['no-crash:2']).toMatch(
+      /^violated 0.*expected 1 to be.*mine\.test\.ts:8 Counterexample.* ms a /,
+    );
+  });
+
+  test('an assertion in a property is blamed, and not fc.assert', () => {
+    expect(all['it:small']).toMatch(/^violated.*Counterexample: 7 at .*mine\.test\.ts:10/);
+  });
 });
 
 test('trace and hint are about an own guarantee, if only that fails', () => {
@@ -138,8 +161,9 @@ test('trace and hint are about an own guarantee, if only that fails', () => {
   expect(kata.told('hint', '01').said).toContain("That's your own test");
 });
 
+const fails = (id: string) => `h.example('${id}', 'Mine.', {}, () => h.violated('It broke.'));`;
+
 test('a guarantee runs once, wherever it stands', () => {
-  const fails = (id: string) => `h.example('${id}', 'Mine.', {}, () => h.violated('It broke.'));`;
   addToGiven(
     `describe('a', () => { it('passes', () => {}); describe('b', () => { ${fails('grouped')} }); });`,
     `describe.each([1])('c', () => { ${fails('each')} });`,
@@ -154,7 +178,8 @@ test('a guarantee runs once, wherever it stands', () => {
   write('more/deep.spec.ts', fails('deep'));
   write('checks/forgotten.ts', fails('forgotten'));
   write('empty.test.ts');
-  const red = Object.entries(judged()).filter(([, result]) => !result.startsWith('holds'));
+  const all = judged();
+  const red = Object.entries(all).filter(([, result]) => !result.startsWith('holds'));
   expect(red.map(([id, result]) => `${id} ${result.split(' ', 2).join(' ')}`)).toEqual([
     'grouped violated 10',
     'by-path violated 10',
@@ -163,33 +188,36 @@ test('a guarantee runs once, wherever it stands', () => {
     'it:around violated 0',
     'deep violated 0',
   ]);
-  expect(Object.keys(judged('deep'))).toEqual(['deep']);
-  const { said } = kata.told('test', '01');
-  expect(said).not.toContain('own-events:2');
-  expect(said).toContain(
-    "empty.test.ts has no test, so it checks nothing. The points of each don't count",
-  );
+  expect(Object.keys(all)).not.toContain('own-events:2');
   expect(kata.told('grade', '.', '--only', '01').said).toMatch(/deep\.spec\.ts don't run here/);
 });
 
-test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', (path) => {
-  addToGiven(`import '${path}';`);
-  write(path, "mine('edited', () => {});");
-  expect(judged('edited')['edited']).toMatch(/^holds 5/);
-  write(path, "h.example('edited', 'Mine.', { points: 7 }, () => h.violated('It broke.'));");
-  expect(judged('edited')['edited']).toMatch(/^violated 7/);
+test('a guarantee in a subfolder can be picked', () => {
+  addToGiven();
+  write('more/deep.spec.ts', fails('other'), fails('deep'));
+  expect(Object.keys(judged('deep'))).toEqual(['deep']);
 });
 
-test('an assertion in a property is blamed, and not fc.assert', () => {
-  addToGiven();
-  write(
-    'mine.test.ts',
-    "import fc from 'fast-check'; it('small', () => fc.assert(fc.property(fc.nat(), (n) => {",
-    'expect(n).toBeLessThan(7); })));',
+test("the screen names a file without tests, and points that don't count", () => {
+  addToGiven(`describe.each([1])('c', () => { ${fails('each')} });`);
+  write('empty.test.ts');
+  expect(kata.told('test', '01').said).toContain(
+    "empty.test.ts has no test, so it checks nothing. The points of each don't count",
   );
-  expect(judged('it:small')['it:small']).toMatch(
-    /^violated.*Counterexample: 7 at .*mine\.test\.ts:3/,
-  );
+});
+
+test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', (path) => {
+  const judgedWith = (code: string) => {
+    write(path, code);
+    // Any change in shared/ would compile the harness again, although a helper is bundled with the tests.
+    if (path.includes('shared')) copyCompiled(kata.root);
+    return judged('edited')['edited'];
+  };
+  addToGiven(`import '${path}';`);
+  expect(judgedWith("mine('edited', () => {});")).toMatch(/^holds 5/);
+  expect(
+    judgedWith("h.example('edited', 'Mine.', { points: 7 }, () => h.violated('It broke.'));"),
+  ).toMatch(/^violated 7/);
 });
 
 test('tests that throw while they load are blamed, with their line', () => {
