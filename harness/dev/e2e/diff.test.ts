@@ -143,13 +143,19 @@ describe('step by step', () => {
     }
     expect(last).not.toMatch(/\d [-+] +}$/m);
     expect(stdout).not.toContain('remember');
-    expect(diff('ada', '--all').stdout).toContain('remember');
   });
 
-  const alone = (file: string, code: string) => {
+  const alone = (file: string, code: string, option = '--steps') => {
     save(join(checkout.root, 'alone', file), code);
-    return checkout.told('diff', file.slice(0, 2), '--steps', '--from', 'alone').stdout;
+    return checkout.told('diff', file.slice(0, 2), option, '--from', 'alone').stdout;
   };
+
+  test('--all also unfolds a step that passes, with its helper', () => {
+    const code = checkout.read(solution).replace('this.time += 1;', 'this.time = next(this.time);');
+    const helper = 'function next(earlier: number) {\n  return earlier + 1;\n}\n';
+    const text = alone('01-lamport-clock/lamport-clock.ts', code + helper, '--all');
+    expect(text).toMatch(/✓ Step 1[^]*return earlier \+ 1/);
+  });
 
   test('blames only the step that ours mends, with their own fields and keys', () => {
     const code = right
