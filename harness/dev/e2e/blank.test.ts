@@ -5,7 +5,7 @@ import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
-import { commit, copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 const kata = copyCheckout({ git: true });
@@ -87,6 +87,7 @@ test('a hand-out follows the course file, and an update keeps a blank class', ()
   handOutCourse('05\n06 blank\n');
   git(folder, ['clone', '--quiet', handOut, root]);
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
+  copyCompiled(root);
   expect(read(attempt)).toBe(blank);
 
   writeFileSync(join(root, attempt), own);

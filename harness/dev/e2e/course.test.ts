@@ -3,13 +3,13 @@ import { once } from 'node:events';
 import { appendFileSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest, temporaryIn } from './command.ts';
-import { commit, copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -109,6 +109,12 @@ describe('the hand-out', () => {
   });
 
   test("is what the instructor's room gives people, while its projector has the decks", async () => {
+    // A page for others has the stub, and not what the instructor wrote into it.
+    const clock = '01-lamport-clock/lamport-clock.ts';
+    const attempt = join(instructor.root, 'exercises', clock);
+    const pristine = instructor.read('exercises', clock);
+    save(attempt, instructor.read('solutions', clock));
+    onTestFinished(() => save(attempt, pristine));
     git(handOut, ['remote', 'add', 'origin', 'https://example.com/for-class.git']);
     const room = spawn(process.execPath, ['harness/cli/launch.js', 'room'], {
       cwd: instructor.root,
@@ -130,7 +136,7 @@ describe('the hand-out', () => {
       expect(await get('/catch.html', attendees)).toContain('This course has no game.');
       const [, packed = ''] =
         /id="packed">(.*?)</.exec(await get('/playground.html', attendees)) ?? [];
-      const { id, bets } = JSON.parse(
+      const { id, bets, stub } = JSON.parse(
         JSON.parse(String(gunzipSync(Buffer.from(packed, 'base64')))).data,
       );
       expect(id.slice(0, 4)).toEqual([
@@ -139,6 +145,7 @@ describe('the hand-out', () => {
         OWN,
         'chatgpt',
       ]);
+      expect(stub[1]).toBe(pristine);
       expect(bets.flat()).toEqual([]);
       expect(await get('/kata.git/info/refs', attendees)).toContain(
         git(handOut, ['rev-parse', 'HEAD']),
@@ -165,6 +172,7 @@ describe('the hand-out', () => {
     const { stdout } = command(['update'], { root: student });
     expect(stdout).toContain('Your code is as you wrote it: 01.');
     expect(stdout).toContain('New exercises: 07-election-stall-lab.');
+    copyCompiled(student);
     expect(command(['start', '--board'], { root: student }).stdout).toContain('4 of 4 to go');
   });
 
@@ -181,7 +189,7 @@ test('a hand-out that still has half an exercise warns of no loss', () => {
   remove(join(root, COURSE_FILE));
   // Each exercise has its run recorded, twice.
   for (const name of readdirSync(join(root, 'exercises')))
-    if (/^[12]\d-/.test(name)) remove(join(root, 'exercises', name));
+    if (/^(?!00|01)\d\d-/.test(name)) remove(join(root, 'exercises', name));
   save(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
   commit(root, 'exercises');
   const whole = join(folder, 'whole');
@@ -192,7 +200,7 @@ test('a hand-out that still has half an exercise warns of no loss', () => {
 });
 
 test('a mistake in the file gets one sentence, and an exercise still opens by its number', () => {
-  teach('01\n05 weight=-2');
+  teach('01\n00 weight=-2');
   expect(instructor.told('start')).toMatchObject({
     exitCode: 2,
     said: expect.stringContaining('exercises/course.txt, line 2: weight has to be'),

@@ -7,11 +7,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command } from './command.ts';
-import { commit, copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { deadLinksIn } from './dead-links.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -39,6 +40,7 @@ beforeAll(() => {
   commit(instructor.root);
   instructor.told('update', '--hand-out', handOut);
   clone(handOut, attendee);
+  copyCompiled(attendee);
   writeFileSync(join(attendee, attempt), wrong);
   commit(attendee);
 });
@@ -78,6 +80,8 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
+const MISSING = /ENOENT|solutions|Left out/;
+
 test.each([
   ['start --board', /Lamport clock/],
   ['test 01', /✗/],
@@ -91,13 +95,24 @@ test.each([
   ['live 02 --kills 1', /haven't written step \d/],
   ['doctor', /Node/],
   ['grade --only 01', /here 0 unsafe 0\/100/],
-  ['playground', /playground\.html/],
   ['reset 01', /is the stub again/],
   ['restore 01', /01-lamport-clock/],
 ])('%s works', (line, expected) => {
   const { said } = told(line);
   expect(said).toMatch(expected);
-  expect(said).not.toMatch(/ENOENT|solutions|Left out/);
+  expect(said).not.toMatch(MISSING);
+});
+
+test('playground works, and its page has the stub instead of the attempt', () => {
+  const { exitCode, said } = told('playground');
+  expect(said).toMatch(/playground\.html/);
+  expect(said).not.toMatch(MISSING);
+  expect(exitCode).toBe(0);
+  const page = readFileSync(join(attendee, '.kata/playground/playground.html'), 'utf8');
+  const [, packed = ''] = /id="packed">([^<]+)</.exec(page) ?? [];
+  const { data } = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
+  expect(readFileSync(join(attendee, attempt), 'utf8')).toBe(wrong);
+  expect(JSON.parse(data).stub[1]).toBe(stub);
 });
 
 test('grade compares people with each other', () => {

@@ -12,8 +12,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { afterAll, afterEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { outsideOfVitest } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
@@ -30,7 +29,10 @@ afterAll(() => checkout.remove());
 
 /** As if somebody had just cloned it. Only the compiled harness stays. */
 afterEach(() => {
-  for (const path of aside.splice(0)) renameSync(`${path} aside`, path);
+  for (const path of aside.splice(0)) {
+    rmSync(path, { recursive: true, force: true });
+    renameSync(`${path} aside`, path);
+  }
   git('reset', '-q', '--hard', 'as-it-came');
   const memory = join(checkout.root, '.kata');
   for (const name of readdirSync(memory))
@@ -67,17 +69,6 @@ function interrupted(args: readonly string[], code: string) {
   const loader = `--import=data:text/javascript,${encodeURIComponent(script)}`;
   return checkout.ran(args, { NODE_OPTIONS: loader });
 }
-
-test('a page for others has the stub, and not what somebody wrote into it', () => {
-  write(stub, checkout.read(solution));
-  write('exercises/course.txt', '00\n01\n');
-  onTestFinished(() => rmSync(join(checkout.root, 'exercises/course.txt')));
-  expect(checkout.told('playground').exitCode).toBe(0);
-  const page = checkout.read('.kata', 'playground', 'playground.html');
-  const [, packed = ''] = /id="packed">([^<]+)</.exec(page) ?? [];
-  const { data } = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
-  expect(JSON.parse(data).stub[1]).toBe(pristine);
-});
 
 describe('npm run reset', () => {
   test('restores the stub, keeps the attempt, and prints the command that brings it back', () => {
@@ -160,7 +151,7 @@ describe('npm run reset', () => {
     }
     expect(readdirSync(join(checkout.root, '.kata'))).toEqual(['compiled']);
     expect(checkout.toldOnFullDisk('test', '01').said).toContain('of 100 points');
-    rmSync(join(checkout.root, '.kata/compiled'), { recursive: true });
+    without('.kata/compiled');
     expect(checkout.toldOnFullDisk('test', '01').said).toContain('The disk is full');
   });
 
