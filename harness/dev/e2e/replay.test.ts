@@ -3,13 +3,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { decodeLink } from '../../apps/playground/link.ts';
 import { failureFrom } from '../../workspace/progress/last-failure.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { copyCheckout, type Told } from './copied-checkout.ts';
 
 const checkout = copyCheckout();
 const memory = join(checkout.root, '.kata', 'last-failure.json');
 const stub = join(checkout.root, 'exercises/01-lamport-clock/lamport-clock.ts');
 const solution = checkout.read('solutions/01-lamport-clock/lamport-clock.ts');
 const wrong = solution.replace('remote.time) + 1', 'remote.time)');
+/** Without the address of a page, each replay of a failure builds one. */
+const PAGE = ['--page', 'file:///kata.html'];
 
 afterAll(() => checkout.remove());
 
@@ -22,18 +24,19 @@ describe('npm run replay', () => {
   let failed = '';
   let remembered = '';
   let token = '';
+  let replayed: Told;
   beforeAll(() => {
     writeFileSync(stub, wrong);
     failed = checkout.told('test', '01', '--only', 'clock-condition').stdout;
     remembered = checkout.read('.kata/last-failure.json');
-    token =
-      / Share: npm run replay -- --token (\S+)$/m.exec(checkout.told('replay').stdout)?.[1] ?? '';
+    replayed = checkout.told('replay');
+    token = / Share: npm run replay -- --token (\S+)$/m.exec(replayed.stdout)?.[1] ?? '';
   });
 
   test('tells the story of the last failure again', () => {
     expect(failed).toContain(' Replay or share: npm run replay\n');
     expect(failed).not.toContain('--token');
-    const { exitCode, stdout } = checkout.told('replay');
+    const { exitCode, stdout } = replayed;
     expect(storyIn(stdout)).toContain('Counterexample, shrunk to');
     expect(storyIn(stdout)).toBe(storyIn(failed));
     expect(exitCode).toBe(1);
@@ -56,14 +59,16 @@ describe('npm run replay', () => {
     const failure = JSON.parse(remembered) as { failing: { values: unknown[][] } };
     failure.failing.values[1]?.push({ atMs: 50, city: 'athens', to: 'argos', times: 1 });
     writeFileSync(memory, JSON.stringify(failure));
-    expect(checkout.told('replay').stdout).toContain('at 50 ms athens writes to argos');
+    expect(checkout.told('replay', ...PAGE).stdout).toContain('at 50 ms athens writes to argos');
   });
 
   test('tells the same story from a short token, which has the run in it', () => {
     rmSync(memory);
     expect(token.length).toBeLessThan(400);
     expect(failureFrom(token).failing?.values).toEqual(JSON.parse(remembered).failing.values);
-    expect(storyIn(checkout.told('replay', '--token', token).stdout)).toBe(storyIn(failed));
+    expect(storyIn(checkout.told('replay', '--token', token, ...PAGE).stdout)).toBe(
+      storyIn(failed),
+    );
   });
 
   test('says that the schedule no longer breaks the guarantee', () => {
@@ -105,7 +110,7 @@ describe('npm run replay', () => {
   test('plays the stored run although the tests have changed, if it still fails', () => {
     writeFileSync(stub, wrong);
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'older', seed: 7 }));
-    const { stdout } = checkout.told('replay', '--page', 'file:///kata.html');
+    const { stdout } = checkout.told('replay', ...PAGE);
     writeFileSync(stub, solution);
     expect(stdout).not.toContain('The tests have changed');
     expect(storyIn(stdout)).toBe(storyIn(failed));
@@ -122,7 +127,7 @@ describe('npm run replay', () => {
     stored.failing.values[0].unshift({ kind: 'flood', process: 'athens' });
     writeFileSync(memory, JSON.stringify(stored));
     writeFileSync(stub, wrong);
-    const { said, stdout } = checkout.told('replay', '--page', 'file:///kata.html');
+    const { said, stdout } = checkout.told('replay', ...PAGE);
     expect(said).toContain("fault 1 is impossible now. There's no fault 'flood'");
     expect(storyIn(stdout)).toBe(storyIn(failed));
     const [copy = ''] = /\.kata\/unplayable-\w+\.json/.exec(said) ?? [];
@@ -150,8 +155,8 @@ describe('npm run replay', () => {
   });
 
   test('a read-only checkout still tells its story', () => {
-    rmSync(join(checkout.root, '.kata'), { recursive: true });
-    mkdirSync(memory, { recursive: true });
+    rmSync(memory, { force: true });
+    mkdirSync(memory);
     writeFileSync(stub, wrong);
     const { exitCode, stdout } = checkout.told('test', '01', '--only', 'clock-condition');
     expect(storyIn(stdout)).not.toBe('');
