@@ -76,13 +76,11 @@ test('hints fit the screen', () => {
 });
 
 test('the hints are about the mistake, also if another guarantee shows it first', () => {
-  const own = copyCheckout();
   const log = '11-replicated-log/replicated-log.ts';
-  const code = own
+  const code = checkout
     .read('solutions', log)
     .replace('Math.min(leaderCommit, matchIndex)', 'leaderCommit');
-  writeFileSync(join(own.root, 'exercises', log), code);
-  expect(own.told('test', '11').said).toMatch(/✗ late-messages A message.* set commitIndex to \d/);
-  expect(own.told('hint', '11').said).toMatch(/^ committed Nudge/);
-  own.remove();
+  writeFileSync(join(checkout.root, 'exercises', log), code);
+  expect(told('test', '11').said).toMatch(/✗ late-messages A message.* set commitIndex to \d/);
+  expect(told('hint', '11').said).toMatch(/^ committed Nudge/);
 });

@@ -1,4 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyMistake } from '../../engine/guarantee/mistakes.ts';
@@ -89,7 +97,7 @@ describe('npm run mistake NN words', () => {
 });
 
 test('npm run mistake NN words -- --tell says what is wrong, and leaves the folder alone', () => {
-  rmSync(kata, { recursive: true, force: true });
+  rmSync(join(kata, 'mistake'), { recursive: true, force: true });
   const { exitCode, stdout } = told(...addsNothing, '--tell');
   expect(stdout).toMatch(
     /^\n--- solution\n\+\+\+ takes the later of the two times, and adds nothing\n@@/,
@@ -152,10 +160,11 @@ describe('bad input gets one clear sentence and the next command', () => {
   });
 
   test('a .kata that cannot be written', () => {
-    rmSync(kata, { recursive: true, force: true });
+    renameSync(kata, `${kata} aside`);
     writeFileSync(kata, '');
     const { exitCode, stdout, said } = told(...addsNothing);
     rmSync(kata);
+    renameSync(`${kata} aside`, kata);
     expect(said).toMatch(/lamport-clock.ts can't be written: .*Next: npm run doctor/);
     expect([exitCode, stdout]).toEqual([2, '']);
   });

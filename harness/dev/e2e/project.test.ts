@@ -1,7 +1,6 @@
-import { writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { remove } from '../../base/platform/files.js';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { copyCheckout } from './copied-checkout.ts';
 
 const checkout = copyCheckout({ git: true });
@@ -30,20 +29,17 @@ test('catch-up only fills in the project that it is asked for', () => {
 });
 
 test('without the solutions, a green project still stands beside our designs', () => {
-  const bare = copyCheckout();
-  try {
-    writeFileSync(
-      join(bare.root, 'exercises/23-gossip/gossip.ts'),
-      bare.read('solutions/23-gossip/gossip.ts'),
-    );
-    remove(join(bare.root, 'solutions'));
-    const { stdout } = bare.told('diff', '23');
-    // The first of our designs is the solution, so its stored figures are those that are measured now.
-    const rows = [...stdout.matchAll(/^ {3}\S.*? {3,}([\d.,]+) +([\d.,]+)/gm)];
-    expect(rows.length).toBeGreaterThan(3);
-    for (const [row, yours, ours] of rows) expect(yours, row).toBe(ours);
-    expect(bare.told('test', '23', '--seed', '7').stdout).toContain(rows[0]?.[0]);
-  } finally {
-    bare.remove();
-  }
+  const solutions = join(checkout.root, 'solutions');
+  writeFileSync(
+    join(checkout.root, 'exercises/23-gossip/gossip.ts'),
+    checkout.read('solutions/23-gossip/gossip.ts'),
+  );
+  renameSync(solutions, `${solutions} aside`);
+  onTestFinished(() => renameSync(`${solutions} aside`, solutions));
+  const { stdout } = checkout.told('diff', '23');
+  // The first of our designs is the solution, so its stored figures are those that are measured now.
+  const rows = [...stdout.matchAll(/^ {3}\S.*? {3,}([\d.,]+) +([\d.,]+)/gm)];
+  expect(rows.length).toBeGreaterThan(3);
+  for (const [row, yours, ours] of rows) expect(yours, row).toBe(ours);
+  expect(checkout.told('test', '23', '--seed', '7', '--runs', '1').stdout).toContain(rows[0]?.[0]);
 });

@@ -19,18 +19,28 @@ const WITHOUT_WATCHERS = `--import=data:text/javascript,${encodeURIComponent(`
   fs.watch = () => { throw Object.assign(new Error('no watchers'), { code: 'ENOSPC' }); };
   syncBuiltinESMExports();`)}`;
 
+const checkout = copyCheckout();
+const solution = checkout.read('solutions', '01-lamport-clock', 'lamport-clock.ts');
+const stub = checkout.read(clock);
+
+afterEach(() => {
+  writeFileSync(join(checkout.root, clock), stub);
+  for (const name of readdirSync(join(checkout.root, '.kata')))
+    if (name !== 'compiled') rmSync(join(checkout.root, '.kata', name), { recursive: true });
+});
+afterAll(() => checkout.remove());
+
 test("ends when everything is green, even if it can't remember anything", () => {
-  const checkout = copyCheckout();
+  const small = copyCheckout();
+  onTestFinished(() => small.remove());
   for (const { id } of exercises())
-    if (!clock.includes(id)) rmSync(join(checkout.root, 'exercises', id), { recursive: true });
-  const solved = checkout.read('solutions', '01-lamport-clock', 'lamport-clock.ts');
-  writeFileSync(join(checkout.root, clock), solved);
-  rmSync(join(checkout.root, '.kata'), { recursive: true });
-  writeFileSync(join(checkout.root, '.kata'), 'a file in the way');
-  const { exitCode, stdout } = checkout.told('start');
+    if (!clock.includes(id)) rmSync(join(small.root, 'exercises', id), { recursive: true });
+  writeFileSync(join(small.root, clock), solution);
+  rmSync(join(small.root, '.kata'), { recursive: true });
+  writeFileSync(join(small.root, '.kata'), 'a file in the way');
+  const { exitCode, stdout } = small.told('start');
   expect(stdout.match(/100 of 100 points/g)).toHaveLength(1);
   expect(exitCode).toBe(0);
-  checkout.remove();
 });
 
 test('without a terminal it prints the board and the current exercise once, within 80 columns', () => {
@@ -44,7 +54,6 @@ test('without a terminal it prints the board and the current exercise once, with
 test.skipIf(process.platform === 'win32')(
   'ends at Ctrl-C with a sentence, in the middle of work that never ends',
   async () => {
-    const checkout = copyCheckout();
     writeFileSync(join(checkout.root, clock), "/^(?=(a+)+$)/.test('a'.repeat(60) + '!');");
     const child = spawn(process.execPath, ['harness/cli/launch.js', 'start', '01'], {
       cwd: checkout.root,
@@ -56,21 +65,17 @@ test.skipIf(process.platform === 'win32')(
     const [exitCode] = (await once(child, 'close')) as [number | null];
     expect(said.join('')).toContain('Next: npm start');
     expect(exitCode).toBe(130);
-    checkout.remove();
   },
 );
 
 test('without a number, it picks the exercise that was tried last', () => {
-  const checkout = copyCheckout();
   checkout.told('test', '01');
   expect(checkout.told('hint').stdout).toContain('own-events   Nudge');
   expect(checkout.told('start').stdout).toContain('›  01-lamport-clock');
   // What is green is done with, and can still be compared.
-  const solved = checkout.read('solutions', '01-lamport-clock', 'lamport-clock.ts');
-  writeFileSync(join(checkout.root, clock), solved);
+  writeFileSync(join(checkout.root, clock), solution);
   checkout.told('test');
   expect(checkout.told('diff').stdout).toContain('are the same');
-  checkout.remove();
 });
 
 test("the project's own tests leave no progress behind", () => {
@@ -81,19 +86,12 @@ test("the project's own tests leave no progress behind", () => {
 });
 
 describe.skipIf(!hasTmux)('npm start in a terminal', () => {
-  const checkout = copyCheckout();
-  const solution = checkout.read('solutions', '01-lamport-clock', 'lamport-clock.ts');
-  const stub = checkout.read(clock);
   let open: Terminal[] = [];
 
   afterEach(() => {
     for (const each of open) each.close();
     open = [];
-    writeFileSync(join(checkout.root, clock), stub);
-    for (const remembered of readdirSync(join(checkout.root, '.kata')))
-      if (remembered !== 'compiled') rmSync(join(checkout.root, '.kata', remembered));
   });
-  afterAll(() => checkout.remove());
 
   /** Somebody types `npm start`, with options. */
   function started(
@@ -128,6 +126,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
   test('runs again after every save, until the exercise is green', async () => {
     const screen = started({ args: '01' });
     await screen.says("You haven't written step 1 yet");
+    await screen.says('w watch it work');
     await screen.says(KEYS);
     save(solution.replace('remote.time) + 1', 'remote.time)'));
     await screen.says('saved, run 2 starts');
@@ -176,10 +175,6 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     // The window is gone, and what stood there before is back.
     expect(screen.visible().join('\n')).toMatch(/hint 1 of 3[^]*Stopped/);
     expect(screen.visible().join('\n')).not.toContain('01 Lamport clock ');
-  });
-
-  test('the footer offers a run to watch', async () => {
-    await started({ args: '01' }).says('w watch it work');
   });
 
   test('w says so if there is no run to watch', async () => {
@@ -275,7 +270,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     await screen.says('Another seed found this counterexample. Your points and progress stay.');
     expect(screen.visible().join('\n')).toMatch(/100 of 100[^]*p miscounted[^]*↑↓ step/);
     expect(checkout.told('start', '--board').stdout).toMatch(/✓ +01-lamport/);
-    expect(checkout.told('replay').stdout).toContain('p miscounted');
+    expect(checkout.told('replay', '--page', 'file:///kata.html').stdout).toContain('p miscounted');
     expect(checkout.told('hint', '01').stdout).toContain('own-events   Nudge');
     expect(checkout.told('trace', '01').stdout).toContain('own-events, violated');
     save(`${wrong}\n`);
