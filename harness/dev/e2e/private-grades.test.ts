@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { FORMATS } from '../../apps/grade/formats.ts';
+import type { Results } from '../../apps/grade/parts.ts';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
@@ -20,9 +21,18 @@ write(
 write('class/cleo/lamport-clock.ts', kata.read('solutions/01-lamport-clock/lamport-clock.ts'));
 const grade = (...args: readonly string[]) => kata.told('grade', 'class', '--only', '00', ...args);
 
+let results: Results;
+
+beforeAll(() => {
+  write(PRIVATE, EXAMPLE);
+  results = JSON.parse(grade('--json', '--feedback', 'pages').stdout);
+  for (const each of results.checkouts)
+    write(`${each.name}.json`, JSON.stringify({ checkouts: [each] }));
+});
+
 test("the manual's private guarantee counts, and feedback shows its counterexample only if asked", () => {
   write(PRIVATE, EXAMPLE);
-  expect(JSON.parse(grade('--json', '--feedback', 'pages').stdout).checkouts).toMatchObject([
+  expect(results.checkouts).toMatchObject([
     { points: 120, of: 120 },
     { points: 100, of: 120 },
     { points: 0, of: 120 },
@@ -30,9 +40,8 @@ test("the manual's private guarantee counts, and feedback shows its counterexamp
   expect(kata.read('pages/bob.html')).toContain('large-clusters');
   expect(kata.read('pages/bob.html')).not.toMatch(/thousands|majority of 5000/);
   write('mine.csv', 'bob,00,110,Nearly.');
-  expect(
-    grade('--feedback', 'pages', '--show-private', '--corrections', 'mine.csv').said,
-  ).toContain('110/120');
+  const options = ['--feedback', 'pages', '--show-private', '--corrections', 'mine.csv'];
+  expect(grade('--part', '2/3', ...options).said).toContain('110/120');
   expect(kata.read('pages/bob.html')).toContain('majority of 5000');
   expect(
     kata.told('test', '00', 'large-clusters', '--from', 'class/bob/majority-quorum.ts').said,
@@ -55,7 +64,7 @@ test.each([false, true])(
       ({ option, file }) => `--${option}${file === option ? `=${file}` : ''}`,
     );
     if (isAsked) args.push('--show-private');
-    const { stdout } = kata.told('grade', 'class/bob', '--only', '00', ...args);
+    const { stdout } = kata.told('grade', 'bob.json', ...args);
     vi.unstubAllEnvs();
     for (const { option, file } of outputs) {
       const text = file === undefined ? stdout : kata.read(file);
@@ -69,21 +78,10 @@ test.each([false, true])(
 test('grading a late submission leaves the pages of the others', () => {
   write(PRIVATE, EXAMPLE);
   write('list.csv', 'name\nada\nbob\n');
-  const gradeOnly = (name: string) => {
-    write(`only-${name}/${name}/majority-quorum.ts`, solution);
-    return kata.told(
-      'grade',
-      `only-${name}`,
-      '--only',
-      '00',
-      '--roster',
-      'list.csv',
-      '--feedback',
-      'both',
-    );
-  };
-  gradeOnly('ada');
-  expect(gradeOnly('bob').said).toContain('This run has no work of ada.');
+  write('late/bob/majority-quorum.ts', solution);
+  kata.told('grade', 'ada.json', '--feedback', 'both');
+  const options = ['--only', '00', '--roster', 'list.csv', '--feedback', 'both'];
+  expect(kata.told('grade', 'late', ...options).said).toContain('This run has no work of ada.');
   for (const name of ['ada', 'bob'])
     expect(kata.read(`both/${name}.html`)).toContain('gave 20 of 20 points');
 });

@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { command } from '../../../dev/e2e/command.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
+import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
@@ -79,6 +80,9 @@ test('results that were saved earlier give pages without code', () => {
   command(['grade', join(folder, 'results.json'), '--feedback', folder]);
   expect(textOf(read('Bob.html', folder))).toMatch(/Bob: 10 of 100 points .* as a majority/);
   expect(read('Bob.html', folder)).not.toContain('Math.ceil');
+  expect(textOf(read('class.html', folder))).toMatch(
+    /Look at these first .* Bob has 10 unsafe in 00-majority-quorum: It may be a near miss/,
+  );
 });
 
 test('pages and tables have both marks, and a wrong correction overwrites none of them', () => {
@@ -126,28 +130,27 @@ test.each([
     zip()
       .getEntries()
       .map(({ entryName }) => entryName);
-  for (const each of [ada, bobby]) save(join(folder, 'in', each + quorum.file), ceil);
+  const clock = findExercise('01');
+  const copied = solutionOf(clock).replace('this.time += 1;', 'this.time = 1 + this.time;');
+  for (const each of [ada, bobby]) save(join(folder, 'in', each + clock.file), copied);
   save(join(folder, 'list.csv'), 'name\nAda\nBobby\nCleo\n');
-  const first = grade('in --only 00 --roster list.csv --json');
+  const first = grade('in --only 01 --roster list.csv --json');
   expect(textOf(first.stderr)).toMatch(/upload feedback-for-.* No page goes through \w+ to Cleo\./);
   expect(names()).toEqual([`${ada}feedback.html`, `${bobby}feedback.html`]);
-  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 10 of 100');
+  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 100 of 100');
   expect(zip().readAsText(`${ada}feedback.html`)).not.toMatch(/bobby|cleo/i);
 
-  rmSync(join(folder, 'in', bobby.endsWith('/') ? bobby : bobby + quorum.file), {
+  rmSync(join(folder, 'in', bobby.endsWith('/') ? bobby : bobby + clock.file), {
     recursive: true,
   });
-  save(join(folder, 'in', ada + quorum.file), right);
-  grade('in --only 00 --roster list.csv');
+  save(join(folder, 'in', ada + clock.file), unwrittenStub(clock));
+  grade('in --only 01 --roster list.csv');
   expect(names()).toEqual([`${ada}feedback.html`]);
-  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 100 of 100');
+  expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 0 of 100');
 
   save(join(folder, 'results.json'), first.stdout);
   grade('results.json');
   expect(names()).toHaveLength(2);
-  expect(textOf(read('in/pages/class.html', folder))).toMatch(
-    /Look at these first .* Ada has 10 unsafe in 00-majority-quorum: It may be a near miss/,
-  );
 });
 
 test('a near miss may need several steps that share a helper', () => {
