@@ -1,8 +1,8 @@
 import { readFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type Lab, measureAll } from '../../engine/contracts/lab.ts';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { type Lab, measureAll, type Result } from '../../engine/contracts/lab.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -30,8 +30,14 @@ function lab(from: string, runs: number) {
   return checkout.told('lab', '07', '--from', from, '--runs', String(runs));
 }
 
+/** Three runs of each job with the solution, in this thread. */
+let stalls: readonly Result[];
+beforeAll(async () => {
+  stalls = measureAll(await theLab(), 3);
+});
+
 describe('npm run lab', () => {
-  test('measures somebody’s file, draws it, and keeps the numbers', async () => {
+  test('measures somebody’s file, draws it, and keeps the numbers', () => {
     const { exitCode, stdout, stderr } = lab(attempt('good'), 1);
     expect(stderr).toBe('');
     expect(exitCode).toBe(0);
@@ -44,14 +50,11 @@ describe('npm run lab', () => {
 
     // The same numbers as in one thread, in the same order.
     const rows = checkout.read('.kata', 'lab-07.csv').trim().split('\n').slice(1);
-    const here = measureAll(await theLab(), 1);
     expect(rows).toEqual(
-      here.flatMap(({ job, samples }) =>
-        samples.map((sample, i) => {
-          const cell = (column: string) => JSON.stringify(sample[column] ?? '');
-          return [`"${job}",${i + 1}`, ...COLUMNS.map(cell)].join(',');
-        }),
-      ),
+      stalls.map(({ job, samples: [first] }) => {
+        const cell = (column: string) => JSON.stringify(first?.[column] ?? '');
+        return [`"${job}",1`, ...COLUMNS.map(cell)].join(',');
+      }),
     );
   });
 
@@ -124,10 +127,9 @@ describe('the lab of election stalls', () => {
     'flapping 1-3': 'changes changes stable stable stable',
   };
 
-  test('agrees with a second model', async () => {
-    const results = measureAll(await theLab(), 3);
+  test('agrees with a second model', () => {
     const verdict = (job: string): string => {
-      const { samples = [] } = results.find((result) => result.job === job) ?? {};
+      const { samples = [] } = stalls.find((result) => result.job === job) ?? {};
       const least = Math.min(...samples.map((sample) => Number(sample['usablePercent'])));
       const changes = Math.max(...samples.map((sample) => Number(sample['changes'])));
       return least < 1 ? 'stalls' : changes > 2 ? 'changes' : 'stable';
@@ -139,7 +141,7 @@ describe('the lab of election stalls', () => {
       expect(`${topology}: ${found.join(' ')}`).toBe(`${topology}: ${row}`);
     }
     const elected = (range: string) =>
-      results
+      stalls
         .find(({ job }) => job === `first leader, ${range} ms`)
         ?.samples.map((sample) => sample['electedMs']);
     expect(elected('150-150')).toEqual(['never', 'never', 'never']);
