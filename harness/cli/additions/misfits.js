@@ -53,7 +53,7 @@ function bare(/** @type {string} */ code) {
 }
 
 const TSC =
-  'node_modules/typescript/bin/tsc --ignoreConfig --noEmit --pretty false --module nodenext --allowImportingTsExtensions --skipLibCheck'.split(
+  'node_modules/typescript/bin/tsc --ignoreConfig --noEmit --pretty false --module nodenext --allowImportingTsExtensions --skipLibCheck --checkers 1'.split(
     ' ',
   );
 /** A wrong value, member, call or number of arguments. Working code often has other errors, such as a missing type. */
