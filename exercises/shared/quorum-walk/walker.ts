@@ -15,6 +15,7 @@ import {
   checkShortest,
   checkSmallest,
   drawFor,
+  walksToPlay,
 } from '../../../harness/engine/scripted/walks/walks.ts';
 import { isAbove } from '../versions.ts';
 import { list } from '../../../harness/engine/scripted/wording.ts';
@@ -50,7 +51,7 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
 ): void {
   const draw = drawFor(`${walks} walks`);
-  for (let nth = 0; nth < walks; nth++) {
+  for (let nth = 0; nth < walksToPlay(walks); nth++) {
     const options = setUp(draw, nth);
     const moves = movesOf(options, OPERATIONS, draw, nth < walks / 3);
     checkWalk(options, moves);

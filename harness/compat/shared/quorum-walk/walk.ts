@@ -7,7 +7,12 @@ import {
 } from '../../../../exercises/shared/quorum-walk/walker.ts';
 import type { Draw } from '../../../engine/faults/lists.ts';
 import { LARGE } from '../../../engine/scripted/variants.ts';
-import { checkShortest, checkSmallest, drawFor } from '../../../engine/scripted/walks/walks.ts';
+import {
+  checkShortest,
+  checkSmallest,
+  drawFor,
+  walksToPlay,
+} from '../../../engine/scripted/walks/walks.ts';
 import { list } from '../../../engine/scripted/wording.ts';
 import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
 import {
@@ -40,7 +45,7 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
 ): void {
   const draw = drawFor(`${walks} walks`);
-  for (let nth = 0; nth < walks; nth++) {
+  for (let nth = 0; nth < walksToPlay(walks); nth++) {
     const given = setUp(draw, nth);
     const isPlain = nth < walks / 3;
     if ('timesOut' in given) {

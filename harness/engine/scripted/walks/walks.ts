@@ -23,8 +23,13 @@ export function walks<Move>(
   play: (moves: readonly Move[], nth: number) => void,
 ): void {
   const draw = drawFor('walks');
-  for (let nth = 0; nth < Math.min(count, settings.maxWalks ?? count); nth++)
+  for (let nth = 0; nth < walksToPlay(count); nth++)
     checkShortest(movesOf(draw, nth), (moves) => play(moves, nth));
+}
+
+/** The number of walks to play: all of them, unless the judge has asked for fewer. */
+export function walksToPlay(count: number): number {
+  return Math.min(count, settings.maxWalks ?? count);
 }
 
 /**
