@@ -55,9 +55,14 @@ const NONCE = 'kata';
 /** The content security policy: no other requests. It allows `eval`, because the worker runs attempts with it. */
 const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">`;
 
-/** The script that unzips the data, the worker and the page's own script into `<script>` elements. */
+/**
+ * The script that unzips the data, the worker and the page's own script into `<script>` elements. Its loop is much
+ * faster than `Uint8Array.from`.
+ */
 const UNPACK = `(async () => {
-  const bytes = Uint8Array.from(atob(document.getElementById('packed').textContent), (c) => c.charCodeAt(0));
+  const binary = atob(document.getElementById('packed').textContent);
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
   const unzipped = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   const parts = JSON.parse(await new Response(unzipped).text());
   for (const [id, text] of Object.entries(parts)) {
