@@ -8,6 +8,9 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { hasPrivateHistory } from '../../base/private-file.js';
 import { UserError } from '../../base/user-error.js';
 
+/** Answers a request of git or npm, and no other. */
+export type KataFiles = (asked: string, host: string) => Reply | undefined;
+
 /**
  * Everything that a laptop needs to install the kata, for a room without internet: `/kata.git` has the commits of this
  * branch, also later ones, and `/npm/` the packages, as far as npm's cache on this machine has them. Nothing else can be asked for.
@@ -15,9 +18,7 @@ import { UserError } from '../../base/user-error.js';
  *
  * @throws UserError if its history has private guarantees
  */
-export function kataFiles(
-  root = ROOT,
-): ((asked: string, host: string) => Reply | undefined) | undefined {
+export function kataFiles(root = ROOT): KataFiles | undefined {
   const repository = distrustOf(root) ? undefined : bareRepository(root);
   if (repository === undefined) return undefined;
   if (hasPrivateHistory(root))

@@ -7,6 +7,7 @@ import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { checkoutsIn } from '../grade/checkouts.ts';
 import { Day, type Decided } from './day.ts';
+import { kataFiles } from './kata-files.ts';
 import { Member } from './member.ts';
 import { MAX_FILE } from './report.ts';
 import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
@@ -24,7 +25,7 @@ const place = { address: HERE, word: 'word42', secret: 'ab'.repeat(16), ports: [
 let server: RoomServer;
 beforeAll(async () => {
   vi.stubEnv('npm_config_cache', join(folder, 'cache'));
-  server = await serveRoom({ ...place, folder: join(folder, 'collected') });
+  server = await serveRoom({ ...place, kata: kataFiles(), folder: join(folder, 'collected') });
 });
 afterAll(() => {
   server.close();

@@ -14,7 +14,7 @@ import { Attempts } from './collection.ts';
 import { Contest, refused } from './contest.ts';
 import { Day } from './day.ts';
 import { json, page, type Reply, serve, text } from './http.ts';
-import { kataFiles } from './kata-files.ts';
+import type { KataFiles } from './kata-files.ts';
 import { buildAssets, isForDecks, PAGES } from './pages.ts';
 import type { Place } from './place.ts';
 import { readHandedIn, readKey, readReport } from './read-report.ts';
@@ -31,10 +31,8 @@ export interface RoomServer {
   /** The instructor's page. Only this machine can reach it. */
   readonly desk: string;
   readonly ports: Place['ports'];
-  /** Whether people can clone the kata from here. */
-  readonly isClonable: boolean;
-  /** Resolves when the pages are built. Browsers that come earlier wait for them. */
-  readonly built: Promise<unknown>;
+  /** Builds the pages, unless a request has started that. Browsers wait until their page is built. */
+  buildPages(): Promise<unknown>;
   close(): void;
 }
 
@@ -46,6 +44,8 @@ export interface RoomOptions extends Place {
   readonly day?: Day;
   /** The folder of the hand-out that people get. Then only this machine gets the decks. */
   readonly handOut?: string | undefined;
+  /** What people clone and install. Without it, the room only serves browsers. */
+  readonly kata?: KataFiles | undefined;
   /** For tests: where attempts are collected. */
   readonly folder?: string;
 }
@@ -64,6 +64,7 @@ export async function serveRoom({
   ports,
   day = new Day(),
   handOut,
+  kata,
   folder,
 }: RoomOptions): Promise<RoomServer> {
   const { modules } = course(handOut);
@@ -78,7 +79,6 @@ export async function serveRoom({
     ...room.overview(entrance),
     contest: contest?.standing(day.timer?.seconds === 0),
   });
-  const kata = kataFiles(handOut);
   const clocks = new Map(
     modules.map(({ id, minutes }) => [id, writingMinutes(id) ?? minutes] as const),
   );
@@ -102,13 +102,16 @@ export async function serveRoom({
       if (isForDecks(asked) && !hasSolutions()) return text(404, NO_DECKS);
       if (isForDecks(asked) && handOut) return text(403, NOT_HERE);
       const isWord = /^GET \/\w*\/?$/.test(asked);
-      return kata?.(asked, host) ?? assets.get(asked) ?? (isWord ? text(404, NO_WORD) : undefined);
+      return (
+        kata?.(asked, host) ?? assets().get(asked) ?? (isWord ? text(404, NO_WORD) : undefined)
+      );
     },
   );
   const host = `${address}:${server.port}`;
   const entrance = `${host}/${word}`;
   const ended = new AbortController();
-  const assets = buildAssets(ended.signal, handOut);
+  let building: ReturnType<typeof buildAssets> | undefined;
+  const assets = () => (building ??= buildAssets(ended.signal, handOut));
 
   function report(sent: string): Reply {
     const read = readReport(sent, room.tasks);
@@ -189,7 +192,7 @@ export async function serveRoom({
       return json({});
     }
     const button = Object.keys(buttons).find((name) => asked === `POST /${secret}/${name}`);
-    if (button === undefined) return assets.get(asked);
+    if (button === undefined) return assets().get(asked);
     const { exercise = '', minutes = '' } = JSON.parse(await body(MAX_REPORT)) as Pressed;
     const number = minutes === '' ? undefined : Number(String(minutes).replace(',', '.'));
     if (number !== undefined && !(number > 0 && number <= MAX_MINUTES))
@@ -209,8 +212,7 @@ export async function serveRoom({
     screen,
     desk: privately,
     ports: [server.port, desk.port],
-    isClonable: kata !== undefined,
-    built: Promise.all(assets.values()),
+    buildPages: () => Promise.all(assets().values()),
     close() {
       ended.abort();
       server.close();
