@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { copy } from '../../../base/platform/files.js';
 import { RELEASES } from '../../../compat/releases.ts';
 import { command } from '../../../dev/e2e/command.ts';
 import { storedBy } from '../../../dev/e2e/released.ts';
@@ -27,14 +28,22 @@ function replyTo(number: string, answer?: string): string {
   return questions[number]?.reply(answer).say ?? findExercise(number).question;
 }
 
-let file: string;
+/** A copy of the built page whose language service knows nothing, because the real one takes seconds to start. */
+const file = join(folder, 'copy', 'playground.html');
+const IDLE_SERVICE = gzipSync('onmessage = () => postMessage({})').toString('base64');
+/** A page that empties the storage, which all pages from the disk share. */
+const eraser = join(folder, 'eraser.html');
+let built: string;
 let outages: string;
 beforeAll(async () => {
-  ({ playground: file, outages } = await buildPlayground(folder));
+  ({ playground: built, outages } = await buildPlayground(join(folder, 'built')));
+  copy(dirname(built), dirname(file));
+  save(join(dirname(file), 'playground-types.js'), `kataTypes = '${IDLE_SERVICE}'`);
+  save(eraser, '<script>localStorage.clear()</script>');
 });
 
 test('the page has less than 1.1 MB when a server compresses it', () => {
-  expect(gzipSync(readFileSync(file)).length).toBeLessThan(1_100_000);
+  expect(gzipSync(readFileSync(built)).length).toBeLessThan(1_100_000);
 });
 
 test.each([
@@ -50,17 +59,29 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   /** Loading it is most of the work, so the tests share it. */
   let page: Page;
   let seen: Watched;
+  let spareTab: Page;
   beforeAll(async () => {
     browser = await launchChromium();
     const context = await browser.newContext({ reducedMotion: 'reduce' });
     page = await context.newPage();
     seen = watched(page);
-    await load(page, '01');
+    await load(page, '00');
+    spareTab = await browser.newPage();
   });
   afterAll(() => browser.close());
 
-  async function load(tab: Page, number: string): Promise<void> {
-    await tab.goto(`${pathToFileURL(file).href}#${number}`);
+  /** A tab with nothing in its storage, until the test ends. A new one would start a process, and compile the page again. */
+  async function emptyTab(reducedMotion: 'reduce' | 'no-preference' = 'reduce'): Promise<Page> {
+    onTestFinished(async () => {
+      await spareTab.goto(pathToFileURL(eraser).href);
+    });
+    await spareTab.setViewportSize({ width: 1280, height: 720 });
+    await spareTab.emulateMedia({ reducedMotion });
+    return spareTab;
+  }
+
+  async function load(tab: Page, number: string, path = file): Promise<void> {
+    await tab.goto(`${pathToFileURL(path).href}#${number}`);
     await tab.locator('.cm-content').waitFor();
   }
 
@@ -83,6 +104,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.keyboard.type(text);
   }
 
+  /** Pastes over the selection. With `insertText`, Chromium would lay the page out after each line. */
+  async function paste(code: string, tab = page): Promise<void> {
+    await tab.locator('.cm-content').evaluate((node, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      node.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    }, code);
+  }
+
   /** The editor and the choices follow the player in the next animation frame. */
   async function stepBack(tab = page): Promise<void> {
     await tab.getByRole('button', { name: 'Entry before' }).click();
@@ -95,22 +125,88 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     page.getByRole('status').filter({ hasText: text }).waitFor();
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
-  test('nobody needs a mouse', async () => {
-    await page.keyboard.type('5');
-    await says(replyTo('01', '5'));
-    await page.keyboard.press('Backspace');
-    await page.keyboard.type('8');
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Enter');
-    await page.keyboard.type('return { time: 1, process: this.process };');
-    await says(/athens/i);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Shift+Tab');
-    expect(await page.evaluate('document.activeElement.textContent')).toBe('Download');
+  describe('with the language service', () => {
+    beforeAll(() => load(page, '01', built));
+    afterAll(() => load(page, '00'));
+
+    test('nobody needs a mouse', async () => {
+      await page.keyboard.type('5');
+      await says(replyTo('01', '5'));
+      await page.keyboard.press('Backspace');
+      await page.keyboard.type('8');
+      await page.keyboard.press('Tab');
+      await page.keyboard.press('Enter');
+      await page.keyboard.type('return { time: 1, process: this.process };');
+      await says(/athens/i);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Shift+Tab');
+      expect(await page.evaluate('document.activeElement.textContent')).toBe('Download');
+    });
+
+    test.each(['light', 'dark'] as const)(
+      'on a telephone, everything fits and can be read: %s',
+      async (colorScheme) => {
+        await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+        await page.setViewportSize({ width: 390, height: 844 });
+        await page.evaluate(`{ ${IN_PAGE} void (globalThis.pale = pale); }`);
+        const looks = async () => {
+          expect(await page.evaluate('pale(4.5)')).toEqual([]);
+          expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+        };
+        await stepBack();
+        await looks();
+        await begin('06');
+        await button('no').click();
+        await looks();
+        await button('Write step 1').click();
+        await looks();
+        await page.goBack();
+        await says(/athens/i);
+        await page.setViewportSize({ width: 1280, height: 800 });
+      },
+    );
+
+    test('half a line and half a word are no failures', async () => {
+      await begin('00');
+      await page.locator('.cm-content').focus();
+      // At once: in between, each would be a whole line.
+      await page.keyboard.insertText('Math.ceil(n / 2');
+      await states("Line 11 isn't valid yet.");
+      await page.keyboard.insertText(') + maj');
+      await states("There's no maj yet.");
+      await says(replyTo('00'));
+      await page.keyboard.press('Home');
+      await says(/maj is not defined/);
+    });
+
+    test('the editor completes members with their comments, and leaves Enter and Tab alone otherwise', async () => {
+      await begin('06');
+      await page.getByRole('button', { name: 'Blank class' }).click();
+      const offers = async (keys: string, name: RegExp, key: string) => {
+        await page.keyboard.type(keys);
+        await page
+          .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+          .getByRole('option', { name, selected: true })
+          .waitFor();
+        await page.keyboard.press(key);
+      };
+      await page.keyboard.type('if (this.dis');
+      await page.getByText("This process's disk, which survives a restart.").waitFor();
+      await page.keyboard.press('Tab');
+      await offers('.rea', /^read/, 'Enter');
+      await offers("('a')) heartb", /^heartbeatMs/, 'Tab');
+      await offers(' + this.id', /^id/, 'Enter');
+      await offers('elec', /^electionTimeoutMs/, 'Enter');
+      await offers('this.pee', /^peers/, 'Escape');
+      await page.keyboard.type('\n;');
+      expect(await page.locator('.cm-content').innerText()).toMatch(
+        /if \(this\.disk\.read\('a'\)\) heartbeatMs \+ this\.id\n +elec\n +this\.pee\n/,
+      );
+    });
   });
 
   test("one click shows the solution at work, and one's own code once it's green", async () => {
-    const tab = await browser.newPage();
+    const tab = await emptyTab('no-preference');
     await load(tab, '01');
     const player = tab.frameLocator('#player iframe');
     await tab.locator('#watch').click();
@@ -130,11 +226,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await player.getByRole('heading', { name: 'your code at work' }).waitFor();
     await player.getByRole('button', { name: 'Details' }).click();
     await player.locator('#moment').getByText('myTicks').first().waitFor();
-    await tab.close();
   });
 
   test('briefs show their pictures and guides, and the button for their tour', async () => {
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await load(tab, '01');
     let guides = 0;
     for (const number of ['00', '01', '02', '05', '19', '22']) {
@@ -153,31 +248,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       }
     }
     expect(guides).toBeGreaterThan(0);
-    await tab.close();
   });
-
-  test.each(['light', 'dark'] as const)(
-    'on a telephone, everything fits and can be read: %s',
-    async (colorScheme) => {
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      await page.setViewportSize({ width: 390, height: 844 });
-      await page.evaluate(`{ ${IN_PAGE} void (globalThis.pale = pale); }`);
-      const looks = async () => {
-        expect(await page.evaluate('pale(4.5)')).toEqual([]);
-        expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-      };
-      await stepBack();
-      await looks();
-      await begin('06');
-      await button('no').click();
-      await looks();
-      await button('Write step 1').click();
-      await looks();
-      await page.goBack();
-      await says(/athens/i);
-      await page.setViewportSize({ width: 1280, height: 800 });
-    },
-  );
 
   test.each([
     ['an infinite loop', '(() => { for (;;); })()', /infinite loop/, 11],
@@ -198,19 +269,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       'new A(Votes.Two).a; }\nenum Votes { Two = 2 }\nclass A { constructor(readonly a: number) {} } {',
     );
     await says(replyTo('00', '2'));
-  });
-
-  test('half a line and half a word are no failures', async () => {
-    await begin('00');
-    await page.locator('.cm-content').focus();
-    // At once: in between, each would be a whole line.
-    await page.keyboard.insertText('Math.ceil(n / 2');
-    await states("Line 11 isn't valid yet.");
-    await page.keyboard.insertText(') + maj');
-    await states("There's no maj yet.");
-    await says(replyTo('00'));
-    await page.keyboard.press('Home');
-    await says(/maj is not defined/);
   });
 
   test('whatever replaces a text, it can be brought back, even tomorrow', async () => {
@@ -246,7 +304,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const bare = solved.replaceAll(/TODO \d/g, '');
     const write = async (code: string) => {
       await page.locator('.cm-content').press('ControlOrMeta+a');
-      await page.keyboard.insertText(code);
+      await paste(code);
     };
     for (const code of [solved, bare]) {
       await write(code);
@@ -282,7 +340,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test('on a telephone, a wrong and a right answer to 00 are on the first screen', async () => {
-    const phone = await browser.newPage({ viewport: { width: 390, height: 844 } });
+    const phone = await emptyTab();
+    await phone.setViewportSize({ width: 390, height: 844 });
     await phone.goto(pathToFileURL(file).href);
     await phone.evaluate(
       `localStorage.setItem('kata:00-majority-quorum:copies', '{ another format')`,
@@ -297,7 +356,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     }
     const { y = 0, height = Infinity } = (await phone.locator('#scene').boundingBox()) ?? {};
     expect(y + height).toBeLessThan(844);
-    await phone.close();
   });
 
   test('two tabs with the same exercise show the same text', async () => {
@@ -340,13 +398,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await says("It can't happen any more.");
     await button('Share').click();
     await page.waitForURL(/#chatgpt=/);
-    const other = await (await browser.newContext()).newPage();
+    const other = await emptyTab();
     await other.goto(page.url());
     await says("It can't happen any more.", other);
     await other.getByRole('link', { name: 'Outages', exact: true }).click();
     await other.getByRole('link', { name: /chat titles.*✓ Request Pipeline/ }).waitFor();
     expect(await other.getByRole('link', { name: '✓' }).count()).toBe(1);
-    await other.close();
   });
 
   test('the list folds most outages, and stepping back leads from the alarm of one to its cause', async () => {
@@ -439,7 +496,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       code,
       guarantee: 'never-two-winners',
     });
-    const tab = await browser.newPage();
+    const tab = await emptyTab('no-preference');
     const click = (name: string | RegExp) => tab.getByRole('button', { name }).first().click();
     await tab.goto(`${pathToFileURL(file).href}#00=${link}`);
     await says(/anna and ben each counted 2 of 4/, tab);
@@ -452,13 +509,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.waitForURL(/=2\./);
     const { route } = (await decodeLink(tab.url().split('=')[1] ?? '')) as Link;
     expect(route?.path.join()).toMatch(/lose r\d → ben.*r1 crashes/);
-    await tab.close();
   });
 
   test('in 06, two servers can time out and split the vote', async () => {
     const raft = findExercise('06');
     const link = await encodeLink({ tests: versionOf(raft), code: solutionOf(raft) });
-    const tab = await browser.newPage({ reducedMotion: 'reduce' });
+    const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
     const steps = [/^What if/, /^s1: election/, /^s2: election/, /^s1 → s3/, /^s2 → s4/];
     for (const name of steps) await tab.getByRole('button', { name }).click();
@@ -466,14 +522,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await card('s4').getByText('s2').waitFor();
     expect(await card('s3').innerText()).toContain('s1');
     expect(await tab.locator('.card', { hasText: 'candidate' }).count()).toBe(2);
-    await tab.close();
   });
 
   test('every red guarantee plays on the cluster, and the exhaustive one can be taken over', async () => {
     const raft = findExercise('06');
     const code = solutionOf(raft).replaceAll('this.disk.flush();', '');
     const link = await encodeLink({ tests: versionOf(raft), code });
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
     // The exhaustive one is the last to turn red.
     await tab.getByRole('button', { name: 'every-order: violated' }).waitFor();
@@ -484,7 +539,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await stepBack(tab);
     await tab.getByRole('button', { name: /^lose s1 → s2/ }).click();
     await says('Nothing has broken so far.', tab);
-    await tab.close();
   });
 
   describe('the code as it ran', () => {
@@ -493,7 +547,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
     async function opened(code: string, id = 'never-two-winners'): Promise<Page> {
       const link = await encodeLink({ tests: versionOf(quorum), code });
-      const tab = await browser.newPage({ reducedMotion: 'reduce' });
+      const tab = await emptyTab();
       await tab.goto(`${pathToFileURL(file).href}#00=${link}`);
       await tab.getByRole('button', { name: `${id}: violated` }).click();
       await tab.locator('#board[aria-busy=false]').waitFor();
@@ -516,7 +570,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('button', { name: /^r1 → anna/ }).click();
       const box = await call.filter({ hasText: /^anna.*'r1'/ }).boundingBox();
       expect(box?.y).toBeLessThan(600);
-      await tab.close();
     });
 
     test('one process is red, and a button leads to its function from anywhere in the file', async () => {
@@ -524,11 +577,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.locator('.card.broken').first().waitFor();
       expect(await tab.locator('.card.broken h3').allTextContents()).toEqual(['✗ ben']);
       await tab.locator('.cm-content').press('ControlOrMeta+End');
-      await tab.keyboard.insertText('\n'.repeat(200));
+      await paste('\n'.repeat(200), tab);
       await tab.getByRole('button', { name: /^Go to line \d+: (onReply|majority)$/ }).click();
       const box = await tab.locator('.call').last().boundingBox();
       expect(box?.y).toBeGreaterThan(0);
-      await tab.close();
     });
 
     test('an edit takes the values away, and the line that is edited never moves', async () => {
@@ -545,7 +597,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.keyboard.press('Backspace');
       await tab.locator('[data-values]').first().waitFor();
       expect(Math.abs((await top()) - before)).toBeLessThan(2);
-      await tab.close();
     });
 
     test('a copy that hangs holds up no verdict', async () => {
@@ -555,10 +606,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('button', { name: 'never-two-winners: violated' }).waitFor();
       expect(await tab.locator('.ran').count()).toBe(0);
       await tab.locator('.cm-content').press('ControlOrMeta+a');
-      await tab.keyboard.insertText(ceil);
+      await paste(ceil, tab);
       await tab.keyboard.press('ControlOrMeta+Home');
       await tab.locator('[data-values*="returns"]').first().waitFor();
-      await tab.close();
     });
 
     test('green guarantees are folded, and a low window cuts nothing off the cluster', async () => {
@@ -572,17 +622,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.waitForFunction('cluster.scrollHeight <= cluster.clientHeight');
       // That's more than the page's style gives it.
       expect(await tab.evaluate('cluster.clientHeight')).toBeGreaterThan(280);
-      await tab.close();
     });
   });
 
   test('a link of release 811bf451 brings its code and its counterexample', async () => {
     const link = storedBy('811bf451', 'link');
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}${link}`);
     await tab.getByText('another version of the tests').waitFor();
     await says(/but only .* was safe/, tab);
-    await tab.close();
   });
 
   test('the link that replay prints after a search shows the same warning', async () => {
@@ -605,30 +653,27 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const { stdout } = command(['replay', ...options]);
     const [warning = ''] = stdout.trim().split('\n\n');
     expect(warning).toContain('stored without its run');
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await tab.goto(stdout.slice(stdout.lastIndexOf('file:')).trim());
     await tab.locator('#linked', { hasText: warning }).waitFor();
-    await tab.close();
   });
 
   const outageLinks = RELEASES.flatMap(({ commit, lacks }) =>
     lacks?.includes('links') ? [] : storedBy(commit, 'outageLinks').map((link) => [commit, link]),
   );
   test.each(outageLinks)('a link of release %s causes its outage: %#', async (_, link) => {
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}${link}`);
     await tab.getByText("That's the outage").waitFor();
     expect(await tab.textContent('#linked')).not.toContain('left');
-    await tab.close();
   });
 
   test('a link whose number now means another exercise opens the one that its code is for', async () => {
     const link = await encodeLink({ tests: 'older', code: solutionOf(clock) });
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#19=${link}`);
     await says('All green!', tab);
     expect(tab.url()).toMatch(/#01$/);
-    await tab.close();
   });
 
   test('a file comes from the repository, and goes back there', async () => {
@@ -664,7 +709,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   test('a failure under load and the recovery are charts, on the first screen of a laptop and of a telephone', async () => {
     const storm = findExercise('19');
     const buffer = Buffer.from(solutionOf(storm).replace('this.tokens -= 1;', ''));
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await load(tab, '19');
     await tab.locator('#files').setInputFiles({ name: storm.file, mimeType: '', buffer });
     await says(/retries keep the server overloaded/, tab);
@@ -682,48 +727,19 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.locator('#files').setInputFiles({ name: storm.file, mimeType: '', buffer: right });
     await says('All green!', tab);
     expect((await tab.locator('#chart').boundingBox())?.height).toBeGreaterThan(150);
-    await tab.close();
-  });
-
-  test('the editor completes members with their comments, and leaves Enter and Tab alone otherwise', async () => {
-    const tab = await browser.newPage();
-    await load(tab, '06');
-    await tab.getByRole('button', { name: 'Blank class' }).click();
-    const offers = async (keys: string, name: RegExp, key: string) => {
-      await tab.keyboard.type(keys);
-      await tab
-        .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
-        .getByRole('option', { name, selected: true })
-        .waitFor();
-      await tab.keyboard.press(key);
-    };
-    await tab.keyboard.type('if (this.dis');
-    await tab.getByText("This process's disk, which survives a restart.").waitFor();
-    await tab.keyboard.press('Tab');
-    await offers('.rea', /^read/, 'Enter');
-    await offers("('a')) heartb", /^heartbeatMs/, 'Tab');
-    await offers(' + this.id', /^id/, 'Enter');
-    await offers('elec', /^electionTimeoutMs/, 'Enter');
-    await offers('this.pee', /^peers/, 'Escape');
-    await tab.keyboard.type('\n;');
-    expect(await tab.locator('.cm-content').innerText()).toMatch(
-      /if \(this\.disk\.read\('a'\)\) heartbeatMs \+ this\.id\n +elec\n +this\.pee\n/,
-    );
-    await tab.close();
   });
 
   test('a failure in the very first step of a run plays on the cluster', async () => {
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     await load(tab, '06');
     await tab.getByRole('button', { name: 'Blank class' }).click();
     await tab.keyboard.press('Backspace');
     await says("s1 didn't start its timer 'election'", tab);
     await tab.locator('.card.broken').waitFor();
-    await tab.close();
   });
 
   test('exercises are chosen by name with the keyboard, and show their points', async () => {
-    const tab = await browser.newPage();
+    const tab = await emptyTab();
     const code = solutionOf(findExercise('00')).replace('Math.floor(n / 2) + 1', 'n');
     await load(tab, `00=${await encodeLink({ tests: versionOf(findExercise('00')), code })}`);
     await tab.waitForFunction("localStorage['kata:00-majority-quorum:points']");
@@ -735,14 +751,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await says(replyTo('01'), tab);
     await tab.keyboard.type('5');
     await says(replyTo('01', '5'), tab);
-    await tab.close();
   });
 
   test.each(['02', '05', '06'])(
     'the end of the core offers %s from a blank class, which has no steps and keeps the draft',
     async (number) => {
       const { id, title } = findExercise(number);
-      const tab = await browser.newPage();
+      const tab = await emptyTab();
       await load(tab, '01');
       for (const each of ['00', '02', '05', '06'])
         await tab.evaluate(`localStorage['kata:${findExercise(each).id}:done'] = 'yes'`);
@@ -761,7 +776,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(await tab.locator('main').innerText()).not.toMatch(/[sS]teps? \d|\bon[A-Z]|seeTerm/);
       await tab.getByRole('button', { name: 'Bring back' }).click();
       await tab.getByText('// my draft').waitFor();
-      await tab.close();
     },
   );
 
