@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -14,13 +14,14 @@ const workshop = readFileSync(join(ROOT, 'WORKSHOP.md'), 'utf8');
 
 describe.skipIf(lacksChromium)('the notes, printed by Chromium', () => {
   let browser: Browser;
+  let page: Page;
   beforeAll(async () => {
     browser = await launchChromium();
+    page = await browser.newPage();
   });
   afterAll(() => browser.close());
 
   test.for(agendasIn(workshop))(`$title takes at most ${MAX_PAGES} pages`, async (agenda) => {
-    const page = await browser.newPage();
     await page.setContent(notes(agenda, workshop));
     for (const format of ['A4', 'Letter']) {
       const pages = pagesIn(await page.pdf({ format }));

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, BrowserContextOptions } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { TourOnPage } from '../../attempt/load-tour.ts';
 import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
-import { watched } from '../../dev/e2e/watched-page.ts';
+import { watched, type Watched } from '../../dev/e2e/watched-page.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { recordTour } from '../../workspace/exercises/good-run.ts';
@@ -20,24 +20,30 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const solution = solutionOf(raft);
   const file = join(makeTemporaryFolder('kata tour '), 'tour.html');
   let browser: Browser;
+  let page: Page;
+  let seen: Watched;
   let tour: TourOnPage;
   let scripts: Parameters<typeof tourPage>[2];
   beforeAll(async () => {
     browser = await launchChromium();
+    page = await browser.newPage();
+    seen = watched(page);
     tour = await recordTour(raft);
     scripts = { page: await bundleScript(TRACE_SCRIPT), thread: await bundleScript(TOUR_THREAD) };
   });
   afterAll(() => browser.close());
 
-  async function open(own: string, shown = tour, options: BrowserContextOptions = {}) {
+  async function open(
+    own: string,
+    shown = tour,
+    { reducedMotion = 'reduce', viewport }: BrowserContextOptions = {},
+  ) {
     const attendee = { heading: raft.title, path: raft.file, own, isGreen: false };
     writeFileSync(file, tourPage(shown, attendee, scripts));
-    const page = await browser.newPage({ reducedMotion: 'reduce', ...options });
-    const { problems } = watched(page);
-    onTestFinished(async () => {
-      await page.close();
-      expect(problems).toEqual([]);
-    });
+    await page.emulateMedia({ reducedMotion });
+    await page.setViewportSize(viewport ?? { width: 1280, height: 720 });
+    const before = seen.problems.length;
+    onTestFinished(() => expect(seen.problems.slice(before)).toEqual([]));
     await page.goto(pathToFileURL(file).href);
     /** Presses keys, and waits after each until the worker has answered. */
     const press = async (...keys: string[]) => {
@@ -50,11 +56,11 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await page.getByRole('button', { name, exact: true }).focus();
       await press('Enter');
     };
-    return { page, press, choose, text: (selector: string) => page.innerText(selector) };
+    return { press, choose, text: (selector: string) => page.innerText(selector) };
   }
 
   test('keys lead through the scenes, and raw fields are one key away', async () => {
-    const { page, press, text } = await open('');
+    const { press, text } = await open('');
     expect(await text('#caption')).toMatch(/^1\/9 Calm Three servers/);
     expect(await page.isVisible('#moment')).toBe(false);
     await press('ArrowRight', 'Space', 'PageDown', 'ArrowLeft');
@@ -67,13 +73,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test("a scene's messages fly, but not with reduced motion", async () => {
     const flights = `document.getElementById('next').click(), document.getElementById('cluster').shadowRoot.getAnimations().length`;
-    expect(await (await open('')).page.evaluate(flights)).toBe(0);
-    const { page } = await open('', tour, { reducedMotion: 'no-preference' });
+    await open('');
+    expect(await page.evaluate(flights)).toBe(0);
+    await open('', tour, { reducedMotion: 'no-preference' });
     expect(await page.evaluate(flights)).toBeGreaterThan(0);
   });
 
   test("on a phone, each scene's cluster ends above the buttons", async () => {
-    const { page, press } = await open('', tour, { viewport: { width: 390, height: 750 } });
+    const { press } = await open('', tour, { viewport: { width: 390, height: 750 } });
     for (const { caption } of tour.recording.scenes) {
       const cluster = (await page.locator('#cluster').boundingBox())!;
       const buttons = (await page.locator('footer').boundingBox())!;

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { simulate } from '../../engine/faults/simulate.ts';
 import { Process } from '../../engine/simulator/process.ts';
@@ -163,6 +163,8 @@ describe('the page', () => {
   describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     beforeAll(async () => {
       browser = await launchChromium();
+      tab = await browser.newPage();
+      await tab.addInitScript('requestAnimationFrame = (act) => act();');
     });
     afterAll(() => browser.close());
 
@@ -360,6 +362,8 @@ interface Seen {
 }
 
 let browser: Browser;
+/** The tab that `browse` opens its pages in. */
+let tab: Page;
 
 /** Opens a page, and tells what a piece of script finds in it. */
 async function look<Found>(
@@ -381,12 +385,11 @@ async function browse(
 ): Promise<Seen> {
   const file = join(folder, 'browsed.html');
   writeFileSync(file, tracePage(run, about, script));
-  const page = await browser.newPage({ colorScheme: scheme });
-  const { problems, requests } = watched(page);
-  await page.addInitScript('requestAnimationFrame = (act) => act();');
+  await tab.emulateMedia({ colorScheme: scheme });
+  const { problems, requests } = watched(tab);
   const address = pathToFileURL(file).href;
-  await page.goto(address);
-  const seen = await page.evaluate<Omit<Seen, 'problems'>>(`(() => {
+  await tab.goto(address);
+  const seen = await tab.evaluate<Omit<Seen, 'problems'>>(`(() => {
     const shadow = document.getElementById('run').shadowRoot;
     shadow.getElementById('whole').click();
     const at = ${JSON.stringify(keys)}.map((key) => {
@@ -397,7 +400,6 @@ async function browse(
     const looked = (() => { ${body} })();
     return { at, events, looked };
   })()`);
-  await page.close();
   const asked = requests.filter((url) => url !== address);
   return { ...seen, problems: [...problems, ...asked] };
 }

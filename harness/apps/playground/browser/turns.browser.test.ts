@@ -38,7 +38,10 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
   afterAll(() => browser.close());
 
   async function stepThrough(file: string, prepare?: (page: Page) => Promise<void>) {
-    const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
+    const page = await browser.newPage({
+      viewport: { width: 390, height: 844 },
+      reducedMotion: 'reduce',
+    });
     const { problems } = watched(page);
     await page.goto(`${pathToFileURL(file).href}#22`);
     await prepare?.(page);

@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
-import { watched } from '../../../dev/e2e/watched-page.ts';
+import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { buildPageOf } from '../playground-build.ts';
@@ -18,22 +18,25 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
   beforeAll(async () => {
     await buildPageOf(findExercise('06'), '#06', file);
     browser = await launchChromium();
+    page = await browser.newPage({ reducedMotion: 'reduce' });
   });
-  afterEach(() => page.close());
   afterAll(() => browser.close());
 
+  async function load(path: string, tab = page): Promise<void> {
+    await tab.goto(pathToFileURL(path).href);
+    await tab.locator('.cm-content').waitFor();
+  }
+
   /** Opens the blank class, whose first `todo` is selected. */
-  async function begin(path: string): Promise<void> {
-    await page.goto(pathToFileURL(path).href);
-    await page.locator('.cm-content').waitFor();
-    await page.getByRole('button', { name: 'Blank class' }).click();
-    await page.locator('.cm-content').focus();
+  async function begin(tab = page): Promise<void> {
+    await tab.getByRole('button', { name: 'Blank class' }).click();
+    await tab.locator('.cm-content').focus();
   }
 
   /** Waits for a tooltip, which has to fit the window's width. */
-  async function tooltip(hasText: string): Promise<void> {
-    const shown = page.locator('.cm-tooltip', { hasText }).first();
-    await page.waitForFunction(
+  async function tooltip(hasText: string, tab = page): Promise<void> {
+    const shown = tab.locator('.cm-tooltip', { hasText }).first();
+    await tab.waitForFunction(
       (node) => {
         const box = node?.getBoundingClientRect();
         return box && box.left >= 0 && box.right <= innerWidth;
@@ -54,53 +57,69 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
   const redVerdict = () => page.getByRole('heading', { name: "didn't start its timer" }).waitFor();
   const line = (hasText: string) => page.locator('.cm-line', { hasText }).waitFor();
 
-  test.each([
-    { width: 1366, height: 768 },
-    { width: 390, height: 750 },
-  ])('a typo is found and mended by keyboard, at a width of $width', async (viewport) => {
-    page = await browser.newPage({ viewport });
-    const { problems } = watched(page);
-    const { keyboard } = page;
-    await begin(file);
-    await keyboard.type('this.peerz;');
-    await redVerdict();
-    await page
-      .locator('#type-error', { hasText: "Did you mean 'peers'?" })
-      .getByRole('button')
-      .press('Enter');
-    await keyboard.press('F8');
-    await tooltip("Property 'peerz' does not exist");
+  // The service takes seconds to start, so both widths share it.
+  describe('with a keyboard', () => {
+    let seen: Watched;
+    beforeAll(async () => {
+      seen = watched(page);
+      await load(file);
+    });
+    afterAll(() => page.setViewportSize({ width: 1280, height: 720 }));
 
-    await keyboard.press('ControlOrMeta+f');
-    await page.getByRole('textbox', { name: 'Replace' }).pressSequentially('disk');
-    await keyboard.press('Enter');
-    await keyboard.press('Escape');
-    await page.locator('#type-error button').waitFor({ state: 'detached' });
-    await keyboard.press('Control+i');
-    await tooltip("This process's disk, which survives a restart.");
+    // The narrow page comes first, because only the wide one puts the focus back on the `todo` by itself.
+    test.each([
+      { width: 390, height: 750 },
+      { width: 1366, height: 768 },
+    ])('a typo is found and mended by keyboard, at a width of $width', async (viewport) => {
+      await page.setViewportSize(viewport);
+      const { keyboard } = page;
+      await begin();
+      await keyboard.type('this.peerz;');
+      await redVerdict();
+      await page
+        .locator('#type-error', { hasText: "Did you mean 'peers'?" })
+        .getByRole('button')
+        .press('Enter');
+      await keyboard.press('F8');
+      await tooltip("Property 'peerz' does not exist");
 
-    await keyboard.press('End');
-    await keyboard.type('\nthis.send(this.id, ');
-    await page.locator('.description b', { hasText: 'message' }).waitFor();
-    await accept("{ type: 'RequestVoteR", 'RequestVoteReply');
-    await accept("', voteG", 'voteGranted');
-    await accept(': !this.peers[0].len', 'length');
-    await keyboard.type(' });');
-    await line(
-      "this.send(this.id, { type: 'RequestVoteReply', voteGranted: !this.peers[0]?.length });",
-    );
-    await page.locator('.description').waitFor({ state: 'detached' });
-    expect(problems).toEqual([]);
+      await keyboard.press('ControlOrMeta+f');
+      await page.getByRole('textbox', { name: 'Replace' }).pressSequentially('disk');
+      await keyboard.press('Enter');
+      await keyboard.press('Escape');
+      await page.locator('#type-error button').waitFor({ state: 'detached' });
+      await keyboard.press('Control+i');
+      await tooltip("This process's disk, which survives a restart.");
+
+      await keyboard.press('End');
+      await keyboard.type('\nthis.send(this.id, ');
+      await page.locator('.description b', { hasText: 'message' }).waitFor();
+      await accept("{ type: 'RequestVoteR", 'RequestVoteReply');
+      await accept("', voteG", 'voteGranted');
+      await accept(': !this.peers[0].len', 'length');
+      await keyboard.type(' });');
+      await line(
+        "this.send(this.id, { type: 'RequestVoteReply', voteGranted: !this.peers[0]?.length });",
+      );
+      await page.locator('.description').waitFor({ state: 'detached' });
+      expect(seen.problems).toEqual([]);
+    });
   });
 
   test('a tap on an underline shows its message', async () => {
-    page = await browser.newPage({ viewport: { width: 390, height: 750 }, hasTouch: true });
-    await begin(file);
-    await page.keyboard.type('this.peerz;');
-    await page.locator('#type-error button').waitFor();
-    await page.locator('.ran').first().waitFor();
-    await page.locator('.cm-lintRange').tap();
-    await tooltip("Did you mean 'peers'?");
+    const phone = await browser.newPage({
+      viewport: { width: 390, height: 750 },
+      hasTouch: true,
+      reducedMotion: 'reduce',
+    });
+    await load(file, phone);
+    await begin(phone);
+    await phone.keyboard.type('this.peerz;');
+    await phone.locator('#type-error button').waitFor();
+    await phone.locator('.ran').first().waitFor();
+    await phone.locator('.cm-lintRange').tap();
+    await tooltip("Did you mean 'peers'?", phone);
+    await phone.close();
   });
 
   const scriptOf = (program: string) => `kataTypes = '${gzipSync(program).toString('base64')}'`;
@@ -115,8 +134,8 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
       const alone = join(makeTemporaryFolder(), 'page.html');
       copyFileSync(file, alone);
       if (script) writeFileSync(join(dirname(alone), 'playground-types.js'), script);
-      page = await browser.newPage();
-      await begin(alone);
+      await load(alone);
+      await begin();
       await page.locator('#no-types', { hasText }).waitFor();
       await page.keyboard.type('this.peerz;');
       await redVerdict();
@@ -129,7 +148,6 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
     const outage = join(makeTemporaryFolder(), 'page.html');
     await buildPageOf(findExercise('chatgpt'), '#chatgpt', outage);
     expect(readdirSync(dirname(outage))).toEqual(['page.html']);
-    page = await browser.newPage();
     await page.goto(pathToFileURL(outage).href);
     await page.getByRole('button', { name: 'Show me' }).click();
     await page.locator('.cm-content').waitFor();
