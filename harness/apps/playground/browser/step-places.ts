@@ -1,4 +1,4 @@
-import { outlineOf } from '../../../attempt/outline.ts';
+import { outlineOf } from './scans.ts';
 import type { StepFunctions } from '../../../attempt/steps.ts';
 
 /** The line in which a step begins. Undefined if nothing in the text tells that any more. */

@@ -25,7 +25,7 @@ import {
 } from './state.ts';
 import type { Job, ThreadMessage } from './worker.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
-import { writtenSteps } from '../../../attempt/steps.ts';
+import { writtenSteps } from './scans.ts';
 
 /** `word` is the word before the editor's cursor, and `line` the cursor's line. */
 export type PageEvent =

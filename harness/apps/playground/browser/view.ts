@@ -1,5 +1,5 @@
 // Draws the state. The board, the navigation, the task and the run have files of their own.
-import { collisionsIn } from '../../../attempt/collisions.ts';
+import { collisionsIn } from './scans.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
 import { isDone } from './progress.ts';

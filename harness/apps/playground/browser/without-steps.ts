@@ -1,5 +1,5 @@
 // What the page says about code that has a structure of its own, such as one that began as a blank class.
-import { hasSteps } from '../../../attempt/steps.ts';
+import { hasSteps } from './scans.ts';
 import { html } from '../../../web/html.ts';
 import type { Exercise } from './exercise.ts';
 

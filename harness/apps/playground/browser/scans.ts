@@ -1,0 +1,21 @@
+// What the page reads out of an attempt's text. It draws after each report of the worker, mostly for the same text, so
+// each scan keeps its last result.
+import { collisionsIn as findCollisions } from '../../../attempt/collisions.ts';
+import { outlineOf as findOutline } from '../../../attempt/outline.ts';
+import * as steps from '../../../attempt/steps.ts';
+
+export const collisionsIn = memoizeLast(findCollisions);
+export const outlineOf = memoizeLast(findOutline);
+export const hasSteps = memoizeLast(steps.hasSteps);
+export const writtenSteps = memoizeLast(steps.writtenSteps);
+
+function memoizeLast<Args extends readonly unknown[], Result>(
+  scan: (...args: Args) => Result,
+): (...args: Args) => Result {
+  let last: { readonly args: Args; readonly result: Result } | undefined;
+  return (...args) => {
+    if (last === undefined || last.args.some((arg, i) => arg !== args[i]))
+      last = { args, result: scan(...args) };
+    return last.result;
+  };
+}
