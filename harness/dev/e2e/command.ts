@@ -24,11 +24,21 @@ export function command(
     {
       cwd: root,
       encoding: 'utf8',
-      env: { ...outsideOfVitest(), ...forgets(root), INIT_CWD: standing, NO_COLOR: '1', ...env },
+      env: {
+        ...outsideOfVitest(),
+        ...ONE_WORKER,
+        ...forgets(root),
+        INIT_CWD: standing,
+        NO_COLOR: '1',
+        ...env,
+      },
     },
   );
   return { exitCode: status, stdout: withBareDashes(stdout), stderr: withBareDashes(stderr) };
 }
+
+/** Other tests have the cores, so a second worker would only warm up in vain. The tests in a terminal use the whole pool. */
+export const ONE_WORKER = { KATA_PROCESSES: '1' };
 
 /** On Windows, commands print npm's two dashes in quotes. plain.test.ts checks that, so that the others needn't. */
 export function withBareDashes(text: string): string {

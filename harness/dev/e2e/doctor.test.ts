@@ -58,8 +58,8 @@ describe('npm run doctor', () => {
     const { root } = checkout;
     const hash = `${root}#1`;
     renameSync(root, hash);
-    const [doctor, slides, tests] = ['doctor', 'slides', 'test'].map((each) =>
-      command([each], { root: hash }),
+    const [doctor, slides, tests] = ['doctor', 'slides', 'test 00'].map((each) =>
+      command(each.split(' '), { root: hash }),
     );
     renameSync(hash, root);
     expect(doctor?.stdout.replace(/\s+/g, ' ')).toMatch(/✗ folder .*#1.* Rename it/);

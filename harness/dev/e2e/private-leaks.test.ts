@@ -9,7 +9,7 @@ import { remove } from '../../base/platform/files.js';
 import { PRIVATE_NOTICE } from '../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest } from './command.ts';
-import { commit, copyCheckout } from './copied-checkout.ts';
+import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
 // In two parts, because this file is in the history, too.
@@ -121,6 +121,7 @@ test('a hand-out only says that there are some', () => {
     'grades 01-lamport-clock with private',
   );
   symlinkSync(join(ROOT, 'node_modules'), join(handOut, 'node_modules'), 'junction');
+  copyCompiled(handOut);
   writeFileSync(
     join(handOut, EXERCISE, 'lamport-clock.ts'),
     lecturer.read('solutions/01-lamport-clock/lamport-clock.ts'),

@@ -7,6 +7,7 @@ import { remove } from '../../base/platform/files.js';
 import { partsOf } from '../../cli/additions/parts.js';
 import { RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { copyCompiled } from './copied-checkout.ts';
 import { IN_HISTORY } from './released.ts';
 import { Folder, killUpdate } from './small-kata.ts';
 
@@ -169,6 +170,7 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
       return { id, path, pasted: checkout.read(path)!.match(/(?<=')my-[\w-]+/g)! };
     });
     const updated = checkout.kata(['update']);
+    copyCompiled(checkout.root);
     for (const { id, path, pasted } of core) {
       expect(updated).toContain(`What you had added is back in ${path}.`);
       const said = checkout.kata(['test', id, '--from', 'solutions']);
