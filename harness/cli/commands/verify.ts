@@ -46,6 +46,12 @@ export const command = new Command()
   .hook('preAction', () => needSolutions())
   .action(async (query: string | undefined, options) => {
     const { all = false, fix = false, runs = false } = options;
+    if (options.changed !== undefined && (options.full || query))
+      throw new UserError(
+        `--changed chooses the tests itself, so it goes without ${query ? 'an exercise' : '--full'}.`,
+        // Without its two dashes, npm makes the commit look like an exercise.
+        `npm run verify -- --changed${query && fitting(query).length === 0 ? ` ${query}` : ''}`,
+      );
     const only = query === undefined ? undefined : folderOf(query);
     if (runs) return printRuns(only);
     const scope = scopeOf(only, options);
@@ -60,11 +66,6 @@ function scopeOf(
   only: Exercise | undefined,
   { changed, full, fix }: { changed?: string | true; full?: true; fix?: true },
 ): Scope {
-  if (changed !== undefined && (full || only))
-    throw new UserError(
-      `--changed chooses the tests itself, so it goes without ${only ? 'an exercise' : '--full'}.`,
-      'npm run verify -- --changed',
-    );
   if (changed !== undefined)
     return scopeOfChanges(findChanges(ROOT, changed === true ? undefined : changed));
   if (only) return { ...ALL, name: `the tests of ${only.id}` };
@@ -112,13 +113,22 @@ async function verify(
 
   const { name, why } = options.scope;
   console.log(`Checking types, lint, format and ${name} …`);
-  if (why) console.log(wrap(why, 80).join('\n'));
+  if (why)
+    console.log(
+      why
+        .split('\n')
+        .flatMap((line) => wrap(line, 80))
+        .join('\n'),
+    );
   if (options.fix) await formatFiles(only);
   const [tools, tests] = await Promise.all([runTools(only).then(tell), runTests(only, options)]);
   tell(tests.checks);
   if (slowest > 0) console.log(describeTimes(tests.times, slowest).join('\n'));
   if (tests.leftOut.length > 0) {
-    list('Left out:', tests.leftOut);
+    list(
+      'Left out:',
+      tests.leftOut.map((line) => wrap(line, 77).join('\n   ')),
+    );
     console.log('To run everything: npm run verify -- --full');
   }
   return checks.concat(tools, tests.checks);

@@ -62,6 +62,8 @@ export function outsideOfVitest(): NodeJS.ProcessEnv {
     'VITEST',
     'VITEST_MODE',
     'KATA_VERIFY',
+    'KATA_ONLY',
+    'KATA_UPDATE',
     'NODE_ENV',
     'TEST',
     'NODE_EXTRA_CA_CERTS',

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
-import { copyCheckout } from './copied-checkout.ts';
+import { save } from '../../workspace/system/save.ts';
+import { commit, copyCheckout } from './copied-checkout.ts';
 
 // Vitest can't load a file whose path has %25 in it.
 const checkout = copyCheckout({ git: true, name: "somebody's own checkout " });
@@ -118,4 +119,34 @@ test('--runs says which run catches which mistake', () => {
   expect(said).toContain('✗· does not count letters to itself');
   expect(said).toContain('·✗ keeps its time in 32 bits');
   expect(checkout.told('verify', '--runs').said).toContain('Next: npm run verify 05 -- --runs');
+});
+
+test('--changed finds what only a slow test sees, and says what it left out', () => {
+  // The other tests would only take time.
+  for (const folder of ['harness', 'slides'].map((name) => join(checkout.root, name)))
+    for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+      if (/(?<!mistakes\.mutation|explore)\.test\.ts$/.test(name)) rmSync(join(folder, name));
+  commit(checkout.root);
+  // It's a link here, and .gitignore only has the folder.
+  save(join(checkout.root, '.git/info/exclude'), 'node_modules');
+  edit('solutions/01-lamport-clock/told.json', '"sentence": "', '"sentence": "Outdated. ');
+  const { said } = checkout.told('verify', '--changed', '--slowest');
+  expect(said).toMatch(/Changed since \w+: solutions\/01-lamport-clock\/told\.json\./);
+  expect(said).toMatch(/✗ \S+mistakes\.mutation\.test\.ts > .*Outdated/);
+  expect(said).toMatch(
+    /100 % mutation, 1 file .* Left out: · search tests: .* than 01-lamport-clock/,
+  );
+  // The mistakes of all exercises are about a thousand.
+  expect(said).toMatch(/ \d\d passed/);
+});
+
+test.each([
+  ['--changed --full', 'without --full. Next: npm run verify -- --changed'],
+  ['main --changed', 'Next: npm run verify -- --changed main'],
+  ['--slowest many', 'Next: npm run verify -- --slowest 30'],
+])('%s gets a sentence and the next command', (line, said) => {
+  expect(checkout.told('verify', ...line.split(' '))).toMatchObject({
+    exitCode: 2,
+    said: expect.stringContaining(said),
+  });
 });

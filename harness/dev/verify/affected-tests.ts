@@ -33,20 +33,23 @@ export function findAffected(changed: readonly string[], dependents: Dependents)
     isManual(file) ||
     (file.endsWith('.ts') && !existsSync(join(ROOT, file))) ||
     reachFrom([file], dependents).some((each) => isTest(each) || exerciseOf(each));
+  const isSetting = (file: string) =>
+    [file, ...(dependents.get(file) ?? [])].some((each) => SETTINGS.test(each));
   const concernsAll = tests.some((file) => read(file).includes("'./asked.ts'"));
   return {
     tests: new Set([...tests, ...readers]),
     exercises: concernsAll || exercises.length === 0 ? undefined : exercises.map(({ id }) => id),
-    unplaced: changed.filter((file) => SETTINGS.test(file) || !isPlaced(file)),
+    unplaced: changed.filter((file) => isSetting(file) || !isPlaced(file)),
   };
 }
 
-/** These files, and all that depend on them, directly or through others. */
+/** These files, and all that depend on them, directly or through other code. */
 function reachFrom(files: readonly string[], dependents: Dependents): readonly string[] {
   const reached = new Set(files);
   // A set goes on to what was added meanwhile.
   for (const file of reached)
-    if (!isTest(file)) for (const user of dependents.get(file) ?? []) reached.add(user);
+    if (!isTest(file) && !SETTINGS.test(file))
+      for (const user of dependents.get(file) ?? []) reached.add(user);
   return [...reached];
 }
 
@@ -54,10 +57,12 @@ function reachFrom(files: readonly string[], dependents: Dependents): readonly s
 function reads(test: string, exercises: readonly Exercise[]): boolean {
   if (exercises.length === 0) return false;
   const code = read(test);
-  const isNamed = (exercise: Exercise) => new RegExp(`['/#]${numberOf(exercise)}\\b`).test(code);
+  const isNamed = (exercise: Exercise) =>
+    new RegExp(`['/# ]${numberOf(exercise)}( ?-|['/=])`).test(code);
   return SWEEP.test(code) || exercises.some(isNamed);
 }
 
-const SWEEP = /\/asked\.ts'|\b(exercises|outages|exercisesAndOutages)\(\)/;
-/** Node, npm and vitest read these for every test. */
-const SETTINGS = /^(package(-lock)?\.json|vitest\.config\.ts|\.npmrc)$|tsconfig\.json$/;
+const SWEEP = /\/asked\.ts'|\.(for|each)\(\s*(exercises|outages|exercisesAndOutages)\(\)/;
+/** Node, npm and vitest read these, and what they name, for any test. The exercise template is read as a folder. */
+const SETTINGS =
+  /^(package(-lock)?\.json|vitest\.config\.ts|\.npmrc)$|tsconfig\.json$|^\.github\/new-exercise\//;

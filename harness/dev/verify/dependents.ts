@@ -7,7 +7,7 @@ import { read } from './files.ts';
 /** For each of these files, those that depend on it directly. Paths start at the root, and have forward slashes. */
 export function findDependents(files: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const dependents = new Map(files.map((file) => [file, [] as string[]]));
-  for (const file of files.filter((each) => /\.(ts|js|css|html)$/.test(each)))
+  for (const file of files.filter((each) => /\.(ts|js|css|html)$|^package\.json$/.test(each)))
     for (const named of new Set(pathsNamedIn(file)))
       if (named !== file) dependents.get(named)?.push(file);
   for (const [file, users] of dependents) {
@@ -34,7 +34,7 @@ export function isManual(file: string): boolean {
 function pathsNamedIn(file: string): readonly string[] {
   // The type checker always runs, and covers the imports of types.
   const code = read(file).replaceAll(/^(import|export) type [^;=]+;/gm, '');
-  const names = [...code.matchAll(/(?<=['"])[\w#./-]+(?=['"])/g)]
+  const names = [...code.matchAll(/(?<=['"]|"node )[\w#./-]+(?=['"])/g)]
     .map(([name]) => ALIASES.get(name) ?? name)
     // Most folders have a README, and the harness means that of an exercise.
     .filter((name) => name.includes('.') && (isTest(file) || name !== 'README.md'));

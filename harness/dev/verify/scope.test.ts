@@ -14,7 +14,7 @@ const files = ['harness', 'slides', 'exercises', 'solutions']
   )
   // This file names the others, and would count as their test.
   .filter((file) => file.includes('.') && !file.endsWith('/scope.test.ts'));
-const dependents = findDependents(files);
+const dependents = findDependents([...files, 'package.json', 'vitest.config.ts']);
 const affectedBy = (...changed: string[]) => findAffected(changed, dependents);
 
 test.for([
@@ -40,6 +40,15 @@ test('the sweeps only judge the changed exercises, unless the harness has change
   expect(exercises).toEqual(['01-lamport-clock', 'chatgpt']);
   expect(tests).toContain('harness/dev/checks/mistakes.mutation.test.ts');
   expect(affectedBy(...changed, 'harness/engine/simulator/disk.ts').exercises).toBeUndefined();
+});
+
+test.for([
+  'harness/dev/editor/bind.ts',
+  'harness/updater/create.js',
+  'harness/updater/pack.js',
+  '.github/new-exercise/README.md',
+])('any test may depend on %s', (file) => {
+  expect(affectedBy(file).unplaced).toEqual([file]);
 });
 
 const SOME_TESTS: readonly TestFile[] = [

@@ -12,7 +12,7 @@ export interface Scope {
   readonly slowTiers: readonly SlowTier[];
   /** Narrows all tiers to these tests. The quick checks of the whole repository still run. */
   readonly affected?: Affected;
-  /** A sentence that explains the choice. */
+  /** Explains the choice. A command has a line of its own. */
   readonly why?: string;
 }
 
@@ -27,16 +27,22 @@ export const QUICK_WITH_RECORDS: Scope = {
 /** The tests that depend on some changes. Where that's unknown, it's all of them. */
 export function scopeOfChanges(changes: Changes | undefined): Scope {
   if (changes === undefined)
-    return { ...ALL, why: "Without git and its history, there's no telling what has changed." };
+    return {
+      ...ALL,
+      why: `Without git and its history, there's no telling what has changed.\n${ONLY_QUICK}`,
+    };
   const { since, changed, files } = changes;
   if (changed.length === 0)
     return {
       ...QUICK,
-      why: `Nothing has changed since ${since}. To check the last commit: npm run verify -- --changed HEAD~1`,
+      why: `Nothing has changed since ${since}.\nTo check the last commit: npm run verify -- --changed HEAD~1`,
     };
   const affected = findAffected(changed, findDependents(files));
   if (affected.unplaced.length > 0)
-    return { ...ALL, why: `There's no telling which tests depend on ${some(affected.unplaced)}.` };
+    return {
+      ...ALL,
+      why: `There's no telling which tests depend on ${some(affected.unplaced)}.\n${ONLY_QUICK}`,
+    };
   const why = `Changed since ${since}: ${some(changed)}.`;
   return { ...ALL, name: 'the tests that depend on the changes', affected, why };
 }
@@ -64,7 +70,12 @@ export function describeLeftOut(all: readonly TestFile[], scope: Scope): readonl
       : `${tier} tests: ${SLOW_TIERS[tier].what}`;
   });
   const ids = scope.affected?.exercises;
-  return ids ? [...tiers, `the slow sweeps over other exercises than ${ids.join(', ')}`] : tiers;
+  if (ids === undefined) return tiers;
+  return [
+    ...tiers,
+    `judging the answers and mistakes of other exercises than ${some(ids)}`,
+    'judging answers and mistakes in Chromium',
+  ];
 }
 
 function some(files: readonly string[]): string {
@@ -72,6 +83,7 @@ function some(files: readonly string[]): string {
   return files.slice(0, MAX_NAMED).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
+const ONLY_QUICK = 'For the quick tests alone: npm run verify';
 const MAX_NAMED = 3;
 /** The quick tests in these folders walk through documents, decks and sources, and name none of them. */
 const READS_ALL_FILES = /^(harness\/dev\/checks|slides)\//;

@@ -65,7 +65,8 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
   await vitest.standalone();
   const ids = scope.affected?.exercises?.join('/');
   if (ids)
-    for (const tier of scope.slowTiers) vitest.getProjectByName(tier).config.env['KATA_ONLY'] = ids;
+    for (const tier of scope.slowTiers)
+      vitest.getProjectByName(tier).config.env = { KATA_ONLY: ids };
   const all = await vitest.globTestSpecifications(only ? checksOf(only) : []);
   const chosen = all.filter((each) => isInScope(testFileOf(each), scope));
   const { unhandledErrors, testModules } = await vitest.runTestSpecifications(chosen);
