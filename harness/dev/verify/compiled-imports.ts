@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
@@ -15,12 +15,24 @@ export function compiledImports(): Plugin {
     enforce: 'pre',
     async resolveId(source, importer, options) {
       const resolved = await this.resolve(source, importer, options);
-      const path = normalizePath(relative(ROOT, resolved?.id ?? ROOT));
-      if (!PRODUCT.test(path)) return resolved;
-      const url = new URL(`../${path.replace(/\.ts$/, '.js')}`, await ensureCompiled());
-      return existsSync(url) ? normalizePath(fileURLToPath(url)) : resolved;
+      const compiled = resolved && (await findCompiled(resolved.id));
+      return compiled && !(importer && (await needsSources(importer))) ? compiled : resolved;
     },
   };
+}
+
+async function findCompiled(file: string): Promise<string | undefined> {
+  const path = normalizePath(relative(ROOT, file));
+  if (!PRODUCT.test(path)) return undefined;
+  const url = new URL(`../${path.replace(/\.ts$/, '.js')}`, await ensureCompiled());
+  return existsSync(url) ? normalizePath(fileURLToPath(url)) : undefined;
+}
+
+/** Vitest can't mock what a compiled file imports. So a test that mocks gets sources, and so do those sources. */
+async function needsSources(importer: string): Promise<boolean> {
+  if (importer.endsWith('.test.ts') && existsSync(importer))
+    return readFileSync(importer, 'utf8').includes('vi.mock(');
+  return (await findCompiled(importer)) !== undefined;
 }
 
 /** The authors' tools import files that aren't compiled. */
