@@ -30,6 +30,14 @@ async function guaranteeOf(...checks: [Check, ...Check[]]) {
   return (await collect(async () => safety('once', 'Once.', { runs: 7 }, ...checks)))[0]!;
 }
 
+test('the counterexample marks the message that broke an invariant, and no innocent one', async () => {
+  const storyOf = async (invariant: NonNullable<AnySystem['invariant']>) =>
+    judge(await guaranteeOf(fuzzing({ ...greeters, faults: [], invariant }))).story;
+  const toB = await storyOf((_, history) => messagesIn(history).every((it) => it.sentTo !== 'b'));
+  expect(toB.match(/^ {2}✗.*/gm)).toEqual([expect.stringContaining('sends hello to b')]);
+  expect(await storyOf((_, history) => messagesIn(history).length < 0)).not.toContain('sends');
+});
+
 test('an invariant sees the messages and the notes so far', async () => {
   let last: unknown;
   const invariant: AnySystem['invariant'] = (_, history) => {

@@ -1,7 +1,7 @@
 // What an invariant can observe of a run besides its calls. Unlike a process's fields, no crash wipes it.
 import type { Operation } from '../linearizability/history.ts';
 import type { ProcessId } from '../simulator/process.ts';
-import { CODES, type Trace } from '../simulator/trace.ts';
+import { CODES, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { refuse } from './system.ts';
 
 /** A message's fields, with its sender and its receiver. A message that's no object is in the field `message`. */
@@ -23,6 +23,27 @@ export function notesIn<About = {}>(history: readonly Operation[]): readonly Not
   return catchUp(history).notes as Noted<About>[];
 }
 
+/**
+ * The message with which an invariant begins to fail, among those sent from the trace's entry `since` on. It's undefined
+ * if the invariant reads no messages, or fails without them, too.
+ */
+export function breakingMessage(
+  history: readonly Operation[],
+  since: number,
+  fails: () => boolean,
+): TraceEvent | undefined {
+  const seen = observations.get(history);
+  if (seen === undefined || seen.entriesRead <= since) return undefined;
+  const { trace, messages } = seen;
+  const sends = trace.all('send').filter(({ index }) => index >= since);
+  const last = sends.findLast((_, nth) => {
+    seen.messages = messages.slice(0, nth - sends.length);
+    return !fails();
+  });
+  seen.messages = messages;
+  return last;
+}
+
 /** Says which run a history belongs to. */
 export function observe(history: readonly Operation[], trace: Trace): void {
   observations.set(history, { trace, entriesRead: 0, messages: [], notes: [] });
@@ -31,7 +52,7 @@ export function observe(history: readonly Operation[], trace: Trace): void {
 interface Observations {
   readonly trace: Trace;
   entriesRead: number;
-  readonly messages: object[];
+  messages: object[];
   readonly notes: object[];
 }
 
