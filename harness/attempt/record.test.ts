@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listing } from '../engine/story/recording/listing.ts';
+import { suspectLines } from '../engine/story/recording/suspect-lines.ts';
 import { evaluate } from '../workspace/exercises/load-attempt.ts';
 import { type Attempt, exportsOf } from './load.ts';
 import { probed } from './record.ts';
@@ -18,7 +18,7 @@ function ran(body: string) {
   const { copy, record } = probed(attempt, { stub: BOX, steps: ['run'] });
   let result: unknown;
   const { suspects } = record({ marks: [], play: () => void (result = resultOf(copy)) })!;
-  const shown = (rows = Infinity) => listing(suspects, { rows, columns: 80 }).join('\n');
+  const shown = (rows = Infinity) => suspectLines(suspects, { rows, columns: 80 }).join('\n');
   return { result, original: resultOf(attempt), shown };
 }
 
@@ -104,13 +104,12 @@ test('tests for other types of message are left out, unless none matched', () =>
   expect(dispatch('pang')).toContain("=== 'ping'");
 });
 
-test('a second function is whole or only named, and takes no line from the first', () => {
+test('a second function is whole or only named', () => {
   const { shown } = ran(`\nconst a = half(4);\nreturn a;}
     function half(n: number) {\nconst b = n / 2;\nreturn b;`);
   expect(shown(6)).toMatch(/ran run\(\):\n.*\n.*\n.*ran half\(n 4\):\n.*\n.*$/);
   for (const rows of [4, 5])
-    expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*\n +Also read lines 6 to 7: .*half\(n 4\)$/);
-  expect(shown(3)).toMatch(/ran run\(\):\n.*\n.*$/);
+    expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*\n +Or see half \(line 6\)$/);
 });
 
 test('without room, the plain statements of a second function share a row', () => {
@@ -123,7 +122,7 @@ test('without room, the plain statements of a second function share a row', () =
 test('a function that is higher than the room keeps its end, and says so', () => {
   const { shown } = ran(COUNTING);
   expect(shown(3)).toMatch(/3 earlier lines not shown:\n.*false: votes.size 2\n.*$/);
-  expect(shown(1)).toBe('');
+  expect(shown(1)).toBe('   See run (line 3)');
 });
 
 test.each([

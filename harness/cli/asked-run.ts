@@ -7,7 +7,7 @@ import { attemptsFolder } from '../workspace/exercises/attempts-folder.ts';
 import { type Exercise, exercises, placeNamed } from '../workspace/exercises/catalog.ts';
 import { workingDirectory, typedPath } from '../workspace/exercises/typed-path.ts';
 import { exercise, from, guarantee, only, runs, seed } from './options.ts';
-import { shownLast } from '../workspace/progress/last-failure.ts';
+import type { Outcome } from '../engine/guarantee/judge.ts';
 import { type ExerciseResult, run, type RunOptions } from '../workspace/runner/run.ts';
 import { checkOnly } from '../workspace/runner/check-only.ts';
 
@@ -49,17 +49,26 @@ export interface AskedRun {
 export async function runAsked(
   query: string | undefined,
   options: AskedOptions,
-  more: Pick<RunOptions, 'trace' | 'onJudged' | 'onProgress'> = {},
+  { onFirstFailure, ...more }: Meanwhile = {},
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
   const from = typed === undefined ? undefined : attemptsFolder(typed, workingDirectory());
   const source = typed === undefined ? undefined : typedPath(typed, workingDirectory());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
-  const first = chosen[0] && shownLast(chosen[0], from);
-  const results = await run(chosen, { ...options, ...more, from, first });
+  const results = await run(chosen, {
+    ...options,
+    ...more,
+    from,
+    onFirstFailure: onFirstFailure && ((failure) => onFirstFailure(failure, chosen[0]!, from)),
+  });
   if (options.only !== undefined) await checkOnly(options.only, results);
   return { results, from, source, missing };
+}
+
+interface Meanwhile extends Pick<RunOptions, 'trace' | 'onProgress'> {
+  /** As for `run`, which only reports a failure early if it judges a single exercise. */
+  readonly onFirstFailure?: (failure: Outcome, exercise: Exercise, from?: string) => Promise<void>;
 }
 
 /**

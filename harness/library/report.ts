@@ -4,7 +4,8 @@ import { changedFields } from '../engine/simulator/changes.ts';
 import { messageOf } from '../engine/simulator/show.ts';
 import type { Trace } from '../engine/simulator/trace.ts';
 import { changed } from '../engine/story/changed.ts';
-import { drawn } from '../engine/story/diagram.ts';
+import { diagram } from '../engine/story/diagram.ts';
+import { excerptLines } from '../engine/story/excerpt.ts';
 import { joined } from '../engine/story/label.ts';
 import { notANumber } from '../engine/story/not-a-number.ts';
 import { scheduleLines, type ScheduleList, wholeSentence } from '../engine/story/report.ts';
@@ -57,10 +58,10 @@ function renderRun(trace: Trace, failure: RunFailure, height: number): Lines {
   const exchanges = new Exchanges(trace);
   const timeline = new Timeline(trace, exchanges, { ...failure, marks }, WIDTH);
   const state = paragraph(isStuck ? renderEndState(trace) : changed(trace, marks, TEXT_WIDTH));
-  const diagram =
+  const drawn =
     timeline.folded <= MAX_REPEATS_IN_DIAGRAM &&
     renderDiagramIfItFits(trace, exchanges, marks, height - state.length);
-  if (diagram) return [...state, ...diagram];
+  if (drawn) return [...state, ...drawn];
   // A timeline has the changes in its rows.
   return isStuck && height > 2 * state.length
     ? [...state, ...timeline.lines(height - state.length)]
@@ -87,7 +88,9 @@ function renderDiagramIfItFits(
     return exchanges.isObsoleteTimeout(event) && !(changes && changedFields(changes).length > 0);
   });
   const without = new Set(obsoleteTimeouts.map(({ index }) => index));
-  const { head, rows, body } = drawn(trace, { marks, without, isWhole: true, height });
+  const run = diagram(trace, { marks, without, isWhole: true });
+  const { head, rows } = run;
+  const body = excerptLines(run, height).slice(head.length);
   const isWhole =
     body.length - rows.length <= MAX_WRAPPED_LINES && !body.some((line) => TRUNCATION.test(line));
   return isWhole ? [...head, ...body] : undefined;

@@ -12,7 +12,7 @@ export function storyLanguage(highlighter: Highlighter): void {
       { scope: 'story-holds', match: /✓.*/ },
       { scope: 'story-fault', match: /·.*/ },
       { scope: 'story-names', match: /^ +ms .*/ },
-      { scope: 'story-time', match: /^ +\d+(?= )/ },
+      { scope: 'story-time', match: /^[ ⋮]+\d+(?= )/ },
       { scope: 'story-command', match: /npm (start|test|run)\b(?: ?\S+)*/ },
     ],
   }));

@@ -25,14 +25,14 @@ export async function ownStructureText(
   const focus = focusOf(result.guarantees.filter(isRed));
   const failed = checks.find(({ id }) => id === focus?.id) ?? checks.find(isRed);
   const recording = view.all ? undefined : await record(result.exercise, focus, { from });
-  const decider = recording?.suspects[0]?.name;
+  const suspect = recording?.suspects[0]?.name;
   const rows =
-    view.all || focus === undefined || decider !== undefined
-      ? await pairedRows(review, code, decider)
+    view.all || focus === undefined || suspect !== undefined
+      ? await pairedRows(review, code, suspect)
       : [];
   const beside = rows.some(({ ours }) => ours) ? ` ${BESIDE}` : '';
   return [
-    paragraph(decider ? `${OWN} ${decider} decided its counterexample.${beside}` : OWN),
+    paragraph(suspect ? `${OWN} Its counterexample points to ${suspect}.${beside}` : OWN),
     ...(rows.length > 0 ? [sideBySide(inFileOrder(rows), view)] : []),
     ...(failed ? [paragraph(`✗ ${failed.id}: ${failureText(failed)}`)] : []),
     ...result.troubles.map((trouble) => paragraph(trouble)),

@@ -1,24 +1,32 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { report } from '../../engine/story/report.ts';
 import { FirstRed } from './first-red.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
-function shown(isTTY: boolean, ...outcomes: readonly Partial<Outcome>[]): string {
+function shown(isTTY: boolean, failure: Outcome): string {
   vi.stubEnv('TERM', 'xterm');
   let text = '';
   const early = new FirstRed({ isTTY, rows: 8, write: (more) => (text += more) });
-  for (const outcome of outcomes) early.heard(outcome as Outcome);
+  early.show(failure, {});
   early.clear();
   return text;
 }
 
-const red = (story: string) => ({ verdict: 'violated', story }) as const;
+const red = (sentence: string) =>
+  report({
+    id: 'safe',
+    promise: '',
+    sentence,
+    how: 'violated',
+    marks: [],
+    schedule: [],
+  }) as Outcome;
 
 test('shows as much of the first failure as can be taken back, and takes it back', () => {
-  const text = shown(true, { verdict: 'holds', story: '' }, red('a\nb\nc\nd'), red('another'));
-  expect(text).toContain('\na\nb\nc\n\n');
-  expect(text).not.toContain('another');
+  const text = shown(true, red('a\nb\nc\nd'));
+  expect(text).toContain('   a\n   b\n   c\n\n');
   expect(text.endsWith(`\r\u001B[${text.split('\n').length - 1}A\u001B[J`)).toBe(true);
 });
 
@@ -30,7 +38,7 @@ test('progress replaces the line before it, and keeps the failure', () => {
   vi.stubEnv('TERM', 'xterm');
   const written: string[] = [];
   const early = new FirstRed({ isTTY: true, rows: 8, write: (text) => written.push(text) });
-  early.heard(red('title\n\nbroken') as Outcome);
+  early.show(red('broken'), {});
   early.progress('level 2');
   expect(written.slice(1)).toEqual([
     '\r\u001B[6A\u001B[J',

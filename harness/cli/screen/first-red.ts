@@ -1,8 +1,8 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
-import { isRed } from '../../workspace/runner/focus.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { isPlain, width } from '../../workspace/terminal/plain.ts';
-import { explanation } from './explanation.ts';
+import { explanation, type Source } from './explanation.ts';
+import { BELOW_THE_STORY } from './screen.ts';
 
 interface Screen {
   readonly isTTY: boolean;
@@ -20,13 +20,13 @@ export class FirstRed {
     this.#screen = screen;
   }
 
-  readonly heard = ({ verdict, story }: Outcome): void => {
-    if (!isRed({ verdict }) || this.#story.length > 0 || !this.#canErase()) return;
-    // Lines that have left the window can't be taken back.
-    const room = { rows: this.#screen.rows - 5, columns: width() };
-    this.#story = ['', ...explanation({ story }, {}, room)];
+  /** The failure gets the room that it has in the result. Lines that left the window couldn't be taken back. */
+  show(failure: Outcome, source: Source): void {
+    if (!this.#canErase()) return;
+    const room = { rows: this.#screen.rows - BELOW_THE_STORY, columns: width() };
+    this.#story = ['', ...explanation(failure, source, room)];
     this.progress('The others are still running …');
-  };
+  }
 
   readonly progress = (sentence: string): void => {
     if (!this.#canErase()) return;

@@ -6,7 +6,7 @@ import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { Window, windowSize } from '../../workspace/terminal/window.ts';
 import { dashboard, roomForTurns } from './dashboard.ts';
-import { type Source, typeErrorLines } from './explanation.ts';
+import { explanation, type Source, typeErrorLines } from './explanation.ts';
 import { Pager } from './pager.ts';
 import { screen } from './screen.ts';
 import { moved, type Position, stepLines } from './stepping.ts';
@@ -49,22 +49,10 @@ export class WatchView {
     else if (why !== undefined) process.stdout.write(`\n── ${why} ${'─'.repeat(43)}\n`);
   }
 
-  /**
-   * A failure, while the other guarantees are still being judged. A screen reader would read it twice.
-   *
-   * @returns whether it's shown
-   */
-  early(focus: Outcome, source: Source): boolean {
-    if (!this.#window?.isOpen || this.#shown.focus !== undefined) return false;
+  /** A failure, while the other guarantees are still being judged. A screen reader would read it twice. */
+  early(focus: Outcome, source: Source): void {
     this.#shown = { focus, ...source };
-    this.#footer = ['The others are still running …'];
-    this.#draw();
-    return true;
-  }
-
-  /** The recording of that early failure. */
-  earlyRecording(recording: Source['recording']): void {
-    this.#shown = { ...this.#shown, recording };
+    if (!focus.isLevel) this.#footer = ['The others are still running …'];
     if (this.#window?.isOpen) this.#draw();
   }
 
@@ -83,7 +71,7 @@ export class WatchView {
     this.#footer = footer;
     // Somebody who's reading a hint isn't interrupted.
     if (this.#window?.isOpen) this.#draw();
-    if (!this.hasWindow) this.showAll();
+    if (!this.hasWindow) this.page(screen(judged.result, { watched: true, ...judged }));
   }
 
   /** Scrolls a page, or else moves through the recording, if there is one. */
@@ -142,10 +130,12 @@ export class WatchView {
     else process.stdout.write(`\n${paragraph(sentence)}\n`);
   }
 
-  /** Every guarantee and the whole story. */
+  /** The whole story, below every guarantee's verdict once those are known. */
   showAll(): void {
-    const { result, ...rest } = this.#shown;
-    if (result !== undefined) this.page(screen(result, { watched: true, ...rest }));
+    const { result, focus } = this.#shown;
+    const room = { rows: Infinity, columns: width(), isWhole: true };
+    if (result) this.page(screen(result, { watched: true, isWhole: true, ...this.#shown }));
+    else if (focus) this.page(explanation(focus, this.#shown, room).join('\n'));
   }
 
   /** Shows a text of any length from its first line on, in place of the result. */
@@ -172,9 +162,9 @@ export class WatchView {
   }
 
   #draw(): void {
-    const { position, recording, result } = this.#shown;
+    const { position, recording, result, focus } = this.#shown;
     const keys = recording?.turns ? turnKeys(position) : STEPPING;
-    const last = recording && !result ? [`${this.#footer.join(' ')} ${MEANWHILE}`] : this.#footer;
+    const last = focus && !result ? [`${this.#footer.join(' ')} ${MEANWHILE}`] : this.#footer;
     const footer = position ? [keys] : [...this.#news.values(), ...last];
     const shown = { ...this.#shown, exercise: this.#exercise as Exercise, footer };
     this.#window?.show((room) => this.#pager?.draw(room) ?? dashboard(shown, room));
@@ -193,4 +183,4 @@ function turnKeys({ view }: Partial<Position> = {}): string {
 
 const TOP_LEFT = '\x1b[H';
 const STEPPING = 'Keys: ↑↓ event, ←→ call, Enter back to the failure';
-const MEANWHILE = 'Keys: ↑↓ step';
+const MEANWHILE = 'Keys: e whole run, ↑↓ step';

@@ -3,6 +3,7 @@ import { type Exercise, isOutage, tourFile, digitsOf } from '../../workspace/exe
 import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { NO_GOOD_RUN } from '../../workspace/exercises/facts.ts';
 import { hasGame } from '../../workspace/exercises/game.ts';
+import { isRed } from '../../workspace/runner/focus.ts';
 import { keyList } from '../../workspace/terminal/keyboard.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { ARROWS } from '../screen/stepping.ts';
@@ -55,7 +56,7 @@ function meaningsFor(exercise: Exercise, isInRoom = false): Readonly<Record<stri
     '←→': isProject(exercise) ? 'step through their pages or calls' : 'step through the calls',
     ...(isProject(exercise) && { c: 'in a turn: show your code', v: 'in a turn: show all values' }),
     f: 'show the next failure',
-    e: 'show all guarantees, the whole run',
+    e: 'show all guarantees, the whole run, more of your code',
     r: 'replay the failure',
     t: 'open its trace in the browser',
     ...(offersGoodRun(exercise, true) && {
@@ -107,10 +108,12 @@ export function footerOf(
   const watch = offersGoodRun(exercise, verdict === 'holds') && {
     [watchKey(isInRoom)]: verdict === 'to do' ? 'watch it work' : 'watch',
   };
+  // A narrow window cuts the run most, and drops the last keys.
+  const whole = focus && isRed(focus) && { e: 'whole run' };
   const keys =
     verdict === 'holds'
       ? { n: 'next', ...watch, ...(b && { b }), ...(c && { c }), d: 'diff', l: 'list' }
-      : { h: 'hint', ...watch, ...arrows, f: 'next failure', e: 'whole run' };
+      : { h: 'hint', ...whole, ...arrows, ...watch, f: 'next failure', e: 'whole run' };
   const offers = [b && 'b to take the bet', c && 'c to catch bugs in other programs'];
   const press = `Press ${[...offers.filter(Boolean), 'n for the next exercise'].join(', ')}.`;
   const isNew = isFirst && focus?.verdict === 'to do';

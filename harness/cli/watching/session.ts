@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { RoomLink } from '../../apps/room/room-link.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
-import { rememberFailure, shownLast } from '../../workspace/progress/last-failure.ts';
+import { shownLast } from '../../workspace/progress/last-failure.ts';
 import { finishedCore } from '../../workspace/progress/finished-core.ts';
 import { greenExercises, rememberGreen, workOn } from '../../workspace/progress/progress.ts';
 import { type ExerciseResult, run, type RunOptions } from '../../workspace/runner/run.ts';
@@ -21,7 +21,7 @@ export interface Session {
   readonly green: Set<string>;
 }
 
-/** Runs the tests, and remembers what came of it. */
+/** Runs the tests, and remembers whether they're green. */
 export async function test(
   exercise: Exercise,
   { green, room }: Session,
@@ -35,7 +35,6 @@ export async function test(
   rememberGreen(exercise, holds);
   if (holds) green.add(exercise.id);
   else green.delete(exercise.id);
-  rememberFailure([result], {});
   room?.tell(result);
   return result;
 }

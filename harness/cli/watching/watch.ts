@@ -1,7 +1,6 @@
 import { ROOM_KEYS, type RoomKey } from '../../apps/room/room-link.ts';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { type Exercise, exercisesAndOutages, numberOf } from '../../workspace/exercises/catalog.ts';
-import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
 import {
   filesAround,
@@ -51,11 +50,6 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       const recording = await record(exercise, now.focus, { signal });
       if (!signal.aborted && judged?.focus === now.focus) show({ ...judged, recording });
     };
-    /** A project's later levels take seconds, in which people can already step through the failure. */
-    const recordEarly = async (outcome: Outcome, signal: AbortSignal) => {
-      const recording = await record(exercise, outcome, { signal, isInBackground: true });
-      if (!signal.aborted && judged === undefined) view.earlyRecording(recording);
-    };
     const again = async (why: 'saved' | 'again') => {
       // At once, so that people see that something happens.
       view.begin(exercise, ++runs > 1 ? `${why}, run ${runs} starts` : undefined);
@@ -63,14 +57,16 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       running.abort();
       const { signal } = (running = new AbortController());
       const code = codeIn(exercise.stub);
-      const onJudged = (outcome: Outcome) => {
-        const isShown = isRed(outcome) && !signal.aborted && view.early(outcome, { code });
-        if (isShown && isProject(exercise)) recordEarly(outcome, signal).catch(reject);
+      let early: Pick<Judged, 'focus' | 'recording'> | undefined;
+      const onFirstFailure = async (focus: Outcome) => {
+        const recording = await record(exercise, focus, { signal });
+        early = { focus, recording };
+        if (!signal.aborted) view.early(focus, { code, recording });
       };
       const onProgress = (sentence: string) => signal.aborted || view.progress(sentence);
       judged = undefined;
       judgedWidth = width();
-      const result = await test(exercise, session, { signal, onJudged, onProgress });
+      const result = await test(exercise, session, { signal, onFirstFailure, onProgress });
       const holds = result.verdict === 'holds';
       const bet = holds ? (await nextBet(exercise))?.bet : undefined;
       const tests = [exercise.test, ...(result.awaitsOwnTests ? await ownTestFiles(exercise) : [])];
@@ -79,7 +75,11 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       watchImports([...new Set(imported.flat())]);
       const movesOn = holds && runs === 1 && !isAsked;
       if (movesOn && !result.awaitsOwnTests) return leave('green');
-      await showRecorded({ result, focus: focusOf(result.guarantees), bet, code });
+      const focus = focusOf(result.guarantees, early?.focus?.id);
+      rememberFailure([result], {}, focus);
+      const now = { result, focus, bet, code };
+      if (early && early.focus?.story === focus?.story) show({ ...early, ...now });
+      else await showRecorded(now);
       // Only now, so that no verdict waits for the compiler.
       const typeError = await typeErrorIn(exercise.stub);
       if (signal.aborted || judged === undefined) return;
@@ -157,12 +157,12 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       else if (key in commands) {
         keys.during(() => view.aside(() => runCommand(commands[key] as string, exercise)));
         if (key === 'b') offerNextBet().catch(reject);
-      } else if (judged === undefined) return;
+      } else if (key === 'e') view.showAll();
+      else if (judged === undefined) return;
       else if (key === 'f') {
         view.goBack();
         showRecorded(withNextFailure(judged)).catch(reject);
-      } else if (key === 'e') view.showAll();
-      else if (key === 'k') view.aside(() => printToken(judged as Judged));
+      } else if (key === 'k') view.aside(() => printToken(judged as Judged));
     };
     const keys = readKeys(keysFor(exercise, isInRoom), pressed);
     rerun('again');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withSuspects } from '../../engine/story/recording/listing.ts';
+import { fitStory } from '../../engine/story/fit.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { findMistake, knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
@@ -7,11 +7,8 @@ import { recorded, shownOf } from './suspects.ts';
 
 test.each([
   ['that sent the marked message', '02', 'uses the clock as a version', 'store'],
-  ['that wrote to the disk before a restart', '02', 'does not flush', 'fetch store'],
+  ['that wrote to the disk before a restart', '02', 'does not flush', 'store fetch'],
   ['that set what was read', '06', 'keeps its vote in the next term', 'handleRequestVote seeTerm'],
-  ['that called it', '02', 'chooses a version each time it has R replies', 'store onFetched'],
-  ['of an earlier mark', '06', "doesn't vote for itself", 'handleRequestVote onElectionTimeout'],
-  ['that left a change unsaved', '06', "doesn't save a higher term", 'handleRequestVote seeTerm'],
   ['that handled a marked arrival', '20', 'installs every copy', 'onInstall'],
 ])('the window shows the function %s', async (_, number, title, first) => {
   const exercise = findExercise(number);
@@ -19,6 +16,15 @@ test.each([
   expect(screen.match(/(?<= ms ran )\w+/g)?.join(' ')).toMatch(new RegExp(`^${first}`));
   expect(screen).not.toContain('not shown');
   expect(found).toBe('at once');
+});
+
+test.each([
+  ['that called it', '02', 'chooses a version each time it has R replies'],
+  ['of an earlier mark', '06', "doesn't vote for itself"],
+  ['that left a change unsaved', '06', "doesn't save a higher term"],
+])('without room beside the run, the window names the function %s', async (_, number, title) => {
+  const exercise = findExercise(number);
+  expect((await shownOf(exercise, await findMistake(exercise, title))).found).toBe('by name');
 });
 
 test.each([
@@ -42,6 +48,46 @@ test.each([
   expect(found).toBe('at once');
 });
 
+test.each([
+  ['02', 'write-reaches-w', 'this.acks.clear();', '', /ran query[^]*but this.acks still had/],
+  [
+    '05',
+    'one-voice-each',
+    "this.enter('prepare');",
+    "this.phase = 'prepare';",
+    /ran prepare[^]*but this.voices still had/,
+  ],
+  [
+    '06',
+    'majority-wins',
+    "setTimer('heartbeat'",
+    "setTimer('heartBeat'",
+    /(\d+) +this.setTimer\('heartBeat'[^]*of line \1 ran out .* nothing handled it/,
+  ],
+])(
+  '%s, %s: what was left undone points to its function',
+  async (number, breaks, from, to, said) => {
+    const exercise = findExercise(number);
+    const [known] = await knownMistakes(exercise);
+    const { screen } = await shownOf(exercise, { ...known!, breaks, edit: [[from, to]] });
+    expect(screen).toMatch(said);
+  },
+);
+
+test("a tally that a round's later phase resets isn't blamed", async () => {
+  const exercise = findExercise('02');
+  const mistake = await findMistake(exercise, 'counts acknowledgements of an earlier request');
+  expect((await shownOf(exercise, mistake)).screen).not.toContain('new round');
+});
+
+test("Raft's Figure 8 has its election, the server that can still win, and the faulty line", async () => {
+  const exercise = findExercise('11');
+  const mistake = await findMistake(exercise, "commits an old term's entry by counting");
+  const { screen, found, cutTo } = await shownOf(exercise, mistake);
+  expect(screen).toMatch(/ms +s1 +s2 +s3\n[^]*leads term 4[^]*: 2b[^]*✗ .*applies b/);
+  expect([found, cutTo]).toEqual(['at once', 8]);
+});
+
 test('a receiver that only takes the next number fails at its first request', async () => {
   const exercise = findExercise('12');
   const [head] = /^  handle\(.*\n/m.exec(solutionOf(exercise))!;
@@ -49,8 +95,8 @@ test('a receiver that only takes the next number fails at its first request', as
     if (seq > (last[client] ?? 0) + 1) return NaN;
     last[client] = seq;`;
   const known = await findMistake(exercise, 'carries out whatever comes');
-  const { story } = await recorded(exercise, { ...known, edit: [[head, head + refusal]] });
-  expect(story).toContain("didn't add the 10 of alice's request 9");
+  const { parts } = await recorded(exercise, { ...known, edit: [[head, head + refusal]] });
+  expect(parts.sentence).toContain("didn't add the 10 of alice's request 9");
 });
 
 test('with one receive for all messages, each window leads to the branch that loses the vote', async () => {
@@ -73,13 +119,13 @@ test('with one receive for all messages, each window leads to the branch that lo
     }
   }`;
   const [known] = await knownMistakes(exercise);
-  const { story, recording } = await recorded(exercise, {
+  const { parts, recording } = await recorded(exercise, {
     ...known!,
     breaks: 'restart',
     edit: [[acceptor, own]],
   });
   const shown = (rows: number, columns: number) =>
-    withSuspects(story, recording, { rows, columns }).join('\n');
+    fitStory(parts, { rows, columns }, recording?.suspects).join('\n');
   expect(shown(27, 100)).toContain('this.accepted = { ballot, value };');
-  expect(shown(21, 80)).toMatch(/Also read lines \d+ to \d+: a1 .* ran receive\(type 'accept'/);
+  expect(shown(21, 80)).toContain('this.accepted = { ballot, value };');
 });

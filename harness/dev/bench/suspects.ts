@@ -2,8 +2,8 @@ import { type Attempt, testsOf, withoutTypes } from '../../attempt/load.ts';
 import { withProbes } from '../../attempt/probes.ts';
 import { probed } from '../../attempt/record.ts';
 import { judge, recordingIn, replayOf } from '../../engine/guarantee/judge.ts';
+import { fitStory, layOut } from '../../engine/story/fit.ts';
 import type { AnnotatedLine } from '../../engine/story/recording/annotated.ts';
-import { withSuspects } from '../../engine/story/recording/listing.ts';
 import type { RecordedCall } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
@@ -14,18 +14,19 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
 /**
- * For how many known mistakes `npm start` shows a changed line, in the guarantee that has to catch them. If a mistake
- * only removes or moves lines of a function, every line that ran in that function has to be shown.
+ * What the red screen of `npm start` has for each known mistake, in the guarantee that has to catch it: how many of the
+ * run's events, and whether it shows a changed line or only names its function. If a mistake only removes or moves lines
+ * of a function, every line that ran in that function has to be shown.
  */
 export async function suspects(
   print: (line: string) => void,
   all: readonly Exercise[],
 ): Promise<void> {
-  const found = new Map<string, readonly Found[]>();
+  const found = new Map<string, readonly Shown[]>();
   for (const exercise of all) {
-    const some: Found[] = [];
+    const some: Shown[] = [];
     for (const mistake of await knownMistakes(exercise))
-      some.push((await shownOf(exercise, mistake)).found);
+      some.push(await shownOf(exercise, mistake));
     print(summary(exercise.id, some));
     found.set(exercise.id, some);
   }
@@ -38,21 +39,30 @@ export async function suspects(
 
 /** What a window of 100 by 30 leaves for a failure, beside the title, the counts and the keys. */
 const ROOM = { columns: 100, rows: 27 };
-const KINDS = ['at once', 'by stepping', 'not at all'] as const;
-type Found = (typeof KINDS)[number];
+const KINDS = ['at once', 'by name', 'by stepping', 'not at all'] as const;
 
-function summary(name: string, found: readonly Found[]): string {
-  const counts = KINDS.map((kind) => `${found.filter((it) => it === kind).length} ${kind}`);
-  return `${name}: ${counts.join(', ')}`;
+interface Shown {
+  readonly screen: string;
+  /** How people get to see the fault. */
+  readonly found: (typeof KINDS)[number];
+  /** The number of events in the diagram, if that isn't the whole run. */
+  readonly cutTo: number | undefined;
 }
 
-/** The window for a known mistake, and how people get to see its fault. */
-export async function shownOf(
-  exercise: Exercise,
-  mistake: TitledMistake,
-): Promise<{ readonly screen: string; readonly found: Found }> {
-  const { code, story, recording } = await recorded(exercise, mistake);
-  const screen = withSuspects(story, recording, ROOM).join('\n');
+function summary(name: string, all: readonly Shown[]): string {
+  const counts = KINDS.map((kind) => `${all.filter(({ found }) => found === kind).length} ${kind}`);
+  const cut = all.flatMap(({ cutTo }) => cutTo ?? []).toSorted((a, b) => a - b);
+  const median = cut.length > 0 ? `, to a median of ${cut[(cut.length - 1) >> 1]} events` : '';
+  return `${name}: ${counts.join(', ')}\n  ${cut.length} of ${all.length} runs are cut${median}`;
+}
+
+/** The window for a known mistake. */
+export async function shownOf(exercise: Exercise, mistake: TitledMistake): Promise<Shown> {
+  const { code, parts, recording } = await recorded(exercise, mistake);
+  const { suspects: all = [], steps = [] } = recording ?? {};
+  const screen = fitStory(parts, ROOM, all).join('\n');
+  const { events } = layOut(parts, ROOM, all);
+  const shown = { screen, cutTo: events < (parts.run?.events ?? 0) ? events : undefined };
 
   const right = functionsIn(withMistake(exercise, { edit: [] }));
   const wrong = functionsIn(code);
@@ -64,11 +74,14 @@ export async function shownOf(
     return lines.some((line) => isSeen(line) && changed.some((it) => bare(line.code).includes(it)));
   };
   const isOnScreen = (it: AnnotatedLine) => bare(screen).includes(it.line + bare(it.code));
-  const { suspects: all = [], steps = [] } = recording ?? {};
   const listed = all.filter(({ title }) => screen.includes(title.replace(/\(.*/, '(')));
-  if (listed.some((call) => showsFault(call, isOnScreen))) return { screen, found: 'at once' };
+  if (listed.some((call) => showsFault(call, isOnScreen))) return { ...shown, found: 'at once' };
+  const isNamed = (call: RecordedCall) =>
+    listed.includes(call) || screen.includes(` ${call.name.split('.').at(-1)} (line`);
+  const isFaulty = ({ name }: RecordedCall) => right.get(name)?.join() !== wrong.get(name)?.join();
+  if (all.filter(isFaulty).some(isNamed)) return { ...shown, found: 'by name' };
   const isInStep = steps.flat().some((call) => showsFault(call, () => true));
-  return { screen, found: isInStep ? 'by stepping' : 'not at all' };
+  return { ...shown, found: isInStep ? 'by stepping' : 'not at all' };
 }
 
 /** A known mistake's counterexample, and how its code ran there. */
@@ -84,7 +97,7 @@ export async function recorded(exercise: Exercise, mistake: TitledMistake) {
   });
   const outcome = judge(await catcherOf(attempt));
   const replay = judge(await catcherOf(copy), { ...replayOf(outcome).options, record });
-  return { code: attempt.code, story: outcome.story, recording: recordingIn(replay, outcome) };
+  return { code: attempt.code, parts: outcome.parts!, recording: recordingIn(replay, outcome) };
 }
 
 /** The bare lines of each function, by its name. */

@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { type Exercise } from '../../workspace/exercises/catalog.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { failureIn } from '../../workspace/progress/last-failure.ts';
+import { focusOf } from '../../workspace/runner/focus.ts';
+import { record } from '../../workspace/runner/record.ts';
 import { MISTAKE_FOLDER, withMistake } from '../../workspace/runner/run-mistake.ts';
-import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
+import { run } from '../../workspace/runner/run.ts';
 import { poolSize } from '../../workspace/runner/prefork.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -49,7 +51,7 @@ function msOf(cwd: string, program: string, ...args: readonly string[]): number 
   return performance.now() - began;
 }
 
-/** From a save to the first counterexample, when somebody with `npm start` saves each known mistake in turn. */
+/** From a save to the first counterexample with its lines, when somebody with `npm start` saves each known mistake in turn. */
 export async function firstReds(print: Print, exercises: readonly Exercise[]): Promise<void> {
   print(`From a save to the first counterexample, with ${poolSize()} processes (${NODE})\n`);
   print(line('', ['mistakes', 'median', '99 of 100', 'slowest']));
@@ -74,16 +76,15 @@ async function savesOf(exercise: Exercise): Promise<readonly number[]> {
     const code = withMistake(exercise, mistake);
     const began = performance.now();
     await saved(file, code);
-    let redAt: number | undefined;
-    const [result] = await run([exercise], {
-      from: MISTAKE_FOLDER,
-      first,
-      onJudged({ verdict }) {
-        if (verdict === 'violated' || verdict === 'error') redAt ??= performance.now();
-      },
-    });
-    times.push((redAt ?? performance.now()) - began);
-    first = failureIn(result as ExerciseResult, {})?.guarantee;
+    let isShown = false;
+    const show = async (failure: Outcome | undefined) => {
+      await record(exercise, failure, { from: MISTAKE_FOLDER });
+      times.push(performance.now() - began);
+      first = failure?.id;
+      isShown = true;
+    };
+    const [result] = await run([exercise], { from: MISTAKE_FOLDER, first, onFirstFailure: show });
+    if (!isShown) await show(focusOf(result?.guarantees ?? []));
   }
   return times;
 }

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { exercises, findExercise, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { findMistake, knownMistakes, typeable } from '../../workspace/exercises/known-mistakes.ts';
 import { filesOf, read } from '../verify/files.ts';
-import { withSuspects } from '../../engine/story/recording/listing.ts';
+import { fitStory } from '../../engine/story/fit.ts';
 import { recorded } from '../bench/suspects.ts';
 import { fixCommand } from '../verify/fix-command.ts';
 import {
@@ -207,8 +207,8 @@ describe('a story in a document is what the screen says', async () => {
 /** With the code, as `npm test` shows it. Other documents leave that out, so that readers can guess it. */
 async function screenOf(id: string, title: string): Promise<string> {
   const exercise = findExercise(id);
-  const { story, recording } = await recorded(exercise, await findMistake(exercise, title));
-  return withSuspects(story, recording, { rows: Infinity, columns: 80 }).join('\n');
+  const { parts, recording } = await recorded(exercise, await findMistake(exercise, title));
+  return fitStory(parts, { rows: Infinity, columns: 80 }, recording?.suspects).join('\n');
 }
 
 /** A slide is narrower than a terminal, so its sentences break earlier. */

@@ -22,7 +22,7 @@ test('the example of "How your code runs" does what its diagram shows', async ()
   })
     .loseAtCrash('desk', 1, 'unflushed')
     .run();
-  const story = report({
+  const { story } = report({
     id: '',
     promise: '',
     sentence: '',

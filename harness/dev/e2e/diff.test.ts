@@ -214,7 +214,7 @@ describe('step by step', () => {
   });
 });
 
-test('code with other names gets the function that decided its counterexample, and no step', () => {
+test('code with other names gets the function that its counterexample points to, and no step', () => {
   const file = '06-raft-leader-election/raft-leader-election.ts';
   const code = checkout
     .read('solutions', file)
@@ -223,7 +223,7 @@ test('code with other names gets the function that decided its counterexample, a
     .replaceAll(/\b(persist|on\w+Timeout|seeTerm|handle\w+|becomeLeader)\(/g, 'my_$1(');
   writeFileSync(join(checkout.root, 'exercises', file), code);
   const { said } = checkout.told('diff', '06', '--steps');
-  expect(said).toContain('RaftServer.my_handleRequestVoteReply decided its counterexample');
+  expect(said).toContain('points to RaftServer.my_handleRequestVoteReply');
   expect(said).toMatch(/\+ if \(.* term !== this.currentTerm.*✗ stale-grant.* 70 of 100/);
   expect(said).not.toMatch(/\bsteps?\b/i);
 });

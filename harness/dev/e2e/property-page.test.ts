@@ -24,7 +24,7 @@ test('it finds the bug in a green answer, and shows the assertion and the whole 
       `bob's second read.*Counterexample.*mine\\.test\\.ts:${line} .*writes x.*×.*gets 'new'.*gets null`,
     ),
   );
-  expect(said).not.toContain('earlier event');
+  expect(said).not.toContain('left out');
   expect(exitCode).toBe(1);
 });
 

@@ -89,8 +89,8 @@ export default class Runner extends TestRunner {
 
 /** Judges a guarantee, and gives a test the story of its failure. Returns whether there is one. */
 function explain(test: RunnerTestCase, guarantee: Guarantee): boolean {
-  const { verdict, story, picture } = judge(guarantee, options);
+  const { verdict, parts, picture } = judge(guarantee, options);
   if (verdict === 'holds') return false;
-  Object.assign(test.meta, { told: { verdict, story, picture } });
+  Object.assign(test.meta, { told: { verdict, parts, picture } });
   return true;
 }

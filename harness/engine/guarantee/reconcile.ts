@@ -18,11 +18,11 @@ export function reconciled(
 ): readonly Outcome[] {
   const revokePass = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
     const { id, promise } = outcome;
-    const story = report({ id, promise, sentence, how, marks: [], schedule: [] }, reportFormat);
+    const told = report({ id, promise, sentence, how, marks: [], schedule: [] }, reportFormat);
     const points = partialCreditOf(outcome);
     // A guarantee that's still to do stays so. It only loses its points.
     if (outcome.verdict === 'to do') return { ...outcome, points };
-    return { ...outcome, verdict: how, points, story, shownBy: other.id } as Outcome;
+    return { ...outcome, ...told, verdict: how, points, shownBy: other.id } as Outcome;
   };
 
   const afterInvariants = outcomes.map((outcome) => {

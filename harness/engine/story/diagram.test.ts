@@ -6,6 +6,7 @@ import { simulate } from '../faults/simulate.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { diagram, type DiagramOptions } from './diagram.ts';
+import { excerptLines } from './excerpt.ts';
 
 interface Message {
   readonly type: string;
@@ -38,8 +39,11 @@ function cluster(ids: readonly ProcessId[], faults: FaultPlan = []): Simulation<
 }
 
 /** The diagram, with a line before and after it so that it stands by itself in a test. */
-function picture(world: Simulation<Actor>, options: Partial<DiagramOptions> = {}): string {
-  return ['', ...diagram(world.trace, { marks: [], ...options }), ''].join('\n');
+function picture(
+  { trace }: Pick<Simulation, 'trace'>,
+  { height = 24, ...options }: Partial<DiagramOptions & { height: number }> = {},
+): string {
+  return ['', ...excerptLines(diagram(trace, { marks: [], ...options }), height), ''].join('\n');
 }
 
 const three = ['athens', 'byzantium', 'corinth'];
@@ -180,7 +184,7 @@ describe('lifelines', () => {
       receive(): void {}
     }
     const { trace } = simulate({ processes: { anna: Watcher } }).run();
-    expect(['', ...diagram(trace, { marks: [] }), ''].join('\n')).toMatchInlineSnapshot(`
+    expect(picture({ trace })).toMatchInlineSnapshot(`
       "
           ms  anna
            9  ● timer look runs out
@@ -312,9 +316,9 @@ describe('marks', () => {
       "
           ms  p1
       ✗    0  ● votes for p1
-              … 8 other events
-           0  ● works 8
+       ⋮   0  ● works 8
       ✗    0  ● votes for p2
+              … 8 events left out (above ⋮)
       "
     `);
   });
@@ -519,8 +523,7 @@ describe('many processes', () => {
     expect(picture(world, { width: 50, height: 16 })).toMatchInlineSnapshot(`
       "
           ms  p1   p10  p11  p12  p13  p14  p15
-              … 16 earlier events
-          20  ● from p3: pong 1   │    │    │
+       ⋮  20  ● from p3: pong 1   │    │    │
           20  ● from p4: pong 1   │    │    │
           20  ● from p5: pong 1   │    │    │
           20  ● from p6: pong 1   │    │    │
@@ -533,7 +536,8 @@ describe('many processes', () => {
           20  │◀───────────pong 1─┤    │    │
           20  │◀────────────────pong 1─┤    │
           20  │◀─────────────────────pong 1─┤
-              … 8 more processes not drawn
+              … 16 events left out (above ⋮), 8 more
+              processes not drawn
       "
     `);
   });
@@ -583,13 +587,13 @@ test('a long run shows its end, and counts what came before', () => {
   expect(picture(world, { height: 8 })).toMatchInlineSnapshot(`
     "
         ms  ping
-            … 994 earlier events
-         0  ● works 994
+     ⋮   0  ● works 994
          0  ● works 995
          0  ● works 996
          0  ● works 997
          0  ● works 998
          0  ● works 999
+            … 994 events left out (above ⋮)
     "
   `);
 });
@@ -606,7 +610,7 @@ test('a crash in the middle of a step shows the last thing that got to the disk'
   const faults: FaultPlan = [{ kind: 'crash-mid-step', process: 'anne', afterEffect: 2 }];
   const world = simulate({ processes: { anne: Diarist }, faults });
   world.call('anne', 'writes', (anne) => anne.write());
-  expect(['', ...diagram(world.trace, { marks: [] }), ''].join('\n')).toMatchInlineSnapshot(`
+  expect(picture(world)).toMatchInlineSnapshot(`
     "
         ms  anne
          0  ● writes
@@ -664,16 +668,27 @@ describe('on any run', () => {
         });
         world.run();
         const marks = marked ? [Math.floor(world.trace.length / 2), world.trace.length - 1] : [];
-        const lines = diagram(world.trace, { marks, width, height });
+        const lines = excerptLines(diagram(world.trace, { marks, width }), height);
         expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
         expect(lines.length).toBeLessThanOrEqual(height);
-        expect(lines.every((line) => /^[ -~│─├┤▶◀×●┴┬┊✗…→]*$/.test(line))).toBe(true);
+        expect(lines.every((line) => /^[ -~│─├┤▶◀×●┴┬┊✗…⋮→]*$/.test(line))).toBe(true);
         for (const line of lines) shapes.add(line.replace(/[ -~]+/g, ''));
       }),
       { seed: 1, numRuns: 150 },
     );
     expect(shapes.size).toBeGreaterThan(50);
   });
+});
+
+test('a process that the sentence names is drawn with its last event, even in four lines', () => {
+  const world = cluster(['p1', 'p2', 'p3', 'p33']);
+  for (const id of ['p3', 'p33']) world.call(id, 'leads', (p) => p.say('leads'));
+  for (let n = 0; n < 9; n++) world.call('p1', 'serves', (p) => p.tell('p2', 'ping', { n })).run();
+  const marks = [world.trace.length - 1];
+  expect(picture(world, { marks, height: 4 })).not.toContain('p3');
+  expect(picture(world, { marks, height: 4, sentence: "p1 forgot p3's term." })).toMatch(
+    /p2 +p3\n.*● leads\n✗⋮.*pong 8/,
+  );
 });
 
 test('whatever triggered a marked entry is never left out', () => {

@@ -1,47 +1,54 @@
 import type { ProcessId } from '../simulator/process.ts';
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { leadingTo } from './culprit.ts';
-import { counted, endsOf, fit, type Focus, fold, type Row } from './folding.ts';
+import type { Excerpt, Row } from './excerpt.ts';
+import { excerptOf, type Focus, fold, type Folded } from './folding.ts';
 import { label } from './label.ts';
 import { Lifelines, put } from './lifelines.ts';
+import { endsOf, processesIn } from './relevance.ts';
+import { plural } from '../text/plural.ts';
 import { words } from './words.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
 
 export interface DiagramOptions extends Focus {
   /** Characters in a line. Default: 78. */
   readonly width?: number;
-  /** The most lines, including the names. Default: 24. */
-  readonly height?: number;
 }
 
 interface Drawn {
   /** The names of the processes. */
   readonly head: readonly string[];
+  /** In the order of time. */
   readonly rows: readonly Row[];
-  /** The rows, cut to fit. */
-  readonly body: readonly string[];
+  /** The number of processes that have no room for a column. */
+  readonly missing: number;
 }
 
 /**
  * The space-time diagram of a run as lines of text. Each process has a column, and time runs down. Each message
  * is an arrow, drawn when it arrives. Events that can't have influenced the marked entries are only counted.
  */
-export function diagram(trace: Trace, options: DiagramOptions): readonly string[] {
-  const { head, body } = drawn(trace, options);
-  return [...head, ...body].map((line) => line.trimEnd());
+export function diagram(trace: Trace, options: DiagramOptions): Excerpt {
+  const folded = fold(trace, options);
+  const { head, rows, missing } = draw(trace, options, folded);
+  const excerpt = excerptOf(trace, { width: WIDTH, ...options }, folded, rows);
+  const undrawn = missing > 0 ? [`${plural(missing, 'more process')} not drawn`] : [];
+  return { ...excerpt, head, omissions: [...excerpt.omissions, ...undrawn] };
 }
 
-/** The same diagram in parts. */
-export function drawn(trace: Trace, options: DiagramOptions): Drawn {
-  const { marks, width = WIDTH, height = HEIGHT } = options;
-  const folded = fold(trace, options, height);
-  const { involved, told } = folded;
+/** The rows of the diagram for the `latest` events, to step through. */
+export function drawn(trace: Trace, options: DiagramOptions, latest = Infinity): Drawn {
+  return draw(trace, options, fold(trace, options, latest));
+}
+
+function draw(trace: Trace, options: DiagramOptions, { involved, told }: Folded): Drawn {
+  const { marks, sentence = '', width = WIDTH } = options;
   const clock = Math.max(4, String(Math.round(involved.at(-1)?.at ?? 0)).length);
   const gutter = (mark: string, at: number | string = ''): string =>
     `${mark} ${String(at).padStart(clock)}  `;
   const margin = gutter(' ');
 
-  const ids = whoIsDrawn(trace, involved, marks);
+  const ids = whoIsDrawn(trace, involved, marks, processesIn(sentence, trace));
   const lifelines = new Lifelines(ids.inOrder, ids.byRank, width - margin.length);
   const drawing = new Drawing(trace, involved, lifelines, decisive(trace, marks, involved));
   const rows: Row[] = [];
@@ -50,15 +57,13 @@ export function drawn(trace: Trace, options: DiagramOptions): Drawn {
     if (!told.has(event)) continue;
     const first = gutter(marks.includes(event.index) ? '✗' : ' ', Math.round(event.at));
     const lines = drawing.entry(event).map((line, n) => (n === 0 ? first : margin) + line);
-    rows.push({ index: event.index, lines });
+    if (lines.length > 0) rows.push({ index: event.index, lines });
   }
 
   const names = lifelines.names();
   const head = names.map((line, i) => gutter(' ', i === names.length - 1 ? 'ms' : '') + line);
   const missing = ids.inOrder.filter((id) => !lifelines.has(id)).length;
-  const foot = counted(margin, missing, 'more process', ' not drawn');
-  const body = fit(rows, folded, height - head.length - foot.length, margin);
-  return { head, rows, body: [...body, ...foot] };
+  return { head, rows, missing };
 }
 
 /** The entries that are never shortened: the last mark, what led to it, and the last message before it. */
@@ -72,16 +77,18 @@ function decisive(
   return new Set([...leadingTo(trace, marks), before]);
 }
 
-/** The involved processes, in their order. `byRank` begins with those that are marked, or active at the end. */
+/** The involved processes, in their order. `byRank` begins with those that are marked, named, or active at the end. */
 function whoIsDrawn(
   trace: Trace,
   involved: readonly TraceEvent[],
   marks: readonly number[],
+  named: readonly ProcessId[],
 ): { readonly inOrder: readonly ProcessId[]; readonly byRank: readonly ProcessId[] } {
   const last = new Map<ProcessId, number>();
   for (const event of involved) {
     for (const id of endsOf(event)) if (id !== NETWORK) last.set(id, event.index);
   }
+  for (const id of named) last.set(id, trace.length);
   for (const index of marks) last.set(trace.at(index).process, Infinity);
   const inOrder = trace.processes.filter((id) => last.size === 0 || last.has(id));
   const byRank = inOrder.toSorted((a, b) => (last.get(b) ?? -1) - (last.get(a) ?? -1));
@@ -222,7 +229,6 @@ function bullet({ kind }: TraceEvent): string {
 }
 
 const WIDTH = 78;
-const HEIGHT = 24;
 /** Nobody reads a longer message in a picture. */
 const LONGEST_LABEL = 100;
 /** For one entry. */

@@ -1,73 +1,81 @@
 import { expect, test } from 'vitest';
-import { eventsLeftOut, fitStory } from './fit.ts';
+import { eventsLeftOut, fitStory, layOut, wholeStory } from './fit.ts';
+import type { Story } from './story.ts';
 
-const story = `\
+/** A run of 30 events. The last one matters most, then the first, then the later ones. */
+const ranking = [29, 0, ...Array.from({ length: 28 }, (_, i) => 28 - i)];
+const story: Story = {
+  heading: '✗ one-vote   A server votes once in a term.',
+  sentence:
+    's1 voted for s2 in term 4, and later for s3 in the same term, although it has one vote.',
+  place: [],
+  details: [{ kind: 'schedule', lines: ['   Counterexample, shrunk to 1 of 6 faults'] }],
+  run: {
+    head: ['    ms  s1'],
+    rows: ranking.map((nth) => ({ index: nth, nth, lines: [`    ${nth + 10}  ● votes`] })),
+    events: 30,
+    omissions: [],
+    width: 78,
+  },
+};
+
+function call(name: string, from: number, length: number) {
+  const lines = Array.from({ length }, (_, i) => ({ line: from + i, code: 'act();', values: '' }));
+  return { name, title: `s1 ran ${name}()`, nth: 0, isOwn: true, lines };
+}
+
+const suspects = [call('vote', 10, 2), call('save', 20, 1), call('start', 30, 1)];
+
+test('a small window has the sentence, the most relevant events, one function and the names of the others', () => {
+  expect(fitStory(story, { rows: 13, columns: 80 }, suspects).join('\n')).toBe(`\
  ✗ one-vote   A server votes once in a term.
+   s1 voted for s2 in term 4, and later for s3 in the same term, although it has
+   one vote.
 
-   s1 voted for s2 in term 4, and later for s3 in the same term, although each
-   server has one vote.
-
-   Counterexample, shrunk to 1 of 6 faults:
-     · s1 crashes at 20 ms
-
-      ms  s1            s2            s3
-          … 7 earlier events
-  ✗   10  ├─yes────────▶│             │
-      20  ┴ crashes     │             │
-      30  ┬ restarts    │             │
-      40  │             ├─I lead─────▶│
-      50  │             ├─I lead─────▶│
-      60  │◀─────────────vote for me?─┤
-  ✗   70  ├─yes──────────────────────▶│
-      70  ● logs hello  │             │
-          … 2 events not involved`;
-
-const codeOf = (height: number) => ({
-  bare: [height],
-  annotated: height,
-  lines: (rows: number) => Array<string>(height).fill('   7  vote()').slice(0, Math.max(0, rows)),
-});
-const code = codeOf(9);
-
-test('a story that fits stays as it is', () => {
-  expect(fitStory(story, { rows: 19, columns: 80 }).join('\n')).toBe(story);
+      ms  s1
+      10  ● votes
+   ⋮  38  ● votes
+      39  ● votes
+          … 27 events left out (above ⋮)
+   s1 ran vote():
+     10  act();
+     11  act();
+   Or see save (line 20), start (line 30)`);
 });
 
-test('in less room, the marked rows, the restart and the last message get it before a function that is too long', () => {
-  expect(fitStory(story, { rows: 15, columns: 80 }, code).join('\n')).toBe(`\
- ✗ one-vote   A server votes once in a term.
-
-   s1 voted for s2 in term 4, and later for s3 in the same term, although each
-   server has one vote.
-
-   7  vote()
-
-      ms  s1            s2            s3
-          … 7 earlier events
-  ✗   10  ├─yes────────▶│             │
-          … 1 other event
-      30  ┬ restarts    │             │
-          … 2 other events
-      60  │◀─────────────vote for me?─┤
-  ✗   70  ├─yes──────────────────────▶│`);
+test('the second function waits for eight events, and the third for the whole story', () => {
+  const shown = (rows: number) => fitStory(story, { rows, columns: 80 }, suspects).join();
+  expect(shown(19)).not.toContain('ran save');
+  expect(shown(20)).toContain('ran save');
+  expect(layOut(story, { rows: 20, columns: 80 }, suspects).events).toBe(8);
+  expect(shown(99)).not.toContain('ran start');
+  expect(wholeStory(story, 80, suspects).join()).toMatch(/(● votes[^●]*){30}ran start/);
 });
 
-test('a function that can be whole gets the room before all rows but the one that breaks', () => {
-  const lines = fitStory(story, { rows: 15, columns: 80 }, codeOf(6));
-  expect(lines.filter((line) => line.includes('vote()'))).toHaveLength(6);
-  expect(lines.at(-1)).toContain('✗   70');
+test('a deciding value gets a row before other values do', () => {
+  const values = `best = ${'9'.repeat(55)}`;
+  const lines = [
+    { line: 1, code: 'const best = pick();', values, deciding: values },
+    { line: 2, code: 'this.send(peer, best);', values: `peer ${'p'.repeat(60)}` },
+  ];
+  const bare = { ...story, run: undefined };
+  const shown = fitStory(bare, { rows: 8, columns: 80 }, [{ ...call('pick', 1, 0), lines }]);
+  expect(shown.join('')).toMatch(/best =.*9{55}.*best\);$/);
 });
 
 test("the earlier rounds of a cycle don't count as left out", () => {
-  const cycle = story.replace(/Counterexample.*/, 'From 3 ms on, this repeated 9 times');
-  expect([story, cycle].map(eventsLeftOut)).toEqual([7, 0]);
+  const cycle: Story = { ...story, details: [{ kind: 'cycle', lines: [] }] };
+  expect([story, cycle].map(eventsLeftOut)).toEqual([8, 0]);
 });
 
 test('a wide window gets longer lines', () => {
   expect(fitStory(story, { rows: 19, columns: 110 })[2]).toMatch(/^ {3}s1 voted .* one vote\.$/);
 });
 
-test('it never takes more rows than there are', () => {
-  for (let rows = 0; rows < 20; rows++)
-    expect(fitStory(story, { rows, columns: 80 }, code).length).toBeLessThanOrEqual(rows);
+test('it never takes more rows than there are, and seven have the end of the run', () => {
+  for (let rows = 0; rows < 30; rows++) {
+    const lines = fitStory(story, { rows, columns: 80 }, suspects);
+    expect(lines.length).toBeLessThanOrEqual(rows);
+    expect(lines.join().includes('39  ●')).toBe(rows >= 7);
+  }
 });

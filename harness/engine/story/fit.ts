@@ -1,171 +1,160 @@
-import { plural } from '../text/plural.ts';
-import { wrap } from '../text/wrap.ts';
-import { isTimerList } from './timer-list.ts';
-import { fitTurnList, hasTurnList } from './turn-list.ts';
+// Lays a story out for the room that there is. It needs no trace, so a window can be resized without another run.
+import { wrap, wrapInto } from '../text/wrap.ts';
+import { linesOfRows, rowsWithin } from './excerpt.ts';
+import { suspectLines, suspectSizes } from './recording/suspect-lines.ts';
+import type { RecordedCall } from './recording/recording.ts';
+import type { Detail, Story } from './story.ts';
+import { turnLines } from './turn-list.ts';
 
-/** The room for a story, in characters. */
+/** The room for a story, in characters. Text that scrolls has infinite rows. */
 export interface Room {
   readonly rows: number;
   readonly columns: number;
 }
 
-/** The code for below a story's sentence. It takes the place of what changed. */
-export interface Code {
-  /** The rows that it needs without values: for its first two calls, and then for less. */
-  readonly bare: readonly number[];
-  /** The rows that its first function needs with all values. */
-  readonly annotated: number;
-  /** Returns at most so many lines. */
-  lines(rows: number): readonly string[];
+/** What a story's parts get of its room. The heading and the sentence always stay. */
+export interface Layout {
+  /** In lines. */
+  readonly turns: number;
+  readonly details: readonly Detail[];
+  /** The number of the run's events. */
+  readonly events: number;
+  /** In lines. */
+  readonly code: number;
+  /** Whether there are empty lines where the text can be read without them. */
+  readonly isAiry: boolean;
 }
 
-/** An entry of the run with all its lines, or a line that counts entries which the story has left out. */
-interface Row {
-  readonly lines: string[];
-  readonly leftOut: number | undefined;
+/** The sentence, the run, and the attendee's lines: as much of them as fits. */
+export function fitStory(
+  story: Story,
+  room: Room,
+  suspects: readonly RecordedCall[] = [],
+): readonly string[] {
+  const lines = render(story, suspects, layOut(story, room, suspects), room.columns);
+  const dense = lines.length > room.rows ? lines.filter((line) => line !== '') : lines;
+  return dense.slice(0, Math.max(0, room.rows));
 }
 
-/**
- * As much of a story as fits. The guarantee, the sentence and the row that breaks always stay, and the run then ends
- * at that row. Turns and timers matter more than that row. It works on the text, so a window
- * can be resized without another run.
- */
-export function fitStory(story: string, room: Room, code?: Code): string[] {
-  const [title = [], sentence = [], ...all] = story.split('\n\n').map((it) => it.split('\n'));
-  const turns = hasTurnList(all[0]?.join('\n') ?? '') ? (all.shift() as string[]) : [];
-  const timers = isTimerList(all[0] ?? []) ? (all.shift() as string[]) : [];
-  const rest = all.filter((lines) => code === undefined || !tellsChanges(lines));
-  const said = [widened(title, room.columns), widened(sentence, room.columns)];
-  const top = [...said, turns, timers];
-  const spare = (paragraphs: readonly (readonly string[])[]) =>
-    room.rows - spaced(paragraphs).length;
-  const whole = [...top, code?.lines(Infinity) ?? [], ...rest];
-  if (spare(whole) >= 0) return spaced(whole);
+/** A story with every event that it has, however long that gets. */
+export function wholeStory(
+  story: Story,
+  columns: number,
+  suspects: readonly RecordedCall[] = [],
+): readonly string[] {
+  const layout = { ...forScrolling(story, columns, suspects), events: Infinity, code: Infinity };
+  return render(story, suspects, layout, columns);
+}
 
-  const hasRun = rest.at(-1)?.some((line) => BEGINS_ROW.test(line)) ?? false;
-  const { head, rows } = runIn(hasRun ? (rest.pop() as string[]) : []);
-  const told = rows.filter(({ leftOut }) => leftOut === undefined).toReversed();
-  const chosen = new Set<Row | string[]>(told.slice(0, 1));
-  let listed: readonly string[] = [];
-  const paragraphs = () => [
-    ...top,
-    listed,
-    ...rest.filter((each) => chosen.has(each)),
-    hasRun ? [...head, ...linesOf(rows, chosen)] : [],
-  ];
-  const add = (part: Row | string[]): boolean => {
-    chosen.add(part);
-    return spare(paragraphs()) >= 0 || (chosen.delete(part), false);
+/** Gives the room to the parts, in the order of their priority. A part that doesn't fit leaves its room to later ones. */
+export function layOut(story: Story, room: Room, suspects: readonly RecordedCall[] = []): Layout {
+  const most = forScrolling(story, room.columns, suspects);
+  if (room.rows === Infinity) return most;
+
+  let layout: Layout = { turns: 0, details: [], events: 0, code: 0, isAiry: false };
+  const spare = (it = layout) => room.rows - render(story, suspects, it, room.columns).length;
+  const grant = (more: Partial<Layout>) => {
+    const fits = spare({ ...layout, ...more }) >= 0;
+    if (fits) layout = { ...layout, ...more };
+    return fits;
   };
-  const addEach = (parts: readonly (Row | string[])[]) => {
-    for (const part of parts) if (!chosen.has(part)) add(part);
+  const grantDetails = (...kinds: readonly Detail['kind'][]) => {
+    for (const detail of most.details)
+      if (kinds.includes(detail.kind)) grant({ details: [...layout.details, detail] });
   };
-  const addWhileTheyFit = (some: readonly Row[]) =>
-    some.every((row) => chosen.has(row) || add(row));
-  const addCode = (most: number) => {
-    listed = [];
-    listed = code?.lines(Math.min(most, spare(paragraphs()) - 1)) ?? [];
+  const grantEvents = (wanted: number) => {
+    const count = most.events > 0 ? Math.min(wanted, story.run?.rows.length ?? 0) : 0;
+    // The whole run needs no line for a count, so it may fit where one event less doesn't.
+    if (count > layout.events && count <= room.rows) grant({ events: count });
+    while (layout.events < count && grant({ events: layout.events + 1 }));
   };
-  const marked = told.filter(({ lines: [first = ''] }) => MARKED.test(first));
-  const lists = rest.filter(([first = '']) => SCHEDULE.test(first));
-  const { bare = [], annotated = 0 } = code ?? {};
-  // The room is given away in this order. A function that can't be whole anyway waits for the marked rows.
-  addEach(rest.filter(([first = '']) => CHART.test(first)));
-  addCode(bare.find((height) => height < spare(paragraphs())) ?? 0);
-  addEach([...marked, ...told.slice(1, 2), ...lastRestarts(told)]);
-  addEach(told.filter(({ lines }) => LOSES_DATA.test(lines.join())).slice(0, 1));
-  addEach(rest.filter((paragraph) => !lists.includes(paragraph)));
-  addCode(Math.max(annotated, MAX_CODE));
-  addWhileTheyFit(told.slice(0, FIRST_ROWS));
-  addEach(lists);
-  addWhileTheyFit(told);
-  if (spare(paragraphs()) >= 0) return spaced(paragraphs());
-  if (turns.length === 0) return paragraphs().flat().slice(0, Math.max(0, room.rows));
-  if (spare(top) >= 0) return spaced(top);
-  const list = fitTurnList(turns, room.rows - said.flat().length - timers.length, room.columns);
-  return [...said.flat(), ...list, ...timers].slice(0, Math.max(0, room.rows));
+  const grantCode = (wanted: number) => {
+    for (let code = Math.min(wanted, room.rows); code > layout.code && !grant({ code });) code--;
+  };
+  const sizes = suspectSizes(suspects, room.columns);
+
+  grantDetails('timers');
+  // Turns tell the run by themselves, so they may take the empty lines, too.
+  if (story.turns) layout = { ...layout, turns: spare() + layout.details.length };
+  grantEvents(END_OF_RUN);
+  grantDetails('chart', 'cycle');
+  grantCode(Math.min(sizes.first, MAX_CODE_BEFORE_RUN));
+  grantDetails('overview');
+  grantEvents(ENOUGH_EVENTS);
+  grantCode(sizes.likely);
+  grantDetails('changes');
+  grant({ isAiry: true });
+  grantEvents(2 * ENOUGH_EVENTS);
+  grantDetails('schedule');
+  grantEvents(Infinity);
+  return layout;
 }
 
-/** The number of events that led to a failure, but that its story has no room for. Turns tell all, as does one round of a cycle. */
-export function eventsLeftOut(story: string): number {
-  if (CYCLE.test(story) || hasTurnList(story)) return 0;
-  return story.split('\n').reduce((sum, line) => sum + Number(COUNTS.exec(line)?.[1] ?? 0), 0);
+/** The number of events that led to a failure, but that its text has no room for. Turns tell all, as does one round of a cycle. */
+export function eventsLeftOut(story: Story): number {
+  const { run, turns, details } = story;
+  if (!run || turns || details.some(({ kind }) => kind === 'cycle')) return 0;
+  return run.events - forScrolling(story, WIDTH, []).events;
 }
 
-/** Whether a paragraph says which fields have changed. A line break may fall in the middle of those words. */
-function tellsChanges([first = '', second = '']: readonly string[]): boolean {
-  return CHANGED.test(`${first} ${second.trimStart()}`);
+/** All parts, but only so much of the run that the story without its code fits on a page. */
+function forScrolling(story: Story, columns: number, suspects: readonly RecordedCall[]): Layout {
+  const { run, turns, details, isUnmarked } = story;
+  const withoutRun = { turns: Infinity, details, events: 0, code: 0, isAiry: true };
+  const left = PAGE - render(story, [], withoutRun, columns).length - 1;
+  const height = Math.min(isUnmarked ? Infinity : MAX_DIAGRAM, left);
+  return {
+    ...withoutRun,
+    // The values beside the code say what has changed.
+    details: details.filter(({ kind }) => kind !== 'changes' || suspects.length === 0),
+    events: run && (!turns || height >= MIN_DIAGRAM) ? rowsWithin(run, height) : 0,
+    code: suspectSizes(suspects, columns).likely,
+  };
 }
 
-/** The latest restart of each process, from rows that go back in time. */
-function lastRestarts(rows: readonly Row[]): readonly Row[] {
-  const who = ({ lines: [line = ''] }: Row) =>
-    line.includes('┬') ? line.indexOf('┬') : / ms (\S+) restarts/.exec(line)?.[1];
-  return rows.filter((row) => who(row) && rows.find((each) => who(each) === who(row)) === row);
+function render(
+  story: Story,
+  suspects: readonly RecordedCall[],
+  { turns, details, events, code, isAiry }: Layout,
+  columns: number,
+): readonly string[] {
+  const width = columns > WIDTH ? columns - 4 : columns - 3;
+  const sentence = wrapInto(story.sentence, width, Math.ceil(MAX_SENTENCE * (WIDTH / columns)));
+  const run = events > 0 ? (columns >= WIDE && story.wideRun) || story.run : undefined;
+  const runLines = run ? linesOfRows(run, events) : [];
+  const codeLines = suspectLines(suspects, { rows: code, columns });
+  // The line that counts what's left out sets the run apart from the code.
+  const isSetApart = run && !isAiry && (events < run.events || run.omissions.length > 0);
+  return [
+    ...wrap(story.heading, width).map((line, i) => (i === 0 ? ' ' : INDENT) + line),
+    ...(isAiry ? [''] : []),
+    ...[...sentence, ...story.place].map((line) => INDENT + line),
+    ...apart(story.turns && turns > 0 ? turnLines(story.turns, { rows: turns, columns }) : []),
+    ...story.details.flatMap((detail) => (details.includes(detail) ? apart(detail.lines) : [])),
+    ...apart(runLines.map((line) => (run?.head.length ? '  ' : INDENT) + line)),
+    ...(isSetApart ? codeLines : apart(codeLines)),
+  ].map((line) => line.trimEnd());
 }
 
-function spaced(paragraphs: readonly (readonly string[])[]): string[] {
-  return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).slice(1);
+function apart(lines: readonly string[]): readonly string[] {
+  return lines.length > 0 ? ['', ...lines] : [];
 }
 
-/** The names of the processes, and the rows up to the last marked one. */
-function runIn(lines: readonly string[]): { head: readonly string[]; rows: readonly Row[] } {
-  const head: string[] = [];
-  const rows: Row[] = [];
-  for (const line of lines) {
-    const [, leftOut] = COUNTS.exec(line) ?? [];
-    if (leftOut !== undefined) rows.push({ lines: [], leftOut: Number(leftOut) });
-    else if (BEGINS_ROW.test(line)) rows.push({ lines: [line], leftOut: undefined });
-    else if (!/^ +… /.test(line)) (rows.at(-1)?.lines ?? head).push(line);
-  }
-  const end = rows.findLastIndex(({ lines: [first = ''] }) => MARKED.test(first)) + 1;
-  return { head, rows: end > 0 ? rows.slice(0, end) : rows };
-}
-
-/** The chosen rows, and a count for each gap. */
-function linesOf(rows: readonly Row[], chosen: ReadonlySet<unknown>): readonly string[] {
-  const lines: string[] = [];
-  let gap = 0;
-  for (const row of rows) {
-    if (!chosen.has(row)) gap += row.leftOut ?? 1;
-    else {
-      const what = lines.length === 0 ? 'earlier event' : 'other event';
-      lines.push(...(gap > 0 ? [`          … ${plural(gap, what)}`] : []), ...row.lines);
-      gap = 0;
-    }
-  }
-  return lines;
-}
-
-/** Text that was wrapped for 80 columns, wrapped for more. Lines that ended for another reason still end there. */
-function widened(lines: readonly string[], columns: number): string[] {
-  if (columns <= USUAL_COLUMNS) return [...lines];
-  const whole: string[] = [];
-  for (const [i, line] of lines.entries()) {
-    const [word = ''] = line.trimStart().split(' ');
-    const wasWrapped =
-      i > 0 && (lines[i - 1] as string).trim().length + 1 + word.length > USUAL_COLUMNS - 3;
-    if (wasWrapped && !/^ +(at \S.*:\d+$|Line \d+: )/.test(line))
-      whole.push(`${whole.pop()} ${line.trim()}`);
-    else whole.push(line);
-  }
-  return whole.flatMap((line) => {
-    const indent = ' '.repeat(line.length - line.trimStart().length);
-    return wrap(line.trimStart(), columns - 4).map((part, i) => (i === 0 ? indent : '   ') + part);
-  });
-}
-
-// As the parts of a report write them.
-const CHANGED = / this changed in | changed nothing in |\schanged\s+no\s+field\s/;
-const CYCLE = /^ +From \d+ ms on, this repeated /m;
-const SCHEDULE = /^ +Counterexample, /;
-const CHART = /^ {3}\S.* [\d,]+ \|/;
-const BEGINS_ROW = /^ {2}[ ✗] +\d+ {2}|^ {3}(Look here: at|At) \d+ ms (?!this changed)/;
-const LOSES_DATA = / loses (unflushed|.* from its disk)/;
-const MARKED = /^ {2}✗|^ {3}Look here:/;
-const COUNTS = /^ +… (\d+) (?:earlier|other) events?$/;
-/** So many rows of the run matter more than the list of faults. */
-const FIRST_ROWS = 4;
-/** In rows. Only the first function may take more, so that a high window shows more of the run. */
-const MAX_CODE = 16;
-const USUAL_COLUMNS = 80;
+/** The columns of a story, unless the screen has another width. */
+export const WIDTH = 80;
+/** The columns for a story's `wideRun`. */
+export const WIDE = 100;
+const INDENT = '   ';
+/** In events: the one that breaks, its trigger, and one that it contradicts. */
+const END_OF_RUN = 3;
+/** With fewer events, a diagram rarely shows a cause. */
+const ENOUGH_EVENTS = 8;
+// The other limits are in lines.
+/** A longer function waits until the run has enough events. */
+const MAX_CODE_BEFORE_RUN = 13;
+/** A story without its code fits on a large screen. */
+const PAGE = 40;
+const MAX_DIAGRAM = 24;
+/** A long list of turns tells the run by itself, and needs no scrap of a diagram. */
+const MIN_DIAGRAM = 8;
+const MAX_SENTENCE = 6;

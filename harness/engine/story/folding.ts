@@ -1,19 +1,21 @@
 // What a story tells of a run, and what it folds away. A stuck run is cut to one round of its cycle (`focusOn`).
-// Entries that can't have influenced the marks are only counted (`fold`). The rest is cut to the screen (`fit`).
+// Entries that can't have influenced the marks are only counted (`fold`). The rest is ranked, for a screen to choose from.
 // If an exercise chooses highlights, only those are told.
-import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
-import { culpritOf } from './culprit.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
+import type { Excerpt, Row } from './excerpt.ts';
 import { highlightsIn } from './highlights.ts';
 import { LIFE_AFTER } from './life.ts';
+import { byRelevance, endsOf, essentialsIn, processesIn } from './relevance.ts';
 import { plural } from '../text/plural.ts';
 
 /** What a story is about. */
 export interface Focus {
   /** Indexes of the entries to mark. The story ends at the last of them. Without any, it tells the whole run. */
   readonly marks: readonly number[];
+  /** What the story says of the run. Each process that it names is told. */
+  readonly sentence?: string;
   /** With a cycle, only its last round is told. */
   readonly cycle?: Cycle;
   /** Indexes of entries that are neither told nor counted. */
@@ -29,20 +31,10 @@ export interface Folded {
   readonly involved: readonly TraceEvent[];
   /** Those of them that may get a row. There's no room for more, so nobody has to draw all of a long run. */
   readonly told: ReadonlySet<TraceEvent>;
-  /** The indexes of the marked entries, their triggers and the restarts that matter. They go last. */
-  readonly kept: ReadonlySet<number>;
-  /** The number of involved entries that came too early to be told. */
-  readonly earlier: number;
+  /** The entries that count as left out if they have no row. */
+  readonly counted: readonly TraceEvent[];
   /** The number of entries that aren't involved. */
   readonly aside: number;
-  /** If highlights are told: their indexes, the most important first. */
-  readonly ranking?: readonly number[];
-}
-
-/** An entry, as it's told. */
-export interface Row {
-  readonly index: number;
-  readonly lines: readonly string[];
 }
 
 /** For a run without progress, the part that it repeats says most. */
@@ -55,9 +47,9 @@ export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean
   return cycle === undefined ? { marks } : { marks: [], cycle };
 }
 
-/** Chooses the entries for a story of at most `height` lines. */
-export function fold(trace: Trace, focus: Focus, height: number): Folded {
-  const { marks, cycle, without, highlights, isWhole = trace.isAllNeeded } = focus;
+/** Chooses the entries for a story. The `latest` ones are told, and the essential ones before them. */
+export function fold(trace: Trace, focus: Focus, latest = MAX_TOLD): Folded {
+  const { marks, sentence = '', cycle, without, highlights, isWhole = trace.isAllNeeded } = focus;
   const ends = marks.length > 0 ? [...marks, ...aftermath(trace, Math.max(...marks))] : [];
   const shown = trace.events
     .slice(0, ends.length > 0 ? Math.max(...ends) + 1 : trace.length)
@@ -71,87 +63,52 @@ export function fold(trace: Trace, focus: Focus, height: number): Folded {
       shown.filter(({ index }) => highlights.has(index)),
     );
     const told = new Set(involved.filter(({ index }) => highlights.has(index)));
-    const aside = shown.length - told.size;
-    return { involved, told, kept: highlights, earlier: 0, aside, ranking: [...highlights] };
+    return { involved, told, counted: shown, aside: 0 };
   }
   const isAll = ends.length === 0 || isWhole;
-  const past = isAll ? shown : withLives(shown, influencing(trace, shown, ends));
+  const past = isAll ? shown : withLives(shown, withNamed(trace, shown, ends, sentence));
   const { from = 0, until = Infinity } = cycle ?? {};
   const involved = past.filter(({ index }) => index >= from && index < until);
-  const triggers = marks.flatMap((mark) => trace.at(mark).cause ?? []);
-  const kept = new Set([...marks, ...triggers, ...restartsBehind(trace, marks, involved)]);
+  const essentials = essentialsIn(trace, marks, involved);
   const told = new Set(
-    involved.filter(({ index }, i) => i >= involved.length - height || kept.has(index)),
+    involved.filter(({ index }, i) => i >= involved.length - latest || essentials.includes(index)),
   );
-  const earlier = past.filter(({ index }) => index < until).length - told.size;
-  return { involved, told, kept, earlier, aside: shown.length - past.length };
+  const counted = past.filter(({ index }) => index < until);
+  return { involved, told, counted, aside: shown.length - past.length };
 }
 
-/**
- * As many rows as there's room for: the most important highlights, or else the latest rows, and before them those to
- * keep. Lines that begin with `margin` say how many entries are missing.
- */
-export function fit(
-  rows: readonly Row[],
-  { kept, earlier, aside, ranking }: Folded,
-  room: number,
-  margin = '',
-): readonly string[] {
-  if (ranking !== undefined) {
-    const best = bestOf(rows, ranking, room - 1);
-    const others = aside + rows.length - best.length;
-    return [...best.flatMap(({ lines }) => lines), ...counted(margin, others, 'other event')];
-  }
-  const foot = counted(margin, aside, 'event', ' not involved');
-  let excess = rows.reduce((sum, { lines }) => sum + lines.length, foot.length) - room;
-  if (earlier > 0 || excess > 0) excess++;
-  const dropped = new Set<Row>();
-  const inTurn = rows.toSorted((a, b) => Number(kept.has(a.index)) - Number(kept.has(b.index)));
-  for (const row of inTurn.slice(0, -1)) {
-    if (excess <= 0) break;
-    dropped.add(row);
-    excess -= row.lines.length;
-  }
-  const late = rows.findLastIndex((row) => dropped.has(row)) + 1;
-  const early = rows.slice(0, late).filter((row) => !dropped.has(row));
-  return [
-    ...early.flatMap(({ lines }) => lines),
-    ...counted(margin, earlier + dropped.size, early.length > 0 ? 'other event' : 'earlier event'),
-    ...rows.slice(late).flatMap(({ lines }) => lines),
-    ...foot,
-  ];
-}
-
-/** The most important rows that fit in so many lines, in their own order. */
-function bestOf(rows: readonly Row[], ranking: readonly number[], room: number): readonly Row[] {
-  let used = 0;
-  return ranking
-    .flatMap((index) => rows.find((row) => row.index === index) ?? [])
-    .filter(({ lines }) => (used += lines.length) <= room)
-    .toSorted((a, b) => a.index - b.index);
-}
-
-/** `… 2 events not involved`, or nothing if there are none. */
-export function counted(margin: string, n: number, what: string, how = ''): readonly string[] {
-  return n > 0 ? [`${margin}… ${plural(n, what)}${how}`] : [];
-}
-
-/** The processes of an entry: both ends of a message. */
-export function endsOf(event: TraceEvent): readonly ProcessId[] {
-  return 'from' in event ? [event.from, event.to] : [event.process];
-}
-
-/** The last restart of the process that's to blame, and of each marked one. It has forgotten something since. */
-function restartsBehind(
+/** Ranks the rows of the told entries. */
+export function excerptOf(
   trace: Trace,
-  marks: readonly number[],
-  involved: readonly TraceEvent[],
-): readonly number[] {
-  const about = [culpritOf(trace, marks), ...marks.map((mark) => trace.at(mark))];
-  return [...new Set(about.map((event) => event?.process))].flatMap(
-    (id) =>
-      involved.findLast(({ kind, process }) => kind === 'restart' && process === id)?.index ?? [],
-  );
+  { marks, sentence = '', highlights, width }: Focus & Pick<Excerpt, 'width'>,
+  { told, counted, aside }: Folded,
+  rows: readonly Row[],
+): Excerpt {
+  const places = new Map(counted.map(({ index }, nth) => [index, nth]));
+  const byIndex = new Map(rows.map((row) => [row.index, { ...row, nth: places.get(row.index)! }]));
+  const ranking = highlights ?? byRelevance(trace, [...told], marks, sentence);
+  return {
+    head: [],
+    width,
+    rows: [...ranking].flatMap((index) => byIndex.get(index) ?? []),
+    events: counted.length,
+    omissions: aside > 0 ? [`${plural(aside, 'event')} not involved`] : [],
+  };
+}
+
+/** The entries in the past of `ends`, and in that of the last entry of each other process that the sentence names. */
+function withNamed(
+  trace: Trace,
+  shown: readonly TraceEvent[],
+  ends: readonly number[],
+  sentence: string,
+): readonly TraceEvent[] {
+  const past = influencing(trace, shown, ends);
+  const lastOfNamed = processesIn(sentence, trace).flatMap((id) => {
+    if (past.some((event) => endsOf(event).includes(id))) return [];
+    return shown.findLast(({ process }) => process === id)?.index ?? [];
+  });
+  return lastOfNamed.length > 0 ? influencing(trace, shown, [...ends, ...lastOfNamed]) : past;
 }
 
 /**
@@ -225,6 +182,8 @@ function isIdle({ index, kind, process }: TraceEvent, { events }: Trace): boolea
   return false;
 }
 
+/** In entries. Nobody scrolls through more in a terminal, and `npm run trace` has them all. */
+const MAX_TOLD = 200;
 /** Entries without a line in the diagram. A message is drawn when it arrives, and a timer when it runs out. */
 const HIDDEN = new Set<TraceEvent['kind']>([
   'start',

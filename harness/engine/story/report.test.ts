@@ -38,7 +38,7 @@ const finding: Finding = {
 
 test('the promise, what happened, the shortest schedule, and the picture', () => {
   const trace = run();
-  const story = report({
+  const { story } = report({
     ...finding,
     trace,
     marks: trace.all('note').map(({ index }) => index),
@@ -70,7 +70,7 @@ test('the promise, what happened, the shortest schedule, and the picture', () =>
 });
 
 test("code that couldn't run: the place, as a path to click on", () => {
-  const story = report({
+  const { story } = report({
     ...finding,
     how: 'error',
     sentence:
@@ -96,14 +96,14 @@ test.each<[Finding['how'], string, string]>([
   ['to do', ' ○ agreement', '   p2 learned'],
   ['not decided', ' ? agreement', '   Not decided: p2 learned'],
 ])('%s has its mark', (how, mark, words) => {
-  const story = report({ ...finding, how });
+  const { story } = report({ ...finding, how });
   expect(story.startsWith(mark)).toBe(true);
   expect(story).toContain(`\n${words}`);
 });
 
 test('a run that has only started has no picture', () => {
   const { trace } = simulate({ processes: { p1: Acceptor } }).run();
-  expect(report({ ...finding, trace })).toBe(report(finding));
+  expect(report({ ...finding, trace })).toEqual(report(finding));
 });
 
 describe('at most 80 columns and 40 lines', () => {
@@ -134,14 +134,14 @@ describe('at most 80 columns and 40 lines', () => {
       },
     ],
   ])('%s', (_, part) => {
-    const lines = report({ ...finding, ...part }).split('\n');
+    const lines = report({ ...finding, ...part }).story.split('\n');
     expect(lines.length).toBeLessThanOrEqual(40);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-    expect(lines.join('\n')).toMatch(/… \d+ (earlier|other) events/);
+    expect(lines.join('\n')).toMatch(/… \d+ events left out/);
   });
 
   test('shows a whole schedule of up to ten entries, from all lists together', () => {
-    const story = report({
+    const { story } = report({
       ...finding,
       schedule: [
         { noun: 'fault', before: 99, after: ['a', 'b'] },
@@ -154,7 +154,7 @@ describe('at most 80 columns and 40 lines', () => {
 
   test('says how many entries of a longer schedule are missing', () => {
     const after = Array.from({ length: 15 }, (_, i) => `fault ${i}`);
-    const story = report({ ...finding, schedule: [{ noun: 'fault', before: 99, after }] });
+    const { story } = report({ ...finding, schedule: [{ noun: 'fault', before: 99, after }] });
     expect(story).toContain('… and 6 more faults');
     expect(story).toContain('15 of 99 faults');
   });
@@ -163,12 +163,12 @@ describe('at most 80 columns and 40 lines', () => {
 test("a whiteboard's overview is a paragraph that shows each process at the last mark", () => {
   const line = (events: Trace['events']) => events.find((event) => event.kind === 'note')?.text;
   const trace = Object.assign(run(), { overview: { title: 'So far:', line } });
-  const story = report({ ...finding, trace, marks: [trace.all('note')[0]!.index] });
+  const { story } = report({ ...finding, trace, marks: [trace.all('note')[0]!.index] });
   expect(story.split('\n\n')).toContain('   So far:\n     p1  learned x');
 });
 
 test('a call that only notes its result has a row', () => {
   const world = simulate({ processes: { p1: Acceptor } });
   const { trace } = world.call('p1', 'pay(75)', (p) => p.learn('no')).run();
-  expect(report({ ...finding, trace, marks: [] })).toContain('● pay(75)');
+  expect(report({ ...finding, trace, marks: [] }).story).toContain('● pay(75)');
 });

@@ -4,13 +4,15 @@ import { chartLines, chartSentences } from './charts/text.ts';
 import type { Chart } from './charts/chart.ts';
 import type { Cycle } from './cycle.ts';
 import { diagram } from './diagram.ts';
+import { fitStory, WIDE, WIDTH } from './fit.ts';
 import { focusOn } from './folding.ts';
 import { overviewOf } from './overview.ts';
 import { plural } from '../text/plural.ts';
 import { sentences } from './sentences.ts';
+import type { Detail, Story } from './story.ts';
 import { hasSilentServer, timerList } from './timer-list.ts';
-import { turnList, turnsIn } from './turn-list.ts';
-import { bulleted, wrap, wrapInto } from '../text/wrap.ts';
+import { turnsIn } from './turn-list.ts';
+import { bulleted, shorten, wrap } from '../text/wrap.ts';
 
 /** A violation, with all that its report needs. */
 export interface Finding {
@@ -45,60 +47,66 @@ export interface Telling {
   readonly width?: number | undefined;
 }
 
-/** The failure report (its *story*) as plain text: at most 80 columns wide and 40 lines long. */
-export function report(finding: Finding, telling: Telling = {}): string {
-  const { id, promise, how, where, trace, chart, marks, schedule } = finding;
-  const { plain = false, width = WIDTH } = telling;
-  const paragraphs: (readonly string[])[] = [
-    wrap(`${MARKS[how] ?? '✗'} ${id}   ${promise}`, width - 3).map((line, i) =>
-      i === 0 ? ` ${line}` : `   ${line}`,
-    ),
-    [
-      ...wrapInto(wholeSentence(finding), width - 3, MAX_SENTENCE * (WIDTH / width)),
-      ...(where === undefined ? [] : [`at ${where}`]),
-    ].map(indent),
-  ];
+/** A failure report. */
+export interface Report {
+  /** As plain text: at most 80 columns wide and 40 lines long. */
+  readonly story: string;
+  /** For a screen of another size, or one with the attendee's code. */
+  readonly parts: Story;
+}
+
+export function report(finding: Finding, telling: Telling = {}): Report {
+  return reportOf(partsOf(finding, telling), telling);
+}
+
+export function reportOf(parts: Story, { width = WIDTH }: Telling = {}): Report {
+  return { story: fitStory(parts, { rows: Infinity, columns: width }).join('\n'), parts };
+}
+
+function partsOf(finding: Finding, { plain = false, width = WIDTH }: Telling): Story {
+  const { id, promise, sentence, how, where, trace, chart, marks, schedule } = finding;
+  const isInWords = plain || width < WIDTH;
+  const details: Detail[] = [];
+  const add = (kind: Detail['kind'], lines: readonly string[]) => {
+    if (lines.length > 0) details.push({ kind, lines });
+  };
   // A check may add faults and actions of its own, so an empty list doesn't mean that the run has none.
   const needed = joined(schedule).filter(({ after }) => after.length > 0);
   const turns = trace ? turnsIn(trace, marks) : [];
-  const played = needed.find(({ noun }) => noun === 'turn');
-  if (turns.length > 0) paragraphs.push(turnList(turns, played?.before ?? 0, width));
-  else if (needed.length > 0) paragraphs.push(scheduleLines(needed, width).map(indent));
-  if (trace?.turns && how === 'stuck') paragraphs.push(timerList(trace, width));
+  const before = needed.find(({ noun }) => noun === 'turn')?.before ?? 0;
+  const story = {
+    heading: `${MARKS[how] ?? '✗'} ${id}   ${promise}`,
+    sentence: shorten(wholeSentence(finding), MAX_SENTENCE),
+    place: where === undefined ? [] : [`at ${where}`],
+    turns: turns.length > 0 ? { turns, before } : undefined,
+    details,
+  };
+  if (!story.turns && needed.length > 0) add('schedule', scheduleLines(needed, width).map(indent));
+  if (trace?.turns && how === 'stuck') add('timers', timerList(trace, width));
   if (chart !== undefined) {
-    paragraphs.push(
-      plain || width < WIDTH
-        ? chartSentences(chart).flatMap((each) => wrap(each, width - 3).map(indent))
-        : chartLines(chart),
-    );
+    const inWords = () => chartSentences(chart).flatMap((each) => wrap(each, width - 3));
+    add('chart', isInWords ? inWords().map(indent) : chartLines(chart));
   }
   // A trace of nothing but the start has nothing to show.
-  if (trace?.events.some((event) => event.kind !== 'start')) {
-    const focus = focusOn(trace, marks, how === 'stuck');
-    const { cycle } = focus;
-    // Highlights leave the idle timeouts out, so they don't show which process has stopped.
-    if (focus.highlights && how === 'stuck' && hasSilentServer(trace))
-      paragraphs.push(timerList(trace, width));
-    const overview = overviewOf(trace, focus.marks, width - 3);
-    if (overview.length > 0) paragraphs.push(overview.map(indent));
-    const changes =
-      overview.length > 0 || turns.length > 0 || focus.highlights
-        ? []
-        : changed(trace, marks, width - 3);
-    const before = cycle === undefined ? changes : wrap(repeating(cycle), width - 3);
-    if (before.length > 0) paragraphs.push(before.map(indent));
-    const lines = paragraphs.reduce((sum, { length }) => sum + length + 1, 0);
-    // A failed assertion marks no event, so the start of its run may matter as much as the end.
-    const isUnmarked = how === 'violated' && marks.length === 0;
-    const height = Math.min(isUnmarked ? Infinity : MAX_DIAGRAM, HEIGHT - lines);
-    if (turns.length === 0 || height >= MIN_DIAGRAM)
-      paragraphs.push(
-        plain || width < WIDTH
-          ? sentences(trace, { ...focus, width: width - 3, height }).map(indent)
-          : diagram(trace, { ...focus, width: WIDTH - 2, height }).map((line) => `  ${line}`),
-      );
-  }
-  return paragraphs.map((lines) => lines.map((line) => line.trimEnd()).join('\n')).join('\n\n');
+  if (!trace?.events.some((event) => event.kind !== 'start')) return story;
+
+  const focus = { ...focusOn(trace, marks, how === 'stuck'), sentence };
+  // Highlights leave the idle timeouts out, so they don't show which process has stopped.
+  if (focus.highlights && how === 'stuck' && hasSilentServer(trace))
+    add('timers', timerList(trace, width));
+  const overview = overviewOf(trace, focus.marks, width - 3);
+  add('overview', overview.map(indent));
+  if (focus.cycle) add('cycle', wrap(repeating(focus.cycle), width - 3).map(indent));
+  else if (overview.length === 0 && !story.turns && !focus.highlights)
+    add('changes', changed(trace, marks, width - 3).map(indent));
+  const run = isInWords ? sentences(trace, { ...focus, width: width - 3 }) : diagram(trace, focus);
+  const wraps = !isInWords && run.rows.some(({ lines }) => lines.length > 1);
+  return {
+    ...story,
+    run,
+    wideRun: wraps ? diagram(trace, { ...focus, width: WIDE - 3 }) : undefined,
+    isUnmarked: how === 'violated' && marks.length === 0,
+  };
 }
 
 /** With the word before it that says how the run ended, if it needs one. */
@@ -166,13 +174,8 @@ function indent(line: string): string {
   return `   ${line}`;
 }
 
-const WIDTH = 80;
-/** A story fits on one screen, without scrolling. */
-const HEIGHT = 40;
-const MAX_DIAGRAM = 24;
-/** A long list of turns tells the run by itself, and needs no scrap of a diagram. */
-const MIN_DIAGRAM = 8;
-const MAX_SENTENCE = 6;
+/** In characters. It may quote a value of any size, and no screen shows more. */
+const MAX_SENTENCE = 1_000;
 const MAX_ITEMS = 10;
 type ByHow = Readonly<Partial<Record<Finding['how'], string>>>;
 const MARKS: ByHow = { 'to do': '○', 'not decided': '?' };

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { simulate } from '../faults/simulate.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import type { Trace } from '../simulator/trace.ts';
+import { excerptLines } from './excerpt.ts';
 import { sentences } from './sentences.ts';
 
 class Actor extends Process<{ type: string }> {
@@ -30,15 +31,14 @@ function run(): Trace {
     .run().trace;
 }
 
-const shape = { width: 77, height: 24 };
-
 test('has one for each entry that matters, points at the marked ones, and counts the rest', () => {
   const trace = run();
   const marks = trace
     .all('note')
     .filter(({ process }) => process === 'ben')
     .map(({ index }) => index);
-  expect(sentences(trace, { ...shape, marks }).join('\n')).toMatchInlineSnapshot(`
+  expect(excerptLines(sentences(trace, { width: 77, marks }), 24).join('\n'))
+    .toMatchInlineSnapshot(`
     "At 0 ms anna writes.
     At 0 ms “letter” from anna to ben is lost: lost on the way.
     At 12 ms ben crashes.
@@ -53,9 +53,9 @@ test('has one for each entry that matters, points at the marked ones, and counts
 
 test('stays within the width and the height, and keeps the last ones', () => {
   const trace = run();
-  const told = sentences(trace, { marks: [], width: 30, height: 7 });
+  const told = excerptLines(sentences(trace, { marks: [], width: 30 }), 7);
   expect(Math.max(...told.map((line) => line.length))).toBeLessThanOrEqual(30);
   expect(told.length).toBeLessThanOrEqual(7);
-  expect(told[0]).toMatch(/^… \d earlier events$/);
-  expect(told.at(-1)).toContain('has read');
+  expect(told.at(-1)).toMatch(/^… \d events left out$/);
+  expect(told.at(-2)).toContain('has read');
 });

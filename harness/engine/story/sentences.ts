@@ -1,5 +1,6 @@
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
-import { fit, type Focus, fold } from './folding.ts';
+import type { Excerpt } from './excerpt.ts';
+import { excerptOf, type Focus, fold } from './folding.ts';
 import { label } from './label.ts';
 import { words } from './words.ts';
 import { oneLine, wrapInto } from '../text/wrap.ts';
@@ -7,23 +8,21 @@ import { oneLine, wrapInto } from '../text/wrap.ts';
 interface SentenceOptions extends Focus {
   /** Characters in a line. */
   readonly width: number;
-  /** The most lines. */
-  readonly height: number;
 }
 
 /**
  * A run as sentences, one for each entry of the diagram. They're for screen readers, and for screens that are
  * too narrow for a picture.
  */
-export function sentences(trace: Trace, options: SentenceOptions): readonly string[] {
-  const { marks, width, height } = options;
-  const folded = fold(trace, options, height);
+export function sentences(trace: Trace, options: SentenceOptions): Excerpt {
+  const { marks, width } = options;
+  const folded = fold(trace, options);
   const rows = [...folded.told].map((event) => {
     const { index } = event;
     const at = `${marks.includes(index) ? 'Look here: at' : 'At'} ${Math.round(event.at)} ms`;
     return { index, lines: wrapInto(`${at} ${sentence(event, trace)}.`, width, MAX_LINES) };
   });
-  return fit(rows, folded, height);
+  return excerptOf(trace, options, folded, rows);
 }
 
 /** An entry of a trace as a sentence, without its time and its full stop. */

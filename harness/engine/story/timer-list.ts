@@ -15,7 +15,7 @@ export function timersAtEnd(trace: Trace) {
     const events = trace.events.filter(({ process }) => process === about);
     return { about, text: oneLine(timersAfter(events, endMs)) };
   });
-  return { title: `${TITLE} ${inMs(endMs)}`, facts };
+  return { title: `Timers after ${inMs(endMs)}`, facts };
 }
 
 /** The paragraph of a story that lists each server's timers. */
@@ -37,10 +37,6 @@ export function hasSilentServer(trace: Trace): boolean {
     const isDown = events.findLast(({ kind }) => STATES.includes(kind))?.kind === 'crash';
     return !isDown && !events.some(({ kind, at }) => kind === 'timeout' && at >= sinceMs);
   });
-}
-
-export function isTimerList([first = '']: readonly string[]): boolean {
-  return first.startsWith(`   ${TITLE} `);
 }
 
 function timersAfter(events: readonly TraceEvent[], endMs: number): string {
@@ -80,7 +76,6 @@ function inMs(ms: number): string {
 
 /** Longer than the pause between two usual rounds or retries. */
 const SILENT_MS = 2_000;
-const TITLE = 'Timers after';
 const STATES = ['crash', 'restart', 'pause', 'resume'];
 /** For one server. A design may have a timer for each request. */
 const MAX_LINES = 2;

@@ -1,6 +1,7 @@
 import type { Trace } from '../simulator/trace.ts';
 import { plural } from '../text/plural.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
+import type { Room } from './fit.ts';
 
 /** A turn, and its entries in the trace. `to` is the first one after them. */
 export interface TurnSpan {
@@ -21,35 +22,31 @@ export function turnsIn(trace: Trace, marks: readonly number[]): readonly TurnSp
   });
 }
 
-/** The paragraph of a story that lists all turns. `before` is their number before shrinking. */
-export function turnList(turns: readonly TurnSpan[], before: number, width: number): string[] {
+/** The part of a story that lists all turns. */
+export interface TurnList {
+  readonly turns: readonly Pick<TurnSpan, 'text' | 'isMarked'>[];
+  /** Their number before shrinking. */
+  readonly before: number;
+}
+
+/** Without room, long turns are cut to one line first, from the top, and only then are turns left out. */
+export function turnLines({ turns, before }: TurnList, { rows, columns }: Room): readonly string[] {
   const shrunk = before > turns.length ? `shrunk to ${turns.length} of` : 'in';
-  const title = `Counterexample, ${shrunk} ${plural(Math.max(before, turns.length), 'turn')}:`;
-  return [
-    ...wrapInto(title, width - 3, MAX_LINES).map((line) => `   ${line}`),
-    ...turns.flatMap(({ text, isMarked }, nth) => {
-      const number = `   ${isMarked ? '✗' : ' '}${String(nth + 1).padStart(2)}. `;
-      return wrapInto(text, width - HANGING.length, MAX_LINES).map(
-        (line, i) => (i === 0 ? number : HANGING) + line,
-      );
-    }),
-  ];
-}
-
-/** Whether a story, or a paragraph of it, has that list. */
-export function hasTurnList(text: string): boolean {
-  return /^ {3}Counterexample,[\w\s]+turns?:\n {3}[ ✗] 1\. /m.test(text);
-}
-
-/** That list in so many rows. Long turns are cut to one line first, from the top, and only then are turns left out. */
-export function fitTurnList(lines: readonly string[], rows: number, columns: number): string[] {
-  const items = lines.join('\n').split(/\n(?= {3}[ ✗] ?\d+\. )/);
-  const all = () => items.join('\n').split('\n');
-  for (const [i, item] of items.entries())
-    if (all().length > rows) items[i] = shorten(item.replaceAll(/\n +/g, ' '), columns - 1);
-  if (all().length <= rows) return all();
-  const kept = items.slice(0, Math.max(1, rows - 1));
-  return [...kept, `${HANGING}… and ${plural(items.length - kept.length, 'more turn')}`];
+  const said = `Counterexample, ${shrunk} ${plural(Math.max(before, turns.length), 'turn')}:`;
+  const title = wrapInto(said, columns - 3, MAX_LINES).map((line) => `   ${line}`);
+  const numberOf = (nth: number) =>
+    `   ${turns[nth]?.isMarked ? '✗' : ' '}${String(nth + 1).padStart(2)}. `;
+  const items = turns.map(({ text }, nth) =>
+    wrapInto(text, columns - HANGING.length, MAX_LINES).map(
+      (line, i) => (i === 0 ? numberOf(nth) : HANGING) + line,
+    ),
+  );
+  const fits = () => title.length + items.flat().length <= rows;
+  for (const [nth, { text }] of turns.entries())
+    if (!fits()) items[nth] = [shorten(numberOf(nth) + text, columns - 1)];
+  if (fits()) return [...title, ...items.flat()];
+  const kept = items.slice(0, Math.max(0, rows - title.length - 1)).flat();
+  return [...title, ...kept, `${HANGING}… and ${plural(turns.length - kept.length, 'more turn')}`];
 }
 
 const HANGING = ' '.repeat(8);

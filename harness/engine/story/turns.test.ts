@@ -55,7 +55,7 @@ test('a message says whether it arrives, and in which turn', () => {
   expect(factsOf(1, 'Messages')).toContain('a → b | (sent in turn 1) {term=1}');
 });
 
-function storyOf(length: number, text: string, telling?: Telling): string {
+function storyOf(length: number, text: string, telling?: Telling) {
   const trace = Object.assign(played(), {
     turns: Array.from({ length }, () => ({ from: 0, text })),
   });
@@ -67,7 +67,7 @@ function storyOf(length: number, text: string, telling?: Telling): string {
 }
 
 test.each([{}, { plain: true }, { width: 30 }])('all turns follow the sentence: %j', (telling) => {
-  const [, , list] = storyOf(40, 'a asks', telling).split('\n\n');
+  const [, , list] = storyOf(40, 'a asks', telling).story.split('\n\n');
   expect(list?.match(/\d\. a asks/g)).toHaveLength(40);
   expect(list).toContain('✗40. ');
 });
@@ -76,13 +76,13 @@ test.each([{}, { plain: true }, { width: 30 }])('all turns follow the sentence: 
 const ROOM = { columns: 80, rows: 21 };
 
 test.each([9, 14, 18])('a small window has all of %i long turns', (length) => {
-  const lines = fitStory(storyOf(length, 'a asks '.repeat(15)), ROOM);
+  const lines = fitStory(storyOf(length, 'a asks '.repeat(15)).parts, ROOM);
   expect(lines.length).toBeLessThanOrEqual(ROOM.rows);
   expect(lines.filter((line) => /\d\. a asks/.test(line))).toHaveLength(length);
 });
 
 test('turns that no row is left for are counted', () => {
-  expect(fitStory(storyOf(20, 'a asks'), ROOM).at(-1)).toContain('… and 3 more turns');
+  expect(fitStory(storyOf(20, 'a asks').parts, ROOM).at(-1)).toContain('… and 3 more turns');
 });
 
 class Beater extends Process<string> {
@@ -108,7 +108,7 @@ function beating(turns: number, forMs = 100) {
 test("a stuck run has each server's timers, even in a small window", () => {
   const said = { id: 'live', promise: 'It goes on.', sentence: 'It stopped.' };
   const story = report({ ...said, how: 'stuck', trace: beating(8), marks: [], schedule: [] });
-  const lines = fitStory(story, ROOM).map((line) => line.trim());
+  const lines = fitStory(story.parts, ROOM).map((line) => line.trim());
   expect(lines.filter((line) => /\d\. a beats/.test(line))).toHaveLength(8);
   expect(lines.slice(-6)).toEqual([
     'Timers after 100 ms:',

@@ -107,7 +107,7 @@ function callBehind(entry: number, calls: Calls, trace: Trace | undefined): numb
 
 /** Returns a function that shows rows of the story's diagram. An entry that has none becomes a sentence. */
 function teller(trace: Trace, marks: readonly number[]): (...entries: readonly number[]) => void {
-  let { head, rows } = drawn(trace, { marks, height: Infinity });
+  let { head, rows } = drawn(trace, { marks });
   if (isPlain() || width() < WIDTH) [head, rows] = [[], []];
   return (...entries) => {
     const told = entries.map((index) => {

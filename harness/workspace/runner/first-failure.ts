@@ -1,32 +1,42 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { progressText } from '../../engine/story/progress.ts';
+import { isShownAtOnce } from './focus.ts';
 import type { PoolOptions } from './worker-pool.ts';
 
-export interface LevelOptions extends PoolOptions {
+export interface FirstFailureOptions extends Omit<PoolOptions, 'onJudged'> {
+  /** Gets the failure to show, while later guarantees are still being judged. A warm worker is free until it resolves. */
+  readonly onFirstFailure?: ((outcome: Outcome) => Promise<void>) | undefined;
   /** For a project, which takes seconds: gets a sentence about the level that's being judged. */
   readonly onProgress?: ((sentence: string) => void) | undefined;
 }
 
 /**
- * The pool's options for a project. Its levels begin in their order, and each is reported once all before it are. So the
- * first red one that's reported is the first of the result, too. This reports that the first level has begun.
+ * The pool's options that report one failure as early as possible. An outcome waits for all before it, so the failure
+ * doesn't depend on which worker was faster. A project's levels keep their order, and the first is reported as begun.
  */
-export function levelByLevel(
+export function reportingFirstFailure(
   ids: readonly string[],
-  { onJudged, onProgress, signal }: LevelOptions,
+  isLevel: boolean,
+  { first, onFirstFailure, onProgress, signal }: FirstFailureOptions,
 ): PoolOptions {
+  const order = isLevel ? ids : ids.toSorted((a, b) => Number(b === first) - Number(a === first));
   const known = new Map<string | undefined, Outcome>();
   let next = 0;
-  const report = () => {
-    for (; known.has(ids[next]); next++) onJudged?.(known.get(ids[next]) as Outcome);
-    if (next < ids.length) onProgress?.(progressText(ids, next));
-  };
-  report();
+  let failure: Outcome | undefined;
+  const reportProgress = () =>
+    isLevel && next < ids.length && onProgress?.(progressText(ids, next));
+  reportProgress();
   return {
+    first: isLevel ? undefined : first,
     signal,
     onJudged(outcome) {
-      known.set(outcome.id, outcome);
-      report();
+      known.set(outcome.id, { ...outcome, isLevel });
+      const due: Outcome[] = [];
+      while (known.has(order[next])) due.push(known.get(order[next++]) as Outcome);
+      reportProgress();
+      if (failure !== undefined) return undefined;
+      failure = due.find(isShownAtOnce);
+      return failure && onFirstFailure?.(failure);
     },
   };
 }

@@ -2,7 +2,17 @@ import { expect, test } from 'vitest';
 import { focusOf } from './focus.ts';
 
 const red = (id: string, events: number) =>
-  ({ id, verdict: 'violated', story: `    … ${events} earlier events` }) as const;
+  ({
+    id,
+    verdict: 'violated',
+    parts: {
+      heading: '',
+      sentence: '',
+      place: [],
+      details: [],
+      run: { head: [], rows: [], events, omissions: [], width: 78 },
+    },
+  }) as const;
 
 test('the first failure is shown, unless its run is long and another one is short', () => {
   expect(focusOf([red('first', 20), red('second', 2)])?.id).toBe('first');

@@ -7,21 +7,19 @@ import type { Verdict } from '../../engine/guarantee/verdict.ts';
  * something wrong goes before something to do, and a short run before a long one, except among a project's levels.
  */
 export function focusOf<
-  Judged extends Pick<Outcome, 'id' | 'verdict' | 'shownBy' | 'isLevel'> & {
-    readonly story?: string;
-  },
+  Judged extends Pick<Outcome, 'id' | 'verdict' | 'shownBy' | 'isLevel' | 'parts'>,
 >(all: readonly Judged[], shown?: string): Judged | undefined {
   const guarantees = all.filter(({ shownBy }) => shownBy === undefined);
   const same = guarantees.find(({ id, verdict }) => id === shown && verdict !== 'holds');
   if (same !== undefined) return same;
   const first = (wanted: Verdict) => guarantees.find(({ verdict }) => verdict === wanted);
-  const short = guarantees.find((each) => (each.isLevel ? isRed(each) : isShortAndRed(each)));
+  const short = guarantees.find(isShownAtOnce);
   return short ?? guarantees.find(isRed) ?? first('to do') ?? first('not decided');
 }
 
-/** Whether a counterexample is short enough to be shown before those of all later guarantees. */
-export function isShortAndRed(it: Pick<Outcome, 'verdict'> & { readonly story?: string }): boolean {
-  return isRed(it) && eventsLeftOut(it.story ?? '') <= MAX_LEFT_OUT;
+/** Whether a failure is shown before those of all later guarantees: it's short, or of a project's level. */
+export function isShownAtOnce(it: Pick<Outcome, 'verdict' | 'isLevel' | 'parts'>): boolean {
+  return isRed(it) && (it.isLevel || !it.parts || eventsLeftOut(it.parts) <= MAX_LEFT_OUT);
 }
 
 /** Whether something went wrong, and isn't only still to do or undecided. */

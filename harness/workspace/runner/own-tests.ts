@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/judge.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
-import { report, sentenceIn } from '../../engine/story/report.ts';
+import { report, reportOf } from '../../engine/story/report.ts';
 import { programFile } from '../build/programs.js';
 import { attemptIn } from '../exercises/attempts-folder.ts';
 import type { Exercise } from '../exercises/catalog.ts';
@@ -42,7 +42,7 @@ export interface Began {
 }
 
 /** A test's result, or an error outside of tests. Only the harness's errors come with a story. */
-export interface OwnResult extends Partial<Pick<Outcome, 'ms' | 'printed' | 'story' | 'picture'>> {
+export interface OwnResult extends Partial<Pick<Outcome, 'ms' | 'printed' | 'parts' | 'picture'>> {
   readonly file: string;
   readonly test?: string;
   /** If the test is a guarantee: its line, and its outcome. */
@@ -189,16 +189,18 @@ async function runInProcess(
 function outcomeOf(
   id: string,
   verdict: Verdict,
-  { file, judged, promise, where, ms = 0, printed, picture, story = '', sentence = '' }: OwnResult,
+  { file, judged, promise, where, ms = 0, printed, picture, parts, sentence = '' }: OwnResult,
   { seed, telling }: OwnTask['options'],
 ): Outcome {
   const own = { id, ownFile: resolve(file), points: 0, of: 0, printed: printed?.map(visible) };
   if (judged !== undefined) return { ...judged, ...own };
-  const said = sentenceIn(story) || stripVTControlCharacters(sentence).replaceAll(/\s+/g, ' ');
-  // The story knows the line inside a property, and vitest only that of its `fc.assert`.
-  const [, at = where] = /^ +at (.+:\d+)$/m.exec(story) ?? [];
-  const finding = { id, promise, sentence: said, where: at, marks: [], schedule: [] };
-  const head = verdict === 'holds' ? '' : report({ ...finding, how: verdict }, telling);
+  const said = stripVTControlCharacters(sentence).replaceAll(/\s+/g, ' ');
+  const storyOf = (how: Exclude<Verdict, 'holds'>) => {
+    const bare = report({ id, promise, sentence: said, where, how, marks: [], schedule: [] }).parts;
+    // A story knows the line inside a property, and vitest only that of its `fc.assert`.
+    const place = parts?.place.length ? parts.place : bare.place;
+    return reportOf({ ...bare, ...parts, heading: bare.heading, place }, telling);
+  };
   return {
     ...own,
     kind: 'example',
@@ -207,7 +209,7 @@ function outcomeOf(
     runs: 1,
     ms,
     seed,
-    story: [head, ...story.split('\n\n').slice(2)].join('\n\n'),
+    ...(verdict === 'holds' ? { story: '' } : storyOf(verdict)),
     shrunk: undefined,
     covered: {},
     failing: undefined,

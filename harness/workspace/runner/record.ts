@@ -21,7 +21,7 @@ import { judgeInPool } from './worker-pool.ts';
 export async function record(
   exercise: Exercise,
   outcome: WorkerOutcome | undefined,
-  { from, signal, isInBackground }: Pick<RunOptions, 'from' | 'signal' | 'isInBackground'> = {},
+  { from, signal }: Pick<RunOptions, 'from' | 'signal'> = {},
 ): Promise<Recording | undefined> {
   // Without a run, the code has hung, or taken its process down.
   if (outcome === undefined || !isRed(outcome) || outcome.runs === 0 || outcome.ranAway)
@@ -39,7 +39,6 @@ export async function record(
   const task = {
     tests,
     attempt,
-    isInBackground,
     foreign: from !== undefined && isForeign(from) ? foreignAttempt(attempt) : undefined,
     guarantees: listed.filter((each) => each.id === id),
     given: { stub, steps: exercise.steps.flat(), isProject: isProject(exercise) },
@@ -47,9 +46,7 @@ export async function record(
   };
   // The pool's processes are warm, and stay for the next save.
   const pooled =
-    task.foreign || isInBackground || ownFile
-      ? undefined
-      : await judgeInPool(task, TIMEOUT_MS, { signal });
+    task.foreign || ownFile ? undefined : await judgeInPool(task, TIMEOUT_MS, { signal }, 1);
   const [replay] = pooled ?? (await judgeInWorker(task, { limitMs: TIMEOUT_MS, signal })).outcomes;
   return recordingIn(replay, outcome);
 }

@@ -29,10 +29,23 @@ test.each([
   expect(await judged(code, {})).toEqual(await judged(code, { isOneOfMany: true }));
 });
 
+test.each(['1', '3'])(
+  'a pool of %s that lends a worker comes to the same verdicts',
+  async (size) => {
+    vi.stubEnv('KATA_PROCESSES', size);
+    const onFirstFailure = vi.fn<() => Promise<void>>(async () => {});
+    expect(await judged(WRONG, { onFirstFailure })).toEqual(await judged(WRONG, {}));
+    expect(onFirstFailure).toHaveBeenCalledOnce();
+  },
+);
+
 test('what failed last time is judged first, and can be played again without a search', async () => {
   vi.stubEnv('KATA_PROCESSES', '1');
   const heard: Outcome[] = [];
-  await judged(WRONG, { first: 'never-two-winners', onJudged: (each) => heard.push(each) });
+  await judged(WRONG, {
+    first: 'never-two-winners',
+    onFirstFailure: async (each) => void heard.push(each),
+  });
   const [{ id, story, failing }] = heard as [Outcome];
   expect(id).toBe('never-two-winners');
   const { outcomes } = await judged(WRONG, { only: id, replay: failing });

@@ -10,8 +10,11 @@ import { poolSize, takeWorker, keepPreforked } from './prefork.ts';
 export interface PoolOptions {
   /** The guarantee to begin with. */
   readonly first?: string | undefined;
-  /** Gets each outcome as soon as it's known, in any order. */
-  readonly onJudged?: ((outcome: Outcome) => void) | undefined;
+  /**
+   * Gets each outcome as soon as it's known, in any order. If it returns a promise, the worker leaves the pool until that
+   * resolves, so that a more urgent task finds a warm one.
+   */
+  readonly onJudged?: ((outcome: Outcome) => Promise<void> | undefined) | undefined;
   /** Ends the run. What it returns then means nothing. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -27,14 +30,23 @@ export async function judgeInPool(
   task: ToJudge,
   timeoutMs: number,
   { first, onJudged, signal }: PoolOptions,
+  size = poolSize(),
 ): Promise<readonly Outcome[] | undefined> {
   const walls = task.foreign && (await sandbox());
-  const children = await Promise.all(
-    Array.from({ length: poolSize() }, () => takeWorker(true, walls)),
-  );
+  const take = () => takeWorker(true, walls);
+  const children = new Set(await Promise.all(Array.from({ length: size }, take)));
   let plan: Plan | undefined;
   const idle = new Set<ChildProcess>();
   const jobs = new Map<ChildProcess, Job>();
+  const dismiss = (child: ChildProcess, isClean: boolean) => {
+    for (const each of [children, idle, jobs]) each.delete(child);
+    child.removeAllListeners('message').removeAllListeners('exit');
+    for (const stream of [child.stdout, child.stderr]) stream?.removeAllListeners('data');
+    if (isClean && walls === undefined) keepPreforked(child);
+    else child.kill('SIGKILL');
+  };
+  const loans: Promise<void>[] = [];
+  let isOver = false;
   const outcomes = await new Promise<readonly Outcome[] | undefined>((resolve) => {
     const giveUp = () => resolve(undefined);
     const timeout = setTimeout(giveUp, timeoutMs).unref();
@@ -49,8 +61,9 @@ export async function judgeInPool(
       if (said.kind === 'loaded') plan ??= new Plan(task.guarantees, said.systems, first);
       if (said.kind === 'searched') plan?.searched(said.id, said.system, said.searched);
       if (said.kind === 'judged') plan?.outcomes.set(said.outcome.id, said.outcome);
-      if (said.kind === 'judged') onJudged?.(said.outcome);
-      idle.add(child);
+      const urgent = said.kind === 'judged' ? onJudged?.(said.outcome) : undefined;
+      if (urgent) loans.push(lend(child, urgent));
+      else idle.add(child);
       for (const each of idle) {
         const job = plan?.next();
         if (job === undefined) break;
@@ -62,23 +75,28 @@ export async function judgeInPool(
       // What the last job printed is on its way, and comes before this.
       if (all !== undefined) setImmediate(resolve, all);
     };
-    if (signal?.aborted) giveUp();
-    signal?.addEventListener('abort', giveUp);
-    for (const child of children) {
+    const enlist = (child: ChildProcess) => {
+      children.add(child);
       child.on('message', (said: unknown) => heard(child, said)).once('exit', giveUp);
       for (const stream of [child.stdout, child.stderr]) stream?.on('data', giveUp);
       child.send({ ...task, takesJobs: true } satisfies ToJudge, () => {});
-    }
+    };
+    const lend = async (child: ChildProcess, until: Promise<void>) => {
+      dismiss(child, true);
+      await until;
+      if (isOver || !plan?.hasJobs()) return;
+      const next = await take();
+      if (isOver) dismiss(next, true);
+      else enlist(next);
+    };
+    if (signal?.aborted) giveUp();
+    signal?.addEventListener('abort', giveUp);
+    children.forEach(enlist);
   });
-  for (const child of children) {
-    child.removeAllListeners('message');
-    for (const stream of [child.stdout, child.stderr]) stream?.removeAllListeners('data');
-    child.removeAllListeners('exit');
-    const isClean =
-      (outcomes !== undefined || signal?.aborted) && walls === undefined && idle.has(child);
-    if (isClean) keepPreforked(child);
-    else child.kill('SIGKILL');
-  }
+  isOver = true;
+  const endsWell = outcomes !== undefined || signal?.aborted === true;
+  for (const child of children) dismiss(child, endsWell && idle.has(child));
+  await Promise.all(loans);
   return outcomes;
 }
 
@@ -112,6 +130,10 @@ class Plan {
     };
     const rank = ({ id }: GuaranteeInfo) => Number(id !== first);
     this.#jobs = guarantees.toSorted((a, b) => rank(a) - rank(b)).flatMap(jobsOf);
+  }
+
+  hasJobs(): boolean {
+    return this.#jobs.length > 0;
   }
 
   next(): Job | undefined {

@@ -19,7 +19,7 @@ export function paintStory(story: string): string {
     .split('\n')
     .map((line, i) => {
       if (i === 0) return colour.bold(line);
-      const inDiagram = /^ {2}[ ✗] +(\d+|ms)? {2}/.test(line);
+      const inDiagram = /^ {2}[ ✗][ ⋮] *(\d+|ms)? {2}/.test(line);
       if (!inDiagram) return line;
       const painted = line.replace(/[│├┤─]+/g, (lines) => colour.dim(lines));
       return line.startsWith('  ✗') ? colour.red(painted) : painted;

@@ -55,11 +55,10 @@ test('a terminal without Unicode keeps its columns', () => {
 });
 
 test('in a small window, the chart stays and the code goes', () => {
-  const code = (rows: number) => ['one', 'two', 'three'].slice(0, Math.max(0, rows));
-  const { story } = judge(recovers);
-  expect(
-    fitStory(story, { columns: 80, rows: 12 }, { bare: [3], annotated: 3, lines: code }).join('\n'),
-  ).toBe(story);
+  const lines = [{ line: 1, code: 'retry();', values: '' }];
+  const suspects = [{ name: 'ask', title: 'c1 ran ask()', nth: 0, isOwn: true, lines }];
+  const { story, parts } = judge(recovers);
+  expect(fitStory(parts!, { columns: 80, rows: 12 }, suspects).join('\n')).toBe(story);
 });
 
 test('any number of values fits, and so does a label at the right edge', () => {

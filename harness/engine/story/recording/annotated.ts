@@ -9,6 +9,8 @@ export interface AnnotatedLine {
   readonly code: string;
   /** `false: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
   readonly values: string;
+  /** Those that a small window keeps longest: a condition's values, and a result without its inputs. */
+  readonly deciding?: string | undefined;
 }
 
 /** The values of a line that only ran after its process had crashed. */
@@ -34,12 +36,14 @@ export function annotated({ statements, site: owner }: Call): readonly Annotated
       const { times, held } = statement;
       const isCounted = times === 1 || times === timesTold || isCondition(statement);
       timesTold = held?.times ?? times;
-      return [!isCounted && `last of ${times}`, valuesIn(site, statement, owner, known)];
+      const count = { all: isCounted ? '' : `last of ${times}`, deciding: '' };
+      return [count, valuesIn(site, statement, owner, known)];
     });
     return {
       line,
       code: ' '.repeat(whole.indent - margin) + oneLine(whole.text.replaceAll(/\s\/\/ .*/g, '')),
-      values: said.filter(Boolean).join('; '),
+      values: joined(said.map((it) => it.all)),
+      deciding: joined(said.map((it) => it.deciding)),
     };
   });
   return all.filter((line) => !all.some((other) => isPassedOver(line, other)));
@@ -55,9 +59,9 @@ function isPassedOver(line: AnnotatedLine, other: AnnotatedLine): boolean {
 const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?: && [^|]*)?\)/;
 
 /** Only a condition repeats what's `known` from the arguments and the lines above. */
-function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>): string {
+function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>) {
   const statement = latest.held?.last ?? latest;
-  if (statement.isAfterCrash) return NOT_REACHED;
+  if (statement.isAfterCrash) return { all: NOT_REACHED, deciding: NOT_REACHED };
   const all = [...statement.values].map(([probe, value]) => {
     // `undefined` and `Infinity` are names, too.
     const last = statement.repeated.has(probe) && probe.text !== value ? 'last ' : '';
@@ -84,7 +88,12 @@ function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>
   const colon = isOneOfMany ? `, in pass ${statement.times}: ` : ': ';
   const warnings = all.filter(({ role }) => role === 'compares').map(({ value }) => value);
   const said = parts.filter(Boolean).join(isTest ? colon : ' ← ');
-  return [said, ...new Set(warnings)].filter(Boolean).join('; ');
+  const warned = (text: string) => joined([text, ...new Set(warnings)]);
+  return { all: warned(said), deciding: warned(isTest ? said : results.join(', ')) };
+}
+
+function joined(parts: readonly string[]): string {
+  return parts.filter(Boolean).join('; ');
 }
 
 function isCondition({ values }: Statement): boolean {

@@ -11,6 +11,11 @@ export function decides(call: Call): boolean {
   return workOf(call).some(({ text }) => /^(const|let)\b|\b(if|return)\b/.test(text));
 }
 
+/** Whether a call ran a condition of its own. */
+export function branches(call: Call): boolean {
+  return workOf(call).some(({ text }) => /\bif\b/.test(text));
+}
+
 /** Whether a call is more than a dispatcher. An empty function is: it may lack its work. */
 export function works(call: Call): boolean {
   return workOf(call).length > 0 || call.statements.size === 0;
@@ -23,12 +28,6 @@ export function workOf({ statements }: Call): readonly Site[] {
 
 const PASSES_ON =
   /^switch\b|^(} )?(else\s*)?(if \((?!this\.)[\w.]+ === ['"][^'"]*['"]\)\s*)?({|break|return|(return )?this\.#?\w+\([\w\s.,]*\))?;?$/;
-
-export function returnsValue({ statements }: Call): boolean {
-  return [...statements.values()]
-    .flatMap(({ values }) => [...values])
-    .some(([{ role }, value]) => role === 'returns' && value !== 'undefined');
-}
 
 /** The fields that a call read or changed by itself, such as `this.votes`. */
 export function fieldsOf({ statements }: Call, role: 'reads' | 'sets'): readonly string[] {

@@ -1,7 +1,7 @@
 // The call that decided a failure is often right: it acted on what another call had set, saved or left undone.
 // Each clue is one way in which a call can be that other one.
 import type { TraceEvent } from '../../simulator/trace.ts';
-import { chainOf, fieldsOf, handlerOf, makersOf, returnsValue } from './calls.ts';
+import { branches, chainOf, decides, fieldsOf, handlerOf, makersOf, works } from './calls.ts';
 import type { Call } from './recorder.ts';
 
 export interface Evidence {
@@ -16,24 +16,29 @@ export interface Evidence {
 }
 
 /**
- * How much each clue counts. The weights are fitted to mistakes in the core.
+ * How much each clue counts. Most weights are fitted to the known mistakes of 13 exercises, by logistic regression.
  * `npm run bench suspects` shows the effect of a change.
  */
 const WEIGHTS = {
-  'left a change unsaved': 55,
-  'last wrote to the disk before the restart': 50,
-  'ran between the marks': 30,
-  'was called by main after the marks': 30,
-  'decided a marked event': 20,
-  'made a marked event': 14,
-  'called main': 11,
-  'made the latest change': 5,
-  'ran in the same process': 4,
-  'last set what was read': 2,
-  'restored what was read': 2,
-  'set the timer or sent the message': 2,
-  'was called by main': 2,
-  'gave main a value': 1,
+  'is a function': 27,
+  'ran in the same process': 23,
+  'sent before it wrote': 22,
+  'is more than a dispatcher': 20,
+  'was cut short by a crash': 18,
+  'left the last change unsaved': 17,
+  'decided an earlier marked event': 16,
+  'last wrote to the disk before the restart': 14,
+  'chose to call main, which decides nothing': 13,
+  'handled a marked arrival': 10,
+  'is main, and no restart came before': 10,
+  'last wrote before a restart between the marks': 8,
+  'set the timer or sent the message': 7,
+  'ran between the marks': 7,
+  'left a change unsaved': 7,
+  'is main, or called it': 6,
+  'made a marked event': 4,
+  'ran for the previous event': 3,
+  'last set what was read': 3.5,
 };
 
 type Clue = keyof typeof WEIGHTS;
@@ -56,8 +61,7 @@ function callsByClue({
 }: Evidence): Record<Clue, readonly Call[]> {
   const handler = handlerOf(main);
   const local = calls.filter(({ process, from }) => process === main.process && from <= handler.to);
-  const inHandler = local.filter((call) => handlerOf(call) === handler);
-  const callees = inHandler.filter((call) => call.caller === main);
+  const previous = local.map(handlerOf).find((each) => each !== handler);
   const read = new Set(chainOf(main).flatMap((call) => fieldsOf(call, 'reads')));
   const changers = local
     .slice(local.indexOf(main) + 1)
@@ -71,31 +75,46 @@ function callsByClue({
   const restorers = local.filter(
     ({ site, from }) => !site.params && restart >= 0 && from > restart,
   );
-  const savers = makersOf(pastLives.findLast(isWrite)?.index ?? -1, local);
+  const saver = makersOf(pastLives.findLast(isWrite)?.index ?? -1, local).slice(0, 1);
+  const unsaved = unsavedAmong(
+    local.filter(({ from }) => from <= restart),
+    restorers,
+    pastLives,
+  );
+  const sendsEarly = (call: Call) => {
+    const made = events.slice(call.from, call.to);
+    const send = made.findIndex(({ kind }) => kind === 'send');
+    return send >= 0 && (made.slice(send).some(isWrite) || isCutShort(call));
+  };
   return {
+    'is a function': calls.filter(({ site }) => site.params),
+    'is more than a dispatcher': calls.filter(works),
     'ran in the same process': local,
-    'called main': chainOf(main),
-    'was called by main': callees,
-    'was called by main after the marks': callees.filter(({ from }) => from > Math.max(...marks)),
-    'gave main a value': inHandler.filter(
-      (call) => chainOf(call).includes(main) && returnsValue(call),
-    ),
-    'decided a marked event': marked,
+    'is main, and no restart came before': restart < 0 ? [main] : [],
+    'is main, or called it': chainOf(main),
+    'chose to call main, which decides nothing': decides(main)
+      ? []
+      : chainOf(main).filter(branches).slice(0, 1),
+    'decided an earlier marked event': marked.filter(({ site }) => site !== main.site),
     'made a marked event': marks.flatMap((mark) => makersOf(mark, calls)),
+    'handled a marked arrival': calls.filter((call) => marks.includes(handlerOf(call).from - 1)),
     'ran between the marks': local.filter(
       ({ from }) => from > Math.min(...marks) && from <= Math.max(...marks),
     ),
+    'ran for the previous event': local.filter((call) => handlerOf(call) === previous),
     'last set what was read': lastWriters.flatMap(chainOf),
-    'made the latest change': changers.slice(0, 1).flatMap(chainOf),
     'set the timer or sent the message': makersOf(events[handler.from - 1]?.cause ?? -1, calls),
-    'last wrote to the disk before the restart': savers.slice(0, 1),
-    'left a change unsaved': unsavedAmong(
-      local.filter(({ from }) => from <= restart),
-      restorers,
-      pastLives,
-    ),
-    'restored what was read': restorers.filter((call) => read.has(fieldOf(call))),
+    'sent before it wrote': restart < 0 ? [] : local.filter(sendsEarly),
+    'was cut short by a crash': local.filter(isCutShort),
+    'last wrote to the disk before the restart': saver,
+    'last wrote before a restart between the marks': restart > Math.min(...marks) ? saver : [],
+    'left a change unsaved': unsaved,
+    'left the last change unsaved': unsaved.slice(0, 1),
   };
+}
+
+function isCutShort({ statements }: Call): boolean {
+  return [...statements.values()].some(({ isAfterCrash }) => isAfterCrash);
 }
 
 /** The calls that wrote to the disk, or set a field that a restart restores, in a handler that flushed nothing after that. */

@@ -1,6 +1,6 @@
 import { STEPS, type Trace } from '../../simulator/trace.ts';
 import { drawn } from '../diagram.ts';
-import type { Row } from '../folding.ts';
+import type { Row } from '../excerpt.ts';
 import { highlightsIn } from '../highlights.ts';
 import { type TurnData, turnData } from '../turn-data.ts';
 import { annotated, type AnnotatedLine } from './annotated.ts';
@@ -34,6 +34,8 @@ export interface RecordedCall {
   readonly isOwn: boolean;
   /** In a run of turns: the process on which it had an effect, or '' if it had none. */
   readonly affects?: string;
+  /** Of a suspect: why it's one, if its lines don't show that. */
+  readonly remark?: string | undefined;
   readonly lines: readonly AnnotatedLine[];
 }
 
@@ -62,18 +64,20 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
     const step = trace ? eventOf(call, trace) : chainOf(call).at(-1);
     steps.set(step, (steps.get(step) ?? new Map()).set([call.site.name, call.args].join(), call));
   }
-  const height = marks.length > 0 ? Math.max(...marks) : (trace?.length ?? 0);
+  const end = marks.length > 0 ? Math.max(...marks) : (trace?.length ?? 0);
   const { head = [], rows = [] } =
     trace && !trace.turns
-      ? drawn(trace, {
-          marks,
-          highlights: highlightsIn(trace, marks),
-          isWhole: true,
-          height: height - (calls[0]?.from ?? height) + 2,
-        })
+      ? drawn(
+          trace,
+          { marks, highlights: highlightsIn(trace, marks), isWhole: true },
+          end - (calls[0]?.from ?? end) + 2,
+        )
       : {};
   return {
-    suspects: suspectsAmong(calls, run, own).map(toRecordedCall),
+    suspects: suspectsAmong(calls, run, own).map(({ call, remark }) => ({
+      ...toRecordedCall(call),
+      remark,
+    })),
     steps: [...steps.values()].map((step) => [...step.values()].map(toRecordedCall)),
     head,
     rows,

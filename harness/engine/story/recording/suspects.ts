@@ -1,42 +1,43 @@
 import type { TraceEvent } from '../../simulator/trace.ts';
 import { culpritOf } from '../culprit.ts';
 import type { Finding } from '../report.ts';
-import { chainOf, decides, fieldsOf, handlerOf, makersOf, workOf, works } from './calls.ts';
+import { chainOf, decides, handlerOf, makersOf, workOf, works } from './calls.ts';
 import { rankByClues } from './clues.ts';
+import { omissionIn } from './omissions.ts';
 import type { Call, Site } from './recorder.ts';
 
 export type Run = Pick<Finding, 'trace' | 'marks'>;
 
+export interface Suspect {
+  readonly call: Call;
+  /** Why it's suspected, if its lines don't show that. */
+  readonly remark?: string | undefined;
+}
+
 /**
- * The attendee's calls that explain a failure, one for each branch of a function. The first decided a marked event, and the
- * others follow by their clues. Only what the calls did counts, never their names.
+ * The attendee's calls that explain a failure, one for each branch of a function, the likeliest first. Only what the calls
+ * did counts, never their names.
  */
 export function suspectsAmong(
   calls: readonly Call[],
   { trace, marks }: Run,
   own: ReadonlySet<Site>,
-): readonly Call[] {
+): readonly Suspect[] {
   const culprit = trace && culpritOf(trace, marks);
   const mine = calls.filter(({ site }) => own.has(site)).toReversed();
   const main = deciderOf(culprit, mine);
   if (main === undefined) return [];
 
   const marked = marks.toReversed().flatMap((mark) => deciderOf(trace?.at(mark), mine) ?? []);
-  const read = fieldsOf(main, 'reads');
-  const isEarlierWriter = (call: Call) =>
-    call.process === main.process &&
-    mine.indexOf(call) > mine.indexOf(main) &&
-    fieldsOf(call, 'sets').some((field) => read.includes(field));
-  // A check marks an earlier arrival if that did the damage. The last mark then only brings it to light.
-  const damaging = marks
-    .map((mark) => trace?.at(mark))
-    .flatMap((entry) => (entry?.kind === 'deliver' && deciderOf(entry, mine)) || [])
-    .findLast((call) => addsTo([main], call) && addsTo([call], main) && isEarlierWriter(call));
-  const others = rankByClues({ calls: mine, main, marked, marks, events: trace?.events ?? [] });
-  const all = [damaging ?? main, main, ...others.filter(works), ...others];
+  const evidence = { calls: mine, main, marked, marks, events: trace?.events ?? [] };
+  // An exception has its line, and a check without a run has only its last call.
+  const isCertain = trace === undefined || culprit?.kind === 'throw';
+  const omission = isCertain ? undefined : omissionIn(evidence);
+  const first = isCertain ? main : omission?.call;
+  const all = [...(first ? [first] : []), ...rankByClues(evidence)];
   const kept: Call[] = [];
   for (const call of all) if (kept.length < MAX_SUSPECTS && addsTo(kept, call)) kept.push(call);
-  return kept;
+  return kept.map((call) => (call === omission?.call ? omission : { call }));
 }
 
 /** Whether a call shows code that the others don't. One `receive` may handle all types of message, each in a branch. */

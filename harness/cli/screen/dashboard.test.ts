@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { recorded } from '../../dev/bench/suspects.ts';
+import type { Outcome } from '../../engine/guarantee/judge.ts';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
+import { dashboard } from './dashboard.ts';
+
+const exercise = findExercise('05');
+const { parts, recording } = await recorded(
+  exercise,
+  await findMistake(exercise, 'promises whatever'),
+);
+const focus = { id: 'promise', verdict: 'violated', points: 0, of: 5, runs: 1, parts } as Outcome;
+const result = { ...focus, exercise, guarantees: [focus], why: [], troubles: [], printed: [] };
+
+test.each([24, 30, 60])('in %i rows, the other verdicts move nothing of a failure', (rows) => {
+  const early = { exercise, focus, recording, footer: ['keys'] };
+  const [first, final] = [early, { ...early, result }].map((shown) =>
+    dashboard(shown, { rows, columns: 100 }).slice(2, -1),
+  );
+  expect(first?.join('\n')).toMatch(/a1 promised[^]*prepare 1\.p1[^]*this\.promised = ballot/);
+  expect(final?.slice(0, first?.length)).toEqual(first);
+});

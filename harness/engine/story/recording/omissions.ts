@@ -1,0 +1,85 @@
+// Two mistakes leave no trace in the function that fails: a tally that's never reset, and a timer without a handler.
+import { fieldsOf, handlerOf, makersOf, works } from './calls.ts';
+import type { Evidence } from './clues.ts';
+import type { Call } from './recorder.ts';
+
+/** A call after which something was left undone, and what a screen says about that. */
+export interface Omission {
+  readonly call: Call;
+  readonly remark: string;
+}
+
+export function omissionIn(evidence: Evidence): Omission | undefined {
+  return unhandledTimer(evidence) ?? staleTally(evidence);
+}
+
+/** The call that set a timer, if that ran out, and no timer of its name ever had an effect or reached a handler. */
+function unhandledTimer({ calls, events, marks }: Evidence): Omission | undefined {
+  const causes = new Set(events.map(({ cause }) => cause));
+  const handled = new Set(calls.filter(works).map((call) => handlerOf(call).from - 1));
+  // Calls are only recorded up to the last mark.
+  const past = marks.length > 0 ? events.slice(0, Math.max(...marks) + 1) : events;
+  const timeouts = past.filter((event) => event.kind === 'timeout');
+  const known = timeouts.filter(({ index }) => causes.has(index) || handled.has(index));
+  const names = new Set(known.map(({ timer }) => timer));
+  for (const { timer, cause = -1, at } of timeouts.toReversed()) {
+    const [call] = names.has(timer) ? [] : makersOf(cause, calls);
+    if (call === undefined) continue;
+    const setters = [...call.statements.keys()].filter(({ text }) => text.includes('setTimer'));
+    const setter = setters.findLast(({ text }) => text.includes(timer)) ?? setters.at(-1);
+    if (setter === undefined) continue;
+    const remark = `The timer '${timer}' of line ${setter.line} ran out at ${Math.round(at)} ms, and nothing handled it.`;
+    return { call, remark };
+  }
+  return undefined;
+}
+
+/** The call that began the last round, if a tally was counted afterwards that still had the replies of an earlier round. */
+function staleTally({ calls, main, events }: Evidence): Omission | undefined {
+  const restart = events
+    .slice(0, main.from)
+    .findLastIndex(({ kind, process }) => kind === 'restart' && process === main.process);
+  const local = calls.filter(({ process, from }) => process === main.process && from > restart);
+  const isReply = (call: Call) => events[handlerOf(call).from - 1]?.kind === 'deliver';
+  const sends = ({ from, to }: Call) => events.slice(from, to).some(({ kind }) => kind === 'send');
+  const nth = local.findIndex((call) => !isReply(call) && sends(call));
+  const opener = local[nth];
+  if (opener === undefined) return undefined;
+  const isStale = (field: string, counter: Call) => {
+    const writers = local
+      .slice(local.indexOf(counter) + 1)
+      .filter((call) => fieldsOf(call, 'sets').includes(field));
+    const reset = writers.find((call) => !isReply(call) || resets(call, field));
+    // Then the tally belongs to a later phase of a round, which resets it.
+    if (reset && isReply(reset)) return false;
+    const sinceReset = writers.slice(0, reset && writers.indexOf(reset));
+    return sinceReset.some((call) => call.site === counter.site && local.indexOf(call) > nth);
+  };
+  const [field] = local
+    .slice(0, nth)
+    .filter(isReply)
+    .flatMap((counter) => talliesOf(counter).filter((each) => isStale(each, counter)));
+  const remark = `This began a new round, but ${field} still had the replies of an earlier one.`;
+  return field === undefined ? undefined : { call: opener, remark };
+}
+
+/** The fields whose size a call read, or that it counted up and compared. */
+function talliesOf({ statements }: Call): readonly string[] {
+  const code = [...statements.keys()].map(({ text }) => text).join('\n');
+  const compared: readonly string[] = code.match(COMPARED) ?? [];
+  const counted = code.match(COUNTED_UP)?.filter((field) => compared.includes(field));
+  return [...(code.match(MEASURED) ?? []), ...(counted ?? [])];
+}
+
+/** Whether a call emptied or replaced a field. */
+function resets({ statements }: Call, field: string): boolean {
+  return [...statements].some(
+    ([{ text }, { values }]) =>
+      [' = ', '.clear(', '.length = '].some((how) => text.includes(field + how)) &&
+      [...values.keys()].some(({ role }) => role === 'sets'),
+  );
+}
+
+const MEASURED = /this\.#?\w+(?=\.(size|length)\b)/g;
+const COUNTED_UP = /this\.#?\w+(?=\+\+| \+= 1\b)|(?<=\+\+)this\.#?\w+/g;
+const COMPARED = /this\.#?\w+(?= ([<>]|[!=]=))/g;

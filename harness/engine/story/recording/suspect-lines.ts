@@ -1,0 +1,46 @@
+// The code below a counterexample: the likeliest function, the second one if it fits whole, and the others' names.
+import { shorten } from '../../text/wrap.ts';
+import type { Room } from '../fit.ts';
+import { leastHeight, listing, packed } from './listing.ts';
+import type { RecordedCall } from './recording.ts';
+
+/** With infinite rows, all suspects are listed. */
+export function suspectLines(suspects: readonly RecordedCall[], room: Room): readonly string[] {
+  const { rows, columns } = room;
+  if (rows === Infinity) return listing(suspects, room);
+  const mentionAfter = (count: number) => mentionOf(suspects, count, columns);
+  const likely = suspects.slice(0, LIKELY);
+  const dense = likely.map((call, nth) => (nth > 0 ? packed(call, room) : call));
+  const fits = (calls: readonly RecordedCall[]) =>
+    leastHeight(calls, columns) + mentionAfter(LIKELY).length <= rows;
+  const shown = [likely, dense].find(fits) ?? likely.slice(0, 1);
+  const mention = mentionAfter(shown.length);
+  const lines = listing(shown, { columns, rows: rows - mention.length });
+  return lines.length > 0 ? [...lines, ...mention] : mentionAfter(0).slice(0, rows);
+}
+
+/** The rows for the first function with its deciding values, and for the likely ones with all values. */
+export function suspectSizes(suspects: readonly RecordedCall[], columns: number) {
+  const likely = listing(suspects.slice(0, LIKELY), { columns, rows: Infinity });
+  return {
+    first: leastHeight(suspects.slice(0, 1), columns) + mentionOf(suspects, 1, columns).length,
+    likely: likely.length + mentionOf(suspects, LIKELY, columns).length,
+  };
+}
+
+/** The row that names the suspects after the first `count`, each with its first line that those didn't run. */
+function mentionOf(suspects: readonly RecordedCall[], count: number, columns: number): string[] {
+  const shown = suspects.slice(0, count).flatMap(({ lines }) => lines.map(({ line }) => line));
+  const names = suspects.slice(count).flatMap(({ name, lines }) => {
+    const short = name.split('.').at(-1) as string;
+    const first = lines.find(({ line }) => !shown.includes(line));
+    if (first === undefined) return lines.length === 0 ? short : [];
+    return `${short} (line ${first.line})`;
+  });
+  const row = () => `   ${count > 0 ? 'Or see' : 'See'} ${[...new Set(names)].join(', ')}`;
+  while (names.length > 1 && row().length >= columns) names.pop();
+  return names.length > 0 ? [shorten(row(), columns - 1)] : [];
+}
+
+/** More functions would mostly be innocent, and take the room of the run. */
+const LIKELY = 2;

@@ -1,0 +1,120 @@
+// Which events of a counterexample matter most. A screen that can't show them all takes them in this order.
+import { changedFields } from '../simulator/changes.ts';
+import type { ProcessId } from '../simulator/process.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
+import { culpritOf, leadingTo } from './culprit.ts';
+import { words } from './words.ts';
+
+/** The processes that a sentence names. */
+export function processesIn(sentence: string, { processes }: Trace): readonly ProcessId[] {
+  const text = ` ${wordsOf(sentence).join(' ')} `;
+  return processes.filter((id) => text.includes(` ${wordsOf(id).join(' ')} `));
+}
+
+/** The processes of an entry: both ends of a message. */
+export function endsOf(event: TraceEvent): readonly ProcessId[] {
+  return 'from' in event ? [event.from, event.to] : [event.process];
+}
+
+/**
+ * The indexes of the entries that a violation rests on, the most important first: the last mark with its trigger, the
+ * other marks, the last restart and loss of data of each process that's marked or to blame, and the other triggers.
+ */
+export function essentialsIn(
+  trace: Trace,
+  marks: readonly number[],
+  involved: readonly TraceEvent[],
+): readonly number[] {
+  const lastOf = (wanted: TraceEvent['kind']) =>
+    blamedIn(trace, marks).flatMap(
+      (id) => involved.findLast(({ kind, process }) => kind === wanted && process === id) ?? [],
+    );
+  const last = leadingTo(trace, marks).slice(0, 2);
+  const marked = marks.toSorted((a, b) => b - a).map((mark) => trace.at(mark));
+  const events = [...last, ...marked, ...lastOf('restart'), ...lastOf('forgot')];
+  return [...events.map(({ index }) => index), ...marked.flatMap(({ cause }) => cause ?? [])];
+}
+
+/** The indexes of some entries: the essential ones, then one for each process that the sentence names, then the others. */
+export function byRelevance(
+  trace: Trace,
+  entries: readonly TraceEvent[],
+  marks: readonly number[],
+  sentence: string,
+): readonly number[] {
+  const essentials = essentialsIn(trace, marks, entries);
+  const scores = scoresOf(trace, entries, marks, sentence);
+  const ranked = entries.toReversed().sort((a, b) => scores.get(b)! - scores.get(a)!);
+  const seen = essentials.flatMap((index) => endsOf(trace.at(index)));
+  const ofNamed = processesIn(sentence, trace)
+    .filter((id) => !seen.includes(id))
+    .flatMap((id) => ranked.find((event) => endsOf(event).includes(id)) ?? []);
+  const end = marks.length === 0 ? entries.slice(-1) : [];
+  return [...new Set([...essentials, ...[...end, ...ofNamed, ...ranked].map((it) => it.index)])];
+}
+
+/** How much each reason to show an event counts. */
+const WEIGHTS = {
+  'led to the last mark': 4,
+  'is a note or a fault': 3.5,
+  'changed a field': 2,
+  'is in a blamed process': 2,
+  'is among named processes': 1,
+  'has words of the sentence': 3,
+  'is near the end': 3,
+  'has its message in another row': -5,
+};
+
+function scoresOf(
+  trace: Trace,
+  entries: readonly TraceEvent[],
+  marks: readonly number[],
+  sentence: string,
+): ReadonlyMap<TraceEvent, number> {
+  const chain = leadingTo(trace, marks);
+  const blamed = blamedIn(trace, marks);
+  const named = [...blamed, ...processesIn(sentence, trace)];
+  const phrases = new Set(phrasesOf(sentence));
+  const texts = entries.map((event) => `${event.process} ${words(event, trace)}`);
+  const scoreOf = (event: TraceEvent, nth: number) => {
+    const changes = trace.changes?.get(event.index);
+    const shared = phrasesOf(texts[nth]!).filter((phrase) => phrases.has(phrase));
+    // Otherwise one note that comes in each round would take all rows.
+    const isNews = texts.lastIndexOf(texts[nth]!) === nth;
+    const reasons: Record<keyof typeof WEIGHTS, boolean | number> = {
+      'led to the last mark': chain.includes(event),
+      'is a note or a fault': isNews && !ROUTINE.has(event.kind),
+      'changed a field': changes !== undefined && changedFields(changes).length > 0,
+      'is in a blamed process': isNews && blamed.includes(event.process),
+      'is among named processes': isNews && endsOf(event).every((id) => named.includes(id)),
+      'has words of the sentence': isNews && Math.min(1, shared.length / 2),
+      'is near the end': FADING ** (entries.length - 1 - nth),
+      'has its message in another row': event.kind === 'deliver' && marks.includes(event.cause!),
+    };
+    return Object.entries(reasons).reduce(
+      (sum, [reason, share]) => sum + WEIGHTS[reason as keyof typeof WEIGHTS] * Number(share),
+      0,
+    );
+  };
+  return new Map(entries.map((event, nth) => [event, scoreOf(event, nth)]));
+}
+
+/** The process whose code is to blame, and the marked ones. */
+function blamedIn(trace: Trace, marks: readonly number[]): readonly ProcessId[] {
+  const events = [culpritOf(trace, marks), ...marks.map((mark) => trace.at(mark))];
+  return [...new Set(events.flatMap((event) => event?.process ?? []))];
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.match(/[\p{L}\d]+(?:[.-][\p{L}\d]+)*/gu) ?? [];
+}
+
+/** Each pair of neighbouring words, such as `term 3`. */
+function phrasesOf(text: string): readonly string[] {
+  const all = wordsOf(text);
+  return all.slice(1).map((word, i) => `${all[i]} ${word}`);
+}
+
+const ROUTINE = new Set<TraceEvent['kind']>(['deliver', 'lose', 'timeout', 'step']);
+/** With each event further back, nearness to the end counts so much less. */
+const FADING = 0.85;

@@ -1,0 +1,34 @@
+import type { Excerpt } from './excerpt.ts';
+import type { TurnList } from './turn-list.ts';
+
+/** A failure report in parts, as plain data. report.ts writes them, and fit.ts lays them out. */
+export interface Story {
+  /** `✗ one-vote   A server votes once in a term.` */
+  readonly heading: string;
+  /** Says who did what wrong. */
+  readonly sentence: string;
+  /** The lines below the sentence that point into the code. They're never wrapped, so that editors can open a path. */
+  readonly place: readonly string[];
+  readonly turns?: TurnList | undefined;
+  /** The paragraphs above the run, in their order. */
+  readonly details: readonly Detail[];
+  readonly run?: Excerpt | undefined;
+  /** The run for a wide window, if some of its labels take several lines in `run`. */
+  readonly wideRun?: Excerpt | undefined;
+  /** Whether the run has no marked event, so that its start may matter as much as its end. */
+  readonly isUnmarked?: boolean | undefined;
+}
+
+export interface Detail {
+  readonly kind: (typeof DETAIL_KINDS)[number];
+  readonly lines: readonly string[];
+}
+
+export const DETAIL_KINDS = [
+  'schedule',
+  'timers',
+  'chart',
+  'overview',
+  'changes',
+  'cycle',
+] as const;
