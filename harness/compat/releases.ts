@@ -24,4 +24,5 @@ export const RELEASES: readonly Release[] = [
   { commit: '13594d3a', version: '0.4.0' },
   { commit: '372c5c70', version: '0.5.0' },
   { commit: '40b079cf', version: '0.6.0' },
+  { commit: 'f78f4a63', version: '0.7.0' },
 ];
