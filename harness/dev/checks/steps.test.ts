@@ -1,30 +1,71 @@
 import { readFileSync } from 'node:fs';
-import { assert, test } from 'vitest';
-import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
-import { askedExercises } from './asked.ts';
+import { assert, expect, test } from 'vitest';
 import { judge } from '../../engine/guarantee/judge.ts';
+import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
+import { askedExercises, ourExercises } from './asked.ts';
+import { checkpointsIn } from './checkpoints.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { unwrittenFrom } from './marked.ts';
 
 // People write the steps in order, and wait for the ticks that the brief has announced.
 
-const STEP = /\/\/ Step (\d+):.*/g;
+/** Up to the step `until`, people who follow the brief have `theirs` where the solution has `ours`. */
+interface Draft {
+  readonly until: number;
+  readonly ours: RegExp;
+  readonly theirs: string;
+  /** The guarantee that's the first to object, so that its counterexample is on the screen. */
+  readonly firstRed?: string;
+}
 
-/** In these solutions, an early step calls a later one. An attendee's wouldn't yet. */
-const CALLS_AHEAD = /^(02|03|11)-/;
+/** Lines in an early step of a solution that only a later step of the brief asks for. */
+const ADDED_LATER: Record<string, readonly Draft[]> = {
+  '02-quorum-reads': [{ until: 6, ours: /this\.readRepair\(.*/, theirs: '' }],
+  '03-linearizable-register': [
+    { until: 2, ours: /this\.writeBack\(.*/, theirs: 'this.respond(latest.value);' },
+  ],
+  '11-replicated-log': [
+    { until: 4, ours: /this\.advanceCommitIndex\(\);/, theirs: '' },
+    { until: 5, ours: /.*Math\.min\(leaderCommit.*\s+this\.applyCommitted\(\);/, theirs: '' },
+  ],
+};
 
-for (const exercise of askedExercises.filter(({ id }) => !CALLS_AHEAD.test(id))) {
-  const solution = readFileSync(exercise.solution, 'utf8');
+/** These briefs first ask for the obvious code, and improve on it after a checkpoint. */
+const OBVIOUS: Record<string, readonly Draft[]> = {
+  '05-single-value-paxos': [
+    { until: 5, ours: /this\.highest\.value/, theirs: 'this.wanted', firstRed: 'latecomer' },
+    { until: 6, ours: /retryMs \* \(1 \+ this\.random\(\)\)/, theirs: 'retryMs', firstRed: 'duel' },
+  ],
+  '14-linearizable-reads': [{ until: 5, ours: / && this\.lastApplied >= read\.index/, theirs: '' }],
+  '18-membership-change': [
+    { until: 4, ours: /if \(this\.log\[this\.commitIndex - 1\]\?\.term !==.*/, theirs: '' },
+  ],
+};
+
+/** The guarantees for the solution's steps up to this one, and the stub's for the rest. */
+async function guaranteesAfter(step: number, exercise: Exercise, drafts: readonly Draft[] = []) {
+  const written =
+    step < exercise.steps.length
+      ? await unwrittenFrom(step + 1, exercise)
+      : readFileSync(exercise.solution, 'utf8');
+  const code = drafts
+    .filter(({ until }) => step <= until)
+    .reduce((text, { ours, theirs }) => text.replace(ours, theirs), written);
+  return guaranteesOf(exercise, exercise.solution, code);
+}
+
+for (const exercise of askedExercises) {
   const lastOf = (steps: string) => Number(/\d+$/.exec(steps)?.[0] ?? Infinity);
-  const all = [...solution.matchAll(STEP)].map(([, step]) => Number(step));
-  const early = guaranteeTable(exercise).filter(({ steps }) => lastOf(steps) < Math.max(...all));
+  const early = guaranteeTable(exercise).filter(
+    ({ steps }) => lastOf(steps) < exercise.steps.length,
+  );
 
   test.for([...new Set(early.map(({ steps }) => lastOf(steps)))])(
     `${exercise.id}: its column "steps" is true after step %i`,
     async (last) => {
-      const unwritten = (comment: string, step: string) =>
-        Number(step) > last ? `todo('${step}', 'later');` : comment;
-      const code = `import { todo } from '#harness';${solution.replaceAll(STEP, unwritten)}`;
-      for (const guarantee of await guaranteesOf(exercise, exercise.solution, code)) {
+      for (const guarantee of await guaranteesAfter(last, exercise, ADDED_LATER[exercise.id])) {
         if (!early.some(({ id, steps }) => id === guarantee.id && lastOf(steps) === last)) continue;
         const { id, verdict, story } = judge(guarantee, { quick: true });
         assert(verdict === 'holds', `${id} needs more than the steps up to ${last}.\n${story}`);
@@ -33,14 +74,32 @@ for (const exercise of askedExercises.filter(({ id }) => !CALLS_AHEAD.test(id)))
   );
 }
 
-// The brief of Paxos first asks for the obvious code, and says which guarantee objects to it.
-for (const exercise of askedExercises.filter(({ id }) => id === '05-single-value-paxos')) {
-  test.for([
-    { right: 'this.highest.value', obvious: 'this.wanted', red: 'latecomer' },
-    { right: 'retryMs * (1 + this.random())', obvious: 'retryMs', red: 'duel' },
-  ])('with $obvious, the first red guarantee of Paxos is $red', async ({ right, obvious, red }) => {
-    const code = readFileSync(exercise.solution, 'utf8').replace(right, obvious);
-    const all = await guaranteesOf(exercise, exercise.solution, code);
-    assert.equal(all.find((each) => judge(each, { quick: true }).verdict !== 'holds')?.id, red);
+// An instructor's own brief may be worded in any way, so only ours are read.
+for (const exercise of ourExercises) {
+  const solution = readFileSync(exercise.solution, 'utf8');
+  const drafts = [ADDED_LATER, OBVIOUS].flatMap((table) => table[exercise.id] ?? []);
+
+  test(`${exercise.id}: each checkpoint of its brief is true`, async () => {
+    for (const { ours } of drafts) expect(solution).toMatch(ours);
+    const brief = readFileSync(exercise.readme, 'utf8');
+    const ids = guaranteeTable(exercise).map(({ id }) => id);
+    for (const { step, green, red } of checkpointsIn(brief, ids, solution)) {
+      const outcomes = (await guaranteesAfter(step, exercise, drafts))
+        .filter(({ id }) => green.includes(id) || red.includes(id))
+        .map((each) => judge(each, { shrinks: false }));
+      for (const { id, verdict, story } of reconciled(outcomes)) {
+        const promised = green.includes(id) ? 'holds' : 'violated';
+        expect.soft(verdict, `${id} after step ${step}\n${story}`).toBe(promised);
+      }
+    }
   });
+
+  test.for(drafts.filter(({ firstRed }) => firstRed))(
+    `${exercise.id}: with $theirs, the first red guarantee is $firstRed`,
+    async ({ ours, theirs, firstRed }) => {
+      const all = await guaranteesOf(exercise, exercise.solution, solution.replace(ours, theirs));
+      const red = all.find((each) => judge(each, { quick: true }).verdict !== 'holds');
+      assert.equal(red?.id, firstRed);
+    },
+  );
 }
