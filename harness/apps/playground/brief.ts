@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { Token } from 'marked';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -20,6 +21,9 @@ export function briefOf(exercise: Exercise & Partial<Module>, site: Site, hasRun
   const builds = needs.length > 0 ? `, needs ${needs.join(' and ')}` : '';
   const text = (privatePartOf(exercise) ? withPrivateNotice(written) : written)
     .replaceAll(WATCH_COMMAND, (command) => (hasRun ? WATCH_BUTTON : command))
+    .replaceAll(TEST_FILE, (mention, name) =>
+      name === basename(exercise.test) ? `[${mention}](${name})` : mention,
+    )
     .replaceAll(/`npm run hint \d+`/g, '_Hints_, below a failure,');
   // The addresses of links stand at the end, for all parts.
   const links = (text.match(/^\[[^\]]+\]: .*$/gm) ?? []).join('\n');
@@ -40,7 +44,7 @@ export function briefOf(exercise: Exercise & Partial<Module>, site: Site, hasRun
   const folds = parts.flatMap((part) => {
     const [name, its] = cut(part);
     if (ELSEWHERE.has(name)) return [];
-    return `<details data-part="${name}"${OPEN.has(name) ? ' open' : ''}><summary>${name}</summary>${html(its)}</details>`;
+    return `<details data-part="${name}"${OPEN.has(name) ? ' open' : ''}><summary><h2>${name}</h2></summary>${html(its)}</details>`;
   });
   return {
     brief: `<header>${html(about)}<small>${minutes} minutes${builds}</small></header>${folds.join('')}`,
@@ -67,6 +71,8 @@ function cut(part: string): readonly [string, string] {
 const WATCH_COMMAND =
   /(?:Watch it work:\s+)?(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`\.?)/g;
 const WATCH_BUTTON = '<button type="button" data-watch>Watch it work</button>';
+/** The name of a test file, unless it's in a link already. */
+const TEST_FILE = /`([\w-]+\.test\.ts)`(?![^[\n]*\])/g;
 /** What people read first. */
 const OPEN = new Set(['Story', 'Pattern', 'Your task']);
 /** The guarantees are on the board, and their hints next to a failure. */

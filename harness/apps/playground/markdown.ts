@@ -49,7 +49,7 @@ function guides(): readonly string[] {
   );
 }
 
-/** The attributes of a link: to an exercise or a guide on this page, or else into the repository. */
+/** The attributes of a link: to an exercise, its test file or a guide on this page, or else into the repository. */
 function targetOf(
   href: string,
   folder: string,
@@ -62,6 +62,8 @@ function targetOf(
   const path = posix.join(folder, file);
   const exercise = exercises.find((each) => each.folder === path.replace(/\/(README\.md)?$/, ''));
   if (exercise !== undefined) return `href="#${escape(exercise.id)}"`;
+  const own = exercises.find((each) => each.folder === folder);
+  if (own?.test === join(ROOT, path)) return `href="#${escape(own.id)}" data-tests`;
   if (guides().includes(path)) return `href="#${path}" data-guide`;
   if (repository === '' || !existsSync(join(root, path))) return undefined;
   return outside(`${repository}/blob/HEAD/${path}${href.slice(file.length)}`);

@@ -1,5 +1,7 @@
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { marked } from 'marked';
+import { toColumns } from './columns.ts';
 import type { Exercise as OnPage, PageData } from './browser/exercise.ts';
 import { buildGame } from '../catch/game-page.ts';
 import { betsOf } from '../../workspace/progress/bets.ts';
@@ -106,15 +108,13 @@ function onPage(exercise: Exercise, site: Site): Promise<OnPage> {
 }
 
 async function dataOf(all: readonly OnPage[], site: Site): Promise<PageData> {
-  const fields = new Set(all.flatMap((each) => Object.keys(each) as (keyof OnPage)[]));
-  const columns = [...fields].map((field) => [field, all.map((each) => each[field])]);
   const hasOnlyOutages = all.every(({ outage }) => outage);
   return {
-    ...Object.fromEntries(columns),
+    ...toColumns(all),
     typesFile: hasOnlyOutages ? undefined : TYPES_FILE,
     guides: hasOnlyOutages ? {} : guidesOf(site),
     player: all.some(({ goodRun }) => goodRun) ? await bundleScript(TRACE_SCRIPT) : '',
-  };
+  } as PageData;
 }
 
 async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
@@ -123,6 +123,7 @@ async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
     ...briefOf(exercise, site, goodRun !== undefined && isRecorded(goodRun)),
     goodRun,
     promises: guaranteeTable(exercise).map(({ id, promise, steps }) => ({ id, promise, steps })),
+    testFile: { name: basename(exercise.test), source: readFileSync(exercise.test, 'utf8') },
     blank: blankOf(exercise),
     bets: (await betsOf(exercise)).map(({ bet }) => bet),
     ...(await codeOnPage(exercise)),

@@ -47,7 +47,7 @@ const HEADER = `<header>
 <div id="bar"><h1 id="title"></h1>
 <button id="code" name="code"></button>
 <button id="details" name="details" title="Each event, with fields and disk writes (w)">Details</button></div>
-<p id="caption" aria-live="polite"></p>
+<h2 id="caption" aria-live="polite"></h2>
 <p id="notice" role="alert"></p>
 ${FILTER}
 </header>`;
@@ -67,7 +67,7 @@ const STYLE = `
 #page[aria-busy='true'] button { opacity: 0.4; transition: opacity 0s 0.2s; }
 #bar, footer, #scenes, #moves { display: flex; align-items: center; gap: 8px; }
 #title { flex: 1; color: var(--faint); font-size: 14px; }
-#caption { min-height: 2.6em; margin: 6px 0 2px; font-size: 23px; line-height: 1.3; }
+#caption { min-height: 2.6em; margin: 6px 0 2px; font-size: 23px; font-weight: normal; line-height: 1.3; }
 .large #caption { font-size: 32px; }
 #caption b { margin-right: 0.2em; padding: 0.1em 0.5em; border-radius: 6px; background: var(--part); color: var(--paper); font-size: 0.8em; white-space: nowrap; }
 .calm, .detour { --part: var(--accent); }

@@ -94,7 +94,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const { press, choose, text } = await open('');
     await choose('Scene 5: Calm');
     await press('t');
-    for (const move of ['s1 crashes', 's3: election timeout', 'Run 100 ms']) await choose(move);
+    for (const move of ['crash s1', 's3: election timeout', 'Run 100 ms']) await choose(move);
     expect(await text('[data-id=s3]')).toContain('leader in term 2');
     await press('ArrowLeft');
     expect(await text('[data-id=s3]')).toContain('candidate in term 2');

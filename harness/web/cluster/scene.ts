@@ -159,8 +159,9 @@ export class Scenes {
       if (words === undefined) return [];
       if (timeouts.includes(step)) return button(step, 'deed', html`${CLOCK}${words}`);
       if (choices.includes(step)) return button(step, 'deed', html`${PLAY}${words}`);
-      if (words === 'crashes') return button(step, 'fault crash', 'crash');
-      return button(step, 'fault', words.replace('crashes, and', 'crash:'));
+      if (words === 'crashes') return button(step, 'fault crash', 'crash', `crash ${id}`);
+      const face = words.replace('crashes, and', 'crash:');
+      return button(step, 'fault', face, `${id} ${face}`);
     });
   }
 
@@ -192,7 +193,8 @@ export class Scenes {
     const step = choices.find(isIt);
     const times = count > 1 ? ` (${count}×)` : '';
     const fate = look === 'lost' ? '✗ lost, from ' : '';
-    const face = html`<b>${fate || MAIL}${from}</b><span>${shorten(label, LONGEST)}${times}</span>`;
+    const words = `${shorten(label, LONGEST)}${times}`;
+    const face = html`<b>${fate || MAIL}${from}</b> <span>${words}</span>`;
     const mishaps = Object.entries({ lose: `lose ${step}`, copy: `a copy of ${step}` })
       .filter(([, it]) => faults.includes(it))
       .map(([word, it]) => button(it, 'fault', word));
@@ -202,14 +204,15 @@ export class Scenes {
       data-from="${from}"
       data-to="${to}"
     >
-      ${step ? button(step, 'face', face) : html`<p class="face" role="img" aria-label="${fate}${name}">${face}</p>`}
+      ${step ? button(step, 'face', face, `${from}: ${words}, to ${to}`) : html`<p class="face" role="img" aria-label="${fate}${name}">${face}</p>`}
       <span class="faults">${mishaps}</span>
     </div>`;
   }
 }
 
-function button(step: string, look: string, face: Html | string): Html {
-  return html`<button class="${look}" value="${step}" aria-label="${step}">${face}</button>`;
+/** `name` has to contain the words of `face` in a row, because people with voice control say what they see. */
+function button(step: string, look: string, face: Html | string, name = step): Html {
+  return html`<button class="${look}" value="${step}" aria-label="${name}">${face}</button>`;
 }
 
 const icon = (path: string) =>

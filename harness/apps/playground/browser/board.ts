@@ -20,9 +20,9 @@ export function showBoard(
   element('why').textContent = mark.why.join(' ');
   element('tally').textContent =
     outage === undefined ? markText({ ...mark, of: 100 }) : `The goal: ${promises[0]?.promise}`;
-  const greens = [...outcomes.values()].filter(({ verdict }) => verdict === 'holds').length;
-  element('greens').textContent = `${MARKS.holds} ${greens} green`;
-  element('greens').hidden = greens === 0 || outage !== undefined;
+  const verdicts = promises.map(({ id }) => outcomes.get(id)?.verdict ?? 'to do');
+  fill('verdicts', countsOf(verdicts));
+  element('verdicts').hidden = outage !== undefined;
   element('board').setAttribute('aria-busy', String(judging !== undefined));
   const ids = promises.map(({ id }) => id);
   element('progress').textContent =
@@ -39,12 +39,21 @@ export function showBoard(
   }
   [...element('promises').querySelectorAll('button')].forEach((button, i) => {
     const { id = '', promise = '' } = promises[i] ?? {};
-    const verdict = outcomes.get(id)?.verdict ?? 'to do';
+    const verdict = verdicts[i] ?? 'to do';
     button.setAttribute('class', `${verdict.replace(' ', '-')} ${judging === id ? 'judging' : ''}`);
     button.setAttribute('aria-label', `${id}: ${verdict}. ${promise}`);
     button.setAttribute('aria-pressed', String(told === id));
     for (const mark of button.querySelectorAll('i')) mark.textContent = MARKS[verdict];
   });
+}
+
+/** Such as "3 green · 2 red · 9 to do". */
+function countsOf(verdicts: readonly Outcome['verdict'][]): string {
+  const green = verdicts.filter((verdict) => verdict === 'holds').length;
+  const toDo = verdicts.filter((verdict) => verdict === 'to do').length;
+  return Object.entries({ green, red: verdicts.length - green - toDo, 'to do': toDo })
+    .flatMap(([word, count]) => (count > 0 ? `${count} ${word}` : []))
+    .join(' · ');
 }
 
 /** Shows the steps of an exercise. While something is broken, nobody should go on to the next one. */

@@ -10,6 +10,7 @@ import type { RecordedCall } from '../../../engine/story/recording/recording.ts'
 import { element } from '../../../web/dom.ts';
 import { completion, isInMember } from './completion.ts';
 import { descriptions } from './descriptions.ts';
+import { hangingIndent } from './hanging-indent.ts';
 import { light, litLines, updateSteadily } from './lit-lines.ts';
 import type { Types } from './types.ts';
 import { underlines } from './underlines.ts';
@@ -94,7 +95,12 @@ export class Editor {
           indentOnInput(),
           bracketMatching(),
           EditorView.lineWrapping,
-          EditorView.contentAttributes.of({ 'aria-label': file, 'aria-describedby': 'leave' }),
+          hangingIndent,
+          EditorView.contentAttributes.of({
+            'aria-label': file,
+            'aria-describedby': 'leave',
+            tabindex: '0',
+          }),
           EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
             if (docChanged) this.#listener.changed(state.doc.toString());
             else if (selectionSet) this.#listener.moved();

@@ -55,10 +55,17 @@ export interface Exercise {
   readonly hasGame?: boolean;
   readonly goodRun?: TourOnPage | GoodRun | undefined;
   readonly tests: CompiledTests;
+  /** The tests as they're written, for reading. An outage has none. */
+  readonly testFile?: TestFile | undefined;
   /** A digest of the tests. A run in a link only fits those that it came from. */
   readonly version: string;
   /** Only famous outages have it. */
   readonly outage?: Outage;
+}
+
+export interface TestFile {
+  readonly name: string;
+  readonly source: string;
 }
 
 export interface Outage {
@@ -95,14 +102,6 @@ export function stepsIn(text: string): readonly TodoStep[] {
 
 /** All exercises, with a list for each field. Briefs next to briefs, and tests next to tests, pack a sixth smaller. */
 export type Columns = Readonly<Record<string, readonly unknown[]>>;
-
-export function fromColumns(columns: Columns): readonly Exercise[] {
-  return (columns['id'] ?? []).map((_, i) => {
-    // In a list, JSON has made null of a missing field.
-    const fields = Object.entries(columns).map(([field, all]) => [field, all[i] ?? undefined]);
-    return Object.fromEntries(fields) as Exercise;
-  });
-}
 
 export function markFor(
   { promises, steps }: Exercise,

@@ -1,9 +1,10 @@
 import { element } from '../../../web/dom.ts';
 
-/** Shows a page such as `exercises/PROCESS.md` over the exercise, if `html` is one. */
+/** Shows a test file or a page such as `exercises/PROCESS.md` over the exercise, if `html` is one. */
 export function showGuide(html: string | undefined): void {
   if (typeof html !== 'string') return;
   element('guide').innerHTML = html;
+  element('reading').ariaLabel = element('guide').querySelector('h1')?.textContent ?? 'Guide';
   element<HTMLDialogElement>('reading').showModal();
-  element('guide').scrollTop = 0;
+  element('guide').scrollTo(0, 0);
 }

@@ -10,14 +10,16 @@ import { STAGE_STYLE, STILL_STYLE } from '../../../web/stage/style.ts';
 import { TURNS_STYLE } from '../../../web/turns.ts';
 import { encodeLink, type Link } from '../link.ts';
 import { openChooser } from './chooser.ts';
+import { fromColumns } from '../columns.ts';
 import { keepPoints, markDone } from './progress.ts';
 import { Draft } from './draft.ts';
 import { earlyKeys } from './early-keys.ts';
 import type { Editor } from './editor.ts';
-import { type Exercise, fromColumns, numberOf, type PageData } from './exercise.ts';
+import { type Exercise, numberOf, type PageData } from './exercise.ts';
 import { watchGoodRun } from './good-run.ts';
 import { showGuide } from './guide.ts';
 import { fromFile, fromLink, redirected } from './incoming.ts';
+import { closeLikeMenu } from './menu.ts';
 import { askedOf, showNavigation } from './navigation.ts';
 import { Recordings } from './recordings.ts';
 import { cluster, isNarrow, run, showCluster, showSuspect } from './run-view.ts';
@@ -287,12 +289,21 @@ onClick('read', (button) => {
 document.addEventListener('click', (event) => {
   closest(event, '.sheet > button, .sheet a[href^="#"]')?.closest('dialog')?.close();
   if (closest(event, '[data-watch]')) void watchGoodRun(state, player);
-  const link = closest<HTMLAnchorElement>(event, '[data-guide]');
+  const link = closest<HTMLAnchorElement>(event, '[data-guide], [data-tests]');
   if (link === null) return;
   // The address goes on naming the open exercise.
   event.preventDefault();
-  showGuide(guides[link.hash.slice(1)]);
+  if (link.matches('[data-tests]')) void showTestFile();
+  else showGuide(guides[link.hash.slice(1)]);
 });
+
+/** It needs the editor's parser, which isn't loaded before the first picture. */
+async function showTestFile(): Promise<void> {
+  const { testFileHtml } = await import('./test-file.ts');
+  const { testFile } = state.exercise;
+  showGuide(testFile && testFileHtml(testFile));
+}
+
 onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
 /** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */
 function goToStep(step: string | undefined): void {
@@ -341,12 +352,13 @@ onClick('to-code', () =>
 );
 onClick('suspect', (button) => {
   if (!hasCode(state)) dispatch({ kind: 'toggle code' });
-  // The editor doesn't scroll while it has the focus, and not every browser moves that to a button.
+  // The editor leaves out the calls' titles while it has the focus, and not every browser moves that to a button.
   button.focus();
   editor?.light(recordings.current?.suspects ?? []);
+  goToLine(Number(button.value), 1);
   if (isNarrow()) element('file').scrollIntoView();
 });
-for (const id of ['history', 'greens'])
+for (const id of ['history', 'verdicts'])
   onClick(id, (button) => (button.ariaPressed = String(button.ariaPressed !== 'true')));
 onClick('about', (button) => {
   const index = [...element('about').querySelectorAll('button')].indexOf(button);
@@ -362,6 +374,7 @@ run.addEventListener('moved', () => {
   queueMicrotask(lightLines);
 });
 
+closeLikeMenu(element('menu'));
 onClick('reset', () => dispatch({ kind: 'start over' }));
 onClick('blank', () => startBlank(state.exercise));
 onClick('again', ({ value }) => startBlank(exercises.find(({ id }) => id === value) as Exercise));

@@ -6,6 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { copy } from '../../../base/platform/files.js';
 import { RELEASES } from '../../../compat/releases.ts';
+import { findBarriers } from '../../../dev/e2e/accessibility.ts';
 import { command } from '../../../dev/e2e/command.ts';
 import { storedBy } from '../../../dev/e2e/released.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
@@ -94,8 +95,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       .getByRole('link', { name: new RegExp(`^${number}`) })
       .click();
     await chooser.filter({ hasText: number }).waitFor();
-    const again = button('Start over');
-    if (await again.isVisible()) await again.click();
+    if ((await page.locator('#reset:not([hidden])').count()) > 0) await fromMenu('Start over');
+  }
+
+  async function fromMenu(name: string, tab = page): Promise<void> {
+    await tab.locator('#menu summary').click();
+    await tab.getByRole('button', { name, exact: true }).click();
   }
 
   /** Types into the first step, which is selected. */
@@ -140,7 +145,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await says(/athens/i);
       await page.keyboard.press('Escape');
       await page.keyboard.press('Shift+Tab');
-      expect(await page.evaluate('document.activeElement.textContent')).toBe('Download');
+      expect(await page.evaluate('document.activeElement.textContent')).toBe('More');
+      for (const key of ['Enter', 'Tab', 'Escape']) await page.keyboard.press(key);
+      expect(await button('Download').count()).toBe(0);
+      for (const key of ['Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
+      await page.locator('.cm-search :focus').press('Escape');
+      expect(await button('Download').count()).toBe(0);
     });
 
     test.each(['light', 'dark'] as const)(
@@ -181,7 +191,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
     test('the editor completes members with their comments, and leaves Enter and Tab alone otherwise', async () => {
       await begin('06');
-      await page.getByRole('button', { name: 'Blank class' }).click();
+      await fromMenu('Blank class');
       const offers = async (keys: string, name: RegExp, key: string) => {
         await page.keyboard.type(keys);
         await page
@@ -339,6 +349,109 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await page.locator('#outcome:not([data-old])').waitFor();
   });
 
+  test("the step's part of the brief fills an empty pane, and leads to the test file", async () => {
+    await begin('00');
+    await page.locator('#steps [data-step="1"]').click();
+    await paste('Math.floor(n / 2) + 1');
+    await button('Write step 2').click();
+    const lesson = page.locator('#lesson');
+    await lesson.getByRole('cell', { name: 'timed out' }).waitFor();
+    await lesson.getByText('The rules of this world').waitFor();
+    expect(await lesson.locator('[aria-current]').innerText()).toMatch(/^onReply/);
+    expect(await lesson.innerText()).not.toContain('majority(n)');
+    await lesson.getByRole('link', { name: 'majority-quorum.test.ts' }).click();
+    expect(await page.getByRole('dialog').locator('pre').textContent()).toBe(
+      readFileSync(findExercise('00').test, 'utf8').replaceAll('\r', ''),
+    );
+    await button('Close').click();
+  });
+
+  test('a step has the puzzle before it and the rules, but no other section', async () => {
+    await begin('11');
+    await page.locator('#steps [data-step="5"]').click();
+    const headings = () => page.locator('#excerpt').getByRole('heading').allTextContents();
+    expect(await headings()).toEqual([
+      'Commit',
+      'The puzzle: is b safe?',
+      'The rules of this world',
+    ]);
+    await page.locator('#steps [data-step="2"]').click();
+    expect(await headings()).toEqual(['One log', 'The rules of this world']);
+  });
+
+  test('a wrapped line goes on to the right of its indentation', async () => {
+    await begin('00');
+    await paste(`0;\n        // ${'wrapped '.repeat(15)}`);
+    const [first = NaN, second] = await page
+      .locator('.tok-comment', { hasText: 'wrapped' })
+      .evaluate((node) =>
+        [
+          ...new Map([...node.getClientRects()].toReversed().map(({ y, x }) => [y, x])).values(),
+        ].toReversed(),
+      );
+    expect(second).toBeGreaterThan(first);
+  });
+
+  describe.each([
+    ['a laptop', { width: 1366, height: 768 }, 'light'],
+    ['a telephone', { width: 390, height: 750 }, 'dark'],
+  ] as const)('on %s, axe-core finds nothing serious', (_, size, colorScheme) => {
+    let tab: Page;
+    beforeAll(async () => {
+      tab = await browser.newPage({ viewport: size, colorScheme, reducedMotion: 'reduce' });
+      await load(tab, '00');
+    });
+    afterAll(() => tab.close());
+    const click = (name: string) => tab.getByRole('button', { name, exact: true }).click();
+
+    async function expectNoBarrier(selector: string): Promise<void> {
+      await tab.locator(selector).first().waitFor();
+      await tab.locator('#board[aria-busy=false]').waitFor();
+      expect(await findBarriers(tab), selector).toEqual([]);
+    }
+
+    test('in an exercise that is to do, red or green, and in its test file', async () => {
+      const quorum = findExercise('00');
+      const open = (code: string) =>
+        tab
+          .locator('#files')
+          .setInputFiles({ name: quorum.file, mimeType: '', buffer: Buffer.from(code) });
+      await expectNoBarrier('#scene');
+      await click('Brief');
+      await expectNoBarrier('#brief');
+      await open(solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'));
+      await tab.locator('#verdicts').click();
+      await tab.getByRole('button', { name: 'never-two-winners: violated' }).click();
+      await tab.locator('#topic').click();
+      await tab.locator('#menu summary').click();
+      await expectNoBarrier('#suspect');
+      await open(solutionOf(quorum));
+      await expectNoBarrier('#bets');
+      await click('Tests');
+      await expectNoBarrier('#guide pre');
+      await click('Close');
+    });
+
+    test('in a tour, also when somebody takes over', async () => {
+      await load(tab, '06');
+      await tab.locator('#watch').click();
+      const tour = (await (await tab.waitForSelector('#player iframe')).contentFrame())!;
+      await tour.getByRole('button', { name: 'Next →' }).click();
+      expect(await findBarriers(tour)).toEqual([]);
+      await tour.getByRole('button', { name: 'Take over' }).click();
+      await tour.locator('button.face').first().waitFor();
+      expect(await findBarriers(tour)).toEqual([]);
+      await click('Close');
+    });
+
+    test('in an outage, before and after it happens', async () => {
+      await tab.goto(`${pathToFileURL(file).href}#chatgpt`);
+      await expectNoBarrier('button.face');
+      await click('Show me');
+      await expectNoBarrier('.ran');
+    });
+  });
+
   test('on a telephone, a wrong and a right answer to 00 are on the first screen', async () => {
     const phone = await emptyTab();
     await phone.setViewportSize({ width: 390, height: 844 });
@@ -374,7 +487,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   test('somebody brings an outage about, prevents it, and sends the code to a colleague', async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'outages' }).click();
     await page.getByRole('link', { name: "Some users saw strangers' chat titles." }).click();
-    for (const step of ['anna → app: open', 'anna closes the page', 'anna → app: close']) {
+    for (const step of ['anna: open, to app', 'anna closes the page', 'anna: close, to app']) {
       await button(step).click();
     }
     await button('Show me').click();
@@ -393,10 +506,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ];
     await retype(send, 'this.user, message);', 'message.of, message);');
     await says('ben waits for ever.');
-    await button('Start over').click();
+    await fromMenu('Start over');
     await retype(guard, '=== undefined) return;', '!== message.of) return;');
     await says("It can't happen any more.");
-    await button('Share').click();
+    await fromMenu('Share');
     await page.waitForURL(/#chatgpt=/);
     const other = await emptyTab();
     await other.goto(page.url());
@@ -457,14 +570,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     });
 
     test('a link has the run in it', async () => {
-      for (const step of ['ben → app: open', 'anna closes the page']) {
+      for (const step of ['ben: open, to app', 'anna closes the page']) {
         await phone.getByRole('button', { name: step }).click();
       }
-      await phone.getByRole('button', { name: 'anna → app: close' }).waitFor();
-      await phone.getByRole('button', { name: 'Share' }).click();
+      await phone.getByRole('button', { name: 'anna: close, to app' }).waitFor();
+      await fromMenu('Share', phone);
       await phone.waitForURL(/=2\./);
       await phone.reload();
-      await phone.getByRole('button', { name: 'anna → app: close' }).waitFor();
+      await phone.getByRole('button', { name: 'anna: close, to app' }).waitFor();
       await phone.getByRole('button', { name: 'Undo' }).click();
       await phone.getByRole('button', { name: 'anna closes the page' }).waitFor();
     });
@@ -503,9 +616,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await stepBack(tab);
     await click(/^lose r\d → ben/);
     await says('Nothing has broken so far.', tab);
-    await click('r1 crashes');
+    await click('crash r1');
     await click('Go to the code');
-    await click(/^Share$/);
+    await fromMenu('Share', tab);
     await tab.waitForURL(/=2\./);
     const { route } = (await decodeLink(tab.url().split('=')[1] ?? '')) as Link;
     expect(route?.path.join()).toMatch(/lose r\d → ben.*r1 crashes/);
@@ -516,7 +629,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const link = await encodeLink({ tests: versionOf(raft), code: solutionOf(raft) });
     const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
-    const steps = [/^What if/, /^s1: election/, /^s2: election/, /^s1 → s3/, /^s2 → s4/];
+    const steps = [/^What if/, /^s1: election/, /^s2: election/, /^s1: .*to s3$/, /^s2: .*to s4$/];
     for (const name of steps) await tab.getByRole('button', { name }).click();
     const card = (id: string) => tab.locator(`.card[data-id=${id}]`);
     await card('s4').getByText('s2').waitFor();
@@ -530,6 +643,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const link = await encodeLink({ tests: versionOf(raft), code });
     const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
+    await tab.locator('#verdicts').click();
     // The exhaustive one is the last to turn red.
     await tab.getByRole('button', { name: 'every-order: violated' }).waitFor();
     for (const red of await tab.getByRole('button', { name: ': violated' }).all()) {
@@ -549,6 +663,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       const link = await encodeLink({ tests: versionOf(quorum), code });
       const tab = await emptyTab();
       await tab.goto(`${pathToFileURL(file).href}#00=${link}`);
+      await tab.locator('#verdicts').click();
       await tab.getByRole('button', { name: `${id}: violated` }).click();
       await tab.locator('#board[aria-busy=false]').waitFor();
       return tab;
@@ -566,8 +681,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('slider').press('Home');
       const call = tab.locator('.call', { hasText: 'ran onReply' });
       await call.waitFor({ state: 'detached' });
-      await tab.getByRole('button', { name: /^anna → r1/ }).click();
-      await tab.getByRole('button', { name: /^r1 → anna/ }).click();
+      await tab.getByRole('button', { name: /^anna: .*to r1$/ }).click();
+      await tab.getByRole('button', { name: /^r1: .*to anna$/ }).click();
       const box = await call.filter({ hasText: /^anna.*'r1'/ }).boundingBox();
       expect(box?.y).toBeLessThan(600);
     });
@@ -581,6 +696,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('button', { name: /^Go to line \d+: (onReply|majority)$/ }).click();
       const box = await tab.locator('.call').last().boundingBox();
       expect(box?.y).toBeGreaterThan(0);
+      await tab.locator('.cm-focused').waitFor();
+      const name = (await tab.locator('#suspect').innerText()).split(': ')[1];
+      expect(await tab.locator('#task').innerText()).toContain(`. ${name}(`);
     });
 
     test('an edit takes the values away, and the line that is edited never moves', async () => {
@@ -611,12 +729,17 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.locator('[data-values*="returns"]').first().waitFor();
     });
 
-    test('green guarantees are folded, and a low window cuts nothing off the cluster', async () => {
+    test('guarantees fold to three red ones and the shown one, and a low window cuts nothing off the cluster', async () => {
       const tab = await opened(ceil);
-      const greens = tab.getByRole('button', { name: ': holds' });
-      expect(await greens.count()).toBe(0);
-      await tab.getByRole('button', { name: /\d green/ }).click();
-      await greens.first().waitFor();
+      const chips = tab.locator('#promises').getByRole('button');
+      expect(await chips.count()).toBe(8);
+      await tab.getByRole('button', { name: /\d green · \d red/ }).click();
+      expect(await chips.allTextContents()).toEqual([
+        '✗majority',
+        '✗reached-at-once',
+        '✗failed-at-once',
+        '✗never-two-winners',
+      ]);
       await tab.setViewportSize({ width: 910, height: 400 });
       await stepBack(tab);
       await tab.waitForFunction('cluster.scrollHeight <= cluster.clientHeight');
@@ -693,10 +816,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await says('has a curly quote (U+2018) at line 20, column 18');
     await opens('lamport-clock (1).ts', solution.replaceAll('\n', '\r\n'), 'utf16le');
     await says('All green!');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      button('Download').click(),
-    ]);
+    const [download] = await Promise.all([page.waitForEvent('download'), fromMenu('Download')]);
     expect(download.suggestedFilename()).toBe(clock.file);
     expect(readFileSync(await download.path(), 'utf8')).toBe(solution);
     await states(`put it into exercises/${clock.id}`);
@@ -732,7 +852,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   test('a failure in the very first step of a run plays on the cluster', async () => {
     const tab = await emptyTab();
     await load(tab, '06');
-    await tab.getByRole('button', { name: 'Blank class' }).click();
+    await fromMenu('Blank class', tab);
     await tab.keyboard.press('Backspace');
     await says("s1 didn't start its timer 'election'", tab);
     await tab.locator('.card.broken').waitFor();

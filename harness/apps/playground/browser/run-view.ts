@@ -95,6 +95,7 @@ function showAround(state: State, pane: Pane, hasRun: boolean): void {
 export function showSuspect(call: RecordedCall | undefined): void {
   const [name, line] = [call?.name.split('.').at(-1), call?.lines[0]?.line];
   element('suspect').hidden = line === undefined;
+  element<HTMLButtonElement>('suspect').value = String(line ?? '');
   element('suspect').textContent = line === undefined ? '' : `Go to line ${line}: ${name}`;
 }
 

@@ -29,6 +29,7 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
 
   /** Opens the blank class, whose first `todo` is selected. */
   async function begin(tab = page): Promise<void> {
+    await tab.locator('#menu summary').click();
     await tab.getByRole('button', { name: 'Blank class' }).click();
     await tab.locator('.cm-content').focus();
   }

@@ -53,7 +53,7 @@ export type PageEvent =
   | { readonly kind: 'start over' };
 
 export type Effect =
-  /** Draws everything, only what marks stale outcomes, or only the brief's item for the cursor's step. */
+  /** Draws everything, only what marks stale outcomes, or only the brief's item and section for the cursor's step. */
   | { readonly kind: 'show' | 'show stale' | 'show task' }
   /** Draws what depends only on the exercise. */
   | { readonly kind: 'show exercise' }

@@ -7,7 +7,8 @@ import { showBoard, showSteps } from './board.ts';
 import { type Exercise, numberOf, stepsIn } from './exercise.ts';
 import { hasGoodRun } from './good-run.ts';
 import { headlineOf } from './headline.ts';
-import { showRun } from './run-view.ts';
+import { type LessonPlace, showLesson } from './lesson.ts';
+import { isNarrow, showRun } from './run-view.ts';
 import {
   hasAnswerField,
   isAllGreen,
@@ -18,6 +19,7 @@ import {
   PLACE,
   questionOf,
   replyOf,
+  shownAchievement,
   shownOutcome,
   type State,
 } from './state.ts';
@@ -27,13 +29,14 @@ import { briefWithoutSteps, hasOwnStructure, namesStep } from './without-steps.t
 
 /** Draws what stays the same as long as an exercise is open. */
 export function showExercise(state: State): void {
-  const { title, question, outage, brief, file, hasGame } = state.exercise;
+  const { title, question, outage, brief, file, testFile, hasGame } = state.exercise;
   document.title = outage ? question : `${title}: the kata`;
   element('main').toggleAttribute('data-outage', outage !== undefined);
   element('linked').textContent = '';
   element('recapped').innerHTML = outage ? brief : '';
   element('brief').scrollTop = 0;
   element('name').textContent = file;
+  element('tests').hidden = testFile === undefined;
   const game = html`<a href="catch.html?${numberOf(state.exercise)}">catch the bugs</a>`;
   render('game', hasGame ? html`Or change sides: ${game} in other programs.` : '');
   const { line = '', answers = [] } = questionOf(state) ?? {};
@@ -69,8 +72,6 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   showHints(state, pane, isOwn);
 
   element('watch').hidden = !hasGoodRun(state);
-  element('read').setAttribute('aria-pressed', String(pane === 'brief'));
-  element('brief').hidden = pane !== 'brief';
   element('next').hidden = pane === 'brief' || state.isWhatIf;
   element('bets').hidden = pane !== 'green' || exercise.outage !== undefined;
   element('ask').hidden = pane !== 'question' || (!hasAnswerField(state) && hasKeyboard());
@@ -90,12 +91,42 @@ export function showStale(state: State): void {
     button.toggleAttribute('data-old', stale.has(button.dataset['id'] ?? ''));
 }
 
-/** Shows the task of the step at a line. While the question is open, that would give the answer away. */
+/** Shows the task and the lesson of the step at a line. While the question is open, they would give the answer away. */
 export function showTaskAt(state: State, line: number): void {
   const { exercise, text } = state;
-  if (hasOwnStructure(exercise, text)) return showTodo(stepsIn(text)[0], text === exercise.blank);
-  const isAsking = !state.isWriting && isStub(state);
-  showTask(isAsking ? undefined : stepAt(stepPlaces(text, exercise.steps), line));
+  const isOwn = hasOwnStructure(exercise, text);
+  const [todo] = stepsIn(text);
+  const here = isOwn ? undefined : stepAt(stepPlaces(text, exercise.steps), line);
+  if (isOwn) showTodo(todo, text === exercise.blank);
+  else showTask(!state.isWriting && isStub(state) ? undefined : here);
+
+  const step = isOwn ? undefined : (here ?? todo?.number);
+  const place = placeOfLesson(state, step);
+  showLesson(step, place);
+  const isWholeBrief = paneOf(state) === 'brief' && place === 'hidden';
+  element('read').ariaPressed = String(isWholeBrief);
+  element('brief').hidden = !isWholeBrief;
+}
+
+function placeOfLesson(state: State, step = ''): LessonPlace {
+  if (state.exercise.outage !== undefined || state.isBriefWanted) return 'hidden';
+  switch (paneOf(state)) {
+    case 'question':
+    case 'green':
+      return 'hidden';
+    case 'brief':
+      // The first step needs the story and the pattern. Above the editor, a swap would move the code that was tapped.
+      return Number.parseInt(step) > 1 && !isNarrow() ? 'filling' : 'hidden';
+    case 'trouble':
+      return 'filling';
+    case 'play':
+      return 'folded';
+    case 'run': {
+      const [outcome, achieved] = [shownOutcome(state), shownAchievement(state)];
+      const drawing = outcome?.picture ?? outcome?.chart ?? achieved?.chart ?? achieved?.scorecard;
+      return drawing === undefined ? 'filling' : 'folded';
+    }
+  }
 }
 
 /** Names the type error that may have caused a red verdict. */

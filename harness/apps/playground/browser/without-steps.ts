@@ -37,5 +37,5 @@ export function namesStep(said: string, { steps }: Exercise, text: string): bool
   );
 }
 
-const TASK = /(<summary>Your task<\/summary>)(.*?)(?=<details data-part|$)/s;
+const TASK = /(<summary><h2>Your task<\/h2><\/summary>)(.*?)(?=<details data-part|$)/s;
 const GUIDED = 'How the guided version does it';

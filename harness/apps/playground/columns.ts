@@ -1,0 +1,34 @@
+// The order of the exercises' data in the page. gzip only finds a repetition within 32 kB, so the order decides the size.
+import type { Columns, Exercise } from './browser/exercise.ts';
+
+export function toColumns(exercises: readonly Exercise[]): Columns {
+  const rows: Record<string, unknown>[] = exercises.map(toRow);
+  const fields = [...new Set(rows.flatMap(Object.keys))];
+  return Object.fromEntries(fields.map((field) => [field, rows.map((row) => row[field])]));
+}
+
+export function fromColumns(columns: Columns): readonly Exercise[] {
+  return (columns['id'] ?? []).map((_, i) => {
+    // In a list, JSON has made null of a missing field.
+    const fields = Object.entries(columns).map(([field, all]) => [field, all[i] ?? undefined]);
+    return fromRow(Object.fromEntries(fields));
+  });
+}
+
+/** The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a field. */
+function toRow({ goodRun, tests, testFile, promises, ...rest }: Exercise) {
+  const script = goodRun && 'script' in goodRun ? goodRun.script : undefined;
+  return {
+    ...rest,
+    goodRun: goodRun && { ...goodRun, script: undefined },
+    checks: { script, tests, testFile, promises },
+  };
+}
+
+function fromRow({
+  goodRun,
+  checks: { script, ...checks },
+  ...rest
+}: ReturnType<typeof toRow>): Exercise {
+  return { ...rest, ...checks, goodRun: script ? { ...goodRun, script } : goodRun } as Exercise;
+}
