@@ -1,6 +1,7 @@
 // @ts-check
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withProgress } from './install-progress.js';
 import { npm } from './npm.js';
 
 /** @typedef {Readonly<Record<string, { version?: string, optional?: boolean }>>} Lock */
@@ -16,7 +17,10 @@ export function install(/** @type {string} */ root, next = 'npm start') {
   // npm ci begins by removing everything, which would leave nothing if the network is down.
   const command = isNew ? ['ci'] : ['install', '--no-save'];
   // NODE_ENV=production would leave all of them out.
-  npm(root, [...command, '--include=dev', '--include=optional'], next);
+  const args = [...command, '--include=dev', '--include=optional'];
+  const wanted = requiredIn(lockIn(join(root, 'package-lock.json')) ?? {});
+  const folders = wanted.map((path) => join(root, path));
+  withProgress(folders, () => npm(root, args, next));
 }
 
 /** pnpm, yarn or bun, if one of them has started us. */
@@ -39,11 +43,10 @@ export function missingPackages(/** @type {string} */ root) {
   const installed = lockIn(join(root, INSTALLED)) ?? {};
   const isThere = (/** @type {string} */ path) =>
     installed[path]?.version === wanted[path]?.version && existsSync(join(root, path));
-  const paths = Object.keys(wanted).filter((path) => path !== '');
   // Linux has one for each C library, and npm installs only one of them.
-  const compilers = paths.filter((path) => path.startsWith(COMPILER));
+  const compilers = Object.keys(wanted).filter((path) => path.startsWith(COMPILER));
   return [
-    ...paths.filter((path) => !wanted[path]?.optional && !isThere(path)),
+    ...requiredIn(wanted).filter((path) => !isThere(path)),
     ...(compilers.some(isThere) ? [] : compilers.slice(0, 1)),
   ].map((path) => path.replace(/^.*node_modules\//, ''));
 }
@@ -51,6 +54,11 @@ export function missingPackages(/** @type {string} */ root) {
 /** How many there are, as npm counts them. */
 export function countPackages(/** @type {string} */ root) {
   return Object.keys(lockIn(join(root, INSTALLED)) ?? {}).length;
+}
+
+/** The paths of the packages that every platform needs. */
+function requiredIn(/** @type {Lock} */ lock) {
+  return Object.keys(lock).filter((path) => path !== '' && !lock[path]?.optional);
 }
 
 /** @returns {Lock | undefined} */

@@ -1,11 +1,12 @@
 import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { tried } from '../../workspace/system/tried.ts';
 import { checkNode } from '../../base/node-version.js';
 import { explainNpmError } from '../../base/npm.js';
 import { copyCheckout } from './copied-checkout.ts';
 import { smallKata } from './small-kata.ts';
+import { hasTmux, terminal } from './terminal.ts';
 
 const checkout = copyCheckout();
 afterAll(() => checkout.remove());
@@ -39,6 +40,35 @@ test('installs with npm what has come with a new version, whoever started it and
   expect(kata.read('node_modules/tool/package.json')).toContain('1.0.0');
   expect(kata.kata(['start'], env)).toBe('ran start');
   rmSync(dirname(kata.root), { recursive: true });
+});
+
+/** Installs one package, and ends when the file `go` appears. */
+const SLOW_NPM = `import { existsSync, mkdirSync, watch, writeFileSync } from 'node:fs';
+  watch('.', () => existsSync('go') && process.exit());
+  for (const name of ['a', 'b']) mkdirSync('node_modules/' + name, { recursive: true });
+  writeFileSync('node_modules/a/package.json', '{}');`;
+
+test.runIf(hasTmux).for([
+  { where: 'in a terminal', pipe: '', stays: /first\.\nran start\n/ },
+  { where: 'through a pipe', pipe: '2>&1 | cat', stays: /first\.\n(.* \d+ s\n)+ran start\n/ },
+])('an install shows its progress while npm runs, $where', async ({ pipe, stays }) => {
+  const packages = { 'node_modules/a': {}, 'node_modules/b': {} };
+  const kata = smallKata({
+    'npm-cli.js': SLOW_NPM,
+    'package-lock.json': JSON.stringify({ packages }),
+  });
+  const screen = terminal(`"${process.execPath}" harness/cli/launch.js start ${pipe}`, {
+    cwd: kata.root,
+    env: { npm_execpath: join(kata.root, 'npm-cli.js') },
+  });
+  onTestFinished(() => {
+    screen.close();
+    rmSync(dirname(kata.root), { recursive: true });
+  });
+  await screen.says(/1 of 2 packages after \d+ s/);
+  kata.write({ go: '' });
+  await screen.says('it ended with 0');
+  expect(screen.visible().join('\n')).toMatch(stays);
 });
 
 test.each(['SELF_SIGNED_CERT_IN_CHAIN', 'UNABLE_TO_VERIFY_LEAF_SIGNATURE'])(
