@@ -74,6 +74,14 @@ test.each([
   },
 );
 
+test('the function that threw comes first, however deep it is', async () => {
+  const exercise = findExercise('11');
+  const [known] = await knownMistakes(exercise);
+  const edit = [['this.apply(', 'this.apply(-1 + ']] as const;
+  const { recording } = await recorded(exercise, { ...known!, breaks: 'repair', edit });
+  expect(recording?.suspects[0]?.name).toBe('RaftServer.applyCommitted');
+});
+
 test("a tally that a round's later phase resets isn't blamed", async () => {
   const exercise = findExercise('02');
   const mistake = await findMistake(exercise, 'counts acknowledgements of an earlier request');

@@ -29,6 +29,12 @@ export function workOf({ statements }: Call): readonly Site[] {
 const PASSES_ON =
   /^switch\b|^(} )?(else\s*)?(if \((?!this\.)[\w.]+ === ['"][^'"]*['"]\)\s*)?({|break|return|(return )?this\.#?\w+\([\w\s.,]*\))?;?$/;
 
+export function returnsValue({ statements }: Call): boolean {
+  return [...statements.values()]
+    .flatMap(({ values }) => [...values])
+    .some(([{ role }, value]) => role === 'returns' && value !== 'undefined');
+}
+
 /** The fields that a call read or changed by itself, such as `this.votes`. */
 export function fieldsOf({ statements }: Call, role: 'reads' | 'sets'): readonly string[] {
   return [...statements.values()]

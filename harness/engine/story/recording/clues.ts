@@ -1,7 +1,16 @@
 // The call that decided a failure is often right: it acted on what another call had set, saved or left undone.
 // Each clue is one way in which a call can be that other one.
 import type { TraceEvent } from '../../simulator/trace.ts';
-import { branches, chainOf, decides, fieldsOf, handlerOf, makersOf, works } from './calls.ts';
+import {
+  branches,
+  chainOf,
+  decides,
+  fieldsOf,
+  handlerOf,
+  makersOf,
+  returnsValue,
+  works,
+} from './calls.ts';
 import type { Call } from './recorder.ts';
 
 export interface Evidence {
@@ -37,6 +46,7 @@ const WEIGHTS = {
   'left a change unsaved': 7,
   'is main, or called it': 6,
   'made a marked event': 4,
+  'gave main a value': 4,
   'ran for the previous event': 3,
   'last set what was read': 3.5,
 };
@@ -88,7 +98,8 @@ function callsByClue({
   };
   return {
     'is a function': calls.filter(({ site }) => site.params),
-    'is more than a dispatcher': calls.filter(works),
+    'is more than a dispatcher': calls.filter((call) => call.caller || works(call)),
+    'gave main a value': local.filter((call) => call.caller === main && returnsValue(call)),
     'ran in the same process': local,
     'is main, and no restart came before': restart < 0 ? [main] : [],
     'is main, or called it': chainOf(main),

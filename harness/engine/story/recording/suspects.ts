@@ -6,7 +6,10 @@ import { rankByClues } from './clues.ts';
 import { omissionIn } from './omissions.ts';
 import type { Call, Site } from './recorder.ts';
 
-export type Run = Pick<Finding, 'trace' | 'marks'>;
+export interface Run extends Pick<Finding, 'trace' | 'marks'> {
+  /** The line of the attempt that threw, if any. */
+  readonly line?: number | undefined;
+}
 
 export interface Suspect {
   readonly call: Call;
@@ -20,12 +23,15 @@ export interface Suspect {
  */
 export function suspectsAmong(
   calls: readonly Call[],
-  { trace, marks }: Run,
+  { trace, marks, line }: Run,
   own: ReadonlySet<Site>,
 ): readonly Suspect[] {
   const culprit = trace && culpritOf(trace, marks);
   const mine = calls.filter(({ site }) => own.has(site)).toReversed();
-  const main = deciderOf(culprit, mine);
+  const thrower = mine.find(
+    ({ statements }) => [...statements.keys()].at(-1)?.line === (line ?? 0),
+  );
+  const main = thrower ?? deciderOf(culprit, mine);
   if (main === undefined) return [];
 
   const marked = marks.toReversed().flatMap((mark) => deciderOf(trace?.at(mark), mine) ?? []);
