@@ -104,12 +104,13 @@ test('tests for other types of message are left out, unless none matched', () =>
   expect(dispatch('pang')).toContain("=== 'ping'");
 });
 
-test('a second function is whole or only named', () => {
+test('a second function is whole or only named, and takes no line from the first', () => {
   const { shown } = ran(`\nconst a = half(4);\nreturn a;}
     function half(n: number) {\nconst b = n / 2;\nreturn b;`);
   expect(shown(6)).toMatch(/ran run\(\):\n.*\n.*\n.*ran half\(n 4\):\n.*\n.*$/);
   for (const rows of [4, 5])
     expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*\n +Or see half \(line 6\)$/);
+  expect(shown(3)).toMatch(/ran run\(\):\n.*\n.*return a.*$/);
 });
 
 test('without room, the plain statements of a second function share a row', () => {

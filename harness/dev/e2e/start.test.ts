@@ -324,7 +324,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     open.push(screen);
     await screen.says('it ended with 1');
     expect(screen.visible().join('\n')).toMatch(
-      /Reading has\s+to be later[^]*\n {2}✗ .*\n\n Hint: .*\n The whole run: npm run replay\nit ended/,
+      /Reading has\s+to be later[^]*\n {2}✗ [^]*remote\.time[^]*\n\n Hint: .*\n The whole run: npm run replay\nit ended/,
     );
   });
 

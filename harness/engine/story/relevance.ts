@@ -62,7 +62,7 @@ const WEIGHTS = {
   'is among named processes': 1,
   'has words of the sentence': 3,
   'is near the end': 3,
-  'has its message in another row': -5,
+  'only repeats a marked message': -5,
 };
 
 function scoresOf(
@@ -81,6 +81,7 @@ function scoresOf(
     const shared = phrasesOf(texts[nth]!).filter((phrase) => phrases.has(phrase));
     // Otherwise one note that comes in each round would take all rows.
     const isNews = texts.lastIndexOf(texts[nth]!) === nth;
+    const hasEffect = trace.events[event.index + 1]?.cause === event.index;
     const reasons: Record<keyof typeof WEIGHTS, boolean | number> = {
       'led to the last mark': chain.includes(event),
       'is a note or a fault': isNews && !ROUTINE.has(event.kind),
@@ -89,7 +90,8 @@ function scoresOf(
       'is among named processes': isNews && endsOf(event).every((id) => named.includes(id)),
       'has words of the sentence': isNews && Math.min(1, shared.length / 2),
       'is near the end': FADING ** (entries.length - 1 - nth),
-      'has its message in another row': event.kind === 'deliver' && marks.includes(event.cause!),
+      'only repeats a marked message':
+        event.kind === 'deliver' && marks.includes(event.cause!) && !hasEffect,
     };
     return Object.entries(reasons).reduce(
       (sum, [reason, share]) => sum + WEIGHTS[reason as keyof typeof WEIGHTS] * Number(share),

@@ -26,7 +26,7 @@ export function leastHeight(calls: readonly RecordedCall[], columns: number): nu
 /** Which values get a row of their own if they don't fit beside their code: all, the deciding ones, or only warnings. */
 type Values = 'all' | 'deciding' | 'beside';
 
-function heightOf(calls: readonly RecordedCall[], columns: number, values: Values): number {
+export function heightOf(calls: readonly RecordedCall[], columns: number, values: Values): number {
   const rows = calls.flatMap((call) => [
     ...remarkRows(call, columns),
     ...call.lines.flatMap((line) => annotatedRows(line, columns, values)),

@@ -1,7 +1,7 @@
 // The code below a counterexample: the likeliest function, the second one if it fits whole, and the others' names.
 import { shorten } from '../../text/wrap.ts';
 import type { Room } from '../fit.ts';
-import { leastHeight, listing, packed } from './listing.ts';
+import { heightOf, leastHeight, listing, packed } from './listing.ts';
 import type { RecordedCall } from './recording.ts';
 
 /** With infinite rows, all suspects are listed. */
@@ -14,7 +14,8 @@ export function suspectLines(suspects: readonly RecordedCall[], room: Room): rea
   const fits = (calls: readonly RecordedCall[]) =>
     leastHeight(calls, columns) + mentionAfter(LIKELY).length <= rows;
   const shown = [likely, dense].find(fits) ?? likely.slice(0, 1);
-  const mention = mentionAfter(shown.length);
+  // A whole function is worth more than the others' names.
+  const mention = heightOf(shown, columns, 'beside') === rows ? [] : mentionAfter(shown.length);
   const lines = listing(shown, { columns, rows: rows - mention.length });
   return lines.length > 0 ? [...lines, ...mention] : mentionAfter(0).slice(0, rows);
 }
