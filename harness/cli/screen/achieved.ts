@@ -2,7 +2,7 @@ import { achievementsToShow } from '../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import type { Chart } from '../../engine/story/charts/chart.ts';
 import { chartLines, chartSentences } from '../../engine/story/charts/text.ts';
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 import { wrap } from '../../engine/text/wrap.ts';
 import { isPlain } from '../../workspace/terminal/plain.ts';
 import { scorecardText } from '../../workspace/terminal/scorecard-text.ts';

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 
 /** A text that may be longer than the window, and how far somebody has scrolled in it. */
 export class Pager {

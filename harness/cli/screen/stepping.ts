@@ -1,4 +1,4 @@
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 import { fitting, listing } from '../../engine/story/recording/listing.ts';
 import type { RecordedCall, Recording } from '../../engine/story/recording/recording.ts';
 import { turnPages, type TurnView } from './turn-pages.ts';

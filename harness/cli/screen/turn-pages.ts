@@ -1,4 +1,4 @@
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 import { listing } from '../../engine/story/recording/listing.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import { callsOfTurn } from '../../engine/story/recording/turn-calls.ts';

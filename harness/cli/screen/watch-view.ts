@@ -1,5 +1,5 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';

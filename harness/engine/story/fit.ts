@@ -3,14 +3,9 @@ import { wrap, wrapInto } from '../text/wrap.ts';
 import { linesOfRows, rowsWithin } from './excerpt.ts';
 import { suspectLines, suspectSizes } from './recording/suspect-lines.ts';
 import type { RecordedCall } from './recording/recording.ts';
+import type { Room } from './room.ts';
 import type { Detail, Story } from './story.ts';
 import { turnLines } from './turn-list.ts';
-
-/** The room for a story, in characters. Text that scrolls has infinite rows. */
-export interface Room {
-  readonly rows: number;
-  readonly columns: number;
-}
 
 /** What a story's parts get of its room. The heading and the sentence always stay. */
 export interface Layout {

@@ -1,7 +1,7 @@
 import type { Trace } from '../simulator/trace.ts';
 import { plural } from '../text/plural.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
-import type { Room } from './fit.ts';
+import type { Room } from './room.ts';
 
 /** A turn, and its entries in the trace. `to` is the first one after them. */
 export interface TurnSpan {

@@ -1,4 +1,4 @@
-import type { Room } from '../../engine/story/fit.ts';
+import type { Room } from '../../engine/story/room.ts';
 import { isPlain } from './plain.ts';
 
 /** The size of the terminal. Undefined if text should just scroll: in a pipe, or for a screen reader. */

@@ -1,6 +1,6 @@
 import { plural } from '../../text/plural.ts';
 import { shorten, wrap, wrapInto } from '../../text/wrap.ts';
-import type { Room } from '../fit.ts';
+import type { Room } from '../room.ts';
 import { type AnnotatedLine, NOT_REACHED } from './annotated.ts';
 import { hasComparisonWarning } from './comparison.ts';
 import type { RecordedCall } from './recording.ts';

@@ -1,6 +1,6 @@
 // The code below a counterexample: the likeliest function, the second one if it fits whole, and the others' names.
 import { shorten } from '../../text/wrap.ts';
-import type { Room } from '../fit.ts';
+import type { Room } from '../room.ts';
 import { heightOf, leastHeight, listing, packed } from './listing.ts';
 import type { RecordedCall } from './recording.ts';
 

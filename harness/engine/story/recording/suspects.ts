@@ -1,12 +1,13 @@
-import type { TraceEvent } from '../../simulator/trace.ts';
+import type { Trace, TraceEvent } from '../../simulator/trace.ts';
 import { culpritOf } from '../culprit.ts';
-import type { Finding } from '../report.ts';
 import { chainOf, decides, handlerOf, makersOf, workOf, works } from './calls.ts';
 import { rankByClues } from './clues.ts';
 import { omissionIn } from './omissions.ts';
 import type { Call, Site } from './recorder.ts';
 
-export interface Run extends Pick<Finding, 'trace' | 'marks'> {
+export interface Run {
+  readonly trace?: Trace | undefined;
+  readonly marks: readonly number[];
   /** The line of the attempt that threw, if any. */
   readonly line?: number | undefined;
 }
