@@ -82,18 +82,20 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
       'a1 and a2 accept. Two of three are a majority, so pizza is chosen, and p1 learns that. It must never change.',
     );
 
-    for (const sent of world.onTheWay()) world.loseNow(sent);
+    const accepts = world.trace
+      .all('send')
+      .filter(({ message }) => (message as Message).type === 'accept');
+    const slow = accepts.find(({ to }) => to === 'a3');
+    for (const sent of world.onTheWay()) if (sent !== slow?.index) world.loseNow(sent);
     crash('p1');
     crash('a1');
     scene(
       'fault',
-      'p1 and a1 crash, and a3 never gets the accept. Of the acceptors that still run, only a2 has voted for pizza.',
+      'p1 and a1 crash, and no accept has reached a3. Of the acceptors that still run, only a2 has voted for pizza.',
     );
 
-    world
-      .release()
-      .runFor(20)
-      .call(...wants('p2'));
+    for (const id of ['a1', 'a2', 'a3', 'p2']) world.release(id);
+    world.runFor(20).call(...wants('p2'));
     scene(
       'fault',
       `A rival, p2, wants sushi, and starts ballot ${prepares('p2')}. Names break ties between ballots. Could a second lunch be chosen?`,
@@ -106,11 +108,24 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
       'p2 needs promises from a majority, and any two majorities share an acceptor. Here it is a2, which reports pizza.',
     );
 
+    // A right proposer may only have asked a1 and a2. Then the network repeats a message.
+    if (slow) world.deliverNow(slow.index);
+    else world.deliverAgain(accepts.find(({ to }) => to === 'a2')!.index);
+    const { to: late } = waitFor("p1's old accept to arrive", 'deliver');
+    check(
+      `${late} to refuse a ballot below its promise`,
+      seen('send', ({ message }) => message.type === 'accepted').length === 0,
+    );
+    scene(
+      'recovery',
+      `An old accept from p1 reaches ${late}, which refuses it. It has promised p2's higher ballot, so its report has to stay true.`,
+    );
+
     sendsPizza('p2', 'accept');
     heardPromises('p2');
     scene(
       'recovery',
-      'For all that p2 knows, pizza may be chosen. So it drops sushi, and proposes the reported value with the highest ballot.',
+      'For all that p2 knows, pizza may be chosen. So it drops sushi, and proposes pizza in its own ballot.',
     );
 
     sendsPizza('a2', 'accepted');

@@ -1,4 +1,4 @@
-// The run of `npm run trace 06 -- --good`: an election, a leader's crash, and the next election.
+// The run of `npm run trace 06 -- --good`: an election with a rival, a leader's crash, and the next election.
 import type { Tour } from '#harness';
 import { election } from './checks/formatter.ts';
 import { type Message, RaftServer } from './raft-leader-election.ts';
@@ -78,11 +78,29 @@ export const tour: Tour<RaftServer, Message> = {
       `${first.from} has heard of no leader in time. So it starts term ${first.message.term} as a candidate, and asks for votes.`,
     );
 
+    const [voter, rival] = servers.filter((id) => id !== first.from) as [string, string];
+    world.runFor(5).fire(rival, 'election');
     const granted = vote();
+    check(`${voter} to vote for ${first.from}, which asked first`, granted.to === first.from);
     world.runFor(0);
     scene(
       'calm',
-      `Each server has one vote in a term. ${granted.from} still has its vote, so it gives it to ${granted.to}.`,
+      `A rival, ${rival}, campaigns in the same term. But the request of ${granted.to} reaches ${voter} first, and gets its vote.`,
+    );
+
+    waitFor(
+      `the request of ${rival} to reach ${voter}`,
+      'deliver',
+      ({ from, to }) => from === rival && to === voter,
+    );
+    const yeses = seen(
+      'send',
+      ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted,
+    );
+    check(`${voter} to refuse ${rival}`, yeses.length === 0);
+    scene(
+      'calm',
+      `${voter} refuses ${rival}, because a server has only one vote in a term. A second yes would make two leaders.`,
     );
 
     const leader = win();
@@ -112,7 +130,7 @@ export const tour: Tour<RaftServer, Message> = {
     check('a campaign in a higher term', second.message.term > leader.term);
     scene(
       'recovery',
-      `${second.from} times out first, and campaigns in term ${second.message.term}. A new term gives every server a new vote.`,
+      `${second.from} times out first, and campaigns in term ${second.message.term}. Each election has a term of its own.`,
     );
 
     const successor = win();

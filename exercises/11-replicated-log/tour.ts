@@ -148,4 +148,36 @@ export const tour: Tour<RaftServer | Client, Message> = {
       `The network heals. ${leader} cuts its log at the conflict, and takes z. It may drop y, which was never committed. Alice hears "unknown".`,
     );
   },
+
+  takeOver: {
+    challenge: 'Try to make two servers apply different commands at the same index.',
+    crashes: ['s1', 's2', 's3'],
+    // Each client writes to the server that was elected last.
+    calls(trace) {
+      const leader = trace.all('note').findLast(({ about }) => Object(about).leads)?.process;
+      return Object.entries(leader ? { alice: 'x', bob: 'y' } : {})
+        .filter(
+          ([id]) =>
+            !Object(trace.all('note').findLast(({ process }) => process === id)?.about).invoked,
+        )
+        .map(([id, command]) => [
+          id,
+          `writes ${command} to ${leader}`,
+          (it) => it instanceof Client && it.writes(command, leader),
+        ]);
+    },
+    findViolation(trace) {
+      const applied = new Map<number, { process: string; command: string }>();
+      for (const { process, about } of trace.all('note')) {
+        const { applies, entry } = (about ?? {}) as { applies?: number; entry?: Entry };
+        if (applies === undefined) continue;
+        const command = entry?.command || 'nothing';
+        const first = applied.get(applies) ?? { process, command };
+        if (first.command !== command)
+          return `As entry ${applies}, ${first.process} has applied ${first.command}, and ${process} has applied ${command}.`;
+        applied.set(applies, first);
+      }
+      return undefined;
+    },
+  },
 };

@@ -1,6 +1,6 @@
 // The run of `npm run trace 16 -- --good`: the agency crashes when only half of a trip is booked.
 import type { Tour } from '#harness';
-import { agency, begins, cluster, type Server } from './checks/cluster.ts';
+import { agency, begins, cluster, type Server, setsRoom } from './checks/cluster.ts';
 import { twoPhaseCommit } from './checks/formatter.ts';
 import type { Message } from './two-phase-commit.ts';
 
@@ -121,5 +121,63 @@ export const tour: Tour<Server, Message> = {
       'recovery',
       'The hotel keeps its promise, and commits. The crashes have delayed T2, but it has committed everywhere.',
     );
+
+    const { label, act } = setsRoom(false);
+    world.runFor(20).call('hotel', label, act);
+    prepares('T3');
+    waitFor(
+      'the hotel to vote no',
+      'send',
+      ({ from, message }) => from === 'hotel' && message.type === 'vote' && message.vote === 'no',
+    );
+    scene(
+      'fault',
+      'For the trip T3, the flight has room, but the hotel is full. So the hotel votes no.',
+    );
+
+    waitFor(
+      'the flight to abort T3',
+      'note',
+      ({ process, about }) =>
+        process === 'flight' && about?.['finished'] === 'T3' && about['outcome'] === 'abort',
+    );
+    world.runFor(0);
+    scene(
+      'recovery',
+      'One no is enough to abort. The flight had only promised its seat, so it gives it up, and nothing is booked.',
+    );
+  },
+
+  takeOver: {
+    challenge: 'Try to get only half of a trip booked.',
+    crashes: [agency, ...participants],
+    calls(trace) {
+      const steps = trace.all('step');
+      const trip = begins(`T${steps.filter(({ process }) => process === agency).length + 1}`);
+      const full = setsRoom(false);
+      return [
+        [agency, trip.label, trip.act],
+        ['hotel', full.label, full.act],
+      ];
+    },
+    findViolation(trace) {
+      const ends = trace.all('note').map(({ process, about }) => ({
+        process,
+        ...(about as { finished?: string; outcome?: string }),
+      }));
+      for (const { process, finished: tx } of ends.filter(({ outcome }) => outcome === 'commit')) {
+        const aborted = ends.find(
+          ({ finished, outcome }) => finished === tx && outcome === 'abort',
+        );
+        const refused = trace
+          .all('send')
+          .find(({ message }) => Object(message).tx === tx && Object(message).vote === 'no');
+        if (aborted)
+          return `The ${process} has committed ${tx}, but the ${aborted.process} has aborted it.`;
+        if (refused)
+          return `The ${process} has committed ${tx}, but the ${refused.from} has voted no.`;
+      }
+      return undefined;
+    },
   },
 };

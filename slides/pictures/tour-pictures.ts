@@ -90,7 +90,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
   },
   'first-term': {
     exercise: '06-raft-leader-election',
-    scenes: [2, 5],
+    scenes: [2, 6],
     draw: excerptLine(
       ['s2', 's1', 's3'],
       [
@@ -103,7 +103,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
   },
   'next-term': {
     exercise: '06-raft-leader-election',
-    scenes: [6, 9],
+    scenes: [7, 10],
     draw: excerptLine(
       ['s1', 's2', 's3'],
       [
