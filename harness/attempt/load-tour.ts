@@ -1,6 +1,9 @@
 // Plays an exercise's compiled tour with somebody's code, in a browser's worker or in Node.
 import { attempted } from '../engine/guarantee/attempted.ts';
-import { type Detour, type PlayedTour, playTour } from '../engine/tour/play-tour.ts';
+import { applyMistake, type Mistake, type Switch } from '../engine/guarantee/mistakes.ts';
+import type { Detour } from '../engine/tour/detour.ts';
+import { type PlayedTour, playTour } from '../engine/tour/play-tour.ts';
+import { type Replays, replaysOf } from '../engine/tour/replays.ts';
 import type { Tour } from '../engine/tour/tour.ts';
 import { type Attempt, type CompiledTests, type Evaluate, exportsOf, moduleOf } from './load.ts';
 import { classifyFailure } from '../engine/guarantee/failure.ts';
@@ -13,12 +16,27 @@ export interface TourOnPage {
   readonly recording: PlayedTour;
   /** The solution's code, to take over with. A hand-out has none. */
   readonly solution?: string | undefined;
+  readonly switches?: readonly SwitchOnPage[] | undefined;
+}
+
+export interface SwitchOnPage extends Switch {
+  /** What takes the rule out of the solution. */
+  readonly edit?: Mistake['edit'] | undefined;
+  /** The winning run, which a hand-out has in place of the edit. */
+  readonly recorded?: Replays;
 }
 
 export interface TourJob {
   readonly script: CompiledTests;
   readonly attempt: Attempt;
   readonly detour?: Detour | undefined;
+  /** Takes a rule out of the attempt. */
+  readonly edit?: Mistake['edit'] | undefined;
+}
+
+export interface TourResult extends PlayedTour {
+  /** If the detour has broken the edited attempt. */
+  readonly replays?: Replays;
 }
 
 /** The tour of a compiled `tour.ts`, for these exports of an attempt. */
@@ -32,13 +50,18 @@ export function loadTour(
 
 /** Plays a tour with an attempt. If the run can't even begin, the result only has its `trouble`. */
 export async function playTourJob(
-  { script, attempt, detour }: TourJob,
+  { script, attempt, detour, edit }: TourJob,
   evaluate: Evaluate,
-): Promise<PlayedTour> {
+): Promise<TourResult> {
+  const tourOf = async (code: string) => {
+    const load = async () => exportsOf({ ...attempt, code }, evaluate);
+    return loadTour(script, await attempted(load, script.names, nameOf(attempt.path)), evaluate);
+  };
   try {
-    const load = async () => exportsOf(attempt, evaluate);
-    const exported = await attempted(load, script.names, nameOf(attempt.path));
-    return playTour(loadTour(script, exported, evaluate), detour);
+    const tour = await tourOf(edit ? applyMistake(attempt.code, { edit }) : attempt.code);
+    const played = playTour(tour, detour);
+    if (!edit || !detour || !played.detour?.violation) return played;
+    return { ...played, replays: replaysOf(tour, await tourOf(attempt.code), detour) };
   } catch (error) {
     const trace = { processes: [], entries: [], marks: [] };
     return { trace, scenes: [], clients: [], timers: [], trouble: classifyFailure(error).sentence };

@@ -8,6 +8,22 @@ export default mistakes({
     breaks: 'never-two-winners',
     lesson:
       "For three or five replicas, that's the right number. But with four, it takes only two, and two groups of two may have nobody in common.",
+    switch: {
+      flaw: 'Half of the servers count as a majority.',
+      rule: 'A majority is more than half, so any two majorities share a server, which says yes only once.',
+      win: [
+        'anna asks r1, r2, r3 and r4',
+        'ben asks r1, r2, r3 and r4',
+        'anna → r1 ask',
+        'anna → r2 ask',
+        'ben → r3 ask',
+        'ben → r4 ask',
+        'r1 → anna answer',
+        'r2 → anna answer',
+        'r3 → ben answer',
+        'r4 → ben answer',
+      ],
+    },
   },
   'takes a majority of the answers, not of the replicas': {
     edit: ['majority(this.replicas.length)', 'majority(this.answers.size)'],
@@ -35,6 +51,20 @@ export default mistakes({
     breaks: 'one-voice-each',
     lesson:
       'The network can deliver the same answer twice. Remember which replicas said yes, not how many answers arrived.',
+    switch: {
+      flaw: 'A yes that arrives twice counts twice.',
+      rule: 'Each server counts once, because the network can repeat a message.',
+      win: [
+        'anna asks r1, r2, r3 and r4',
+        'anna → r1 ask',
+        'a copy of r1 → anna answer',
+        'a copy of r1 → anna answer',
+        'r1 → anna answer',
+        'Lose all messages',
+        'ben asks r1, r2, r3 and r4',
+        'Run 100 ms',
+      ],
+    },
   },
   'knows replicas by the last digit of their names': {
     edit: [

@@ -51,11 +51,27 @@ export default mistakes({
     breaks: 'letters-move-clocks',
     lesson:
       'If the sender is behind, this turns the clock back. The new time has to be later than both.',
+    switch: {
+      flaw: 'A reader takes the time from the letter, and forgets its own.',
+      rule: "Reading also comes after the reader's own events, so a clock never goes back.",
+      win: [
+        'athens writes',
+        'byzantium works',
+        'byzantium works',
+        'byzantium works',
+        'athens → byzantium letter',
+      ],
+    },
   },
   'counts the arrival, but ignores the time in the letter': {
     edit: ['Math.max(this.time, remote.time) + 1', 'this.time + 1'],
     breaks: 'letters-move-clocks',
     lesson: 'If the sender is ahead, the letter seems to be read before it was written.',
+    switch: {
+      flaw: 'A reader ignores the time in the letter.',
+      rule: "A letter is read after it's written, so the reader's clock has to pass the letter's time.",
+      win: ['athens works', 'athens writes', 'athens → byzantium letter'],
+    },
   },
   'ignores a letter from the past': {
     edit: [

@@ -77,6 +77,20 @@ export default mistakes({
     breaks: 'survives-crashes',
     lesson:
       "A crash can wipe everything that isn't flushed. An acknowledgement says that the value is safe, so flush first.",
+    switch: {
+      flaw: 'A replica forgets its value in a restart.',
+      rule: 'A replica flushes a value before it confirms it, because the writer counts on that copy.',
+      win: [
+        'alice starts a write',
+        'Run 100 ms',
+        'r1 crashes',
+        'r1 restarts',
+        'r2 crashes',
+        'r2 restarts',
+        'bob starts a read',
+        'Run 100 ms',
+      ],
+    },
   },
   'acknowledges first, then saves': {
     edit: [
@@ -174,6 +188,19 @@ export default mistakes({
     breaks: 'read-hears-r',
     lesson:
       'That replica may have missed the write. Any R replicas include at least one that has it.',
+    switch: {
+      flaw: 'A client trusts the first reply.',
+      rule: 'A client waits for R = 2 replies, because one replica may have missed the last write.',
+      win: [
+        'r3 crashes',
+        'alice starts a write',
+        'Run 100 ms',
+        'r3 restarts',
+        'bob starts a read',
+        'bob → r3 fetch',
+        'r3 → bob fetched',
+      ],
+    },
   },
   'counts replies, not replicas': {
     edit: [
@@ -401,6 +428,24 @@ export default mistakes({
     breaks: 'write-reaches-w',
     lesson:
       'A reader may ask R other replicas and miss it. Only W replicas are enough to overlap every read.',
+    switch: {
+      flaw: 'A write is done as soon as one replica confirms it.',
+      rule: 'A write waits for W = 2 replicas, so that any two replies to a read include one of them.',
+      win: [
+        'alice starts a write',
+        'alice → r1 fetch',
+        'r1 → alice fetched',
+        'alice → r2 fetch',
+        'r2 → alice fetched',
+        'alice → r1 store',
+        'r1 → alice stored',
+        'bob starts a read',
+        'bob → r2 fetch',
+        'r2 → bob fetched',
+        'bob → r3 fetch',
+        'r3 → bob fetched',
+      ],
+    },
   },
   'counts acknowledgements for all clients at once': {
     edit: [

@@ -38,6 +38,34 @@ export default mistakes({
     bet: 'Let a follower take entries whenever its log is long enough, whatever is in it. Which guarantee breaks?',
     lesson:
       'Two logs of the same length can hold different entries. Only the term tells them apart. Kafka compared offsets alone until it got leader epochs (the second scenario of KIP-101).',
+    switch: {
+      flaw: "A follower only checks that its log is long enough, and not the previous entry's term.",
+      rule: 'Logs of the same length can differ. Only an entry with the same index and term proves that they agree up to there.',
+      opening: {
+        position:
+          's1 has crashed with x, and the others have committed y. A new leader assumes that all have its whole log.',
+        moves: [
+          's1: election timeout',
+          'Run 100 ms',
+          'alice writes x to s1',
+          'alice → s1 Write',
+          'Lose all messages',
+          's1 crashes',
+          's2: election timeout',
+          'Run 100 ms',
+          'bob writes y to s2',
+          'Run 100 ms',
+          'Lose all messages',
+        ],
+      },
+      win: [
+        's1 restarts',
+        's3: election timeout',
+        's3 → s2 RequestVote',
+        's2 → s3 RequestVoteReply',
+        's3 → s1 AppendEntries',
+      ],
+    },
   },
   'trusts every heartbeat': {
     edit: [
@@ -163,6 +191,38 @@ export default mistakes({
     bet: 'A majority has an entry from an earlier term. Let the leader commit it at once. Which guarantee breaks?',
     lesson:
       'A server whose last entry is from a later term can still win, and replace it. An entry of your own term on top protects everything below it.',
+    switch: {
+      flaw: "A leader commits an earlier term's entry as soon as a majority has it.",
+      rule: "Only an entry of the leader's own term is committed by counting. An older one can still lose an election.",
+      opening: {
+        position: 'Two leaders have crashed, each with an entry that only it has.',
+        moves: [
+          's1: election timeout',
+          'Run 100 ms',
+          'alice writes x to s1',
+          'alice → s1 Write',
+          'Lose all messages',
+          's1 crashes',
+          's3: election timeout',
+          'Run 100 ms',
+          'bob writes y to s3',
+          'bob → s3 Write',
+          'Lose all messages',
+          's3 crashes',
+        ],
+      },
+      win: [
+        's1 restarts',
+        's1: election timeout',
+        's1: election timeout',
+        'Run 100 ms',
+        's1 crashes',
+        's3 restarts',
+        's3: election timeout',
+        's3: election timeout',
+        'Run 100 ms',
+      ],
+    },
   },
   'commits old entries before its own empty one has arrived': {
     edit: [
@@ -225,6 +285,24 @@ export default mistakes({
     breaks: 'committed',
     lesson:
       'If the leader crashes now, the entry is gone, and its client has already been told that it was done.',
+    switch: {
+      flaw: 'A leader applies a write at once, without waiting for a majority.',
+      rule: 'An entry is only applied once a majority has it. Until then, a server without it can be elected.',
+      opening: {
+        position: 's1 leads.',
+        moves: ['s1: election timeout', 'Run 100 ms', 'Lose all messages'],
+      },
+      win: [
+        'alice writes x to s1',
+        'alice → s1 Write',
+        'Lose all messages',
+        's2: election timeout',
+        's2 → s3 RequestVote',
+        's3 → s2 RequestVoteReply',
+        'bob writes y to s2',
+        'bob → s2 Write',
+      ],
+    },
   },
   'says yes to an old heartbeat': {
     edit: [

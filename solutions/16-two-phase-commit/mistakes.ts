@@ -110,6 +110,19 @@ export default mistakes({
     bet: 'A participant has voted yes, and hears nothing. Let it abort after a timeout, so that its locks are free again. Which guarantee does that break?',
     lesson:
       'Silence looks the same whether the coordinator has committed or not. After a yes, a participant can only wait.',
+    switch: {
+      flaw: 'A participant that has voted yes aborts when it gets tired of waiting.',
+      rule: 'After its yes, a participant can only ask and wait, because the others may have committed.',
+      win: [
+        'agency begins T1',
+        'agency → flight prepare',
+        'flight → agency vote',
+        'agency → hotel prepare',
+        'hotel → agency vote',
+        'agency → flight decision',
+        'hotel: T1 timeout',
+      ],
+    },
   },
   'commits after ten inquiries without an answer': {
     edit: [
@@ -156,6 +169,19 @@ export default mistakes({
     breaks: 'unanimous',
     lesson:
       'The message that got lost may have been a no. Before the decision, only abort is always safe.',
+    switch: {
+      flaw: 'The agency commits if a vote is late.',
+      rule: 'A commit needs a yes from each participant, because a missing vote may be a no.',
+      win: [
+        'hotel is full',
+        'agency begins T1',
+        'agency → flight prepare',
+        'flight → agency vote',
+        'agency → hotel prepare',
+        'agency: T1 timeout',
+        'agency → flight decision',
+      ],
+    },
   },
   'waits for votes forever': {
     edit: ['this.setTimer(tx, voteMs);', ''],
@@ -197,6 +223,24 @@ export default mistakes({
     breaks: 'answer',
     lesson:
       "Without a record, the coordinator presumes abort. That's only right if every commit has a record.",
+    switch: {
+      flaw: 'The agency forgets its decision in a restart.',
+      rule: 'The agency flushes its decision before it sends it, so that whoever asks later hears the same.',
+      win: [
+        'agency begins T1',
+        'agency → flight prepare',
+        'flight → agency vote',
+        'agency → hotel prepare',
+        'hotel → agency vote',
+        'agency → flight decision',
+        'lose agency → hotel decision',
+        'agency crashes',
+        'agency restarts',
+        'hotel: T1 timeout',
+        'hotel → agency inquiry',
+        'agency → hotel decision 2',
+      ],
+    },
   },
   // https://github.com/citusdata/citus/issues/1030
   'answers abort without deciding it': {

@@ -49,7 +49,7 @@ export async function buildPlayground(
       const { group, needs } = exercise as Partial<Module>;
       const whole = await onPage(exercise, site);
       const extras = handOut
-        ? { bets: [], goodRun: whole.goodRun && withoutSolution(whole.goodRun) }
+        ? { bets: [], goodRun: whole.goodRun && (await withoutSolution(whole.goodRun)) }
         : { hasGame: hasGame(exercise) };
       all.push({
         ...whole,

@@ -48,6 +48,7 @@ const HEADER = `<header>
 <button id="code" name="code"></button>
 <button id="details" name="details" title="Each event, with fields and disk writes (w)">Details</button></div>
 <h2 id="caption" aria-live="polite"></h2>
+<p id="detail" aria-live="polite"></p>
 <p id="notice" role="alert"></p>
 ${FILTER}
 </header>`;
@@ -55,10 +56,19 @@ ${FILTER}
 const FOOTER = `<footer>
 <nav id="scenes" aria-label="Scenes"></nav>
 <button id="back" name="back" title="←"></button>
-<button id="next" name="next" class="main" title="→ or Space">Next →</button>
+<button id="next" name="next" title="→ or Space"></button>
 <span id="moves"></span>
+<button id="show-me" name="show-me"></button>
+<button id="restore" name="restore"></button>
+<button id="resume" name="resume"></button>
+<button id="break-it" name="break-it" title="b" aria-haspopup="dialog"></button>
 <button id="take-over" name="take-over" title="t"></button>
-</footer>`;
+</footer>
+<dialog id="switches" aria-labelledby="take-away"><h2 id="take-away">Take one rule away</h2>
+<p>Each version is our solution with one flaw. Choose one, and find the run that breaks it.</p>
+<p id="only-recorded">This kata came without solutions, so you can only watch such a run.</p>
+<div id="flaws"></div>
+<button name="cancel">Cancel</button></dialog>`;
 
 const STYLE = `
 [hidden], #notice:empty, #scenes:empty, #moves:empty, #page:has([data-summary]) #filter { display: none; }
@@ -70,9 +80,16 @@ const STYLE = `
 #caption { min-height: 2.6em; margin: 6px 0 2px; font-size: 23px; font-weight: normal; line-height: 1.3; }
 .large #caption { font-size: 32px; }
 #caption b { margin-right: 0.2em; padding: 0.1em 0.5em; border-radius: 6px; background: var(--part); color: var(--paper); font-size: 0.8em; white-space: nowrap; }
-.calm, .detour { --part: var(--accent); }
-.fault, .stopped, .broken { --part: var(--bad); }
-.recovery { --part: var(--c2); }
+.plain, #scenes { --part: var(--accent); }
+#caption .bad { --part: var(--bad); }
+#caption .good { --part: var(--c2); }
+#detail { min-height: 1.3em; margin: 0 0 4px; font-size: 17px; line-height: 1.3; }
+[data-view='watching'] #detail { display: none; }
+#switches { width: 560px; box-sizing: border-box; border: 1px solid var(--rule); border-radius: 10px; background: var(--paper); color: inherit; font-size: 16px; }
+#switches::backdrop { background: #0007; }
+#switches h2 { margin: 0; font-size: 22px; }
+#flaws { display: grid; gap: 8px; margin-block: 14px; }
+#flaws button { padding: 12px; font-size: 17px; text-align: left; white-space: normal; }
 #notice { margin: 4px 0; color: var(--bad); font-weight: 650; }
 #cluster { --narrowest-card: 5.6em; }
 #run[data-summary] { --controls: none; }
@@ -87,7 +104,6 @@ footer button { min-height: 40px; padding-inline: 14px; font-size: 16px; }
 #page footer [aria-disabled='true'] { border-color: var(--rule); background: none; color: var(--faint); font-weight: normal; cursor: default; }
 #scenes { gap: 4px; margin-inline: 8px; }
 #scenes button { width: 30px; min-height: 30px; padding: 0; border: 2px solid var(--part); border-radius: 50%; font-size: 14px; }
-#scenes .fault { border-radius: 3px; }
 #page #scenes [aria-current='true'] { background: var(--part); color: var(--paper); }
 @media screen and (min-width: 861px) {
   #page main { overflow: auto; }
@@ -100,6 +116,8 @@ footer button { min-height: 40px; padding-inline: 14px; font-size: 16px; }
   #bar, #title { font-size: 12px; line-height: 1.2; }
   #caption { min-height: 5.2em; font-size: 16px; }
   #cluster { height: calc(100dvh - 270px); margin: 4px; }
+  #detail { min-height: 2.6em; font-size: 14px; }
+  #page:not([data-view='watching']) footer button { min-height: 36px; padding-inline: 8px; font-size: 14px; }
   #scenes { flex-basis: 100%; justify-content: center; }
   footer button { padding-inline: 10px; font-size: 15px; }
   #page main:has(#chart:not(:empty)) { display: flex; flex-direction: column; }

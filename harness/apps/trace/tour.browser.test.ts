@@ -4,11 +4,12 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { TourOnPage } from '../../attempt/load-tour.ts';
+import { findBarriers } from '../../dev/e2e/accessibility.ts';
 import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
 import { watched, type Watched } from '../../dev/e2e/watched-page.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import { recordTour } from '../../workspace/exercises/good-run.ts';
+import { recordTour, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -61,14 +62,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('keys lead through the scenes, and raw fields are one key away', async () => {
     const { press, text } = await open('');
-    expect(await text('#caption')).toMatch(/^1\/9 Calm Three servers/);
+    expect(await text('#caption')).toMatch(/^1\/10 Three servers/);
     expect(await page.isVisible('#moment')).toBe(false);
     await press('ArrowRight', 'Space', 'PageDown', 'ArrowLeft');
-    expect(await text('#caption')).toMatch(/^3\/9/);
+    expect(await text('#caption')).toMatch(/^3\/10/);
     await press('w');
     expect(await text('#moment')).toContain('votedFor');
     await press('w', 'End');
-    expect(await text('#caption')).toMatch(/^9\/9 Recovery/);
+    expect(await text('#caption')).toMatch(/^10\/10/);
   });
 
   test("a scene's messages fly, but not with reduced motion", async () => {
@@ -92,7 +93,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('whoever takes over can crash the leader, elect another one, and undo that', async () => {
     const { press, choose, text } = await open('');
-    await choose('Scene 5: Calm');
+    await choose('Scene 6');
     await press('t');
     for (const move of ['crash s1', 's3: election timeout', 'Run 100 ms']) await choose(move);
     expect(await text('[data-id=s3]')).toContain('leader in term 2');
@@ -100,14 +101,55 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('[data-id=s3]')).toContain('candidate in term 2');
   });
 
+  const FORGETS = 'A server forgets its vote in a restart.';
+
+  test('without a rule, people get two leaders by hand, and with it their moves stop at a refused vote', async () => {
+    const { press, choose, text } = await open('');
+    const deliver = async (link: string) => {
+      await page.locator(`button[value^="${link}"]`).first().focus();
+      await press('Enter');
+    };
+    const campaign = async (id: string) => {
+      await choose(`${id}: election timeout`);
+      for (const link of [`${id} → s1`, `s1 → ${id}`]) await deliver(link);
+    };
+    await choose('Break it');
+    expect(await findBarriers(page)).toEqual([]);
+    await choose(FORGETS);
+    await campaign('s2');
+    for (const name of ['crash s1', 's1 restarts']) await choose(name);
+    await campaign('s3');
+    expect(await text('#caption')).toBe('✗ Broken s2 and s3 have both led term 1.');
+    await press('Enter');
+    expect(await text('#caption')).toMatch(/^✓ Saved in move 7 A server flushes its vote/);
+    expect(await text('#detail')).toMatch(/s1 sends “yes.* With it, s1 sends “no/);
+    for (const name of ['My moves', '↶ Undo']) await choose(name);
+    expect(await text('#caption')).toMatch(/^Your turn/);
+    for (const link of ['s2 → s3', 's3 → s2: no']) await deliver(link);
+    expect(await text('#detail')).toMatch(/^s2 ignores “no.*” from s3\.$/);
+  });
+
+  test.each([
+    ['on request', async () => tour, ['Show me']],
+    ['at once in a hand-out', async () => (await withoutSolution(tour)) as TourOnPage, []],
+  ])('a winning run plays %s', async (_, shown, buttons) => {
+    const { press, choose, text } = await open('', await shown());
+    for (const name of ['Break it', FORGETS, ...buttons, 'Next →']) await choose(name);
+    expect(await text('#caption')).toBe('Move 1 s1: election timeout');
+    await press('End');
+    expect(await text('#caption')).toMatch(/^✗ Broken s1 and s3/);
+    await choose('Put the rule back');
+    expect(await text('#caption')).toMatch(/^✓ Saved in move 7/);
+  });
+
   test.each([
     [
       'never leads',
       solution.replace('this.becomeLeader();', 'return;'),
-      /^4\/9 ✗ Stopped .* waiting for a candidate to win/,
+      /^5\/10 ✗ Stopped .* waiting for a candidate to win/,
     ],
-    ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^4\/9 ✗ Stopped .*loop/],
-    ["can't be read", 'class {', /^1\/9 ✗ Stopped .*cannot be read/],
+    ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^5\/10 ✗ Stopped .*loop/],
+    ["can't be read", 'class {', /^1\/10 ✗ Stopped .*cannot be read/],
   ])('code that %s plays as far as it gets', async (_, code, caption) => {
     const { press, choose, text } = await open(code);
     await choose('Run my code');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
-import { playTourJob, type TourJob } from '../../attempt/load-tour.ts';
+import { playTourJob } from '../../attempt/load-tour.ts';
 import { type CompiledTests, type Evaluate, testsOf } from '../../attempt/load.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
@@ -52,9 +52,9 @@ export function withoutFirstChecks(guarantees: readonly Guarantee[]): readonly G
 }
 
 /** Plays an exercise's tour with some code, as its page does. */
-export async function tourWith(exercise: Exercise, code: string, detour?: TourJob['detour']) {
+export async function tourWith(exercise: Exercise, code: string) {
   const script = await compileTests(exercise, tourFile(exercise));
-  return playTourJob({ script, attempt: { code, path: exercise.stub }, detour }, evaluate);
+  return playTourJob({ script, attempt: { code, path: exercise.stub } }, evaluate);
 }
 
 /** By test file. Compiling the tests takes longer than most guarantees. */

@@ -20,6 +20,20 @@ export interface Mistake {
   readonly bet?: string;
   /** All that it takes to notice it, if no schedule can show it: `a crash between two lines`. */
   readonly needs?: string;
+  /** Lets people break the exercise's tour by hand, with this mistake in the code. */
+  readonly switch?: Switch;
+}
+
+/** A rule that people can take away in a tour. Its moves go by their ids (engine/tour/moves.ts). */
+export interface Switch {
+  /** What the code does without the rule: `A server forgets its vote in a restart.` */
+  readonly flaw: string;
+  /** The rule, and what it's for. */
+  readonly rule: string;
+  /** The moves that are made before people begin, and a sentence about that position. Default: none. */
+  readonly opening?: { readonly moves: readonly string[]; readonly position: string };
+  /** Moves that meet the tour's challenge. */
+  readonly win: readonly string[];
 }
 
 /**

@@ -1,9 +1,12 @@
 // What somebody can do after taking a tour over.
+import type { Trace } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
 import type { Director } from './director.ts';
 import type { TakeOver } from './tour.ts';
 
 export interface Move {
+  /** Like `name`, but a message goes by its `messageId`, so that the move can be repeated with other code. */
+  readonly id: string;
   /** Has the form of a step's name in an outage (`step-names.ts`), by which the cluster places its button. */
   readonly name: string;
   /** A move for the whole `world` has no place in the cluster. */
@@ -16,17 +19,18 @@ export function possibleMoves(director: Director, { calls, crashes }: TakeOver):
   const { world } = director;
   const { trace } = world;
   const moves: Move[] = [];
-  const offer = (kind: Move['kind'], name: string, make: () => void) =>
-    moves.push({ kind, name, make });
+  const offer = (kind: Move['kind'], name: string, make: () => void, id = name) =>
+    moves.push({ id, kind, name, make });
 
   for (const sent of world.onTheWay().map((index) => trace.at(index))) {
     if (sent.kind !== 'send') continue;
     const arrival = `${sent.from} → ${sent.to}: ${label(sent.message, trace.says)}`;
-    offer('choice', arrival, () => world.deliverNow(sent.index));
+    const id = messageId(trace, sent.index);
+    offer('choice', arrival, () => world.deliverNow(sent.index), id);
     // A message to oneself doesn't cross the network.
     if (sent.from === sent.to) continue;
-    offer('fault', `lose ${arrival}`, () => world.loseNow(sent.index));
-    offer('fault', `a copy of ${arrival}`, () => world.deliverAgain(sent.index));
+    offer('fault', `lose ${arrival}`, () => world.loseNow(sent.index), `lose ${id}`);
+    offer('fault', `a copy of ${arrival}`, () => world.deliverAgain(sent.index), `a copy of ${id}`);
   }
   for (const id of world.ids) {
     const { up, paused, timers } = world.machine(id);
@@ -39,8 +43,21 @@ export function possibleMoves(director: Director, { calls, crashes }: TakeOver):
   for (const [id, words, act] of calls?.(trace) ?? [])
     if (world.machine(id).up) offer('choice', `${id} ${words}`, () => world.call(id, words, act));
   offer('world', `Run ${RUN_MS} ms`, () => world.runFor(RUN_MS));
+  offer('world', 'Lose all messages', () => {
+    for (const { id, make } of moves) if (id.startsWith('lose ')) make();
+  });
   if (director.isPartitioned) offer('world', 'Heal the network', director.heal);
   return moves;
+}
+
+/** A message by its link and type, such as `s1 → s2 RequestVote`. The second of these ends in ` 2`. */
+export function messageId(trace: Trace, sent: number): string {
+  const kinds = trace
+    .all('send')
+    .filter(({ index }) => index <= sent)
+    .map(({ from, to, message }) => `${from} → ${to} ${Object(message).type ?? 'message'}`);
+  const nth = kinds.filter((kind) => kind === kinds.at(-1)).length;
+  return `${kinds.at(-1)}${nth > 1 ? ` ${nth}` : ''}`;
 }
 
 /** Enough for a few round trips, and few enough events to read. */

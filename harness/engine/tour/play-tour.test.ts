@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Process } from '../simulator/process.ts';
 import { playTour } from './play-tour.ts';
+import { replaysOf } from './replays.ts';
 import type { Tour } from './tour.ts';
 
 class Player extends Process<string> {
@@ -50,12 +51,32 @@ test('hidden events and fields are gone, and the scenes still end at their event
   expect(JSON.stringify(trace)).not.toMatch(/hits|starts/);
 });
 
+test('a move that the rule makes impossible is named, after the step that prevents it', () => {
+  class Returner extends Player {
+    override receive(): void {
+      if (this.id === 'ben') this.send('anna', 'ball');
+    }
+  }
+  const takeOver: Tour['takeOver'] = {
+    challenge: 'Get the ball back.',
+    crashes: [],
+    findViolation: (trace) => (trace.all('deliver').length > 1 ? "It's back." : undefined),
+  };
+  const lacking = { ...tour, takeOver, world: { processes: { anna: Returner, ben: Returner } } };
+  const moves = ['anna → ben message', 'ben → anna message'];
+  const { saved } = replaysOf(lacking, { ...tour, takeOver }, { afterScenes: 0, moves });
+  expect(saved.scenes.map(({ caption }) => caption)).toEqual([
+    'Before the first move.',
+    "Without the rule, ben sends “ball”. With it, ben says “hit 1”. So move 2 (ben → anna: ball) can't happen.",
+  ]);
+});
+
 test.each([
   ['', 1],
   ['lose ', 0],
   ['a copy of ', 2],
 ])('after the move "%s…", a message arrives %i times', (verb, times) => {
-  const arrival = playTour(tour, { afterScenes: 1, moves: [] }).next?.moves[0]?.name;
+  const arrival = playTour(tour, { afterScenes: 1, moves: [] }).detour?.moves[0]?.id;
   const { trace, trouble } = playTour(tour, {
     afterScenes: 1,
     moves: [verb + arrival, 'Run 100 ms'],

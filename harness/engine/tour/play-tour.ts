@@ -3,11 +3,12 @@ import { runCheckOnce } from '../guarantee/failure.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import { Simulation } from '../simulator/simulation.ts';
+import type { Trace } from '../simulator/trace.ts';
 import { withOnly } from '../story/bystanders.ts';
 import { type TraceData, traceData } from '../story/trace-data.ts';
+import { type Detour, followDetour, type FollowedDetour, impossibleMove } from './detour.ts';
 import { Director, type Scene, SceneMissed } from './director.ts';
-import { type Move, possibleMoves } from './moves.ts';
-import type { TakeOver, Tour } from './tour.ts';
+import type { Tour } from './tour.ts';
 
 export interface PlayedTour {
   readonly trace: TraceData;
@@ -19,18 +20,20 @@ export interface PlayedTour {
   readonly challenge?: string | undefined;
   /** Why the run ended early: what the next scene was waiting for, what the code threw, or what a detour broke. */
   readonly trouble?: string | undefined;
-  /** After a detour: what can be done next, and where in the trace the last move began. */
-  readonly next?: { readonly moves: readonly Omit<Move, 'make'>[]; readonly since: number };
-}
-
-/** Somebody has taken over after so many scenes, and made these moves. */
-export interface Detour {
-  readonly afterScenes: number;
-  readonly moves: readonly string[];
+  readonly detour?: FollowedDetour | undefined;
 }
 
 /** Always returns, even if the code throws, loops or isn't written yet. */
 export function playTour(tour: Tour, detour?: Detour): PlayedTour {
+  const { played, trace } = playWithTrace(tour, detour);
+  // Whoever has taken over needs each message, to deliver it.
+  if (detour) return played;
+  const isShown = trace.events.map((event) => tour.shows?.(event) ?? true);
+  return { ...played, ...shownPart(played, isShown, tour) };
+}
+
+/** A played tour with all its events, and the trace that its data comes from. */
+export function playWithTrace(tour: Tour, detour?: Detour): { played: PlayedTour; trace: Trace } {
   const world = withSettings(
     { remembers: true },
     () => new Simulation({ maxEvents: MAX_EVENTS, ...tour.world }),
@@ -44,7 +47,7 @@ export function playTour(tour: Tour, detour?: Detour): PlayedTour {
     scenes.push(scene);
     endIfTakenOver();
   });
-  let end: Pick<PlayedTour, 'trouble' | 'next'> = {};
+  let end: Pick<PlayedTour, 'trouble' | 'detour'> = {};
   const failure = runCheckOnce('the tour', () => {
     try {
       world.boot();
@@ -54,7 +57,7 @@ export function playTour(tour: Tour, detour?: Detour): PlayedTour {
       if (error instanceof SceneMissed)
         end = { trouble: `This scene was waiting for ${error.message}. That didn't happen.` };
       else if (error instanceof TakenOver && tour.takeOver && detour)
-        end = followDetour(director, tour.takeOver, detour);
+        end = endOf(detour, followDetour(director, tour.takeOver, detour));
       else throw error;
     }
   });
@@ -66,27 +69,14 @@ export function playTour(tour: Tour, detour?: Detour): PlayedTour {
     challenge: tour.takeOver?.challenge,
     ...(failure ? { trouble: failure.sentence } : end),
   };
-  // Whoever has taken over needs each message, to deliver it.
-  if (detour) return played;
-  const isShown = trace.events.map((event) => tour.shows?.(event) ?? true);
-  return { ...played, ...shownPart(played, isShown, tour) };
+  return { played, trace };
 }
 
 class TakenOver extends Error {}
 
-function followDetour(director: Director, takeOver: TakeOver, detour: Detour) {
-  // The script may have held messages back, and it isn't there to release them any more.
-  const { trace } = director.world.release();
-  let since = trace.length;
-  for (const name of detour.moves) {
-    since = trace.length;
-    const move = possibleMoves(director, takeOver).find((each) => each.name === name);
-    if (move === undefined) throw new Error(`The move "${name}" isn't possible here.`);
-    move.make();
-  }
-  const trouble = takeOver.findViolation(trace);
-  const moves = trouble === undefined ? possibleMoves(director, takeOver) : [];
-  return { trouble, next: { since, moves: moves.map(({ name, kind }) => ({ name, kind })) } };
+function endOf({ moves }: Detour, detour: FollowedDetour) {
+  const unmade = moves[detour.made.length];
+  return { detour, trouble: unmade ? impossibleMove(unmade, detour.moves) : detour.violation };
 }
 
 /** The trace without its hidden events and fields, and the scenes with their places in that trace. */

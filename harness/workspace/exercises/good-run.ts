@@ -1,6 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadTour, type TourOnPage } from '../../attempt/load-tour.ts';
+import {
+  loadTour,
+  playTourJob,
+  type SwitchOnPage,
+  type TourOnPage,
+} from '../../attempt/load-tour.ts';
 import { exportsOf } from '../../attempt/load.ts';
 import { UserError } from '../../base/user-error.js';
 import { judge } from '../../engine/guarantee/judge.ts';
@@ -12,6 +17,7 @@ import { type Exercise, hasSolutions, numberOf, tourFile } from './catalog.ts';
 import { isProject } from './curriculum.ts';
 import { declaredGuarantees } from './declared-guarantees.ts';
 import { NO_GOOD_RUN } from './facts.ts';
+import { knownMistakes } from './known-mistakes.ts';
 import { evaluate } from './load-attempt.ts';
 import { solutionOf } from './solution.ts';
 import { testsOnPage } from './tests-on-page.ts';
@@ -62,21 +68,48 @@ export async function recordTour(exercise: Exercise): Promise<TourOnPage> {
     throw new Error(
       `The solution doesn't get through scene ${recording.scenes.length + 1} of ${exercise.folder}/tour.ts. ${recording.trouble ?? 'The script has no scene.'}`,
     );
-  return { script, recording, solution: tour.takeOver && code };
+  if (tour.takeOver === undefined) return { script, recording };
+  const switches = (await knownMistakes(exercise)).flatMap((mistake) =>
+    mistake.switch ? { ...mistake.switch, edit: mistake.edit } : [],
+  );
+  return { script, recording, solution: code, switches };
 }
 
-/** A good run as people may get it who don't have the solutions. */
-export function withoutSolution(run: TourOnPage | GoodRun): TourOnPage | GoodRun {
-  return 'script' in run ? { script: run.script, recording: run.recording } : run;
+/** Plays moves against the solution without a switch's rule. Default: the winning ones. */
+export function playSwitch(
+  { script, solution = '' }: TourOnPage,
+  { edit, opening, win }: SwitchOnPage,
+  moves = win,
+) {
+  const detour = { afterScenes: 0, opening: opening?.moves, moves };
+  return playTourJob(
+    { script, attempt: { code: solution, path: 'solution.ts' }, edit, detour },
+    evaluate,
+  );
+}
+
+/** A good run as people may get it who don't have the solutions. An edit quotes the solution, so each switch is recorded. */
+export async function withoutSolution(run: TourOnPage | GoodRun): Promise<TourOnPage | GoodRun> {
+  if (!('script' in run) || run.solution === undefined) return run;
+  const switches: SwitchOnPage[] = [];
+  for (const each of run.switches ?? []) {
+    const { replays } = await playSwitch(run, each);
+    if (replays) switches.push({ ...each, edit: undefined, recorded: replays });
+    else
+      process.stderr.write(
+        `Left out "${each.flaw}", whose moves don't win. To see why: npm run verify\n`,
+      );
+  }
+  return { script: run.script, recording: run.recording, switches };
 }
 
 /** Stores a good run in a hand-out, which has no solution to play it with. */
-export function saveGoodRun(
+export async function saveGoodRun(
   handOut: string,
   { folder }: Exercise,
   run: TourOnPage | GoodRun,
-): void {
-  save(join(handOut, folder, RECORDED), `${JSON.stringify(withoutSolution(run))}\n`);
+): Promise<void> {
+  save(join(handOut, folder, RECORDED), `${JSON.stringify(await withoutSolution(run))}\n`);
 }
 
 function recorded({ folder }: Exercise): TourOnPage | GoodRun | undefined {

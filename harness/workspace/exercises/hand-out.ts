@@ -65,7 +65,7 @@ export async function handOut(folder: string): Promise<{
     .join('\0');
   git(ROOT, ['checkout-index', '--force', '-z', '--stdin', `--prefix=${folder}/`], { env, input });
   for (const [path, stub] of stubs) writeFileSync(path, stub);
-  for (const [each, run] of goodRuns) if (run) saveGoodRun(folder, each, run);
+  for (const [each, run] of goodRuns) if (run) await saveGoodRun(folder, each, run);
   // The file that chose the exercises, even if it isn't committed.
   removeFile(join(folder, COURSE_FILE));
   if (existsSync(join(ROOT, COURSE_FILE))) copy(join(ROOT, COURSE_FILE), join(folder, COURSE_FILE));

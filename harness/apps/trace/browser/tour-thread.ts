@@ -1,13 +1,12 @@
 // Plays tours in a worker, so that an endless loop in an attempt can't freeze the page.
-import type { TourJob } from '../../../attempt/load-tour.ts';
+import type { TourJob, TourResult } from '../../../attempt/load-tour.ts';
 import { timeLimit } from '../../../attempt/time-limit.ts';
-import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
 import { element } from '../../../web/dom.ts';
 
 let worker: Worker | undefined;
 
 /** Plays one job at a time. Undefined if the worker crashes or doesn't answer. */
-export function playInThread(job: TourJob): Promise<PlayedTour | undefined> {
+export function playInThread(job: TourJob): Promise<TourResult | undefined> {
   worker ??= new Worker(URL.createObjectURL(new Blob([JSON.parse(element('thread').textContent)])));
   const thread = worker;
   return new Promise((resolve) => {

@@ -1,0 +1,60 @@
+// Turns somebody's moves into scenes, one for each move, so that a page can show them like a tour.
+import type { Detour, FollowedDetour } from './detour.ts';
+import type { Scene } from './director.ts';
+import { type PlayedTour, playWithTrace } from './play-tour.ts';
+import { findRescue } from './rescue.ts';
+import type { Tour } from './tour.ts';
+
+/** The same moves against a version that lacks a rule, and against the solution. */
+export interface Replays {
+  /** Its last scene says what broke. */
+  readonly broken: PlayedTour;
+  /** It ends where the rule saves the run. */
+  readonly saved: PlayedTour;
+}
+
+/** `lacking` and `whole` are one tour, loaded with each of the two programs. */
+export function replaysOf(lacking: Tour, whole: Tour, detour: Detour): Replays {
+  const [broken, sound] = [playWithTrace(lacking, detour), playWithTrace(whole, detour)];
+  const [without, withRule] = [broken.played.detour, sound.played.detour];
+  if (!without?.violation || !withRule || withRule.violation)
+    return { broken: broken.played, saved: sound.played };
+
+  const impossible = without.made[withRule.made.length];
+  const rescue = findRescue(broken.trace, sound.trace, [
+    without.start,
+    impossible?.last ?? Infinity,
+  ]);
+  const why = [
+    rescue?.sentence,
+    impossible && `So move ${withRule.made.length + 1} (${impossible.name}) can't happen.`,
+  ];
+  const caption = why.filter(Boolean).join(' ');
+  return {
+    broken: inScenes(broken.played, without, { part: 'fault', caption: without.violation }),
+    saved: inScenes(sound.played, withRule, { part: 'recovery', caption }, rescue?.last),
+  };
+}
+
+/** The position before the first move, and the moves up to the trace's entry `until`. The last scene gets the `ending`. */
+function inScenes(
+  played: PlayedTour,
+  { start, made }: FollowedDetour,
+  ending: Pick<Scene, 'part' | 'caption'>,
+  until = Infinity,
+): PlayedTour {
+  const sceneOf = (caption: string, first: number, last: number): Scene => {
+    const endMs = played.trace.entries[last]?.at ?? 0;
+    return { part: 'calm', caption, first, last, endMs };
+  };
+  const scenes = [
+    sceneOf('Before the first move.', 0, start - 1),
+    ...made
+      .filter(({ first }) => first <= until)
+      .map(({ name, remark, first, last }) =>
+        sceneOf(remark ?? name, first, Math.min(last, until)),
+      ),
+  ];
+  const end = { ...(scenes.pop() as Scene), ...ending };
+  return { ...played, scenes: [...scenes, end], trouble: undefined, detour: undefined };
+}

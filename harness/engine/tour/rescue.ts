@@ -1,0 +1,84 @@
+// Compares a run in which a rule was missing with the same moves under that rule, to find where the rule saves the run.
+import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
+import { label } from '../story/label.ts';
+import { words } from '../story/words.ts';
+import { messageId } from './moves.ts';
+
+export interface Rescue {
+  /** The index of the last entry of the saving step, in the run with the rule. */
+  readonly last: number;
+  /** What the process does there, and what it did without the rule. */
+  readonly sentence: string;
+}
+
+/**
+ * Takes the last outcome in which the two runs differ, and follows it back to the step in which a process got the same, but
+ * did something else. Undefined if the runs don't differ.
+ *
+ * @param span the first and the last entry of the broken run that count. It only ends early at a move that's impossible with the rule
+ */
+export function findRescue(
+  broken: Trace,
+  sound: Trace,
+  [since, until]: readonly [number, number],
+): Rescue | undefined {
+  const twins = stepsByKey(sound);
+  const pairs = [...stepsByKey(broken)]
+    .filter(([, step]) => step.index >= since && step.index <= until)
+    .map(([key, step]) => ({ step, twin: twins.get(key) }));
+  type Pair = (typeof pairs)[number];
+  const getsOther = ({ step, twin }: Pair) => !twin || words(step, broken) !== words(twin, sound);
+  const doesOther = ({ step, twin }: Pair) => twin && deeds(step, broken) !== deeds(twin, sound);
+  /** The step that sent or set what a process last got differently. */
+  const sourceOf = ({ step: { index, process } }: Pair) => {
+    const input = pairs.findLast(
+      (pair) => pair.step.index <= index && pair.step.process === process && getsOther(pair),
+    );
+    const cause = broken.events[input?.step.cause ?? -1]?.cause;
+    return pairs.find(({ step }) => step.index === cause);
+  };
+
+  const differences = pairs.filter((each) => getsOther(each) || doesOther(each));
+  // A violation shows in a note. Messages that differ after it are only its consequences.
+  const isOutcome = ({ step, twin }: Pair) =>
+    (!twin && until < Infinity) || effectsOf(step, broken).some(({ kind }) => kind === 'note');
+  let pair = differences.findLast(isOutcome) ?? differences.at(-1);
+  let found: Pair | undefined;
+  for (; pair !== undefined; pair = sourceOf(pair)) if (doesOther(pair)) found = pair;
+  const { step, twin } = found ?? pairs.findLast(doesOther) ?? {};
+  if (step === undefined || twin === undefined) return undefined;
+  return {
+    last: effectsOf(twin, sound).at(-1)?.index ?? twin.index,
+    sentence: `Without the rule, ${step.process} ${deeds(step, broken)}. With it, ${step.process} ${deeds(twin, sound)}.`,
+  };
+}
+
+/** A run's steps and lost messages, under keys that don't depend on what the messages say. */
+function stepsByKey(trace: Trace): ReadonlyMap<string, TraceEvent> {
+  const steps = new Map<string, TraceEvent>();
+  for (const event of trace.events.filter(({ kind }) => STEPS.has(kind) || kind === 'lose')) {
+    const what = 'from' in event ? messageId(trace, event.cause as number) : words(event);
+    let key = `${event.process} ${what}`;
+    while (steps.has(key)) key += "'";
+    steps.set(key, event);
+  }
+  return steps;
+}
+
+function effectsOf({ index }: TraceEvent, { events }: Trace): readonly TraceEvent[] {
+  return events.filter(({ cause }) => cause === index);
+}
+
+/** What others can see of a step, by its last note and its messages: `says “leads term 1” and sends “heartbeat”`. */
+function deeds(step: TraceEvent, trace: Trace): string {
+  const effects = effectsOf(step, trace);
+  const note = effects.findLast((event) => event.kind === 'note');
+  const sent = effects.flatMap((event) =>
+    event.kind === 'send' ? `“${label(event.message, trace.says)}”` : [],
+  );
+  const parts = [
+    note && `says “${note.text}”`,
+    sent[0] && `sends ${[...new Set(sent)].join(', ')}`,
+  ];
+  return parts.filter(Boolean).join(' and ') || 'stays silent';
+}
