@@ -95,7 +95,8 @@ export const tour: Tour<RaftServer, Message> = {
     );
     const yeses = seen(
       'send',
-      ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted,
+      ({ from, message }) =>
+        from === voter && message.type === 'RequestVoteReply' && message.voteGranted,
     );
     check(`${voter} to refuse ${rival}`, yeses.length === 0);
     scene(
