@@ -65,7 +65,7 @@ export const leaders: Readonly<Record<string, string>> = {
   }),
   campaign: timeLine({
     rows: ['s2', 's1', 's3'],
-    marks: [['s1', 50, '4']],
+    marks: [['s1', 50, '1']],
     letters: [
       ['s1', 8, 's2', 26],
       ['s1', 8, 's3', 26],
@@ -75,11 +75,11 @@ export const leaders: Readonly<Record<string, string>> = {
       ['s1', 50, 's3', 80],
     ],
     words: [
-      ['s2', 26, 'RequestVote 4: yes', 'good'],
-      ['s3', 26, 'RequestVote 4: yes', 'good', 'below'],
+      ['s2', 26, 'RequestVote 1: yes', 'good'],
+      ['s3', 26, 'RequestVote 1: yes', 'good', 'below'],
       ['s2', 80, 'heartbeat'],
       ['s3', 80, 'heartbeat', '', 'below'],
-      ['s1', 88, 'leads term 4'],
+      ['s1', 88, 'leads term 1'],
     ],
   }),
   'foo-bar-foo': timeLine({

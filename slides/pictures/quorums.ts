@@ -10,15 +10,8 @@ export const quorums: Readonly<Record<string, string>> = {
     heard: { alice: ['r1', 'r2'], bob: ['r3'] },
     order: { word: '✗ nothing in common', look: 'bad' },
   }),
-  'free-version':
-    still({
-      people: ['alice'],
-      servers: ['r1', 'r2', 'r3'],
-      has: { r1: 'new', r2: 'old', r3: 'old' },
-      shapes: { new: 'burst' },
-    }) +
-    `<path class="line thin" d="M576 180V290M590 180L940 290"/><text class="words start" x="650" y="129">“newer”</text>
-<text class="words" x="192" y="484">2.alice</text><text class="words" x="576" y="484">1.carol</text><text class="words" x="960" y="484">1.carol</text>`,
+  'free-version': versionPuzzle(),
+  'next-version': versionPuzzle('3'),
   substitutes: still({
     people: ['alice', 'bob'],
     servers: ['s1', 's2', 'r1', 'r2', 'r3'],
@@ -80,3 +73,17 @@ export const quorums: Readonly<Record<string, string>> = {
     order: { word: '✓ both need s2', look: 'good' },
   }),
 };
+
+/** The puzzle of exercise 02. With the counter that Alice chooses, it's the answer. */
+function versionPuzzle(counter?: string): string {
+  return (
+    still({
+      people: ['alice'],
+      servers: ['r1', 'r2', 'r3'],
+      has: { ...(counter && { alice: counter }), r1: 'new', r2: 'old', r3: 'old' },
+      shapes: { new: 'burst', 3: 'box' },
+    }) +
+    `<path class="line thin" d="M576 180V290M590 180L940 290"/><text class="words start" x="650" y="129">“newer”${counter ? ` gets ${counter}.alice` : ''}</text>
+<text class="words" x="192" y="484">2.alice</text><text class="words" x="576" y="484">1.carol</text><text class="words" x="960" y="484">1.carol</text>`
+  );
+}

@@ -316,7 +316,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         reveal.getCurrentSlide().append(scene);
         return ran;
       })()`);
-      expect((await shown()).trouble).toMatch(/^There is no scene “no-such”; there are lamport-/);
+      expect((await shown()).trouble).toMatch(/^There is no scene “no-such”; there are majority-/);
       await page.evaluate('scene.remove()');
       expect((await show('raft-split-vote', { code: 'mine' })).trouble).toBe(
         'Your own file runs here while “npm run slides” serves this deck.',

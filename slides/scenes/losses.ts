@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../../harness/engine/faults/plan.ts';
+import type { Fault, FaultPlan } from '../../harness/engine/faults/plan.ts';
 import type { ProcessId } from '../../harness/engine/simulator/process.ts';
 import { RandomStream } from '../../harness/engine/simulator/random.ts';
 
@@ -14,10 +14,15 @@ export function lossesOf(percent: number, ids: readonly ProcessId[]): FaultPlan 
         const luck = new RandomStream(SEED, `${from}→${to}`);
         const drawn = Array.from({ length: MESSAGES_ON_A_LINK }, () => luck.fraction());
         return drawn.flatMap((fraction, i) =>
-          fraction * 100 < percent ? [{ kind: 'lose', from, to, nth: i + 1 } as const] : [],
+          fraction * 100 < percent ? [lost(from, to, i + 1)] : [],
         );
       }),
   );
+}
+
+/** Loses the nth message on a link, counted from 1. */
+export function lost(from: string, to: string, nth: number): Fault {
+  return { kind: 'lose', from, to, nth };
 }
 
 const SEED = 1;

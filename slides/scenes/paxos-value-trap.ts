@@ -1,9 +1,9 @@
-import type { Fault } from '../../harness/engine/faults/plan.ts';
 import { simulate } from '../../harness/engine/faults/simulate.ts';
 import type { Process } from '../../harness/engine/simulator/process.ts';
 import * as solution from '../../solutions/05-single-value-paxos/single-value-paxos.ts';
 import type { Scene } from './scene.ts';
 import type { Now, Stop } from '../../harness/web/stage/storyboard.ts';
+import { lost } from './losses.ts';
 import { learns, paxos, sends, withBallot, wordOf } from './paxos.ts';
 
 type Code = typeof solution;
@@ -91,14 +91,7 @@ export const paxosValueTrap: Scene<Code> = {
         say: (now) => VERDICTS[wordOf(now, 'p3')] ?? `p3 proposes ${wordOf(now, 'p3')}.`,
         otherwise: () => 'p3 never proposes a value.',
       },
-      {
-        when: (event) => learns(event) && event.process === 'p3',
-        say: (now) =>
-          accepting(now) < 2
-            ? `p3 thinks ${wordOf(now, 'p3')} is chosen, but only ${accepting(now)} of 3 accepted it!`
-            : `${accepting(now)} of 3 acceptors accept ${wordOf(now, 'p3')}, so it's chosen.`,
-        otherwise: () => 'p3 never learns which value is chosen.',
-      },
+      learningOf('p3'),
     ],
   },
 };
@@ -110,11 +103,23 @@ const VERDICTS: Readonly<Record<string, string>> = {
 };
 
 /** The stop at which a proposer gets the promise that completes its majority. */
-function promisesOf(proposer: string, last: string): Stop {
+export function promisesOf(proposer: string, last: string): Stop {
   return {
     when: (event) => event.kind === 'deliver' && event.process === proposer && event.from === last,
     counts: true,
     say: (now) => reports(now, proposer),
+  };
+}
+
+/** The stop at which a proposer learns a value. */
+export function learningOf(proposer: string): Stop {
+  return {
+    when: (event) => learns(event) && event.process === proposer,
+    say: (now) =>
+      accepting(now, proposer) < 2
+        ? `${proposer} thinks ${wordOf(now, proposer)} is chosen, but only ${accepting(now, proposer)} of 3 accepted it!`
+        : `${accepting(now, proposer)} of 3 acceptors accept ${wordOf(now, proposer)}, so it's chosen.`,
+    otherwise: () => `${proposer} never learns which value is chosen.`,
   };
 }
 
@@ -126,8 +131,8 @@ function reports(now: Now, proposer: string): string {
   return `${proposer} gets promises from ${who}, with ${values.join(' and ') || 'no value'}.`;
 }
 
-function accepting(now: Now): number {
-  return ['a1', 'a2', 'a3'].filter((id) => wordOf(now, id) === wordOf(now, 'p3')).length;
+function accepting(now: Now, proposer: string): number {
+  return ['a1', 'a2', 'a3'].filter((id) => wordOf(now, id) === wordOf(now, proposer)).length;
 }
 
 /** A ballot as on an arrow, 1.p2, and an accepted proposal as 'y' in 1.p2. */
@@ -136,8 +141,4 @@ export function shortBallots(text: string): string {
     .replace(/\{ round: (\d+), proposer: '(\w*)' \}/g, '$1.$2')
     .replace(/\{ ballot: (\S+), value: (.*) \}/, '$2 in $1')
     .replace(/^0\.$/, '–');
-}
-
-function lost(from: string, to: string, nth: number): Fault {
-  return { kind: 'lose', from, to, nth };
 }

@@ -1,8 +1,8 @@
 import type { Fault } from '../../harness/engine/faults/plan.ts';
 import { simulate } from '../../harness/engine/faults/simulate.ts';
 import type { Process } from '../../harness/engine/simulator/process.ts';
-import type { TraceEvent } from '../../harness/engine/simulator/trace.ts';
 import * as solution from '../../solutions/03-linearizable-register/linearizable-register.ts';
+import { about, isStore, register, shortVersions } from './register.ts';
 import type { Scene, WorldSetting } from './scene.ts';
 import type { Now, Order } from '../../harness/web/stage/storyboard.ts';
 
@@ -30,8 +30,7 @@ export const registerInversion: Scene<Code> = {
     late('carol', 'r1', 1, 60),
   ],
   fields: ['disk register'],
-  short: (text) =>
-    text.replace(/\{ version: \{ counter: (\d+), writer: '(\w+)' \}, value: (.*) \}/, '$3 ($1)'),
+  short: shortVersions,
   hidden: [],
   start({ AbdRegister, Replica }, setting: WorldSetting) {
     const replicas = Object.fromEntries(['r1', 'r2', 'r3'].map((id) => [id, Replica]));
@@ -44,24 +43,8 @@ export const registerInversion: Scene<Code> = {
   },
   // A write-back adds a stop, and changes the end.
   storyboard: {
+    ...register,
     people: ['alice', 'bob', 'carol'],
-    servers: ['r1', 'r2', 'r3'],
-    shapes: { new: 'burst' },
-    carries({ message }) {
-      const sent = message as solution.Message;
-      if (sent.type === 'fetch') return '?';
-      return 'value' in sent && sent.value !== null ? String(sent.value) : undefined;
-    },
-    has(event) {
-      if (event.kind === 'write') return (event.value as { value?: string }).value;
-      if (isStore(event)) return String((event.message as { value: unknown }).value);
-      return about(event).invoked?.value?.toString() ?? about(event).value;
-    },
-    count: {
-      needed: 2,
-      begins: (event) => (about(event).invoked ? [] : undefined),
-      ends: (event) => isStore(event) || 'responded' in about(event),
-    },
     stops: [
       {
         when: (event) => about(event).invoked?.value === 'new',
@@ -154,19 +137,6 @@ function reasonOf(now: Now): string {
   return now[shared]?.has === 'new'
     ? `${shared} told Carol about the new value, but she didn't take it!`
     : `Both asked ${shared}, but the new value hadn't reached it yet.`;
-}
-
-/** A client tells a replica about a value: a write, or the one that a read is about to return. */
-function isStore(event: TraceEvent): event is Extract<TraceEvent, { kind: 'send' }> {
-  return event.kind === 'send' && (event.message as solution.Message).type === 'store';
-}
-
-function about(event: TraceEvent): {
-  readonly invoked?: solution.Operation;
-  readonly responded?: number;
-  readonly value?: string;
-} {
-  return event.kind === 'note' ? Object(event.about) : {};
 }
 
 function late(from: string, to: string, nth: number, byMs: number): Fault {

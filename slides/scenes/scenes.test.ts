@@ -3,7 +3,9 @@ import type { Fault } from '../../harness/engine/faults/plan.ts';
 import { isAsked } from '../../harness/dev/checks/asked.ts';
 import { todo } from '../../harness/engine/guarantee/todo.ts';
 import type { Trace } from '../../harness/engine/simulator/trace.ts';
+import * as majority from '../../solutions/00-majority-quorum/majority-quorum.ts';
 import * as clocks from '../../solutions/01-lamport-clock/lamport-clock.ts';
+import * as quorums from '../../solutions/02-quorum-reads/quorum-reads.ts';
 import * as register from '../../solutions/03-linearizable-register/linearizable-register.ts';
 import * as paxos from '../../solutions/05-single-value-paxos/single-value-paxos.ts';
 import * as raft from '../../solutions/06-raft-leader-election/raft-leader-election.ts';
@@ -24,6 +26,9 @@ function captions(name: string, code = scene(name).code): readonly string[] {
 
 describe('the captions of', () => {
   test.each([
+    ['majority-wins', 'Any two majorities share a server, so only one can win.'],
+    ['quorum-overlap', 'Bob passes the new value on to r3: read repair.'],
+    ['paxos-latecomer', "3 of 3 acceptors accept x, so it's chosen."],
     ['lamport-concurrent', "By the clocks, Corinth's 1 came first. It didn't!"],
     ['register-inversion', 'Both heard from r2, but only r1 has the new value.'],
     ['register-writeback', 'Carol gets the new value, too.'],
@@ -114,6 +119,16 @@ describe('the code of an attendee', () => {
       if (this.operation?.op === 'read') this.respond(reply.value);
     }
   }
+  class CountsNoAsYes extends majority.Coordinator {
+    override receive(_: majority.Message, from: string): void {
+      super.receive({ type: 'answer', answer: 'yes' }, from);
+    }
+  }
+  class ReadsOneReply extends quorums.Client {
+    override read(key: string, quorum: quorums.Quorum): void {
+      super.read(key, { ...quorum, R: 1 });
+    }
+  }
   class IgnoresLetters extends clocks.LamportClock {
     override receive(): clocks.Timestamp {
       return this.tick();
@@ -121,6 +136,17 @@ describe('the code of an attendee', () => {
   }
 
   test.each([
+    ['majority-wins', { Coordinator: CountsNoAsYes }, 'Ben wins with only 2 of 5 votes!'],
+    [
+      'quorum-overlap',
+      { ...quorums, Client: ReadsOneReply },
+      "Bob doesn't wait for R = 2 replies!",
+    ],
+    [
+      'paxos-latecomer',
+      { ...paxos, Proposer: OwnValue },
+      'p2 proposes y, although x is already chosen!',
+    ],
     ['raft-split-vote', { RaftServer: HalfIsEnough }, 's2 and s3 both lead, with 2 and 2 votes!'],
     [
       'raft-split-vote',

@@ -2,8 +2,11 @@ import type { Scene } from './scene.ts';
 import { commitWaitLie } from './commit-wait-lie.ts';
 import { lamportConcurrent } from './lamport-concurrent.ts';
 import { leaseTwoHolders } from './lease-two-holders.ts';
+import { majorityWins } from './majority-wins.ts';
 import { paxosDuel } from './paxos-duel.ts';
+import { paxosLatecomer } from './paxos-latecomer.ts';
 import { paxosValueTrap } from './paxos-value-trap.ts';
+import { quorumOverlap } from './quorum-overlap.ts';
 import { raftChainCalm } from './raft-chain-calm.ts';
 import { raftChainStall } from './raft-chain-stall.ts';
 import { raftOldLeader } from './raft-old-leader.ts';
@@ -15,9 +18,12 @@ import { tornWrite } from './torn-write.ts';
 
 /** Every scene by the name that a deck gives: `<space-time-story scene="raft-split-vote">`. */
 export const scenes: ReadonlyMap<string, Scene> = new Map<string, Scene>([
+  ['majority-wins', majorityWins],
   ['lamport-concurrent', lamportConcurrent],
+  ['quorum-overlap', quorumOverlap],
   ['register-inversion', registerInversion],
   ['register-writeback', registerWriteback],
+  ['paxos-latecomer', paxosLatecomer],
   ['paxos-value-trap', paxosValueTrap],
   ['paxos-duel', paxosDuel],
   ['raft-split-vote', raftSplitVote],
