@@ -17,7 +17,8 @@ export function writingMinutes(id: string): number | undefined {
 /** How many minutes of a row of an agenda are for writing. If the row is longer than the deck, people get the rest. */
 export function writingIn({ exercise, minutes, what }: Row): number {
   if (exercise === undefined) return /^Finish \d/i.test(what) ? minutes : 0;
-  const planned = discussionOf(exercise)?.from ?? minutes;
+  const discussion = discussionOf(exercise);
+  const planned = discussion ? discussion.from - minutesBefore({ id: exercise }) : minutes;
   return Math.max(0, (writingMinutes(exercise) ?? 0) + minutes - planned);
 }
 
@@ -28,4 +29,9 @@ export function discussionOf(
   const slides = deckOf(id)?.slides ?? [];
   const first = spanOf(slides.find(({ text }) => /^## Questions/m.test(text)));
   return first && { from: first.from, to: spanOf(slides.at(-1))?.to ?? first.to ?? first.from };
+}
+
+/** Deck 00 begins with the welcome, which is no part of the exercise. */
+export function minutesBefore({ id }: { readonly id: string }): number {
+  return id.startsWith('00-') ? 10 : 0;
 }

@@ -3,10 +3,10 @@ import { digitsOf, type Exercise, exercises } from '../../workspace/exercises/ca
 import { CORE, CURRICULUM, isOurs, isProject } from '../../workspace/exercises/curriculum.ts';
 import { ourAgendas } from '../verify/agendas.ts';
 import { minutesOf, type Row } from '../../apps/room/agenda.ts';
-import { writingIn, writingMinutes } from '../../apps/room/writing-time.ts';
+import { minutesBefore, writingIn, writingMinutes } from '../../apps/room/writing-time.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { taughtExercises } from './asked.ts';
-import { minutesBefore, slidesOf } from './slides-of.ts';
+import { slidesOf } from './slides-of.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 
 /** How long a room can be without a break. */
@@ -15,6 +15,8 @@ const mostMinutesOnEnd = 110;
 const mostMinutesWithoutLunch = 300;
 const mostWords = 2500;
 
+/** Ends the row of a discussion that includes the deck's slide "Break it". */
+const BREAK_IT = ', and break it';
 const REST = /^(Break|Lunch)$/;
 /** `<!-- story: exercise, mistake -->` on a slide, or in the notes. */
 const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->/;
@@ -72,6 +74,14 @@ test.for(['first-session', 'one-day', 'course'])('%s has the whole welcome', (na
   expect(rowsOf(name)[1]).toMatchObject({ what: 'Welcome', minutes });
 });
 
+test.for(['one-day', 'course'])('%s has time for each slide "Break it" of its decks', (name) => {
+  const rows = rowsOf(name);
+  const planned = rows.filter(({ what }) => what.endsWith(BREAK_IT));
+  expect(planned.map(({ what }) => DISCUSSION.exec(what)?.[1])).toEqual(
+    numbersIn(rows).filter((number) => minutesOfBreaking(number) > 0),
+  );
+});
+
 test('the first sentence says how long all exercises take', () => {
   const sum = ours.reduce((all, { minutes }) => all + minutes, 0);
   expect(workshop).toContain(`take ${sum} minutes, plus the discussions.`);
@@ -104,7 +114,8 @@ describe.each(agendas)('WORKSHOP.md, $title', ({ rows }) => {
       expect(isForAll || stay.length > 0, `"${what}" names the questions to keep`).toBe(true);
       const timed = minutesOfQuestions(number);
       expect([...timed.keys()], what).toEqual(expect.arrayContaining(stay));
-      const needed = stay.reduce((sum, each) => sum + (timed.get(each) ?? 0), 0);
+      const breaking = what.endsWith(BREAK_IT) ? minutesOfBreaking(number) : 0;
+      const needed = stay.reduce((sum, each) => sum + (timed.get(each) ?? 0), breaking);
       expect(needed, `${what}: the minutes that the deck gives them`).toBeLessThanOrEqual(minutes);
     }
   });
@@ -135,6 +146,9 @@ describe.each(taughtExercises)('$id', (exercise) => {
   test(`${deck} has a slide "Exercise NN", whose minutes the room's clock counts`, () => {
     expect(writingMinutes(id)).toBeGreaterThan(0);
     expect(writingMinutes(id)).toBeLessThan(minutes);
+    expect(writingIn({ from: '', minutes, what: '', exercise: id }), 'in the printed agenda').toBe(
+      writingMinutes(id),
+    );
     expect(read(deck)).toContain(`: write for ${writingMinutes(id)} minutes\n`);
   });
 
@@ -181,6 +195,12 @@ function questionsOf(number: string): ReturnType<typeof slidesOf>[number] {
 /** From the slide "Questions" to the end of a deck. */
 function minutesOfDiscussion(number: string): number {
   return (slidesOf(findExercise(number)).at(-1)?.to ?? 0) - questionsOf(number).from;
+}
+
+/** The minutes of a deck's slide "Break it", or 0 if it has none. */
+function minutesOfBreaking(number: string): number {
+  const slide = slidesOf(findExercise(number)).find(({ text }) => text.includes('\n## Break it\n'));
+  return slide === undefined ? 0 : slide.to - slide.from;
 }
 
 /** What the notes of the slide "Questions" give each of them, by its number. */

@@ -5,7 +5,8 @@ import { digitsOf } from '../../workspace/exercises/catalog.ts';
 import { withQuotedCode } from '../verify/quoted-code.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { isAll, isAsked, isInstructors, taughtExercises } from './asked.ts';
-import { minutesBefore, slidesOf } from './slides-of.ts';
+import { minutesBefore } from '../../apps/room/writing-time.ts';
+import { slidesOf } from './slides-of.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { unsourcedFigures } from './unsourced-figures.ts';
 

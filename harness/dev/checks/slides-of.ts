@@ -1,3 +1,4 @@
+import { minutesBefore } from '../../apps/room/writing-time.ts';
 import { deck } from '../../apps/slides/deck.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { filesOf, read } from '../verify/files.ts';
@@ -11,9 +12,4 @@ export function slidesOf(
     const [, from, to] = /^Minutes (\d+)–(\d+)\./.exec(notes) ?? [];
     return { from: Number(from) - before, to: Number(to) - before, text, notes };
   });
-}
-
-/** Deck 00 begins with the welcome, which is no part of the exercise. */
-export function minutesBefore({ id }: Exercise): number {
-  return id.startsWith('00-') ? 10 : 0;
 }

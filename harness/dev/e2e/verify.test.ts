@@ -35,7 +35,7 @@ test('a part of the answer without its private stays out of the stub', () => {
 });
 
 test('the example passes, the sums are right, and an attempt in the stub is kept', () => {
-  const row = '| 0:50 | 30      | [01 ';
+  const row = '| 0:55 | 30      | [01 ';
   edit('WORKSHOP.md', row, `| 0:00 | 7 | Break |\n${row}`);
   writeFileSync(join(checkout.root, 'exercises/99-prices/prices.ts'), '// my attempt\n');
   const { said } = checkout.told('verify', '99', '--fix');
@@ -44,8 +44,8 @@ test('the example passes, the sums are right, and an attempt in the stub is kept
   const sum = exercises().reduce((all, { minutes }) => all + minutes, 0);
   const workshop = checkout.read('WORKSHOP.md');
   expect(workshop).toContain(`The ${exercises().length} exercises take ${sum} minutes`);
-  expect(workshop).toContain('### Course, day 1: 397 minutes');
-  expect(workshop).toContain('| 0:57 | 30      | [01 ');
+  expect(workshop).toContain('### Course, day 1: 412 minutes');
+  expect(workshop).toContain('| 1:02 | 30      | [01 ');
   // An update replaces our pages, so they only list our exercises.
   expect(checkout.read('README.md') + workshop).not.toContain('99-prices');
   expect(checkout.read('exercises/99-prices/README.md')).toMatch(/\| 50 \| all \|\n\n<\/details>/);
