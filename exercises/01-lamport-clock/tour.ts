@@ -118,8 +118,9 @@ export const tour: Tour<Archive, Letter> = {
         const { stamp, letter } = (about ?? {}) as Partial<Stamped>;
         if (stamp === undefined) continue;
         const cause = [letter, latest.get(process)].find((it) => it && it.time >= stamp.time);
+        const earlier = cause === letter ? 'its letter' : "that city's previous event";
         if (cause)
-          return `${nameOf(stamp)} happened after ${nameOf(cause)}, but its time isn't higher.`;
+          return `The new event has the timestamp ${nameOf(stamp)}. That time isn't above that of ${earlier}, ${nameOf(cause)}.`;
         latest.set(process, stamp);
       }
       return undefined;

@@ -101,7 +101,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('[data-id=s3]')).toContain('candidate in term 2');
   });
 
-  const FORGETS = 'A server forgets its vote in a restart.';
+  const FORGETS = 'A server forgets its vote and its term in a restart.';
 
   test('without a rule, people get two leaders by hand, and with it their moves stop at a refused vote', async () => {
     const { press, choose, text } = await open('');

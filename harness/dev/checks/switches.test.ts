@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { tourFile } from '../../workspace/exercises/catalog.ts';
+import { findExercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { playSwitch, recordTour, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { askedExercises } from './asked.ts';
+import { askedExercises, isAsked } from './asked.ts';
 
 /** People give up on a longer puzzle. */
 const MAX_MOVES = 12;
@@ -41,3 +41,23 @@ describe.for(askedExercises)('the switches of $id', async (exercise) => {
     expect(handedOut).not.toMatch(/"edit"|"solution"|this\.\w/);
   });
 });
+
+const RESCUES = [
+  ['00', 'Half of the servers', 'anna says “reached”'],
+  ['02', 'trusts the first reply', 'bob says “gets null”'],
+  ['02', 'one replica confirms', 'alice says “done”'],
+  ['05', 'ignores the votes', "p2 sends “accept 'sushi'"],
+  ['11', 'applies a write at once', 's1 says “applies x”'],
+] as const;
+
+test.for(RESCUES.filter(([number]) => isAsked(number)))(
+  'in %s, the moves for "%s" stop where %s',
+  async ([number, words, deed]) => {
+    const tour = await recordTour(findExercise(number));
+    const { replays } = await playSwitch(
+      tour,
+      tour.switches!.find(({ flaw }) => flaw.includes(words))!,
+    );
+    expect(replays?.saved.scenes.at(-1)?.caption).toContain(`Without the rule, ${deed}`);
+  },
+);

@@ -21,10 +21,7 @@ export function replaysOf(lacking: Tour, whole: Tour, detour: Detour): Replays {
     return { broken: broken.played, saved: sound.played };
 
   const impossible = without.made[withRule.made.length];
-  const rescue = findRescue(broken.trace, sound.trace, [
-    without.start,
-    impossible?.last ?? Infinity,
-  ]);
+  const rescue = findRescue(broken.trace, sound.trace, without, impossible);
   const why = [
     rescue?.sentence,
     impossible && `So move ${withRule.made.length + 1} (${impossible.name}) can't happen.`,

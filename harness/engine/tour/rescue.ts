@@ -1,7 +1,9 @@
 // Compares a run in which a rule was missing with the same moves under that rule, to find where the rule saves the run.
 import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
+import { processesIn } from '../story/relevance.ts';
 import { words } from '../story/words.ts';
+import type { FollowedDetour, MadeMove } from './detour.ts';
 import { messageId } from './moves.ts';
 
 export interface Rescue {
@@ -12,19 +14,20 @@ export interface Rescue {
 }
 
 /**
- * Takes the last outcome in which the two runs differ, and follows it back to the step in which a process got the same, but
+ * Takes an outcome in which the two runs differ, and follows it back to the step in which a process got the same, but
  * did something else. Undefined if the runs don't differ.
  *
- * @param span the first and the last entry of the broken run that count. It only ends early at a move that's impossible with the rule
+ * @param impossible the first move of the broken run that the rule doesn't allow, if any. Then that is the outcome
  */
 export function findRescue(
   broken: Trace,
   sound: Trace,
-  [since, until]: readonly [number, number],
+  { start, violation = '' }: FollowedDetour,
+  impossible: MadeMove | undefined,
 ): Rescue | undefined {
   const twins = stepsByKey(sound);
   const pairs = [...stepsByKey(broken)]
-    .filter(([, step]) => step.index >= since && step.index <= until)
+    .filter(([, step]) => step.index >= start && step.index <= (impossible?.last ?? Infinity))
     .map(([key, step]) => ({ step, twin: twins.get(key) }));
   type Pair = (typeof pairs)[number];
   const getsOther = ({ step, twin }: Pair) => !twin || words(step, broken) !== words(twin, sound);
@@ -39,10 +42,13 @@ export function findRescue(
   };
 
   const differences = pairs.filter((each) => getsOther(each) || doesOther(each));
-  // A violation shows in a note. Messages that differ after it are only its consequences.
-  const isOutcome = ({ step, twin }: Pair) =>
-    (!twin && until < Infinity) || effectsOf(step, broken).some(({ kind }) => kind === 'note');
-  let pair = differences.findLast(isOutcome) ?? differences.at(-1);
+  // A violation rests on notes. The harm begins with the first one of a process that the violation names.
+  const notes = differences.filter(({ step }) =>
+    effectsOf(step, broken).some(({ kind }) => kind === 'note'),
+  );
+  const named = processesIn(violation.toLowerCase(), broken);
+  const harm = notes.find(({ step }) => named.includes(step.process)) ?? notes.at(-1);
+  let pair = (impossible ? undefined : harm) ?? differences.at(-1);
   let found: Pair | undefined;
   for (; pair !== undefined; pair = sourceOf(pair)) if (doesOther(pair)) found = pair;
   const { step, twin } = found ?? pairs.findLast(doesOther) ?? {};
