@@ -11,12 +11,11 @@ export const OUTLINES = {
     const half = 0.9 * r;
     return `<rect x="${-half}" y="${-half}" width="${2 * half}" height="${2 * half}" rx="6"/>`;
   },
+  /** A leaf: a square with two round corners. People's own scenes ask for it by this name. */
   burst(r: number): string {
-    const points = Array.from({ length: 24 }, (_, i) => {
-      const [turn, far] = [(i * Math.PI) / 12, r * (i % 2 === 0 ? 1.06 : 0.91)];
-      return `${(far * Math.sin(turn)).toFixed(1)} ${(-far * Math.cos(turn)).toFixed(1)}`;
-    });
-    return `<path d="M${points.join('L')}Z"/>`;
+    const half = Math.round(0.95 * r);
+    const arc = `A${half} ${half} 0 0 1`;
+    return `<path d="M${-half} 0${arc} 0 ${-half}H${half}V0${arc} 0 ${half}H${-half}Z"/>`;
   },
 };
 

@@ -4,7 +4,7 @@ import { MAX_TOKENS, type ProcessView, type Token } from '../../engine/story/for
 import { shorten } from '../../engine/text/wrap.ts';
 import { stepOf } from './layout.ts';
 import { Moments } from './moments.ts';
-import { CROWN, OUTLINES, type Shape } from '../shapes.ts';
+import { CROWN, type Shape } from '../shapes.ts';
 
 /** Draws the state of all processes as a table, for any moment of a run. */
 export class Board {
@@ -57,7 +57,7 @@ export class Board {
       ];
       const trouble = troubles.filter(Boolean).join(' · ');
       const small = `<span class="also">${escape(also.filter(Boolean).join(', '))}</span> <b>${escape(trouble)}</b>`;
-      const cells = places.map((place) => `<td>${this.#cell(place, stands, before)}</td>`);
+      const cells = places.map((place) => `<td>${this.cell(place, stands, before)}</td>`);
       return `<tr class="${life}"><th scope="row">${escape(id)}</th><td class="is">${role(stands, before)} <small>${small}</small></td>${cells.join('')}</tr>`;
     });
     const heads = places.map(
@@ -71,7 +71,7 @@ export class Board {
   card(now: ProcessView, before: ProcessView = { is: '' }): string {
     const cells = placesOf([now, before]).map((place) => {
       const name = place === undefined ? '' : `${escape(shorten(String(place), LONGEST))}:`;
-      return `<span><small>${name}</small>${this.#cell(place, now, before)}</span>`;
+      return `<span><small>${name}</small>${this.cell(place, now, before)}</span>`;
     });
     return `<p>${role(now, before)}</p><p class="has"><small>${escape(now.also ?? '')}</small>${cells.join('')}</p>`;
   }
@@ -85,12 +85,13 @@ export class Board {
     const firstNew = places.findIndex((place) => tokensAt(place, after, old).isNew);
     // A long row would take a second line, and the board has all of it.
     const from = places.length > MAX_IN_LINE ? Math.max(0, firstNew - 2) : 0;
-    const cells = places.slice(from).map((place) => this.#cell(place, after, old));
+    const cells = places.slice(from).map((place) => this.cell(place, after, old));
     const row = `${from > 0 ? '… ' : ''}${cells.join('')}`;
     return `${old.is === after.is ? '' : role(after, old)} ${row}`;
   }
 
-  #cell(place: Token['place'], now: ProcessView, before: ProcessView): string {
+  /** The token at one place, after the one that it has replaced. */
+  cell(place: Token['place'], now: ProcessView, before: ProcessView): string {
     const { token, replaced, isNew } = tokensAt(place, now, before);
     const gone = replaced === undefined ? '' : `<del>${this.#token(replaced)}</del>`;
     if (token === undefined) return gone;
@@ -101,9 +102,8 @@ export class Board {
     const { value, small = '', isSure } = token;
     const [group, name] = rivalOf(token);
     const shape = SHAPES[(this.#rivals.get(group)?.indexOf(name) ?? 0) % SHAPES.length] ?? 'disc';
-    const outline = `<svg viewBox="-32 -32 64 64" preserveAspectRatio="none" aria-hidden="true">${OUTLINES[shape](29)}</svg>`;
     const words = `${escape(shorten(String(value), LONGEST))}<sub>${escape(String(small))}</sub>${isSure ? '✓' : ''}`;
-    return `<span class="token ${shape}">${outline}<span>${words}</span></span>`;
+    return `<span class="token ${shape}">${words}</span>`;
   }
 }
 
@@ -121,8 +121,8 @@ function tokensAt(place: Token['place'], now: ProcessView, before: ProcessView) 
 }
 
 /** Entries compete with those at the same place. A vote or a single value keeps its shape wherever it is. */
-function rivalOf({ value, small, place }: Token): readonly [group: unknown, name: string] {
-  return place === undefined || small === undefined
+function rivalOf({ value, small, place, isSure }: Token): readonly [group: unknown, name: string] {
+  return place === undefined || (small ?? isSure) === undefined
     ? [undefined, value]
     : [place, `${value} ${small}`];
 }
@@ -135,7 +135,7 @@ function role({ is, leads }: ProcessView, before: ProcessView): string {
 }
 
 /** The last few, in order. */
-function placesOf(all: readonly (ProcessView | undefined)[]): readonly Token['place'][] {
+export function placesOf(all: readonly (ProcessView | undefined)[]): readonly Token['place'][] {
   const places = new Set(all.flatMap((it) => it?.has?.map(({ place }) => place) ?? []));
   return [...places].toSorted((a, b) => Number(a) - Number(b) || 0).slice(-MAX_TOKENS);
 }

@@ -82,15 +82,14 @@ input[type='range'] { accent-color: var(--accent); min-width: 60px; }
 /** Values, and what's new about them. */
 export const TOKEN_STYLE = `
 ins { padding: 0.1em 0.2em; border-radius: 0.3em; background: var(--changed); text-decoration: none; box-decoration-break: clone; }
-ins:has(.token) { display: inline-block; padding: 0 0.1em; box-shadow: 0 0.14em var(--ink); }
+ins:has(.token) { padding: 0; background: none; }
+ins .token { position: relative; box-shadow: 0 0 0 1px var(--tone), 0 0 0 0.22em var(--changed); }
 del { position: relative; display: inline-block; text-decoration: none; }
 del .token { opacity: 0.65; }
-del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var(--bad); content: ''; rotate: -20deg; }
-.token { position: relative; display: inline-block; min-width: 1.9em; margin: 0.08em 0.05em; padding: 0.15em 0.5em; color: var(--word); font-weight: 650; text-align: center; white-space: nowrap; }
-.token.burst { padding: 0.2em 0.75em; }
-.token svg { position: absolute; inset: 0; width: 100%; height: 100%; }
-.token svg * { stroke-width: 1.3; vector-effect: non-scaling-stroke; }
-.token span { position: relative; }
+del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var(--bad); content: ''; rotate: -11deg; }
+.token { display: inline-block; min-width: 1.9em; margin: 0.08em 0.05em; padding: 0.08em 0.45em; border: 1px solid var(--tone); background: var(--fill); color: var(--word); font-weight: 650; text-align: center; white-space: nowrap; print-color-adjust: exact; }
+.token.disc { border-radius: 0.8em; }
+.token.burst { border-radius: 0.7em 0; }
 .token sub { margin-left: 0.1em; font-size: 0.8em; line-height: 0; vertical-align: -0.15em; }
 `;
 
@@ -119,6 +118,8 @@ ${TOKEN_STYLE}
 #summary :is(time b, strong) { color: var(--bad); }
 #summary li > div { position: relative; grid-column: 2; padding: 0.12em 0; }
 #summary .group { cursor: pointer; }
+#summary .earlier { --back: var(--panel); --accent: var(--faint); --bad: var(--faint); --changed: none; color: var(--faint); }
+#summary .earlier .token { box-shadow: none; }
 #summary .marked { --back: var(--bad-paper); }
 #summary .current { box-shadow: inset 0.25em 0 var(--accent); }
 #summary .life { position: absolute; inset-block: 0; border-left: 1px solid var(--faint); opacity: 0.55; }

@@ -13,11 +13,22 @@ export function token(
 ): string {
   const shape = shapeOf(cast, value);
   const [word = '', detail] = value.split(' ').map(escape);
+  // Above the middle, a round outline is narrower.
+  const fit = condensed(wordOf(value), r * (detail === undefined ? 1.7 : 1.55));
   const text =
     detail === undefined
-      ? `<text y="10">${word}</text>`
-      : `<text y="-2">${word}</text><text class="detail" y="25">${detail}</text>`;
+      ? `<text y="10"${fit}>${word}</text>`
+      : `<text y="-2"${fit}>${word}</text><text class="detail" y="25">${detail}</text>`;
   return `<g class="token ${shape} ${look}" transform="translate(${x} ${y})">${OUTLINES[shape](r)}${text}</g>`;
+}
+
+/** The attributes that condense a word to `room` px, if it's likely to be wider. The reader's font isn't known. */
+function condensed(word: string, room: number): string {
+  const widths = [...word].map((it) =>
+    /[mwMW]/.test(it) ? 28 : /[fijlrt.,:/']/.test(it) ? 11 : 19,
+  );
+  const isWide = widths.reduce((sum, each) => sum + each, 0) > room;
+  return isWide ? ` textLength="${Math.round(room)}" lengthAdjust="spacingAndGlyphs"` : '';
 }
 
 /** The place of a value that isn't there. */
