@@ -9,25 +9,32 @@ import type { Summary } from './summary.ts';
 
 /**
  * The summary of a run as HTML. Each group has lines of its own, and its words wrap. So at any width, no label overlaps
- * another, and none is cut off.
+ * another, and none is cut off. The summaries of `earlier` parts of the run stand above it, in grey.
  */
-export function drawSummary(summary: Summary, board: Board, most: number): string {
-  const parts = summary.foldToTopGroups(most);
+export function drawSummary(
+  summary: Summary,
+  board: Board,
+  most: number,
+  earlier: readonly Summary[] = [],
+): string {
+  const { processes } = summary.data;
+  // From one part of a run to the next, the columns and the rows stay in place if there's room for all processes.
+  const hasAll = summary.isPart && processes.length <= MAX_STEADY_COLUMNS;
+  const past = hasAll ? earlier.flatMap((each) => each.foldToTopGroups(most)) : [];
+  const parts = [...past, ...summary.foldToTopGroups(most)];
   const groups = parts.filter((part): part is EventGroup => !Array.isArray(part));
   const involved = new Set(groups.flatMap(({ from, to }) => [...from, ...to]));
-  const { processes } = summary.data;
-  // From one part of a run to the next, the columns stay in place if there's room for all.
-  const hasAll = summary.isPart && processes.length <= MAX_STEADY_COLUMNS;
   const columns = processes.filter((id) => hasAll || involved.has(id));
   const x = (id: string) => (100 * (columns.indexOf(id) + 0.5)) / columns.length;
   const lives = columns.map((id) => `<i class="life" style="left:${x(id)}%"></i>`).join('');
-  const rows = parts.map((part) => {
+  const rows = parts.map((part, i) => {
+    const age = i < past.length ? ' earlier' : '';
     if (!('words' in part))
-      return `<li class="fold"><div>${lives}${line(0, folded(part))}</div></li>`;
+      return `<li class="fold${age}"><div>${lives}${line(0, folded(part))}</div></li>`;
     const isMarked = summary.isMarked(part);
     const time = `<time>${isMarked ? '<b aria-label="marked">✗</b> ' : ''}${Math.round(part.at)}<span class="heard"> ms:</span></time>`;
     const lines = [...action(part, x), ...results(part, summary, board, x)];
-    return `<li class="group${isMarked ? ' marked' : ''}" data-entry="${Math.max(...part.entries)}" data-entries="${part.entries.join(' ')}">${time}<div>${lives}${lines.join('')}</div></li>`;
+    return `<li class="group${age}${isMarked ? ' marked' : ''}" data-entry="${Math.max(...part.entries)}" data-entries="${part.entries.join(' ')}">${time}<div>${lives}${lines.join('')}</div></li>`;
   });
   const names = columns
     .map((id) => `<b class="${colourOf(summary.data, id)}">${escape(id)}</b>`)

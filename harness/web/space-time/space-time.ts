@@ -21,6 +21,8 @@ interface Look {
   readonly hasSummary?: boolean;
   /** The part of the run that the summary tells. Default: all up to the last mark. */
   readonly span?: Span | undefined;
+  /** The parts before `span` that stay in the summary. */
+  readonly earlier?: readonly Span[] | undefined;
 }
 
 /**
@@ -34,6 +36,7 @@ export class SpaceTime extends HTMLElement {
   #picture: Picture | undefined;
   #board: Board | undefined;
   #summary: Summary | undefined;
+  #earlier: readonly Summary[] = [];
   #playing: number | undefined;
   #isSpeedChosen = false;
 
@@ -65,7 +68,7 @@ export class SpaceTime extends HTMLElement {
   /** Shows a run, in the place of what was shown before. */
   show(
     data: TraceData,
-    { filter, cursor, label, scale = 1, hasSummary = false, span }: Look,
+    { filter, cursor, label, scale = 1, hasSummary = false, span, earlier = [] }: Look,
   ): void {
     const showsPast = this.#picture?.showsPast === true;
     const [box, sheet, canvas] = [this.byId('picture'), this.byId('sheet'), this.byId('canvas')];
@@ -82,7 +85,9 @@ export class SpaceTime extends HTMLElement {
     this.#picture = new Picture(data, filter, cursor, frame, () => this.#moved());
     if (showsPast) this.#picture.showsPast = true;
     this.#board = new Board(data);
-    this.#summary = hasSummary ? new Summary(data, this.#picture.causes, span) : undefined;
+    const { causes } = this.#picture;
+    this.#earlier = earlier.map((each) => new Summary(data, causes, each));
+    this.#summary = hasSummary ? new Summary(data, causes, span) : undefined;
     this.byId('summary').setAttribute('aria-label', `${label} ${HOW_TO_READ}`);
     this.byId('whole').hidden = !hasSummary;
     this.showWhole(!hasSummary);
@@ -120,13 +125,13 @@ export class SpaceTime extends HTMLElement {
     box.scrollLeft = box.scrollWidth;
   }
 
-  /** Draws the summary with as many groups as there's room for. */
+  /** Draws the summary with as many groups as there's room for. One that grows part by part scrolls instead. */
   #drawSummary(): void {
     if (this.isWhole || this.#summary === undefined || this.#board === undefined) return;
     const box = this.byId('summary');
     for (let most = MAX_GROUPS; most >= MIN_GROUPS; most--) {
-      box.innerHTML = drawSummary(this.#summary, this.#board, most);
-      if (box.scrollHeight <= box.clientHeight) break;
+      box.innerHTML = drawSummary(this.#summary, this.#board, most, this.#earlier);
+      if (this.#summary.isPart || box.scrollHeight <= box.clientHeight) break;
     }
     box.scrollTop = box.scrollHeight;
     this.#markGroup();

@@ -54,20 +54,26 @@ export function toggleLarge(): void {
   showRun(...shownLast);
 }
 
-/** Shows a run at one of its entries. With a `span`, the summary only tells those entries. */
-export function showRun(data: TraceData, cursor: number, span?: Span): void {
+/** Shows a run at one of its entries. With a `span`, the summary only tells those entries, below the `earlier` ones. */
+export function showRun(
+  data: TraceData,
+  cursor: number,
+  span?: Span,
+  earlier?: readonly Span[],
+): void {
   const { entries, marks } = data;
   if (data !== run.picture?.data) {
     moments = new Moments(data);
     element('filters').innerHTML = filterPanel(data.processes, typesIn(data));
   }
-  shownLast = [data, cursor, span];
+  shownLast = [data, cursor, span, earlier];
   run.show(data, {
     filter: chosen(),
     cursor,
     label: `${data.processes.length} processes, ${entries.length} entries`,
     scale: isLarge ? LARGE : 1,
     span,
+    earlier,
     hasSummary: span !== undefined || marks.length > 0 || document.getElementById('story') !== null,
   });
 }
