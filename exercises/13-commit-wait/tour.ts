@@ -1,16 +1,16 @@
 // The run of `npm run trace 13 -- --good`: Tokyo's clock falls behind, and the later write still gets the higher timestamp.
 import { says, StubPeer, type Tour } from '#harness';
-import { storeFormatter } from './checks/formatter.ts';
+import { clockView, storeFormatter } from './checks/formatter.ts';
 import { type Message, Store } from './commit-wait.ts';
 
 /** A store that can put what TrueTime says on its card. */
 class StoreWithDial extends Store {
-  dial = '';
+  dial: [earliest: number, latest: number] | undefined;
 
   displayTrueTime(): void {
     const { earliest, latest } = this.trueTime();
-    this.dial = `clock says ${earliest} to ${latest}`;
-    this.note(this.dial, { earliest, latest });
+    this.dial = [earliest, latest];
+    this.note(clockView(earliest, latest).is, { earliest, latest });
   }
 }
 
@@ -24,18 +24,27 @@ export const tour: Tour<StoreWithDial | StubPeer, Message> = {
     ...storeFormatter,
     stands(seen) {
       const { got, sent, to, fields, before } = seen;
-      const dial = fields['dial'] as string | undefined;
-      if (dial && dial !== before.is) return { ...before, is: dial };
+      const dial = fields['dial'] as StoreWithDial['dial'];
+      const clock = dial && clockView(...dial);
+      const [reading, ...arrivals] = before.intervals ?? [];
+      if (clock && clock.is !== before.is)
+        return { ...before, is: clock.is, intervals: [...clock.intervals, ...arrivals] };
       if (sent?.type === 'commit') return { is: `waits for ${to}` };
-      if (got?.type === 'commit')
-        return { ...before, also: `holds back the reply for ${got.value}` };
+      if (got?.type === 'commit' && reading)
+        return {
+          ...before,
+          also: `holds back the reply for ${got.value}`,
+          intervals: [reading, { ...reading, label: `${got.value} arrived` }],
+        };
       if (got?.type === 'committed') return { is: `${got.value} is committed at ${got.timestamp}` };
       if (got?.type === 'answer')
         return {
           is: before.is ? `${before.is} and ${got.value}` : `at ${got.at}, sees ${got.value}`,
         };
+      // The note of a reading would drop the interval in which a write arrived.
+      if (sent === undefined) return undefined;
       const view = storeFormatter.stands?.(seen);
-      return view && sent ? { ...view, also: '' } : view;
+      return view && { ...view, also: '' };
     },
   },
   // A store may look at its clock in every ms, and the notes only repeat what the cards say.

@@ -2,6 +2,14 @@
 import { show, type Formatter } from '#harness';
 import type { Message } from '../commit-wait.ts';
 
+/** A reading of TrueTime, in words and as an interval. */
+export function clockView(fromMs: number, toMs: number) {
+  return {
+    is: `clock says ${fromMs} to ${toMs}`,
+    intervals: [{ label: 'last reading', fromMs, toMs }],
+  };
+}
+
 export const storeFormatter: Formatter<Message> = {
   says: {
     commit: ({ value }) => `commit ${show(value)}`,
@@ -12,7 +20,8 @@ export const storeFormatter: Formatter<Message> = {
   // A store's state after an event, given the one `before`. `is` shows its clock, and `has` lists its committed values,
   // each with its position (`place`) and timestamp (`small`).
   stands({ noted: { earliest, latest }, sent, before }) {
-    if (earliest !== undefined) return { ...before, is: `clock says ${earliest} to ${latest}` };
+    if (earliest !== undefined)
+      return { ...before, ...clockView(Number(earliest), Number(latest)) };
     if (sent?.type !== 'committed') return undefined;
     const { has = [] } = before;
     const place = Number(has.at(-1)?.place ?? 0) + 1;

@@ -50,9 +50,18 @@ export interface ProcessView {
   /** Drawn with a crown. */
   readonly leads?: boolean;
   readonly has?: readonly Token[];
+  /** Drawn on a time axis that all processes share. A token is on that axis, too, if its `small` is a number. */
+  readonly intervals?: readonly Interval[];
 }
 
-/** A value that a process has. */
+/** A stretch of time, such as what an uncertain clock says. */
+export interface Interval {
+  readonly label: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** A value that a process has. With a number as its `place`, and with `isSure` set either way, it's drawn as an entry of a replicated log. */
 export interface Token {
   readonly value: string;
   /** Its term, its ballot or its version. */

@@ -1,5 +1,6 @@
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { closest } from '../dom.ts';
+import { partitionLine } from './partition-line.ts';
 import { type Extras, Scenes } from './scene.ts';
 import { CLUSTER_STYLE } from './style.ts';
 
@@ -17,6 +18,8 @@ export class Cluster extends HTMLElement {
   #drawn = '';
   /** The width at which this run was fitted last. */
   #width = 0;
+  /** The markup of each scene that the cards have to fit. */
+  #steady: readonly string[] = [];
 
   constructor() {
     super();
@@ -27,7 +30,10 @@ export class Cluster extends HTMLElement {
       const detail = closest<HTMLButtonElement>(event, 'button')?.value;
       if (detail !== undefined) this.dispatchEvent(new CustomEvent('step', { detail }));
     });
-    new ResizeObserver(() => this.#fit()).observe(this);
+    new ResizeObserver(() => {
+      this.#fit();
+      this.#drawLines();
+    }).observe(this);
   }
 
   show(trace: TraceData, cursor: number, extras: Extras = {}): void {
@@ -35,13 +41,21 @@ export class Cluster extends HTMLElement {
       this.#scenes = new Scenes(trace);
       this.#width = 0;
     }
-    const { text } = this.#scenes.at(cursor, extras);
-    if (text === this.#drawn) return;
+    const scenes = this.#scenes;
+    const { text } = scenes.at(cursor, extras);
+    const steady = (extras.scenes ?? []).map(
+      ({ first, last, caption }) =>
+        scenes.at(last, { ...extras, since: first, caption, nowMs: undefined }).text,
+    );
+    const hasSameScenes = steady.join() === this.#steady.join();
+    if (text === this.#drawn && hasSameScenes) return;
     const before = this.#parts();
     const hasFocus = this.matches(':focus-within');
     this.#drawn = text;
+    this.#steady = steady;
     this.#room.innerHTML = `${text}<svg id="ways" aria-hidden="true"></svg>`;
-    this.#fit();
+    if (steady.length === 0 || !hasSameScenes) this.#fit();
+    this.#drawLines();
     if (hasFocus) this.focus();
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.#move(before);
   }
@@ -52,21 +66,47 @@ export class Cluster extends HTMLElement {
     (first ?? this.#room).focus({ preventScroll: true });
   }
 
-  /** Takes the largest letters with which everything is in sight, and draws each message's way. */
+  /** Takes the largest letters with which everything is in sight, in each scene. */
   #fit(): void {
-    const ways = this.#room.querySelector('#ways');
-    if (ways === null) return;
-    ways.innerHTML = '';
+    const { style } = this.#room;
     // Within a run it never shrinks, or the buttons below it would jump at each step.
     if (this.#width !== this.offsetWidth) this.style.minHeight = '';
-    const cards = [...this.#room.querySelectorAll('.card')];
+    let height = 0;
     for (let px = Math.min(MAX_PX, Math.max(15, this.clientWidth / 40)); ; px -= 1.5) {
-      this.#room.style.fontSize = `${Math.max(px, MIN_PX)}px`;
-      const isTooWide = cards.some((card) => card.scrollWidth > card.clientWidth);
-      if (px <= MIN_PX || (this.scrollHeight <= this.clientHeight && !isTooWide)) break;
+      style.cssText = `font-size: ${Math.max(px, MIN_PX)}px`;
+      if (this.#steady.length > 0)
+        for (const row of ['upper', 'lower'])
+          style.setProperty(
+            `--${row}`,
+            `${this.#largest(`.${row} .card`, (card) => card.offsetHeight + 1)}px`,
+          );
+      height = this.#largest('.row', () => this.scrollHeight);
+      if (px <= MIN_PX) break;
+      if (height > this.clientHeight) continue;
+      if (this.#largest('.card, #logs', (it) => it.scrollWidth - it.clientWidth) === 0) break;
     }
-    if (this.scrollHeight > this.clientHeight) this.style.minHeight = `${this.scrollHeight}px`;
+    if (height > this.clientHeight) this.style.minHeight = `${height}px`;
     this.#width = this.offsetWidth;
+  }
+
+  /** The largest measure of such elements in any scene. Without scenes, it's that of the moment on the screen. */
+  #largest(selector: string, measure: (element: HTMLElement) => number): number {
+    const room = this.#room;
+    const measureAll = () => [...room.querySelectorAll<HTMLElement>(selector)].map(measure);
+    if (this.#steady.length === 0) return Math.max(0, ...measureAll());
+    const shown = [...room.children];
+    const sizes = this.#steady.flatMap((text) => {
+      room.innerHTML = text;
+      return measureAll();
+    });
+    room.replaceChildren(...shown);
+    return Math.max(0, ...sizes);
+  }
+
+  /** Draws each message's way, and the line of a network partition. */
+  #drawLines(): void {
+    const ways = this.#room.querySelector('#ways');
+    if (ways === null) return;
     const parts = this.#parts();
     const paths = [...parts.values()].map((mail) => {
       const [from, to] = [parts.get(mail.from), parts.get(mail.to)];
@@ -78,7 +118,8 @@ export class Cluster extends HTMLElement {
         <path d="M${mail.x} ${mail.y}L${to.x} ${edge(to) + side(to) * 9}"/>
         <path class="tip" d="M${to.x} ${edge(to)}l-6 ${side(to) * 11}h12z"/></g>`;
     });
-    ways.innerHTML = paths.join('');
+    ways.innerHTML =
+      paths.join('') + partitionLine([...this.#room.querySelectorAll<HTMLElement>('.seat')]);
   }
 
   /** New envelopes come from their senders, and those that are gone fly to their receivers. */
@@ -86,18 +127,16 @@ export class Cluster extends HTMLElement {
     const now = this.#parts();
     const away = (part: Part, to: Part) => `${to.x - part.x}px ${to.y - part.y}px`;
     for (const [id, part] of now) {
-      const start =
-        before.get(id) ?? before.get(id.replace(/(broken|lost)$/, '')) ?? now.get(part.from);
+      const start = before.get(id) ?? before.get(id.replace(/broken$/, '')) ?? now.get(part.from);
       const faint = before.has(id) ? {} : { opacity: 0, scale: 0.4 };
       if (start === undefined || part.from === '') continue;
       part.element.animate([{ translate: away(part, start), ...faint }, {}], MOTION);
     }
     for (const [id, part] of before) {
       const [{ element, x, y, width, height }, to] = [part, now.get(part.to)];
-      if (now.has(id) || now.has(`${id}lost`) || element.matches('.lost') || to === undefined)
-        continue;
+      if (now.has(id) || to === undefined) continue;
       // What doesn't change its receiver was lost.
-      const translate = to.element.matches('.changed, .broken') ? away(part, to) : '0 3em';
+      const translate = to.element.matches('.acted, .broken') ? away(part, to) : '0 3em';
       element.style.cssText = `position: absolute; left: ${x - width / 2}px; top: ${y - height / 2}px; width: ${width + 1}px`;
       element.inert = true;
       element.removeAttribute('data-id');

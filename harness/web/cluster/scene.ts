@@ -1,12 +1,16 @@
 // What there is to see of a cluster at one moment of a run, as markup.
 import { deliveryName } from '../../engine/guarantee/step-names.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
+import { plural } from '../../engine/text/plural.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import { Html, html } from '../html.ts';
-import { Board } from '../space-time/board.ts';
+import { Board, isNews } from '../space-time/board.ts';
 import { colourOf } from '../space-time/draw.ts';
 import { stepOf } from '../space-time/layout.ts';
-import { Moments, type ProcessNow } from '../space-time/moments.ts';
+import { type Moment, Moments, type ProcessNow } from '../space-time/moments.ts';
+import { Intervals } from './intervals.ts';
+import { Logs } from './logs.ts';
+import { isCutOff, isSplitInTwo } from './partition.ts';
 
 /** What a trace doesn't know. Steps go by their names (`step-names.ts`), and each becomes a button. */
 export interface Extras {
@@ -24,6 +28,14 @@ export interface Extras {
   readonly timers?: readonly string[];
   /** The time from which that is counted. Default: the time of the cursor's entry. */
   readonly nowMs?: number | undefined;
+  /** Only the processes that it names are highlighted. If none of them has acted, those are whose state has changed. */
+  readonly caption?: string;
+  /** All scenes of the run. The cards get one size that fits each of them. */
+  readonly scenes?: readonly {
+    readonly first: number;
+    readonly last: number;
+    readonly caption: string;
+  }[];
 }
 
 type Send = EntryData & { readonly kind: 'send' };
@@ -32,16 +44,25 @@ export class Scenes {
   readonly trace: TraceData;
   readonly #moments: Moments;
   readonly #board: Board;
+  readonly #logs: Logs;
+  readonly #intervals: Intervals;
   /** A formatter says what matters, so fields are only for runs without one. */
   readonly #maxFields: number;
   /** Random runs have spare processes, which never do or get anything. */
   readonly #involved: ReadonlySet<string>;
+  /** The smaller side of the run's first partition, if it has several processes. They sit together, behind one line. */
+  readonly #minority: readonly string[];
 
   constructor(trace: TraceData) {
     this.trace = trace;
     this.#moments = new Moments(trace);
     this.#board = new Board(trace);
+    this.#logs = new Logs(trace, this.#board);
+    this.#intervals = new Intervals(trace, this.#board);
     this.#maxFields = trace.entries.some(({ stands }) => stands) ? 0 : MAX_FIELDS;
+    const split = this.#moments.after(trace.entries.findIndex(({ kind }) => kind === 'cut'));
+    const minority = trace.processes.filter((id) => isCutOff(split, id));
+    this.#minority = minority.length > 1 ? minority : [];
     const events = trace.entries.filter(
       ({ kind, index }) => kind !== 'start' || trace.marks.includes(index),
     );
@@ -50,7 +71,10 @@ export class Scenes {
     );
   }
 
-  /** Two rows of cards. Between them, each message waits in front of its receiver, so nothing can overlap. */
+  /**
+   * Two rows of cards. Between them, each message waits in front of its receiver, so nothing can overlap. Logs and
+   * intervals are below, where they can be compared.
+   */
   at(cursor: number, extras: Extras): Html {
     const { processes, entries, marks, legend } = this.trace;
     const entry = entries[cursor];
@@ -81,20 +105,26 @@ export class Scenes {
         : since === undefined
           ? MAX_WAITING
           : MAX_WAITING_IN_SCENE;
-    const shown = [...now.processes].filter(
-      ([id]) => extras.choices || this.#involved.has(id) || named.includes(id),
-    );
+    const shown = [...now.processes]
+      .filter(([id]) => extras.choices || this.#involved.has(id) || named.includes(id))
+      .toSorted(
+        ([a], [b]) => Number(this.#minority.includes(b)) - Number(this.#minority.includes(a)),
+      );
+    const acted = new Set(recent.flatMap((it) => (BACKDROP.has(it.kind) ? [] : it.process)));
+    if (since === undefined && step.kind !== 'start') acted.add(entry.process);
+    const highlighted = subjectsOf(extras.caption, [...acted], before, now);
+    /** What a process is compared with, to mark its changes. */
+    const oldOf = (id: string) =>
+      (highlighted.includes(id) ? before : now).processes.get(id) as ProcessNow;
+    const isLineEnough = isSplitInTwo(now, clients);
+    const isCut = ({ process, to }: Send) => now.processes.get(process)?.cutFrom.has(to);
     const seats = shown.map(([id, process]) => {
       const isBroken = blamed.includes(id);
       const isWitness = !isBroken && witnesses.includes(id);
       const isActive = since === undefined && id === entry.process;
-      const hasActed =
-        (isActive && step.kind !== 'start') ||
-        recent.some((it) => it.process === id && it.kind !== 'start');
       const cause = isBroken && isActive && step.kind === 'deliver' && entries[step.cause ?? -1];
       const fatal = cause && cause.kind === 'send' ? [this.#envelope(cause, 1, {}, 'broken')] : [];
-      const look = isBroken ? 'broken' : hasActed ? 'changed' : '';
-      const old = (hasActed && before.processes.get(id)) || process;
+      const look = isBroken ? 'broken' : highlighted.includes(id) ? 'changed' : '';
       const said = entries[process.notes.at(-1) ?? -1];
       const isBack =
         process.life !== 'down' &&
@@ -113,38 +143,51 @@ export class Scenes {
           const leftMs = Math.max(0, Math.round(dueMs - nowMs));
           return html`<p><small>${CLOCK} ${name} in ${leftMs} ms</small></p>`;
         });
-      const missed = this.#envelopes(
-        lost.filter(({ to }) => to === id),
-        {},
-        'lost',
-      ).slice(-MAX_WAITING);
+      // What a partition has stopped stays on its sender's side of the line.
+      const stopped = lost.filter((it) => it.process === id && isCut(it));
+      const missed = lost.filter((it) => it.to === id && !isCut(it));
+      const unreachable = [...process.cutFrom.keys()];
+      const cuts =
+        unreachable.length === 0
+          ? ''
+          : html`<p class="${isLineEnough ? 'heard' : 'trouble'}">
+              can't reach ${unreachable.join(', ')}
+            </p>`;
       const inbox = sends.filter(({ to }) => to === id);
-      return html`<div class="seat">
+      return html`<div
+        class="seat ${isCutOff(now, id) ? 'cut-off' : ''}"
+        data-seat="${id}"
+        data-cuts="${JSON.stringify(unreachable)}"
+      >
         <section
-          class="card ${colourOf(this.trace, id)} ${look} ${isWitness ? 'witness' : ''} ${process.life}"
+          class="card ${colourOf(this.trace, id)} ${look} ${acted.has(id) ? 'acted' : ''} ${isWitness ? 'witness' : ''} ${process.life}"
           data-id="${id}"
         >
           <h3>${isBroken ? '✗ ' : ''}${id}</h3>
-          ${this.#state(process, old)}${lines}${waits}${this.#actions(id, extras)}
+          ${cuts}${this.#state(id, process, oldOf(id))}${lines}${waits}${this.#actions(id, extras)}
         </section>
-        <div class="inbox">${fatal}${this.#inbox(inbox, extras, room)}${missed}</div>
+        <div class="inbox">
+          ${fatal}${this.#inbox(inbox, extras, room)}${losses(missed, 'from')}${losses(stopped, 'to')}
+        </div>
       </div>`;
     });
     const isUpper = shown.map(([id], i) =>
       clients.length > 0 ? clients.includes(id) : i < shown.length / 2,
     );
-    return html`<div class="row">${seats.filter((_, i) => isUpper[i])}</div>
+    return html`<div class="row upper">${seats.filter((_, i) => isUpper[i])}</div>
       <div class="row lower">${seats.filter((_, i) => !isUpper[i])}</div>
-      ${legend ? html`<p id="legend">On the cards: ${legend}</p>` : ''}`;
+      ${this.#logs.at(now, oldOf)}${this.#intervals.at(now, nowMs)}
+      ${legend ? html`<p id="legend">${this.#logs.owners.length > 0 ? 'Logs' : 'On the cards'}: ${legend}</p>` : ''}`;
   }
 
-  #state({ life, cutFrom, stands, fields }: ProcessNow, old: ProcessNow): Html {
-    const troubles = [
-      life === 'down' ? 'crashed' : life === 'still' ? 'paused' : '',
-      cutFrom.size === 0 ? '' : `can't reach ${[...cutFrom.keys()].join(', ')}`,
-    ].flatMap((it) => (it ? html`<p class="trouble">${it}</p>` : []));
-    const view = stands && life === 'down' ? { ...stands, leads: false } : stands;
-    if (view) return html`${troubles}${new Html(this.#board.card(view, old.stands))}`;
+  #state(id: string, { life, stands, fields }: ProcessNow, old: ProcessNow): Html {
+    const troubles =
+      life === 'up' ? '' : html`<p class="trouble">${life === 'down' ? 'crashed' : 'paused'}</p>`;
+    if (stands) {
+      const withoutLog = this.#logs.owners.includes(id) && { has: [] };
+      const view = { ...stands, ...withoutLog, ...(life === 'down' && { leads: false }) };
+      return html`${troubles}${new Html(this.#board.card(view, { is: '', ...old.stands, ...withoutLog }))}`;
+    }
     const values = [...fields].slice(0, this.#maxFields).map(([name, { value }]) => {
       const [text, isNew] = [shorten(value, LONGEST), value !== old.fields.get(name)?.value];
       return html`<p><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</p>`;
@@ -166,13 +209,11 @@ export class Scenes {
   }
 
   /** Messages that read the same share an envelope. */
-  #envelopes(sends: readonly Send[], extras: Extras, look = ''): readonly Html[] {
+  #envelopes(sends: readonly Send[], extras: Extras): readonly Html[] {
     const names = sends.map(deliveryName);
     return sends
       .filter((it, i) => names.indexOf(deliveryName(it)) === i)
-      .map((it) =>
-        this.#envelope(it, names.filter((n) => n === deliveryName(it)).length, extras, look),
-      );
+      .map((it) => this.#envelope(it, names.filter((n) => n === deliveryName(it)).length, extras));
   }
 
   #inbox(sends: readonly Send[], extras: Extras, room: number): readonly Html[] {
@@ -192,9 +233,8 @@ export class Scenes {
       name.endsWith('…') ? it.startsWith(name.slice(0, -1)) : it === name;
     const step = choices.find(isIt);
     const times = count > 1 ? ` (${count}×)` : '';
-    const fate = look === 'lost' ? '✗ lost, from ' : '';
     const words = `${shorten(label, LONGEST)}${times}`;
-    const face = html`<b>${fate || MAIL}${from}</b> <span>${words}</span>`;
+    const face = html`<b>${MAIL}${from}</b> <span>${words}</span>`;
     const mishaps = Object.entries({ lose: `lose ${step}`, copy: `a copy of ${step}` })
       .filter(([, it]) => faults.includes(it))
       .map(([word, it]) => button(it, 'fault', word));
@@ -204,10 +244,40 @@ export class Scenes {
       data-from="${from}"
       data-to="${to}"
     >
-      ${step ? button(step, 'face', face, `${from}: ${words}, to ${to}`) : html`<p class="face" role="img" aria-label="${fate}${name}">${face}</p>`}
+      ${step ? button(step, 'face', face, `${from}: ${words}, to ${to}`) : html`<p class="face" role="img" aria-label="${name}">${face}</p>`}
       <span class="faults">${mishaps}</span>
     </div>`;
   }
+}
+
+/** The processes to highlight, out of those that have acted. */
+function subjectsOf(
+  caption: string | undefined,
+  acted: readonly string[],
+  before: Moment,
+  now: Moment,
+): readonly string[] {
+  if (caption === undefined) return acted;
+  const words = caption.toLowerCase().split(/[^\w-]+/);
+  const named = acted.filter((id) => words.includes(id.toLowerCase()));
+  if (named.length > 0) return named;
+  return acted.filter((id) =>
+    isNews(before.processes.get(id)?.stands, now.processes.get(id)?.stands),
+  );
+}
+
+/** One small line for lost messages. It has their words if those are short and all the same. */
+function losses(sends: readonly Send[], side: 'from' | 'to'): Html {
+  const [label, ...others] = new Set(sends.map((it) => it.label));
+  if (label === undefined) return html``;
+  const peers = new Set(sends.map((it) => (side === 'to' ? it.to : it.process)));
+  const what =
+    others.length === 0 && label.length <= LONGEST_LOST
+      ? html`<s>${label}</s>`
+      : plural(sends.length, 'message');
+  return html`<small class="lost"
+    ><b>✗ lost:</b> ${what} ${side} ${[...peers].toSorted().join(', ')}</small
+  >`;
 }
 
 /** `name` has to contain the words of `face` in a row, because people with voice control say what they see. */
@@ -222,6 +292,9 @@ const CLOCK = icon('M12 2a10 10 0 1 0 .01 0M12 6v6l4 2');
 const PLAY = icon('M7 5l12 7l-12 7z');
 /** In characters. The history has the whole text. */
 const LONGEST = 120;
+const LONGEST_LOST = 32;
+/** Events that are recorded at a process, although it does nothing worth a highlight. */
+const BACKDROP = new Set<EntryData['kind']>(['start', 'cut', 'heal', 'lose']);
 const MAX_FIELDS = 6;
 /** In front of one process, if none of them can be delivered. */
 const MAX_WAITING = 2;

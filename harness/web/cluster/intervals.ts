@@ -1,0 +1,85 @@
+import type { Interval } from '../../engine/story/formatter.ts';
+import type { TraceData } from '../../engine/story/trace-data.ts';
+import { Html, html } from '../html.ts';
+import type { Board } from '../space-time/board.ts';
+import { colourOf } from '../space-time/draw.ts';
+import type { Moment } from '../space-time/moments.ts';
+
+/** Draws the intervals of all processes on one time axis, with the true time and the latest timestamps. */
+export class Intervals {
+  readonly #trace: TraceData;
+  readonly #board: Board;
+  /** For each process with intervals: the most that it has at once. */
+  readonly #lanes = new Map<string, number>();
+  /** The times that are always on the axis. A long run has none, because its intervals would shrink to dots. */
+  readonly #steadyMs: readonly number[];
+
+  constructor(trace: TraceData, board: Board) {
+    this.#trace = trace;
+    this.#board = board;
+    for (const { process, stands } of trace.entries) {
+      const count = stands?.intervals?.length ?? 0;
+      if (count > (this.#lanes.get(process) ?? 0)) this.#lanes.set(process, count);
+    }
+    const all = trace.entries.flatMap(({ stands }) => stands?.intervals ?? []);
+    const ends = all.flatMap(endsOf);
+    const [first, last] = [Math.min(...ends), Math.max(...ends)];
+    const isShort = all.some(({ fromMs, toMs }) => last - first <= LONGEST_AXIS * (toMs - fromMs));
+    this.#steadyMs = isShort ? [first, last] : [];
+  }
+
+  at({ processes }: Moment, nowMs: number): Html {
+    if (this.#lanes.size === 0) return html``;
+    const views = [...processes].flatMap(([id, { stands }]) =>
+      this.#lanes.has(id) ? { id, is: '', ...stands } : [],
+    );
+    const stamps = views
+      .flatMap((view) => {
+        const { small: ms, place } = view.has?.at(-1) ?? {};
+        return typeof ms === 'number'
+          ? { ms, token: new Html(this.#board.cell(place, view, view)) }
+          : [];
+      })
+      .toSorted((a, b) => a.ms - b.ms)
+      .slice(-MAX_STAMPS);
+    const times = [
+      nowMs,
+      ...this.#steadyMs,
+      ...stamps.map(({ ms }) => ms),
+      ...views.flatMap(({ intervals = [] }) => intervals.flatMap(endsOf)),
+    ];
+    const [first, last] = [Math.min(...times), Math.max(...times)];
+    const x = (ms: number) => MARGIN + ((100 - 2 * MARGIN) * (ms - first)) / (last - first || 1);
+    const lanes = views.map(({ id, intervals = [] }) => {
+      const bars = intervals.map(({ label, fromMs, toMs }) => {
+        const width = x(toMs) - x(fromMs);
+        return html`<p class="bar" style="left: ${x(fromMs)}%; width: ${width}%">
+          <small class="from">${fromMs}</small><small class="name">${label}</small
+          ><small class="to">${toMs}</small>
+        </p>`;
+      });
+      return html`<div
+        class="lane ${colourOf(this.#trace, id)}"
+        style="--bars: ${this.#lanes.get(id) ?? 1}"
+      >
+        <b>${id}</b>${bars}
+      </div>`;
+    });
+    return html`<div id="intervals">
+      ${lanes}
+      ${stamps.map(({ ms, token }) => html`<p class="instant" style="left: ${x(ms)}%">${token}</p>`)}
+      <p class="instant now" style="left: ${x(nowMs)}%">
+        <small>true time ${Math.round(nowMs)}</small>
+      </p>
+    </div>`;
+  }
+}
+
+const endsOf = ({ fromMs, toMs }: Interval) => [fromMs, toMs];
+
+/** One label points left and the other one right, so they can't overlap. */
+const MAX_STAMPS = 2;
+/** In lengths of the longest interval. */
+const LONGEST_AXIS = 6;
+/** In percent of the axis: room for the number at each end. */
+const MARGIN = 9;
