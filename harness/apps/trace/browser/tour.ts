@@ -248,17 +248,9 @@ export class TourPage {
 
   #draw(isAnimated = false): void {
     const view = this.#view;
-    const {
-      badge,
-      tone,
-      caption,
-      detail = '',
-      first,
-      last,
-      endMs,
-      chart,
-    } = shownIn(view, this.#recording.scenes.length);
-    const { trace, detour: next } = view.played;
+    const shown = shownIn(view, this.#recording.scenes.length);
+    const { badge, tone, caption, detail = '', first, last, endMs, chart } = shown;
+    const { trace, scenes, detour: next } = view.played;
     const moves = (...kinds: string[]) => [
       ...new Set(next?.moves.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []))),
     ];
@@ -270,11 +262,14 @@ export class TourPage {
     fill('notice', isLucky ? ONLY_ONE_RUN : '');
     fill('chart', new Html(chart ? chartSvg(chart) : ''));
     this.#drawButtons(moves('world'));
-    showRun(trace, last, [first, last]);
+    const spans = scenes.map((scene) => [scene.first, scene.last] as const);
+    const earlier = spans.filter(([, end]) => end < first);
+    showRun(trace, last, [first, last], earlier);
     const extras = {
       ...this.#extras(),
       nowMs: endMs,
       since: next ? (next.made.at(-1)?.first ?? next.start) : first,
+      ...(view.kind !== 'playing' && { caption: `${caption} ${detail}`, scenes }),
       ...(view.kind !== 'watching' && { timers: [] }),
       ...(next && {
         choices: moves('choice', 'timeout'),

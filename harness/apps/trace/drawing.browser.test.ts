@@ -1,0 +1,91 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
+import { bundleScript } from '../../workspace/build/page-script.ts';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { recordTour } from '../../workspace/exercises/good-run.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { tourPage } from './tour-page.ts';
+import { TRACE_SCRIPT } from './trace-page.ts';
+
+describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => {
+  const folder = makeTemporaryFolder('kata drawing ');
+  const fileOf = (number: string) => join(folder, `${number}.html`);
+  let browser: Browser;
+  let page: Page;
+  beforeAll(async () => {
+    browser = await launchChromium();
+    page = await browser.newPage({
+      reducedMotion: 'reduce',
+      viewport: { width: 390, height: 750 },
+    });
+    const scripts = { page: await bundleScript(TRACE_SCRIPT), thread: '' };
+    const attendee = { heading: '', path: '', own: '', isGreen: false };
+    for (const number of ['11', '13'])
+      writeFileSync(
+        fileOf(number),
+        tourPage(await recordTour(findExercise(number)), attendee, scripts),
+      );
+  });
+  afterAll(() => browser.close());
+
+  async function open(number: string, scene: number): Promise<void> {
+    await page.goto(pathToFileURL(fileOf(number)).href);
+    for (let i = 1; i < scene; i++) await page.keyboard.press('ArrowRight');
+  }
+  const texts = (selector: string) => page.locator(selector).allTextContents();
+  const boxes = (selector: string): Promise<Record<'left' | 'right', number>[]> =>
+    page
+      .locator(`#cluster ${selector}`)
+      .evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+
+  test('cards keep their size and place, while the sequence diagram grows', async () => {
+    await open('11', 1);
+    const cards = await boxes('.card');
+    expect(cards).toHaveLength(5);
+    for (let scene = 2; scene <= 9; scene++) {
+      const rows = await texts('#summary li');
+      await page.keyboard.press('ArrowRight');
+      expect(await boxes('.card'), `scene ${scene}`).toEqual(cards);
+      expect(await texts('#summary .earlier')).toEqual(rows);
+    }
+  });
+
+  test('a network partition is a line between its sides, until it heals', async () => {
+    await open('11', 8);
+    const [s1, s2] = await boxes('.lower .card');
+    const [line] = await boxes('.partition');
+    expect(line!.left).toBeGreaterThan(s1!.right);
+    expect(line!.right).toBeLessThan(s2!.left);
+    expect(await texts('.cut-off h3')).toEqual(['s1']);
+    expect((await texts('.cut-off .lost')).join()).toMatch(/lost:.*to s2, s3/s);
+    await page.keyboard.press('ArrowRight');
+    expect(await boxes(':is(.partition, .cut-off)')).toEqual([]);
+  });
+
+  test('logs have a row for each server, and a column for each index', async () => {
+    await open('11', 4);
+    const commands = (await texts('#logs .cell')).map((cell) => /[a-z]/.exec(cell)?.[0] ?? '-');
+    expect(commands.join('').match(/.../g)).toEqual(['axy', 'ax-', 'a--']);
+  });
+
+  test('both stores read their clocks, but only the one in the caption is highlighted', async () => {
+    await open('13', 2);
+    expect(await texts('.acted h3')).toEqual(['paris', 'tokyo']);
+    expect(await texts('.changed h3')).toEqual(['paris']);
+  });
+
+  test("a store's interval overlaps that of a write's arrival until it replies", async () => {
+    const overlaps = async () => {
+      const [reading, arrival] = await boxes('.bar');
+      return reading!.left < arrival!.right;
+    };
+    await open('13', 2);
+    expect(await overlaps()).toBe(true);
+    await page.keyboard.press('ArrowRight');
+    expect(await overlaps()).toBe(false);
+  });
+});
