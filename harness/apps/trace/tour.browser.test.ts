@@ -127,6 +127,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('#caption')).toMatch(/^Your turn/);
     for (const link of ['s2 → s3', 's3 → s2: no']) await deliver(link);
     expect(await text('#detail')).toMatch(/^s2 ignores “no.*” from s3\.$/);
+    expect(await text('[data-id=s2]')).toContain('ignores “no');
   });
 
   test.each([

@@ -28,6 +28,8 @@ export interface Extras {
   readonly timers?: readonly string[];
   /** The time from which that is counted. Default: the time of the cursor's entry. */
   readonly nowMs?: number | undefined;
+  /** Hides the raw fields in a run that's too short for its formatter to have described a process. */
+  readonly hasFormatter?: boolean;
   /** Only the processes that it names are highlighted. If none of them has acted, those are whose state has changed. */
   readonly caption?: string;
   /** All scenes of the run. The cards get one size that fits each of them. */
@@ -132,6 +134,7 @@ export class Scenes {
       const isTold = look !== '' && isActive && extras.choices === undefined && !cause;
       const lines = [
         isBack ? 'crashed, and is back' : isTold && process.life === 'up' && step.words,
+        since !== undefined && id === entry.process && this.#ignored(entry),
         said &&
           said.words !== process.stands?.is &&
           (!process.stands || said.index >= first || isBroken || isWitness) &&
@@ -164,7 +167,7 @@ export class Scenes {
           data-id="${id}"
         >
           <h3>${isBroken ? '✗ ' : ''}${id}</h3>
-          ${cuts}${this.#state(id, process, oldOf(id))}${lines}${waits}${this.#actions(id, extras)}
+          ${cuts}${this.#state(id, process, oldOf(id), extras)}${lines}${waits}${this.#actions(id, extras)}
         </section>
         <div class="inbox">
           ${fatal}${this.#inbox(inbox, extras, room)}${losses(missed, 'from')}${losses(stopped, 'to')}
@@ -180,7 +183,16 @@ export class Scenes {
       ${legend ? html`<p id="legend">${this.#logs.owners.length > 0 ? 'Logs' : 'On the cards'}: ${legend}</p>` : ''}`;
   }
 
-  #state(id: string, { life, stands, fields }: ProcessNow, old: ProcessNow): Html {
+  /** The words for a message that has arrived without any effect. Otherwise it would just vanish. */
+  #ignored({ kind, index, cause = -1, fields }: EntryData): string | undefined {
+    const { entries } = this.trace;
+    if (kind !== 'deliver' || fields || entries[index + 1]?.cause === index) return undefined;
+    // A run without any fields may hide an effect.
+    const sent = entries.some((it) => it.fields) ? entries[cause] : undefined;
+    return sent?.kind === 'send' ? `ignores “${sent.label}”` : undefined;
+  }
+
+  #state(id: string, { life, stands, fields }: ProcessNow, old: ProcessNow, extras: Extras): Html {
     const troubles =
       life === 'up' ? '' : html`<p class="trouble">${life === 'down' ? 'crashed' : 'paused'}</p>`;
     if (stands) {
@@ -188,10 +200,12 @@ export class Scenes {
       const view = { ...stands, ...withoutLog, ...(life === 'down' && { leads: false }) };
       return html`${troubles}${new Html(this.#board.card(view, { is: '', ...old.stands, ...withoutLog }))}`;
     }
-    const values = [...fields].slice(0, this.#maxFields).map(([name, { value }]) => {
-      const [text, isNew] = [shorten(value, LONGEST), value !== old.fields.get(name)?.value];
-      return html`<p><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</p>`;
-    });
+    const values = [...fields]
+      .slice(0, extras.hasFormatter ? 0 : this.#maxFields)
+      .map(([name, { value }]) => {
+        const [text, isNew] = [shorten(value, LONGEST), value !== old.fields.get(name)?.value];
+        return html`<p><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</p>`;
+      });
     return html`${troubles}${values}`;
   }
 

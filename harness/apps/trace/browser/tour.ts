@@ -243,7 +243,8 @@ export class TourPage {
 
   #extras(): Extras {
     const { clients, timers } = this.#view.played;
-    return { clients, timers };
+    const hasFormatter = this.#recording.trace.entries.some(({ stands }) => stands);
+    return { clients, timers, hasFormatter };
   }
 
   #draw(isAnimated = false): void {
