@@ -11,15 +11,7 @@ export const tour: Tour<Coordinator | Replica, Message> = {
     processes: { r1: Replica, r2: Replica, r3: Replica, r4: Replica },
     clients: { anna: Coordinator, ben: Coordinator },
   },
-  formatter: {
-    ...votes,
-    stands(seen) {
-      const { sent, to, got, from = '', before } = seen;
-      if (sent?.type === 'answer' && sent.answer === 'yes') return { is: `said yes to ${to}` };
-      if (got?.type !== 'answer') return votes.stands?.(seen);
-      return { ...before, has: [...(before.has ?? []), { place: from, value: got.answer }] };
-    },
-  },
+  formatter: votes,
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const answerOf = (id: string) =>

@@ -1,10 +1,10 @@
 // The run of `npm run trace 01 -- --good`: an answer overtakes its question, and their timestamps still give their order.
 import type { Tour } from '#harness';
 import { City, type Letter, type Stamped } from './checks/cluster.ts';
+import { clocks, nameOf } from './checks/formatter.ts';
 import { compare, type Timestamp } from './lamport-clock.ts';
 
 const cities = ['athens', 'byzantium', 'corinth'];
-const nameOf = ({ time, process }: Timestamp) => `${time}.${process}`;
 
 /** A city that keeps the timestamps of the letters that it has read. */
 class Archive extends City {
@@ -23,17 +23,7 @@ class Archive extends City {
 
 export const tour: Tour<Archive, Letter> = {
   world: { processes: { athens: Archive, byzantium: Archive, corinth: Archive } },
-  formatter: {
-    says: { letter: ({ stamp }) => `letter ${nameOf(stamp)}` },
-    stands({ noted, fields, before }) {
-      const { stamp } = noted as Partial<Stamped>;
-      const letters: readonly Timestamp[] = fields['letters'] ?? [];
-      return {
-        is: stamp ? `clock at ${stamp.time}` : before.is || 'no event yet',
-        also: letters.length > 0 ? `letters: ${letters.map(nameOf).join(', ')}` : '',
-      };
-    },
-  },
+  formatter: clocks,
 
   script({ world, waitFor, check, scene }) {
     const timeOf = (id: string, does: Stamped['does']) => {

@@ -1,6 +1,5 @@
 // The run of `npm run trace 02 -- --good`: a replica misses a write, and a read still finds that write.
 import { show, type Tour } from '#harness';
-import { nameOf } from '../shared/versions.ts';
 import { quorumReads } from './checks/formatter.ts';
 import { Client, type Message, type Operation, Replica, type Value } from './quorum-reads.ts';
 
@@ -25,16 +24,7 @@ export const tour: Tour<Client | Replica, Message> = {
     processes: { r1: Replica, r2: Replica, r3: Replica },
     clients: { alice: Client, bob: Client },
   },
-  formatter: {
-    ...quorumReads,
-    says: {
-      fetch: ({ key }) => `fetch ${key}`,
-      fetched: ({ value, version }) =>
-        version.counter === 0 ? 'nothing yet' : `${show(value)}, ${nameOf(version)}`,
-      store: ({ value, version }) => `store ${show(value)}, ${nameOf(version)}`,
-      stored: () => 'stored',
-    },
-  },
+  formatter: quorumReads,
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const answerOf = (id: string, value: Value) =>

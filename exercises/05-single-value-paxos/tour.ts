@@ -16,7 +16,7 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
     processes: { a1: Acceptor, a2: Acceptor, a3: Acceptor },
     clients: { p1: Proposer, p2: Proposer },
   },
-  formatter: { ...formatter, legend: 'the value that it proposed or accepted, with its ballot' },
+  formatter,
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const prepares = (id: string) =>

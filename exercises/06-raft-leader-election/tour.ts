@@ -8,21 +8,7 @@ const servers = ['s1', 's2', 's3'];
 export const tour: Tour<RaftServer, Message> = {
   // With this seed, the timeouts of our solution are far enough apart that no vote splits.
   world: { processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer }, seed: 240 },
-  formatter: {
-    says: {
-      RequestVote: ({ term }) => `vote for me in term ${term}?`,
-      RequestVoteReply: (reply) => `${reply.voteGranted ? 'yes' : 'no'}, term ${reply.term}`,
-      AppendEntries: ({ term }) => `heartbeat, term ${term}`,
-      AppendEntriesReply: ({ term }) => `ok, term ${term}`,
-    },
-    stands(seen) {
-      const view = election.stands?.(seen);
-      // Of a server's votes, its card only has that of the current term.
-      const vote = view?.has?.find(({ place }) => view.is.endsWith(` term ${place}`));
-      const earlier = view?.is === seen.before.is ? (seen.before.also ?? '') : '';
-      return view && { ...view, also: vote ? `voted for ${vote.value}` : earlier, has: [] };
-    },
-  },
+  formatter: election,
   timers: ['election'],
 
   script({ world, waitFor, check, seen, scene, skip, crash }) {

@@ -1,24 +1,12 @@
 // The run of `npm run trace 07 -- --good`: one broken link deposes no leader, but a leader without a majority gives way.
 import type { Tour } from '#harness';
-import { raftRole } from '../shared/formatters.ts';
 import { election } from './checks/formatter.ts';
 import { type Message, RaftServer } from './election-stall-lab.ts';
 
 export const tour: Tour<RaftServer, Message> = {
   // With this seed, s3 is elected first, as in the brief.
   world: { processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer }, seed: 7 },
-  formatter: {
-    says: {
-      ...election.says,
-      PreVote: ({ nextTerm }) => `would I win term ${nextTerm}?`,
-      PreVoteReply: ({ voteGranted }) => (voteGranted ? 'yes, you would' : "no, you wouldn't"),
-      RequestVote: ({ term }) => `vote for me in term ${term}?`,
-      RequestVoteReply: ({ term, voteGranted }) => `${voteGranted ? 'yes' : 'no'}, term ${term}`,
-      AppendEntries: ({ term }) => `heartbeat, term ${term}`,
-      AppendEntriesReply: ({ term }) => `ok, term ${term}`,
-    },
-    stands: raftRole,
-  },
+  formatter: election,
   shows: ({ kind }) => kind !== 'timer-set',
 
   script({ world, waitFor, check, seen, scene, partition }) {

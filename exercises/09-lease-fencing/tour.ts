@@ -9,19 +9,7 @@ const WORK_MS = 100;
 
 export const tour: Tour<Store | Ledger | Worker, Message> = {
   world: { processes: { store: Store, ledger: Ledger }, clients: { anna: Worker, ben: Worker } },
-  formatter: {
-    ...leasesAndTokens,
-    says: {
-      ...leasesAndTokens.says,
-      GET: () => 'GET the lock',
-      PUT: ({ lock }) => `PUT ${lock.holder || 'free'}, token ${lock.token}`,
-      200: ({ lock }) =>
-        lock ? `lock: ${lock.holder || 'free'}, token ${lock.token}` : '200 written',
-      read: ({ token }) => `read with token ${token}`,
-      write: ({ token, balance }) => `write ${balance} with token ${token}`,
-      refused: ({ token }) => `token ${token} is refused`,
-    },
-  },
+  formatter: leasesAndTokens,
   // The notes only repeat what the cards say.
   shows: ({ kind }) => kind !== 'note',
 

@@ -1,19 +1,14 @@
 // The run of `npm run trace 10 -- --good`: the power fails in the middle of a write, and nothing that was saved is lost.
 import { says, StubPeer, type Tour, type Trace } from '#harness';
-import { writeAheadLog } from './checks/formatter.ts';
+import { type FileView, writeAheadLog } from './checks/formatter.ts';
 import { type Message, Store } from './write-ahead-log.ts';
-
-interface FileView {
-  readonly text: string;
-  readonly state: string;
-}
 
 /** Gives the log's file a card of its own, which can also be read while `db` is down. */
 class FileCard extends StubPeer {
-  view: FileView | undefined;
+  fileView: FileView | undefined;
 
   display(view: FileView): void {
-    this.view = view;
+    this.fileView = view;
   }
 }
 
@@ -34,20 +29,7 @@ function fileIn({ events }: Trace): FileView {
 
 export const tour: Tour<Store | StubPeer, Message> = {
   world: { processes: { db: Store, file: FileCard }, clients: { alice: StubPeer, bob: StubPeer } },
-  formatter: {
-    ...writeAheadLog,
-    stands(seen) {
-      const { got, sent, fields } = seen;
-      if (sent?.type === 'set' || sent?.type === 'get') return { is: 'waits for an answer' };
-      if (got?.type === 'saved') return { is: `knows that ${got.key}=${got.value} is saved` };
-      if (got?.type === 'value') return { is: `got ${writeAheadLog.says.value(got)}` };
-      const file = fields['view'] as FileView | undefined;
-      if (file === undefined) return writeAheadLog.stands?.(seen);
-      const lines = file.text.split('\n').filter(Boolean);
-      return { is: file.state, has: lines.map((value, i) => ({ place: i + 1, value })) };
-    },
-    legend: 'the entries that count at db, and the lines of its file',
-  },
+  formatter: writeAheadLog,
 
   script({ world, waitFor, check, seen, scene }) {
     const { trace } = world;

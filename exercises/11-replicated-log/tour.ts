@@ -16,14 +16,7 @@ export const tour: Tour<RaftServer | Client, Message> = {
     // With this seed, s1 is elected first, as in the brief.
     seed: 41,
   },
-  formatter: {
-    ...replicatedLog,
-    // The entries on a card already show what's committed.
-    stands(seen) {
-      const view = replicatedLog.stands?.(seen);
-      return view && { ...view, also: '' };
-    },
-  },
+  formatter: replicatedLog,
   shows: ({ kind }) => kind !== 'timer-set' && kind !== 'timer-cancel',
 
   script({ world, waitFor, check, scene, skip, lose, partition, heal }) {

@@ -1,28 +1,12 @@
 // The run of `npm run trace 12 -- --good`: Alice gets no receipt and pays again, and her payment counts once.
-import { show, type Tour } from '#harness';
+import type { Tour } from '#harness';
 import { askingCall, cluster } from './checks/cluster.ts';
+import { sameLog } from './checks/formatter.ts';
 import type { Client, Log, Message, Server } from './checks/server.ts';
 
 export const tour: Tour<Server | Log | Client, Message> = {
   world: cluster(['s1', 's2'], ['alice']),
-  formatter: {
-    says: {
-      request: ({ seq, command }) => `request ${seq}: add ${command}`,
-      append: ({ client, seq }) => `log ${client}'s request ${seq}`,
-      read: ({ after }) => `what's after entry ${after}?`,
-      entry: ({ request: { client, seq, command } }) =>
-        `${client}'s request ${seq}: add ${command}`,
-      reply: ({ seq, reply }) => `reply to request ${seq}: ${reply}`,
-    },
-    stands({ sent, got, noted, before: { has = [] } }) {
-      if ('balance' in noted) return { is: `balance ${show(noted['balance'])}` };
-      if (sent?.type === 'request') return { is: `waits for reply ${sent.seq}` };
-      if (got?.type === 'reply') return { is: `was told: balance ${got.reply}` };
-      if (got?.type !== 'append') return undefined;
-      return { is: '', has: [...has, { place: has.length + 1, value: `request ${got.seq}` }] };
-    },
-    legend: "the log's entries",
-  },
+  formatter: sameLog,
 
   script({ world, waitFor, scene, crash, lose }) {
     const pay = (server: string, seq: number) =>

@@ -1,6 +1,5 @@
 // The run of `npm run trace 14 -- --good`: Alice writes foo, then bar, and then reads at a leader that has been replaced.
 import type { Tour } from '#harness';
-import { raftRole } from '../shared/formatters.ts';
 import { Client } from './checks/client.ts';
 import { formatter } from './checks/formatter.ts';
 import { type AnyMessage, isAppend } from './checks/messages.ts';
@@ -13,18 +12,7 @@ export const tour: Tour<Server | Client, AnyMessage> = {
     clients: { alice: Client },
     seed: 26,
   },
-  formatter: {
-    ...formatter,
-    // A card only changes at a note or at a message that's shown, because a hidden event would hide the change, too.
-    stands(seen) {
-      const message = seen.sent ?? seen.got;
-      const isShown = message ? !isAppend(message) : Object.keys(seen.noted).length > 0;
-      const role = isShown ? raftRole(seen) : undefined;
-      const { value } = seen.fields;
-      return role && { ...role, has: value ? [{ value }] : [] };
-    },
-    legend: "the value in its memory. The log's messages aren't drawn",
-  },
+  formatter,
   // The log is given, and its heartbeats would bury the messages about reads.
   shows(event) {
     if (['write', 'append', 'flush'].includes(event.kind)) return false;
@@ -88,7 +76,7 @@ export const tour: Tour<Server | Client, AnyMessage> = {
     for (const id of [leader, ...others]) applies(id, 'foo');
     scene(
       'calm',
-      `Alice writes foo at the leader ${leader}. Every write goes through the leader, so ${leader} has the newest value for as long as it leads.`,
+      `Alice writes foo at the leader ${leader}. All writes go through it, so it has the newest value while it leads. The log's messages aren't drawn.`,
     );
 
     read(leader);

@@ -37,11 +37,7 @@ export const tour: Tour<Bank | TestCard, Message> = {
     processes: { bern: Bank, oslo: swallows.Bank, rome: DoubleCountingBank },
     clients: { test: TestCard },
   },
-  formatter: {
-    says: { ...balances.says, transfer: ({ id, amount }) => `transfer of ${amount} (${id})` },
-    stands: (seen) =>
-      seen.fields['verdict'] ? { is: String(seen.fields['verdict']) } : balances.stands?.(seen),
-  },
+  formatter: balances,
 
   script({ world, waitFor, check, scene, lose }) {
     let history: readonly Call[] = [];

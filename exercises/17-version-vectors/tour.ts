@@ -2,17 +2,11 @@
 import type { Tour } from '#harness';
 import { cluster, type Message, type Noted, type Replica } from './checks/cluster.ts';
 import { carts } from './checks/formatter.ts';
-import { compare, itemsIn } from './version-vectors.ts';
+import { compare } from './version-vectors.ts';
 
 export const tour: Tour<Replica, Message> = {
   world: cluster(2),
-  formatter: {
-    ...carts,
-    stands(seen) {
-      const cart = seen.fields['cart']!;
-      return carts.stands?.({ ...seen, noted: { cart, items: itemsIn(cart) } });
-    },
-  },
+  formatter: carts,
   // The notes only repeat what the cards say.
   shows: ({ kind }) => kind !== 'note',
 

@@ -1,14 +1,6 @@
 // The run of `npm run trace 18 -- --good`: three servers become five, and a network partition interrupts the second change.
 import type { Tour } from '#harness';
-import { raftRole } from '../shared/formatters.ts';
-import {
-  type Ids,
-  lastChangeIn,
-  membersIn,
-  type Noted,
-  servers,
-  showSet,
-} from './checks/cluster.ts';
+import { type Ids, membersIn, type Noted, servers, showSet } from './checks/cluster.ts';
 import { changingCluster } from './checks/formatter.ts';
 import { timedServerOf } from './checks/timers.ts';
 import type { Message, RaftServer } from './membership-change.ts';
@@ -19,19 +11,7 @@ const four = servers.slice(0, 4);
 export const tour: Tour<RaftServer, Message> = {
   // With this seed, the election needs only one term.
   world: { processes: Object.fromEntries(servers.map((id) => [id, Server])), seed: 31 },
-  formatter: {
-    ...changingCluster,
-    stands(seen) {
-      const role = raftRole(seen);
-      const { log = [], commitIndex = 0 } = seen.fields;
-      const latest = {
-        value: `${membersIn(log).length} members`,
-        isSure: lastChangeIn(log) <= commitIndex,
-      };
-      return role && { ...role, has: [latest] };
-    },
-    legend: 'the latest configuration in its log. ✓ known to be committed',
-  },
+  formatter: changingCluster,
   // The given code saves its log and sets a timer at each heartbeat.
   shows: ({ kind }) => !['timer-set', 'timer-cancel', 'write', 'flush'].includes(kind),
 

@@ -14,16 +14,7 @@ export const tour: Tour<YourClient | YourServer, Message> = {
     clients: { client: () => new YourClient(new Load()) },
     latencyMs: 1,
   },
-  formatter: {
-    ...tries,
-    stands({ sent, got, noted }) {
-      if ('figure' in noted) return { is: String(noted['figure']) };
-      if (sent?.type === 'request') return { is: `try ${sent.tries} of request ${sent.request}` };
-      if (got?.type === 'request') return { is: `works on request ${got.request}` };
-      if (sent?.type === 'reply') return { is: 'is idle' };
-      return got?.type === 'reply' ? { is: `request ${got.request} has succeeded` } : undefined;
-    },
-  },
+  formatter: tries,
 
   script({ world, waitFor, check, scene, skip, lose }) {
     const requests = () =>

@@ -7,18 +7,7 @@ import { type Message, Server } from './moving-a-shard.ts';
 export const tour: Tour<Process<never>, Message> = {
   // In this order, blue is drawn in blue.
   world: { ...cluster(2), processes: { blue: Server, red: Server } },
-  formatter: {
-    ...formatter,
-    stands(seen) {
-      const { sent, got, to } = seen;
-      if (sent?.type === 'request') return { is: `waits for ${to}` };
-      if (got?.type === 'reply') return { is: `got ${got.value} apples` };
-      if (got?.type === 'wrong-server') return { is: 'was turned away' };
-      if (sent?.type === 'freeze') return { is: `moves ${sent.shard}` };
-      if (got?.type === 'dropped') return { is: `has moved ${got.shard}` };
-      return formatter.stands?.(seen);
-    },
-  },
+  formatter,
 
   script({ world, waitFor, scene, lose }) {
     const adds = (client: string, server: string, seq: number, amount: number) =>

@@ -1,11 +1,11 @@
 // The run of `npm run trace 21 -- --good`: while s3 is down, the leader deletes entries that s3 still needs.
 import type { Tour } from '#harness';
 import { heartbeat, type Noted, servers, serverWith, write } from './checks/cluster.ts';
-import { formatter } from './checks/formatter.ts';
+import { formatter, HEARTBEAT_TIMER } from './checks/formatter.ts';
 import { showValues } from './checks/wording.ts';
 import type { Message, RaftServer } from './snapshots.ts';
 
-const HEARTBEAT = { timer: 'raft: heartbeat', ms: 50 };
+const HEARTBEAT = { timer: HEARTBEAT_TIMER, ms: 50 };
 
 /** The server with all four steps, which sends heartbeats by itself when it leads. */
 class Server extends serverWith(4) {
@@ -23,16 +23,7 @@ class Server extends serverWith(4) {
 
 export const tour: Tour<RaftServer, Message> = {
   world: { processes: { s1: Server, s2: Server, s3: Server } },
-  formatter: {
-    ...formatter,
-    timeouts: (timer) => (timer === HEARTBEAT.timer ? 'a heartbeat is due' : undefined),
-    // All entries are of term 1, so the cards leave that out.
-    stands(seen) {
-      const view = formatter.stands?.(seen);
-      return view && { ...view, has: (view.has ?? []).map(({ small, ...entry }) => entry) };
-    },
-    legend: 'entries. –: no-op. cut: gone up to here. ✓ applied',
-  },
+  formatter,
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const aliceWrites = (count: number) =>

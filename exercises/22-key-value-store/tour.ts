@@ -1,12 +1,11 @@
 // The run of `npm run trace 22 -- --good`: what clients see while servers crash. How the servers do it stays hidden.
 import type { Tour } from '#harness';
-import { Clients, nameOf, quoted, SERVERS } from './checks/clients.ts';
+import { Clients, SERVERS } from './checks/clients.ts';
+import { formatter } from './checks/formatter.ts';
 import { type Answer, type Request, Server } from './key-value-store.ts';
 
 /** The brief's limit for an answer. */
 const ANSWER_MS = 15_000;
-
-const numbered = (request: Request) => `request ${request.number}: ${nameOf(request)}`;
 
 export const tour: Tour<Server | Clients, Request | Answer> = {
   world: {
@@ -15,27 +14,7 @@ export const tour: Tour<Server | Clients, Request | Answer> = {
     // The servers' own traffic is never drawn, so there may be more of it than in other tours.
     maxEvents: 50_000,
   },
-  formatter: {
-    // A server may repeat old answers, and their numbers tell them from the one that counts.
-    says: {
-      get: numbered,
-      append: numbered,
-      ok: ({ number, value }) => `answer ${number}: ${quoted(value)}`,
-    },
-    stands({ fields }) {
-      // Of all processes, only the clients have a state to show.
-      const asked =
-        'lastLetter' in fields ? (fields['all'] as Clients['all'] | undefined)?.at(-1) : undefined;
-      if (asked === undefined) return undefined;
-      const { request, answer } = asked;
-      return answer
-        ? {
-            is: `x is ${quoted(answer.value)}`,
-            also: `${answer.by} has answered ${nameOf(request)}`,
-          }
-        : { is: `waiting for ${nameOf(request)}` };
-    },
-  },
+  formatter,
   shows: (event) =>
     'from' in event
       ? [event.from, event.to].includes('clients')

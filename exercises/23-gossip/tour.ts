@@ -2,6 +2,7 @@
 // It only shows what the tests can read, which is each server's set `known`. How the servers talk stays hidden.
 import type { Tour } from '#harness';
 import { LATENCY_MS, REPAIR_MS, serverIds } from './checks/cluster.ts';
+import { formatter } from './checks/formatter.ts';
 import { watched } from './checks/watched.ts';
 import { Server } from './gossip.ts';
 
@@ -21,18 +22,7 @@ export const tour: Tour<Server> = {
     // The servers' own traffic is never drawn, so there may be more of it than in other tours.
     maxEvents: 50_000,
   },
-  formatter: {
-    says: {},
-    stands({ noted, before }) {
-      const known = [
-        ...(before.has ?? []).map(({ value }) => value),
-        ...learnedIn(noted).map(String),
-      ];
-      const has = known.map((value, i) => ({ place: i + 1, value }));
-      return { is: has.length > 0 ? 'knows' : 'knows nothing', has };
-    },
-    legend: 'the numbers that it knows, in the order in which it learned them',
-  },
+  formatter,
   shows: (event) =>
     event.kind === 'note'
       ? learnedIn(event.about).length > 0

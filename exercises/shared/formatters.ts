@@ -42,21 +42,37 @@ function voterInMessages(seen: Seen<unknown>): ProcessView | undefined {
   return role && { ...role, has: value === undefined ? has : [...others, { place, value }] };
 }
 
+function hasVoterFields({ fields }: Seen<unknown>): boolean {
+  return (
+    typeof fields['state'] === 'string' &&
+    ['currentTerm', 'votedFor', 'log'].every((name) => name in fields)
+  );
+}
+
 /** With a column for each term, in which it has its vote. */
 export function raftVoter(seen: Seen<unknown>): ProcessView | undefined {
   const { fields } = seen;
-  const hasOurFields =
-    typeof fields['state'] === 'string' &&
-    ['currentTerm', 'votedFor', 'log'].every((name) => name in fields);
-  if (!hasOurFields) return voterInMessages(seen);
+  if (!hasVoterFields(seen)) return voterInMessages(seen);
   const role = raftRole(seen);
   const { currentTerm: place = 0, votedFor, log = [] } = fields;
   const votes = seen.before.has?.filter((each) => Number(each.place) < place) ?? [];
-  const also = log.length === 0 ? 'log empty' : `log ${log.length}/${log.at(-1)}`;
+  const also = log.length === 0 ? '' : `last entry ${log.length}, term ${log.at(-1)}`;
   return role && { ...role, also, has: votedFor ? [...votes, { place, value: votedFor }] : votes };
 }
 
 export const VOTES = 'its vote in each term';
+
+/** A Raft server with its vote of the current term: `voted for s1`. */
+export function raftCurrentVote(seen: Seen<unknown>): ProcessView | undefined {
+  const voter = raftVoter(seen);
+  if (voter === undefined) return undefined;
+  const termOf = ({ is }: ProcessView) => is.split(' ').at(-1);
+  const vote = voter.has?.find(({ place }) => String(place) === termOf(voter));
+  if (vote) return { ...voter, has: [{ value: `voted for ${vote.value}` }] };
+  // Only fields can show that a vote is forgotten. One that was seen in a message stands until the term ends.
+  const stillStands = !hasVoterFields(seen) && termOf(seen.before) === termOf(voter);
+  return { ...voter, has: stillStands ? (seen.before.has ?? []) : [] };
+}
 
 /** A Raft server's log, with a column for each index. */
 export function raftLog<Entry extends { readonly term: number }>(

@@ -94,7 +94,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
     draw: excerptLine(
       ['s2', 's1', 's3'],
       [
-        ['arrow', /vote for me in (term \d+)/, { says: 'vote in $1?' }],
+        ['arrow', /vote in (term \d+)/, { says: 'vote in $1?' }],
         ['arrow', /s2 → s1: yes/, { says: 'yes', look: 'good' }],
         ['box', /leads/, { look: 'good' }],
         ['arrow', /heartbeat/],
@@ -108,7 +108,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
       ['s1', 's2', 's3'],
       [
         ['box', /crashes/, { look: 'bad' }],
-        ['arrow', /s3: vote for me in (term \d+)/, { says: 'vote in $1?' }],
+        ['arrow', /s3: vote in (term \d+)/, { says: 'vote in $1?' }],
         ['arrow', /yes/, { says: 'yes', look: 'good' }],
         ['box', /leads/, { look: 'good' }],
         ['arrow', /s3: heartbeat/],
@@ -123,7 +123,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
       [
         ['box', /leads/, { look: 'good' }],
         ['words', /partition: s1 \| (\w+)/, { says: 'cut off from $1', look: 'bad', row: 's1' }],
-        ['arrow', /s1 → s2: would I win/, { says: 'would I win?' }],
+        ['arrow', /s1 → s2: do I win/, { says: 'would I win?' }],
         ['arrow', /s2 → s1: (no)/, { says: '$1', look: 'good' }],
         ['arrow', /s3 → s2: heartbeat/],
       ],
@@ -152,7 +152,7 @@ export const tourPictures: Readonly<Record<string, TourPicture>> = {
       [
         ['arrow', /GET/, { says: '' }],
         ['arrow', /404 (.*)/, { says: '$1' }],
-        ['arrow', /PUT/],
+        ['arrow', /(PUT .*) until/, { says: '$1' }],
         ['arrow', /200/, { says: '', look: 'good' }],
         ['arrow', /read with (token \d+)/, { says: 'shows $1' }],
         ['arrow', /balance/, { says: '', look: 'good' }],
@@ -406,8 +406,10 @@ function drawPhases(
   const replies = excerpt.find(new RegExp(`^${server} → ${client}:`));
   if (requests.length !== 2 || replies.length !== 2)
     throw new Error(`${client} and ${server} don't have two round trips in these scenes.`);
+  // Both phases belong to one operation, so its number says nothing.
+  const say = (entry: (typeof requests)[number]) => wordsOf(entry).replace(/^#\d+ /, '');
   const phase = (i: 0 | 1) =>
-    [`phase ${i + 1}`, wordsOf(requests[i]!), remarks[i], wordsOf(replies[i]!)] as const;
+    [`phase ${i + 1}`, say(requests[i]!), remarks[i], say(replies[i]!)] as const;
   return phases([client, group], phase(0), phase(1));
 }
 

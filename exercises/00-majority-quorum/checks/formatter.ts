@@ -1,20 +1,20 @@
-// How diagrams show this exercise: the words on each arrow, and each coordinator's answers and outcome.
+// How diagrams show this exercise: the words on each arrow, each replica's vote, and each coordinator's answers.
 import type { Formatter } from '#harness';
 import type { Message } from '../majority-quorum.ts';
 
 export const votes: Formatter<Message> = {
   says: { ask: () => 'ask', answer: ({ answer }) => `answer ${answer}` },
-  // A coordinator after an event: `is` shows its outcome, `leads` draws a crown, and `has` lists its answers, each in the
-  // next `place`. Undefined means no change.
-  stands({ got, noted: { outcome }, before }) {
+  // A process after an event: `is` shows its vote or its outcome, `leads` draws a crown, and `has` lists the answers, with
+  // a `place` for each replica. Undefined means no change.
+  stands({ sent, to, got, from = '', noted: { outcome }, before }) {
+    if (sent?.type === 'answer' && sent.answer === 'yes') return { is: `said yes to ${to}` };
     if (outcome !== undefined)
       return { ...before, is: String(outcome), leads: outcome === 'reached' };
     if (got?.type !== 'answer') return undefined;
     const { has = [] } = before;
-    return {
-      ...before,
-      has: [...has, { place: Number(has.at(-1)?.place ?? 0) + 1, value: got.answer }],
-    };
+    const earlier = has.find(({ place }) => place === from);
+    const value = earlier ? `${earlier.value}, ${got.answer}` : got.answer;
+    return { ...before, has: [...has.filter((each) => each !== earlier), { place: from, value }] };
   },
   legend: 'the answers that it has got',
 };

@@ -9,10 +9,16 @@ export const quorumReads: Formatter<Message> = {
   says: {
     fetch: ({ request, key }) => `#${request} fetch ${key}`,
     fetched: ({ request, key, value, version }) =>
-      `#${request} ${key} is ${show(value)}, ${nameOf(version)}`,
+      version.counter === 0 && value === null
+        ? `#${request} no ${key} yet`
+        : `#${request} ${key} is ${show(value)}, ${nameOf(version)}`,
     store: ({ request, key, value, version }) =>
       `#${request} store ${key} = ${show(value)}, ${nameOf(version)}`,
     stored: ({ request, key }) => `#${request} stored ${key}`,
+  },
+  formerlySaid: {
+    fetched: ({ request, key, value, version }) =>
+      `#${request} ${key} is ${show(value)}, ${nameOf(version)}`,
   },
   stands: replicaOf,
   legend: VERSIONS,

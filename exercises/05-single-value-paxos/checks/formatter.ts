@@ -30,5 +30,5 @@ export const formatter: Formatter<Message> = {
     if (sent.type === 'accept') return { is: `proposes in ${small}`, also, has };
     return { is: sent.type === 'promise' ? `promised ${small}` : before.is, has };
   },
-  legend: 'what it has told others: value and ballot',
+  legend: 'the value that it proposed or accepted, with its ballot',
 };

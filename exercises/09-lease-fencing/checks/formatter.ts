@@ -4,6 +4,9 @@ import type { Condition, Lock, Message } from '../lease-fencing.ts';
 
 // A free lock shows its `until` too, unless that's 0, because some attempts go by it.
 const showLock = ({ holder, token, until }: Lock) =>
+  `${holder || 'free'}, token ${token}${holder === '' && until === 0 ? '' : ` until ${until}`}`;
+
+const formerLock = ({ holder, token, until }: Lock) =>
   holder === '' && until === 0
     ? `nobody ${token}`
     : `${holder || 'nobody'} ${token} until ${until}`;
@@ -13,18 +16,26 @@ const showCondition = ({ ifMatch, ifNoneMatch }: Condition) =>
 
 export const leasesAndTokens: Formatter<Message> = {
   says: {
-    GET: () => 'GET',
+    GET: () => 'GET the lock',
     PUT: ({ lock, condition }) => `PUT ${showLock(lock)}${showCondition(condition)}`,
     DELETE: () => 'DELETE',
-    200: ({ etag, lock }) => `200 ${lock === undefined ? '' : `${showLock(lock)}, `}ETag ${etag}`,
+    200: ({ etag, lock }) => `200 ${lock === undefined ? 'written' : showLock(lock)}, ETag ${etag}`,
     204: () => '204 deleted',
     404: () => '404 no lock',
     409: () => '409 try again',
     412: () => '412 not written',
-    read: ({ token }) => `read with ${token}`,
+    read: ({ token }) => `read with token ${token}`,
     balance: ({ balance }) => `balance ${balance}`,
-    write: ({ token, balance }) => `write ${balance} with ${token}`,
+    write: ({ token, balance }) => `write ${balance} with token ${token}`,
     written: () => 'written',
+    refused: ({ token }) => `token ${token} is refused`,
+  },
+  formerlySaid: {
+    GET: () => 'GET',
+    PUT: ({ lock, condition }) => `PUT ${formerLock(lock)}${showCondition(condition)}`,
+    200: ({ etag, lock }) => `200 ${lock === undefined ? '' : `${formerLock(lock)}, `}ETag ${etag}`,
+    read: ({ token }) => `read with ${token}`,
+    write: ({ token, balance }) => `write ${balance} with ${token}`,
     refused: ({ token }) => `refuse ${token}`,
   },
   // A process's state: `is` describes it, and `has` is its token. The fields tell the processes apart: a worker has a

@@ -1,6 +1,6 @@
 // How diagrams word Raft's messages (`says`), and what they show of a server's state (`stands`).
 import type { Formatter } from '#harness';
-import { ENTRIES, raftLog, raftRole } from '../../shared/formatters.ts';
+import { raftLog, raftRole } from '../../shared/formatters.ts';
 import type { Entry, Message } from '../replicated-log.ts';
 import { showCommand, showEntries } from './wording.ts';
 
@@ -25,19 +25,19 @@ export const replicatedLog: Formatter<Message> = {
   },
   stands(seen) {
     const role = raftRole(seen);
-    const { log = [], commitIndex = 0, lastApplied, votedFor } = seen.fields;
-    const has = raftLog(seen, ({ command }: Entry) => showCommand(command) || '–');
-    const vote = votedFor ? `voted ${votedFor}, ` : '';
-    return (
-      role && {
-        ...role,
-        also:
-          lastApplied === undefined
-            ? ''
-            : `${vote}committed ${commitIndex} of ${log.length}, applied ${lastApplied}`,
-        has,
-      }
-    );
+    const { log = [], commitIndex = 0, lastApplied = commitIndex, votedFor } = seen.fields;
+    // An entry reads `4x`, as in messages and tables, so its term needs no small print.
+    const has = raftLog(seen, (entry: Entry) => showEntries([entry])).map((token) => ({
+      ...token,
+      small: '',
+    }));
+    // The entries show what's committed, so the two indexes are only named where they differ from that.
+    const remarks = [
+      votedFor && `voted for ${votedFor}`,
+      commitIndex > log.length && `${commitIndex} committed`,
+      lastApplied !== commitIndex && `${lastApplied} applied`,
+    ];
+    return role && { ...role, also: remarks.filter(Boolean).join(', '), has };
   },
-  legend: ENTRIES,
+  legend: 'entries. 4x is x of term 4. ✓ committed',
 };

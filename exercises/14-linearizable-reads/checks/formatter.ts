@@ -37,8 +37,8 @@ export const formatter: Formatter<AnyMessage> = {
   stands(seen) {
     const role = raftRole(seen);
     const { lastApplied, value } = seen.fields;
-    const has = raftLog(seen, (entry: Logged) => entry.value ?? '–');
-    return role && { ...role, also: `applied ${lastApplied}: ${show(value)}`, has };
+    const has = raftLog(seen, (entry: Logged) => entry.value ?? 'empty');
+    return role && { ...role, also: `value ${show(value)}, ${lastApplied} applied`, has };
   },
   legend: ENTRIES,
 };

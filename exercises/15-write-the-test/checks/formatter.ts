@@ -4,10 +4,11 @@ import type { Bank, Message } from './bank.ts';
 
 export const balances: Formatter<Message> = {
   says: {
-    transfer: ({ id, amount }) => `${amount} (${id})`,
+    transfer: ({ id, amount }) => `transfer ${amount} (${id})`,
     receipt: ({ id }) => `receipt (${id})`,
   },
+  // In the tour, the test has a card, too, with its `verdict`.
   stands: ({ fields }) => ({
-    is: `has ${(fields['state'] as Bank['state'] | undefined)?.balance}`,
+    is: fields['verdict'] || `has ${(fields['state'] as Bank['state'] | undefined)?.balance}`,
   }),
 };

@@ -8,9 +8,10 @@ export const carts: Formatter<Message> = {
   says: {
     cart: ({ cart }) => `my cart has ${itemsInWords(itemsIn(cart))}`,
   },
-  stands: ({ noted }) => {
-    const { cart, items = [] } = noted as Partial<Noted>;
+  stands: ({ noted, fields }) => {
+    const { cart = fields['cart'] } = noted as Partial<Noted>;
     if (cart === undefined) return undefined;
+    const items = itemsIn(cart);
     const entries = cart.entries.filter(({ item }) => items.includes(item));
     return {
       is: seenInWords(cart),

@@ -4,9 +4,9 @@ import { raftLog, raftRole } from '../../shared/formatters.ts';
 import type { Entry, Message } from '../membership-change.ts';
 import { type Log, membersIn, showSet } from './cluster.ts';
 
-/** `123` for the members s1, s2 and s3. */
+/** `{123}` for the members s1, s2 and s3. */
 function showEntry({ members, value }: Entry): string {
-  return members?.toSorted().join('').replaceAll('s', '') ?? value ?? '–';
+  return members ? `{${members.toSorted().join('').replaceAll('s', '')}}` : (value ?? 'no-op');
 }
 
 /** `1:{123} 2:no-op 2:{12}  latest {s1 s2}`, by what a server has last saved. */
@@ -14,10 +14,7 @@ function showServer(events: readonly TraceEvent[]): string | undefined {
   const saved = events.findLast((event) => event.kind === 'write' && event.key === 'saved');
   if (saved?.kind !== 'write') return undefined;
   const { log } = saved.value as { log: Log };
-  const entries = log.map((entry) => {
-    const content = entry.members ? `{${showEntry(entry)}}` : (entry.value ?? 'no-op');
-    return `${entry.term}:${content}`;
-  });
+  const entries = log.map((entry) => `${entry.term}:${showEntry(entry)}`);
   const earlier = log.length > MAX_ENTRIES ? [`(${log.length - MAX_ENTRIES} more)`] : [];
   return `${[...earlier, ...entries.slice(-MAX_ENTRIES)].join(' ')}  latest ${showSet(membersIn(log))}`;
 }
@@ -38,12 +35,13 @@ export const changingCluster: Formatter<Message> = {
   timeouts: (timer) => ({ election: 'times out', heartbeat: 'sends again' })[timer],
   stands(seen) {
     const role = raftRole(seen);
-    const also = `members ${showSet(membersIn(seen.fields.log ?? []))}`;
+    const members = membersIn(seen.fields.log ?? []);
+    const also = `${members.length} ${members.length === 1 ? 'member' : 'members'}: ${showSet(members)}`;
     return role && { ...role, also, has: raftLog(seen, showEntry) };
   },
   overview: {
     title: 'The logs by then, as term:entry. {12} is short for {s1 s2}.',
     line: showServer,
   },
-  legend: 'entries, with their terms. 123: the members s1, s2, s3. –: no-op. ✓ committed',
+  legend: 'entries, with their terms. {123} is short for {s1 s2 s3}. ✓ committed',
 };

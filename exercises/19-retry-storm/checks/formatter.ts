@@ -13,10 +13,13 @@ export const tries: Formatter<Message> = {
     if (timer === '#work') return 'finishes its work';
     return timer.startsWith('#') ? `stops waiting, for request ${timer.slice(1)}` : undefined;
   },
-  stands({ fields, sent, noted, before }) {
+  stands({ fields, sent, got, noted, before }) {
+    // The tour sums up a run under load in one figure for each process.
+    if ('figure' in noted) return { is: String(noted['figure']) };
     const queue: unknown = fields['queue'];
     if (Array.isArray(queue)) return { is: `${queue.length} in the queue` };
     if (sent?.type === 'request') return { is: `try ${sent.tries} of request ${sent.request}` };
+    if (got?.type === 'reply') return { is: `got the reply to request ${got.request}` };
     return 'request' in noted
       ? { ...before, is: `gave up request ${noted['request']}` }
       : undefined;

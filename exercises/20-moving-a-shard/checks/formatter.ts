@@ -9,7 +9,7 @@ const withData = (message: Extract<Message, { data: unknown }>) =>
     ? `${step(message)}: ${counters(message.data).join(', ') || 'empty'}`
     : step(message);
 
-/** How the diagrams show a message, and a server. */
+/** How the diagrams show a message, and a process. */
 export const formatter: Formatter<Message> = {
   says: {
     request: ({ seq, key, amount }) => `request ${seq}: add ${amount} to ${key}`,
@@ -22,8 +22,14 @@ export const formatter: Formatter<Message> = {
     drop: step,
     dropped: step,
   },
-  // A server's state, from the fields that the stub gives: `is` is its headline, and `has` shows each shard that it stores.
-  stands({ fields }) {
+  stands({ fields, sent, got, to }) {
+    // Clients and the controller are shown by their last message.
+    if (sent?.type === 'request') return { is: `waits for ${to}` };
+    if (got?.type === 'reply') return { is: `was told: ${got.value}` };
+    if (got?.type === 'wrong-server') return { is: 'was turned away' };
+    if (sent?.type === 'freeze') return { is: `moves ${sent.shard}` };
+    if (got?.type === 'dropped') return { is: `has moved ${got.shard}` };
+    // A server is shown by the fields that the stub gives: `is` is its headline, and `has` lists the shards that it stores.
     const { shards } = fields['state']! as { shards: Record<string, Shard> };
     const here = Object.entries(shards).filter(([, { status }]) => status !== 'absent');
     const served = here.filter(([, { status }]) => status === 'serving').map(([id]) => id);

@@ -25,6 +25,9 @@ function showDisk(events: readonly TraceEvent[]): string {
   return `${(saved ?? 'no snapshot').padEnd(26)} log: ${entries}`;
 }
 
+/** Only the tour's leader sends heartbeats by itself. */
+export const HEARTBEAT_TIMER = 'raft: heartbeat';
+
 export const formatter: Formatter<Message> = {
   says: {
     Campaign: ({ term }) => `vote in term ${term}?`,
@@ -36,6 +39,7 @@ export const formatter: Formatter<Message> = {
     InstallSnapshot: ({ snapshot }) => `snapshot up to ${snapshot.index}`,
     Confirm: ({ upTo }) => `I have up to ${upTo}`,
   },
+  timeouts: (timer) => (timer === HEARTBEAT_TIMER ? 'a heartbeat is due' : undefined),
   stands(seen) {
     const role = raftRole(seen);
     const { log = EMPTY_LOG, lastApplied = 0, values = {} } = seen.fields;
@@ -49,5 +53,5 @@ export const formatter: Formatter<Message> = {
     return role && { ...role, also, has: offset > 0 ? [cut, ...kept] : kept };
   },
   overview: { title: 'The disks by then:', line: showDisk },
-  legend: 'entries, with their terms. cut: gone up to here. ✕a: delete a. ✓ applied',
+  legend: 'entries, with their terms. –: no-op. cut: gone up to here. ✕a: delete a. ✓ applied',
 };

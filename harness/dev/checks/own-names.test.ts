@@ -20,14 +20,8 @@ test('the picture of an election has roles and votes, whatever the fields are ca
   );
   expect(views).toMatchObject([
     { is: 'leader in term 5', leads: true },
-    {
-      is: 'follower in term 5',
-      has: [
-        { place: 4, value: 's1' },
-        { place: 5, value: 's3' },
-      ],
-    },
-    { is: 'leader in term 5', has: [4, 5].map((place) => ({ place, value: 's3' })) },
+    { is: 'follower in term 5', has: [{ value: 'voted for s3' }] },
+    { is: 'leader in term 5', has: [{ value: 'voted for s3' }] },
   ]);
 });
 

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import type { Failing } from '../../engine/guarantee/search.ts';
 import { storable } from '../../engine/guarantee/stored-run.ts';
+import { followRoute, type Route } from '../../engine/guarantee/walk-through.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { type Failure, failureFrom, tokenOf } from '../../workspace/progress/last-failure.ts';
@@ -44,6 +45,27 @@ test.each(RELEASED)(
       released.events,
       released.digest,
     ]);
+  },
+);
+
+/** Routes through the solutions, whose steps have the labels of `formerlySaid`. */
+const FORMER_ROUTES = JSON.parse(read('harness/dev/e2e/fixtures/former-routes.json')) as readonly {
+  number: string;
+  guarantee: string;
+  route: Route;
+}[];
+
+test.each(FORMER_ROUTES)(
+  'a route of $number with former labels plays to its end, and gets the current ones',
+  async ({ number, guarantee, route }) => {
+    const exercise = findExercise(number);
+    const all = await guaranteesOf(exercise, exercise.solution);
+    const { path, turns } = followRoute(
+      all.find(({ id }) => id === guarantee)!,
+      route,
+    );
+    expect(path.length).toBeGreaterThanOrEqual(route.path.length);
+    expect(path.filter((step, i) => !turns[i]?.choices.includes(step))).toEqual([]);
   },
 );
 

@@ -73,6 +73,10 @@ export function followRoute({ check, formatter }: Guarantee, route: Route) {
   const walk = new Walk(steps);
   Object.assign(walk.trace, formatter);
   const nameOf = (transition: Transition) => transitionName(transition, steps, formatter);
+  const former = formatter && {
+    ...formatter,
+    says: { ...formatter.says, ...formatter.formerlySaid },
+  };
   const turns: Turn[] = [];
   const path: string[] = [];
   const budgetLeft = (budget: keyof Budgets) =>
@@ -101,11 +105,15 @@ export function followRoute({ check, formatter }: Guarantee, route: Route) {
     const [forced] =
       transitions.length === 1 && turns.length < MAX_FORCED_STEPS ? names(transitions) : [];
     const name = route.path[path.length] ?? forced ?? '';
-    const transition = [...transitions, ...faults]
-      .flatMap((each) => [each, ...crashVariants(each, name)])
-      .find((each) => nameOf(each) === name);
+    const possible = [...transitions, ...faults].flatMap((each) => [
+      each,
+      ...crashVariants(each, name),
+    ]);
+    const transition =
+      possible.find((each) => nameOf(each) === name) ??
+      possible.find((each) => transitionName(each, steps, former) === name);
     if (transition === undefined) break;
-    path.push(name);
+    path.push(nameOf(transition));
     try {
       walk.apply(transition);
     } catch (error) {

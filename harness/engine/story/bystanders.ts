@@ -20,7 +20,14 @@ export function withOnly(
   { processes, entries, legend }: TraceData,
   keeps: (entry: EntryData) => boolean,
 ): TraceData {
-  const kept = entries.filter(keeps);
+  // If an entry that changes a process's view is left out, the next entry of that process shows the change.
+  const unshown = new Map<string, EntryData['stands']>();
+  const kept = entries.flatMap((entry) => {
+    const stands = entry.stands ?? unshown.get(entry.process);
+    const isKept = keeps(entry);
+    unshown.set(entry.process, isKept ? undefined : stands);
+    return isKept ? [{ ...entry, ...(stands && { stands }) }] : [];
+  });
   const indexes = new Map(kept.map(({ index }, now) => [index, now]));
   return {
     ...(legend !== undefined && { legend }),

@@ -6,6 +6,8 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly says: {
     readonly [Type in Message['type']]: (message: Extract<Message, { type: Type }>) => string;
   };
+  /** The released wording of messages that `says` has reworded. Stored links and tokens name their steps by it. */
+  readonly formerlySaid?: Partial<Formatter<Message>['says']>;
   /** What a process does when this timer runs out: `stops waiting`. */
   readonly timeouts?: (timer: string) => string | undefined;
   /** A process after one of its events. Undefined if that changed nothing. If it throws, that's the same. */

@@ -71,6 +71,15 @@ test('a move that the rule makes impossible is named, after the step that preven
   ]);
 });
 
+test('a card that changes at a hidden event shows that at its next one', () => {
+  const { trace } = playTour({
+    ...tour,
+    formatter: { says: {}, stands: ({ fields }) => ({ is: `${fields['hits']} hits` }) },
+    shows: ({ kind }) => kind === 'note',
+  });
+  expect(trace.entries.map(({ stands }) => stands?.is)).toEqual(['1 hits']);
+});
+
 test.each([
   ['', 1],
   ['lose ', 0],
