@@ -8,6 +8,7 @@ import { networks } from './networks.ts';
 import { protocols } from './protocols.ts';
 import { quorums } from './quorums.ts';
 import { requests } from './requests.ts';
+import { titles } from './titles.ts';
 import drawnTours from './drawn-tours.json' with { type: 'json' };
 import { questions } from '../../harness/apps/playground/browser/questions.ts';
 import { still } from '../../harness/web/stage/still.ts';
@@ -34,9 +35,10 @@ export const pictures: Readonly<Record<string, string>> = {
     Object.entries(drawnTours).map(([name, lines]) => [name, lines.join('\n')]),
   ),
   ...Object.fromEntries(
-    Object.entries(questions).map(([number, question]) => [
-      `question-${number}`,
-      question.reply().picture,
-    ]),
+    Object.entries(questions).flatMap(([number, question]) => {
+      const { picture } = question.reply();
+      return typeof picture === 'string' ? [[`question-${number}`, picture]] : [];
+    }),
   ),
+  ...titles,
 };

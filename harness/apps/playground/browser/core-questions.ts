@@ -1,3 +1,4 @@
+import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
 import { type Question, question, type Reaction } from './question.ts';
 
@@ -15,7 +16,7 @@ export const coreQuestions: Readonly<Record<string, Question>> = {
         ? ['good', "They can't both win.", 'majority(4) is 3, and each of them has only 2 votes.']
         : ['bad', 'One crash, and nobody wins.', `majority(4) is ${votes}, but only 3 can vote.`];
     },
-    draws: pictures.drawVotes,
+    draws: clusters.votes,
   }),
 
   '01': question({
@@ -53,7 +54,7 @@ export const coreQuestions: Readonly<Record<string, Question>> = {
       ],
       3: ['bad', 'One crash, and you wait forever.', "r3 is down, and you're waiting for it."],
     },
-    draws: pictures.drawQuorum,
+    draws: clusters.quorum,
   }),
 
   '05': question({
@@ -68,7 +69,7 @@ export const coreQuestions: Readonly<Record<string, Question>> = {
       ],
       tacos: twoLunches('tacos'),
     },
-    draws: pictures.drawLunch,
+    draws: clusters.lunch,
   }),
 
   '06': question({
@@ -82,7 +83,7 @@ export const coreQuestions: Readonly<Record<string, Question>> = {
         'You had already voted for it. How could you remember that next time?',
       ],
     },
-    draws: pictures.drawElection,
+    draws: clusters.election,
   }),
 };
 

@@ -416,7 +416,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         tab
           .locator('#files')
           .setInputFiles({ name: quorum.file, mimeType: '', buffer: Buffer.from(code) });
-      await expectNoBarrier('#scene');
+      await expectNoBarrier('#opener');
       await click('Brief');
       await expectNoBarrier('#brief');
       await open(solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'));
@@ -466,8 +466,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ] as const) {
       await phone.getByRole('button', { name: choice, exact: true }).click();
       await says(replyTo('00', votes), phone);
+      const blamed = await phone.locator('#opener .broken h3').allTextContents();
+      expect(blamed).toEqual(votes === '2' ? ['✗ anna', '✗ ben'] : []);
     }
-    const { y = 0, height = Infinity } = (await phone.locator('#scene').boundingBox()) ?? {};
+    const { y = 0, height = Infinity } = (await phone.locator('#opener').boundingBox()) ?? {};
     expect(y + height).toBeLessThan(844);
   });
 
@@ -631,10 +633,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
     const steps = [/^What if/, /^s1: election/, /^s2: election/, /^s1: .*to s3$/, /^s2: .*to s4$/];
     for (const name of steps) await tab.getByRole('button', { name }).click();
-    const card = (id: string) => tab.locator(`.card[data-id=${id}]`);
+    const card = (id: string) => tab.locator(`#cluster .card[data-id=${id}]`);
     await card('s4').getByText('s2').waitFor();
     expect(await card('s3').innerText()).toContain('s1');
-    expect(await tab.locator('.card', { hasText: 'candidate' }).count()).toBe(2);
+    expect(await tab.locator('#cluster .card', { hasText: 'candidate' }).count()).toBe(2);
   });
 
   test('every red guarantee plays on the cluster, and the exhaustive one can be taken over', async () => {
@@ -648,7 +650,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.getByRole('button', { name: 'every-order: violated' }).waitFor();
     for (const red of await tab.getByRole('button', { name: ': violated' }).all()) {
       await red.click();
-      await tab.locator('.card.broken').first().waitFor();
+      await tab.locator('#cluster .card.broken').first().waitFor();
     }
     await stepBack(tab);
     await tab.getByRole('button', { name: /^lose s1 → s2/ }).click();
@@ -689,8 +691,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
     test('one process is red, and a button leads to its function from anywhere in the file', async () => {
       const tab = await opened(ceil);
-      await tab.locator('.card.broken').first().waitFor();
-      expect(await tab.locator('.card.broken h3').allTextContents()).toEqual(['✗ ben']);
+      await tab.locator('#cluster .card.broken').first().waitFor();
+      expect(await tab.locator('#cluster .card.broken h3').allTextContents()).toEqual(['✗ ben']);
       await tab.locator('.cm-content').press('ControlOrMeta+End');
       await paste('\n'.repeat(200), tab);
       await tab.getByRole('button', { name: /^Go to line \d+: (onReply|majority)$/ }).click();
@@ -855,7 +857,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await fromMenu('Blank class', tab);
     await tab.keyboard.press('Backspace');
     await says("s1 didn't start its timer 'election'", tab);
-    await tab.locator('.card.broken').waitFor();
+    await tab.locator('#cluster .card.broken').waitFor();
   });
 
   test('exercises are chosen by name with the keyboard, and show their points', async () => {

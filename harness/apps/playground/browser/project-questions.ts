@@ -1,4 +1,4 @@
-import { still } from '../../../web/stage/still.ts';
+import * as clusters from './question-clusters.ts';
 import { type Question, question } from './question.ts';
 
 /** The questions that open the projects, by their numbers. */
@@ -15,7 +15,7 @@ export const projectQuestions: Readonly<Record<string, Question>> = {
       ],
       3: ['bad', 'One crash stops the store.', "s1 is down, so you can't save anything anymore."],
     },
-    draws: drawCopies,
+    draws: clusters.copies,
   }),
 
   '23': question({
@@ -31,28 +31,6 @@ export const projectQuestions: Readonly<Record<string, Question>> = {
     draws: drawRounds,
   }),
 };
-
-function drawCopies(copies = '?'): string {
-  const gets = { 1: 'old', 2: 'new' }[copies];
-  const word = { 1: '✗ it is lost', 2: '✓ it survives', 3: '✗ no more writes' }[copies];
-  const has = (nth: number) => (copies === '?' ? '?' : nth <= Number(copies) ? 'new' : 'old');
-  return still({
-    people: ['alice', 'bob'],
-    servers: ['s1', 's2', 's3'],
-    has: {
-      alice: 'new',
-      s1: word ? 'down' : 'new',
-      s2: has(2),
-      s3: has(3),
-      ...(gets && { bob: gets }),
-    },
-    shapes: { new: 'burst', down: 'box' },
-    heard: gets ? { bob: ['s2', 's3'] } : word ? {} : { alice: ['s1'] },
-    order: word
-      ? { word, look: gets === 'new' ? 'good' : 'bad' }
-      : { word: 'saved?', look: 'open' },
-  });
-}
 
 function drawRounds(rounds?: string): string {
   const bars = Array.from({ length: rounds === undefined ? 1 : 15 }, (_, round) => {

@@ -1,27 +1,6 @@
-// The pictures of the opening questions, in the order of the exercises. Each function gets an answer, or none while
-// the question is open, and returns the inside of an SVG element.
-import { still } from '../../../web/stage/still.ts';
+// The time lines and charts of the opening questions, in the order of the exercises. Each function gets an answer, or
+// none while the question is open, and returns the inside of an SVG element.
 import { timeLine } from '../../../web/stage/time-line.ts';
-
-export function drawVotes(votes = '?'): string {
-  const both = Number(votes) <= 2;
-  const isTooMany = Number(votes) > 3;
-  const word = votes === '?' ? 'majority(4) = ?' : both ? '✗ both win' : 'nobody wins';
-  return still({
-    people: ['anna', 'ben'],
-    servers: ['r1', 'r2', 'r3', 'r4'],
-    has: {
-      anna: isTooMany ? 'anna ×3' : 'anna ×2',
-      r1: 'anna',
-      r2: 'anna',
-      ...(isTooMany ? { r3: 'anna', r4: 'down' } : { ben: 'ben ×2', r3: 'ben', r4: 'ben' }),
-    },
-    shapes: { ben: 'burst', down: 'box' },
-    heard: isTooMany ? { anna: ['r1', 'r2', 'r3'] } : { anna: ['r1', 'r2'], ben: ['r3', 'r4'] },
-    leads: both ? ['anna', 'ben'] : [],
-    order: { word, look: both ? 'bad' : 'open' },
-  });
-}
 
 /** From left to right, it gets later. So an arrow that goes back is a letter from the future. */
 export function drawLetter(time = '?'): string {
@@ -39,43 +18,6 @@ export function drawLetter(time = '?'): string {
       ['argos', 70, 'writes'],
       ['you', at, 'read', '', 'below'],
     ],
-  });
-}
-
-export function drawQuorum(asked = ''): string {
-  const heard = { 1: ['r3'], 2: ['r2', 'r3'], 3: ['r1', 'r2'] }[asked];
-  const gets = { 1: 'old', 2: 'new' }[asked];
-  return still({
-    people: ['alice', 'you'],
-    servers: ['r1', 'r2', 'r3'],
-    has: {
-      alice: 'new',
-      r1: 'new',
-      r2: 'new',
-      r3: asked === '3' ? 'down' : 'old',
-      ...(gets && { you: gets }),
-    },
-    shapes: { new: 'burst', down: 'box' },
-    heard: { alice: ['r1', 'r2'], ...(heard && { you: heard }) },
-  });
-}
-
-export function drawScore(count = '?'): string {
-  const has = (i: number) => (i <= Math.max(1, Number(count) || 0) ? 'new' : 'old');
-  const gets = { 1: 'old', 2: 'new' }[count];
-  return still({
-    people: ['you', 'bob'],
-    servers: ['r1', 'r2', 'r3'],
-    has: {
-      you: 'new',
-      r1: 'new',
-      r2: has(2),
-      r3: count === '3' ? 'down' : 'old',
-      ...(gets && { bob: gets }),
-    },
-    shapes: { new: 'burst', down: 'box' },
-    heard: gets ? { bob: ['r2', 'r3'] } : {},
-    order: { word: 'then', look: gets === 'old' ? 'bad' : gets ? 'good' : 'open' },
   });
 }
 
@@ -99,74 +41,6 @@ export function drawLeaders(leader?: string): string {
       ['east', 72, 'is back'],
     ],
   });
-}
-
-export function drawLunch(order?: string): string {
-  const isSame = order === 'sushi';
-  const [frame, look, sign] = isSame ? ['', 'good', ''] : ['cut', 'bad', '✗ '];
-  const settled = `<rect class="line ${frame}" x="436" y="294" width="660" height="166" rx="32"/><text class="words ${look}" x="936" y="256">${sign}already sushi?</text>`;
-  const isOrdered = order !== undefined;
-  return (
-    still({
-      people: ['you'],
-      servers: ['a1', 'a2', 'a3'],
-      has: {
-        a1: 'pizza',
-        a2: 'sushi',
-        ...(isOrdered && { you: order, a3: 'sushi ?' }),
-      },
-      shapes: { pizza: 'burst', tacos: 'box' },
-      heard: { you: ['a1', 'a2'] },
-    }) + (isOrdered ? settled : '')
-  );
-}
-
-export function drawElection(vote?: string): string {
-  const before = { has: { s1: '?', s3: 'asks' } };
-  const after = {
-    yes: {
-      has: { s1: '2 votes', s2: 's3', s3: '2 votes' },
-      heard: { s1: ['s2'], s3: ['s2'] },
-      leads: ['s1', 's3'],
-      order: { word: '✗ both lead', look: 'bad' },
-    },
-    no: {
-      has: { s1: '2 votes', s2: 's1', s3: '1 vote' },
-      heard: { s1: ['s2'] },
-      leads: ['s1'],
-    },
-  } as const;
-  const then = after[vote as keyof typeof after];
-  const request = `<path class="line thin" d="M852 182L612 290"/><text class="words start" x="770" y="275">“Vote for me.”</text><text class="words end" x="420" y="385">you</text>`;
-  const servers = still({
-    people: ['s1', 's3'],
-    servers: ['s2'],
-    shapes: { s3: 'burst', asks: 'box' },
-    ...(then ?? before),
-  });
-  return then ? servers : servers + request;
-}
-
-export function drawChain(vote = '?'): string {
-  const [s1, s3] = { yes: ['asks', 'leads'], no: ['leads', 'waits'] }[vote] ?? ['leads', 'asks'];
-  const servers = still({
-    servers: ['s1', 's2', 's3'],
-    has: { s1, s2: vote, s3 } as Record<string, string>,
-    shapes: { leads: 'burst', waits: 'box', asks: 'box' },
-  });
-  return `${servers}<path class="line" d="M232 284Q384 200 536 284M616 284Q768 200 920 284"/><path class="line cut" d="M192 284Q576 -10 960 284"/><text class="words large bad" x="576" y="116">✗</text>`;
-}
-
-export function drawPartition(answer?: string): string {
-  return (
-    still({
-      people: ['alice', 'you'],
-      servers: ['n1', 'n2', 'n3'],
-      has: { alice: 'new', n1: 'new', n2: 'old', n3: 'old', ...(answer && { you: answer }) },
-      shapes: { new: 'burst', none: 'box' },
-      ...(answer === 'new' && { order: { word: '✗ no way through', look: 'bad' as const } }),
-    }) + `<path class="line cut" d="M384 20V470"/>`
-  );
 }
 
 export function drawLease(safe?: string): string {
@@ -216,22 +90,6 @@ export function drawFlush(ms?: string): string {
   return ms !== undefined && isEarly ? picture + plug : picture;
 }
 
-export function drawLists(lines?: string): string {
-  const kept = Math.min(Number(lines ?? 4), 4);
-  const own = ['tea', 'ham', 'jam', 'rum'].slice(0, kept);
-  const isWrong = lines !== undefined && kept > 2;
-  const list = isWrong || lines === undefined ? own : [...own, ...OTHERS.slice(kept)];
-  return timeLine({
-    rows: ['others', 'you'],
-    shapes: { jam: 'burst', rum: 'burst', egg: 'box' },
-    marks: [
-      ...OTHERS.map((word, i) => ['others', 10 + 25 * i, word] as const),
-      ...list.map((word, i) => ['you', 10 + 25 * i, word] as const),
-    ],
-    words: isWrong ? [['you', 60, '✗ no egg', 'bad', 'below']] : [],
-  });
-}
-
 export function drawPayment(amount?: string): string {
   return timeLine({
     rows: ['alice', 'you'],
@@ -268,25 +126,6 @@ export function drawMidnight(minutes?: string): string {
   return `${line}<path class="line cut" d="M574 110V280"/><text class="words" x="574" y="92">midnight</text>`;
 }
 
-export function drawOldLeader(sure?: string): string {
-  const isOpen = sure === undefined;
-  const others = isOpen ? '?' : 'y';
-  const picture = still({
-    people: ['bob'],
-    servers: ['s1', 's2', 's3'],
-    has: {
-      bob: { yes: 'x', no: 'waits' }[sure ?? ''] ?? 'asks',
-      s1: 'x',
-      s2: others,
-      s3: others,
-    },
-    shapes: { y: 'burst', asks: 'box', waits: 'box' },
-    heard: sure === 'yes' ? { bob: ['s1'] } : {},
-    leads: isOpen ? ['s1'] : ['s1', 's2'],
-  });
-  return isOpen ? picture : `${picture}<path class="line cut" d="M384 270V470"/>`;
-}
-
 export function drawMoneyInFlight(passes?: string): string {
   const isOpen = passes === undefined;
   return timeLine({
@@ -301,31 +140,6 @@ export function drawMoneyInFlight(passes?: string): string {
     words: [
       ['bern', 30, 'pays 30'],
       ['oslo', 42, isOpen ? 'always 200?' : '✗ 70 + 100 = 170', isOpen ? '' : 'bad', 'below'],
-    ],
-  });
-}
-
-export function drawInDoubt(choice?: string): string {
-  const flight = { abort: 'commits', commit: 'aborts' }[choice ?? ''];
-  const hotel = choice === undefined ? '?' : `${flight ? '✗ ' : ''}${choice}s`;
-  return timeLine({
-    rows: ['flight', 'agency', 'hotel'],
-    letters: [
-      ['agency', 2, 'flight', 14],
-      ['agency', 2, 'hotel', 14],
-      ['hotel', 22, 'agency', 34],
-      ...(flight ? [['flight', 22, 'agency', 34] as const] : []),
-      ...(choice === 'abort' ? [['agency', 42, 'flight', 56] as const] : []),
-    ],
-    spans: [
-      ['flight', 64, 100, flight ?? '?'],
-      ['agency', 52, 100, 'silent', 'bad'],
-      ['hotel', 64, 100, hotel, flight ? 'bad' : choice ? 'good' : ''],
-    ],
-    words: [
-      ['agency', 16, 'prepare'],
-      ['hotel', 22, 'yes', '', 'below'],
-      ...(flight ? [['flight', 22, choice === 'abort' ? 'yes' : 'no'] as const] : []),
     ],
   });
 }
@@ -351,18 +165,6 @@ export function drawTwoCarts(keep?: string): string {
       ['west', 62, 'sends its cart', '', 'below'],
       ['east', 84, verdict ?? 'keep it?', look],
     ],
-  });
-}
-
-export function drawTwoMajorities(both?: string): string {
-  const isOpen = both === undefined;
-  return still({
-    people: ['old', 'new'],
-    servers: ['s1', 's2', 's3', 's4', 's5'],
-    has: { old: '2/3', new: '3/5', s1: 'old', s2: 'old', s3: 'new', s4: 'new', s5: 'new' },
-    shapes: { new: 'burst', '3/5': 'burst' },
-    heard: isOpen ? {} : { old: ['s1', 's2'], new: ['s3', 's4', 's5'] },
-    order: isOpen ? { word: 'two leaders?', look: 'open' } : { word: '✗ both win', look: 'bad' },
   });
 }
 
@@ -420,5 +222,3 @@ export function drawCutLog(send?: string): string {
     ],
   });
 }
-
-const OTHERS = ['tea', 'ham', 'egg'];

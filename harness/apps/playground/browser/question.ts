@@ -1,3 +1,5 @@
+import type { Snapshot } from './snapshot.ts';
+
 /** The answers to the question that opens a brief. One word or number is enough, and needs nothing from the exercise. */
 export interface Question {
   /** What else you have to know. */
@@ -6,7 +8,7 @@ export interface Question {
   readonly line?: string;
   /** The answers to choose from where nobody can type. */
   readonly answers: readonly string[];
-  /** What an answer leads to. `picture` is the inside of an SVG element of 1152 × 484. */
+  /** What an answer leads to. */
   readonly reply: (answer?: string) => Reply;
 }
 
@@ -15,7 +17,8 @@ export interface Reply {
   readonly say?: string;
   readonly more: string;
   readonly look: 'open' | 'good' | 'bad';
-  readonly picture: string;
+  /** A cluster, or else the inside of an SVG element of 1152 × 484. */
+  readonly picture: Snapshot | string;
 }
 
 export type Reaction = readonly [look: 'good' | 'bad', say: string, more: string];
@@ -29,7 +32,7 @@ export function question({
 }: Pick<Question, 'more' | 'line'> & {
   readonly answers?: readonly string[];
   readonly says: Readonly<Record<string, Reaction>> | ((count: number) => Reaction);
-  readonly draws: (answer: string | undefined) => string;
+  readonly draws: (answer: string | undefined) => Reply['picture'];
 }): Question {
   const sayTo = (given: string): Reaction | undefined => {
     if (typeof says !== 'function') return Object.hasOwn(says, given) ? says[given] : undefined;

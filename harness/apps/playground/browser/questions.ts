@@ -1,5 +1,6 @@
 import { coreQuestions } from './core-questions.ts';
 import { projectQuestions } from './project-questions.ts';
+import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
 import { type Question, question } from './question.ts';
 
@@ -28,7 +29,7 @@ export const questions: Readonly<Record<string, Question>> = {
         "r3 is down, so it can't get the new score.",
       ],
     },
-    draws: pictures.drawScore,
+    draws: clusters.score,
   }),
 
   '04': question({
@@ -64,7 +65,7 @@ export const questions: Readonly<Record<string, Question>> = {
         "You and s1 are two of three, and that's enough to get things done.",
       ],
     },
-    draws: pictures.drawChain,
+    draws: clusters.chain,
   }),
 
   '08': question({
@@ -87,7 +88,7 @@ export const questions: Readonly<Record<string, Question>> = {
         "But no message gets through the cut, so your side can't know the new value.",
       ],
     },
-    draws: pictures.drawPartition,
+    draws: clusters.partition,
   }),
 
   '09': question({
@@ -153,7 +154,7 @@ export const questions: Readonly<Record<string, Question>> = {
             'Tea and ham are on both lists.',
           ];
     },
-    draws: pictures.drawLists,
+    draws: clusters.lists,
   }),
 
   '12': question({
@@ -213,7 +214,7 @@ export const questions: Readonly<Record<string, Question>> = {
         'The others have elected s2, and it has saved y. How many would you have to ask?',
       ],
     },
-    draws: pictures.drawOldLeader,
+    draws: clusters.oldLeader,
   }),
 
   '15': question({
@@ -254,7 +255,7 @@ export const questions: Readonly<Record<string, Question>> = {
         'It may have decided either way. So the room stays locked until the agency is back.',
       ],
     },
-    draws: pictures.drawInDoubt,
+    draws: clusters.inDoubt,
   }),
 
   '17': question({
@@ -295,7 +296,7 @@ export const questions: Readonly<Record<string, Question>> = {
         's1 has two of the old three, and s5 has three of the new five. Majorities of different lists need not overlap.',
       ],
     },
-    draws: pictures.drawTwoMajorities,
+    draws: clusters.twoMajorities,
   }),
 
   '19': question({

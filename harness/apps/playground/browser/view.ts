@@ -1,5 +1,6 @@
 // Draws the state. The board, the navigation, the task and the run have files of their own.
 import { collisionsIn } from './scans.ts';
+import type { Cluster } from '../../../web/cluster/cluster.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
 import { isDone } from './progress.ts';
@@ -9,6 +10,7 @@ import { hasGoodRun } from './good-run.ts';
 import { headlineOf } from './headline.ts';
 import { type LessonPlace, showLesson } from './lesson.ts';
 import { isNarrow, showRun } from './run-view.ts';
+import { asRun, type Snapshot } from './snapshot.ts';
 import {
   hasAnswerField,
   isAllGreen,
@@ -76,9 +78,15 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   element('bets').hidden = pane !== 'green' || exercise.outage !== undefined;
   element('ask').hidden = pane !== 'question' || (!hasAnswerField(state) && hasKeyboard());
   element('answer').hidden = !hasAnswerField(state);
-  element('scene').toggleAttribute('hidden', pane !== 'question');
-  if (pane === 'question') fill('scene', new Html(replyOf(state)?.picture ?? ''));
+  showOpener(pane === 'question' ? replyOf(state)?.picture : undefined);
   showRun(state, pane);
+}
+
+function showOpener(picture: Snapshot | string | undefined): void {
+  element('scene').toggleAttribute('hidden', typeof picture !== 'string');
+  element('opener').hidden = typeof picture !== 'object';
+  if (typeof picture === 'string') fill('scene', new Html(picture));
+  else if (picture) element<Cluster>('opener').show(...asRun(picture));
 }
 
 /** Marks the outcomes that are about older code. */

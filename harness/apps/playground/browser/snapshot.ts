@@ -1,0 +1,60 @@
+import type { ProcessView } from '../../../engine/story/formatter.ts';
+import type { EntryData, TraceData } from '../../../engine/story/trace-data.ts';
+import type { Extras } from '../../../web/cluster/scene.ts';
+
+/** One moment of a cluster, described by hand and not taken from a run. */
+export interface Snapshot {
+  /** The two rows of cards, by the names of their processes. */
+  readonly upper: Readonly<Record<string, Card>>;
+  readonly lower: Readonly<Record<string, Card>>;
+  /** The messages on their way. Beside a wrong card, more than two are only counted. */
+  readonly messages?: readonly (readonly [from: string, to: string, label: string])[];
+  /** Two groups that can't reach each other. */
+  readonly partition?: readonly [readonly string[], readonly string[]] | undefined;
+}
+
+export interface Card extends ProcessView {
+  readonly isDown?: boolean;
+  /** The damage is shown at this process. */
+  readonly isWrong?: boolean;
+}
+
+/** The arguments with which `<cluster-view>` shows a snapshot: a made-up run that ends in it. */
+export function asRun(snapshot: Snapshot): readonly [TraceData, cursor: number, Extras] {
+  const { upper, lower, messages = [], partition: [side, otherSide] = [[], []] } = snapshot;
+  const cards = Object.entries({ ...upper, ...lower });
+  const links = side.flatMap((a) =>
+    otherSide.flatMap(
+      (b) =>
+        [
+          [a, b],
+          [b, a],
+        ] as const,
+    ),
+  );
+  // Values get their shapes in the order in which they occur. Sorted, they keep them from one answer to the next.
+  const values = cards.flatMap(([, { has = [] }]) => has.map(({ value }) => value)).toSorted();
+  const entries = [
+    {
+      kind: 'step',
+      process: '',
+      stands: { is: '', has: values.map((value) => ({ value })) },
+    } as const,
+    ...cards.map(
+      ([process, stands]) => ({ kind: stands.isDown ? 'crash' : 'step', process, stands }) as const,
+    ),
+    ...messages.map(
+      ([process, to, label]) =>
+        ({ kind: 'send', process, to, label, text: label, type: '', nth: 1 }) as const,
+    ),
+    { kind: 'cut', process: '', links } as const,
+  ].map((entry, index): EntryData => ({ ...entry, index, at: 0, words: '' }));
+  const last = entries.length - 1;
+  // The marked entry belongs to no process, so the damage is shown at those that the sentence names.
+  const sentence = cards.flatMap(([id, { isWrong }]) => (isWrong ? id : [])).join(' ');
+  return [
+    { processes: cards.map(([id]) => id), entries, marks: sentence ? [last] : [] },
+    last,
+    { sentence, clients: Object.keys(upper), since: entries.length },
+  ];
+}

@@ -1,0 +1,110 @@
+// The title pictures of the decks whose opening question is about a cluster. The playground draws those as cards, which
+// are too small for a projector.
+import { still } from '../../harness/web/stage/still.ts';
+import { timeLine } from '../../harness/web/stage/time-line.ts';
+
+const replicas = ['r1', 'r2', 'r3'];
+const servers = ['s1', 's2', 's3'];
+const listOf = (row: string, items: readonly string[]) =>
+  items.map((item, i) => [row, 10 + 25 * i, item] as const);
+
+export const titles: Readonly<Record<string, string>> = {
+  'question-00': still({
+    people: ['anna', 'ben'],
+    servers: [...replicas, 'r4'],
+    has: { anna: 'anna ×2', ben: 'ben ×2', r1: 'anna', r2: 'anna', r3: 'ben', r4: 'ben' },
+    shapes: { ben: 'burst' },
+    heard: { anna: ['r1', 'r2'], ben: ['r3', 'r4'] },
+    order: { word: 'majority(4) = ?', look: 'open' },
+  }),
+  'question-02': still({
+    people: ['alice', 'you'],
+    servers: replicas,
+    has: { alice: 'new', r1: 'new', r2: 'new', r3: 'old' },
+    shapes: { new: 'burst' },
+    heard: { alice: ['r1', 'r2'] },
+  }),
+  'question-03': still({
+    people: ['you', 'bob'],
+    servers: replicas,
+    has: { you: 'new', r1: 'new', r2: 'old', r3: 'old' },
+    shapes: { new: 'burst' },
+    order: { word: 'then', look: 'open' },
+  }),
+  'question-05': still({
+    people: ['you'],
+    servers: ['a1', 'a2', 'a3'],
+    has: { a1: 'pizza', a2: 'sushi' },
+    shapes: { pizza: 'burst' },
+    heard: { you: ['a1', 'a2'] },
+  }),
+  'question-06':
+    still({
+      people: ['s1', 's3'],
+      servers: ['s2'],
+      has: { s1: '?', s3: 'asks' },
+      shapes: { asks: 'box' },
+    }) +
+    '<path class="line thin" d="M852 182L612 290"/><text class="words start" x="770" y="275">“Vote for me.”</text><text class="words end" x="420" y="385">you</text>',
+  'question-07':
+    still({
+      servers,
+      has: { s1: 'leads', s2: '?', s3: 'asks' },
+      shapes: { leads: 'burst', asks: 'box' },
+    }) +
+    '<path class="line" d="M232 284Q384 200 536 284M616 284Q768 200 920 284"/><path class="line cut" d="M192 284Q576 -10 960 284"/><text class="words large bad" x="576" y="116">✗</text>',
+  'question-08':
+    still({
+      people: ['alice', 'you'],
+      servers: ['n1', 'n2', 'n3'],
+      has: { alice: 'new', n1: 'new', n2: 'old', n3: 'old' },
+      shapes: { new: 'burst' },
+    }) + '<path class="line cut" d="M384 20V470"/>',
+  'question-11': timeLine({
+    rows: ['others', 'you'],
+    shapes: { jam: 'burst', rum: 'burst', egg: 'box' },
+    marks: [
+      ...listOf('others', ['tea', 'ham', 'egg']),
+      ...listOf('you', ['tea', 'ham', 'jam', 'rum']),
+    ],
+  }),
+  'question-14': still({
+    people: ['bob'],
+    servers,
+    has: { bob: 'asks', s1: 'x', s2: '?', s3: '?' },
+    shapes: { asks: 'box' },
+    leads: ['s1'],
+  }),
+  'question-16': timeLine({
+    rows: ['flight', 'agency', 'hotel'],
+    letters: [
+      ['agency', 2, 'flight', 14],
+      ['agency', 2, 'hotel', 14],
+      ['hotel', 22, 'agency', 34],
+    ],
+    spans: [
+      ['flight', 64, 100, '?'],
+      ['agency', 52, 100, 'silent', 'bad'],
+      ['hotel', 64, 100, '?'],
+    ],
+    words: [
+      ['agency', 16, 'prepare'],
+      ['hotel', 22, 'yes', '', 'below'],
+    ],
+  }),
+  'question-18': still({
+    people: ['old', 'new'],
+    servers: [...servers, 's4', 's5'],
+    has: { old: '2/3', new: '3/5', s1: 'old', s2: 'old', s3: 'new', s4: 'new', s5: 'new' },
+    shapes: { new: 'burst', '3/5': 'burst' },
+    order: { word: 'two leaders?', look: 'open' },
+  }),
+  'question-22': still({
+    people: ['alice', 'bob'],
+    servers,
+    has: { alice: 'new', s1: 'new', s2: '?', s3: '?' },
+    shapes: { new: 'burst' },
+    heard: { alice: ['s1'] },
+    order: { word: 'saved?', look: 'open' },
+  }),
+};
