@@ -62,6 +62,12 @@ export {
   type MonitorSetting,
   ElectionMonitor,
 } from './election/monitor.ts';
+export {
+  ELECTION_LABELS,
+  FORMER_ELECTION_LABELS,
+  formerLogEnd,
+  withLogEnd,
+} from './election/labels.ts';
 export { type RivalsSetting, ElectionRivals } from './election/rivals.ts';
 export { earlierLeadHint, type ObservedServer } from './election/observed-server.ts';
 export { type ElectionRuleScope, ElectionRules, type ElectionStep } from './election/rules.ts';
@@ -117,6 +123,15 @@ export {
 } from './register/protocols.ts';
 export { reportedAs } from './reported-as.ts';
 export { isAbove, isSame, nameOf, versionOf, withVersion } from './versions.ts';
-export { raftRole, raftVoter, VOTES, raftLog, ENTRIES, replicaOf, VERSIONS } from './formatters.ts';
+export {
+  raftRole,
+  raftVoter,
+  raftCurrentVote,
+  VOTES,
+  raftLog,
+  ENTRIES,
+  replicaOf,
+  VERSIONS,
+} from './formatters.ts';
 
 export * from '../../harness/compat/shared/index.ts';

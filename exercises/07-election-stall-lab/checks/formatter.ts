@@ -1,23 +1,28 @@
 // How diagrams show the election's messages, and each server's role, vote and leader.
 import type { Formatter } from '#harness';
-import { FORMER_LABELS, formerLogEnd, LABELS, withLogEnd } from '../../shared/election/labels.ts';
+import {
+  FORMER_ELECTION_LABELS,
+  formerLogEnd,
+  ELECTION_LABELS,
+  withLogEnd,
+} from '../../shared/election/labels.ts';
 import { raftCurrentVote } from '../../shared/formatters.ts';
 import type { Message } from '../election-stall-lab.ts';
 
 export const election: Formatter<Message> = {
   says: {
-    ...LABELS,
+    ...ELECTION_LABELS,
     RequestVote: (request) =>
       request.isTransfer
         ? withLogEnd(`sent to win ${request.term}?`, request)
-        : LABELS.RequestVote(request),
+        : ELECTION_LABELS.RequestVote(request),
     PreVote: (question) => withLogEnd(`do I win term ${question.nextTerm}?`, question),
     PreVoteReply: ({ term, nextTerm, voteGranted }) =>
       `${voteGranted ? 'yes' : 'no'} to term ${nextTerm}, I'm in ${term}`,
     TimeoutNow: ({ term }) => `take over from ${term}`,
   },
   formerlySaid: {
-    ...FORMER_LABELS,
+    ...FORMER_ELECTION_LABELS,
     RequestVote: (request) =>
       `${request.isTransfer ? 'sent to win' : 'vote in'} ${request.term}? ${formerLogEnd(request)}`,
     PreVote: (question) => `do I win ${question.nextTerm}? ${formerLogEnd(question)}`,

@@ -11,7 +11,7 @@ export function withLogEnd(question: string, { lastLogIndex, lastLogTerm }: LogE
     : `${question} Last entry ${lastLogIndex}, term ${lastLogTerm}`;
 }
 
-export const LABELS = {
+export const ELECTION_LABELS = {
   RequestVote: (request: InTerm & LogEnd) => withLogEnd(`vote in term ${request.term}?`, request),
   RequestVoteReply: ({ term, voteGranted }: Vote) => `${voteGranted ? 'yes' : 'no'}, term ${term}`,
   AppendEntries: ({ term }: InTerm) => `heartbeat, term ${term}`,
@@ -23,7 +23,7 @@ export function formerLogEnd({ lastLogIndex, lastLogTerm }: LogEnd): string {
 }
 
 /** For a formatter's `formerlySaid`. No screen shows these. */
-export const FORMER_LABELS: typeof LABELS = {
+export const FORMER_ELECTION_LABELS: typeof ELECTION_LABELS = {
   RequestVote: (request) => `vote in ${request.term}? ${formerLogEnd(request)}`,
   RequestVoteReply: ({ term, voteGranted }) => `${voteGranted ? 'yes' : 'no'}, in ${term}`,
   AppendEntries: ({ term }) => `I lead ${term}`,

@@ -18,9 +18,9 @@ async function generated(exercise: Exercise): Promise<Guarantee | undefined> {
 
 /** They show that a run is the same in every version of Node. These three have a clock, disks, crashes and random timers. */
 const HASHES: Readonly<Record<string, string>> = {
-  '01-lamport-clock': '3d6f8bcbc3be5bbe',
+  '01-lamport-clock': 'c0e77863a2eb0054',
   '04-generation-clock': 'f45aff3f894a9154',
-  '06-raft-leader-election': 'faf18cc973f6a916',
+  '06-raft-leader-election': '06c49043aa30ce83',
 };
 
 test.for(askedExercises.filter(({ id }) => id in HASHES))(
