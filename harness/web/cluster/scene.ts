@@ -134,7 +134,7 @@ export class Scenes {
       const isTold = look !== '' && isActive && extras.choices === undefined && !cause;
       const lines = [
         isBack ? 'crashed, and is back' : isTold && process.life === 'up' && step.words,
-        since !== undefined && id === entry.process && this.#ignored(entry),
+        recent.find((it) => it.process === id) === entry && this.#ignored(entry),
         said &&
           said.words !== process.stands?.is &&
           (!process.stands || said.index >= first || isBroken || isWitness) &&
