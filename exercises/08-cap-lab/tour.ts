@@ -5,13 +5,7 @@ import { register } from './checks/formatter.ts';
 
 export const tour: Tour<Node, Message> = {
   world: { processes: { n1: Node, n2: Node, n3: Node } },
-  formatter: {
-    ...register,
-    // A node stores each value that it tells the others, so its own card shows that value, too.
-    stands: (seen) =>
-      register.stands?.(seen.sent?.type === 'store' ? { ...seen, got: seen.sent } : seen),
-    legend: 'its value, with its version',
-  },
+  formatter: register,
 
   script({ world, waitFor, check, seen, scene, partition, heal }) {
     const read = (id: string, mode: Mode) =>

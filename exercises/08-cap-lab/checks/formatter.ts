@@ -1,6 +1,6 @@
 // How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
-import { replicaOf, VERSIONS } from '../../shared/formatters.ts';
+import { replicaOf } from '../../shared/formatters.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message, Versioned } from '../cap-lab.ts';
 
@@ -14,6 +14,7 @@ export const register: Formatter<Message> = {
     store: (message) => `store ${held(message)}`,
     stored: () => 'stored',
   },
-  stands: replicaOf,
-  legend: VERSIONS,
+  // A node stores each value that it tells the others, so its own card shows that value, too.
+  stands: (seen) => replicaOf(seen.sent?.type === 'store' ? { ...seen, got: seen.sent } : seen),
+  legend: 'its value, with its version',
 };

@@ -70,7 +70,10 @@ export class Board {
   /** One process by itself, with each token beside the name of its place. */
   card(now: ProcessView, before: ProcessView = { is: '' }): string {
     const cells = placesOf([now, before]).map((place) => {
-      const name = place === undefined ? '' : `${escape(shorten(String(place), LONGEST))}:`;
+      const isOnToken =
+        typeof place === 'string' && tokensAt(place, now, before).token?.small === place;
+      const name =
+        place === undefined || isOnToken ? '' : `${escape(shorten(String(place), LONGEST))}:`;
       return `<span><small>${name}</small>${this.cell(place, now, before)}</span>`;
     });
     return `<p>${role(now, before)}</p><p class="has"><small>${escape(now.also ?? '')}</small>${cells.join('')}</p>`;
