@@ -117,7 +117,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await findBarriers(page)).toEqual([]);
     await choose(FORGETS);
     await campaign('s2');
-    for (const name of ['crash s1', 's1 restarts']) await choose(name);
+    await choose('crash s1');
+    expect(await text('#detail')).toMatch(/^s1 crashes, and loses unflushed .*votedFor/);
+    await choose('s1 restarts');
     await campaign('s3');
     expect(await text('#caption')).toBe('✗ Broken s2 and s3 have both led term 1.');
     await press('Enter');

@@ -2,6 +2,7 @@
 import { changedFields } from '../simulator/changes.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
+import { words } from '../story/words.ts';
 import type { Director } from './director.ts';
 import { type Move, possibleMoves } from './moves.ts';
 import type { TakeOver } from './tour.ts';
@@ -19,7 +20,7 @@ export interface MadeMove {
   /** The indexes of its first and its last entry in the trace. */
   readonly first: number;
   readonly last: number;
-  /** If it delivered a message that had no effect: the sentence that says so. */
+  /** What the cluster's picture doesn't show of it, such as a message without effect. */
   readonly remark: string | undefined;
 }
 
@@ -54,7 +55,7 @@ export function followDetour(
     const [move, first] = [find(id), trace.length];
     if (move === undefined) break;
     move.make();
-    const remark = move.kind === 'world' ? undefined : lackOfEffect(trace, first);
+    const remark = move.kind === 'world' ? undefined : remarkOn(trace, first);
     made.push({ name: move.name, first, last: trace.length - 1, remark });
   }
   const violation = takeOver.findViolation(trace);
@@ -67,9 +68,12 @@ export function impossibleMove(id: string, possible: FollowedDetour['moves']): s
   return `The move "${id}" isn't possible here. These are: ${possible.map((move) => move.id).join('; ')}.`;
 }
 
-/** Says so if a move ends with a message that left no mark on its receiver. Otherwise the message would just vanish. */
-function lackOfEffect(trace: Trace, first: number): string | undefined {
-  const event = trace.events.slice(first).at(-1);
+/** Tells of data that a move's crash has lost, or of its message if that gets no answer. Either would just vanish. */
+function remarkOn(trace: Trace, first: number): string | undefined {
+  const events = trace.events.slice(first);
+  const loss = events.find(({ kind }) => kind === 'forgot');
+  if (loss) return `${loss.process} crashes, and ${words(loss, trace)}.`;
+  const event = events.at(-1);
   if (event?.kind !== 'deliver' && event?.kind !== 'lose') return undefined;
   const message = `“${label(event.message, trace.says)}” from ${event.from}`;
   if (event.kind === 'lose') return `${event.to} never gets ${message}: ${event.why}.`;
