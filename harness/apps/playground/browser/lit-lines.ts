@@ -16,14 +16,14 @@ export function light(view: EditorView, calls: readonly RecordedCall[]): void {
   const { state, hasFocus } = view;
   // Several calls of a function may take different branches. A line has the values of the first that ran it.
   const taken = new Set<number>();
-  const distinct = calls.flatMap(({ name, title, lines }, i) => {
+  const distinct = calls.flatMap(({ name, title, remark, lines }, i) => {
     // A call that only got further than an earlier one would read as its continuation.
     const ranAllOf = (other: RecordedCall) =>
       other.lines.every(({ line }) => lines.some((it) => it.line === line));
     if (calls.slice(0, i).some((other) => other.name === name && ranAllOf(other))) return [];
     const own = lines.filter(({ line }) => !taken.has(line));
     for (const { line } of own) taken.add(line);
-    return { title, lines: own };
+    return { title: remark ? `${title}. ${remark}` : title, lines: own };
   });
   const ranges = distinct.flatMap(({ title, lines }) =>
     lines.flatMap(({ line, values }, i) => {
