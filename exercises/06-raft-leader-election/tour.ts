@@ -6,8 +6,8 @@ import { type Message, RaftServer } from './raft-leader-election.ts';
 const servers = ['s1', 's2', 's3'];
 
 export const tour: Tour<RaftServer, Message> = {
-  // With this seed, the timeouts of our solution are far enough apart that no vote splits.
-  world: { processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer }, seed: 240 },
+  // With this seed, our solution's s3 is about to time out when the script makes it a rival. The second election has none.
+  world: { processes: { s1: RaftServer, s2: RaftServer, s3: RaftServer }, seed: 244 },
   formatter: election,
   timers: ['election'],
 
@@ -18,7 +18,8 @@ export const tour: Tour<RaftServer, Message> = {
       waitFor(
         'a server to grant its vote',
         'send',
-        ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted,
+        ({ from, to, message }) =>
+          from !== to && message.type === 'RequestVoteReply' && message.voteGranted,
       );
     const win = () => {
       const { process: id, about } = waitFor(

@@ -115,7 +115,7 @@ footer button { min-height: 40px; padding-inline: 14px; font-size: 16px; }
   header { padding: 6px 10px; }
   #bar, #title { font-size: 12px; line-height: 1.2; }
   #caption { min-height: 5.2em; font-size: 16px; }
-  #cluster { height: calc(100dvh - 270px); margin: 4px; }
+  #cluster { height: calc(100dvh - 270px); margin: 4px 4px 48px; }
   #detail { min-height: 2.6em; font-size: 14px; }
   #page:not([data-view='watching']) footer button { min-height: 36px; padding-inline: 8px; font-size: 14px; }
   #scenes { flex-basis: 100%; justify-content: center; }
