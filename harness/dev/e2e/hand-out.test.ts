@@ -59,7 +59,11 @@ test('no link in its pages is dead', () => {
 
 test('it has the recording of a tour, but not the solution to take it over with', () => {
   const file = join(handOut, 'exercises/05-single-value-paxos/checks/good-run.json');
-  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')))).toEqual(['script', 'recording']);
+  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')))).toEqual([
+    'script',
+    'recording',
+    'switches',
+  ]);
 });
 
 test.each([
@@ -88,7 +92,7 @@ test.each([
   ['hint 01', /hint 1 of 3/],
   ['replay', /✗/],
   ['trace 01', /\.html/],
-  ['trace 05 --good', /9 scenes, our solution at work/],
+  ['trace 05 --good', /10 scenes, our solution at work/],
   ['diff 01 --stub', /\+ this.time \+= 0/],
   ['diff chatgpt --reveal', /\+\+\+ solution/],
   ['lab 07 --runs 1', /to do/],
