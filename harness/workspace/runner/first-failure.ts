@@ -1,7 +1,7 @@
 import type { Outcome } from '../../engine/guarantee/judge.ts';
 import { progressText } from '../../engine/story/progress.ts';
 import { isShownAtOnce } from './focus.ts';
-import type { PoolOptions } from './worker-pool.ts';
+import { judgingOrder, type PoolOptions } from './worker-pool.ts';
 
 export interface FirstFailureOptions extends Omit<PoolOptions, 'onJudged'> {
   /** Gets the failure to show, while later guarantees are still being judged. A warm worker is free until it resolves. */
@@ -19,7 +19,7 @@ export function reportingFirstFailure(
   isLevel: boolean,
   { first, onFirstFailure, onProgress, signal }: FirstFailureOptions,
 ): PoolOptions {
-  const order = isLevel ? ids : ids.toSorted((a, b) => Number(b === first) - Number(a === first));
+  const order = isLevel ? ids : judgingOrder(ids, first);
   const known = new Map<string | undefined, Outcome>();
   let next = 0;
   let failure: Outcome | undefined;

@@ -100,6 +100,11 @@ export async function judgeInPool(
   return outcomes;
 }
 
+/** The order in which a pool begins its guarantees. */
+export function judgingOrder(ids: readonly string[], first: string | undefined): readonly string[] {
+  return ids.toSorted((a, b) => Number(b === first) - Number(a === first));
+}
+
 /** Whether a message is the answer to a job. Before its first one, a worker loads. */
 function answers(said: WorkerMessage, job: Job | undefined): boolean {
   if (job === undefined) return said.kind === 'loaded';
@@ -121,15 +126,14 @@ class Plan {
     first: string | undefined,
   ) {
     this.#ids = guarantees.map(({ id }) => id);
-    const jobsOf = ({ id }: GuaranteeInfo): readonly Job[] => {
+    const jobsOf = (id: string): readonly Job[] => {
       const systems = systemsOf[this.#ids.indexOf(id)] ?? 0;
       if (systems < 2 || id === first) return [{ id }];
       this.#divided.set(id, { open: systems, holds: {} });
       // The last ones are the largest. If they began last, all other processes would wait for them.
       return Array.from({ length: systems }, (_, i) => ({ id, system: systems - 1 - i }));
     };
-    const rank = ({ id }: GuaranteeInfo) => Number(id !== first);
-    this.#jobs = guarantees.toSorted((a, b) => rank(a) - rank(b)).flatMap(jobsOf);
+    this.#jobs = judgingOrder(this.#ids, first).flatMap(jobsOf);
   }
 
   hasJobs(): boolean {
