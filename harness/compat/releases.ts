@@ -25,4 +25,5 @@ export const RELEASES: readonly Release[] = [
   { commit: '372c5c70', version: '0.5.0' },
   { commit: '40b079cf', version: '0.6.0' },
   { commit: 'f78f4a63', version: '0.7.0' },
+  { commit: 'ad39f301', version: '0.8.0' },
 ];
