@@ -126,7 +126,7 @@ export class Stage {
   /** Lets the turn's event happen, and returns the messages that it causes. */
   #begin(turn: Turn): readonly SentMessage[] {
     const { world } = this;
-    const { who, act, of = 0 } = turn;
+    const { who, act } = turn;
     const machine = world.machine(who);
     if (act === 'wake') return this.#wake(turn, machine);
     if (act === 'restart') {
@@ -137,9 +137,7 @@ export class Stage {
       const message = this.#lateMessage(turn);
       if (message) this.#deliverAndSettle(message);
     } else if (act === 'retry') {
-      const request = this.requestsByTurn.get(of);
-      if (request !== undefined)
-        world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
+      this.#repeat(turn);
     } else {
       this.#ask(turn, who);
     }
@@ -176,6 +174,14 @@ export class Stage {
     this.world.call(CLIENTS, 'asks', () => {
       this.requestsByTurn.set(id, this.#clients.request(act as RequestKind, server));
     });
+  }
+
+  /** Sends an earlier turn's request again. Returns false if shrinking has removed that turn. */
+  #repeat({ who, of = 0 }: Turn): boolean {
+    const request = this.requestsByTurn.get(of);
+    if (request === undefined) return false;
+    this.world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
+    return true;
   }
 
   #wake(turn: Turn, machine: Machine): readonly SentMessage[] {
@@ -250,7 +256,8 @@ export class Stage {
     const machines = [...group, CLIENTS].map((id) => world.machine(id));
     const inFlight: SentMessage[] = [];
     for (let i = 0; i < (turn.times ?? 1); i++) {
-      this.#ask(turn, i === 0 ? turn.who : undefined);
+      if (turn.act !== 'retry') this.#ask(turn, i === 0 ? turn.who : undefined);
+      else if (!this.#repeat(turn)) return;
       while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
         if (this.#awaitAnswer(turn, machines, inFlight)) continue;
         const hasFaults = turn.doubles || this.interrupter.victim;

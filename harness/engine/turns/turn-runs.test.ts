@@ -218,6 +218,12 @@ test('only a majority that runs freely can be stuck', () => {
   expect(() => played([{ isFree: true, others: ['b'] }], service)).toThrow('silence');
 });
 
+test('a free retry gets an open request answered, and makes no new one', () => {
+  const stage = played([{}, { who: 'b', act: 'retry', of: 0, others: ['c'], isFree: true }]);
+  expect(stage.isAnswered(0)).toBe(true);
+  expect(stage.requestsByTurn.size).toBe(1);
+});
+
 test('a right service passes, in fewer runs if they take more work than allowed', () => {
   const service = serviceOf(Dispenser);
   expect(judged(turnRuns(service))).toMatchObject({ verdict: 'holds', runs: 200 });

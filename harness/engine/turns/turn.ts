@@ -26,7 +26,7 @@ export interface Turn {
   readonly times?: number | undefined;
   /** The requests all arrive before the exchange begins. */
   readonly atOnce?: true | undefined;
-  /** Makes a request's turn a free turn, which is an ordinary simulation: the timers of these servers and of the clients run, too, until all requests are answered. */
+  /** Makes the turn of a request or a retry a free turn, which is an ordinary simulation: the timers of these servers and of the clients run, too, until all requests are answered. */
   readonly isFree?: true | undefined;
   /** A free turn ends when its own requests are answered. Older ones are repeated only after a while. */
   readonly leavesOlder?: true | undefined;
