@@ -2,8 +2,9 @@
 // have done so far. At any time the adversary drives one server, which can reach only some peers. That server need not be the
 // protocol's leader: driving it is how the adversary tries to make it one.
 //
-// A run has two phases. A random walk lets rival servers take over from each other, and interrupts them. Then an audit
-// sends the requests that would show any damage to a client, because only the answers to clients are judged.
+// A run has two main phases. A random walk lets rival servers take over from each other, and interrupts them. Then an audit
+// sends the requests that would show any damage to a client, because only the answers to clients are judged. Some runs
+// then audit progress, too: the open requests have to be answered although no new one comes.
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { Moves } from './moves.ts';
@@ -37,9 +38,10 @@ export class Adversary {
     for (let walks = bulk ? LONG_RUN_WALKS : 1; ;) {
       this.#walk();
       this.#audit();
-      if (--walks === 0) return;
+      if (--walks === 0) break;
       Object.assign(this.#odds, drawOdds(this.#draw, this.#options, moves.peersForMajority > 0));
     }
+    if (moves.oneIn(RUNS_PER_PROGRESS_AUDIT)) this.#auditProgress();
   }
 
   #walk(): void {
@@ -178,6 +180,42 @@ export class Adversary {
     else moves.runFreely('read');
   }
 
+  /**
+   * Looks for a request that's only answered if a new one follows it. A new request repairs much of what a takeover has
+   * overlooked: it commits the entries before it, or fills a gap in a log. So here the clients only retry.
+   */
+  #auditProgress(): void {
+    const moves = this.#moves;
+    // A turn with duplicates never counts as stuck.
+    this.#odds.duplicates = 0;
+    moves.endsAtAnswer = false;
+    moves.deliveriesLeft = Infinity;
+    this.#finishOpenRequests();
+    this.#scatterRequests();
+    this.#takeOver();
+    this.#finishOpenRequests();
+  }
+
+  /** A majority runs freely, without a new request, until all are answered. The server that answers is driven next. */
+  #finishOpenRequests(): void {
+    const moves = this.#moves;
+    const stage = this.#stage;
+    const open = [...stage.requestsByTurn.keys()].findLast((turn) => !stage.isAnswered(turn));
+    if (open === undefined) return;
+    moves.reachable = moves.addRandomPeers(moves.reachable, moves.peersForMajority);
+    moves.playTurn('retry', { of: open, isFree: true });
+    moves.driven = stage.answerer ?? moves.driven;
+    moves.repartition();
+  }
+
+  /** The partition shifts between a few requests, so a peer may hear of a later one, and not of an earlier one. */
+  #scatterRequests(): void {
+    for (let left = this.#draw.integer(2, 4); left > 0; left--) {
+      this.#moves.repartition();
+      this.#moves.ask();
+    }
+  }
+
   /** Returns whether the driven server gets a request answered. */
   #getAnswer(): boolean {
     const moves = this.#moves;
@@ -219,6 +257,8 @@ const MOVES = [4, 5, 6, 7, 8, 9, 10, 11];
 const DUEL_MOVES = [2, 3, 3, 4, 4, 5];
 /** An audit repeats up to so many writes. Most runs have no more. */
 const AUDITED_WRITES = 6;
+/** One in so many runs audits progress. Its free turns take much work, which the search for wrong answers then lacks. */
+const RUNS_PER_PROGRESS_AUDIT = 12;
 /** The writes that a long run begins with take as long as a few walks, so several share them. */
 const LONG_RUN_WALKS = 3;
 /** The most writes of a free turn, unless the options have their own `bulk`. */
