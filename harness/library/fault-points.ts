@@ -3,6 +3,7 @@ import type { FaultPlan } from '../engine/faults/plan.ts';
 import { shapeOf } from '../engine/faults/shape.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
 import { crashPoints, EFFECTS } from '../engine/scripted/crashes.ts';
+import { faultNameOf, symptomsFor } from '../engine/simulator/connection-faults.ts';
 import { CALM_LATENCY_MS } from '../engine/simulator/network.ts';
 import type { Trace, TraceEvent } from '../engine/simulator/trace.ts';
 
@@ -13,21 +14,31 @@ export interface FaultPoint {
   readonly shape: string;
 }
 
-/** The faults that the system allows: each message lost, each crash point, and each message's link cut as it arrives. */
+/**
+ * The faults that the system allows: each message lost, each hang and gateway's error, each crash point, and each
+ * message's link cut as it arrives.
+ */
 export function faultPoints(trace: Trace, system: AnySystem, maxFaultMs: number): FaultPoint[] {
   const { faults = [], mayCrash = Object.keys(system.processes) } = system;
   return [
     ...(faults.includes('lose') ? messagesOf(trace).map(lossOf) : []),
+    ...messagesOf(trace).flatMap((sent) => connectionFaultsOf(sent, faults)),
     ...(faults.includes('crash') ? mayCrash.flatMap((id) => crashesOf(trace, id)) : []),
     ...(faults.includes('partition') && maxFaultMs >= CUT_MS ? messagesOf(trace).map(cutOf) : []),
   ];
 }
 
-/** The loss of each HTTP response that has a body. */
+/** The loss and the hang of each HTTP response that has a body. */
 export function bodyLosses(trace: Trace, { faults = [] }: AnySystem): FaultPoint[] {
   const hasBody = ({ message }: Sent) =>
     ['$response', 'statusText', 'body'].every((field) => field in Object(message));
-  return faults.includes('lose') ? messagesOf(trace).filter(hasBody).map(lossOf) : [];
+  const responses = messagesOf(trace).filter(hasBody);
+  return [
+    ...(faults.includes('lose') ? responses.map(lossOf) : []),
+    ...(faults.includes('hang')
+      ? responses.flatMap((sent) => connectionFaultsOf(sent, ['hang']))
+      : []),
+  ];
 }
 
 type Sent = Extract<TraceEvent, { kind: 'send' }>;
@@ -40,6 +51,16 @@ function messagesOf(trace: Trace): readonly Sent[] {
 function lossOf(sent: Sent): FaultPoint {
   const { from, to, nth } = sent;
   return { plan: [{ kind: 'lose', from, to, nth }], shape: shapeOfEffect(sent) };
+}
+
+function connectionFaultsOf(sent: Sent, allowed: readonly string[]): FaultPoint[] {
+  const { from, to, nth, message } = sent;
+  return symptomsFor(message)
+    .filter((symptom) => allowed.includes(faultNameOf(symptom)))
+    .map((symptom) => ({
+      plan: [{ kind: 'lose', from, to, nth, symptom }],
+      shape: `${symptom} ${shapeOfEffect(sent)}`,
+    }));
 }
 
 /** A cut is much like a loss, but a connection then times out instead of being reset. */

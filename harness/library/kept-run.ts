@@ -2,7 +2,13 @@
 // so a replay is refused if its calls or faults no longer apply.
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
-import { describeFault, type Fault, isPermanentCrash, namedIn } from '../engine/faults/plan.ts';
+import {
+  describeFault,
+  drawnKindOf,
+  type Fault,
+  isPermanentCrash,
+  namedIn,
+} from '../engine/faults/plan.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import { type AnySystem, faultKindsOf, namesOf, refuse } from '../engine/guarantee/system.ts';
 import type { TimedCall } from '../engine/guarantee/system-run.ts';
@@ -86,8 +92,8 @@ export function parseRun(
   });
   const faults = run.faults as KeptFault[];
   for (const fault of faults) {
-    if (!faultKindsOf(system).includes(fault.kind))
-      refuseOutdatedReplay(`faults doesn't allow its '${fault.kind}'`);
+    if (!faultKindsOf(system).includes(drawnKindOf(fault)))
+      refuseOutdatedReplay(`faults doesn't allow its '${drawnKindOf(fault)}'`);
     for (const id of namedIn(fault))
       if (!namesOf(system).includes(id)) refuseOutdatedReplay(`there's no process ${id}`);
   }

@@ -21,6 +21,7 @@ import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { withSettings } from '../engine/simulator/run-settings.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
+import { CONNECTION_FAULTS, explainNeedsFuzz } from '../engine/simulator/connection-faults.ts';
 import { count } from '../engine/simulator/show.ts';
 import { checkCounts } from './check-counts.ts';
 import { savePicture } from './picture.ts';
@@ -60,6 +61,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
     if (system.mayStayDown) refuse('Only fuzz has mayStayDown.');
     if (system.mayReject) refuse('Only fuzz has mayReject.');
     if (kinds.includes('clock-step')) refuse("Only fuzz has the fault 'clock'.");
+    for (const name of CONNECTION_FAULTS) if (kinds.includes(name)) refuse(explainNeedsFuzz(name));
     if (
       [system.invariant, eventually, ...Object.values(sometimes)].some(
         (each) => each !== undefined && each.length > 1,

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, symlinkSync, watch } from 'node:fs';
 import { createRequire } from 'node:module';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { remove } from '../../base/platform/files.js';
@@ -410,6 +411,73 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     await (await library.postgres({ schema: SCHEMA, url })).stop();
     expect([await onServer('table precious'), await databases()]).toEqual([[{ n: 1 }], before]);
   });
+
+  /** Plays one client's work, whose nth message hangs. */
+  async function resultWithHang(nth: number, work: Work): Promise<unknown> {
+    let result: unknown = 'still waits';
+    const keep: Work = async (...args) => void (result = await work(...args));
+    const calls = [{ id: 'a', method: 'work', atMs: 0 }];
+    const faults = [{ kind: 'lose', from: 'a', to: 'db', nth, symptom: 'hang' }];
+    const replay = { seed: 1, isStorm: false, durationMs: 3_600_000, calls, faults };
+    await library.fuzz({ ...systemOf(keep, () => true, ['a']), faults: ['hang'] }, { replay });
+    return result;
+  }
+
+  test.each([
+    ['a login', 1, { query_timeout: 500 }, 'still waits'],
+    ['a login', 1, { connectionTimeoutMillis: 500 }, 'connection timeout'],
+    ['a statement', 2, { statement_timeout: 500 }, 'still waits'],
+    ['a statement', 2, { query_timeout: 500 }, 'Query read timeout'],
+  ])('%s hangs as message %i, with %j: %s', async (_, nth, config, outcome) => {
+    expect(
+      await resultWithHang(nth, () => makePool(config).query('select').catch(String)),
+    ).toContain(outcome);
+  });
+
+  test.each([
+    [0, '55P03'],
+    [1, 'locked'],
+  ])(
+    'behind a hung connection with an idle timeout of %i ms, a wait for its lock ends as on a real server: %s',
+    async (idleMs, outcome) => {
+      const LOCK = 'select pg_advisory_xact_lock(7)';
+      const work = async (connectionString: string) => {
+        const holder = new (load('pg').Client)({ connectionString }).on('error', ignore);
+        await holder.connect();
+        await holder.query(`set idle_in_transaction_session_timeout = ${idleMs}; begin; ${LOCK}`);
+        await holder.query({ text: 'commit', query_timeout: 1 }).catch(ignore);
+        await holder.end();
+        const pool = makePool({ connectionString: url, lock_timeout: idleMs > 0 ? 0 : 100 });
+        return pool
+          .query(LOCK)
+          .then(
+            () => 'locked',
+            ({ code }: any) => code,
+          )
+          .finally(() => pool.end());
+      };
+      // This proxy passes nothing on from the commit onwards, and keeps its connection to the server open.
+      const address = new URL(url);
+      const upstream = connect(Number(address.port), address.hostname).on('error', ignore);
+      const proxy = createServer((client) => {
+        upstream.pipe(client.on('error', ignore));
+        client.on('data', (bytes) =>
+          bytes.includes('commit') ? client.pause() : upstream.write(bytes),
+        );
+        upstream.on('close', () => client.destroy());
+      }).listen(0, address.hostname);
+      onTestFinished(() => {
+        upstream.destroy();
+        proxy.close();
+      });
+      await once(proxy, 'listening');
+      address.port = `${(proxy.address() as AddressInfo).port}`;
+      expect([await work(address.href), await resultWithHang(3, () => work(url))]).toEqual([
+        outcome,
+        outcome,
+      ]);
+    },
+  );
 
   testGuards(() => ({ root: project.root, url }));
 

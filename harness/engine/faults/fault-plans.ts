@@ -1,6 +1,15 @@
+import { CONNECTION_FAULTS, GATEWAY_STATUSES } from '../simulator/connection-faults.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { type Draw, findUnknown, Lists } from './lists.ts';
-import { describeFault, type Fault, type FaultKind, within, FAULT_KINDS, namedIn } from './plan.ts';
+import {
+  describeFault,
+  type DrawnKind,
+  type Fault,
+  type FaultKind,
+  within,
+  FAULT_KINDS,
+  namedIn,
+} from './plan.ts';
 
 export interface FaultPlanOptions {
   /** The processes that faults may hit. */
@@ -8,7 +17,7 @@ export interface FaultPlanOptions {
   /** Those of them that may crash. Default: all. */
   readonly mayCrash?: readonly ProcessId[];
   /** The kinds of faults to draw from. Default: `lose`, `delay` and `duplicate`. */
-  readonly kinds?: readonly FaultKind[];
+  readonly kinds?: readonly DrawnKind[];
   /**
    * Faults with a time begin before this virtual time (in ms). They're also over by then, unless `heals` is
    * false. A fault that hits the nth message, flush or effect may come later. Default: 300.
@@ -37,6 +46,8 @@ export function faultPlans(options: FaultPlanOptions): Lists<Fault> {
   const generate = (draw: Draw) => {
     const plan = kinds.flatMap((kind) => {
       if (draw.chance(2)) return [];
+      // Each hang costs right code a whole timeout, and several in a row would outlast the run.
+      if (kind === 'hang') return [drawFault(kind, options, draw)];
       const isCrash = kind.startsWith('crash');
       const most = isCrash ? (options.crashes ?? MAX_CRASHES) : draw.pick(STRENGTHS);
       // Some code survives its first restart, but not its second. So half the time, one process has all the crashes.
@@ -58,7 +69,7 @@ export function faultPlans(options: FaultPlanOptions): Lists<Fault> {
   return new Lists('fault', describeAmong, generate, whyImpossible);
 }
 
-function drawFault(kind: FaultKind, options: FaultPlanOptions, draw: Draw): Fault {
+function drawFault(kind: DrawnKind, options: FaultPlanOptions, draw: Draw): Fault {
   const { processes, heals = true } = options;
   const untilMs = options.untilMs ?? UNTIL_MS;
   const process = draw.pick(processes);
@@ -73,6 +84,10 @@ function drawFault(kind: FaultKind, options: FaultPlanOptions, draw: Draw): Faul
   switch (kind) {
     case 'lose':
       return { kind, ...onMessage };
+    case 'hang':
+      return { kind: 'lose', ...onMessage, symptom: kind };
+    case 'gateway':
+      return { kind: 'lose', ...onMessage, symptom: draw.pick(GATEWAY_STATUSES) };
     case 'delay':
       return { kind, ...onMessage, byMs: draw.integer(1, draw.pick([20, 50, untilMs])) };
     case 'duplicate':
@@ -129,7 +144,8 @@ function withinCrashes(plan: readonly Fault[], crashes: number): readonly Fault[
 /** The faults of a network that's slow and unreliable, but never cut. */
 export const NETWORK_FAULTS: readonly FaultKind[] = ['lose', 'delay', 'duplicate'];
 
-const BETWEEN_TWO: ReadonlySet<FaultKind> = new Set([
+const BETWEEN_TWO: ReadonlySet<DrawnKind> = new Set([
+  ...CONNECTION_FAULTS,
   ...NETWORK_FAULTS,
   'partition',
   'cut',

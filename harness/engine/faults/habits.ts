@@ -2,7 +2,7 @@ import type { Simulation } from '../simulator/simulation.ts';
 import { drawLength, type Limits, USUAL_TIMER_MS } from './limits.ts';
 import type { Draw } from './lists.ts';
 import { KINDS, type Strike, type Tactic, type Target } from './nemesis.ts';
-import type { FaultKind } from './plan.ts';
+import type { DrawnKind } from './plan.ts';
 import { mixed, shapeOf, shapeOfEntries } from './shape.ts';
 
 interface HabitOptions extends Limits {
@@ -17,7 +17,7 @@ interface HabitOptions extends Limits {
 
 /** What happens to events of one shape. */
 interface Habit {
-  readonly kind: FaultKind;
+  readonly kind: DrawnKind;
   readonly oneIn: number;
   /** The length of its faults, in multiples of a timer. */
   readonly scale: number;
@@ -33,7 +33,7 @@ export class Habits implements Tactic {
   readonly #world: Simulation;
   readonly #options: HabitOptions;
   /** The kinds of faults for each kind of target. A run has only some (swarm testing). */
-  readonly #kinds: Readonly<Record<Target, readonly FaultKind[]>>;
+  readonly #kinds: Readonly<Record<Target, readonly DrawnKind[]>>;
   readonly #rarity: number;
   readonly #scales: readonly number[];
   readonly #habits = new Map<number, Habit | undefined>();
@@ -85,7 +85,7 @@ export class Habits implements Tactic {
     return { kind: habit.kind, ms: drawLength(draw, this.#options, habit.scale, timerMs) };
   }
 
-  #newHabit(kinds: readonly FaultKind[]): Habit {
+  #newHabit(kinds: readonly DrawnKind[]): Habit {
     const { draw } = this.#options;
     return {
       kind: draw.pick(kinds),

@@ -1,10 +1,10 @@
 import type { ProcessId } from '../simulator/process.ts';
 import type { Draw } from './lists.ts';
-import type { FaultKind } from './plan.ts';
+import type { DrawnKind } from './plan.ts';
 
 /** What a nemesis may do in one run. */
 export interface Limits {
-  readonly kinds: readonly FaultKind[];
+  readonly kinds: readonly DrawnKind[];
   readonly mayCrash: readonly ProcessId[];
   /** All of these may crash for good. */
   readonly mayStayDown: readonly ProcessId[];

@@ -1,16 +1,17 @@
+import { faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { drawGroups } from './fault-plans.ts';
 import type { Limits } from './limits.ts';
 import type { Draw } from './lists.ts';
-import type { Fault, FaultKind, FaultPlan } from './plan.ts';
+import type { DrawnKind, Fault, FaultPlan } from './plan.ts';
 
 export type Target = 'message' | 'step' | 'effect';
 
 /** A fault that a tactic asks for. */
 export interface Strike {
-  readonly kind: FaultKind;
+  readonly kind: DrawnKind;
   readonly ms: number;
   /** Whom a fault after a step hits. Default: mostly the process that made the step. */
   readonly process?: ProcessId | undefined;
@@ -56,7 +57,10 @@ export class Nemesis {
     };
     if (hit.kind === 'delay') return [{ kind: 'delay', ...message, byMs: hit.ms }];
     if (hit.kind === 'duplicate') return [{ kind: 'duplicate', ...message, afterMs: hit.ms }];
-    return [{ kind: 'lose', ...message }];
+    if (hit.kind === 'lose') return [{ kind: 'lose', ...message }];
+    const symptoms = symptomsFor(trace.dataAt(sent)).filter((it) => faultNameOf(it) === hit.kind);
+    if (symptoms.length === 0) return NONE;
+    return [{ kind: 'lose', ...message, symptom: this.#options.draw.pick(symptoms) }];
   }
 
   onEffect({ id: process, effects }: Machine): FaultPlan {
@@ -119,8 +123,8 @@ export class Nemesis {
 }
 
 /** Delays count thrice, because they alone reorder messages. */
-export const KINDS: Readonly<Record<Target, readonly FaultKind[]>> = {
-  message: ['lose', 'duplicate', 'delay', 'delay', 'delay'],
+export const KINDS: Readonly<Record<Target, readonly DrawnKind[]>> = {
+  message: ['lose', 'duplicate', 'delay', 'delay', 'delay', 'hang', 'gateway'],
   step: ['crash', 'partition', 'cut', 'pause', 'clock-step'],
   effect: ['crash-mid-step'],
 };

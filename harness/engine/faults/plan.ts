@@ -1,3 +1,9 @@
+import {
+  type ConnectionFaultName,
+  describeSymptom,
+  faultNameOf,
+  type Symptom,
+} from '../simulator/connection-faults.ts';
 import type { DiskLoss } from '../simulator/disk.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -20,7 +26,10 @@ export type FaultPlan = readonly Fault[];
 
 /** All times are ms of virtual time. */
 export type Fault =
-  | OnMessage<'lose'>
+  | (OnMessage<'lose'> & {
+      /** Makes it the library's fault 'hang' or 'gateway', which spares a message that can't have this symptom. */
+      readonly symptom?: Symptom;
+    })
   | (OnMessage<'delay'> & { readonly byMs: number })
   | (OnMessage<'duplicate'> & { readonly afterMs: number })
   | ({ readonly kind: 'partition'; readonly groups: readonly (readonly ProcessId[])[] } & Span)
@@ -39,6 +48,13 @@ export type Fault =
   | (At<'flush-failure'> & { readonly nth: number });
 
 export type FaultKind = Fault['kind'];
+
+/** What a search may draw. 'hang' and 'gateway' are no kinds of `Fault`, because released code may switch over all of those. */
+export type DrawnKind = FaultKind | ConnectionFaultName;
+
+export function drawnKindOf(fault: Fault): DrawnKind {
+  return fault.kind === 'lose' && fault.symptom ? faultNameOf(fault.symptom) : fault.kind;
+}
 
 /** Every kind of fault. */
 export const FAULT_KINDS = Object.keys({
@@ -100,9 +116,11 @@ export function namedIn(fault: Fault): readonly ProcessId[] {
 
 function inflictOne(fault: Fault, world: Simulation<never>): void {
   switch (fault.kind) {
-    case 'lose':
-      world.setFate(fault.from, fault.to, fault.nth, { lose: true });
+    case 'lose': {
+      const { symptom } = fault;
+      world.setFate(fault.from, fault.to, fault.nth, symptom ? { symptom } : { lose: true });
       return;
+    }
     case 'delay':
       world.setFate(fault.from, fault.to, fault.nth, { delayMs: fault.byMs });
       return;
@@ -169,7 +187,7 @@ function cutFor(world: Simulation<never>, links: Links, span: Span, text: string
 export function describeFault(fault: Fault): string {
   switch (fault.kind) {
     case 'lose':
-      return `${message(fault)}: lost`;
+      return `${message(fault)}: ${fault.symptom ? describeSymptom(fault.symptom) : 'lost'}`;
     case 'delay':
       return `${message(fault)}: ${fault.byMs} ms late`;
     case 'duplicate':

@@ -1,4 +1,7 @@
+import { explainNeedsFuzz, faultNameOf } from '../simulator/connection-faults.ts';
 import type { Process } from '../simulator/process.ts';
+import { RuleBroken } from '../simulator/rule-broken.ts';
+import { settings } from '../simulator/run-settings.ts';
 import { Simulation } from '../simulator/simulation.ts';
 import { type SimulationOptions } from '../simulator/event-loop.ts';
 import { type FaultPlan, inflict } from './plan.ts';
@@ -21,6 +24,10 @@ import { type FaultPlan, inflict } from './plan.ts';
 export function simulate<P extends Process<never>>(
   options: SimulationOptions<P> & { readonly faults?: FaultPlan },
 ): Simulation<P> {
+  // Code that can't await has no connections, so its test would pass without having met such a fault.
+  for (const fault of options.faults ?? [])
+    if (fault.kind === 'lose' && fault.symptom && !settings.awaits)
+      throw new RuleBroken(explainNeedsFuzz(faultNameOf(fault.symptom)), 'nowhere');
   const world = new Simulation<P>(options);
   inflict(options.faults ?? [], world as unknown as Simulation<never>);
   return world;

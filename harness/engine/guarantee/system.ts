@@ -1,6 +1,7 @@
-import type { FaultKind } from '../faults/plan.ts';
+import type { DrawnKind } from '../faults/plan.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
+import type { ConnectionFaultName } from '../simulator/connection-faults.ts';
 import type { Maker } from '../simulator/host.ts';
 import { thawed } from '../simulator/plain-data.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
@@ -23,7 +24,7 @@ export interface System<P extends Makers = Makers, C extends Makers = {}> {
    */
   readonly calls?: NoInfer<{ readonly [Id in keyof (P & C)]?: Calls<Made<(P & C)[Id]>> }>;
   /** What may go wrong. A crash may come in the middle of a handler, and take what wasn't flushed. A restart follows. */
-  readonly faults?: readonly FaultName[];
+  readonly faults?: readonly (FaultName | ConnectionFaultName)[];
   /** Default: all of `processes`, and no client. */
   readonly mayCrash?: readonly NoInfer<keyof (P & C) & string>[];
   /** In a storm, one of these may crash and never restart. Those of an inner list may do so together. Default: none. */
@@ -42,7 +43,8 @@ export interface System<P extends Makers = Makers, C extends Makers = {}> {
 
 export type Makers = Readonly<Record<ProcessId, Maker<Process<never>>>>;
 export type AnySystem = System<Makers, Makers>;
-export type FaultName = keyof typeof KINDS;
+/** The faults that can strike any system. 'hang' and 'gateway' need the connections of the library's `fuzz`. */
+export type FaultName = Exclude<keyof typeof KINDS, ConnectionFaultName>;
 
 /**
  * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable`. `history` has the calls
@@ -138,7 +140,7 @@ export function replicasOf({ processes }: AnySystem): readonly ProcessId[] {
   return largest.length >= 3 ? largest : [];
 }
 
-export function faultKindsOf({ faults = [] }: AnySystem): readonly FaultKind[] {
+export function faultKindsOf({ faults = [] }: AnySystem): readonly DrawnKind[] {
   return [...new Set(faults)].flatMap((name) => KINDS[name]);
 }
 
@@ -236,4 +238,6 @@ const KINDS = {
   pause: ['pause'],
   crash: ['crash', 'crash-mid-step', 'disk-loss'],
   clock: ['clock-offset', 'clock-drift', 'clock-step'],
-} as const satisfies Record<string, readonly FaultKind[]>;
+  hang: ['hang'],
+  gateway: ['gateway'],
+} as const satisfies Record<string, readonly DrawnKind[]>;

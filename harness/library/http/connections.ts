@@ -1,3 +1,4 @@
+import { type GatewayStatus, symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
@@ -7,6 +8,7 @@ import { running } from '../../engine/simulator/running.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import type { Failure } from './failures.ts';
+import { gatewayResponse } from './gateway.ts';
 import { type Received, ResponseReader } from './response-reader.ts';
 import { StepEnd } from './step-end.ts';
 import { ResponseWriter } from './response-writer.ts';
@@ -21,6 +23,8 @@ interface Connection {
   readonly server: Machine;
   readonly request: WireRequest;
   hasArrived: boolean;
+  /** Whether the fault 'hang' has struck. Neither end then learns that the other has gone. */
+  isHung: boolean;
   readonly reader: ResponseReader;
   /** The server's end, from the request's arrival until the response ends or the server crashes. */
   writer?: ResponseWriter | undefined;
@@ -84,6 +88,7 @@ export class Connections extends Transport<Connection> {
         server,
         request,
         hasArrived: false,
+        isHung: false,
         reader,
         parts: [],
         arrived: new Set(),
@@ -168,10 +173,17 @@ export class Connections extends Transport<Connection> {
     if (isRequest ? connection.hasArrived : connection.arrived.has(message.$part ?? 0)) return;
     // A duplicate mustn't do the work of a request that was refused.
     connection.hasArrived = true;
+    const symptom = symptomOf(why);
+    if (symptom === 'hang') connection.isHung = true;
+    else if (symptom) return this.#answerAsGateway(connection, symptom, !isRequest);
     // Nothing gets through a partition that was there before the message left.
-    const wasUnderWay = why === LOST || (why === CUT && sentMs < this.world.nowMs);
+    const wasUnderWay =
+      why === LOST || symptom === 'hang' || (why === CUT && sentMs < this.world.nowMs);
     if (!isRequest && !message.$part && wasUnderWay) this.#maybeDeliverHalfResponse(connection);
-    if (why === CUT)
+    if (connection.isHung) {
+      // A timeout is already running, unless half of a response has just ended the wait for headers.
+      if (connection.partsRead === Infinity) this.#failIfSilent(connection, 'body timeout');
+    } else if (why === CUT)
       this.#fail(
         connection,
         isRequest ? 'connect timeout' : 'connection reset',
@@ -179,6 +191,17 @@ export class Connections extends Transport<Connection> {
       );
     else
       this.#fail(connection, why === LOST ? 'connection reset' : 'connection refused', NOTICE_MS);
+  }
+
+  #answerAsGateway(connection: Connection, status: GatewayStatus, wasForwarded: boolean): void {
+    const response = gatewayResponse(status, wasForwarded);
+    this.world.faultAt(this.world.nowMs + NOTICE_MS, () =>
+      this.#notifyClient(connection, `${status} ${response.head.statusText}`, () =>
+        connection.reader.take(response),
+      ),
+    );
+    // The server may still be streaming the response that the gateway has dropped.
+    this.#hangUp(connection);
   }
 
   /** Of a lost response, the headers and half of the body may still arrive. */
@@ -200,7 +223,7 @@ export class Connections extends Transport<Connection> {
     connection: Connection,
     failure: Failure,
     afterMs: number,
-    stillApplies = () => true,
+    stillApplies = () => !connection.isHung,
   ): void {
     const { reader } = connection;
     this.world.faultAt(this.world.nowMs + afterMs, () => {
@@ -228,7 +251,7 @@ export class Connections extends Transport<Connection> {
     const { client, server, requestLine, id, parts } = connection;
     if (parts.at(-1)?.end) return;
     this.world.faultAt(this.world.nowMs + NOTICE_MS, () => {
-      if (connection.writer?.signal.aborted !== false) return;
+      if (connection.isHung || connection.writer?.signal.aborted !== false) return;
       this.world.call(server.id, `${requestLine} ${id}: ${client.id} has hung up`, () =>
         connection.writer?.abort(),
       );

@@ -1,4 +1,5 @@
 import { refuse } from '../../engine/guarantee/system.ts';
+import { symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
@@ -41,6 +42,11 @@ export interface Session {
   socket: ClientEnd | undefined;
   /** `abandoned` if the server knows that the client is gone, but has a statement to finish. */
   onServer: 'unknown' | 'open' | 'abandoned' | 'closed';
+  /**
+   * Whether the fault 'hang' has struck. Neither end then learns that the other has gone, so an open transaction keeps
+   * its locks until the server itself ends the session.
+   */
+  isHung: boolean;
   /** The last that the client has sent, and the last that has reached the server. */
   latest?: Exchange;
   lastRun?: Exchange;
@@ -101,6 +107,7 @@ export class Sessions extends Transport<Exchange> {
       ...ends,
       settings,
       onServer: 'unknown',
+      isHung: false,
     };
     this.#all.push(session);
     this.send(session, 'connect');
@@ -121,7 +128,8 @@ export class Sessions extends Transport<Exchange> {
   hangUp(session: Session): void {
     session.socket = undefined;
     const { client, server } = session;
-    const isDue = () => session.onServer === 'open' || session.onServer === 'abandoned';
+    const isDue = () =>
+      !session.isHung && (session.onServer === 'open' || session.onServer === 'abandoned');
     const label = `after ${session.latest?.id}: ${client.id} has hung up`;
     this.#after(NOTICE_MS, server, label, isDue, () => {
       session.onServer = 'abandoned';
@@ -282,15 +290,16 @@ export class Sessions extends Transport<Exchange> {
     exchange.state = 'over';
     const { session, statement } = exchange;
     const isRefused = why !== LOST && statement === undefined;
-    if (session.socket === undefined) this.hangUp(session);
+    if (symptomOf(why) === 'hang') session.isHung = true;
+    else if (session.socket === undefined) this.hangUp(session);
     else if (why === CUT) this.#fail(session, 'connection timed out', PARTITION_TIMEOUT_MS);
     else this.#fail(session, isRefused ? 'connection refused' : 'connection reset', NOTICE_MS);
   }
 
-  /** Tells the client, if it's still there by then. */
+  /** Tells the client, if it's still there by then, and can be reached. */
   #fail(session: Session, failure: Failure, afterMs: number, lastWords?: Frame): void {
     const { client, server, latest } = session;
-    const isThere = () => session.socket !== undefined;
+    const isThere = () => session.socket !== undefined && !session.isHung;
     const isAnswered = failure === 'connection closed' && latest?.answer !== undefined;
     const label = `${server.id}${isAnswered ? '' : ` ${latest?.id}`}: ${failure}`;
     this.#after(afterMs, client, label, isThere, () => {

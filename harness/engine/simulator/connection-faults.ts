@@ -1,0 +1,56 @@
+// The faults 'hang' and 'gateway'. Both lose a message of HTTP or PostgreSQL, and differ from a plain loss, which resets
+// the connection, in what the client then sees. The library's transports act that out.
+import { CODES, type Trace } from './trace.ts';
+
+export const CONNECTION_FAULTS = ['hang', 'gateway'] as const;
+export type ConnectionFaultName = (typeof CONNECTION_FAULTS)[number];
+
+export const GATEWAY_STATUSES = [502, 503, 429] as const;
+export type GatewayStatus = (typeof GATEWAY_STATUSES)[number];
+
+/** What a client gets in place of its answer: silence, or a gateway's error. */
+export type Symptom = 'hang' | GatewayStatus;
+
+export function faultNameOf(symptom: Symptom): ConnectionFaultName {
+  return symptom === 'hang' ? 'hang' : 'gateway';
+}
+
+/** The symptoms that the loss of this message can have. A plain message or a Service's request has no connection, so none. */
+export function symptomsFor(message: unknown): readonly Symptom[] {
+  const { type, $request, $response, $part, shape, statusText } = Object(message);
+  if (($request ?? $response) === undefined) return [];
+  // SQL has a `shape`. A later `$part` of a body comes too late for another status.
+  if (shape !== undefined || $part !== undefined) return ['hang'];
+  // A rate limiter only refuses a request before the handler has run.
+  if (statusText !== undefined) return ['hang', 502, 503];
+  return $request !== undefined && REQUEST_LINE.test(type) ? SYMPTOMS : [];
+}
+
+/** The reason that a trace gives for the lost message. */
+export function describeSymptom(symptom: Symptom): string {
+  return symptom === 'hang' ? 'the connection hangs' : `a gateway answers ${symptom} instead`;
+}
+
+/** The symptom behind the reason for a lost message, unless it was lost in another way. */
+export function symptomOf(why: unknown): Symptom | undefined {
+  return SYMPTOMS.find((symptom) => describeSymptom(symptom) === why);
+}
+
+/** How often each fault has struck in a run. Each strike is one of the trace's `lose` entries. */
+export function countConnectionFaults(trace: Trace): Record<ConnectionFaultName, number> {
+  const counts = { hang: 0, gateway: 0 };
+  for (let at = 0; at < trace.length; at++) {
+    const symptom = trace.codeAt(at) === CODES.lose && symptomOf(trace.dataAt(at));
+    if (symptom) counts[faultNameOf(symptom)]++;
+  }
+  return counts;
+}
+
+/** The sentence for a test that lists one of these faults where there are no connections. */
+export function explainNeedsFuzz(name: ConnectionFaultName): string {
+  const targets = name === 'hang' ? 'HTTP and PostgreSQL' : 'HTTP';
+  return `The fault '${name}' strikes ${targets}, which only the library's fuzz simulates, so take it out of faults.`;
+}
+
+const SYMPTOMS: readonly Symptom[] = ['hang', ...GATEWAY_STATUSES];
+const REQUEST_LINE = /^\S+ \//;
