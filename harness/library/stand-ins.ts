@@ -1,5 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import nodeCrypto from 'node:crypto';
+import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
@@ -10,6 +11,7 @@ import type { Machine } from '../engine/simulator/machine.ts';
 import { running } from '../engine/simulator/running.ts';
 import { allowSyncResources } from './outside.ts';
 import { CODECS, codecStream } from './stand-in-compression.ts';
+import { outputWriters } from './stand-in-output.ts';
 import { subtle } from './stand-in-subtle.ts';
 import { type Callback, callbackTimers, promiseTimers, timeoutSignal } from './stand-in-timers.ts';
 
@@ -136,6 +138,7 @@ replace(nodeCrypto, {
   randomFillSync: fill,
 });
 replace(Object.getPrototypeOf(crypto.subtle) as object, subtle);
+replace(fs, outputWriters(fs));
 allowComputing(nodeCrypto, /^(pbkdf2|scrypt|hkdf)Sync$/);
 allowComputing(zlib, /Sync$/);
 syncBuiltinESMExports();

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { copy } from '../../base/platform/files.js';
 import { failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
@@ -193,6 +193,25 @@ export function testGuards(getFixture: () => { root: string; url: string }): voi
       });
     await expect(library.postgres({ schema, url })).rejects.toThrow(
       /^The schema of postgres\(\) failed.*: table acounts: relation "acounts" does not exist\.$/,
+    );
+  });
+
+  test("Fastify's logger writes into the counterexample, and causes no warning", async () => {
+    const fastify = load('fastify');
+    class Api extends library.Service {
+      override start() {
+        library.serve(fastify({ logger: true }).get('/', async () => 'tea'));
+      }
+      async read() {
+        await fetch('http://api/');
+      }
+    }
+    const system = { processes: { api: Api }, calls: { api: { read: [undefined] } } };
+    const log = vi.spyOn(console, 'log');
+    await library.fuzz({ ...system, invariant: () => true }, { runs: 5 });
+    expect(log.mock.lastCall?.[0]).toMatch(/^fuzz passed(?!.*Warning)/s);
+    expect(await failureText(library.fuzz({ ...system, eventually: () => false }))).toContain(
+      'incoming request reqId=req-1',
     );
   });
 

@@ -2,6 +2,7 @@ import { Socket as UdpSocket } from 'node:dgram';
 import { Agent } from 'node:http';
 import { Server, Socket } from 'node:net';
 import { refusal, captureCallSite } from '../outside.ts';
+import { OUTPUT_FDS } from '../stand-in-output.ts';
 import { Connections } from './connections.ts';
 
 /**
@@ -47,6 +48,7 @@ function guardWrites(): () => void {
   const guards = ['write', 'end'].map((key) =>
     intercept(Socket.prototype, key, (socket, proceed) => {
       const isUnconnected = socket.pending && !socket.connecting;
+      // stdout and stderr are sockets, too, if they lead to a terminal or a pipe.
       if (isUnconnected || OUTPUT_FDS.has(Reflect.get(socket, 'fd'))) return proceed();
       refused.add(socket);
       refusal(captureCallSite(), 'a real network, through a connection that was already open');
@@ -58,9 +60,6 @@ function guardWrites(): () => void {
     for (const socket of refused) socket.destroy();
   };
 }
-
-/** stdout and stderr are sockets, too, if they lead to a terminal or a pipe. */
-const OUTPUT_FDS = new Set<unknown>([1, 2]);
 
 function guard(owner: object, key: string, what: string, remedy?: string): () => void {
   return intercept(owner, key, () => {
