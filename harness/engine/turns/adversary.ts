@@ -7,9 +7,10 @@
 // then audit progress, too: the open requests have to be answered although no new one comes.
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
-import { Moves } from './moves.ts';
+import { Moves, type Turns } from './moves.ts';
 import { drawMoves, drawOdds, type Move, type Odds, type AdversaryOptions } from './odds.ts';
 import type { Stage } from './stage.ts';
+import { makesRequests } from './turn.ts';
 
 export class Adversary {
   readonly #stage: Stage;
@@ -29,22 +30,23 @@ export class Adversary {
     this.#rival = this.#moves.driven;
   }
 
-  /** Plays one run. */
-  play(): void {
+  /** Yields the turns of one run. */
+  *turns(): Turns {
     const moves = this.#moves;
     const { bulk } = this.#options;
     if (bulk && moves.oneIn(2)) moves.reachable = moves.addRandomPeers([], Infinity);
-    if (bulk) this.#writeMany();
+    if (bulk) yield* this.#writeMany();
     for (let walks = bulk ? LONG_RUN_WALKS : 1; ;) {
-      this.#walk();
-      this.#audit();
+      yield* this.#walk();
+      yield* this.#audit();
       if (--walks === 0) break;
       Object.assign(this.#odds, drawOdds(this.#draw, this.#options, moves.peersForMajority > 0));
     }
-    if (moves.oneIn(RUNS_PER_PROGRESS_AUDIT)) this.#auditProgress();
+    if (this.#stage.seesAnswers && moves.oneIn(RUNS_PER_PROGRESS_AUDIT))
+      yield* this.#auditProgress();
   }
 
-  #walk(): void {
+  *#walk(): Turns {
     const moves = this.#moves;
     const draw = this.#draw;
     const odds = this.#odds;
@@ -54,62 +56,68 @@ export class Adversary {
     for (let left = draw.pick(odds.isDuel ? DUEL_MOVES : MOVES); left > 0; left--) {
       const isTakeover =
         moves.oneIn(odds.takeovers) || (moves.deliveriesLeft <= 0 && !moves.oneIn(4));
-      if (isTakeover) this.#takeOver();
+      if (isTakeover) yield* this.#takeOver();
       else if (moves.oneIn(3)) moves.repartition();
       const longest = draw.pick([2, 4, 8]) * Math.max(1, servers.length - 1);
       moves.deliveriesLeft = moves.oneIn(odds.cuts) ? draw.integer(1, longest) : Infinity;
       moves.endsAtAnswer = moves.oneIn(2);
-      const resumes = isTakeover && moves.oneIn(odds.resumes) && moves.resumeOwn();
+      const resumes = isTakeover && moves.oneIn(odds.resumes) && (yield* moves.resumeOwn());
       if (!resumes)
-        this.#move(isTakeover && (odds.isDuel || !moves.oneIn(4)) ? 'lead' : draw.pick(choice));
-      if (isTakeover && moves.oneIn(odds.retries)) moves.retry(1);
+        yield* this.#move(
+          isTakeover && (odds.isDuel || !moves.oneIn(4)) ? 'lead' : draw.pick(choice),
+        );
+      if (isTakeover && moves.oneIn(odds.retries)) yield* moves.retry(1);
       if (isTakeover && moves.oneIn(odds.minorityRequests))
-        this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
+        yield* this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
       if (!moves.oneIn(odds.redeliveries)) continue;
       // After an answer, old messages may make a peer drop what it has acknowledged. Before an answer, the driven server
       // may take them for the replies that it waits for.
       const hasPeersWithAnswer = this.#stage.answerer !== undefined && moves.reachable.length > 0;
-      moves.redeliverOldMessages(
+      yield* moves.redeliverOldMessages(
         draw.pick(moves.oneIn(4) ? servers : hasPeersWithAnswer ? moves.reachable : [moves.driven]),
       );
     }
   }
 
-  #move(move: Move): unknown {
+  *#move(move: Move): Turns<unknown> {
     const moves = this.#moves;
     switch (move) {
       case 'lead':
-        return moves.lead(moves.oneIn(2));
+        return yield* moves.lead(moves.oneIn(2));
       case 'ask':
-        return moves.ask(moves.drawRequestKind(), this.#draw.pick([1, 1, 1, 2, 4]));
+        return yield* moves.ask(moves.drawRequestKind(), this.#draw.pick([1, 1, 1, 2, 4]));
       case 'timeOut':
-        return moves.playTurn('wake');
+        return yield* moves.playTurn('wake');
       case 'resume':
-        return moves.resumeAny();
+        return yield* moves.resumeAny();
       case 'deliverLate':
-        return moves.deliverLate();
+        return yield* moves.deliverLate();
       case 'restart':
-        return moves.restart(moves.oneIn(2) ? moves.driven : this.#draw.pick(this.#stage.servers));
+        return yield* moves.restart(
+          moves.oneIn(2) ? moves.driven : this.#draw.pick(this.#stage.servers),
+        );
       case 'retry':
-        return moves.retry(1);
+        return yield* moves.retry(1);
       case 'runFreely':
-        return moves.oneIn(3) ? this.#writeMany() : moves.runFreely(moves.drawRequestKind());
+        return moves.oneIn(3)
+          ? yield* this.#writeMany()
+          : yield* moves.runFreely(moves.drawRequestKind());
     }
   }
 
-  #writeMany(): void {
+  *#writeMany(): Turns {
     const { bulk = USUAL_BULK } = this.#options;
     const most = Math.ceil(bulk * this.#draw.pick([0.25, 0.5, 0.5, 1]));
-    this.#moves.runFreely('write', this.#draw.integer(1, most));
+    yield* this.#moves.runFreely('write', this.#draw.integer(1, most));
   }
 
   /** Drives another server: mostly one that was cut off, with a majority that overlaps the last one as little as it can. */
-  #takeOver(): void {
+  *#takeOver(): Turns {
     const moves = this.#moves;
     const { driven: who, peersForMajority } = moves;
     // A server without rivals can only take over from its earlier life.
     if (peersForMajority === 0)
-      return void (moves.oneIn(this.#odds.peerRestarts) && moves.restart(who));
+      return void (moves.oneIn(this.#odds.peerRestarts) && (yield* moves.restart(who)));
     const outsiders = moves.outsiders();
     const others = this.#stage.servers.filter((id) => id !== who);
     const isRandomRival = moves.oneIn(this.#odds.randomRivals);
@@ -128,12 +136,12 @@ export class Adversary {
         others,
       );
     if (!moves.oneIn(this.#odds.peerRestarts)) return;
-    if (moves.oneIn(4)) moves.restart(moves.driven);
-    for (const id of moves.reachable) moves.restart(id);
+    if (moves.oneIn(4)) yield* moves.restart(moves.driven);
+    for (const id of moves.reachable) yield* moves.restart(id);
   }
 
   /** A majority has to answer. Then a server that was left out gets each chance to contradict it. */
-  #audit(): void {
+  *#audit(): Turns {
     const moves = this.#moves;
     const odds = this.#odds;
     const { servers } = this.#stage;
@@ -147,107 +155,110 @@ export class Adversary {
     moves.endsAtAnswer = true;
     // Look for an answer that no majority has confirmed.
     if (moves.oneIn(4)) {
-      this.#askMinority(1);
-      if (moves.oneIn(2)) moves.redeliverOldMessages(moves.driven, true);
+      yield* this.#askMinority(1);
+      if (moves.oneIn(2)) yield* moves.redeliverOldMessages(moves.driven, true);
     }
     if (moves.oneIn(2)) {
       if (moves.oneIn(2)) moves.repartition();
-      this.#getAnswer();
-      if (moves.oneIn(2)) this.#disturbPeers();
+      yield* this.#getAnswer();
+      if (moves.oneIn(2)) yield* this.#disturbPeers();
     }
     // Look for a lost write: a majority without one server, usually the last leader, takes over and answers.
     const leftOut = (moves.driven = moves.oneIn(4) ? this.#draw.pick(servers) : moves.driven);
-    this.#takeOver();
+    yield* this.#takeOver();
     const isOther = (id: ProcessId) => id !== leftOut;
     moves.reachable = moves.addRandomPeers(
       moves.reachable.filter(isOther),
       moves.peersForMajority,
       servers.filter(isOther),
     );
-    if (moves.oneIn(2) || !this.#getAnswer()) moves.runFreely(moves.oneIn(4) ? 'read' : 'write');
-    if (moves.oneIn(odds.retries)) this.#repeatWrites();
-    if (moves.oneIn(4)) this.#disturbPeers();
+    if (moves.oneIn(2) || !(yield* this.#getAnswer()))
+      yield* moves.runFreely(moves.oneIn(4) ? 'read' : 'write');
+    if (moves.oneIn(odds.retries)) yield* this.#repeatWrites();
+    if (moves.oneIn(4)) yield* this.#disturbPeers();
     // Look for a stale read or a second leader: now the server that was left out is asked.
     this.#rival = moves.driven;
     moves.reachable = moves.outsiders().filter(isOther);
     moves.driven = leftOut;
     moves.deliveriesLeft = Infinity;
-    moves.ask(moves.oneIn(3) ? 'write' : 'read');
-    moves.redeliverOldMessages(leftOut, true);
+    yield* moves.ask(moves.oneIn(3) ? 'write' : 'read');
+    yield* moves.redeliverOldMessages(leftOut, true);
     if (moves.oneIn(2)) return;
     moves.deliveriesLeft = Infinity;
-    if (moves.oneIn(2)) moves.lead(true);
-    else moves.runFreely('read');
+    if (moves.oneIn(2)) yield* moves.lead(true);
+    else yield* moves.runFreely('read');
   }
 
   /**
    * Looks for a request that's only answered if a new one follows it. A new request repairs much of what a takeover has
    * overlooked: it commits the entries before it, or fills a gap in a log. So here the clients only retry.
    */
-  #auditProgress(): void {
+  *#auditProgress(): Turns {
     const moves = this.#moves;
     // A turn with duplicates never counts as stuck.
     this.#odds.duplicates = 0;
     moves.endsAtAnswer = false;
     moves.deliveriesLeft = Infinity;
-    this.#finishOpenRequests();
-    this.#scatterRequests();
-    this.#takeOver();
-    this.#finishOpenRequests();
+    yield* this.#finishOpenRequests();
+    yield* this.#scatterRequests();
+    yield* this.#takeOver();
+    yield* this.#finishOpenRequests();
   }
 
   /** A majority runs freely, without a new request, until all are answered. The server that answers is driven next. */
-  #finishOpenRequests(): void {
+  *#finishOpenRequests(): Turns {
     const moves = this.#moves;
     const stage = this.#stage;
-    const open = [...stage.requestsByTurn.keys()].findLast((turn) => !stage.isAnswered(turn));
+    const open = stage.turns.findLast(
+      (turn) => makesRequests(turn) && !stage.isAnswered(turn.id),
+    )?.id;
     if (open === undefined) return;
     moves.reachable = moves.addRandomPeers(moves.reachable, moves.peersForMajority);
-    moves.playTurn('retry', { of: open, isFree: true });
+    yield* moves.playTurn('retry', { of: open, isFree: true });
     moves.driven = stage.answerer ?? moves.driven;
     moves.repartition();
   }
 
   /** The partition shifts between a few requests, so a peer may hear of a later one, and not of an earlier one. */
-  #scatterRequests(): void {
+  *#scatterRequests(): Turns {
     for (let left = this.#draw.integer(2, 4); left > 0; left--) {
       this.#moves.repartition();
-      this.#moves.ask();
+      yield* this.#moves.ask();
     }
   }
 
   /** Returns whether the driven server gets a request answered. */
-  #getAnswer(): boolean {
+  *#getAnswer(): Turns<boolean> {
     const moves = this.#moves;
     moves.deliveriesLeft = Infinity;
-    if (moves.oneIn(2)) moves.resumeOwn();
-    return moves.deliveriesLeft <= 0 || moves.lead(true);
+    if (moves.oneIn(2)) yield* moves.resumeOwn();
+    return moves.deliveriesLeft <= 0 || (yield* moves.lead(true));
   }
 
   /** The driven server is asked while only a minority hears it. */
-  #askMinority(times: number): void {
+  *#askMinority(times: number): Turns {
     const moves = this.#moves;
     moves.reachable = moves.addRandomPeers([], moves.peersForMajority - 1);
     moves.deliveriesLeft = Infinity;
-    moves.ask(times > 1 ? 'write' : moves.drawRequestKind(), times);
+    yield* moves.ask(times > 1 ? 'write' : moves.drawRequestKind(), times);
   }
 
   /** Looks for a write that counts twice: a new leader may have a write's effect, but no record of its request. */
-  #repeatWrites(): void {
+  *#repeatWrites(): Turns {
     const moves = this.#moves;
     moves.endsAtAnswer = false;
     moves.deliveriesLeft = Infinity;
-    moves.retry(AUDITED_WRITES);
-    moves.ask('read');
+    yield* moves.retry(AUDITED_WRITES);
+    yield* moves.ask('read');
     moves.endsAtAnswer = true;
   }
 
   /** The peers that have confirmed an answer restart and get old messages, which must not make them forget it. */
-  #disturbPeers(): void {
+  *#disturbPeers(): Turns {
     const moves = this.#moves;
     for (const id of moves.reachable) {
-      if (moves.oneIn(2)) moves.restart(id);
-      moves.redeliverOldMessages(id, true);
+      if (moves.oneIn(2)) yield* moves.restart(id);
+      yield* moves.redeliverOldMessages(id, true);
     }
   }
 }

@@ -18,10 +18,12 @@ export class Interrupter {
   #planned: Interruption | undefined;
   #momentsSeen = 0;
 
-  constructor(world: Simulation) {
+  constructor(world: Simulation, mayCrash: readonly ProcessId[]) {
     this.#world = world;
     world.afterEffect((machine) => {
-      if (this.#planned && this.victim === undefined) this.#observe(machine, this.#planned);
+      const planned = this.#planned;
+      if (planned === undefined || this.victim !== undefined) return;
+      if (!planned.loss || mayCrash.includes(machine.id)) this.#observe(machine, planned);
     });
   }
 

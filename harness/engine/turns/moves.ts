@@ -11,6 +11,9 @@ import type { Interruption, RequestKind, Turn } from './turn.ts';
 
 export type Servers = readonly ProcessId[];
 
+/** Yields turns. Each has to be played on the stage before the next is asked for. */
+export type Turns<Result = void> = Generator<Turn, Result>;
+
 export class Moves {
   driven: ProcessId;
   /** The peers that the driven server can reach. */
@@ -71,8 +74,8 @@ export class Moves {
   }
 
   /** Sends the driven server so many requests at once, and returns the turn's id. */
-  ask(kind = this.drawRequestKind(), times = 1): number {
-    return this.playTurn(kind, times > 1 ? { times, atOnce: true } : NO_DETAILS);
+  *ask(kind = this.drawRequestKind(), times = 1): Turns<number> {
+    return yield* this.playTurn(kind, times > 1 ? { times, atOnce: true } : NO_DETAILS);
   }
 
   drawRequestKind(): RequestKind {
@@ -80,14 +83,14 @@ export class Moves {
   }
 
   /** Up to so many writes arrive again, whether they have their answers or not: the last, a recent one, or any. */
-  retry(times: number): void {
+  *retry(times: number): Turns {
     const writes = this.#stage.turns.filter(({ act }) => act === 'write');
     for (let left = times; left > 0 && writes.length > 0 && this.deliveriesLeft > 0; left--) {
       const back = this.#draw.integer(
         1,
         Math.min(writes.length, this.#draw.pick([1, 4, Infinity])),
       );
-      this.playTurn('retry', { of: writes.splice(-back, 1)[0]?.id });
+      yield* this.playTurn('retry', { of: writes.splice(-back, 1)[0]?.id });
     }
   }
 
@@ -98,28 +101,32 @@ export class Moves {
    *
    * @returns whether a request was made and answered
    */
-  lead(asks: boolean): boolean {
+  *lead(asks: boolean): Turns<boolean> {
     const stage = this.#stage;
     this.reachable = this.addRandomPeers(this.reachable, this.peersForMajority);
-    if (!this.#isSteerable || this.oneIn(this.#odds.freeTakeovers)) return this.#leadFreely();
+    if (asks && !stage.seesAnswers) return yield* this.#leadThenAsk();
+    if (!this.#isSteerable || this.oneIn(this.#odds.freeTakeovers))
+      return yield* this.#leadFreely();
     const flushesBefore = stage.flushes();
     const times = this.oneIn(this.#odds.bursts) ? this.#draw.integer(2, 3) : 1;
     const request =
-      asks || !stage.hasTimer(this.driven) ? this.ask(this.drawRequestKind(), times) : undefined;
+      asks || !stage.hasTimer(this.driven)
+        ? yield* this.ask(this.drawRequestKind(), times)
+        : undefined;
     const isAnswered = () => request !== undefined && stage.isAnswered(request);
     const isOver = () =>
       this.deliveriesLeft <= 0 || this.reachable.length < this.peersForMajority || isAnswered();
     for (let round = 0, ignored = 0; round < MAX_ROUNDS && !isOver(); round++) {
       if (round === FRUITLESS_ROUNDS && stage.flushes() === flushesBefore) {
         this.#isSteerable = flushesBefore > 0;
-        return this.#leadFreely();
+        return yield* this.#leadFreely();
       }
       const roundTrip = 2 * this.reachable.length;
-      this.playTurn('wake');
+      yield* this.playTurn('wake');
       const { arrivals } = stage;
       const hasWritten = stage.hasWritten();
       if (isOver() || (request === undefined && arrivals > roundTrip)) break;
-      if (request !== undefined) this.playTurn('retry', { of: request });
+      if (request !== undefined) yield* this.playTurn('retry', { of: request });
       if (isOver()) break;
       if (arrivals >= roundTrip) {
         // Those were heartbeats, so there's nothing to get done.
@@ -131,14 +138,21 @@ export class Moves {
         // Some servers only help another once they have timed out themselves.
         const isHeard = this.oneIn(4);
         for (const id of this.reachable)
-          this.#play(id, 'wake', isHeard ? this.#groupWithout(id) : []);
+          yield* this.#play(id, 'wake', isHeard ? this.#groupWithout(id) : []);
       }
     }
-    return request === undefined || isOver() ? isAnswered() : this.#leadFreely();
+    return request === undefined || isOver() ? isAnswered() : yield* this.#leadFreely();
+  }
+
+  /** A request that can't be sent again would be wasted on a server that doesn't lead yet. It counts as answered. */
+  *#leadThenAsk(): Turns<boolean> {
+    yield* this.lead(false);
+    if (this.deliveriesLeft > 0) yield* this.ask();
+    return true;
   }
 
   /** A majority runs freely until a request is answered, or until this walk's faults interrupt it. */
-  #leadFreely(): boolean {
+  *#leadFreely(): Turns<boolean> {
     const stage = this.#stage;
     const odds = this.#odds;
     const turn = this.#turn(this.driven, this.drawRequestKind(), this.reachable, {
@@ -149,14 +163,14 @@ export class Moves {
       this.deliveriesLeft < Infinity || this.oneIn(odds.preempts),
     );
     if (this.oneIn(odds.duplicates)) turn.doubles = true;
-    this.#playAndProbe(turn);
+    yield* this.#playAndProbe(turn);
     this.#handOver(stage.answerer ?? stage.interrupter.firstToFlush ?? this.driven);
     if (this.endsAtAnswer || stage.interrupter.victim) this.deliveriesLeft = 0;
     return stage.isAnswered(turn.id);
   }
 
   /** Resumes the driven server's last interrupted exchange. Returns false if there's none, or usually if newer messages have reached it. */
-  resumeOwn(): boolean {
+  *resumeOwn(): Turns<boolean> {
     const { messages, inboxes } = this.#stage;
     const { driven: who, reachable } = this;
     // Messages from turns after its own last send aren't replies to it, so they don't belong to that exchange.
@@ -169,28 +183,32 @@ export class Moves {
     if (last === undefined) return false;
     const heard = inboxes.get(who)?.findLast(({ hasArrived }) => hasArrived);
     if (heard && heard.turn > last.turn && !this.oneIn(4)) return false;
-    this.playTurn('late', { of: last.turn, from: last.from === who ? who : undefined });
+    yield* this.playTurn('late', { of: last.turn, from: last.from === who ? who : undefined });
     return true;
   }
 
   /** Resumes a random interrupted exchange at an undelivered message, and drives its sender or its receiver from now on. */
-  resumeAny(): void {
+  *resumeAny(): Turns {
     const message = this.#drawRecentMessage(this.#stage.messages, false);
     if (message === undefined) return;
-    const from = this.oneIn(2) ? message.from : undefined;
-    this.driven = from ?? message.to;
-    this.reachable = this.addRandomPeers([from ? message.to : message.from], this.peersForMajority);
-    this.playTurn('late', { of: message.turn, from });
+    const ends = this.oneIn(2) ? [message.from, message.to] : [message.to, message.from];
+    // A client hears of every turn, so only a server is ever driven.
+    const [driven, ...peers] = ends.filter((id) => this.#stage.servers.includes(id));
+    if (driven === undefined) return;
+    const from = driven === message.from ? driven : undefined;
+    this.driven = driven;
+    this.reachable = this.addRandomPeers(peers, this.peersForMajority);
+    yield* this.playTurn('late', { of: message.turn, from });
   }
 
   /** One old message arrives, for the first time or again. */
-  deliverLate(): void {
+  *deliverLate(): Turns {
     const message = this.#drawRecentMessage(this.#stage.messages, this.oneIn(2));
-    if (message) this.#deliver(message, this.#groupWithout(message.to));
+    if (message) yield* this.#deliver(message, this.#groupWithout(message.to));
   }
 
   /** A server gets many of its old messages. They may make it forget, or stand in for the replies that it waits for. */
-  redeliverOldMessages(server: ProcessId, isThorough = false): void {
+  *redeliverOldMessages(server: ProcessId, isThorough = false): Turns {
     const inbox = (this.#stage.inboxes.get(server) ?? []).slice(-MAX_AGE);
     const old = isThorough || this.oneIn(2) ? inbox : inbox.filter(({ hasArrived }) => hasArrived);
     const type = this.oneIn(isThorough ? 4 : 2) ? this.#drawRecentMessage(old)?.type : undefined;
@@ -200,24 +218,24 @@ export class Moves {
     const others = this.oneIn(8) ? this.#groupWithout(server) : [];
     for (const message of chosen)
       if (this.#draw.integer(1, chosen.length) <= REDELIVERIES * (isThorough ? 2 : 1))
-        this.#deliver(message, others);
+        yield* this.#deliver(message, others);
   }
 
-  restart(server: ProcessId): void {
+  *restart(server: ProcessId): Turns {
     if (this.#options.crashes !== false)
-      this.#play(server, 'restart', this.oneIn(2) ? this.#groupWithout(server) : []);
+      yield* this.#play(server, 'restart', this.oneIn(2) ? this.#groupWithout(server) : []);
   }
 
   /** A majority has working timers and links until some requests are answered. The server that answers is driven next. */
-  runFreely(kind: RequestKind, times?: number): void {
+  *runFreely(kind: RequestKind, times?: number): Turns {
     this.reachable = this.addRandomPeers(this.reachable, this.peersForMajority);
     const leavesOlder = !this.oneIn(8) || undefined;
-    this.#play(this.driven, kind, this.reachable, { isFree: true, times, leavesOlder });
+    yield* this.#play(this.driven, kind, this.reachable, { isFree: true, times, leavesOlder });
     this.#handOver(this.#stage.answerer ?? this.driven);
   }
 
   /** Plays a turn of the driven server, with this walk's faults. Returns its id. */
-  playTurn(act: Turn['act'], details: Partial<Turn> = NO_DETAILS): number {
+  *playTurn(act: Turn['act'], details: Partial<Turn> = NO_DETAILS): Turns<number> {
     const stage = this.#stage;
     const odds = this.#odds;
     const turn = this.#turn(this.driven, act, this.reachable, details);
@@ -228,12 +246,12 @@ export class Moves {
         turn.next = this.#drawReachable();
         break;
       }
-    if (this.endsAtAnswer) turn.endsAtAnswer = true;
+    if (this.endsAtAnswer && stage.seesAnswers) turn.endsAtAnswer = true;
     if (this.oneIn(odds.duplicates)) turn.doubles = true;
     turn.interruption = this.#drawInterruption(false);
     if (this.oneIn(odds.losses)) turn.losesAnswers = true;
     if (odds.losses > 0) turn.skips = LOSABLE_PLACES.filter(() => this.oneIn(odds.losses));
-    this.#playAndProbe(turn);
+    yield* this.#playAndProbe(turn);
     this.deliveriesLeft -= stage.arrivals;
     if (stage.wasCut && turn.next) this.reachable = turn.next;
     if ((stage.wasCut && !turn.next) || (this.endsAtAnswer && stage.answerer))
@@ -286,7 +304,7 @@ export class Moves {
     return kinds.length > 0 ? draw.pick(draw.pick(kinds)) : undefined;
   }
 
-  #deliver(message: SentMessage, others: Servers): void {
+  *#deliver(message: SentMessage, others: Servers): Turns {
     const inbox = this.#stage.inboxes.get(message.to) ?? [];
     let back = 0;
     for (let i = inbox.length - 1; inbox[i] !== message; i--) {
@@ -298,23 +316,23 @@ export class Moves {
     turn.from = message.from;
     turn.type = message.type;
     turn.back = back || undefined;
-    this.#playAndProbe(turn);
+    yield* this.#playAndProbe(turn);
   }
 
-  #play(
+  *#play(
     who: ProcessId,
     act: Turn['act'],
     others: Servers,
     details: Partial<Turn> = NO_DETAILS,
-  ): void {
-    this.#playAndProbe(this.#turn(who, act, others, details));
+  ): Turns {
+    yield* this.#playAndProbe(this.#turn(who, act, others, details));
   }
 
   /** If a majority's disks seem to lack an answered write, those servers restart and are asked, before anything repairs it. */
-  #playAndProbe(turn: Turn): void {
+  *#playAndProbe(turn: Turn): Turns {
     const stage = this.#stage;
-    const { keepsLastAnswer } = stage.service;
-    stage.play(turn);
+    const { keepsLastAnswer } = stage;
+    yield turn;
     if (!keepsLastAnswer || this.#hasProbed || !(stage.answerer || stage.hasWritten())) return;
     const lacking: ProcessId[] = [];
     let keeping = 0;
@@ -325,8 +343,9 @@ export class Moves {
     // If no disk seems to have the write, the design probably stores it in an encoding that we can't read.
     if (keeping === 0) return;
     this.#hasProbed = true;
-    if (this.#options.crashes !== false) for (const id of lacking) this.#play(id, 'restart', []);
-    this.#play(lacking[0] as ProcessId, 'read', lacking.slice(1), {
+    if (this.#options.crashes !== false)
+      for (const id of lacking) yield* this.#play(id, 'restart', []);
+    yield* this.#play(lacking[0] as ProcessId, 'read', lacking.slice(1), {
       isFree: true,
       leavesOlder: true,
     });
@@ -355,6 +374,7 @@ export class Moves {
       doubles: undefined,
       losesAnswers: undefined,
       interruption: undefined,
+      calls: undefined,
     };
   }
 }

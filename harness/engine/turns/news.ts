@@ -11,6 +11,8 @@ interface NewsOptions extends Pick<Service, 'says'> {
   /** The answers that the failure is about. Without any, the last answers are told. */
   readonly marked?: Events;
   readonly tellsCrashes?: boolean;
+  /** Whether notes with data are news. In a project, only its checks write those. */
+  readonly tellsDataNotes?: boolean;
 }
 
 /**
@@ -18,10 +20,12 @@ interface NewsOptions extends Pick<Service, 'says'> {
  * much, the most common kinds of note go first, because the rare one is the decision: many follow, and one leads.
  */
 export function describeNews(events: Events, options: NewsOptions): string {
-  const { answers, marked = [], says, tellsCrashes } = options;
+  const { answers, marked = [], says, tellsCrashes, tellsDataNotes } = options;
   const isLastOnly = marked.length === 0 && answers.length > 2;
   const shownAnswers = marked.length > 0 ? marked : answers.slice(isLastOnly ? -1 : 0);
-  const notes = events.flatMap((it) => (it.kind === 'note' && it.about === undefined ? it : []));
+  const notes = events.flatMap((it) =>
+    it.kind === 'note' && (tellsDataNotes || it.about === undefined) ? it : [],
+  );
   const authorsByText = new Map<string, Set<string>>();
   const countsByKind = new Map<string, number>();
   for (const { text, process } of notes) {
@@ -33,7 +37,7 @@ export function describeNews(events: Events, options: NewsOptions): string {
   const news = new Map<string, number>();
   for (const [i, event] of events.entries()) {
     const { kind, process } = event;
-    if (kind === 'note' && event.about === undefined) {
+    if (kind === 'note' && notes.includes(event)) {
       const [first, ...others] = authorsByText.get(event.text) ?? [];
       const too = others.length > 0 ? ` (${list(others.toSorted())} too)` : '';
       news.set(`${first} ${event.text}${too}`, countsByKind.get(withoutNumbers(event.text)) ?? 1);

@@ -1,15 +1,18 @@
 // Executes turns on a simulated cluster. A turn is one event at one server, and the exchange of messages that follows among
-// a chosen group of servers. There are two schedulers. `#exchange` delivers messages hop by hop, while timeouts are held back.
-// `#runFreely` is an ordinary simulation of the group, in which messages and timers come in the order of their times.
-import type { Machine } from '../simulator/machine.ts';
+// a chosen group of servers, hop by hop. A subclass says what a request is, and how late a timer may be: service-stage.ts
+// for a project's service, and fuzzing/system-stage.ts for any system.
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
-import { scramble } from '../simulator/random.ts';
 import type { Timer } from '../simulator/timers.ts';
-import { CODES } from '../simulator/trace.ts';
+import { CODES, type TraceEvent } from '../simulator/trace.ts';
 import { Interrupter } from './interruption.ts';
-import { Steered } from './steered.ts';
-import { CLIENTS, type RequestKind, type Service, type Turn, type TurnClients } from './turn.ts';
+import type { Steered } from './steered.ts';
+import type { Service, Turn } from './turn.ts';
+
+/** A part of a run. It may yield after an event, so that the caller can check an invariant, or resume code that awaits. */
+export type Steps = Iterable<void>;
+/** Steps that end with the messages that they have caused. */
+type Sending = Generator<void, readonly SentMessage[]>;
 
 /** A message between two processes. */
 export interface SentMessage {
@@ -24,19 +27,20 @@ export interface SentMessage {
 }
 
 /** One run. Its public fields are what the generator needs to choose the next turn, and the counterexample to describe each. */
-export class Stage {
+export abstract class Stage {
   readonly world: Steered;
-  readonly service: Service;
+  /** Whether it can tell that a request has its answer, and can send it again. */
+  abstract readonly seesAnswers: boolean;
+  keepsLastAnswer: Service['keepsLastAnswer'];
+  /** The processes that turns may separate. Any other hears of every turn. */
   readonly servers: readonly ProcessId[];
   /** The turns so far, and the index of each one's first entry in the trace. */
   readonly turns: Turn[] = [];
   readonly starts: number[] = [];
-  /** All messages between servers. */
+  /** All messages that wait for a turn to deliver them, or have done so. */
   readonly messages: SentMessage[] = [];
-  /** The messages between servers, by their receivers. */
+  /** Those messages by their receivers. */
   readonly inboxes = new Map<ProcessId, SentMessage[]>();
-  /** The last request of each turn, by the turn's id. */
-  readonly requestsByTurn = new Map<number, number>();
   /** The server that answered a client in the last turn. */
   answerer: ProcessId | undefined;
   /** How many messages of the last turn's exchange arrived. */
@@ -48,31 +52,41 @@ export class Stage {
   /** For each turn that was cut at a disk operation: the index of that handler in the trace. */
   readonly cutInHandler: (number | undefined)[] = [];
   readonly interrupter: Interrupter;
-  readonly #clients: TurnClients;
+  readonly #mayCrash: readonly ProcessId[];
   /** The replies to copies that don't arrive in their turn, by their indexes in the trace. */
-  readonly #heldBack = new Set<number>();
+  protected readonly heldBack = new Set<number>();
   #messagesSeen = 0;
 
-  constructor(service: Service) {
-    this.service = service;
-    this.world = new Steered({
-      processes: service.servers,
-      clients: { [CLIENTS]: service.clients },
-    });
-    this.interrupter = new Interrupter(this.world);
-    this.world.boot().settle();
-    this.#clients = this.world.machine(CLIENTS).instance as unknown as TurnClients;
-    this.servers = this.world.ids.slice(0, -1);
-    for (const id of this.servers) this.inboxes.set(id, []);
-    while (this.#nextNewMessage(-1));
+  constructor(world: Steered, servers: readonly ProcessId[], mayCrash = world.ids) {
+    this.world = world;
+    this.servers = servers;
+    this.#mayCrash = mayCrash;
+    this.interrupter = new Interrupter(world, mayCrash);
+    for (const id of world.ids) this.inboxes.set(id, []);
   }
 
-  /** @throws what a handler or the service's check throws */
-  play(turn: Turn): void {
+  /** Whether the last request of a turn has its answer. */
+  abstract isAnswered(turn: number): boolean;
+  /** The beginning of the line of a turn that makes or repeats requests. */
+  abstract describeRequests(turn: Turn, events: readonly TraceEvent[]): string;
+  /** What came of a turn, or an empty text. */
+  abstract describeResult(turn: Turn, events: readonly TraceEvent[]): string;
+
+  /** Makes the turn's nth request, from 0. */
+  protected abstract request(turn: Turn, nth: number): Steps;
+  protected abstract retry(turn: Turn): Steps;
+  protected abstract runFreely(turn: Turn): Steps;
+  protected abstract deliver(message: SentMessage): Steps;
+  protected abstract fire(timer: Timer): Steps;
+  protected abstract crash(server: ProcessId): Steps;
+  /** Ends an event, and delivers the messages that processes have sent to themselves. */
+  protected abstract settle(): Steps;
+
+  /** Plays a turn. @throws what a handler throws */
+  *steps(turn: Turn): Steps {
     const { world } = this;
     const { times = 1 } = turn;
     const crash = turn.isFree ? undefined : turn.crash;
-    world.allowWorkFor(times);
     this.turns.push(turn);
     this.starts.push(world.trace.length);
     this.answerer = undefined;
@@ -84,26 +98,23 @@ export class Stage {
       world.loseAtCrash(id, crashes + 1, crash.loss);
       world.crashAfterEffect(id, effects + crash.afterEffect);
     }
-    if (turn.isFree) this.#runFreely(turn);
-    else if (turn.atOnce)
-      this.#exchange(turn, Array.from({ length: times }, () => this.#begin(turn)).flat());
-    else for (let i = 0; i < times; i++) this.#exchange(turn, this.#begin(turn));
+    if (turn.isFree) yield* this.runFreely(turn);
+    else if (turn.atOnce) {
+      const sent: SentMessage[] = [];
+      for (let nth = 0; nth < times; nth++) sent.push(...(yield* this.#begin(turn, nth)));
+      yield* this.exchange(turn, sent);
+    } else
+      for (let nth = 0; nth < times; nth++)
+        yield* this.exchange(turn, yield* this.#begin(turn, nth));
     const { victim, hasCut, handler } = this.interrupter;
     if (hasCut) this.cutInHandler[this.turns.length - 1] = handler;
     for (const server of [crash?.server, victim]) {
       if (server === undefined) continue;
       world.machine(server).mishaps.crashAfter.clear();
-      world.restart(server).settle();
-      this.#routeNewMessages(turn);
+      world.restart(server);
+      yield* this.settle();
+      this.routeNewMessages(turn);
     }
-  }
-
-  /** Whether the last request of a turn has its answer. */
-  isAnswered(turn: number): boolean {
-    return (
-      this.#clients.isAnswered?.(this.requestsByTurn.get(turn) as number) ??
-      this.#clients.open === 0
-    );
   }
 
   /** The number of flushes in this run, over all servers. */
@@ -124,24 +135,25 @@ export class Stage {
   }
 
   /** Lets the turn's event happen, and returns the messages that it causes. */
-  #begin(turn: Turn): readonly SentMessage[] {
-    const { world } = this;
+  *#begin(turn: Turn, nth: number): Sending {
     const { who, act } = turn;
-    const machine = world.machine(who);
-    if (act === 'wake') return this.#wake(turn, machine);
-    if (act === 'restart') {
-      world.loseAtCrash(who, machine.crashes + 1, 'unflushed');
-      world.crash(who).runFor(1).restart(who).settle();
-    } else if (act === 'late') {
+    if (act === 'wake') return yield* this.wake(turn, who);
+    if (act === 'restart') yield* this.#restart(who);
+    else if (act === 'late') {
       if (turn.type === undefined) return this.#undeliveredMessages(turn);
       const message = this.#lateMessage(turn);
-      if (message) this.#deliverAndSettle(message);
-    } else if (act === 'retry') {
-      this.#repeat(turn);
-    } else {
-      this.#ask(turn, who);
-    }
-    return this.#routeNewMessages(turn);
+      if (message) yield* this.handle(message);
+    } else yield* act === 'retry' ? this.retry(turn) : this.request(turn, nth);
+    return this.routeNewMessages(turn);
+  }
+
+  *#restart(server: ProcessId): Steps {
+    const { world } = this;
+    if (!this.#mayCrash.includes(server)) return;
+    world.loseAtCrash(server, world.machine(server).crashes + 1, 'unflushed');
+    yield* this.crash(server);
+    world.restart(server);
+    yield* this.settle();
   }
 
   /** If shrinking has removed the message that a turn means, it's the nearest one of its kind. */
@@ -170,42 +182,31 @@ export class Stage {
     return batch;
   }
 
-  #ask({ id, act }: Turn, server: ProcessId | undefined): void {
-    this.world.call(CLIENTS, 'asks', () => {
-      this.requestsByTurn.set(id, this.#clients.request(act as RequestKind, server));
-    });
-  }
-
-  /** Sends an earlier turn's request again. Returns false if shrinking has removed that turn. */
-  #repeat({ who, of = 0 }: Turn): boolean {
-    const request = this.requestsByTurn.get(of);
-    if (request === undefined) return false;
-    this.world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
-    return true;
-  }
-
-  #wake(turn: Turn, machine: Machine): readonly SentMessage[] {
+  /** A process's timers run out until it sends something. */
+  protected *wake(turn: Turn, process: ProcessId): Sending {
     const { world } = this;
+    const machine = world.machine(process);
     for (const untilMs = world.nowMs + MAX_SILENCE_MS; world.nowMs < untilMs;) {
       const timer = world.nextTimer(machine);
       if (timer === undefined || this.interrupter.victim) break;
-      world.waitFor(timer);
-      const sent = this.#routeNewMessages(turn);
+      yield* this.fire(timer);
+      const sent = this.routeNewMessages(turn);
       if (sent.length > 0) return sent;
     }
     return [];
   }
 
   /** Delivers messages hop by hop: first these, then those that they cause, and so on. */
-  #exchange(turn: Turn, first: readonly SentMessage[]): void {
+  protected *exchange(turn: Turn, first: readonly SentMessage[]): Steps {
     const { world } = this;
     const { who, next, skips } = turn;
     let { others, hops, arrivals = Infinity, reactions = Infinity } = turn;
     let isOver = turn.endsAtAnswer === true && this.answerer !== undefined;
     let last: SentMessage | undefined;
     let place = 0;
+    const isDriven = (process: ProcessId) => process === who || !this.servers.includes(process);
     const isHeard = ({ to, index }: SentMessage) =>
-      (to === who || others.includes(to)) && !this.#heldBack.has(index);
+      (isDriven(to) || others.includes(to)) && !this.heldBack.has(index);
     const cut = (audience: typeof next) => {
       this.wasCut = true;
       this.cutAfter[this.turns.length - 1] ??= last;
@@ -224,19 +225,19 @@ export class Stage {
         isOver ||= this.interrupter.hasCut;
         if (isOver || !isHeard(message) || skips?.includes(place++)) continue;
         const before = world.sent.length;
-        this.#deliverAndSettle((last = message));
-        if (turn.doubles) this.#deliverCopy(message, before);
+        yield* this.handle((last = message));
+        if (turn.doubles) yield* this.deliverCopy(message, before);
         this.arrivals++;
-        if (message.to === who && world.sent.length > before) reactions--;
+        if (isDriven(message.to) && world.sent.length > before) reactions--;
         if (turn.endsAtAnswer && this.#hasAnswered(before)) cut(undefined);
         else if (--arrivals <= 0 || reactions <= 0) cut(next);
       }
-      sent = this.#routeNewMessages(turn);
+      sent = this.routeNewMessages(turn);
       if (isOver) return;
       if (!turn.stutters) continue;
-      for (const message of inFlight) if (message.hasArrived) this.#deliverAndSettle(message);
+      for (const message of inFlight) if (message.hasArrived) yield* this.handle(message);
       // If the replies to both copies arrived, each hop would have twice the messages of the last.
-      const more = this.#routeNewMessages(turn);
+      const more = this.routeNewMessages(turn);
       if (!sent.some(isHeard)) sent = more;
     }
   }
@@ -249,134 +250,50 @@ export class Stage {
     return false;
   }
 
-  /** An ordinary simulation of the turn's servers and the clients. The other servers stand still. */
-  #runFreely(turn: Turn): void {
-    const { world, service } = this;
-    const group = [turn.who, ...turn.others];
-    const machines = [...group, CLIENTS].map((id) => world.machine(id));
-    const inFlight: SentMessage[] = [];
-    for (let i = 0; i < (turn.times ?? 1); i++) {
-      if (turn.act !== 'retry') this.#ask(turn, i === 0 ? turn.who : undefined);
-      else if (!this.#repeat(turn)) return;
-      while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
-        if (this.#awaitAnswer(turn, machines, inFlight)) continue;
-        const hasFaults = turn.doubles || this.interrupter.victim;
-        if (!hasFaults && 2 * group.length > this.servers.length) service.onStuck?.(world);
-        return;
-      }
-    }
-  }
-
-  /** Returns false if no open request is answered in time. */
-  #awaitAnswer(turn: Turn, machines: readonly Machine[], inFlight: SentMessage[]): boolean {
-    const { world, service } = this;
-    const { open } = this.#clients;
-    world.allowWorkFor(1);
-    const start = this.starts.at(-1) as number;
-    const olderRetriesFromMs = turn.leavesOlder
-      ? Math.ceil(world.trace.timeAt(start)) + OLDER_WAIT_MS
-      : 0;
-    const untilMs = Math.max(world.nowMs, olderRetriesFromMs) + service.patienceMs;
-    const punctualUntilMs = world.nowMs + PUNCTUAL_MS;
-    while (this.#clients.open === open) {
-      for (let sent = this.#nextNewMessage(turn.id); sent; sent = this.#nextNewMessage(turn.id)) {
-        const { to, index } = sent;
-        const isHeard = to === turn.who || turn.others.includes(to);
-        if (to === CLIENTS || (isHeard && !this.#heldBack.has(index))) inFlight.push(sent);
-      }
-      if (this.interrupter.victim) {
-        // No more timers run, because a heartbeat would repair what the crash has done.
-        this.#exchange(turn, inFlight);
-        return false;
-      }
-      let atMs = inFlight[0] ? world.arrivalMs(inFlight[0].index) : Infinity;
-      let first: Timer | undefined;
-      for (const machine of machines) {
-        const skipsOlder = machine.id === CLIENTS && world.nowMs < olderRetriesFromMs;
-        const timer = world.nextTimer(machine, Infinity, skipsOlder ? start : 0);
-        if (timer === undefined) continue;
-        let dueMs = world.dueMs(timer);
-        if (dueMs > punctualUntilMs)
-          dueMs += (scramble(timer.setBy) >>> 1) % (1 + (world.trace.numberAt(timer.setBy) >> 3));
-        if (dueMs >= atMs) continue;
-        first = timer;
-        atMs = dueMs;
-      }
-      if (atMs > olderRetriesFromMs && world.nowMs < olderRetriesFromMs)
-        world.runFor(Math.ceil(olderRetriesFromMs - world.nowMs));
-      else if (atMs > untilMs) return false;
-      else if (first) world.waitFor(first, atMs);
-      else {
-        const message = inFlight.shift() as SentMessage;
-        const sentBefore = world.sent.length;
-        this.#deliver(message);
-        if (turn.doubles) this.#deliverCopy(message, sentBefore);
-      }
-    }
-    return true;
-  }
-
   /**
    * Delivers a message between servers once more, right after its original. If the original has caused replies, those to
    * the copy are held back. Otherwise each hop would have twice the messages of the last.
    */
-  #deliverCopy(message: SentMessage, sentBeforeOriginal: number): void {
-    if (message.from === CLIENTS || message.to === CLIENTS || this.interrupter.hasCut) return;
+  protected *deliverCopy(message: SentMessage, sentBeforeOriginal: number): Steps {
+    if (this.interrupter.hasCut) return;
     const { sent } = this.world;
     const sentBeforeCopy = sent.length;
-    this.#deliver(message);
+    yield* this.deliver(message);
     if (sentBeforeCopy === sentBeforeOriginal) return;
-    for (const index of sent.slice(sentBeforeCopy)) this.#heldBack.add(index);
+    for (const index of sent.slice(sentBeforeCopy)) this.heldBack.add(index);
   }
 
-  /** Delivers a message, and lets a short timer of its receiver run out. Such a timer is a part of handling it, as in a group commit. */
-  #deliverAndSettle(message: SentMessage): void {
-    const { world } = this;
-    this.#deliver(message);
-    if (message.to === CLIENTS) return;
-    const timer = world.nextTimer(world.machine(message.to), ROUND_TRIP_MS);
-    if (timer) world.waitFor(timer);
+  /** Delivers a message as a part of an exchange. */
+  protected handle(message: SentMessage): Steps {
+    return this.deliver(message);
   }
 
-  #deliver(message: SentMessage): void {
-    message.hasArrived = true;
-    this.world.arrive(message.index);
-    if (message.to === CLIENTS) this.service.check(this.world, this.turns);
-  }
-
-  /** Delivers the new messages from and to clients, and returns those between servers. */
-  #routeNewMessages({ id, losesAnswers }: Turn): readonly SentMessage[] {
+  /** Returns the new messages that wait for a turn to deliver them. */
+  protected routeNewMessages({ id }: Turn): readonly SentMessage[] {
     const { length } = this.messages;
-    for (let sent = this.#nextNewMessage(id); sent; sent = this.#nextNewMessage(id))
-      if (sent.from === CLIENTS || (sent.to === CLIENTS && !losesAnswers))
-        this.#deliverAndSettle(sent);
+    while (this.nextNewMessage(id));
     return this.messages.slice(length);
   }
 
   /** The next message that the stage hasn't seen yet. */
-  #nextNewMessage(turn: number): SentMessage | undefined {
+  protected nextNewMessage(turn: number): SentMessage | undefined {
     const { trace, ids, sent } = this.world;
     if (this.#messagesSeen === sent.length) return undefined;
     const index = sent[this.#messagesSeen++] as number;
     const from = ids[trace.whereAt(index)] as ProcessId;
     const to = ids[trace.numberAt(index)] as ProcessId;
     const message = { index, from, to, type: typeOf(trace.dataAt(index)), turn, hasArrived: false };
-    if (to === CLIENTS) this.answerer = from;
-    else if (from !== CLIENTS) {
-      this.messages.push(message);
-      this.inboxes.get(to)?.push(message);
-    }
+    this.register(message);
     return message;
+  }
+
+  protected register(message: SentMessage): void {
+    this.messages.push(message);
+    this.inboxes.get(message.to)?.push(message);
   }
 }
 
-/** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
-const OLDER_WAIT_MS = 1_500;
 /** An exchange ends after so many hops, because servers may reply to each other for ever. */
 const MAX_HOPS = 16;
 /** A turn waits so long for a server's timers to make it send something. */
 const MAX_SILENCE_MS = 2_000;
-/** After so long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either. */
-const PUNCTUAL_MS = 2_000;
-/** A timer that's shorter than a round trip can't be waiting for a reply. */
-const ROUND_TRIP_MS = 20;

@@ -27,7 +27,6 @@ export class Steered extends Simulation {
   /** Delivers a message, maybe once more. */
   arrive(sent: number): void {
     this.arriveNow(sent);
-    this.settle();
   }
 
   arrivalMs(sent: number): number {
@@ -52,7 +51,6 @@ export class Steered extends Simulation {
   waitFor(timer: Timer, atMs = this.dueMs(timer)): void {
     this.advanceTo(atMs);
     this.runOut(this.machines[this.trace.whereAt(timer.setBy)] as Machine, timer);
-    this.settle();
   }
 }
 

@@ -7,7 +7,7 @@ import { Process, type ProcessId } from '../simulator/process.ts';
 import { Moves } from './moves.ts';
 import { drawOdds } from './odds.ts';
 import { shrinkTurns } from './shrink.ts';
-import { Stage } from './stage.ts';
+import { ServiceStage } from './service-stage.ts';
 import { turnRuns } from './turn-runs.ts';
 import type { Service, Turn } from './turn.ts';
 import { describeTurns } from './wording.ts';
@@ -81,8 +81,8 @@ function serviceOf(Server: typeof Dispenser): Service {
   };
 }
 
-function played(turns: readonly Partial<Turn>[], service = serviceOf(Dispenser)): Stage {
-  const stage = new Stage(service);
+function played(turns: readonly Partial<Turn>[], service = serviceOf(Dispenser)): ServiceStage {
+  const stage = new ServiceStage(service);
   turns.forEach((turn, id) => stage.play({ id, who: 'a', act: 'write', others: [], ...turn }));
   return stage;
 }
@@ -194,10 +194,10 @@ test('a crash between two flushes is found in 20 runs, however much the handler 
 });
 
 test('a takeover that timeouts do not bring about is played freely, and can be cut', () => {
-  const stage = new Stage(serviceOf(Mute));
+  const stage = new ServiceStage(serviceOf(Mute));
   const draw = drawWith((min) => min);
   const odds = { ...drawOdds(draw, {}, true), freeTakeovers: 0, preempts: 1 };
-  new Moves(stage, draw, odds, {}).lead(true);
+  for (const turn of new Moves(stage, draw, odds, {}).lead(true)) stage.play(turn);
   expect(stage.turns[0]?.isFree).toBeUndefined();
   expect(stage.turns.at(-1)).toMatchObject({ isFree: true, interruption: { at: 'flush' } });
 });
@@ -221,7 +221,7 @@ test('only a majority that runs freely can be stuck', () => {
 test('a free retry gets an open request answered, and makes no new one', () => {
   const stage = played([{}, { who: 'b', act: 'retry', of: 0, others: ['c'], isFree: true }]);
   expect(stage.isAnswered(0)).toBe(true);
-  expect(stage.requestsByTurn.size).toBe(1);
+  expect(stage.world.trace.all('step').map(({ label }) => label)).toEqual(['asks', 'repeats']);
 });
 
 test('a right service passes, in fewer runs if they take more work than allowed', () => {

@@ -9,7 +9,7 @@ import type { Simulation } from '../simulator/simulation.ts';
 import { Adversary } from './adversary.ts';
 import type { AdversaryOptions } from './odds.ts';
 import { type Shrinking, shrinkTurns } from './shrink.ts';
-import { Stage } from './stage.ts';
+import { ServiceStage } from './service-stage.ts';
 import type { Service, Turn } from './turn.ts';
 import { describeTurns } from './wording.ts';
 
@@ -35,10 +35,11 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
     run([list]) {
       const turns = list as Turn[];
       const seed = runs.takeSeed(turns);
-      const stage = new Stage(service);
+      const stage = new ServiceStage(service);
       try {
-        if (seed === undefined) for (const turn of turns) stage.play(turn);
-        else new Adversary(stage, drawFrom(seed), options).play();
+        const all =
+          seed === undefined ? turns : new Adversary(stage, drawFrom(seed), options).turns();
+        for (const turn of all) stage.play(turn);
       } catch (error) {
         if (seed !== undefined) turns.push(...stage.turns);
         stage.world.trace.turns = describeTurns(stage);
@@ -61,7 +62,7 @@ const ACTS = Object.keys({
   restart: true,
 } satisfies Record<Turn['act'], true>);
 
-class TurnLists extends Lists<Turn> {
+export class TurnLists extends Lists<Turn> {
   #fresh: { readonly turns: readonly Turn[]; readonly seed: number } | undefined;
 
   constructor(servers: readonly string[]) {
@@ -93,7 +94,7 @@ class TurnLists extends Lists<Turn> {
 }
 
 /** A run takes hundreds of small numbers, and a hashed counter is the cheapest source. */
-function drawFrom(seed: number) {
+export function drawFrom(seed: number) {
   let counter = seed;
   return drawWith((min, max) => min + ((scramble(counter++) >>> 1) % (max - min + 1)));
 }

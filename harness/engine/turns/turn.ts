@@ -56,6 +56,10 @@ export interface Turn {
   /** A server crashes after so many sends and disk operations of this turn, and is back for the next. Only examples and stored runs have this. */
   readonly crash?: Crash | undefined;
   readonly interruption?: Interruption | undefined;
+  /** In a steered run of `fuzz` or `fuzzing`: the calls that are its requests. */
+  readonly calls?:
+    | readonly { readonly id: ProcessId; readonly method: string; readonly argument: unknown }[]
+    | undefined;
 }
 
 /** A turn, free or not, is cut at a disk operation, or the server that does the operation crashes there. */
@@ -78,6 +82,10 @@ export interface Crash {
 }
 
 export type RequestKind = 'read' | 'write';
+
+export function makesRequests({ act }: Turn): boolean {
+  return act === 'read' || act === 'write';
+}
 
 /** All clients, as one process with the name `clients`. It repeats open requests on its own timers. */
 export interface TurnClients extends Process<never> {

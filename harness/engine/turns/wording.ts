@@ -4,9 +4,8 @@
 import { list } from '../scripted/wording.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import { describeNews } from './news.ts';
 import type { Stage } from './stage.ts';
-import { CLIENTS, type Turn } from './turn.ts';
+import type { Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
 
@@ -15,39 +14,36 @@ export function describeTurns(stage: Stage): NonNullable<Trace['turns']> {
   return stage.starts.map((from, nth) => {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
-    const news = describeResult(turn, events, stage);
-    const cause = `${turn.who} ${describeEvent(turn, events, stage)}${describeExchange(turn, nth, stage)}`;
+    const news = stage.describeResult(turn, events);
+    const cause = `${describeEvent(turn, events, stage)}${describeExchange(turn, nth, stage)}`;
     return { from, text: news === '' ? cause : `${cause} → ${news}` };
   });
 }
 
-function describeEvent(
-  { act, from, type, atOnce }: Turn,
+function describeEvent(turn: Turn, events: Events, stage: Stage): string {
+  const { who, act } = turn;
+  if (act === 'wake') return `${who} times out`;
+  if (act === 'restart') return `${who} restarts`;
+  if (act === 'late') return `${who} ${describeLateMessage(turn, events, stage)}`;
+  return stage.describeRequests(turn, events);
+}
+
+function describeLateMessage(
+  { from, type }: Turn,
   events: Events,
-  { service, starts, world }: Stage,
+  { starts, world }: Stage,
 ): string {
-  if (act === 'wake') return 'times out';
-  if (act === 'restart') return 'restarts';
-  if (act === 'late') {
-    const sentIn = starts.findLastIndex((start) => start <= (events[0]?.cause ?? 0)) + 1;
-    const then = sentIn === 0 ? 'the start' : `turn ${sentIn}`;
-    if (type === undefined) {
-      const resumed = events.find((event) => event.kind === 'deliver');
-      const what = `'${typeOf(resumed?.message)}' of ${then}`;
-      return from === undefined ? `gets the ${what}` : `goes on with its ${what}`;
-    }
-    const first = world.trace.all('deliver').find(({ cause }) => cause === events[0]?.cause);
-    const again = first?.index === events[0]?.index ? '' : ' again';
-    return `gets ${from}'s '${type}' of ${then}${again}`;
+  const arrival =
+    events.find((event) => event.kind === 'deliver' && event.from !== event.to) ?? events[0];
+  const sentIn = starts.findLastIndex((start) => start <= (arrival?.cause ?? 0)) + 1;
+  const then = sentIn === 0 ? 'the start' : `turn ${sentIn}`;
+  if (type === undefined) {
+    const what = `'${typeOf(arrival?.kind === 'deliver' ? arrival.message : undefined)}' of ${then}`;
+    return from === undefined ? `gets the ${what}` : `goes on with its ${what}`;
   }
-  const requests = events.flatMap((event, i) =>
-    event.kind === 'send' && events[i - 1]?.kind === 'step'
-      ? `"${service.says(event.message as never)}"`
-      : [],
-  );
-  if (requests.length > 2)
-    return `is asked ${requests.length} ${act === 'write' ? service.writes : 'reads'}${atOnce ? ' at once' : ''}`;
-  return `is asked ${requests.join(' and ') || 'nothing'}${act === 'retry' ? ' again' : ''}`;
+  const first = world.trace.all('deliver').find(({ cause }) => cause === arrival?.cause);
+  const again = first?.index === arrival?.index ? '' : ' again';
+  return `gets ${from}'s '${type}' of ${then}${again}`;
 }
 
 function describeExchange(
@@ -80,15 +76,4 @@ function describeDiskCut({ interruption }: Turn, handler: TraceEvent): string {
         ? 'times out and '
         : '';
   return ` until ${handler.process} ${cause}${operation}`;
-}
-
-function describeResult({ act, losesAnswers }: Turn, events: Events, { service }: Stage): string {
-  // A run ends when a wrong answer arrives, so later answers that are still under way would hide that one.
-  const arrived = new Set(events.flatMap(({ kind, cause }) => (kind === 'deliver' ? cause : [])));
-  const answers = events.filter(
-    (event) =>
-      event.kind === 'send' && event.to === CLIENTS && (losesAnswers || arrived.has(event.index)),
-  );
-  const says = (message: never) => `${service.says(message)}${losesAnswers ? ' (lost)' : ''}`;
-  return describeNews(events, { answers, says, tellsCrashes: act !== 'restart' });
 }

@@ -1,0 +1,216 @@
+// Plays turns on a `Service`, whose clients are one process that reaches every server at once. A timer only runs out when a
+// turn says so. The exception is a free turn: an ordinary simulation of a group, with messages and timers in their order.
+import type { Machine } from '../simulator/machine.ts';
+import type { ProcessId } from '../simulator/process.ts';
+import { scramble } from '../simulator/random.ts';
+import type { Timer } from '../simulator/timers.ts';
+import type { TraceEvent } from '../simulator/trace.ts';
+import { describeNews } from './news.ts';
+import { type SentMessage, Stage, type Steps } from './stage.ts';
+import { Steered } from './steered.ts';
+import { CLIENTS, type RequestKind, type Service, type Turn, type TurnClients } from './turn.ts';
+
+export class ServiceStage extends Stage {
+  readonly service: Service;
+  readonly seesAnswers = true;
+  readonly #clients: TurnClients;
+  /** The last request of each turn, by the turn's id. */
+  readonly #requestsByTurn = new Map<number, number>();
+
+  constructor(service: Service) {
+    const { servers, clients } = service;
+    super(
+      new Steered({ processes: servers, clients: { [CLIENTS]: clients } }),
+      Object.keys(servers),
+    );
+    this.service = service;
+    this.keepsLastAnswer = service.keepsLastAnswer;
+    this.world.boot().settle();
+    this.#clients = this.world.machine(CLIENTS).instance as unknown as TurnClients;
+    while (this.nextNewMessage(-1));
+  }
+
+  /** @throws what a handler or the service's check throws */
+  play(turn: Turn): void {
+    this.world.allowWorkFor(turn.times ?? 1);
+    finish(this.steps(turn));
+  }
+
+  isAnswered(turn: number): boolean {
+    return (
+      this.#clients.isAnswered?.(this.#requestsByTurn.get(turn) as number) ??
+      this.#clients.open === 0
+    );
+  }
+
+  describeRequests({ who, act, atOnce }: Turn, events: readonly TraceEvent[]): string {
+    const { service } = this;
+    const requests = events.flatMap((event, i) =>
+      event.kind === 'send' && events[i - 1]?.kind === 'step'
+        ? `"${service.says(event.message as never)}"`
+        : [],
+    );
+    if (requests.length > 2)
+      return `${who} is asked ${requests.length} ${act === 'write' ? service.writes : 'reads'}${atOnce ? ' at once' : ''}`;
+    return `${who} is asked ${requests.join(' and ') || 'nothing'}${act === 'retry' ? ' again' : ''}`;
+  }
+
+  describeResult({ act, losesAnswers }: Turn, events: readonly TraceEvent[]): string {
+    const { service } = this;
+    // A run ends when a wrong answer arrives, so later answers that are still under way would hide that one.
+    const arrived = new Set(events.flatMap(({ kind, cause }) => (kind === 'deliver' ? cause : [])));
+    const answers = events.filter(
+      (event) =>
+        event.kind === 'send' && event.to === CLIENTS && (losesAnswers || arrived.has(event.index)),
+    );
+    const says = (message: never) => `${service.says(message)}${losesAnswers ? ' (lost)' : ''}`;
+    return describeNews(events, { answers, says, tellsCrashes: act !== 'restart' });
+  }
+
+  protected request(turn: Turn): Steps {
+    this.#ask(turn, turn.who);
+    return DONE;
+  }
+
+  protected retry({ who, of = 0 }: Turn): Steps {
+    const request = this.#requestsByTurn.get(of);
+    if (request !== undefined)
+      this.world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
+    return DONE;
+  }
+
+  #ask({ id, act }: Turn, server: ProcessId | undefined): void {
+    this.world.call(CLIENTS, 'asks', () => {
+      this.#requestsByTurn.set(id, this.#clients.request(act as RequestKind, server));
+    });
+  }
+
+  /** An ordinary simulation of the turn's servers and the clients. The other servers stand still. */
+  protected runFreely(turn: Turn): Steps {
+    const { world, service } = this;
+    // Shrinking may have removed the request that a retry means.
+    if (turn.act === 'retry' && !this.#requestsByTurn.has(turn.of ?? 0)) return DONE;
+    const group = [turn.who, ...turn.others];
+    const machines = [...group, CLIENTS].map((id) => world.machine(id));
+    const inFlight: SentMessage[] = [];
+    for (let i = 0; i < (turn.times ?? 1); i++) {
+      if (turn.act === 'retry') this.retry(turn);
+      else this.#ask(turn, i === 0 ? turn.who : undefined);
+      while (turn.leavesOlder ? !this.isAnswered(turn.id) : this.#clients.open > 0) {
+        if (this.#awaitAnswer(turn, machines, inFlight)) continue;
+        const hasFaults = turn.doubles || this.interrupter.victim;
+        if (!hasFaults && 2 * group.length > this.servers.length) service.onStuck?.(world);
+        return DONE;
+      }
+    }
+    return DONE;
+  }
+
+  /** Returns false if no open request is answered in time. */
+  #awaitAnswer(turn: Turn, machines: readonly Machine[], inFlight: SentMessage[]): boolean {
+    const { world, service } = this;
+    const { open } = this.#clients;
+    world.allowWorkFor(1);
+    const start = this.starts.at(-1) as number;
+    const olderRetriesFromMs = turn.leavesOlder
+      ? Math.ceil(world.trace.timeAt(start)) + OLDER_WAIT_MS
+      : 0;
+    const untilMs = Math.max(world.nowMs, olderRetriesFromMs) + service.patienceMs;
+    const punctualUntilMs = world.nowMs + PUNCTUAL_MS;
+    while (this.#clients.open === open) {
+      for (let sent = this.nextNewMessage(turn.id); sent; sent = this.nextNewMessage(turn.id)) {
+        const { to, index } = sent;
+        const isHeard = to === turn.who || turn.others.includes(to);
+        if (to === CLIENTS || (isHeard && !this.heldBack.has(index))) inFlight.push(sent);
+      }
+      if (this.interrupter.victim) {
+        // No more timers run, because a heartbeat would repair what the crash has done.
+        finish(this.exchange(turn, inFlight));
+        return false;
+      }
+      let atMs = inFlight[0] ? world.arrivalMs(inFlight[0].index) : Infinity;
+      let first: Timer | undefined;
+      for (const machine of machines) {
+        const skipsOlder = machine.id === CLIENTS && world.nowMs < olderRetriesFromMs;
+        const timer = world.nextTimer(machine, Infinity, skipsOlder ? start : 0);
+        if (timer === undefined) continue;
+        let dueMs = world.dueMs(timer);
+        if (dueMs > punctualUntilMs)
+          dueMs += (scramble(timer.setBy) >>> 1) % (1 + (world.trace.numberAt(timer.setBy) >> 3));
+        if (dueMs >= atMs) continue;
+        first = timer;
+        atMs = dueMs;
+      }
+      if (atMs > olderRetriesFromMs && world.nowMs < olderRetriesFromMs)
+        world.runFor(Math.ceil(olderRetriesFromMs - world.nowMs));
+      else if (atMs > untilMs) return false;
+      else if (first) this.fire(first, atMs);
+      else {
+        const message = inFlight.shift() as SentMessage;
+        const sentBefore = world.sent.length;
+        this.deliver(message);
+        const isBetweenServers = message.from !== CLIENTS && message.to !== CLIENTS;
+        if (turn.doubles && isBetweenServers) finish(this.deliverCopy(message, sentBefore));
+      }
+    }
+    return true;
+  }
+
+  /** A short timer of the receiver runs out, too. Such a timer is a part of handling a message, as in a group commit. */
+  protected override handle(message: SentMessage): Steps {
+    const { world } = this;
+    this.deliver(message);
+    if (message.to === CLIENTS) return DONE;
+    const timer = world.nextTimer(world.machine(message.to), ROUND_TRIP_MS);
+    return timer ? this.fire(timer) : DONE;
+  }
+
+  protected deliver(message: SentMessage): Steps {
+    message.hasArrived = true;
+    this.world.arrive(message.index);
+    this.settle();
+    if (message.to === CLIENTS) this.service.check(this.world, this.turns);
+    return DONE;
+  }
+
+  protected fire(timer: Timer, atMs?: number): Steps {
+    this.world.waitFor(timer, atMs);
+    return this.settle();
+  }
+
+  protected crash(server: ProcessId): Steps {
+    this.world.crash(server).runFor(1);
+    return DONE;
+  }
+
+  protected settle(): Steps {
+    this.world.settle();
+    return DONE;
+  }
+
+  /** The new messages from and to the clients arrive at once. */
+  protected override routeNewMessages({ id, losesAnswers }: Turn): readonly SentMessage[] {
+    const { length } = this.messages;
+    for (let sent = this.nextNewMessage(id); sent; sent = this.nextNewMessage(id))
+      if (sent.from === CLIENTS || (sent.to === CLIENTS && !losesAnswers)) this.handle(sent);
+    return this.messages.slice(length);
+  }
+
+  protected override register(message: SentMessage): void {
+    if (message.to === CLIENTS) this.answerer = message.from;
+    else if (message.from !== CLIENTS) super.register(message);
+  }
+}
+
+function finish(steps: Steps): void {
+  for (const _ of steps);
+}
+
+/** A service's handlers are synchronous, so its stage never pauses between two events. */
+const DONE: Steps = [];
+/** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
+const OLDER_WAIT_MS = 1_500;
+/** After so long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either. */
+const PUNCTUAL_MS = 2_000;
+/** A timer that's shorter than a round trip can't be waiting for a reply. */
+const ROUND_TRIP_MS = 20;
