@@ -37,7 +37,7 @@ const mainProperty = fuzzing(
     },
   },
   // Few runs, because the guarantees below test much more. For your own system, leave this out:
-  // then you get 1,000 runs with a few faults, and 1,000 of each kind of storm, which has many.
+  // then you get a budget of several thousand runs.
   { runs: 10, quorumStorms: 80 },
 );
 

@@ -1,8 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { fuzzing } from '../engine/guarantee/fuzzing.ts';
-import { collect, safety } from '../engine/guarantee/guarantee.ts';
-import { judge } from '../engine/guarantee/judge.ts';
+import { fuzzing } from '../engine/fuzzing/fuzzing.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
 import {
   CONNECTION_FAULTS,
@@ -11,7 +9,7 @@ import {
 } from '../engine/simulator/connection-faults.ts';
 import { worlds } from '../engine/simulator/run-settings.ts';
 import { failureOf, failureText } from './failure-of.ts';
-import { faultPoints } from './fault-points.ts';
+import { faultPoints } from '../engine/fuzzing/fault-points.ts';
 import { fuzz, modelCheck, serve, Service } from './index.ts';
 
 vi.spyOn(console, 'log').mockImplementation(() => {});
@@ -152,6 +150,5 @@ test.each(CONNECTION_FAULTS)("%s is refused where it can't strike", async (name)
   const system = { processes: { a: Service, b: Service }, faults: [name], invariant: () => true };
   const sentence = `The fault '${name}' strikes HTTP`;
   expect(await failureText(modelCheck(system))).toContain(sentence);
-  const [guarantee] = await collect(async () => safety('any', 'Any.', {}, fuzzing(system)));
-  expect(judge(guarantee!).story).toContain(sentence);
+  expect(() => fuzzing(system)).toThrow(sentence);
 });

@@ -2,9 +2,11 @@
 import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
 import { describesAllowableError } from '../engine/guarantee/bugs.ts';
 import { pictureOf } from '../engine/guarantee/judge.ts';
-import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
+import { randomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Found } from '../engine/guarantee/random-search.ts';
 import { scheduleOf } from '../engine/guarantee/search.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
+import { TurnLists } from '../engine/turns/turn-runs.ts';
 import { count } from '../engine/simulator/show.ts';
 import { wrap, wrapInto } from '../engine/text/wrap.ts';
 import type { KeptRun } from './fuzz-options.ts';
@@ -15,14 +17,20 @@ import { installFormatters } from './wording.ts';
 
 /**
  * Saves the run as a page for the browser and as JSON for `replay`. Returns an error that has the `run`, and whose
- * message fits on one screen: what happened, the paths of both files, advice, and the test's warnings.
+ * message fits on one screen: what happened, the paths of both files, the run's `origin`, advice, and the test's warnings.
  */
-export function reportCounterexample(check: RandomRuns, found: Found, run: KeptRun): Error {
+export function reportCounterexample(
+  system: AnySystem,
+  found: Found,
+  run: KeptRun,
+  origin: string,
+): Error {
+  const check = run.turns ? { lists: [new TurnLists([])] } : randomRuns(system);
   const { failure } = found;
   const failing = failure.ranAway ? { ...found, values: [] } : found;
   const schedule = failure.how === 'to do' ? [] : scheduleOf(check, failure, failing);
   if (failure.trace) installFormatters(failure.trace);
-  const advice = adviceFor(found, run).flatMap((text) => wrap(text, WIDTH - 2));
+  const advice = [`${origin}.`, ...adviceFor(found, run)].flatMap((text) => wrap(text, WIDTH - 2));
   // The warnings are shortened here and then cleared, so that they aren't appended in full when the test ends.
   const warningLines = wrapInto(
     [...warnings].join('\n').replaceAll('\n\n', '\n'),
@@ -54,7 +62,7 @@ function adviceFor({ failure, values }: Found, run: KeptRun): readonly string[] 
   const advice: string[] = [];
   if (failure.how === 'error' && describesAllowableError(failure.sentence) && run.calls.length > 0)
     advice.push('If a call may fail like this, allow it with mayReject.');
-  const [, faults] = values;
+  const [, faults = []] = values;
   const longestMs = Math.max(0, ...(faults as FaultPlan).map(lengthOf));
   if (run.isStorm && longestMs > run.durationMs / 20)
     advice.push(

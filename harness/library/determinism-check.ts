@@ -56,7 +56,7 @@ export class DeterminismCheck {
   }
 
   /** Repeats all samples. @throws RuleBroken if one fails now, or no longer does its work */
-  async recheckAfterPhase(): Promise<void> {
+  async recheck(): Promise<void> {
     await this.#repeatAll();
     if (this.#blockedProcess === undefined) return;
     const opening = `A run went differently when we repeated it: ${this.#blockedProcess} now rejects calls without sending anything.`;
@@ -158,7 +158,7 @@ function formatDifference({ first, again }: Omit<Difference, 'isOnlyFreshId'>): 
 const CONTEXT_LETTERS = 75;
 /** Later runs seldom get anywhere new, and looking takes time. */
 const MAX_CANDIDATES = 50;
-/** Each is repeated once at first, and once after each phase. */
+/** Each is repeated once at first, and again every few hundred runs. */
 const MAX_SAMPLES = 8;
 const DIFFERED =
   'Warning: this pass may hide a bug, because a run went differently when we repeated it.';

@@ -168,7 +168,7 @@ describe('work that never got done', () => {
   const status = (code: number) => () => new Response(null, { status: code });
 
   test.each([
-    [down, ok, /^fuzz passed.*Warning: shop.pay never returned in any run \(pay fails: down\)/],
+    [down, ok, /^fuzz passed.*Warning: shop.pay never succeeded in any run \(pay fails: down\)/],
     [() => new Promise(() => {}), ok, /^shop.pay never returned in any run,/],
     [post, status(401), /^fuzz passed.*Warning: billing answered all 20 requests with 401/],
     [

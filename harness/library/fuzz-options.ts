@@ -1,27 +1,8 @@
 // These types are published, so they import nothing: a project needn't have fast-check.
 
-/** `fuzz` searches in five phases. The first five options set their sizes, in the order in which they run. */
 export interface FuzzOptions {
-  /** The number of plain runs, whose calls and faults all come early. Default: 1,000. */
-  readonly runs?: number;
-  /** The number of storms: runs with races, and with long and repeated faults throughout. Default: as many as `runs`. */
-  readonly storms?: number;
-  /**
-   * The number of storms that test recovery. They hold calls back until a fault has just ended, or has provoked a kind
-   * of step that seldom happens, such as an election. Default: as many as `storms`. With 0, the later phases are off by
-   * default, too.
-   */
-  readonly aimedStorms?: number;
-  /**
-   * The number of storms in which each broadcast only reaches a bare majority of the replicas. Default: as many as
-   * `storms`, if three of `processes` have one class, and messages may be lost or delayed.
-   */
-  readonly quorumStorms?: number;
-  /**
-   * The limit for systematic runs, which repeat small workloads with each message lost in turn, and with each possible
-   * crash. Default: as many as `runs`, up to 250. It's 0 with `runs: 1`, or if you set a kind of storm to 0.
-   */
-  readonly singleFaults?: number;
+  /** The number of runs. A smaller budget plays the first runs of a larger one. Default: 1,000, or 5,000 for a replicated system. */
+  readonly budget?: number;
   /** Another seed gives other runs. Default: always the same one. */
   readonly seed?: number;
   /** The virtual time of a plain run, and of the recovery after a storm's last fault. Default: 6,000. */
@@ -30,6 +11,18 @@ export interface FuzzOptions {
   readonly maxFaultMs?: number;
   /** Plays only this run: the `run` of an earlier failure's error. */
   readonly replay?: KeptRun;
+
+  // Exact counts, in place of a budget. "Upgrading" in REFERENCE.md has their defaults.
+  /** The number of plain runs, and by default of each kind of storm. Prefer `budget`. */
+  readonly runs?: number;
+  /** The number of storms. Prefer `budget`. */
+  readonly storms?: number;
+  /** The number of aimed storms. Prefer `budget`. */
+  readonly aimedStorms?: number;
+  /** The number of quorum storms. Prefer `budget`. */
+  readonly quorumStorms?: number;
+  /** The most single faults. Prefer `budget`. */
+  readonly singleFaults?: number;
 }
 
 /** A run of `fuzz` that was saved as JSON, to be replayed. */
@@ -41,6 +34,10 @@ export interface KeptRun {
   readonly splitsResponses?: boolean;
   /** Without it, PostgreSQL has whole milliseconds, and a write outside a transaction is one step, as up to version 0.5.0. */
   readonly preciseSql?: boolean;
+  /** Whether it lasts until each timer has run out, as the first run of a search does. */
+  readonly awaitsTimers?: boolean;
+  /** A steered run has these, in place of calls and faults. */
+  readonly turns?: readonly object[];
   readonly calls: readonly object[];
   readonly faults: readonly object[];
 }

@@ -9,15 +9,24 @@ import {
   isPermanentCrash,
   namedIn,
 } from '../engine/faults/plan.ts';
+import type { Tactic } from '../engine/fuzzing/tactics.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
-import { type AnySystem, faultKindsOf, namesOf, refuse } from '../engine/guarantee/system.ts';
+import {
+  type AnySystem,
+  faultKindsOf,
+  type MethodCall,
+  namesOf,
+  refuse,
+} from '../engine/guarantee/system.ts';
 import type { TimedCall } from '../engine/guarantee/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
+import type { Turn } from '../engine/turns/turn.ts';
+import { TurnLists } from '../engine/turns/turn-runs.ts';
 import type { KeptRun } from './fuzz-options.ts';
 
 /** An argument that JSON would change is `serialized` instead. */
-type KeptCall = Omit<TimedCall, 'argument'> & {
+type KeptCall = Omit<MethodCall, 'argument'> & {
   readonly argument?: unknown;
   readonly serialized?: string;
 };
@@ -25,16 +34,41 @@ type KeptCall = Omit<TimedCall, 'argument'> & {
 type KeptFault = Fault & { readonly hits?: string };
 
 export function serializeRun(
-  runSettings: Omit<KeptRun, 'calls' | 'faults'>,
+  runSettings: Omit<KeptRun, 'isStorm' | 'calls' | 'faults'>,
+  tactic: Tactic,
   values: Values,
   world: Simulation | undefined,
 ): KeptRun {
+  if (tactic === 'steered run') {
+    const turns = (values[0] as Turn[]).map((turn) => ({
+      ...turn,
+      calls: turn.calls?.map(serializeCall),
+    }));
+    return {
+      ...runSettings,
+      isStorm: false,
+      calls: [],
+      faults: [],
+      turns: JSON.parse(JSON.stringify(turns)),
+    };
+  }
   const [calls, plan] = values as [TimedCall[], Fault[]];
   const faults = plan.map((fault) => {
     const hits = describeTarget(fault, world);
     return hits === undefined ? fault : { ...fault, hits };
   });
-  return { ...runSettings, calls: calls.map(serializeCall), faults };
+  const pacing = {
+    isStorm: tactic !== 'plain run',
+    ...(tactic === 'run without faults' && { awaitsTimers: true }),
+  };
+  return { ...runSettings, ...pacing, calls: calls.map(serializeCall), faults };
+}
+
+/** A tactic whose runs are played like this one. */
+export function tacticOf({ turns, awaitsTimers, isStorm, faults }: KeptRun): Tactic {
+  if (turns) return 'steered run';
+  if (awaitsTimers && faults.length === 0) return 'run without faults';
+  return isStorm ? 'storm' : 'plain run';
 }
 
 /** The parts of the simulation that a run lacks if it was kept before they existed. */
@@ -46,7 +80,7 @@ export function featuresFor(replay: KeptRun | undefined): Required<SimulationFea
   return { splitsResponses: has('splitsResponses'), preciseSql: has('preciseSql') };
 }
 
-function serializeCall({ argument: given, ...call }: TimedCall): KeptCall {
+function serializeCall({ argument: given, ...call }: MethodCall): KeptCall {
   const argument = thawed(given);
   if (argument === undefined) return call;
   const survivesCopy = (copy: () => unknown) => {
@@ -62,34 +96,22 @@ function serializeCall({ argument: given, ...call }: TimedCall): KeptCall {
 }
 
 /**
- * Returns a saved run's calls and faults.
+ * Returns a saved run's calls and faults, or its turns.
  * @throws RuleBroken if the run is malformed, or names a call, process or kind of fault that the system lacks
  */
-export function parseRun(
-  run: KeptRun,
-  system: AnySystem,
-): readonly [readonly TimedCall[], readonly KeptFault[]] {
+export function parseRun(run: KeptRun, system: AnySystem): Values {
   const isList = (list: unknown) =>
     Array.isArray(list) && list.every((each) => each === Object(each));
   if (
     !run ||
     ![run.seed, run.durationMs].every(Number.isInteger) ||
-    ![run.calls, run.faults].every(isList)
+    ![run.calls, run.faults, run.turns ?? []].every(isList)
   )
     refuse(
       "replay needs the run of a failure: its error's run, or the parsed JSON file that it names.",
     );
-  const calls = (run.calls as KeptCall[]).map(({ argument, serialized, ...call }) => {
-    const name = `${call.id}.${call.method}`;
-    if (!(call.method in (system.calls?.[call.id] ?? {})))
-      refuseOutdatedReplay(`${name} isn't among the calls`);
-    if (serialized === '')
-      refuse(`The argument of ${name} was no plain data, so this run can't be replayed.`);
-    return {
-      ...call,
-      argument: serialized ? deserialize(Buffer.from(serialized, 'base64')) : argument,
-    };
-  });
+  if (run.turns) return [(run.turns as Turn[]).map((turn) => parseTurn(turn, system))];
+  const calls = (run.calls as KeptCall[]).map((call) => parseCall(call, system));
   const faults = run.faults as KeptFault[];
   for (const fault of faults) {
     if (!faultKindsOf(system).includes(drawnKindOf(fault)))
@@ -106,12 +128,31 @@ export function parseRun(
   return [calls, faults];
 }
 
+function parseCall({ argument, serialized, ...call }: KeptCall, system: AnySystem): MethodCall {
+  const name = `${call.id}.${call.method}`;
+  if (!(call.method in (system.calls?.[call.id] ?? {})))
+    refuseOutdatedReplay(`${name} isn't among the calls`);
+  if (serialized === '')
+    refuse(`The argument of ${name} was no plain data, so this run can't be replayed.`);
+  return {
+    ...call,
+    argument: serialized ? deserialize(Buffer.from(serialized, 'base64')) : argument,
+  };
+}
+
+function parseTurn(turn: Turn, system: AnySystem): Turn {
+  const why = new TurnLists(namesOf(system)).whyImpossible(turn, []);
+  if (why) refuseOutdatedReplay(why);
+  const crashes = turn.act === 'restart' || turn.interruption?.loss !== undefined;
+  for (const name of ['delay', crashes && 'crash', turn.doubles && 'duplicate'] as const)
+    if (name && !system.faults?.includes(name))
+      refuseOutdatedReplay(`faults doesn't allow its '${name}'`);
+  return { ...turn, calls: turn.calls?.map((call) => parseCall(call, system)) };
+}
+
 /** @throws RuleBroken if a fault has missed its target, so that the run's pass means nothing */
-export function checkFaultsHitTargets(
-  faults: readonly KeptFault[],
-  world: Simulation | undefined,
-): void {
-  for (const fault of faults) {
+export function checkFaultsHitTargets({ faults }: KeptRun, world: Simulation | undefined): void {
+  for (const fault of faults as KeptFault[]) {
     const now = describeTarget(fault, world) ?? 'nothing';
     if (fault.hits !== undefined && fault.hits !== now)
       refuseOutdatedReplay(`"${describeFault(fault)}" hit ${fault.hits}, and now it hits ${now}`);

@@ -23,7 +23,7 @@ import { withSettings } from '../engine/simulator/run-settings.ts';
 import { culprit, inHandler, running } from '../engine/simulator/running.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../engine/simulator/connection-faults.ts';
 import { count } from '../engine/simulator/show.ts';
-import { checkCounts } from './check-counts.ts';
+import { checkCounts } from '../engine/fuzzing/check-counts.ts';
 import { savePicture } from './picture.ts';
 import { printPass, runExclusively } from './test-lifecycle.ts';
 import { Progress } from './progress.ts';

@@ -1,4 +1,3 @@
-import type { FaultPlan } from '../engine/faults/plan.ts';
 import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
 import type { Values } from '../engine/guarantee/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
@@ -13,7 +12,6 @@ import { guardRealNetwork } from './http/real-network.ts';
 import type { SimulationFeatures } from './kept-run.ts';
 import { Sessions } from './postgres/sessions.ts';
 import { turnEventLoop } from './stand-in-process.ts';
-import type { Tally } from './tally.ts';
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
 export class Player {
@@ -21,6 +19,10 @@ export class Player {
   readonly unseen: Set<string>;
   /** The simulation of the latest run. It's undefined if that run failed before its first event. */
   world: Simulation | undefined;
+  /** The latest run that has passed. */
+  run!: Run;
+  onTimer: typeof settings.onTimer;
+  readonly #failedWorlds = new WeakMap<RunFailure, Simulation | undefined>();
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
@@ -37,6 +39,10 @@ export class Player {
     return { splitsResponses, ...(Sessions.current?.usesPreciseSql && { preciseSql: true }) };
   }
 
+  worldOf(failure: RunFailure): Simulation | undefined {
+    return this.#failedWorlds.get(failure);
+  }
+
   /** Returns the function that stops watching promises and sockets. */
   watch(): () => void {
     const stops = [this.#awaits.watch(), guardRealNetwork()];
@@ -48,14 +54,13 @@ export class Player {
   }
 
   /**
-   * Plays one run with the calls and faults in `values`. Returns its failure, or counts it in `tally` if it passes.
+   * Plays one run with the calls and faults in `values`. Returns its failure, if any.
    * From the index `remembersFrom` on, the trace also records how each step changed its process's fields.
    */
   async play(
     runs: Pick<RandomRuns, 'events'>,
     values: Values,
     seed: number,
-    tally: Tally,
     remembersFrom?: number,
   ): Promise<RunFailure | undefined> {
     const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
@@ -63,6 +68,7 @@ export class Player {
       ...settings,
       seed,
       awaits: true,
+      onTimer: this.onTimer,
       traces: undefined,
       remembers: remembersFrom !== undefined,
       remembersOnly,
@@ -99,11 +105,12 @@ export class Player {
     try {
       while (withAllSettings(runSettings, playUntilAwait))
         await awaits.drain(run?.world, eventStart);
-      const [, faults] = values;
-      tally.add(run as Run, faults as FaultPlan);
+      this.run = run as Run;
       return undefined;
     } catch (error) {
-      return classifyFailure(error);
+      const failure = classifyFailure(error);
+      this.#failedWorlds.set(failure, run?.world);
+      return failure;
     } finally {
       this.world = run?.world;
       await awaits.abandon();

@@ -23,10 +23,10 @@ test('a short search prints no progress', async () => {
   expect(await linesOf(100)).toEqual([]);
 });
 
-test('a long one names its phase and its run', async () => {
+test('a long one counts the runs of the whole search', async () => {
   expect(await linesOf(1_000)).toEqual([
-    'fuzz: run 5 of 6, after 5 s',
-    'fuzz: storm 3 of 6, after 10 s',
+    'fuzz: run 5 of 13, after 5 s',
+    'fuzz: run 10 of 13, after 10 s',
   ]);
 });
 

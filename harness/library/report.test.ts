@@ -66,7 +66,9 @@ test.each(Object.entries(HABITS))('polls fold if they %s', async (_, habit) => {
     ),
   );
   expect(screen).toMatch(/(claim \S* ?#\d+ ⇒ 200 1 .*POST \/pay .*){2}/);
-  expect(screen).toMatch(/⇒ 200 0 \(\+\d\d similar until \d+\).* \d+ repeats folded $/);
+  expect(screen).toMatch(
+    /⇒ 200 0 \(\+\d\d similar until \d+\).* \d+ repeats folded Found in run 1 /,
+  );
 });
 
 test('a failed eventually shows the early loss, the state in the end, and no spent timeout', async () => {

@@ -9,6 +9,7 @@ import { excerptLines } from '../engine/story/excerpt.ts';
 import { joined } from '../engine/story/label.ts';
 import { notANumber } from '../engine/story/not-a-number.ts';
 import { scheduleLines, type ScheduleList, wholeSentence } from '../engine/story/report.ts';
+import { turnLines, turnsIn } from '../engine/story/turn-list.ts';
 import { wrapInto } from '../engine/text/wrap.ts';
 import { Exchanges } from './timeline/exchanges.ts';
 import { Timeline } from './timeline/timeline.ts';
@@ -28,9 +29,12 @@ export function renderReport(
     ...wrapInto(wholeSentence({ how, sentence }), TEXT_WIDTH, MAX_SENTENCE_LINES),
     ...(where === undefined ? [] : [`at ${where}`]),
   ]);
-  lines.push(...paragraph(renderSchedule(schedule, height - lines.length - MIN_RUN_LINES)));
+  if (!trace?.turns)
+    lines.push(...paragraph(renderSchedule(schedule, height - lines.length - MIN_RUN_LINES)));
   try {
-    if (trace?.events.some(({ kind }) => kind !== 'start'))
+    if (trace?.turns)
+      lines.push(...renderTurns(trace, failure, schedule[0]?.before, height - lines.length));
+    else if (trace?.events.some(({ kind }) => kind !== 'start'))
       lines.push(...renderRun(trace, failure, height - lines.length));
   } catch (error) {
     // The verdict matters more than its picture.
@@ -45,10 +49,27 @@ export function renderReport(
 /** As many calls and faults as fit, but a few in any case. */
 function renderSchedule(schedule: readonly ScheduleList[], height: number): Lines {
   const needed = schedule.filter(({ after }) => after.length > 0);
-  if (needed.length === 0) return [];
+  if (schedule.length === 0) return [];
+  if (needed.length === 0) {
+    const hadCalls = schedule.some(({ noun, before }) => noun === 'call' && before > 0);
+    return [
+      `Counterexample without any fault${hadCalls ? ', in which none of the calls is made' : ''}:`,
+    ];
+  }
   let items = Math.max(height, MIN_SCHEDULE_ITEMS);
   while (items > MIN_SCHEDULE_ITEMS && scheduleLines(needed, WIDTH, items).length > height) items--;
   return scheduleLines(needed, WIDTH, items);
+}
+
+/** A steered run has too many messages for a screen. Its turns tell it, and the page for the browser has the rest. */
+function renderTurns(trace: Trace, { marks }: RunFailure, before = 0, height: number): Lines {
+  const room = { rows: height - 2, columns: WIDTH + 2 };
+  const turns = turnLines({ turns: turnsIn(trace, marks), before }, room);
+  return [
+    ...turns.map((line) => line.slice(2)),
+    '',
+    ' Messages to the replicas that a turn leaves out are delayed.',
+  ];
 }
 
 /** A diagram if that shows all of the run well, and otherwise a timeline. */

@@ -104,7 +104,7 @@ test.each([
   [{ faults: ['crash'], mayCrash: ['b'] }, SYSTEMATIC, 'all 15'],
 ])('a test that counts on its whole list passes: %o, %o', async (changes, options, share) => {
   const { tried } = await diaries(changes, options);
-  expect(tried).toContain(`Then ${share} single faults of 3 workloads.`);
+  expect(tried).toContain(`(${share} single faults)`);
 });
 
 test.each([
@@ -118,7 +118,7 @@ test.each([
 });
 
 test('single faults need a fault that they can use', async () => {
-  expect(await failureText(diaries({ faults: ['delay'] }, SYSTEMATIC))).toContain(
+  expect(await failureText(diaries({ faults: ['pause'] }, SYSTEMATIC))).toContain(
     'singleFaults needs',
   );
 });

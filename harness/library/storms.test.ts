@@ -60,8 +60,8 @@ test('a long counterexample counts the faults that it has no room for, and folds
   const crashes = await failureText(
     fuzz({ processes: { a: Fragile }, faults: ['crash'], invariant: ({ a }) => a.boots < 12 }),
   );
-  expect(crashes.match(/· a crashes/g)).toHaveLength(5);
-  expect(crashes).toContain('… and 6 more faults');
+  expect(crashes.match(/· a crashes/g)).toHaveLength(4);
+  expect(crashes).toContain('… and 7 more faults');
   const stuck = await failureText(fuzz({ ...detector(100), faults: [], eventually: () => false }));
   expect(stuck).toMatch(/\d+ repeats folded/);
 });
@@ -149,7 +149,9 @@ describe('a kept failure', () => {
         fuzz(system as never, { replay: JSON.parse(JSON.stringify(run)) }),
       );
       expect(again.run).toEqual(run);
-      expect(again.message.replace(/shrunk to .*/, '')).toBe(message.replace(/shrunk to .*/, ''));
+      expect(again.message.replaceAll(/(shrunk to|Found in) .*/g, '')).toBe(
+        message.replaceAll(/(shrunk to|Found in) .*/g, ''),
+      );
     },
   );
 

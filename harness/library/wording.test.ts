@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { failureOf } from './failure-of.ts';
 import { fuzz, Service } from './index.ts';
 
@@ -71,6 +71,7 @@ test('a pass warns of a bug that was only logged', async () => {
       setTimeout(() => console.error(new TypeError('row is undefined')), 5);
     }
   }
-  const { tried } = await fuzz({ processes: { a: Careless }, invariant: () => true }, { runs: 1 });
-  expect(tried).toContain('Warning: a logged "TypeError: row is undefined".');
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  await fuzz({ processes: { a: Careless }, invariant: () => true }, { runs: 1 });
+  expect(log.mock.lastCall?.[0]).toContain('Warning: a logged "TypeError: row is undefined".');
 });

@@ -68,7 +68,7 @@ export class WorkDone {
       if (empty === undefined) continue;
       const mayBeEndless = mayLoop || eventually !== undefined;
       object(
-        `${name} never returned in ${empty[0]}${aside(rejection)}`,
+        `${name} never ${rejection ? 'succeeded' : 'returned'} in ${empty[0]}${aside(rejection)}`,
         rejection !== undefined || returning.includes(op) || mayBeEndless,
       );
     }

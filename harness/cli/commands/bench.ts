@@ -2,6 +2,7 @@ import { Argument, Command } from 'commander';
 import { editorErrors } from '../../dev/bench/editor.ts';
 import { bench } from '../../dev/bench/index.ts';
 import { plantedBugs } from '../../dev/bench/planted/index.ts';
+import { compareTactics } from '../../dev/bench/planted/tactics.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
 import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
 import { UserError } from '../../base/user-error.js';
@@ -27,7 +28,10 @@ export const command = new Command()
 async function findBugs(seed: string | undefined): Promise<void> {
   if (seed !== undefined && !/^-?\d+$/.test(seed))
     throw new UserError(`A seed is a whole number, and "${seed}" isn't.`, 'npm run bench bugs 2');
-  const isSound = await plantedBugs(print, seed === undefined ? {} : { seed: Number(seed) });
+  const options = seed === undefined ? {} : { seed: Number(seed) };
+  const isSound = await plantedBugs(print, options);
+  print('');
+  await compareTactics(print, options);
   if (!isSound) process.exitCode = 1;
 }
 

@@ -7,7 +7,7 @@ export const SLOW_TIERS = {
   search: {
     what: 'long fuzzing, model checking and sweeps over all exercises',
     files: [
-      'harness/library/{library,page,report,storms,aimed-storms,single-faults,connection-faults,http/faults,http/broken-bodies}.test.ts',
+      'harness/library/{library,page,plan,report,storms,aimed-storms,single-faults,connection-faults,http/faults,http/broken-bodies}.test.ts',
       'harness/engine/model-checker/explore.test.ts',
       'harness/apps/**/{digest,hand-ins,members}.test.ts',
       'harness/dev/bench/**/*.test.ts',

@@ -17,7 +17,7 @@ export interface Limits {
 /** The length of a fault in ms: up to `scale` times a timer. */
 export function drawLength(draw: Draw, limits: Limits, scale: number, timerMs: number): number {
   const { maxFaultMs, affordableMs } = limits;
-  const longestMs = maxFaultMs < Infinity ? maxFaultMs : Math.max(LONG_MS, 4 * timerMs);
+  const longestMs = maxFaultMs < Infinity ? maxFaultMs : Math.max(LONG_FAULT_MS, 4 * timerMs);
   const most = Math.min(timerMs * scale, longestMs, affordableMs);
   return draw.integer(Math.floor(most / 4), Math.ceil(most));
 }
@@ -25,4 +25,4 @@ export function drawLength(draw: Draw, limits: Limits, scale: number, timerMs: n
 /** The measure of faults for code without a longer timer. */
 export const USUAL_TIMER_MS = 50;
 /** Only `maxFaultMs`, or a timer of that order, makes a fault longer. */
-const LONG_MS = 120_000;
+export const LONG_FAULT_MS = 120_000;

@@ -188,7 +188,7 @@ export function errorText(error: unknown, id = 'Your code'): string {
 }
 
 /** A path as the learner would type it, relative to where the command runs. */
-function relativePath(where: string | undefined): string | undefined {
+export function relativePath(where: string | undefined): string | undefined {
   const here = `${process.cwd().replaceAll('\\', '/')}/`;
   return where?.startsWith(here) ? where.slice(here.length) : where;
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
+import type { ChosenRuns, Values } from './random-search.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
 export type Check =
@@ -11,6 +12,12 @@ export type Check =
       readonly kind: 'given';
       readonly lists: readonly Lists<object>[];
       readonly values: fc.Arbitrary<readonly (readonly object[])[]>;
+      /** Chooses and shrinks its runs, in place of `values`. `askedRuns` replaces its own number. */
+      readonly chooseRuns?: (seed: number, askedRuns: number | undefined) => ChosenRuns;
+      /** If its runs differ in their lists: those of one run. */
+      readonly listsOf?: (values: Values) => readonly Lists<object>[];
+      /** Whether the percentages of `covers` are about a run. Default: they're about all. */
+      readonly countsForCoverage?: (values: Values) => boolean;
       /** Values that are tried before the generated ones. */
       readonly examples?: readonly (readonly (readonly object[])[])[] | undefined;
       /**

@@ -41,7 +41,7 @@ export interface GuaranteeOptions {
    * for a run that goes on to break its first invariant.
    */
   readonly restsOn?: readonly string[];
-  /** The number of random runs. Default: 200. */
+  /** The number of random runs. Default: 200. It replaces the budget of `fuzzing`, unless another check takes it. */
   readonly runs?: number;
   /**
    * Coverage: events that really test it, and in how many percent of the runs they must happen. The check reports them
@@ -63,6 +63,8 @@ export interface Guarantee extends GuaranteeStatement {
   /** A complaint for each name in its options that its file doesn't define. */
   readonly slips?: readonly Slip[];
   readonly runs: number;
+  /** Its `runs`, unless that's the default. */
+  readonly statedRuns?: number | undefined;
   readonly covers: Readonly<Record<string, number>>;
   readonly check: Check;
   /** Finds the line that declares it. */
@@ -225,7 +227,7 @@ function register(
   {
     points = DEFAULT_POINTS,
     marking,
-    runs = DEFAULT_RUNS,
+    runs,
     covers = {},
     invariants,
     explains,
@@ -246,7 +248,8 @@ function register(
     invariants: invariants?.map(nameOfRule),
     explains: explains?.map(nameOfRule),
     restsOn,
-    runs,
+    runs: runs ?? DEFAULT_RUNS,
+    statedRuns: runs,
     covers,
     check,
     findLine: callingCheckLine(),

@@ -19,7 +19,7 @@ export function findImpossibleStep(
 ): string | undefined {
   if (values.slice(check.lists.length).some(({ length }) => length > 0)) return OTHER_CHECK;
   const processIds = (failure?.trace ?? worlds.last)?.processes ?? [];
-  const steps = check.lists.flatMap((list, nth) =>
+  const steps = (check.listsOf?.(values) ?? check.lists).flatMap((list, nth) =>
     (values[nth] ?? []).map((item, index) => ({ list, nth, item, index })),
   );
   for (const { list, item, index } of steps) {

@@ -61,6 +61,7 @@ export async function postgres(
   }
 
   return class PostgresProcess extends Process {
+    static readonly [IS_DATABASE] = true;
     static stop = () => database.stop();
     readonly #machine = running.host as Machine;
 
@@ -79,6 +80,17 @@ export async function postgres(
     }
   };
 }
+
+/** Whether one of a system's processes comes from `postgres`. */
+export function hasPostgres({
+  processes,
+}: {
+  readonly processes: Record<string, object>;
+}): boolean {
+  return Object.values(processes).some((maker) => IS_DATABASE in maker);
+}
+
+const IS_DATABASE = Symbol('is a database');
 
 async function setUp(
   database: Database,

@@ -1,7 +1,7 @@
-import { fuzz, serve, Service } from '../../../library/index.ts';
+import { serve, Service } from '../../../library/index.ts';
 import { Hono } from 'hono';
 import ky from 'ky';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
 
 const BUGS = ['no-key', 'key-race', 'keys-in-memory', 'answers-early'] as const;
 type Bug = (typeof BUGS)[number];
@@ -11,23 +11,19 @@ type Charge = { readonly key: string; readonly order: string };
 export const billing: Protocol<Bug> = {
   name: 'billing',
   bugs: BUGS,
-  test: (bug, options) =>
-    fuzz(
-      {
-        processes: { shop: Shop, billing: () => new Billing(bug), db: Database },
-        calls: { shop: { pay: ['tea', 'cake'] } },
-        faults: ALL_BUT_CLOCK.filter((fault) => fault !== 'duplicate'),
-        mayReject: ({ name, message }) =>
-          message === 'fetch failed' || name === 'TimeoutError' || name === 'HTTPError',
-        invariant: ({ db }) =>
-          new Set(db.charges.map(({ order }) => order)).size === db.charges.length ||
-          'charged twice',
-        eventually: ({ shop, db }) =>
-          shop.paid.every((paid) => db.charges.some(({ order }) => order === paid)) ||
-          'confirmed, but never charged',
-      },
-      options,
-    ),
+  system: (bug) =>
+    anySystem({
+      processes: { shop: Shop, billing: () => new Billing(bug), db: Database },
+      calls: { shop: { pay: ['tea', 'cake'] } },
+      faults: ALL_BUT_CLOCK.filter((fault) => fault !== 'duplicate'),
+      mayReject: ({ name, message }) =>
+        message === 'fetch failed' || name === 'TimeoutError' || name === 'HTTPError',
+      invariant: ({ db }) =>
+        new Set(db.charges.map(({ order }) => order)).size === db.charges.length || 'charged twice',
+      eventually: ({ shop, db }) =>
+        shop.paid.every((paid) => db.charges.some(({ order }) => order === paid)) ||
+        'confirmed, but never charged',
+    }),
 };
 
 class Shop extends Service {

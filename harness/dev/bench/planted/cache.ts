@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-import { fuzz } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
 import { retry, Service } from './service.ts';
 
 const BUGS = [
@@ -15,18 +14,15 @@ type Bug = (typeof BUGS)[number];
 export const cache: Protocol<Bug> = {
   name: 'cache',
   bugs: BUGS,
-  test: (bug, options) =>
-    fuzz(
-      {
-        processes: { db: Database, cache: () => new Cache(bug) },
-        calls: { db: { update: keys(20) }, cache: { get: keys(10) } },
-        faults: ALL_BUT_CLOCK,
-        eventually: ({ db, cache: { entries } }) =>
-          [...entries].every(([key, value]) => value === db.select(key).value) ||
-          'the cache is stale',
-      },
-      options,
-    ),
+  system: (bug) =>
+    anySystem({
+      processes: { db: Database, cache: () => new Cache(bug) },
+      calls: { db: { update: keys(20) }, cache: { get: keys(10) } },
+      faults: ALL_BUT_CLOCK,
+      eventually: ({ db, cache: { entries } }) =>
+        [...entries].every(([key, value]) => value === db.select(key).value) ||
+        'the cache is stale',
+    }),
 };
 
 function keys(maxLength: number): fc.Arbitrary<string[]> {

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { fuzz, linearizable, register, Service } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { linearizable, register, Service } from '../../../library/index.ts';
+import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
 
 const BUGS = [
   'lease-from-reply',
@@ -18,24 +18,21 @@ type Bug = (typeof BUGS)[number];
 export const chain: Protocol<Bug> = {
   name: 'chain',
   bugs: BUGS,
-  test(bug, options) {
+  system(bug) {
     const replica = () => new Replica(bug);
     const read = fc.array(fc.constant(undefined), { maxLength: 4 });
-    return fuzz(
-      {
-        processes: { master: () => new Master(bug), a: replica, b: replica, c: replica },
-        clients: { alice: Client, bob: Client },
-        calls: {
-          alice: { write: fc.subarray([1, 2, 3]), read },
-          bob: { write: fc.subarray([4, 5, 6]), read },
-        },
-        faults: [...ALL_BUT_CLOCK, 'clock'],
-        mayReject: isTransient,
-        invariant: (_, history) => linearizable(history, register),
-        eventually: ({ master }) => master.config.members.length === REPLICAS.length,
+    return anySystem({
+      processes: { master: () => new Master(bug), a: replica, b: replica, c: replica },
+      clients: { alice: Client, bob: Client },
+      calls: {
+        alice: { write: fc.subarray([1, 2, 3]), read },
+        bob: { write: fc.subarray([4, 5, 6]), read },
       },
-      options,
-    );
+      faults: [...ALL_BUT_CLOCK, 'clock'],
+      mayReject: isTransient,
+      invariant: (_, history) => linearizable(history, register),
+      eventually: ({ master }) => master.config.members.length === REPLICAS.length,
+    });
   },
 };
 

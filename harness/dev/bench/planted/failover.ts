@@ -1,20 +1,16 @@
-import { fuzz, Process } from '../../../library/index.ts';
-import type { Protocol } from './protocol.ts';
+import { Process } from '../../../library/index.ts';
+import { anySystem, type Protocol } from './protocol.ts';
 
 /** A primary and a standby. The primary steps down before the standby takes over. */
 export const failover: Protocol<'one-way-partition'> = {
   name: 'failover',
   bugs: ['one-way-partition'],
-  test: (bug, options) =>
-    fuzz(
-      {
-        processes: { primary: bug === undefined ? Primary : PrimaryIgnoringEcho, standby: Standby },
-        faults: ['lose', 'partition'],
-        invariant: ({ primary, standby }) =>
-          !(primary.active && standby.active) || 'both are active',
-      },
-      options,
-    ),
+  system: (bug) =>
+    anySystem({
+      processes: { primary: bug === undefined ? Primary : PrimaryIgnoringEcho, standby: Standby },
+      faults: ['lose', 'partition'],
+      invariant: ({ primary, standby }) => !(primary.active && standby.active) || 'both are active',
+    }),
 };
 
 type Heartbeat = { readonly sentAt: number };

@@ -1,4 +1,4 @@
-import type { FuzzOptions } from '../../../library/index.ts';
+import { fuzz, type FuzzOptions, type KeptRun } from '../../../library/index.ts';
 import { NODE, row } from '../bench.ts';
 import { billing } from './billing.ts';
 import { cache } from './cache.ts';
@@ -22,19 +22,25 @@ export async function plantedBugs(
   const seed = options.seed === undefined ? 'its default seed' : `seed ${options.seed}`;
   print(`The library: planted bugs that fuzz finds with ${seed} (${NODE})`);
   print('');
-  print(line('version', ['result', 'CPU s', 'faults']));
+  print(line('version', ['result', 'CPU s', 'in run', 'faults']));
   const faultCounts: number[] = [];
+  let found = 0;
   let isSound = true;
   for (const protocol of protocols) {
     for (const bug of [undefined, ...protocol.bugs]) {
-      const { failure, seconds } = await measure(() => protocol.test(bug, options));
+      const system = await protocol.system(bug);
+      const { error, seconds } = await measure(() => fuzz(system, options));
+      const failure = error?.message;
       const verdict = verdictOf(bug, failure);
       const cells = [verdict, seconds.toFixed(1)];
-      if (verdict === 'found') {
-        // A counterexample that never had a fault doesn't count them.
-        const faults = /shrunk to[^:]*?(\d+) of [\d,]+ fault/.exec(failure ?? '')?.[1] ?? '0';
-        faultCounts.push(Number(faults));
-        cells.push(faults);
+      if (verdict === 'found' && error?.run) {
+        const { faults, turns } = error.run;
+        found++;
+        if (!turns) faultCounts.push(faults.length);
+        cells.push(
+          /Found in run ([\d,]+)/.exec(failure ?? '')?.[1] ?? '',
+          turns ? `${turns.length} turns` : String(faults.length),
+        );
       }
       print(line(`${protocol.name}/${bug ?? 'right'}`, cells));
       if (verdict === 'FAILS') {
@@ -44,7 +50,7 @@ export async function plantedBugs(
     }
   }
   print('');
-  print(`Found ${faultCounts.length} of ${protocols.flatMap(({ bugs }) => bugs).length} bugs.`);
+  print(`Found ${found} of ${protocols.flatMap(({ bugs }) => bugs).length} bugs.`);
   if (faultCounts.length > 0) print(`Faults in the median counterexample: ${median(faultCounts)}.`);
   return isSound;
 }
@@ -54,13 +60,13 @@ async function measure(test: () => Promise<unknown>) {
   // A pass prints its tally, which would break up the table.
   console.log = () => {};
   const before = process.cpuUsage();
-  const failure = await test().then(
+  const error = await test().then(
     () => undefined,
-    (error: Error) => error.message,
+    (thrown: Error & { run?: KeptRun }) => thrown,
   );
   const { user, system } = process.cpuUsage(before);
   console.log = log;
-  return { failure, seconds: (user + system) / 1e6 };
+  return { error, seconds: (user + system) / 1e6 };
 }
 
 function verdictOf(bug: string | undefined, failure: string | undefined) {

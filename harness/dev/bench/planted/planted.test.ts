@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { plantedBugs, PROTOCOLS } from './index.ts';
 import type { Protocol } from './protocol.ts';
 import { queue } from './queue.ts';
+import { SOLUTIONS } from './solutions.ts';
+import { compareTactics } from './tactics.ts';
 
 async function run(protocols: readonly Protocol[], runs = 3) {
   const lines: string[] = [];
@@ -9,47 +11,56 @@ async function run(protocols: readonly Protocol[], runs = 3) {
   return { isSound, text: lines.join('\n') };
 }
 
-/** A protocol whose versions fail with these messages. */
-function failing(messages: Record<string, string | undefined>): Protocol {
+/** The right queue, with another invariant for each version. */
+function failing(invariants: Record<string, () => boolean>): Protocol {
   return {
     name: 'fake',
-    bugs: Object.keys(messages).filter((version) => version !== 'right'),
-    async test(bug = 'right') {
-      if (messages[bug] !== undefined) throw new Error(messages[bug]);
-    },
+    bugs: Object.keys(invariants).filter((version) => version !== 'right'),
+    system: async (bug = 'right') => ({
+      ...(await queue.system(undefined)),
+      invariant: invariants[bug] ?? (() => true),
+    }),
   };
 }
 
 test('the right versions pass', async () => {
-  const { isSound, text } = await run(PROTOCOLS.map((protocol) => ({ ...protocol, bugs: [] })));
+  const all = [...PROTOCOLS, ...SOLUTIONS];
+  const { isSound, text } = await run(all.map((protocol) => ({ ...protocol, bugs: [] })));
   expect(isSound, text).toBe(true);
-  expect(text.match(/right +passes/g)).toHaveLength(PROTOCOLS.length);
+  expect(text.match(/right +passes/g)).toHaveLength(all.length);
 });
 
 test('reads the faults from a real counterexample, and fits 80 columns', async () => {
   const { text } = await run([{ ...queue, bugs: ['new-id-on-retry'] }], 30);
-  expect(text).toMatch(/^queue\/new-id-on-retry +found +\d+\.\d +1$/m);
+  expect(text).toMatch(/^queue\/new-id-on-retry +found +\d+\.\d +\d+ +1$/m);
   expect(text).not.toMatch(/.{81}/);
 });
 
 test('a missed bug counts in the total, and not in the median', async () => {
   const { isSound, text } = await run([
-    failing({
-      long: 'invariant failed. Counterexample, shrunk to 2 of 4 calls and 12 of 30 faults:',
-      short: 'eventually failed. Counterexample, shrunk to 1 of 1 fault:',
-      hidden: undefined,
-    }),
+    { ...queue, bugs: ['new-id-on-retry'] },
+    failing({ plain: () => false, hidden: () => true }),
   ]);
   expect(text).toMatch(/hidden +missed/);
-  expect(text).toContain('Found 2 of 3 bugs.\nFaults in the median counterexample: 6.5.');
+  expect(text).toContain('Found 2 of 3 bugs.\nFaults in the median counterexample: 0.5.');
   expect(isSound).toBe(true);
 });
 
+test('compares the tactics that fit, on bugs that all still exist', async () => {
+  const lines: string[] = [];
+  await compareTactics((line) => lines.push(line), { seconds: -1 }, [
+    failing({ plain: () => false }),
+    ...SOLUTIONS,
+  ]);
+  expect(lines).toContainEqual(expect.stringMatching(/^fake \(1\)( +1){4}( +-){2} +1$/));
+  expect(lines.join('\n')).not.toMatch(/.{81}/);
+});
+
 test.each([
-  ['right', 'invariant failed'],
-  ['typo', 'x is not a function'],
-])('fails, and says why, if version %s ends with "%s"', async (version, message) => {
-  const { isSound, text } = await run([failing({ [version]: message })]);
+  ['right', 'invariant failed', () => false],
+  ['typo', 'x is not a function', () => Object({}).x()],
+])('fails, and says why, if version %s ends with "%s"', async (version, message, invariant) => {
+  const { isSound, text } = await run([failing({ [version]: invariant })]);
   expect(isSound).toBe(false);
   expect(text).toContain(message);
 });

@@ -1,11 +1,18 @@
-import type { FuzzOptions } from '../../../library/index.ts';
+import type { AnySystem, Makers, System } from '../../../engine/guarantee/system.ts';
 
 /** A right protocol, with bugs that can be switched on one at a time. */
 export interface Protocol<Bug extends string = string> {
   readonly name: string;
   readonly bugs: readonly Bug[];
-  /** Fuzzes the version with this bug, or the right one. */
-  test(bug: Bug | undefined, options: FuzzOptions): Promise<unknown>;
+  /** The version with this bug, or the right one. */
+  system(bug: Bug | undefined): AnySystem | Promise<AnySystem>;
+}
+
+/** Checks the types of a system, and then forgets them. */
+export function anySystem<P extends Makers, C extends Makers = {}>(
+  system: System<P, C>,
+): AnySystem {
+  return system as unknown as AnySystem;
 }
 
 export const ALL_BUT_CLOCK = ['lose', 'duplicate', 'delay', 'partition', 'pause', 'crash'] as const;

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { fuzz, type Operation, type ProcessId } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { type Operation, type ProcessId } from '../../../library/index.ts';
+import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
 import { retry, Service } from './service.ts';
 
 const BUGS = [
@@ -18,18 +18,15 @@ type Bug = (typeof BUGS)[number];
 export const queue: Protocol<Bug> = {
   name: 'queue',
   bugs: BUGS,
-  test: (bug, options) =>
-    fuzz(
-      {
-        processes: { db: () => new Database(bug), w1: Worker, w2: Worker },
-        clients: { app: () => new Producer(bug) },
-        calls: { app: { enqueue: fc.subarray(['mail', 'bill', 'ship']) } },
-        faults: ALL_BUT_CLOCK,
-        invariant: ({ db }, history) => checkJobs([...db.jobs.values()], history),
-        eventually: ({ db }) => [...db.jobs.values()].every((job) => job.state !== 'open'),
-      },
-      options,
-    ),
+  system: (bug) =>
+    anySystem({
+      processes: { db: () => new Database(bug), w1: Worker, w2: Worker },
+      clients: { app: () => new Producer(bug) },
+      calls: { app: { enqueue: fc.subarray(['mail', 'bill', 'ship']) } },
+      faults: ALL_BUT_CLOCK,
+      invariant: ({ db }, history) => checkJobs([...db.jobs.values()], history),
+      eventually: ({ db }) => [...db.jobs.values()].every((job) => job.state !== 'open'),
+    }),
 };
 
 function checkJobs(jobs: readonly Job[], history: readonly Operation[]): true | string {

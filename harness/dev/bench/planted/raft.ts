@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { fuzz, Process, type ProcessId } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { Process, type ProcessId } from '../../../library/index.ts';
+import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
 
 const BUGS = [
   'figure-8',
@@ -16,19 +16,16 @@ type Bug = (typeof BUGS)[number];
 export const raft: Protocol<Bug> = {
   name: 'raft',
   bugs: BUGS,
-  test(bug, options) {
+  system(bug) {
     const server = () => new Server(bug);
     const propose = fc.array(fc.nat(99), { maxLength: 10 });
-    return fuzz(
-      {
-        processes: { a: server, b: server, c: server },
-        calls: { a: { propose }, b: { propose }, c: { propose } },
-        faults: ALL_BUT_CLOCK,
-        invariant: (servers) => checkSafety(Object.values(servers)),
-        eventually: (servers) => haveLeadersLog(Object.values(servers)),
-      },
-      options,
-    );
+    return anySystem({
+      processes: { a: server, b: server, c: server },
+      calls: { a: { propose }, b: { propose }, c: { propose } },
+      faults: ALL_BUT_CLOCK,
+      invariant: (servers) => checkSafety(Object.values(servers)),
+      eventually: (servers) => haveLeadersLog(Object.values(servers)),
+    });
   },
 };
 

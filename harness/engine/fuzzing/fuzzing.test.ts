@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { faultPlans } from '../faults/fault-plans.ts';
 import { Process } from '../simulator/process.ts';
-import { fuzzing, runCountsFor } from './fuzzing.ts';
-import { type Check, given } from './given.ts';
-import { collect, safety } from './guarantee.ts';
-import { judge } from './judge.ts';
-import { messagesIn, notesIn } from './observations.ts';
-import type { AnySystem } from './system.ts';
-import { violated } from './verdict.ts';
+import { fuzzing } from './fuzzing.ts';
+import { runLimitsFor } from './tactics.ts';
+import { type Check, given } from '../guarantee/given.ts';
+import { collect, safety } from '../guarantee/guarantee.ts';
+import { judge } from '../guarantee/judge.ts';
+import { messagesIn, notesIn } from '../guarantee/observations.ts';
+import type { AnySystem } from '../guarantee/system.ts';
+import { violated } from '../guarantee/verdict.ts';
 
 class Greeter extends Process<string> {
   override start(): void {
@@ -51,20 +52,20 @@ test('an invariant sees the messages and the notes so far', async () => {
   ]);
 });
 
-test.each([
-  { runs: 50, storms: 0 },
-  { runs: 1, storms: 0, quorumStorms: 200 },
-])('a later check finds the same counterexample each time, and replays it: %o', async (counts) => {
-  const system = { ...greeters, faults: ['delay', 'duplicate'] } as const;
-  const guarantee = await guaranteeOf(
-    given(plans, () => {}),
-    fuzzing(system, counts),
-  );
-  const { story, failing } = judge(guarantee);
-  expect(story).toContain('Somebody was greeted twice.');
-  expect(judge(guarantee).story).toBe(story);
-  expect(judge(guarantee, { replay: JSON.parse(JSON.stringify(failing)) }).story).toBe(story);
-});
+test.each([{ budget: 200 }, { runs: 50, storms: 0 }, { runs: 1, storms: 0, quorumStorms: 200 }])(
+  'a later check finds the same counterexample each time, and replays it: %o',
+  async (counts) => {
+    const system = { ...greeters, faults: ['delay', 'duplicate'] } as const;
+    const guarantee = await guaranteeOf(
+      given(plans, () => {}),
+      fuzzing(system, counts),
+    );
+    const { story, failing } = judge(guarantee);
+    expect(story).toContain('Somebody was greeted twice.');
+    expect(judge(guarantee).story).toBe(story);
+    expect(judge(guarantee, { replay: JSON.parse(JSON.stringify(failing)) }).story).toBe(story);
+  },
+);
 
 test('a stored run still plays after a check is added', async () => {
   const first = given(plans, (faults) => void (faults.length > 0 && violated('A fault.')));
@@ -76,16 +77,22 @@ test('a pass counts the runs of all checks, and needs each `sometimes`', async (
   const lossy = { ...greeters, faults: ['lose'] } as const;
   const both = await guaranteeOf(
     given(plans, () => {}),
-    fuzzing(lossy, { runs: 2 }),
+    fuzzing(lossy, { budget: 6 }),
   );
-  expect(judge(both)).toMatchObject({ verdict: 'holds', runs: 7 + 3 * 2 });
+  expect(judge(both)).toMatchObject({ verdict: 'holds', runs: 7 + 6 });
   const hopeful = fuzzing({ ...lossy, sometimes: { 'a miracle': () => false } }, { runs: 2 });
   expect(judge(await guaranteeOf(hopeful)).verdict).toBe('not decided');
 });
 
+test("a guarantee's runs replace the budget, unless another check takes them", async () => {
+  const lossy = fuzzing({ ...greeters, faults: ['lose'] }, { budget: 2 });
+  expect(judge(await guaranteeOf(lossy)).runs).toBe(7);
+  expect(judge(await guaranteeOf(lossy), { runs: 31 }).runs).toBe(31);
+});
+
 test('only replicas on a faulty network get quorum storms', () => {
   const stormsOf = (changes: Partial<AnySystem>) =>
-    runCountsFor({ ...greeters, ...changes }, {}).quorumStorms;
+    runLimitsFor({ ...greeters, ...changes }, { runs: 1_000 })['quorum storm'];
   const made = { a: () => new Greeter(), b: () => new Greeter(), c: () => new Greeter() };
   expect([{}, { processes: made }].map(stormsOf)).toEqual([1_000, 1_000]);
   expect([{ faults: [] }, { processes: { a: Greeter, b: Greeter } }].map(stormsOf)).toEqual([0, 0]);

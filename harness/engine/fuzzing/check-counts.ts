@@ -1,6 +1,6 @@
-// Validates the numeric options of `fuzz` and `modelCheck`.
-import { checkKnown, refuse } from '../engine/guarantee/system.ts';
-import { show } from '../engine/simulator/show.ts';
+// Validates the numeric options of `fuzz`, `fuzzing` and `modelCheck`.
+import { checkKnown, refuse } from '../guarantee/system.ts';
+import { show } from '../simulator/show.ts';
 
 /** @throws RuleBroken unless each option is known, and a whole number from its least value on */
 export function checkCounts(options: object, least: Readonly<Record<string, number>>): void {

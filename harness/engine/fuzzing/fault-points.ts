@@ -1,11 +1,11 @@
 // Lists each single fault that could have struck a run without faults.
-import type { FaultPlan } from '../engine/faults/plan.ts';
-import { shapeOf } from '../engine/faults/shape.ts';
-import type { AnySystem } from '../engine/guarantee/system.ts';
-import { crashPoints, EFFECTS } from '../engine/scripted/crashes.ts';
-import { faultNameOf, symptomsFor } from '../engine/simulator/connection-faults.ts';
-import { CALM_LATENCY_MS } from '../engine/simulator/network.ts';
-import type { Trace, TraceEvent } from '../engine/simulator/trace.ts';
+import type { FaultPlan } from '../faults/plan.ts';
+import { shapeOf } from '../faults/shape.ts';
+import type { AnySystem } from '../guarantee/system.ts';
+import { crashPoints, EFFECTS } from '../scripted/crashes.ts';
+import { faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
+import { CALM_LATENCY_MS } from '../simulator/network.ts';
+import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
 export interface FaultPoint {
   /** One fault. A crash may come with what it takes from the disk. */
@@ -14,16 +14,27 @@ export interface FaultPoint {
   readonly shape: string;
 }
 
-/**
- * The faults that the system allows: each message lost, each hang and gateway's error, each crash point, and each
- * message's link cut as it arrives.
- */
+/** The faults that have fault points. */
+export const SINGLE_FAULTS: readonly string[] = [
+  'lose',
+  'hang',
+  'gateway',
+  'delay',
+  'crash',
+  'partition',
+];
+
+/** The faults that the system allows, the most fruitful kinds first. */
 export function faultPoints(trace: Trace, system: AnySystem, maxFaultMs: number): FaultPoint[] {
   const { faults = [], mayCrash = Object.keys(system.processes) } = system;
+  const crashing = faults.includes('crash') ? mayCrash : [];
+  const delayMs = Math.min(delayMsFor(trace), maxFaultMs);
   return [
+    ...crashing.flatMap((id) => idleCrashOf(trace, id)),
     ...(faults.includes('lose') ? messagesOf(trace).map(lossOf) : []),
     ...messagesOf(trace).flatMap((sent) => connectionFaultsOf(sent, faults)),
-    ...(faults.includes('crash') ? mayCrash.flatMap((id) => crashesOf(trace, id)) : []),
+    ...(faults.includes('delay') ? messagesOf(trace).map((sent) => delayOf(sent, delayMs)) : []),
+    ...crashing.flatMap((id) => crashesOf(trace, id)),
     ...(faults.includes('partition') && maxFaultMs >= CUT_MS ? messagesOf(trace).map(cutOf) : []),
   ];
 }
@@ -63,6 +74,31 @@ function connectionFaultsOf(sent: Sent, allowed: readonly string[]): FaultPoint[
     }));
 }
 
+/** A little longer than the run's median timer, so that a poll or a retry overtakes a delayed message. */
+function delayMsFor(trace: Trace): number {
+  const lengths = trace.all('timeout').map(({ index }) => trace.numberAt(trace.causeAt(index)));
+  const median = lengths.toSorted((a, b) => a - b)[(lengths.length - 1) >> 1] ?? 0;
+  return Math.max(MIN_DELAY_MS, Math.ceil(1.25 * median));
+}
+
+function delayOf(sent: Sent, byMs: number): FaultPoint {
+  const { from, to, nth } = sent;
+  return { plan: [{ kind: 'delay', from, to, nth, byMs }], shape: `late ${shapeOfEffect(sent)}` };
+}
+
+/** A crash in the first lull after a process has answered, when its clients' connections lie idle in their pools. */
+function idleCrashOf(trace: Trace, process: string): FaultPoint[] {
+  const sends = messagesOf(trace).filter(({ from }) => from === process);
+  const last = sends.find(({ at }, i) => (sends[i + 1]?.at ?? Infinity) > at + 2 * LULL_MS);
+  if (last === undefined || symptomsFor(last.message).length === 0) return [];
+  return [
+    {
+      plan: [{ kind: 'crash', process, atMs: Math.ceil(last.at + LULL_MS), downMs: 1 }],
+      shape: `idle ${process}`,
+    },
+  ];
+}
+
 /** A cut is much like a loss, but a connection then times out instead of being reset. */
 function cutOf(sent: Sent): FaultPoint {
   const { from, to, at } = sent;
@@ -88,5 +124,8 @@ function shapeOfEffect(effect: TraceEvent): string {
   return `${effect.process} ${effect.kind} ${'key' in effect ? shapeOf(effect.key) : ''}`;
 }
 
+/** Long enough for another call to overtake a message. */
+const MIN_DELAY_MS = 300;
+const LULL_MS = 50;
 /** A cut lasts from just before a message would arrive until just after. */
 const CUT_MS = 2;

@@ -1,0 +1,81 @@
+// Lets each tactic of the search look for each bug by itself, so that its share of the runs rests on what it finds.
+import { Plan } from '../../../engine/fuzzing/plan.ts';
+import {
+  type RunLimits,
+  runLimitsFor,
+  SHARES,
+  type Tactic,
+} from '../../../engine/fuzzing/tactics.ts';
+import { DEFAULT_SEED } from '../../../engine/guarantee/guarantee.ts';
+import type { AnySystem } from '../../../engine/guarantee/system.ts';
+import { featuresFor } from '../../../library/kept-run.ts';
+import { Player } from '../../../library/player.ts';
+import { standIn } from '../../../library/stand-ins.ts';
+import { runExclusively } from '../../../library/test-lifecycle.ts';
+import { row } from '../bench.ts';
+import { readCpuNs } from '../cpu-time.ts';
+import { PROTOCOLS } from './index.ts';
+import { SOLUTIONS } from './solutions.ts';
+
+type Column = Tactic | 'all';
+const COLUMNS: readonly Column[] = [...(Object.keys(SHARES) as Tactic[]).slice(1), 'all'];
+
+/** Prints how many bugs of each protocol a tactic finds within `seconds` each, and its finds per CPU second. */
+export async function compareTactics(
+  print: (line: string) => void,
+  { seed = DEFAULT_SEED, seconds = 1 } = {},
+  protocols = [...PROTOCOLS, ...SOLUTIONS],
+): Promise<void> {
+  const printRow = (name: string, cells: readonly (string | number)[]) =>
+    print(name.padEnd(20) + row(8, cells));
+  print(`Bugs that each tactic finds alone, within ${seconds} CPU s each, without shrinking`);
+  print('');
+  printRow(
+    'protocol (bugs)',
+    COLUMNS.map((column) => column.replace(/ .*/, '')),
+  );
+  const totals = COLUMNS.map((column) => ({ column, finds: 0, seconds: 0 }));
+  for (const protocol of protocols) {
+    const systems = await Promise.all(protocol.bugs.map(async (bug) => protocol.system(bug)));
+    const cells = [];
+    for (const total of totals) {
+      const results = [];
+      for (const system of systems)
+        results.push(await findBug(system, total.column, seed, seconds));
+      const finds = results.filter(({ isFound }) => isFound).length;
+      total.finds += finds;
+      total.seconds += results.reduce((sum, result) => sum + result.seconds, 0);
+      cells.push(results.some(({ runs }) => runs > 0) ? finds : '-');
+    }
+    printRow(`${protocol.name} (${systems.length})`, cells);
+  }
+  printRow(
+    'finds per CPU s',
+    totals.map((total) => (total.finds && total.finds / total.seconds).toFixed(2)),
+  );
+}
+
+/** Searches until a run fails, or the time is up. */
+export function findBug(system: AnySystem, column: Column, seed: number, maxSeconds: number) {
+  const limits = Object.entries(runLimitsFor(system, {})).map(([tactic, runs]) => [
+    tactic,
+    column === 'all' || column === tactic ? runs : 0,
+  ]);
+  const plan = new Plan(
+    system,
+    { seed, budget: Infinity },
+    Object.fromEntries(limits) as RunLimits,
+  );
+  return runExclusively(findBug, async (cleanUp) => {
+    const player = new Player(system, featuresFor(undefined));
+    cleanUp(standIn(), player.watch());
+    const startNs = readCpuNs();
+    const seconds = () => (readCpuNs() - startNs) / 1e9;
+    let failure;
+    for (const [values, runSeed] of plan.runs()) {
+      failure = await player.play(plan, values, runSeed);
+      if (failure || seconds() > maxSeconds) break;
+    }
+    return { isFound: failure !== undefined, runs: plan.played, seconds: seconds() };
+  });
+}

@@ -1,0 +1,143 @@
+// Offers the search of the library's `fuzz` (plan.ts) as the check of a guarantee.
+import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
+import { randomRuns } from '../guarantee/random-runs.ts';
+import type { Values } from '../guarantee/random-search.ts';
+import {
+  type AnySystem,
+  checkKnown,
+  type Makers,
+  namesOf,
+  refuse,
+  type System,
+} from '../guarantee/system.ts';
+import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
+import { withSettings } from '../simulator/run-settings.ts';
+import { recordSlip } from '../slips/slips.ts';
+import { TurnLists } from '../turns/turn-runs.ts';
+import { checkCounts } from './check-counts.ts';
+import { Plan } from './plan.ts';
+import { replayerOf } from './replay.ts';
+import {
+  COUNTED,
+  hasExactCounts,
+  type RunLimits,
+  runLimitsFor,
+  type SearchOptions,
+  type Tactic,
+} from './tactics.ts';
+
+/**
+ * A property-based test of a system, for `safety` and `liveness`. It takes the same system as the library's `fuzz`, and
+ * the same `budget` of runs. The guarantee has the seed, and handlers can't be async.
+ *
+ * @throws RuleBroken if the system's definition or an option is invalid
+ */
+export function fuzzing<P extends Makers, C extends Makers = {}>(
+  typedSystem: System<P, C>,
+  options: SearchOptions = {},
+): Check {
+  const system = typedSystem as unknown as AnySystem;
+  const plainRuns = randomRuns(system, options);
+  checkKnown('option', Object.keys(options), [
+    'budget',
+    'durationMs',
+    'maxFaultMs',
+    ...Object.keys(COUNTED),
+  ]);
+  checkCounts({ budget: options.budget }, { budget: 1 });
+  for (const name of CONNECTION_FAULTS)
+    if (system.faults?.includes(name)) refuse(explainNeedsFuzz(name));
+  const ownRuns = new Plan(system, { ...options, seed: 0 }).budget;
+  const turnLists = [new TurnLists(namesOf(system))];
+
+  // Each search needs a check of its own, because a plan adapts to its earlier runs.
+  return inSequence(() => {
+    const unseen = new Set(Object.keys(system.sometimes ?? {}));
+    let plan: Plan | undefined;
+    const check: GivenCheck = {
+      kind: 'given',
+      values: plainRuns.values,
+      lists: Array.from({ length: STORED_LISTS / 2 }, () => plainRuns.lists).flat(),
+      listsOf: (stored) =>
+        tacticOf(stored) === 'steered run' ? turnLists : check.lists.slice(-stored.length),
+      runs: ownRuns,
+      unseen,
+      // Without a budget, percentages were written for plain runs. A small budget may have none of those.
+      countsForCoverage: (stored) =>
+        options.budget !== undefined || tacticOf(stored) === 'plain run',
+      *chooseRuns(seed, askedRuns) {
+        const runs = (plan = planFor(
+          system,
+          options,
+          seed,
+          askedRuns && askedRuns / ownRuns,
+          askedRuns,
+        )).runs();
+        let hasFailed = false;
+        for (let next = runs.next(); !next.done;) {
+          const [values, runSeed] = next.value;
+          const failure = yield [toStored(plan.current.tactic, values), runSeed];
+          hasFailed ||= failure !== undefined;
+          next = runs.next(failure);
+        }
+        if (!hasFailed)
+          for (const sentence of plan.warnings())
+            recordSlip({ sentence, quotes: [], isTolerated: true });
+      },
+      run(stored) {
+        const values = stored.slice(-2);
+        withSettings({ onTimer: plan?.longTimers.onTimer }, () => {
+          for (const _ of plan?.events(values, unseen) ??
+            replayerOf(tacticOf(stored), system, options)(values));
+        });
+      },
+    };
+    return [check];
+  });
+}
+
+/** `askedRuns` replaces the budget. Exact counts grow or shrink by `scale` instead, and so keep their proportions. */
+function planFor(
+  system: AnySystem,
+  options: SearchOptions,
+  seed: number,
+  scale = 1,
+  askedRuns = options.budget,
+): Plan {
+  const limits = Object.entries(runLimitsFor(system, options)).map(([tactic, runs]) => [
+    tactic,
+    Math.ceil(runs * scale),
+  ]);
+  const budget = hasExactCounts(options) ? undefined : askedRuns;
+  // A stored run is played again after the code is mended, and `eventually` may then count on each call.
+  const keepsAllCalls = system.eventually !== undefined;
+  return new Plan(
+    system,
+    { ...options, budget, seed, keepsAllCalls },
+    Object.fromEntries(limits) as RunLimits,
+  );
+}
+
+/** A stored run has no field for its tactic. It's padded with empty lists instead, and their number names the tactic. */
+const STORED_LENGTHS: Readonly<Record<Tactic, number>> = {
+  'steered run': 1,
+  'plain run': 2,
+  'run without faults': 3,
+  storm: 4,
+  'single fault': 4,
+  'aimed storm': 6,
+  'quorum storm': 8,
+};
+/** The stored runs of a guarantee's later checks begin after so many lists. */
+const STORED_LISTS = 8;
+
+function toStored(tactic: Tactic, values: Values): Values {
+  return [...Array.from({ length: STORED_LENGTHS[tactic] - values.length }, () => []), ...values];
+}
+
+function tacticOf({ length }: Values): Tactic {
+  return (
+    (Object.keys(STORED_LENGTHS) as Tactic[]).find((each) => STORED_LENGTHS[each] === length) ??
+    'storm'
+  );
+}

@@ -1,0 +1,199 @@
+// The one search behind `fuzz` and `fuzzing`. It plays a run without faults, then single faults, and then all tactics in
+// turn. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
+// chooses runs: its caller plays them, with or without `await`.
+import { DURATION_MS, randomRuns } from '../guarantee/random-runs.ts';
+import type { ChosenRuns, Values } from '../guarantee/random-search.ts';
+import { StormRuns } from '../guarantee/storm-runs.ts';
+import { type AnySystem, replicasOf } from '../guarantee/system.ts';
+import type { Run } from '../guarantee/system-run.ts';
+import { CODES, type Trace } from '../simulator/trace.ts';
+import { faultFreeTrial } from './fault-free-run.ts';
+import { LongTimers } from './long-timers.ts';
+import { shrinkTrial } from './shrink.ts';
+import { SingleFaults, type SingleFaultOptions } from './single-faults.ts';
+import { steeredTrials } from './steered-runs.ts';
+import {
+  BUDGETS,
+  hasExactCounts,
+  type Replication,
+  type RunLimits,
+  runLimitsFor,
+  type SearchOptions,
+  SHARES,
+  type Tactic,
+} from './tactics.ts';
+import { drawTrials, type Trial } from './trial.ts';
+
+type PlanOptions = SearchOptions & {
+  /** The default budget, if runs are too costly for the usual one. */
+  readonly usualBudget?: number | undefined;
+} & Pick<SingleFaultOptions, 'seed' | 'keepsAllCalls' | 'seedForLostBodies'>;
+
+/** A tactic that hasn't ended. */
+interface Stream {
+  readonly tactic: Tactic;
+  readonly trials: Iterator<Trial>;
+  played: number;
+  hasDoneAnything: boolean;
+}
+
+export class Plan {
+  /** The number of runs that have begun, without those of shrinking. */
+  played = 0;
+  /** The latest run. After a failure, it stays the one that's being shrunk. */
+  current!: Trial & { readonly tactic: Tactic };
+  readonly singleFaults: SingleFaults;
+  readonly longTimers: LongTimers;
+  readonly #system: AnySystem;
+  readonly #options: PlanOptions & { readonly durationMs: number };
+  readonly #limits: RunLimits;
+  /** What the runs so far have shown. */
+  #replication: Replication = 'none';
+  #passedRun: Run | undefined;
+  #needsAllCalls = false;
+
+  constructor(system: AnySystem, options: PlanOptions, limits = runLimitsFor(system, options)) {
+    this.#system = system;
+    this.#options = { ...options, durationMs: options.durationMs ?? DURATION_MS };
+    this.#limits = limits;
+    this.singleFaults = new SingleFaults(system, this.#options);
+    this.longTimers = new LongTimers(this.#options.durationMs);
+  }
+
+  /** The number of runs that the whole search will have, as far as that's known. */
+  get budget(): number {
+    if (!hasExactCounts(this.#options))
+      return this.#options.budget ?? this.#options.usualBudget ?? BUDGETS[this.#replication];
+    const limits = {
+      ...this.#limits,
+      'single fault': this.singleFaults.runsFor(this.#limits['single fault']),
+    };
+    return Object.values(limits).reduce((sum, runs) => sum + runs);
+  }
+
+  /** Yields runs until one fails, and then smaller versions of that one. Play each with `events`. */
+  *runs(): ChosenRuns {
+    const tactics = (Object.keys(SHARES) as Tactic[]).filter((each) => this.#limits[each] > 0);
+    const streams = new Set<Stream>(
+      tactics.map((tactic) => ({
+        tactic,
+        trials: this.#trialsOf(tactic),
+        played: 0,
+        hasDoneAnything: false,
+      })),
+    );
+    for (let stream; (stream = this.#whoseTurn(streams));) {
+      const { tactic } = stream;
+      const { done, value: trial } = stream.trials.next();
+      if (done) {
+        streams.delete(stream);
+        continue;
+      }
+      this.current = { ...trial, tactic };
+      this.played++;
+      const failure = yield [trial.values, trial.runSeed];
+      if (failure) {
+        // Without one of its calls, right code might miss the goal of `eventually`, too. An invariant holds with any.
+        this.#needsAllCalls = this.#options.keepsAllCalls || failure.how === 'stuck';
+        return yield* shrinkTrial(trial, this.#needsAllCalls);
+      }
+      const run = this.#passedRun;
+      this.#passedRun = undefined;
+      // The caller has given up, as it does for code that's still to be written.
+      if (run === undefined) return;
+      this.#learnFrom(run, stream);
+      if (this.#hasEnded(stream)) streams.delete(stream);
+    }
+  }
+
+  /** Plays the current run, or a smaller version of it. */
+  *events(values: Values, unseen?: Set<string>): Iterable<Run> {
+    let run;
+    for (run of this.current.events(values, unseen)) yield run;
+    this.#passedRun = run;
+  }
+
+  /** What a pass has left untested, in sentences. */
+  warnings(): readonly string[] {
+    return [...this.singleFaults.warnings, ...this.longTimers.warnings()];
+  }
+
+  #trialsOf(tactic: Tactic): Iterator<Trial> {
+    const system = this.#system;
+    const options = this.#options;
+    const { seed } = options;
+    if (tactic === 'run without faults') return [faultFreeTrial(system, options)].values();
+    if (tactic === 'single fault') return this.singleFaults.trials(this.#limits[tactic]);
+    if (tactic === 'steered run') return steeredTrials(system, options, seed);
+    if (tactic === 'plain run') {
+      const { values, events } = randomRuns(system, options);
+      return drawTrials(values, events, seed);
+    }
+    const storms = new StormRuns(system, options, () => this.#needsAllCalls);
+    if (tactic === 'aimed storm') storms.aim();
+    if (tactic === 'quorum storm') storms.strikeQuorums();
+    return drawTrials(storms, storms.events.bind(storms), seed);
+  }
+
+  /** The tactic that's furthest behind its share. */
+  #whoseTurn(streams: ReadonlySet<Stream>): Stream | undefined {
+    const isCounted = hasExactCounts(this.#options);
+    if (!isCounted && this.played >= this.budget) return undefined;
+    const roundOf = ({ tactic, played }: Stream) => {
+      if (tactic === 'run without faults') return -Infinity;
+      const headStart = tactic === 'single fault' ? FIRST_SINGLE_FAULTS[this.#replication] : 0;
+      const share = SHARES[tactic][this.#replication];
+      return share === 0 ? Infinity : (played - headStart) / share;
+    };
+    let next: Stream | undefined;
+    for (const each of streams) if (!next || roundOf(each) < roundOf(next)) next = each;
+    return next;
+  }
+
+  #learnFrom({ world }: Run, stream: Stream): void {
+    stream.played++;
+    stream.hasDoneAnything ||= hasActivity(world.trace);
+    if (stream.tactic !== 'steered run') this.longTimers.add(world);
+    if (this.#replication === 'none' && stream.played <= TRIAL_PERIOD)
+      this.#replication = replicationIn(world.trace, replicasOf(this.#system));
+  }
+
+  #hasEnded({ tactic, played, hasDoneAnything }: Stream): boolean {
+    if (played >= TRIAL_PERIOD && !hasDoneAnything) return true;
+    // Single faults keep to their limit themselves, because it doesn't count their runs without a fault.
+    return tactic !== 'single fault' && played >= this.#limits[tactic];
+  }
+}
+
+function hasActivity(trace: Trace): boolean {
+  for (let at = 0; at < trace.length; at++) if (ACTIVITIES.has(trace.codeAt(at))) return true;
+  return false;
+}
+
+function replicationIn(trace: Trace, replicas: readonly string[]): Replication {
+  if (replicas.length === 0) return 'none';
+  // A database may answer several of its clients in one step.
+  const sends = trace
+    .all('send')
+    .filter(
+      ({ from, to, message }) => from !== to && replicas.includes(to) && !Object(message).$response,
+    );
+  const hasBroadcast = sends.some(
+    ({ to, cause }, i) => cause === sends[i - 1]?.cause && to !== sends[i - 1]?.to,
+  );
+  if (sends.some(({ from }) => replicas.includes(from))) return 'peers';
+  return hasBroadcast ? 'quorums' : 'none';
+}
+
+const ACTIVITIES = new Set([
+  CODES.step,
+  CODES.send,
+  CODES.timeout,
+  CODES.write,
+  CODES.append,
+  CODES.note,
+]);
+/** So many single faults come before any random run. A replicated system is built to survive one, so it gets few. */
+const FIRST_SINGLE_FAULTS = { none: 100, peers: 10, quorums: 10 };
+/** So many runs of a tactic show what kind of thing it does. */
+const TRIAL_PERIOD = 20;

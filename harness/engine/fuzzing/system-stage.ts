@@ -1,0 +1,190 @@
+// Plays turns on any system, with only the faults that its test lists. A message that a turn leaves out is delayed, maybe
+// beyond the run's end. A timer is only late while its process is paused, so it runs out before that process does anything
+// else. Without 'pause', no timer is late.
+import type { Draw } from '../faults/lists.ts';
+import { type AnySystem, labelOf, type MethodCall, replicasOf } from '../guarantee/system.ts';
+import type { Pacer, TimedCall } from '../guarantee/system-run.ts';
+import { list } from '../scripted/wording.ts';
+import type { Machine } from '../simulator/machine.ts';
+import type { ProcessId } from '../simulator/process.ts';
+import type { Timer } from '../simulator/timers.ts';
+import type { TraceEvent } from '../simulator/trace.ts';
+import { describeNews } from '../turns/news.ts';
+import { type SentMessage, Stage, type Steps } from '../turns/stage.ts';
+import { Steered } from '../turns/steered.ts';
+import { makesRequests, type Turn } from '../turns/turn.ts';
+import { describeChanges } from './turn-changes.ts';
+
+export class SystemStage extends Stage {
+  readonly seesAnswers = false;
+  readonly #mayPause: boolean;
+  readonly #mayDuplicate: boolean;
+  /** The whole run is one outage, so it ends when that has lasted as long as it may. */
+  readonly #endMs: number;
+  /** The processes that aren't replicas, such as clients. */
+  readonly #outsiders: readonly ProcessId[];
+  #isOver = false;
+  #addCall!: (call: TimedCall) => void;
+
+  constructor(system: AnySystem, maxFaultMs: number) {
+    const { processes, clients = {}, faults = [], mayCrash = Object.keys(processes) } = system;
+    super(
+      new Steered({ processes, clients }),
+      replicasOf(system),
+      faults.includes('crash') ? mayCrash : [],
+    );
+    this.#mayPause = faults.includes('pause');
+    this.#mayDuplicate = faults.includes('duplicate');
+    this.#endMs = maxFaultMs;
+    this.#outsiders = this.world.ids.filter((id) => !this.servers.includes(id));
+  }
+
+  /** Plays these turns, one event in each step. */
+  pacerFor(turns: Iterable<Turn>): Pacer {
+    const steps = this.#playAll(turns);
+    let stepsLeft = MAX_STEPS;
+    return {
+      world: this.world,
+      endMs: this.#endMs,
+      step: () => stepsLeft-- > 0 && !this.#isOver && !steps.next().done,
+      extend: () => false,
+      connect: (addCall) => (this.#addCall = addCall),
+    };
+  }
+
+  /** Gives each request of new turns a call, for its server or for a client. The calls of one method keep their order. */
+  *withCalls(turns: Iterable<Turn>, methods: readonly MethodCall[][], draw: Draw): Iterable<Turn> {
+    const nextCall = (server: ProcessId) => {
+      const fitting = methods.filter(
+        ([call]) => call && (call.id === server || this.#outsiders.includes(call.id)),
+      );
+      return fitting.length === 0 ? [] : draw.pick(fitting).splice(0, 1);
+    };
+    for (const turn of turns) {
+      const { who, times = 1 } = turn;
+      if (!makesRequests(turn)) yield turn;
+      else yield { ...turn, calls: Array.from({ length: times }, () => nextCall(who)).flat() };
+    }
+  }
+
+  isAnswered(): boolean {
+    return true;
+  }
+
+  describeRequests(
+    { who, act, calls = [], times = 1 }: Turn,
+    events: readonly TraceEvent[],
+  ): string {
+    if (act === 'retry') return `${events[0]?.process} times out, and ${who} hears it`;
+    const made = calls.slice(0, times);
+    if (made.length === 0) return `${who} goes on`;
+    const text = list(made.map((call) => `${call.id}.${labelOf(call)}`));
+    return made.every(({ id }) => id === who) ? text : `${text}, and ${who} hears it`;
+  }
+
+  describeResult({ act }: Turn, events: readonly TraceEvent[]): string {
+    const news = describeNews(events, {
+      answers: [],
+      says: String,
+      tellsCrashes: act !== 'restart',
+      tellsDataNotes: true,
+    });
+    return [news, describeChanges(this.world.trace, events)].filter(Boolean).join('; ');
+  }
+
+  protected *request({ calls }: Turn, nth: number): Steps {
+    const call = calls?.[nth];
+    if (call === undefined) return;
+    yield* this.#catchUp(this.world.machine(call.id), this.world.nowMs);
+    this.#addCall({ ...call, atMs: this.world.nowMs });
+    yield* this.settle();
+  }
+
+  /** Only a client itself knows how to repeat a request, which it does when a timer runs out. */
+  protected *retry(): Steps {
+    const timer = this.#firstTimer(this.#outsiders.map((id) => this.world.machine(id)));
+    if (timer) yield* this.fire(timer);
+  }
+
+  protected *runFreely(turn: Turn): Steps {
+    const { who, others, times = 1 } = turn;
+    const group = [who, ...others, ...this.#outsiders].map((id) => this.world.machine(id));
+    for (let nth = 0; nth < times; nth++) {
+      yield* this.request(turn, nth);
+      yield* this.exchange(turn, this.routeNewMessages(turn));
+    }
+    for (let left = FREE_TIMEOUTS; left > 0 && !this.interrupter.victim; left--) {
+      const timer = this.#firstTimer(group);
+      if (timer) yield* this.fire(timer);
+      yield* this.exchange(turn, this.routeNewMessages(turn));
+    }
+  }
+
+  protected *deliver(message: SentMessage): Steps {
+    const { world } = this;
+    if (message.hasArrived && !this.#mayDuplicate) return;
+    yield* this.#catchUp(world.machine(message.to), world.arrivalMs(message.index));
+    message.hasArrived = true;
+    world.arrive(message.index);
+    yield* this.settle();
+  }
+
+  protected *fire(timer: Timer): Steps {
+    const { world } = this;
+    const { setBy } = timer;
+    const machine = world.machines[world.trace.whereAt(setBy)] as Machine;
+    yield* this.#catchUp(machine, world.dueMs(timer));
+    if (timer.setBy !== setBy) return;
+    world.waitFor(timer);
+    yield* this.settle();
+  }
+
+  protected *crash(server: ProcessId): Steps {
+    this.world.crash(server);
+    yield* this.settle();
+  }
+
+  protected *settle(): Steps {
+    do yield;
+    while (this.world.step(this.world.nowMs));
+  }
+
+  *#playAll(turns: Iterable<Turn>): Generator<void> {
+    yield* this.settle();
+    while (this.nextNewMessage(-1));
+    for (const turn of turns) yield* this.steps(turn);
+  }
+
+  /** Plays what has to happen before a machine does something at this time, or now if that's later. */
+  *#catchUp(machine: Machine, atMs: number): Steps {
+    const { world } = this;
+    const untilMs = Math.max(world.nowMs, atMs);
+    this.#isOver = untilMs > this.#endMs;
+    if (this.#isOver) yield;
+    for (;;) {
+      const timer = this.#firstTimer(this.#mayPause ? [machine] : world.machines);
+      const dueMs = timer ? world.dueMs(timer) : Infinity;
+      // The world has events of its own, such as the notice that a connection has broken.
+      if (!world.step(Math.min(dueMs, untilMs))) {
+        if (timer === undefined || dueMs >= untilMs) return;
+        world.waitFor(timer);
+      }
+      yield* this.settle();
+    }
+  }
+
+  #firstTimer(machines: readonly Machine[]): Timer | undefined {
+    const { world } = this;
+    let first: Timer | undefined;
+    for (const machine of machines) {
+      const timer = world.nextTimer(machine);
+      if (timer && (!first || world.dueMs(timer) < world.dueMs(first))) first = timer;
+    }
+    return first;
+  }
+}
+
+/** A run ends after so many events. Most have a tenth of them. */
+const MAX_STEPS = 2_000;
+/** In a free turn, so many timers of the group run out. That's enough for an election and a few heartbeats. */
+const FREE_TIMEOUTS = 4;

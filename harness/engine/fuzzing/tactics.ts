@@ -1,0 +1,94 @@
+// The tactics of a search, and how many runs each gets. SEARCHES.md says what each is for.
+import type { RunOptions } from '../guarantee/random-runs.ts';
+import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system.ts';
+import { SINGLE_FAULTS } from './fault-points.ts';
+
+/**
+ * How a system's replicas work together. `peers` talk to each other, as in Raft. `quorums` are asked by one broadcast, as
+ * Paxos's acceptors are. Copies of a service that only share a database count as `none`.
+ */
+export type Replication = 'none' | 'peers' | 'quorums';
+
+/** Each tactic's number of runs in one round of a search. `npm run bench bugs` shows what each finds in a CPU second. */
+export const SHARES = {
+  'run without faults': { none: 1, peers: 1, quorums: 1 },
+  'single fault': { none: 2, peers: 1, quorums: 1 },
+  'plain run': { none: 1, peers: 1, quorums: 1 },
+  storm: { none: 4, peers: 6, quorums: 3 },
+  'aimed storm': { none: 3, peers: 7, quorums: 2 },
+  'quorum storm': { none: 0, peers: 3, quorums: 28 },
+  'steered run': { none: 0, peers: 42, quorums: 5 },
+} as const satisfies Record<string, Record<Replication, number>>;
+
+export type Tactic = keyof typeof SHARES;
+
+/** The default number of runs. The bugs of a replicated system need more faults in a row, so they're rarer. */
+export const BUDGETS = { none: 3_000, peers: 8_000, quorums: 8_000 } as const;
+
+/** The options that came before `budget`. Each gives one tactic an exact number of runs. */
+export const COUNTED = {
+  runs: 'plain run',
+  storms: 'storm',
+  aimedStorms: 'aimed storm',
+  quorumStorms: 'quorum storm',
+  singleFaults: 'single fault',
+} as const;
+
+export type SearchOptions = RunOptions & {
+  readonly [Option in 'budget' | keyof typeof COUNTED]?: number | undefined;
+};
+
+/** The most runs that each tactic may play. Infinity leaves that to the budget. */
+export type RunLimits = Readonly<Record<Tactic, number>>;
+
+/** @throws RuleBroken if the options ask for a tactic that doesn't fit the system */
+export function runLimitsFor(system: AnySystem, options: SearchOptions): RunLimits {
+  const { faults = [] } = system;
+  const hasReplicas = replicasOf(system).length > 0;
+  const hasCallsAndFaults = methodsOf(system).length > 0 && faults.length > 0;
+  const hasQuorums = hasReplicas && (faults.includes('lose') || faults.includes('delay'));
+  const hasFaultPoints = faults.some((name) => SINGLE_FAULTS.includes(name));
+  const isSteerable = hasReplicas && faults.includes('delay') && system.invariant !== undefined;
+
+  const isCounted = hasExactCounts(options);
+  const { runs = isCounted ? COUNTED_RUNS : Infinity } = options;
+  const { storms = isCounted ? runs : Infinity } = options;
+  const { aimedStorms = hasCallsAndFaults ? storms : 0 } = options;
+  // A count of 0 also turns off the tactics of later versions: tests use it to keep the search that they were written for.
+  const { quorumStorms = hasQuorums && options.aimedStorms !== 0 ? storms : 0 } = options;
+  const isOlder =
+    runs === 1 || [options.storms, options.aimedStorms, options.quorumStorms].includes(0);
+  const usualSingleFaults = isCounted ? Math.min(runs, COUNTED_SINGLE_FAULTS) : Infinity;
+  const { singleFaults = hasFaultPoints && !isOlder ? usualSingleFaults : 0 } = options;
+  const isCurrent = !isOlder && options.singleFaults !== 0;
+
+  if (aimedStorms > 0 && !hasCallsAndFaults)
+    refuse('aimedStorms needs a system with calls and faults.');
+  if (quorumStorms > 0 && !hasQuorums)
+    refuse(
+      "quorumStorms needs three processes of one class, and 'lose' or 'delay' among the faults.",
+    );
+  if (singleFaults > 0 && !hasFaultPoints)
+    refuse(`singleFaults needs one of these faults: ${SINGLE_FAULTS.join(', ')}.`);
+  if (system.mayStayDown?.length && storms + aimedStorms === 0)
+    refuse('A process only stays down in a storm, so mayStayDown needs { storms } above 0.');
+  return {
+    'run without faults': isCurrent ? 1 : 0,
+    'single fault': singleFaults,
+    'plain run': runs,
+    storm: storms,
+    'aimed storm': aimedStorms,
+    'quorum storm': quorumStorms,
+    'steered run': isCurrent && isSteerable ? storms : 0,
+  };
+}
+
+/** Whether the options count the runs of each tactic, in place of a budget. */
+export function hasExactCounts(options: SearchOptions): boolean {
+  const names = Object.keys(COUNTED) as (keyof typeof COUNTED)[];
+  return options.budget === undefined && names.some((name) => options[name] !== undefined);
+}
+
+const COUNTED_RUNS = 1_000;
+/** Beyond so many, most faults hit one more heartbeat or poll. */
+const COUNTED_SINGLE_FAULTS = 250;

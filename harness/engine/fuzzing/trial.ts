@@ -1,0 +1,61 @@
+// What the tactics of a search have in common: each is a stream of trials.
+import fc from 'fast-check';
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
+import type { RandomRuns } from '../guarantee/random-runs.ts';
+import { RUN_SEEDS, type Values } from '../guarantee/random-search.ts';
+
+/** Yields smaller runs, and is told of each whether it still fails. */
+export type Shrinking<Run = Values> = Generator<Run, unknown, boolean>;
+
+/** Shrinks a part of a run, and returns the smallest whole run that fails, if there's a smaller one. */
+export function* shrinkPart<Part>(
+  smaller: Shrinking<Part>,
+  toRun: (part: Part) => Values,
+): Generator<Values, Values | undefined, boolean> {
+  let smallest;
+  for (let next = smaller.next(); !next.done;) {
+    const run = toRun(next.value);
+    const fails = yield run;
+    if (fails) smallest = run;
+    next = smaller.next(fails);
+  }
+  return smallest;
+}
+
+/** One run of a search. A tactic's next trial may depend on how this one went. */
+export interface Trial {
+  /** Its calls and its faults, or in a steered run only its turns. Some tactics fill them while the run is first played. */
+  readonly values: Values;
+  readonly runSeed: number;
+  /** Plays these values, or smaller ones. */
+  readonly events: RandomRuns['events'];
+  readonly shrink: () => Shrinking;
+}
+
+/** The endless trials of a tactic that an arbitrary draws and shrinks. */
+export function* drawTrials(
+  arbitrary: fc.Arbitrary<Values>,
+  events: Trial['events'],
+  seed: number,
+): Generator<Trial> {
+  for (const drawn of drawValues(arbitrary, seed)) yield { ...drawn, events };
+}
+
+/** The values that `fc.check` would try with this seed, one at a time, so that several arbitraries can take turns. */
+export function* drawValues<T>(
+  arbitrary: fc.Arbitrary<T>,
+  seed: number,
+): Generator<{ values: T; runSeed: number; shrink: () => Shrinking<T> }, never> {
+  const property = fc.property<[T, number]>(arbitrary, RUN_SEEDS, () => {});
+  function* shrink(failing: fc.Value<[T, number]>): Generator<T, void, boolean> {
+    for (let rest = property.shrink(failing), next = rest.next(); !next.done; next = rest.next())
+      if (yield next.value.value[0]) rest = property.shrink(next.value);
+  }
+  const generator = xorshift128plus(seed | 0);
+  for (let nth = 0; ; nth++) {
+    generator.jump();
+    const drawn = property.generate(new fc.Random(generator), nth);
+    const [values, runSeed] = drawn.value;
+    yield { values, runSeed, shrink: () => shrink(drawn) };
+  }
+}

@@ -1,0 +1,37 @@
+// The calls of the runs that don't draw their own.
+import { workloads } from '../guarantee/random-runs.ts';
+import type { AnySystem, MethodCall } from '../guarantee/system.ts';
+import type { TimedCall } from '../guarantee/system-run.ts';
+import { drawValues } from './trial.ts';
+
+export type Calls = readonly TimedCall[];
+/** Picks calls from a workload, and gives them their times. */
+export type Arrangement = (calls: Calls) => Calls;
+
+/** Of some generated workloads, the shortest of those that call the most methods, with two calls if possible. */
+export function smallWorkload(system: AnySystem, seed: number, durationMs: number) {
+  const variety = (calls: Calls) => byMethod(calls).length + Math.min(calls.length, 2);
+  const drawn = drawValues(workloads(system, Math.ceil(durationMs / 20)), seed);
+  return Array.from({ length: SAMPLES }, () => drawn.next().value).reduce((a, b) =>
+    (variety(b.values) - variety(a.values) || a.values.length - b.values.length) > 0 ? b : a,
+  );
+}
+
+/** The calls as they were drawn, but from 0 ms on. */
+export function overlapping(calls: Calls): Calls {
+  const firstMs = Math.min(...calls.map(({ atMs }) => atMs));
+  return calls.map((call) => ({ ...call, atMs: call.atMs - firstMs }));
+}
+
+/** One list for each method of each process. */
+export function byMethod<Call extends MethodCall>(calls: readonly Call[]): Call[][] {
+  const lists = new Map<string, Call[]>();
+  for (const call of calls) {
+    const name = `${call.id}.${call.method}`;
+    lists.set(name, [...(lists.get(name) ?? []), call]);
+  }
+  return [...lists.values()];
+}
+
+/** Among so many workloads, there's nearly always one that calls every method. */
+const SAMPLES = 20;

@@ -1,0 +1,157 @@
+import { fuzz, type FuzzOptions, Process, Service } from './index.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { raft } from '../dev/bench/planted/raft.ts';
+import { shrinkTrial } from '../engine/fuzzing/shrink.ts';
+import { withoutRun } from '../engine/guarantee/failure.ts';
+import { RandomSearch } from '../engine/guarantee/random-search.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
+import { failureOf, failureText } from './failure-of.ts';
+
+const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+
+async function passOf(system: object, options: FuzzOptions): Promise<string> {
+  await fuzz(system as AnySystem, options);
+  return String(log.mock.lastCall?.[0]);
+}
+
+describe('a job beside a poller', () => {
+  const jobEvery = (ms: number, maxJobs: number) => {
+    class App extends Service {
+      jobs = 0;
+      override start(): void {
+        setInterval(() => this.note('polls'), 200);
+        setInterval(() => this.jobs++, ms);
+      }
+    }
+    return { processes: { app: App }, invariant: ({ app }: { app: App }) => app.jobs <= maxJobs };
+  };
+
+  test('runs in the first run, and in its replay', async () => {
+    const hourly = jobEvery(3_600_000, 0);
+    const { message, run } = await failureOf(fuzz(hourly));
+    expect(message).toMatch(/without any fault.*Found in run 1 of/s);
+    expect(await failureText(fuzz(hourly, { replay: run }))).toContain('invariant failed');
+  });
+
+  test.each([
+    [3_600_000, /plan.test.ts:\d+:\d+\) ran out in only 1 of 30 runs.* durationMs: 3_960_000/],
+    [86_400_000, /86,400,000 ms .* never ran out/],
+    [10_000, /^(?!.*Warning)/],
+  ])('is a warning if runs are too short for its %d ms', async (ms, expected) => {
+    const said = await passOf(jobEvery(ms, Infinity), { budget: 30 });
+    expect(said.replaceAll('\n', ' ')).toMatch(expected);
+  });
+});
+
+class Asker extends Service {
+  ask = () => this.request('b', 'answer');
+  answer(): void {}
+}
+const asking = {
+  processes: { a: Asker, b: Asker },
+  calls: { a: { ask: [undefined] } },
+  faults: ['lose', 'crash'],
+  mayReject: () => true,
+  invariant: () => true,
+};
+
+test('a pass is two lines, and neither a rejection nor a crash counts as a hang', async () => {
+  expect(await passOf(asking, { budget: 200 })).toMatch(
+    /^fuzz passed 200 runs.*\(\d+ rejected\).*\n.*$/,
+  );
+});
+
+test.each([
+  [{ faults: ['lose', 'pause'] }, { budget: 3 }, "before it tried 'pause'"],
+  [{ mayStayDown: ['b'] }, { budget: 6 }, 'mayStayDown'],
+  [{ faults: ['gateway'] }, { budget: 50 }, "'gateway' never struck"],
+  [
+    {},
+    { seed: 2, replay: { seed: 1, isStorm: false, durationMs: 1, calls: [], faults: [] } },
+    'ignores seed',
+  ],
+])('what has no effect is named: %o', async (changes, options, warning) => {
+  expect(await passOf({ ...asking, ...changes }, options)).toContain(warning);
+});
+
+test('a tactic whose runs do nothing ends', async () => {
+  class Sleeper extends Service {
+    override start = () => void setTimeout(() => {}, 60_000);
+  }
+  const system = { processes: { a: Sleeper }, invariant: () => true };
+  expect(await passOf(system, { runs: 500, storms: 30 })).toContain('passed 51 runs');
+});
+
+test('a fault goes if it only moves a message to where another strikes', () => {
+  const loss = { kind: 'lose', from: 'a', to: 'b', nth: 2 };
+  const values = [[], [{ kind: 'crash', process: 'a', atMs: 60 }, loss]];
+  const search = new RandomSearch();
+  search.follow(
+    shrinkTrial({ values, runSeed: 1, events: () => [], *shrink() {} }, false),
+    ([, faults = []]) =>
+      Object(faults.at(-1)).nth === faults.length ? withoutRun('violated', '') : undefined,
+  );
+  expect(search.found?.values).toEqual([[], [{ ...loss, nth: 1 }]]);
+});
+
+describe('steered runs', () => {
+  test('tell Figure 8 in 40 lines, which replay, and which that budget finds again', async () => {
+    const system = await raft.system('figure-8');
+    const { message, run } = await failureOf(fuzz(system));
+    expect(message).toMatch(/shrunk to \d+ of \d+ turns.* applied: added/s);
+    expect(message.split('\n').length).toBeLessThanOrEqual(40);
+    const replay = JSON.parse(JSON.stringify(run));
+    expect((await failureOf(fuzz(system, { replay }))).run).toEqual(run);
+    expect(await failureText(fuzz(await raft.system(undefined), { replay }))).toBe('passed');
+    const budget = Number(/Found in run (\S+)/.exec(message)?.[1]?.replace(',', ''));
+    expect((await failureOf(fuzz(system, { budget }))).run).toEqual(run);
+  });
+
+  /** Notices each kind of fault by itself. */
+  class Witness extends Process<number> {
+    readonly seen = new Set<string>();
+    readonly #got = new Set<string>();
+    #dueMs = 0;
+    override start(): void {
+      if (this.now() > 0) this.seen.add(`crash of ${this.id}`);
+      this.#wait();
+    }
+    override async timeout(): Promise<void> {
+      if (this.now() > this.#dueMs) this.seen.add('pause');
+      this.#wait();
+      await Promise.resolve();
+      this.disk.write('beat', this.now());
+      this.disk.flush();
+      for (const peer of this.peers) this.send(peer, this.now());
+    }
+    receive(sentMs: number, from: string): void {
+      if (this.#got.has(from + sentMs)) this.seen.add('duplicate');
+      if (sentMs > this.#dueMs) this.seen.add('a message that overtakes a timer');
+      this.#got.add(from + sentMs);
+    }
+    beat(): void {}
+    #wait(): void {
+      this.#dueMs = this.now() + 1_000;
+      this.setTimer('beat', 1_000);
+    }
+  }
+
+  test.each([
+    [{ faults: ['delay'] }, []],
+    [{ faults: ['delay', 'pause'] }, ['pause']],
+    [{ faults: ['delay', 'duplicate'] }, ['duplicate']],
+    [{ faults: ['delay', 'crash'], mayCrash: ['b'] }, ['crash of b']],
+  ])('use only the faults of %o', async (faults, expected) => {
+    const seen = new Set<string>();
+    const invariant = (all: Record<string, Witness>) => {
+      for (const witness of Object.values(all)) for (const each of witness.seen) seen.add(each);
+      return true;
+    };
+    const processes = { a: Witness, b: Witness, c: Witness };
+    await passOf(
+      { processes, calls: { a: { beat: [undefined] } }, invariant, ...faults },
+      { budget: 300 },
+    );
+    expect([...seen]).toEqual(expected);
+  });
+});
