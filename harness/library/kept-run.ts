@@ -105,7 +105,8 @@ export function parseRun(run: KeptRun, system: AnySystem): Values {
   if (
     !run ||
     ![run.seed, run.durationMs].every(Number.isInteger) ||
-    ![run.calls, run.faults, run.turns ?? []].every(isList)
+    ![run.calls, run.faults, run.turns ?? []].every(isList) ||
+    !areTurns(run.turns)
   )
     refuse(
       "replay needs the run of a failure: its error's run, or the parsed JSON file that it names.",
@@ -126,6 +127,12 @@ export function parseRun(run: KeptRun, system: AnySystem): Values {
   if (down.length > 0 && system.mayStayDown?.some(allows) === false)
     refuseOutdatedReplay(`mayStayDown doesn't allow ${down.join(' with ')}`);
   return [calls, faults];
+}
+
+function areTurns(turns: readonly Partial<Turn>[] | undefined): boolean {
+  const isTurn = ({ who, act, others, next = [], calls = [] }: Partial<Turn>) =>
+    who && act && [others, next, calls].every(Array.isArray);
+  return turns === undefined || (turns.length > 0 && turns.every(isTurn));
 }
 
 function parseCall({ argument, serialized, ...call }: KeptCall, system: AnySystem): MethodCall {

@@ -103,6 +103,10 @@ describe('steered runs', () => {
     const replay = JSON.parse(JSON.stringify(run));
     expect((await failureOf(fuzz(system, { replay }))).run).toEqual(run);
     expect(await failureText(fuzz(await raft.system(undefined), { replay }))).toBe('passed');
+    for (const turns of [[], [{}], [{ who: 'a', act: 'wake' }]])
+      expect(await failureText(fuzz(system, { replay: { ...run, turns } }))).toContain(
+        'replay needs',
+      );
     const budget = Number(/Found in run (\S+)/.exec(message)?.[1]?.replace(',', ''));
     expect((await failureOf(fuzz(system, { budget }))).run).toEqual(run);
   });

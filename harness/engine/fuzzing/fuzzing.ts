@@ -19,7 +19,6 @@ import { Plan } from './plan.ts';
 import { replayerOf } from './replay.ts';
 import {
   COUNTED,
-  hasExactCounts,
   type RunLimits,
   runLimitsFor,
   type SearchOptions,
@@ -66,13 +65,8 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       countsForCoverage: (stored) =>
         options.budget !== undefined || tacticOf(stored) === 'plain run',
       *chooseRuns(seed, askedRuns) {
-        const runs = (plan = planFor(
-          system,
-          options,
-          seed,
-          askedRuns && askedRuns / ownRuns,
-          askedRuns,
-        )).runs();
+        plan = planFor(system, options, seed, askedRuns);
+        const runs = plan.runs();
         let hasFailed = false;
         for (let next = runs.next(); !next.done;) {
           const [values, runSeed] = next.value;
@@ -96,19 +90,18 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
   });
 }
 
-/** `askedRuns` replaces the budget. Exact counts grow or shrink by `scale` instead, and so keep their proportions. */
+/** `askedRuns` replaces the budget and any exact counts. A tactic that the options turn off stays off. */
 function planFor(
   system: AnySystem,
   options: SearchOptions,
   seed: number,
-  scale = 1,
-  askedRuns = options.budget,
+  askedRuns?: number,
 ): Plan {
   const limits = Object.entries(runLimitsFor(system, options)).map(([tactic, runs]) => [
     tactic,
-    Math.ceil(runs * scale),
+    askedRuns && runs > 0 ? Infinity : runs,
   ]);
-  const budget = hasExactCounts(options) ? undefined : askedRuns;
+  const budget = askedRuns ?? options.budget;
   // A stored run is played again after the code is mended, and `eventually` may then count on each call.
   const keepsAllCalls = system.eventually !== undefined;
   return new Plan(

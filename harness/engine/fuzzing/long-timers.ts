@@ -82,7 +82,7 @@ export class LongTimers {
           ? 'never ran out'
           : `ran out in only ${reached} of ${count(reached + missed)} runs`;
       const durationMs = count(Math.ceil((ms + ms / 10) / 1_000) * 1_000).replaceAll(',', '_');
-      return `${timer} ${how}. To test what it does, add a search with { durationMs: ${durationMs}, budget: 20 }.`;
+      return `${timer} ${how}. To test what it does, shorten it for the test, or add a slow search with { durationMs: ${durationMs}, budget: 100 }.`;
     });
   }
 }

@@ -146,7 +146,11 @@ export class Plan {
       return share === 0 ? Infinity : (played - headStart) / share;
     };
     let next: Stream | undefined;
-    for (const each of streams) if (!next || roundOf(each) < roundOf(next)) next = each;
+    for (const each of streams) {
+      // A tactic without a share only plays to make up an exact count, and steered runs have none of their own.
+      if (roundOf(each) === Infinity && (!isCounted || each.tactic === 'steered run')) continue;
+      if (!next || roundOf(each) < roundOf(next)) next = each;
+    }
     return next;
   }
 

@@ -4,9 +4,8 @@ import { allowsRejection } from '../guarantee/rejections.ts';
 import { StormRuns } from '../guarantee/storm-runs.ts';
 import type { AnySystem } from '../guarantee/system.ts';
 import type { Run } from '../guarantee/system-run.ts';
-import { count, messageOf } from '../simulator/show.ts';
+import { count, countOf, messageOf } from '../simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
-import { plural } from '../text/plural.ts';
 import { shrinkPart, type Trial } from './trial.ts';
 import { type Arrangement, byMethod, type Calls, overlapping, smallWorkload } from './workload.ts';
 
@@ -93,7 +92,7 @@ export class SingleFaults {
   summarize(): string | undefined {
     if (this.#tried === 0) return undefined;
     const { length } = this.#planned;
-    return `${this.#tried === length ? 'all' : `${count(this.#tried)} of`} ${plural(length, 'single fault')}`;
+    return `${this.#tried === length ? 'all' : `${count(this.#tried)} of`} ${countOf(length, 'single fault')}`;
   }
 
   /** Yields a workload without faults, and plans a trial for each of that run's fault points. */

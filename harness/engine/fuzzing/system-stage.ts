@@ -75,11 +75,11 @@ export class SystemStage extends Stage {
     { who, act, calls = [], times = 1 }: Turn,
     events: readonly TraceEvent[],
   ): string {
-    if (act === 'retry') return `${events[0]?.process} times out, and ${who} hears it`;
+    if (act === 'retry') return `${events[0]?.process} times out; ${who} is reachable`;
     const made = calls.slice(0, times);
     if (made.length === 0) return `${who} goes on`;
     const text = list(made.map((call) => `${call.id}.${labelOf(call)}`));
-    return made.every(({ id }) => id === who) ? text : `${text}, and ${who} hears it`;
+    return made.every(({ id }) => id === who) ? text : `${text}; ${who} is reachable`;
   }
 
   describeResult({ act }: Turn, events: readonly TraceEvent[]): string {
