@@ -6,6 +6,7 @@ import {
   JestChaiExpect,
   JestExtend,
 } from '@vitest/expect';
+import { countAssertion } from '../engine/slips/assertion-count.ts';
 
 // vitest's own matchers, without its runner.
 for (const plugin of [JestExtend, JestChaiExpect, ChaiStyleAssertions, JestAsymmetricMatchers])
@@ -15,7 +16,10 @@ const { extend } = chai.expect as unknown as { extend(expect: object, matchers: 
 
 export { chai };
 export const { assert, should } = chai;
-export const expect = (value: unknown, message?: string) => chai.expect(value, message);
+export const expect = (value: unknown, message?: string) => {
+  countAssertion();
+  return chai.expect(value, message);
+};
 
 Object.assign(expect, chai.expect, {
   assert,

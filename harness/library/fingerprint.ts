@@ -55,7 +55,7 @@ export function takeFingerprint(world: Simulation | undefined): Fingerprint {
     })),
   );
   const nextRandomNumbers = machines.map(({ randomness }) => randomness.fraction()).join();
-  const rejections = world.trace.all('note').filter(({ text }) => /^\S+ fails: /.test(text));
+  const rejections = world.trace.all('note').filter(({ remark }) => remark?.kind === 'rejected');
   return {
     observations: [...events, ...fields],
     nextRandomNumbers,

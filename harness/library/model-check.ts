@@ -117,7 +117,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         'Every run ends with a timer running, so eventually was never judged. Raise { timeouts }, or use fuzz.',
       );
     demandSeen(unseen);
-    return { states: explored.states, tried: printPass('modelCheck', tried) };
+    return { states: explored.states, tried: printPass('modelCheck', system, tried) };
   });
 }
 

@@ -36,7 +36,7 @@ export function explainNoCallReturned(examples: readonly ExampleRun[]): string {
 
 /** The run's first rejected call, as in `shop.pay fails: gave up`. */
 function findRejection({ trace }: ExampleRun): string | undefined {
-  const note = trace.all('note').find(({ text }) => /^\S+ fails: /.test(text));
+  const note = trace.all('note').find(({ remark }) => remark?.kind === 'rejected');
   return note && shorten(`${note.process}.${note.text.split('\n')[0]}`, MAX_REJECTION_LETTERS);
 }
 

@@ -91,7 +91,7 @@ function crash(called: string): never {
     );
   const machine = running.host as Machine;
   if (!machine.hasCrashed) {
-    machine.note(called);
+    machine.remark(called);
     machine.mishaps.crashAfter.set(machine.effects, RESTART_MS);
     machine.hasCrashed = true;
   }
@@ -109,7 +109,7 @@ function emitter(): EventEmitter {
 
 function noteSignal(event: string | symbol): void {
   const name = String(event);
-  if (name.startsWith('SIG')) (running.host as Machine).note(`listens for ${name}`);
+  if (name.startsWith('SIG')) (running.host as Machine).remark(`listens for ${name}`);
 }
 
 const emitters = new WeakMap<object, EventEmitter>();

@@ -1,6 +1,9 @@
 // What `fuzz` and `modelCheck` both do around their search: wait for their turn, install and remove the hooks into
 // Node, and report the result with its warnings.
+import { takeEmptyResults } from '../engine/guarantee/empty-results.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
 import { allowRich } from '../engine/simulator/plain-data.ts';
+import { relativePath, whereIn } from '../engine/simulator/stack.ts';
 import { wrap } from '../engine/text/wrap.ts';
 import { standInForProcess } from './stand-in-process.ts';
 import { withLoopWatchdog } from './watchdog.ts';
@@ -20,6 +23,7 @@ export function runExclusively<T>(
   const undoAll = () => undos.splice(0).forEach((undo) => undo());
   const begin = async () => {
     warnings.clear();
+    callersStack = frames;
     undos.push(standInForProcess());
     return run((...more) => undos.push(...more));
   };
@@ -38,6 +42,8 @@ export function runExclusively<T>(
   return result.then();
 }
 
+/** Where the running test has called `fuzz` or `modelCheck`. */
+let callersStack: string | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Sentences that go below the result of the running test, whether it passes or fails. */
@@ -49,7 +55,9 @@ function withWarnings(text: string): string {
 }
 
 /** Prints what was tried, so that nobody takes a pass for more than it is. */
-export function printPass(checker: string, tried: string): string {
+export function printPass(checker: string, system: AnySystem, tried: string): string {
+  for (const { sentence, line = relativePath(whereIn(callersStack)) } of takeEmptyResults(system))
+    warnings.add(`Warning: ${line ? `${line}: ` : ''}${sentence}`);
   console.log(withWarnings(wrap(`${checker} passed ${tried}`, 80).join('\n')));
   return tried;
 }

@@ -87,9 +87,12 @@ export class WorkDone {
       }
       if (hasReturned(method)) continue;
       method.mayLoop ||= world.machine(client).timers.running().length > 0;
-      method.rejection ??= saidBy(client, world.trace).find((text) =>
-        text.startsWith(`${op} fails: `),
-      );
+      method.rejection ??= world.trace
+        .all('note')
+        .find(
+          ({ process, remark }) =>
+            process === client && remark?.kind === 'rejected' && remark.op === op,
+        )?.text;
     }
   }
 
@@ -118,8 +121,7 @@ export class WorkDone {
       server.statuses.add(status);
       failing.set(id, server);
     }
-    for (const [id, server] of failing)
-      server.error ??= saidBy(id, trace).find((text) => /Error\b| throws: /.test(text));
+    for (const [id, server] of failing) server.error ??= errorOf(id, trace);
   }
 }
 
@@ -134,10 +136,11 @@ function hasReturned({ counts }: Method): boolean {
   return counts.get(ANY_RUN)?.returned !== 0;
 }
 
-function saidBy(id: string, trace: Trace): readonly string[] {
-  return [...trace.all('note'), ...trace.all('log')]
-    .filter(({ process }) => process === id)
-    .map(({ text }) => text);
+/** The first error of a server. Frameworks catch a handler's errors, and all that's left of one is its line in the log. */
+function errorOf(id: string, trace: Trace): string | undefined {
+  const thrown = trace.all('note').filter(({ remark }) => remark?.kind === 'handler threw');
+  const logged = trace.all('log').filter(({ text }) => /Error\b/.test(text));
+  return [...thrown, ...logged].find(({ process }) => process === id)?.text;
 }
 
 function aside(text: string | undefined): string {

@@ -1,4 +1,5 @@
 // Offers the search of the library's `fuzz` (plan.ts) as the check of a guarantee.
+import { takeEmptyResults } from '../guarantee/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
 import { randomRuns } from '../guarantee/random-runs.ts';
 import type { Values } from '../guarantee/random-search.ts';
@@ -12,7 +13,6 @@ import {
 } from '../guarantee/system.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
 import { withSettings } from '../simulator/run-settings.ts';
-import { recordSlip } from '../slips/slips.ts';
 import { TurnLists } from '../turns/turn-runs.ts';
 import { checkCounts } from './check-counts.ts';
 import { Plan } from './plan.ts';
@@ -67,17 +67,19 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       *chooseRuns(seed, askedRuns) {
         plan = planFor(system, options, seed, askedRuns);
         const runs = plan.runs();
-        let hasFailed = false;
         for (let next = runs.next(); !next.done;) {
           const [values, runSeed] = next.value;
-          const failure = yield [toStored(plan.current.tactic, values), runSeed];
-          hasFailed ||= failure !== undefined;
-          next = runs.next(failure);
+          next = runs.next(yield [toStored(plan.current.tactic, values), runSeed]);
         }
-        if (!hasFailed)
-          for (const sentence of plan.warnings())
-            recordSlip({ sentence, quotes: [], isTolerated: true });
       },
+      warnings: () => [
+        ...takeEmptyResults(system),
+        ...(plan?.warnings() ?? []).map((sentence) => ({
+          sentence,
+          quotes: [],
+          isTolerated: true,
+        })),
+      ],
       run(stored) {
         const values = stored.slice(-2);
         withSettings({ onTimer: plan?.longTimers.onTimer }, () => {

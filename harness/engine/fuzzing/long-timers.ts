@@ -1,9 +1,8 @@
 // Notices the timers that runs are too short for, because the code behind them passes without being tested.
 import { count } from '../simulator/show.ts';
 import type { Simulation } from '../simulator/simulation.ts';
-import { checkLineIn, whereIn } from '../simulator/stack.ts';
+import { checkLineIn, relativePath, whereIn } from '../simulator/stack.ts';
 import { CODES } from '../simulator/trace.ts';
-import { relativePath } from '../guarantee/failure.ts';
 
 /** The timers that are running. Names may have ids and lengths have jitter, so a `kind` is a process and a rough length. */
 export function runningTimers(world: Simulation) {

@@ -12,7 +12,7 @@ import { forgetBroken, inCheck, running } from '../simulator/running.ts';
 import { show } from '../simulator/show.ts';
 import { OffScript } from '../simulator/simulation.ts';
 import { RunStopped } from '../simulator/event-loop.ts';
-import { blamed, blamedCheck, checkLineIn, whereIn } from '../simulator/stack.ts';
+import { blamed, blamedCheck, checkLineIn, relativePath, whereIn } from '../simulator/stack.ts';
 import { STEPS, type Trace } from '../simulator/trace.ts';
 import { CannotLoad } from './attempted.ts';
 import { refusePromise } from '../slips/results.ts';
@@ -185,12 +185,6 @@ export function errorText(error: unknown, id = 'Your code'): string {
   const hint = error instanceof TypeError && frozen.test(error.message) ? `. ${FROZEN_HINT}` : '';
   const { called } = blamed(error.stack);
   return `${id} threw ${error.name}${called ? ` in ${called}()` : ''}: ${error.message}${hint}`;
-}
-
-/** A path as the learner would type it, relative to where the command runs. */
-export function relativePath(where: string | undefined): string | undefined {
-  const here = `${process.cwd().replaceAll('\\', '/')}/`;
-  return where?.startsWith(here) ? where.slice(here.length) : where;
 }
 
 const UNEXPECTED_VALUE_HINT =

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
+import type { Slip } from '../slips/slips.ts';
 import type { ChosenRuns, Values } from './random-search.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
@@ -18,6 +19,8 @@ export type Check =
       readonly listsOf?: (values: Values) => readonly Lists<object>[];
       /** Whether the percentages of `covers` are about a run. Default: they're about all. */
       readonly countsForCoverage?: (values: Values) => boolean;
+      /** What a search that has passed may have left untested. */
+      readonly warnings?: () => readonly Slip[];
       /** Values that are tried before the generated ones. */
       readonly examples?: readonly (readonly (readonly object[])[])[] | undefined;
       /**

@@ -1,5 +1,5 @@
 // Decides what an invariant's return value means, in one place for the library and for every kind of guarantee:
-// - It holds for `true`, a passed assertion or a linearizable history, and usually for `undefined`.
+// - It holds for `true`, a passed assertion or a linearizable history, and for `undefined` (see empty-results.ts).
 // - It's violated for a message, `[message, ...evidence]` or a history that isn't linearizable, and usually for
 //   `false`.
 // - Other values, such as a promise, are mistakes in the test. They throw, so that no check passes by accident.
@@ -28,12 +28,7 @@ export function readInvariantResult<Evidence>(
   name: string,
   falseMeans: 'fails' | 'holds',
 ): Violation<Evidence> | undefined {
-  if (result === undefined) {
-    // `leader?.isReady` is undefined just when something is wrong. So undefined only passes if the function's source
-    // text shows another way to fail.
-    if (falseMeans === 'holds' || WAYS_TO_FAIL_IN_SOURCE.test(String(invariant))) return undefined;
-    refuseResult(invariant, name, 'undefined, and asserts nothing. Return true or false.');
-  }
+  if (result === undefined) return undefined;
   if (falseMeans === 'holds' && (!result || result === true)) {
     checkAmbiguousResult(result, invariant, name);
     return undefined;
@@ -63,7 +58,6 @@ export function readInvariantResult<Evidence>(
   refuseResult(invariant, name, `${shown}, but it has to return true, or a sentence if it fails.`);
 }
 
-const WAYS_TO_FAIL_IN_SOURCE = /expect|assert|throw|undefined|\bif\b/;
 /** The times in a system's history count events, and would be taken for ms. */
 const EVENT_COUNTS = / \(\d+–[\d?]+\)| that was invoked by \d+/g;
 
@@ -78,6 +72,10 @@ export function locateInvariants(invariants: readonly unknown[]): void {
   for (const invariant of invariants)
     if (typeof invariant === 'function' && !declaringLines.has(invariant))
       declaringLines.set(invariant, findLine);
+}
+
+export function declaringLineOf(invariant: object): string | undefined {
+  return declaringLines.get(invariant)?.();
 }
 
 const declaringLines = new WeakMap<object, () => string | undefined>();
@@ -96,7 +94,7 @@ function checkAmbiguousResult(result: unknown, invariant: object, name: string):
   recordSlip({
     sentence: `${name || 'A rule'} returned ${show(result)}, which means "holds" here. ${ADVICE}`,
     quotes: [name],
-    line: declaringLines.get(invariant)?.(),
+    line: declaringLineOf(invariant),
     isTolerated: true,
   });
 }
@@ -108,7 +106,7 @@ const ADVICE = 'Return a sentence if it fails, and otherwise true or nothing.';
 /** @param quote a word of the line that `verify` should name */
 function refuseResult(invariant: object, name: string, complaint: string, quote = name): never {
   const sentence = `${name || 'A rule'} returned ${complaint}`;
-  const at = declaringLines.get(invariant)?.();
+  const at = declaringLineOf(invariant);
   noteSlip(sentence, quote);
   throw new RuleBroken(sentence, at === undefined ? 'nowhere' : { at });
 }

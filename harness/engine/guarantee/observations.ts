@@ -74,8 +74,8 @@ function catchUp(history: readonly Operation[]): Observations {
       const ends = { sentBy: process, sentTo: trace.processes[trace.numberAt(index)] };
       messages.push(Object.assign({}, Object(data) === data ? data : { message: data }, ends));
     } else if (trace.codeAt(index) === CODES.note) {
-      const { text, about } = data as { readonly text: string; readonly about?: object };
-      notes.push(Object.assign({}, about, { notedBy: process, text }));
+      const { text, about, remark } = data as Extract<TraceEvent, { kind: 'note' }>;
+      if (!remark) notes.push(Object.assign({}, about, { notedBy: process, text }));
     }
   }
   return seen;

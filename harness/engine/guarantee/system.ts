@@ -8,7 +8,9 @@ import type { Process, ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { inCheck } from '../simulator/running.ts';
 import { isLiteral, messageOf, show } from '../simulator/show.ts';
+import { assertionsSoFar } from '../slips/assertion-count.ts';
 import { isProgrammingError } from './bugs.ts';
+import { recordEmptyResult } from './empty-results.ts';
 import { locateInvariants, readInvariantResult } from './invariant-result.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
@@ -186,6 +188,7 @@ export function assertPredicate(
   const predicate = system[name];
   if (predicate === undefined) return;
   let answer: unknown;
+  const assertions = assertionsSoFar();
   try {
     // Outside the rules, because an assertion library may read the real clock.
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
@@ -194,6 +197,7 @@ export function assertPredicate(
     if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
   }
+  if (answer === undefined) recordEmptyResult(predicate, assertionsSoFar() !== assertions);
   const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
   if (why === undefined) return;
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');

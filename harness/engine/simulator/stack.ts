@@ -25,6 +25,12 @@ export function blamed(stack: string | undefined): {
   return called ? { at: frames[method]?.at, called } : { at: frames[0]?.at };
 }
 
+/** A path as the learner would type it, relative to where the command runs. */
+export function relativePath(where: string | undefined): string | undefined {
+  const folder = `${process.cwd().replaceAll('\\', '/')}/`;
+  return where?.startsWith(folder) ? where.slice(folder.length) : where;
+}
+
 /** Makes an error whose stack would only have our own lines. A stack is most of the cost of making and copying one. */
 export function withoutStack<E extends Error>(make: () => E): E {
   const { stackTraceLimit } = Error;

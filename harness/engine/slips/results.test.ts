@@ -118,12 +118,21 @@ test.for(THROWING)('%s gets a warning for a result that nobody reads', async ([,
 });
 
 test.for(INVARIANTS)('%s holds, fails with a sentence, or is an error', async ([, place]) => {
-  for (const check of [() => true, () => undefined, () => linearizable([], register)])
+  for (const check of [() => true, () => linearizable([], register)])
     expect(await judged(place, check)).toEqual(['holds', '']);
   for (const result of ['It broke.', ['It broke.']])
     expect(await judged(place, () => result)).toEqual(says('violated', 'It broke.'));
   for (const result of [1, [], [false], {}, { verdict: 'fine' }, new Error('It broke.'), () => {}])
     expect(await judged(place, () => result)).toEqual(says('error', 'has to return true'));
+});
+
+test.for(RETURNING)('%s may return nothing', async ([, place]) => {
+  expect(await judged(place, () => undefined)).toEqual(['holds', '']);
+});
+
+test.for(IN_SYSTEM)('%s gets a warning if it returns and asserts nothing', async ([, place]) => {
+  expect(await judged(place, () => undefined)).toEqual(says('holds', 'returned undefined'));
+  expect(await judged(place, () => void expect(1).toBe(1))).toEqual(['holds', '']);
 });
 
 test.for(IN_SYSTEM)(

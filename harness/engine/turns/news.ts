@@ -40,7 +40,8 @@ export function describeNews(events: Events, options: NewsOptions): string {
     if (kind === 'note' && notes.includes(event)) {
       const [first, ...others] = authorsByText.get(event.text) ?? [];
       const too = others.length > 0 ? ` (${list(others.toSorted())} too)` : '';
-      news.set(`${first} ${event.text}${too}`, countsByKind.get(withoutNumbers(event.text)) ?? 1);
+      const author = event.remark && 'op' in event.remark ? `${first}'s` : first;
+      news.set(`${author} ${event.text}${too}`, countsByKind.get(withoutNumbers(event.text)) ?? 1);
     } else if (kind === 'forgot') news.set(`${process} loses unflushed writes`, 0);
     else if (kind === 'crash' && tellsCrashes)
       news.set(`${process} crashes ${describeCrashPoint(events.slice(0, i))}`, 0);

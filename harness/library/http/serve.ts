@@ -93,8 +93,9 @@ function fromHandler(handler: Handler): Server {
       return 'complete';
     } catch (error) {
       if (isBug(error)) throw error;
-      (running.host as Machine).note(
+      (running.host as Machine).remark(
         `${request.method} ${url.pathname} throws: ${messageOf(error)}`,
+        { kind: 'handler threw' },
       );
       return hasBegun ? 'connection closed' : answer(output, 500);
     }

@@ -23,7 +23,7 @@ function divertDriver(path: string): void {
     if (!isSimulated()) return;
     claim(pool);
     if (pool.idleCount === 0 && pool.totalCount >= pool.options.max)
-      (running.host as Machine).note(
+      (running.host as Machine).remark(
         `waits for its pool: ${pool.totalCount} of ${pool.totalCount} clients are checked out`,
       );
   });

@@ -159,7 +159,7 @@ export class Sessions extends Transport<Exchange> {
     const { session, statement } = exchange;
     const { index, client, server, database, settings } = session;
     if (session.onServer === 'closed')
-      return server.note(`${client.id}'s ${exchange.id} doesn't run: its connection has ended`);
+      return server.remark(`${client.id}'s ${exchange.id} doesn't run: its connection has ended`);
     if (session.onServer === 'unknown') session.onServer = 'open';
     if (statement === undefined) return this.#answer(exchange, WELCOME, 'connected');
     exchange.state = 'running';
@@ -223,7 +223,7 @@ export class Sessions extends Transport<Exchange> {
     if (/\b(lock|statement)_timeout\b/i.test(exchange.statement?.sql ?? ''))
       warnOf('timeout that is set in the text that waits (send SET apart)');
     const holders = new Set(blockers.map((each) => this.#all[each]?.client.id));
-    server.note(`${client.id}'s ${id} waits for a lock of ${[...holders].join(' and ')}`);
+    server.remark(`${client.id}'s ${id} waits for a lock of ${[...holders].join(' and ')}`);
     const cancel = (afterMs: number, why: keyof typeof CANCELLED, isDue: () => boolean) =>
       afterMs > 0 &&
       this.#after(
@@ -268,7 +268,9 @@ export class Sessions extends Transport<Exchange> {
     session.onServer = 'closed';
     // An answer ends with the state of the transaction, and I means that there's none.
     if (session.lastRun && session.lastRun.answer?.at(-1)?.body !== 'I')
-      session.server.note(`rolls back ${session.client.id}'s transaction of ${session.lastRun.id}`);
+      session.server.remark(
+        `rolls back ${session.client.id}'s transaction of ${session.lastRun.id}`,
+      );
     this.#report(session.database.ask('close', session.index, dateOf(session.server)));
   }
 
