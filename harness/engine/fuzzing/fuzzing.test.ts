@@ -84,10 +84,15 @@ test('a pass counts the runs of all checks, and needs each `sometimes`', async (
   expect(judge(await guaranteeOf(hopeful)).verdict).toBe('not decided');
 });
 
-test("a guarantee's runs replace the budget, unless another check takes them", async () => {
+test("a guarantee's runs raise a budget, and are named if they are fewer", async () => {
   const lossy = fuzzing({ ...greeters, faults: ['lose'] }, { budget: 2 });
   expect(judge(await guaranteeOf(lossy)).runs).toBe(7);
   expect(judge(await guaranteeOf(lossy), { runs: 31 }).runs).toBe(31);
+  const larger = await guaranteeOf(fuzzing({ ...greeters, faults: ['lose'] }, { budget: 9 }));
+  expect(judge(larger)).toMatchObject({
+    runs: 9,
+    slips: [{ sentence: expect.stringContaining('no effect') }],
+  });
 });
 
 test('only replicas on a faulty network get quorum storms', () => {

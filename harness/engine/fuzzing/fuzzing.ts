@@ -53,6 +53,7 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
   return inSequence(() => {
     const unseen = new Set(Object.keys(system.sometimes ?? {}));
     let plan: Plan | undefined;
+    let hasBudget = false;
     const check: GivenCheck = {
       kind: 'given',
       values: plainRuns.values,
@@ -62,10 +63,10 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       runs: ownRuns,
       unseen,
       // Without a budget, percentages were written for plain runs. A small budget may have none of those.
-      countsForCoverage: (stored) =>
-        options.budget !== undefined || tacticOf(stored) === 'plain run',
+      countsForCoverage: (stored) => hasBudget || tacticOf(stored) === 'plain run',
       *chooseRuns(seed, askedRuns) {
         plan = planFor(system, options, seed, askedRuns);
+        hasBudget = (askedRuns ?? options.budget) !== undefined;
         const runs = plan.runs();
         for (let next = runs.next(); !next.done;) {
           const [values, runSeed] = next.value;
@@ -82,10 +83,9 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       ],
       run(stored) {
         const values = stored.slice(-2);
-        withSettings({ onTimer: plan?.longTimers.onTimer }, () => {
-          for (const _ of plan?.events(values, unseen) ??
-            replayerOf(tacticOf(stored), system, options)(values));
-        });
+        const play = () =>
+          plan?.events(values, unseen) ?? replayerOf(tacticOf(stored), system, options)(values);
+        withSettings({ onTimer: plan?.longTimers.onTimer }, () => [...play()]);
       },
     };
     return [check];

@@ -41,7 +41,7 @@ export interface GuaranteeOptions {
    * for a run that goes on to break its first invariant.
    */
   readonly restsOn?: readonly string[];
-  /** The number of random runs. Default: 200. It replaces the budget of `fuzzing`, unless another check takes it. */
+  /** The number of random runs. Default: 200. If `fuzzing` is the only kind of check, it raises that budget. */
   readonly runs?: number;
   /**
    * Coverage: events that really test it, and in how many percent of the runs they must happen. The check reports them
