@@ -46,7 +46,13 @@ export function withoutFirstChecks(guarantees: readonly Guarantee[]): readonly G
   return guarantees.flatMap(({ check, ...guarantee }) =>
     // Only the parts of `fuzzing` have their own number of runs, and they're all one check.
     check.kind === 'given' && check.parts && check.runs === undefined
-      ? { ...guarantee, covers: {}, check: inSequence(() => partsOf(check).slice(1)) }
+      ? {
+          ...guarantee,
+          // These two were stated for the first check.
+          covers: {},
+          statedRuns: undefined,
+          check: inSequence(() => partsOf(check).slice(1)),
+        }
       : [],
   );
 }
