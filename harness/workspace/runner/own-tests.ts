@@ -1,4 +1,4 @@
-import { fork } from 'node:child_process';
+import { type ChildProcess, fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
@@ -16,6 +16,7 @@ import { isPlain, width } from '../terminal/plain.ts';
 import { visible } from '../terminal/visible.ts';
 import { isAskedFor, ownId } from './own-id.ts';
 import { endWithThisProcess } from './prefork.ts';
+import { processorLimit } from './processor-limit.ts';
 import { isForeign } from './sandbox.ts';
 import { TEST_GROUPS } from './test-groups.ts';
 
@@ -173,17 +174,26 @@ async function runInProcess(
   endWithThisProcess(child);
   const stop = () => child.kill('SIGKILL');
   let last: readonly OwnResult[] | Began = task.files.map((file) => ({ file, ...NO_START }));
-  let limit = setTimeout(stop, START_MS);
+  let cancelLimit = limitTime(child, START_MS, stop);
   child.on('message', (said: typeof last) => {
     last = said;
-    clearTimeout(limit);
+    cancelLimit();
     if (!('file' in said)) stop();
     else if (task.debugPort === undefined)
-      limit = setTimeout(stop, (said.timeoutMs || OUTSIDE_TESTS_MS) + GRACE_MS);
+      cancelLimit = limitTime(child, said.timeoutMs || OUTSIDE_TESTS_MS, stop);
   });
   await new Promise((resolve) => child.once('close', resolve));
-  clearTimeout(limit);
+  cancelLimit();
   return last;
+}
+
+/** Calls `stop` after a timeout and a grace period, which a busy machine makes longer. Returns a function that cancels both. */
+function limitTime({ pid }: ChildProcess, timeoutMs: number, stop: () => void): () => void {
+  let cancel = () => clearTimeout(timer);
+  const timer = setTimeout(() => {
+    cancel = processorLimit([pid as number], GRACE_MS, stop);
+  }, timeoutMs);
+  return () => cancel();
 }
 
 function outcomeOf(
@@ -221,8 +231,8 @@ function outcomeOf(
 /** vitest starts in a second or two, unless the machine is very busy. */
 const START_MS = 60_000;
 /** For loading a file, and for hooks such as `beforeAll`. */
-const OUTSIDE_TESTS_MS = 15_000;
-/** After a test's own timeout. vitest can stop a test that waits, but not one that loops. */
+const OUTSIDE_TESTS_MS = 30_000;
+/** CPU time after a test's own timeout. vitest can stop a test that waits, but not one that loops. */
 const GRACE_MS = 3_000;
 const HUNG = {
   verdict: 'error',
