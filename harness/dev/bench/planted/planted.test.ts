@@ -50,9 +50,12 @@ test('compares the tactics that fit, on bugs that all still exist', async () => 
   const lines: string[] = [];
   await compareTactics((line) => lines.push(line), { seconds: -1 }, [
     failing({ plain: () => false }),
+    { ...failing({ hidden: () => true }), name: 'hidden' },
     ...SOLUTIONS,
   ]);
-  expect(lines).toContainEqual(expect.stringMatching(/^fake \(1\)( +1){4}( +-){2} +1$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^fake \(1\)( +1){7}$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^hidden \(1\)( +0){4}( +-){2} +0$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^log \(5\)( +\d){7}$/));
   expect(lines.join('\n')).not.toMatch(/.{81}/);
 });
 

@@ -45,7 +45,7 @@ export async function compareTactics(
       const finds = results.filter(({ isFound }) => isFound).length;
       total.finds += finds;
       total.seconds += results.reduce((sum, result) => sum + result.seconds, 0);
-      cells.push(results.some(({ runs }) => runs > 0) ? finds : '-');
+      cells.push(results.some(({ fits }) => fits) ? finds : '-');
     }
     printRow(`${protocol.name} (${systems.length})`, cells);
   }
@@ -59,7 +59,8 @@ export async function compareTactics(
 export function findBug(system: AnySystem, column: Column, seed: number, maxSeconds: number) {
   const limits = Object.entries(runLimitsFor(system, {})).map(([tactic, runs]) => [
     tactic,
-    column === 'all' || column === tactic ? runs : 0,
+    // The run without faults shows the plan whether the system is replicated, which some tactics need.
+    [tactic, 'all'].includes(column) || tactic === 'run without faults' ? runs : 0,
   ]);
   const plan = new Plan(
     system,
@@ -69,13 +70,16 @@ export function findBug(system: AnySystem, column: Column, seed: number, maxSeco
   return runExclusively(findBug, async (cleanUp) => {
     const player = new Player(system, featuresFor(undefined));
     cleanUp(standIn(), player.watch());
-    const startNs = readCpuNs();
+    let startNs = readCpuNs();
     const seconds = () => (readCpuNs() - startNs) / 1e9;
     let failure;
     for (const [values, runSeed] of plan.runs()) {
       failure = await player.play(plan, values, runSeed);
-      if (failure || seconds() > maxSeconds) break;
+      if (failure) break;
+      if (plan.played === 1) startNs = readCpuNs();
+      else if (seconds() > maxSeconds) break;
     }
-    return { isFound: failure !== undefined, runs: plan.played, seconds: seconds() };
+    const isFound = failure !== undefined;
+    return { isFound, fits: isFound || plan.played > 1, seconds: seconds() };
   });
 }
