@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-// prettier-ignore
-import { drawnAs, example, exhaustive, fuzzing, liveness, notesIn, Process, type ProcessId, safety, yourRuns } from '#harness';
+import { fuzzing, notesIn, Process, type ProcessId, safety } from '#harness';
 import { Coordinator, type Message, type Outcome } from './majority-quorum.ts';
 
 // ── The main property: two coordinators never both win ───────────────────────────────────────────
@@ -18,7 +17,7 @@ class Voter extends Process<Message> {
 /** Generates a list with one argument for each call of a method: here one call, with all replicas in any order. */
 const oneRequest = fc.tuple(fc.shuffledSubarray(['r1', 'r2', 'r3', 'r4'], { minLength: 4 }));
 
-const mainProperty = fuzzing(
+export const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class.
     processes: { r1: Voter, r2: Voter, r3: Voter, r4: Voter },
@@ -33,23 +32,23 @@ const mainProperty = fuzzing(
     invariant(_processes, history) {
       const wins = notesIn<{ outcome: Outcome }>(history).filter((it) => it.outcome === 'reached');
       const winners = new Set(wins.map((note) => note.notedBy));
-      return winners.size <= 1 || 'anna and ben both reached a quorum.';
+      return winners.size <= 1 || 'anna and ben have both won, so the seat is sold twice.';
     },
   },
-  // Few runs, because the guarantees below test much more. For your own system, leave this out:
-  // then you get a budget of several thousand runs.
-  { runs: 10, quorumStorms: 80 },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 1_000 },
 );
 
-// The guarantee `true-outcome` below runs this property. For one of your own, copy all
-// lines above into mine.test.ts in this folder, and add this line. `npm test 00` runs it.
+// The guarantee `true-outcome` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 00`:
 //
 //   safety('my-property', 'At most one coordinator wins.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 
+import { drawnAs, example, exhaustive, firstRuns, liveness, yourRuns } from '#harness';
 import { closeVotes, largeVote } from './checks/close-votes.ts';
 import { votes } from './checks/formatter.ts';
 import { trueOutcome } from './checks/invariants.ts';
@@ -134,7 +133,7 @@ safety(
   "The outcome is always correct, and returned as soon as it's certain.",
   { points: 15, runs: 80, covers },
   outcomeIsAlwaysTrue,
-  mainProperty,
+  firstRuns(100, mainProperty),
 );
 
 liveness(

@@ -1,8 +1,10 @@
 // The run of `npm run trace 00 -- --good`: two people want one seat, and a server crashes.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
 import { askingCall, Replica } from './checks/cluster.ts';
 import { votes } from './checks/formatter.ts';
 import { Coordinator, type Message } from './majority-quorum.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './majority-quorum.test.ts';
 
 const replicas = ['r1', 'r2', 'r3', 'r4'];
 
@@ -80,12 +82,6 @@ export const tour: Tour<Coordinator | Replica, Message> = {
       ['anna', 'ben']
         .filter((id) => !trace.all('step').some(({ process }) => process === id))
         .map((id) => [id, ...askingCall(replicas)]),
-    findViolation(trace) {
-      const wins = trace.all('note').filter(({ text }) => text === 'reached');
-      const winners = new Set(wins.map(({ process }) => process));
-      return winners.size > 1
-        ? 'Anna and Ben have both won, so the seat is sold twice.'
-        : undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

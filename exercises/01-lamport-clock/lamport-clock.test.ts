@@ -1,9 +1,10 @@
 import fc from 'fast-check';
-// prettier-ignore
-import { drawnAs, example, fuzzing, notesIn, Process, type ProcessId, safety, yourRuns } from '#harness';
+import { fuzzing, notesIn, Process, type ProcessId, safety } from '#harness';
 import { LamportClock, type Timestamp } from './lamport-clock.ts';
 
 // ── The main property: a cause has a lower time than its effect ──────────────────────────────────
+
+type Time = { time: number };
 
 /** Notes the time of each of its events. Instead of writing a letter to itself, it works. */
 class Town extends Process<Timestamp> {
@@ -12,24 +13,23 @@ class Town extends Process<Timestamp> {
   write(to: ProcessId): void {
     if (to === this.id) return this.noteEvent('works', this.clock.tick());
     const { time, process } = this.clock.send();
-    this.noteEvent('writes', { time, process });
+    this.noteEvent('writes', { time });
     this.send(to, { time, process });
   }
 
   receive(letter: Timestamp): void {
-    const written = letter.time;
-    this.noteEvent('reads', this.clock.receive(letter), written);
+    this.noteEvent('reads', this.clock.receive(letter), { time: letter.time });
   }
 
-  noteEvent(does: string, { time }: Timestamp, written?: number): void {
-    this.note(`${does} at ${time}`, { time, written });
+  noteEvent(does: string, { time }: Time, letter?: Time): void {
+    this.note(`${does} at ${time}`, { stamp: { time }, letter });
   }
 }
 
 /** Generates a list with one argument for each call of a method: here any receivers. */
 const letters = { write: fc.array(fc.constantFrom('athens', 'byzantium', 'corinth')) };
 
-const mainProperty = fuzzing(
+export const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class.
     processes: { athens: Town, byzantium: Town, corinth: Town },
@@ -41,30 +41,31 @@ const mainProperty = fuzzing(
     // What must hold after every step: Lamport's Clock Condition. Return true, or a sentence that says what's wrong.
     invariant(_towns, history) {
       const latest = new Map<ProcessId, number>();
-      const events = notesIn<{ time: number; written: number }>(history);
-      for (const { notedBy, text, time = NaN, written = -Infinity } of events) {
+      for (const { notedBy, stamp, letter } of notesIn<{ stamp: Time; letter: Time }>(history)) {
+        if (stamp === undefined) continue;
         // The causes are the town's previous event, and the writing of the letter that it reads.
-        const cause = Math.max(latest.get(notedBy) ?? -Infinity, written);
-        if (!(cause < time)) return `${notedBy} ${text}, after an event at ${cause}.`;
-        latest.set(notedBy, time);
+        const cause = Math.max(latest.get(notedBy) ?? -Infinity, letter?.time ?? -Infinity);
+        if (!(cause < stamp.time))
+          return `${notedBy} has an event at time ${stamp.time}, but its cause has time ${cause}.`;
+        latest.set(notedBy, stamp.time);
       }
       return true;
     },
   },
-  // Few runs, because the guarantees below test much more. For your own system, leave this out:
-  // then you get a budget of several thousand runs.
-  { runs: 30, storms: 0 },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 500 },
 );
 
-// The guarantee `clock-condition` below runs this property. For one of your own, copy all
-// lines above into mine.test.ts in this folder, and add this line. `npm test 01` runs it.
+// The guarantee `clock-condition` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 01`:
 //
 //   safety('my-property', 'A cause has a lower time.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 
+import { drawnAs, example, firstRuns, yourRuns } from '#harness';
 import { clocks } from './checks/formatter.ts';
 import { clockCondition, totalOrder } from './checks/invariants.ts';
 import { longLife } from './checks/long-life.ts';
@@ -141,7 +142,7 @@ safety(
   'If a happened before b, then C(a) < C(b).',
   { points: 30, invariants: [clockCondition], runs: 80, covers },
   causesAreEarlier,
-  mainProperty,
+  firstRuns(30, mainProperty),
 );
 
 // `compare` has to order the events of such runs, the pairs in this table, and names that look alike.

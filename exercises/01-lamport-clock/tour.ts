@@ -1,8 +1,10 @@
 // The run of `npm run trace 01 -- --good`: an answer overtakes its question, and their timestamps still give their order.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
 import { City, type Letter, type Stamped } from './checks/cluster.ts';
 import { clocks, nameOf } from './checks/formatter.ts';
 import { compare, type Timestamp } from './lamport-clock.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './lamport-clock.test.ts';
 
 const cities = ['athens', 'byzantium', 'corinth'];
 
@@ -102,18 +104,6 @@ export const tour: Tour<Archive, Letter> = {
         [id, 'works', (city) => city.work()],
         [id, 'writes', (city) => city.write(...city.peers)],
       ]),
-    findViolation(trace) {
-      const latest = new Map<string, Timestamp>();
-      for (const { process, about } of trace.all('note')) {
-        const { stamp, letter } = (about ?? {}) as Partial<Stamped>;
-        if (stamp === undefined) continue;
-        const cause = [letter, latest.get(process)].find((it) => it && it.time >= stamp.time);
-        const earlier = cause === letter ? 'its letter' : "that city's previous event";
-        if (cause)
-          return `The new event has the timestamp ${nameOf(stamp)}. That time isn't above that of ${earlier}, ${nameOf(cause)}.`;
-        latest.set(process, stamp);
-      }
-      return undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

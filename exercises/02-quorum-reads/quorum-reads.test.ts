@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-// prettier-ignore
-import { drawnAs, example, exhaustive, fuzzing, liveness, notesIn, safety, yourRuns } from '#harness';
+import { fuzzing, notesIn, safety, show } from '#harness';
 import { Client, type Operation, Replica } from './quorum-reads.ts';
 
 // ── The main property: a read finds every write that was done before it began ────────────────────
@@ -17,7 +16,9 @@ class ClientOfX extends Client {
   }
 }
 
-const mainProperty = fuzzing(
+type Note = { invoked: Operation; responded: number; outcome: string; value: unknown };
+
+export const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class.
     processes: { r1: Replica, r2: Replica, r3: Replica },
@@ -34,37 +35,38 @@ const mainProperty = fuzzing(
     // What must hold after every step. Return true, or a sentence that says what's wrong.
     // A client notes when an operation begins and ends, and `notesIn` lists all notes so far.
     invariant(_processes, history) {
-      let [writing, done, doneBeforeRead] = [0, 0, 0];
+      // Only alice writes, so a value's place in this list is its age.
+      const written: unknown[] = [null];
+      let [done, doneBeforeRead] = [0, 0];
       const failed = new Set<unknown>();
-      const notes = notesIn<{ invoked: Operation; value: number }>(history);
-      for (const { notedBy, text, invoked, value } of notes) {
-        if (invoked?.op === 'write') writing = Number(invoked.value);
+      for (const { notedBy, invoked, responded, outcome, value } of notesIn<Note>(history)) {
+        if (invoked?.op === 'write') written.push(invoked.value);
         if (invoked?.op === 'read') doneBeforeRead = done;
-        if (notedBy === 'alice' && text === 'done') done = writing;
+        if (notedBy === 'alice' && responded) done = written.length - 1;
         // No slip: our solution never calls a write failed in these runs, but other code may.
-        if (notedBy === 'alice' && text === 'gives up: failed') failed.add(writing);
-        if (notedBy !== 'bob' || !text.startsWith('gets ')) continue;
-        if (Number(value) < doneBeforeRead)
-          return `bob ${text}, but ${doneBeforeRead} was written before.`;
-        if (failed.has(value)) return `bob ${text}, but that write had failed.`;
+        if (notedBy === 'alice' && outcome === 'failed') failed.add(written.at(-1));
+        if (notedBy !== 'bob' || !responded) continue;
+        if (written.indexOf(value) < doneBeforeRead)
+          return `bob got ${show(value)}, but x was ${show(written[doneBeforeRead])} before his read began.`;
+        if (failed.has(value)) return `bob got ${show(value)}, but that write had failed.`;
       }
       return true;
     },
   },
-  // Few runs, because the guarantees below test much more. For your own system, leave this out:
-  // then you get a budget of several thousand runs.
-  { runs: 10, quorumStorms: 150 },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_000 },
 );
 
-// The guarantee `fresh-reads` below runs this property. For one of your own, copy all
-// lines above into mine.test.ts in this folder, and add this line. `npm test 02` runs it.
+// The guarantee `fresh-reads` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 02`:
 //
 //   safety('my-property', 'No read is stale.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same two arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 
+import { drawnAs, example, exhaustive, firstRuns, liveness, yourRuns } from '#harness';
 import { quorumReads } from './checks/formatter.ts';
 import {
   coveringReads,
@@ -236,7 +238,7 @@ safety(
     covers: covers.fresh,
   },
   inAnyRun(coveringReads, rules.readsAreFresh, rules.endsOnce),
-  mainProperty,
+  firstRuns(180, mainProperty),
 );
 
 // ── The same requests while replicas stay down, then every order in small clusters ───────────────

@@ -1,7 +1,9 @@
 // The run of `npm run trace 02 -- --good`: a replica misses a write, and a read still finds that write.
-import { show, type Tour } from '#harness';
+import { show, type Tour, violationOf } from '#harness';
 import { quorumReads } from './checks/formatter.ts';
 import { Client, type Message, type Operation, Replica, type Value } from './quorum-reads.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './quorum-reads.test.ts';
 
 const quorum = { replicas: ['r1', 'r2', 'r3'], R: 2, W: 2 };
 const aliceWrites = (value: string) =>
@@ -121,20 +123,6 @@ export const tour: Tour<Client | Replica, Message> = {
         .filter(({ about }) => (about as Noted | undefined)?.invoked?.op === 'write');
       return [aliceWrites(['old', 'new'][writes.length] ?? `new ${writes.length}`), bobReads];
     },
-    findViolation(trace) {
-      // Only Alice writes, so the order of her writes is the order of their ages.
-      const values: unknown[] = [null];
-      let lastDone = 0;
-      let doneBeforeRead = 0;
-      for (const { text, about } of trace.all('note')) {
-        const { invoked, responded, value } = (about ?? {}) as Noted;
-        if (invoked?.op === 'write') values.push(invoked.value);
-        if (invoked?.op === 'read') doneBeforeRead = lastDone;
-        if (responded && text === 'done') lastDone = values.length - 1;
-        if (responded && text.startsWith('gets ') && values.indexOf(value) < doneBeforeRead)
-          return `Bob got ${show(value)}, although x was ${show(values[doneBeforeRead])} before his read began.`;
-      }
-      return undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

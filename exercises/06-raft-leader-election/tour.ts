@@ -1,7 +1,9 @@
 // The run of `npm run trace 06 -- --good`: an election with a rival, a leader's crash, and the next election.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
 import { election } from './checks/formatter.ts';
 import { type Message, RaftServer } from './raft-leader-election.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './raft-leader-election.test.ts';
 
 const servers = ['s1', 's2', 's3'];
 
@@ -144,16 +146,6 @@ export const tour: Tour<RaftServer, Message> = {
   takeOver: {
     challenge: 'Try to get two leaders in one term.',
     crashes: servers,
-    findViolation(trace) {
-      const leaders = new Map<number, string>();
-      for (const { process, about } of trace.all('note')) {
-        const { leads } = (about ?? {}) as { leads?: number };
-        if (leads === undefined) continue;
-        const rival = leaders.get(leads) ?? process;
-        if (rival !== process) return `${rival} and ${process} have both led term ${leads}.`;
-        leaders.set(leads, process);
-      }
-      return undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

@@ -1,8 +1,10 @@
 // The run of `npm run trace 11 -- --good`: a network partition leaves three different logs, and a new leader repairs them.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
 import { Client } from './checks/client.ts';
 import { replicatedLog } from './checks/formatter.ts';
 import { type Entry, type Message, RaftServer } from './replicated-log.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './replicated-log.test.ts';
 
 const server = () => new RaftServer({ currentTerm: 3, log: [{ term: 1, command: 'a' }] });
 
@@ -159,18 +161,6 @@ export const tour: Tour<RaftServer | Client, Message> = {
           (it) => it instanceof Client && it.writes(command, leader),
         ]);
     },
-    findViolation(trace) {
-      const applied = new Map<number, { process: string; command: string }>();
-      for (const { process, about } of trace.all('note')) {
-        const { applies, entry } = (about ?? {}) as { applies?: number; entry?: Entry };
-        if (applies === undefined) continue;
-        const command = entry?.command || 'nothing';
-        const first = applied.get(applies) ?? { process, command };
-        if (first.command !== command)
-          return `As entry ${applies}, ${first.process} has applied ${first.command}, and ${process} has applied ${command}.`;
-        applied.set(applies, first);
-      }
-      return undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

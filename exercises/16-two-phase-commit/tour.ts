@@ -1,8 +1,10 @@
 // The run of `npm run trace 16 -- --good`: the agency crashes when only half of a trip is booked.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
 import { agency, begins, cluster, type Server, setsRoom } from './checks/cluster.ts';
 import { twoPhaseCommit } from './checks/formatter.ts';
 import type { Message } from './two-phase-commit.ts';
+// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
+import { mainProperty } from './two-phase-commit.test.ts';
 
 const participants = ['flight', 'hotel'];
 /** A participant may back off, and ask only rarely. */
@@ -160,24 +162,6 @@ export const tour: Tour<Server, Message> = {
         ['hotel', full.label, full.act],
       ];
     },
-    findViolation(trace) {
-      const ends = trace.all('note').map(({ process, about }) => ({
-        process,
-        ...(about as { finished?: string; outcome?: string }),
-      }));
-      for (const { process, finished: tx } of ends.filter(({ outcome }) => outcome === 'commit')) {
-        const aborted = ends.find(
-          ({ finished, outcome }) => finished === tx && outcome === 'abort',
-        );
-        const refused = trace
-          .all('send')
-          .find(({ message }) => Object(message).tx === tx && Object(message).vote === 'no');
-        if (aborted)
-          return `The ${process} has committed ${tx}, but the ${aborted.process} has aborted it.`;
-        if (refused)
-          return `The ${process} has committed ${tx}, but the ${refused.from} has voted no.`;
-      }
-      return undefined;
-    },
+    findViolation: violationOf(mainProperty),
   },
 };

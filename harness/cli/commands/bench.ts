@@ -1,6 +1,7 @@
 import { Argument, Command } from 'commander';
 import { editorErrors } from '../../dev/bench/editor.ts';
 import { bench } from '../../dev/bench/index.ts';
+import { measureOpenings } from '../../dev/bench/openings.ts';
 import { plantedBugs } from '../../dev/bench/planted/index.ts';
 import { compareTactics } from '../../dev/bench/planted/tactics.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
@@ -8,21 +9,25 @@ import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
 import { UserError } from '../../base/user-error.js';
 import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 
+const BENCHMARKS = ['tests', 'saves', 'editor', 'suspects', 'bugs', 'openings'] as const;
+
 export const command = new Command()
   .description('Measures how fast the harness is, in ratios that any machine can compare.')
   .addArgument(
     new Argument(
       '[what]',
-      'measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, how often a failure shows the faulty line, or how many planted bugs fuzz finds',
-    ).choices(['tests', 'saves', 'editor', 'suspects', 'bugs']),
+      "measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, how often a failure shows the faulty line, how many planted bugs fuzz finds, or how reliably the test files' opening properties find classic mistakes",
+    ).choices(BENCHMARKS),
   )
   .argument('[which]', 'only this exercise. For bugs: a seed')
-  .action(async (what?: 'tests' | 'saves' | 'editor' | 'suspects' | 'bugs', query?: string) => {
+  .action(async (what?: (typeof BENCHMARKS)[number], query?: string) => {
     if (what === undefined) return bench(print);
     if (what === 'bugs') return findBugs(query);
     if (what === 'editor') return editorErrors(print, findExercise(query ?? '22'));
     const chosen = query === undefined ? exercises() : [findExercise(query)];
-    await { tests: wholeTests, saves: firstReds, suspects }[what](print, chosen);
+    if (what !== 'openings')
+      return { tests: wholeTests, saves: firstReds, suspects }[what](print, chosen);
+    if (!(await measureOpenings(print, chosen))) process.exitCode = 1;
   });
 
 async function findBugs(seed: string | undefined): Promise<void> {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
-import { runInThisContext } from 'node:vm';
 import { playTourJob } from '../../attempt/load-tour.ts';
-import { type CompiledTests, type Evaluate, testsOf } from '../../attempt/load.ts';
+import { type CompiledTests, testsOf } from '../../attempt/load.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { inSequence, partsOf } from '../../engine/guarantee/given.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions } from '../../engine/guarantee/judge.ts';
 import type { TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
+import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
 /** The options for a smoke test of a guarantee: all drawn examples, and a few walks, generated runs and states. */
@@ -41,11 +41,10 @@ export async function catcherOf(exercise: Exercise, mistake: TitledMistake): Pro
   return catcher;
 }
 
-/** Each guarantee that has several checks, without its first. In the core, that leaves the property that opens the test file. */
+/** Each guarantee that has several checks, without its first. That leaves the property that opens the test file. */
 export function withoutFirstChecks(guarantees: readonly Guarantee[]): readonly Guarantee[] {
   return guarantees.flatMap(({ check, ...guarantee }) =>
-    // Only the parts of `fuzzing` have their own number of runs, and they're all one check.
-    check.kind === 'given' && check.parts && check.runs === undefined
+    check.kind === 'given' && partsOf(check).length > 1
       ? {
           ...guarantee,
           // These two were stated for the first check.
@@ -65,5 +64,3 @@ export async function tourWith(exercise: Exercise, code: string) {
 
 /** By test file. Compiling the tests takes longer than most guarantees. */
 const tried = new Map<string, Promise<ReturnType<typeof testsOf>>>();
-
-const evaluate: Evaluate = (script, filename) => runInThisContext(script, { filename });

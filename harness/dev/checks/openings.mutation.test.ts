@@ -1,29 +1,44 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { curriculum } from '../../workspace/exercises/course.ts';
-import { CORE } from '../../workspace/exercises/curriculum.ts';
+import { judge } from '../../engine/guarantee/judge.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
-import { isAsked } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
-import { guaranteesOf, withoutFirstChecks } from './guarantees-of.ts';
+import { copyOpening, hasOpening } from '../bench/copied-opening.ts';
+import { ourExercises } from './asked.ts';
 
-const core = curriculum().modules.filter(({ group, id }) => group === CORE && isAsked(id));
+// One seed shows that a mistake can be found. `npm run bench openings` measures how reliably.
 
-describe.for(core)('by itself, the opening property of $id', async (exercise) => {
-  const judgeAlone = async (code: string) =>
-    judge(withoutFirstChecks(await guaranteesOf(exercise, exercise.solution, code))[0]!, {
-      shrinks: false,
-    });
+/** The solution gets all runs, and other answers only so many. */
+const SAMPLED_RUNS = 200;
+
+test.for(ourExercises)('$id opens with its main property, or says why it has none', (exercise) => {
+  const hasExcuse = readFileSync(exercise.test, 'utf8').includes('// No main property to copy: ');
+  expect(hasOpening(exercise)).toBe(!hasExcuse);
+});
+
+describe.for(ourExercises.filter(hasOpening))('the copied opening of $id', async (exercise) => {
+  const guaranteeFor = await copyOpening(exercise);
   const classics = (await knownMistakes(exercise)).filter(({ classic }) => classic);
 
-  test.for(classics)('catches: $title', async (mistake) => {
-    const { verdict, story } = await judgeAlone(withMistake(exercise, mistake));
-    expect([verdict, story]).toEqual(['violated', expect.stringContaining('invariant failed')]);
+  test.for(classics.filter((each) => !each.sparesOpening))('catches: $title', async (mistake) => {
+    const guarantee = await guaranteeFor(withMistake(exercise, mistake));
+    const { verdict, story } = judge(guarantee, { shrinks: false });
+    expect(verdict).toBe('violated');
+    expect(story).toMatch(/(invariant|eventually) failed/);
+  });
+
+  test('can be violated by a classic mistake', () => {
+    expect(classics.some((each) => !each.sparesOpening)).toBe(true);
+  });
+
+  test('holds for the solution, without a warning', async () => {
+    const { story, slips } = judge(await guaranteeFor(readFileSync(exercise.solution, 'utf8')));
+    expect({ story, slips }).toEqual({ story: '', slips: undefined });
   });
 
   test('holds for each right answer', async () => {
     for (const { title, code } of await rightAnswers(exercise))
-      expect((await judgeAlone(code)).story, title).toBe('');
+      expect(judge(await guaranteeFor(code), { runs: SAMPLED_RUNS }).story, title).toBe('');
   });
 });

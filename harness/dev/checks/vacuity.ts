@@ -6,6 +6,7 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { checkFiles } from '../../workspace/exercises/check-files.ts';
 import { bundleTests } from '../../workspace/exercises/bundle-tests.ts';
 import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
+import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { byNames, type Grain } from '../verify/grain.ts';
@@ -28,14 +29,19 @@ import { loaderOf, withoutFirstChecks } from './guarantees-of.ts';
 export interface Answers {
   readonly right: string;
   /** Each with the guarantee that's meant to catch it. */
-  readonly wrong: readonly { readonly code: string; readonly breaks?: string }[];
+  readonly wrong: readonly {
+    readonly code: string;
+    readonly breaks?: string;
+    readonly violatesOpening?: boolean | undefined;
+  }[];
 }
 
 /** An exercise's solution and its known mistakes. */
 export async function answersTo(exercise: Exercise): Promise<Answers> {
   const wrong = (await knownMistakes(exercise)).flatMap((mistake) => {
     try {
-      return { code: withMistake(exercise, mistake), breaks: mistake.breaks };
+      const violatesOpening = isOurs(exercise) && mistake.classic && !mistake.sparesOpening;
+      return { code: withMistake(exercise, mistake), breaks: mistake.breaks, violatesOpening };
     } catch {
       return []; // The mistake's own test says why its edit doesn't fit.
     }
@@ -58,9 +64,9 @@ export async function vacuityOf(
   const siteUsage = new SiteUsage(sites, usage);
   Reflect.set(globalThis, PROBE, siteUsage.probe);
   const slips: PlacedSlip[] = [];
-  const judged = (guarantee: Guarantee): Outcome => {
+  const judged = (guarantee: Guarantee, runs?: number): Outcome => {
     const outcome = siteUsage.during(() =>
-      usage.during(guarantee.id, () => judge(guarantee, { shrinks: false })),
+      usage.during(guarantee.id, () => judge(guarantee, { shrinks: false, runs })),
     );
     slips.push(...slipsOf(exercise, [outcome]));
     return outcome;
@@ -95,9 +101,15 @@ export async function vacuityOf(
 
   usage.isSolution = false;
   // A guarantee's first check ends most searches, so its later checks also get the mistakes by themselves.
-  for (const nth of withoutFirstChecks(guarantees).keys())
-    for (const { code } of answers.wrong)
-      if (judged(withoutFirstChecks(await load(code))[nth]!).verdict === 'violated') break;
+  for (const nth of withoutFirstChecks(guarantees).keys()) {
+    let hasFailed = false;
+    for (const { code, violatesOpening } of answers.wrong) {
+      if (hasFailed && !violatesOpening) continue;
+      const later = withoutFirstChecks(await load(code))[nth]!;
+      const { verdict } = judged(later, violatesOpening ? OPENING_RUNS : undefined);
+      hasFailed ||= verdict === 'violated';
+    }
+  }
   for (const { rule, code } of contrivedFor(exercise.id, answers.right)) {
     usage.isRuleEnabled = (name) => name === rule;
     for (const guarantee of await load(code)) if (!usage.isUsed(`rule ${rule}`)) judged(guarantee);
@@ -119,6 +131,9 @@ export async function vacuityOf(
     }
   return [...slips, ...unused()];
 }
+
+/** A guarantee plays too few runs of an opening to find the classic mistakes. Most take fewer than these. */
+const OPENING_RUNS = 1_000;
 
 /** So many mistakes also meet the guarantees that aren't meant to catch them. Each takes as long as the solution. */
 const MAX_JUDGED_IN_FULL = 20;

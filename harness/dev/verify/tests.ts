@@ -106,7 +106,9 @@ function checksOf(exercise: Exercise): string[] {
   const checks = (names: string) => names.split(' ').map((name) => `harness/dev/checks/${name}.`);
   const always = checks('documents layers');
   if (isOutage(exercise)) return [...always, ...checks('outages')];
-  const own = checks('agendas also-right briefs decks game marks mistakes replay solutions steps');
+  const own = checks(
+    'agendas also-right briefs decks game marks mistakes openings replay solutions steps',
+  );
   const deck = read(filesOf(exercise).deck) === '' ? [] : ['slides/player/decks.', 'slides/scenes'];
   const tour = tourFile(exercise) === undefined ? [] : checks('good-runs tours take-over');
   return [

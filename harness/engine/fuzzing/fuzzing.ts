@@ -56,6 +56,7 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
     let hasBudget = false;
     const check: GivenCheck = {
       kind: 'given',
+      system,
       values: plainRuns.values,
       lists: Array.from({ length: STORED_LISTS / 2 }, () => plainRuns.lists).flat(),
       listsOf: (stored) =>

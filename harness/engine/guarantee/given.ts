@@ -4,6 +4,7 @@ import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
 import type { ChosenRuns, Values } from './random-search.ts';
+import type { AnySystem } from './system.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
 export type Check =
@@ -34,6 +35,8 @@ export type Check =
        */
       readonly stuckRuns?: number | undefined;
       readonly run: (values: readonly (readonly object[])[]) => void;
+      /** If it's a `fuzzing`: the system that it tests. */
+      readonly system?: AnySystem;
       /** Its number of runs. Default: the guarantee's. */
       readonly runs?: number | undefined;
       /** The situations that some run has to get into, and that none has so far. Each run removes its own. */

@@ -16,6 +16,8 @@ export interface Mistake {
   readonly lesson: string;
   /** Most rooms make it, or it broke real systems. `npm run mistake` lists these first. */
   readonly classic?: true;
+  /** For a classic that can't violate the main property at the top of the test file: why not. */
+  readonly sparesOpening?: string;
   /** A question for attendees whose code is green: which guarantee does this change break? */
   readonly bet?: string;
   /** All that it takes to notice it, if no schedule can show it: `a crash between two lines`. */

@@ -28,7 +28,7 @@ export interface Tour<P extends Process<never> = Process<never>, Message = unkno
 export interface TakeOver<P extends Process<never> = Process<never>> {
   /** What to try: `Try to get two leaders in one term.` */
   readonly challenge: string;
-  /** The sentence for a run in which somebody has met the challenge, or else undefined. */
+  /** The sentence for a run in which somebody has met the challenge, or else undefined. `violationOf` makes one. */
   findViolation(trace: Trace): string | undefined;
   /** The processes that the brief allows to crash. */
   readonly crashes: readonly ProcessId[];

@@ -5,8 +5,10 @@ import type { CompiledTests } from '../../attempt/load.ts';
 // oxlint-disable-next-line no-restricted-imports -- an exercise's files enter here
 import { withTests } from '../../compat/with-tests.ts';
 import { ROOT } from '../system/paths.js';
-import type { Exercise } from './catalog.ts';
+import { type Exercise, tourFile } from './catalog.ts';
+import { isOurs } from './curriculum.ts';
 import { idleAssertions } from './idle-assertions.ts';
+import { openingOf } from './opening.ts';
 import { privatePartOf } from './private-tests.ts';
 import { testImports } from './test-imports.ts';
 import { withoutOwnTests } from './without-own-tests.ts';
@@ -59,6 +61,13 @@ export async function bundleTests(
           return { code: `import ${given}; ${code}`, map: null };
         },
       },
+      isOurs(exercise) &&
+        input === tourFile(exercise) && {
+          name: 'kata:opening',
+          // A tour imports the main property. With the grader below that, the browser page would have each check twice.
+          transform: (code, path) =>
+            path.endsWith('.test.ts') ? { code: openingOf(code) ?? code, map: null } : undefined,
+        },
       withoutOwnTests(),
       idleAssertions(),
       testImports(exercise),

@@ -1,0 +1,19 @@
+import type { Check } from '../guarantee/given.ts';
+import { readInvariantResult } from '../guarantee/invariant-result.ts';
+import { observe } from '../guarantee/observations.ts';
+import { refuse } from '../guarantee/system.ts';
+import type { Trace } from '../simulator/trace.ts';
+
+/**
+ * Judges a tour's runs by the invariant of a `fuzzing`, so that a challenge is the test's own property. A tour has other
+ * processes and calls than that test, so the invariant may only read `messagesIn` and `notesIn`.
+ */
+export function violationOf(property: Check): (trace: Trace) => string | undefined {
+  const invariant = property?.kind === 'given' ? property.system?.invariant : undefined;
+  if (invariant === undefined) refuse('violationOf needs a fuzzing that has an invariant.');
+  return (trace) => {
+    const history: [] = [];
+    observe(history, trace);
+    return readInvariantResult(invariant({}, history), invariant, 'invariant', 'fails')?.[0];
+  };
+}
