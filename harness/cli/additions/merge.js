@@ -2,6 +2,7 @@
 import MagicString from 'magic-string';
 import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 import { partsOf } from './parts.js';
+import { withoutNameClashes } from './name-clashes.js';
 
 /** @import { Part } from './parts.js' */
 
@@ -25,8 +26,8 @@ import { partsOf } from './parts.js';
  */
 export function mergeAdditions(versions, exists, misfit = () => undefined) {
   const base = partsOf(versions.base);
-  const edited = partsOf(versions.edited);
   const current = partsOf(versions.current);
+  const edited = partsOf(withoutNameClashes(versions.edited, base, current));
   const { additions, hasChanges } = compare(base, edited);
   const text = new MagicString(versions.current);
   /** @type {Map<Part, string>} The statements to add, with their code. */

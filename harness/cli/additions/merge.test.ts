@@ -44,16 +44,30 @@ test('a table goes back into our example, below what it uses', () => {
 
 test.each([
   ['gone();', './checks/old.ts has no gone any more'],
-  ['const taken = 2;', 'the new file has another taken'],
+  ['export const taken = 2;', 'the new file has another taken'],
 ])('%s is left out with its line, and the rest comes', (code, why) => {
   const { text, leftOut } = merge(`${base}${code}\nit('a', (gone) => gone.size);`);
   expect(leftOut).toEqual([{ line: 6, why }]);
   expect(text).toBe(`${current}\nit('a', (gone) => gone.size);\n`);
 });
 
-test("a test doesn't get our constant in place of its own", () => {
-  const { text, leftOut } = merge(`${base}const taken = 2;\nit('a', () => taken);`);
+test("a test doesn't get our constant in place of its own export", () => {
+  const { text, leftOut } = merge(`${base}export const taken = 2;\nit('a', () => taken);`);
   expect([text, leftOut.map(({ line }) => line)]).toEqual([current, [6, 7]]);
+});
+
+test.each([
+  ['const taken: number = 2;', 'const ownTaken: number = 2;'],
+  ["import { taken } from './mine.ts';", "import { taken as ownTaken } from './mine.ts';"],
+  ['const { taken } = Math;', 'const { taken: ownTaken } = Math;'],
+])('%s gets another name, because the new file has taken that one', (theirs, renamed) => {
+  const edited = `${base}${theirs}\nit('a', () => ({ taken, b: taken.taken }));`;
+  expect(added(edited)).toEqual([
+    renamed,
+    "it('a', () => ({ taken: ownTaken, b: ownTaken.taken }));",
+  ]);
+  const { text } = merge(edited);
+  expect(merge(edited, { current: text })).toEqual({ text, leftOut: [], hasChanges: false });
 });
 
 test.each([
