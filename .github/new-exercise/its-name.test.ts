@@ -36,7 +36,7 @@ liveness(
         return shown.includes(newest) || `shop never showed version ${newest}.`;
       },
     },
-    { runs: 50 },
+    { budget: 100 },
   ),
 );
 
@@ -56,6 +56,6 @@ safety(
       // What some run has to get to. Otherwise a shop that shows nothing would pass.
       sometimes: { 'a price was replaced': (_processes, history) => notesIn(history).length > 1 },
     },
-    { runs: 50 },
+    { budget: 100 },
   ),
 );

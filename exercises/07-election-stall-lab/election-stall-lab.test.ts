@@ -24,6 +24,9 @@ import { small } from './checks/small-systems.ts';
 import { inTheLab } from './checks/topologies.ts';
 import * as walks from './checks/walks.ts';
 
+// No main property to copy: this lab is about how long a cluster goes without a leader under chosen network
+// partitions. For Election Safety, copy the opening of exercise 06.
+
 drawnAs(election);
 
 export { raft };

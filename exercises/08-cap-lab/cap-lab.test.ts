@@ -31,6 +31,9 @@ import { drawing, schedule } from './checks/protocol.ts';
 import { walks } from './checks/walks.ts';
 import { register } from './checks/formatter.ts';
 
+// No main property to copy: this lab measures two stores, and half of your code is the measurement. For
+// linearizability, copy the opening of exercise 03.
+
 drawnAs(register);
 
 // The game plays its runs with this function.

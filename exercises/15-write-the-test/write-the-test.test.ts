@@ -5,8 +5,8 @@ import * as wrong from './checks/wrong-banks.ts';
 
 drawnAs(balances);
 
-// The property is yours this time. This file tests it, by mutation testing: it has to pass three right banks, and to
-// fail each wrong one in at least one of its random runs.
+// No main property to copy: it's yours this time. This file tests it, by mutation testing: it has to pass three right
+// banks, and to fail each wrong one in at least one of its random runs.
 
 safety(
   'no-false-alarm',

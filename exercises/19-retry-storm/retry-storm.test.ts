@@ -14,6 +14,8 @@ import {
 import { showsRecovery } from './checks/recovery.ts';
 import { playScenario, type Scenario, scenario, faultRows } from './checks/runs.ts';
 
+// No main property to copy: an overload is a trend over many seconds of load, and no single step shows it.
+
 drawnAs(tries);
 
 // A scenario is simulated load, row by row. Unless a row says otherwise, the client makes 80 requests a second, and

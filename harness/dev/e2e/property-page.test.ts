@@ -16,13 +16,10 @@ function tested(text: string) {
   return kata.told(...command.split(' '), '--from', 'solutions');
 }
 
-test('it finds the bug in a green answer, and shows the assertion and the whole run', () => {
-  const line = code.split('\n').findIndex((each) => each.includes('expect(')) + 1;
+test('it finds the bug in a green answer, and shows the sentence and the whole run', () => {
   const { said, exitCode } = tested(code);
   expect(said).toMatch(
-    new RegExp(
-      `bob's second read.*Counterexample.*mine\\.test\\.ts:${line} .*writes x.*×.*gets 'new'.*gets null`,
-    ),
+    /bob read 'new', and then null.*Counterexample.*writes x.*×.*gets 'new'.*gets null/,
   );
   expect(said).not.toContain('left out');
   expect(exitCode).toBe(1);
@@ -42,7 +39,7 @@ test.skipIf(!hasTmux)("a window of 100 by 30 doesn't fold Alice's write away", a
 
 test.each([
   ['R: 2', 'R: 3'],
-  ["'alice', 'bob'", "'bob'"],
+  ["['lose']", '[]'],
 ])('it passes if %s becomes %s', (from, to) => {
   expect(tested(code.replace(from, to)).exitCode).toBe(0);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { faultPlans } from '../faults/fault-plans.ts';
 import { Process } from '../simulator/process.ts';
+import { firstRuns } from './first-runs.ts';
 import { fuzzing } from './fuzzing.ts';
 import { runLimitsFor } from './tactics.ts';
 import { type Check, given } from '../guarantee/given.ts';
@@ -104,4 +105,22 @@ test('only replicas on a faulty network get quorum storms', () => {
   expect(() => fuzzing({ ...greeters, faults: [] }, { quorumStorms: 1 })).toThrow(
     'quorumStorms needs',
   );
+});
+
+test('firstRuns plays so many runs, asks for no coverage, and yields to a number that somebody asks for', async () => {
+  const sometimes = { 'a miracle': () => false };
+  const property = fuzzing({ ...greeters, faults: ['lose'], sometimes }, { budget: 90 });
+  const guarantee = await guaranteeOf(
+    given(plans, () => {}),
+    firstRuns(5, property),
+  );
+  expect(judge(guarantee)).toMatchObject({ verdict: 'holds', runs: 7 + 5 });
+  expect(judge(guarantee, { runs: 20 }).runs).toBe(20 + 20);
+  expect(judge(await guaranteeOf(property)).verdict).toBe('not decided');
+  expect(() =>
+    firstRuns(
+      5,
+      given(plans, () => {}),
+    ),
+  ).toThrow('the result of fuzzing');
 });
