@@ -1,12 +1,81 @@
+import { fuzzing, notesIn, Process, safety } from '#harness';
+import { type Handled, Log, type Message, Server } from './checks/server.ts';
+
+// ── The main property: each request counts once, on every server ─────────────────────────────────
+
+/** Adds 10 with each request. It never hears a reply, so it repeats the request at another server. */
+class Payer extends Process<Message> {
+  pay(seq: number): void {
+    this.send('s1', { type: 'request', seq, command: 10 });
+    this.setTimer(String(seq), 400);
+  }
+  override timeout(seq: string): void {
+    this.send('s2', { type: 'request', seq: Number(seq), command: 10 });
+  }
+  receive(): void {}
+}
+
+/** Gives all servers the same requests in the same order. Its time never goes back, even if its clock does. */
+class SteadyLog extends Log {
+  latestMs = 0;
+
+  override timeMs(): number {
+    this.latestMs = Math.max(this.latestMs, this.now());
+    return this.latestMs;
+  }
+}
+
+type HandledNote = Handled & { notedBy: string; text: string };
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. A `Server` is your `Account` with a disk.
+    processes: { s1: Server, s2: Server },
+    clients: { log: SteadyLog, alice: Payer, bob: Payer },
+
+    // What is generated: calls such as alice.pay(1) at random times, and faults of these kinds.
+    calls: { alice: { pay: [1, 2, 3] }, bob: { pay: [1, 2, 3] } },
+    faults: ['lose', 'delay', 'duplicate', 'crash', 'clock'],
+
+    // What must hold after every step: a new request adds 10, and a copy within 500 ms only gets the old reply.
+    // Return true, or a sentence that says what's wrong. A server notes each entry `n` of the log that it handles.
+    invariant(_servers, history) {
+      const handled = notesIn<Handled>(history).filter((note) => note.request) as HandledNote[];
+      const named = ({ request }: Handled) => `${request.client}'s request ${request.seq}`;
+      for (const note of handled) {
+        const first = handled.find((old) => named(old) === named(note)) ?? note;
+        if (note.request.at - first.request.at > 500) continue;
+        const before = handled.find((old) => old.n === note.n - 1)?.balance ?? 0;
+        const due = first.n === note.n ? before + 10 : before;
+        const who = `After ${named(note)}, ${note.notedBy}`;
+        if (note.balance !== due) return `${who} has the balance ${note.balance}, not ${due}.`;
+        if (note.reply !== first.balance) return `${who} gives the wrong reply ${note.reply}.`;
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_000 },
+);
+
+// The guarantee `new-leader` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 12`:
+//
+//   safety('my-property', 'Each request counts once.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
 import {
   drawnAs,
   example,
   exhaustive,
   faultPlans,
+  firstRuns,
   listOf,
   property,
-  safety,
   yourRuns,
 } from '#harness';
 import { clients, servers } from './checks/cluster.ts';
@@ -145,6 +214,8 @@ safety(
     run: (generated) => inCluster(account, generated),
     invariant: ({ trace }) => void account.check(trace, servers),
   }),
+  // Later runs get to `expire`, and this guarantee mustn't depend on step 2.
+  firstRuns(4, mainProperty),
 );
 
 exhaustive(
