@@ -1,5 +1,71 @@
+import { fuzzing, messagesIn, notesIn, Process, safety } from '#harness';
+import { type Message, Store } from './write-ahead-log.ts';
+
+// ── The main property: an entry that was saved survives every crash ──────────────────────────────
+
+/** Writes entries such as `a=blue`, and notes each one that the store calls saved. */
+class Writer extends Process<Message> {
+  write(value: string): void {
+    this.send('db', { type: 'set', key: 'a', value });
+  }
+  receive(reply: Message): void {
+    if (reply.type === 'saved') this.note('hears "saved"', { saved: `a=${reply.value}` });
+  }
+}
+
+/** A store whose disk can damage a character of the first entry, once another entry follows it. */
+class AgingStore extends Store {
+  damage(): void {
+    const [first, second] = this.log.entries;
+    if (!first || !second) return;
+    this.disk.write('log', this.log.file.read().replace(first, first.replace('=', '▒')));
+    this.disk.flush();
+  }
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. Only the `processes` may crash.
+    processes: { db: AgingStore },
+    clients: { alice: Writer },
+
+    // What is generated: calls such as alice.write('blue') at random times, and faults of these kinds.
+    // A crash can lose or tear what wasn't flushed.
+    calls: { alice: { write: ['blue', 'red', 'green', 'pink'] }, db: { damage: [undefined] } },
+    faults: ['crash'],
+
+    // What must hold after every step: durability. Return true, or a sentence that says what's wrong.
+    // At each start, the store notes the entries that it has recovered, or null if it reports damage.
+    invariant(_processes, history) {
+      const sets = messagesIn<Message>(history).filter((sent) => sent.type === 'set');
+      const notes = notesIn<{ saved?: string; recovered?: string[] | null }>(history);
+      const promised: string[] = [];
+      for (const { saved, recovered } of notes) {
+        if (saved) promised.push(saved);
+        if (!recovered) continue;
+        const lost = promised.find((entry) => !recovered.includes(entry));
+        if (lost) return `alice has heard that ${lost} was saved, but db has started without it.`;
+        const odd = recovered.find((entry) => !sets.some((set) => entry === `a=${set.value}`));
+        if (odd !== undefined) return `db has recovered "${odd}", which nobody wrote.`;
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_000 },
+);
+
+// The guarantee `any-crash` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 10`:
+//
+//   safety('my-property', 'A saved entry survives every crash.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
-import { drawnAs, example, exhaustive, listOf, property, safety, yourRuns } from '#harness';
+import { drawnAs, example, exhaustive, firstRuns, listOf, property, yourRuns } from '#harness';
 import { HOLES, LOSSES } from './checks/cluster.ts';
 import { durable, flushedFirst } from './checks/invariants.ts';
 import { game, wal } from './checks/protocol.ts';
@@ -256,6 +322,7 @@ safety(
     run: (generated) => playSteps(wal, generated),
     invariant: (run) => void run.settle(), // A run applies all invariants as it goes.
   }),
+  firstRuns(30, mainProperty),
 );
 
 exhaustive(
