@@ -1,13 +1,82 @@
+import { fuzzing, notesIn, Process, safety } from '#harness';
+import { add, type Cart, emptyCart, itemsIn, merge, remove } from './version-vectors.ts';
+
+// ── The main property: an item stays until a remove has seen each add of it ──────────────────────
+
+/** A cart, and the test's own record of the adds that have reached it, such as `tea east 0`, and of the removed ones. */
+type Shared = { cart: Cart; added: string[]; removed: string[] };
+
+/** A replica. It notes each new cart, and sends it to the others if a shopper has changed it. */
+class Shop extends Process<Shared> {
+  mine: Shared = { cart: emptyCart(), added: [], removed: [] };
+
+  adds(item: string): void {
+    const name = `${item} ${this.id} ${this.mine.added.length}`;
+    this.update(add(this.mine.cart, item, this.id), [name], []);
+    this.broadcast(this.mine);
+  }
+  removes(item: string): void {
+    if (!itemsIn(this.mine.cart).includes(item)) return;
+    const seen = this.mine.added.filter((name) => name.startsWith(item));
+    this.update(remove(this.mine.cart, item, this.id), [], seen);
+    this.broadcast(this.mine);
+  }
+  receive({ cart, added, removed }: Shared): void {
+    this.update(merge(this.mine.cart, cart), added, removed);
+  }
+  update(cart: Cart, newlyAdded: string[], newlyRemoved: string[]): void {
+    const added = [...new Set([...this.mine.added, ...newlyAdded])];
+    const removed = [...new Set([...this.mine.removed, ...newlyRemoved])];
+    this.mine = { cart, added, removed };
+    this.note(`has ${itemsIn(cart).join(', ') || 'nothing'}`, this.mine);
+  }
+}
+const shopping = { adds: ['tea', 'ham'], removes: ['tea', 'ham'] };
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { east: Shop, west: Shop, north: Shop },
+
+    // What is generated: calls such as east.adds('tea') at random times, and faults of these kinds.
+    calls: { east: shopping, west: shopping, north: shopping },
+    faults: ['lose', 'delay', 'duplicate', 'partition'],
+
+    // What must hold after every step: a cart is an observed-remove set. Return true, or a sentence
+    // that says what's wrong. `notesIn` lists what the replicas have noted.
+    invariant(_replicas, history) {
+      for (const { notedBy, cart, added = [], removed = [] } of notesIn<Shared>(history))
+        for (const item of shopping.adds) {
+          const isDue = added.some((name) => name.startsWith(item) && !removed.includes(name));
+          if (cart && itemsIn(cart).includes(item) !== isDue)
+            return `${notedBy} has ${isDue ? `lost ${item}` : `${item}, although it was removed`}.`;
+        }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 1_000 },
+);
+
+// The guarantee `observed-remove` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 17`:
+//
+//   safety('my-property', 'Each cart is an observed-remove set.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
 import {
   drawnAs,
   example,
   faultPlans,
+  firstRuns,
   listOf,
   liveness,
   property,
   Protocol,
-  safety,
 } from '#harness';
 import { cartsAfter, expectSame, kataOptions } from './checks/histories.ts';
 import { cameBack, counts, lost, order } from './checks/invariants.ts';
@@ -24,7 +93,6 @@ import { allPairs, compared, wideVectors } from './checks/order.ts';
 import { cluster, replicas } from './checks/cluster.ts';
 import { allAgree, covers, inShop, inWords } from './checks/runs.ts';
 import { carts } from './checks/formatter.ts';
-import { merge } from './version-vectors.ts';
 
 drawnAs(carts);
 
@@ -273,6 +341,7 @@ safety(
     run: inShop,
     invariant: ({ trace }) => void shop.check(trace, replicas, ['items']),
   }),
+  firstRuns(15, mainProperty),
 );
 
 safety(
