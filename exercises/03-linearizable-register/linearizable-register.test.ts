@@ -1,15 +1,61 @@
+import { fuzzing, linearizable, notesIn, register, safety } from '#harness';
+import { AbdRegister, type Operation, Replica } from './linearizable-register.ts';
+
+// ── The main property: reads and writes are linearizable ─────────────────────────────────────────
+
+const reads = [undefined, undefined, undefined, undefined]; // `read` takes no argument
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. Only the `processes` get broadcasts.
+    processes: { r1: Replica, r2: Replica, r3: Replica, r4: Replica, r5: Replica },
+    clients: { alice: AbdRegister, bob: AbdRegister, carol: AbdRegister },
+
+    // What is generated: calls such as carol.write('a') at random times, and faults of these kinds.
+    calls: { alice: { read: reads }, bob: { read: reads }, carol: { write: [...'abcd'] } },
+    faults: ['lose', 'delay', 'partition'],
+
+    // What must hold after every step: some order of all operations keeps their order in time, and
+    // lets each read return the last write. A client notes when an operation begins and when it
+    // responds, and `notesIn` lists those notes. A note's position in that list serves as its time.
+    invariant(_processes, history) {
+      const notes = notesIn<{ invoked?: Operation; responded?: number; value?: unknown }>(history);
+      const readsAndWrites = notes.flatMap(({ invoked, notedBy: client }, invokedAt) => {
+        if (!invoked) return [];
+        const { op, value, request } = invoked;
+        const begun = { client, op, argument: op === 'write' ? value : undefined, invokedAt };
+        const end = notes.findIndex(
+          (note) => note.notedBy === client && note.responded === request,
+        );
+        // Without a response, an operation is pending: a write may still take effect.
+        return end < 0 ? begun : { ...begun, result: notes[end]?.value, respondedAt: end };
+      });
+      return linearizable(readsAndWrites, register);
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 4_000, durationMs: 1_000 },
+);
+
+// The guarantee `linearizable` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 03`:
+//
+//   safety('my-property', 'Reads and writes are linearizable.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
 import {
   drawnAs,
   example,
   exhaustive,
   faultPlans,
-  linearizable,
+  firstRuns,
   listOf,
   liveness,
   property,
-  register,
-  safety,
   yourRuns,
 } from '#harness';
 import { operations } from '../shared/client-operations.ts';
@@ -158,6 +204,7 @@ safety(
     covers: covers.linearizable,
   },
   property({ generate, run: onSlowNetwork, invariant: isLinearizable }),
+  firstRuns(10, mainProperty),
 );
 
 // ── The same requests while replicas stay down, then every order in small clusters ───────────────
