@@ -1,9 +1,74 @@
+// oxlint-disable-next-line no-unused-vars -- a copy of this property needs `safety`
+import { fuzzing, messagesIn, notesIn, safety } from '#harness';
+import { Store } from './checks/store.ts';
+import { Ledger, type Lock, type Message, Worker } from './lease-fencing.ts';
+
+// ── The main property: tokens only grow, in the lock and at the ledger ───────────────────────────
+
+/** A worker whose tasks take a while, so that it has to renew its lease. */
+class SlowWorker extends Worker {
+  workFor(ms: number): void {
+    this.work(10, ms);
+  }
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. The store is given, and keeps the lock.
+    processes: { store: Store, ledger: Ledger },
+    clients: { anna: SlowWorker, ben: SlowWorker },
+
+    // What is generated: calls such as anna.workFor(500) at random times, and faults of these kinds.
+    calls: { anna: { workFor: [500, 0] }, ben: { workFor: [500, 0] } },
+    faults: ['lose', 'delay', 'partition', 'pause', 'crash'],
+    mayCrash: ['ledger', 'anna', 'ben'],
+
+    // What must hold after every step: tokens only grow. Return true, or a sentence that says what's
+    // wrong. The store notes each lock that it writes, and `notesIn` lists those notes.
+    invariant(_processes, history) {
+      let newest = { holder: '', token: 0 };
+      for (const { notedBy, lock } of notesIn<{ lock?: Lock }>(history)) {
+        if (notedBy !== 'store' || !lock?.holder) continue;
+        if (goesBack(newest, lock))
+          return `The lock says ${lock.holder}, token ${lock.token}, after ${newest.holder}, token ${newest.token}.`;
+        newest = lock;
+      }
+      let served = { holder: '', token: 0 };
+      for (const reply of messagesIn<Message>(history)) {
+        if (reply.type !== 'balance' && reply.type !== 'written') continue;
+        const lease = { holder: reply.sentTo, token: reply.token };
+        if (goesBack(served, lease))
+          return `The ledger served ${lease.holder}, token ${lease.token}, after ${served.holder}, token ${served.token}.`;
+        served = lease;
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 1_000 },
+);
+
+/** Whether a lease has a lower token than an earlier one, or the same token with another holder. */
+function goesBack(earlier: Omit<Lock, 'until'>, { holder, token }: Omit<Lock, 'until'>): boolean {
+  return token < earlier.token || (token === earlier.token && holder !== earlier.holder);
+}
+
+// The guarantee `any-trouble` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 09`:
+//
+//   safety('my-property', 'Tokens only grow.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
 import {
   drawnAs,
   example,
   exhaustive,
   faultPlans,
+  firstRuns,
   listOf,
   liveness,
   property,
@@ -234,6 +299,7 @@ liveness(
     invariant: ({ trace }) => void leases.check(trace, WORKERS, WITHOUT_TIME),
     eventually: allWorkIsDone,
   }),
+  firstRuns(20, mainProperty),
 );
 
 exhaustive(

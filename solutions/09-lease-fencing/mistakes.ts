@@ -127,6 +127,8 @@ export default mistakes({
     edit: ['const hasRunOut = etag === this.etag;', 'const hasRunOut = lock.until < this.now();'],
     breaks: 'stays-yours',
     classic: true,
+    sparesOpening:
+      'It takes a lease at the wrong time, but still with If-Match and a higher token.',
     lesson:
       "`until` is a time on the holder's clock, and yours may be an hour ahead. Measure how long the lock hasn't changed. That only takes your own clock.",
   },
@@ -202,6 +204,7 @@ export default mistakes({
     edit: ["lock.holder === '' || lock.holder === this.id", "lock.holder === ''"],
     breaks: 'no-answer',
     classic: true,
+    sparesOpening: 'It only waits longer than it has to, and its tokens still grow.',
     lesson:
       "The PUT may have worked, and only its answer got lost. Then the lock has your own name on it, and you're waiting for yourself.",
   },
