@@ -1,13 +1,58 @@
+import { fuzzing, notesIn, safety } from '#harness';
+import { Coordinator, Replica } from './generation-clock.ts';
+
+// ── The main property: no generation has two leaders ─────────────────────────────────────────────
+
+const twoCampaigns = [undefined, undefined]; // `run` takes no argument
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. Only the `processes` get broadcasts.
+    processes: { r1: Replica, r2: Replica, r3: Replica },
+    clients: { east: Coordinator, west: Coordinator },
+
+    // What is generated: calls such as east.run() at random times, and faults of these kinds.
+    calls: { east: { run: twoCampaigns, write: ['x'] }, west: { run: twoCampaigns, write: ['y'] } },
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'crash'],
+    mayCrash: ['r1', 'r2', 'r3', 'east', 'west'],
+
+    // What must hold after every step: one leader per generation. Return true, or a sentence that says
+    // what's wrong. A coordinator notes each generation that it leads, and `notesIn` lists those notes.
+    invariant(_processes, history) {
+      const leaders = new Map<number, string>();
+      for (const { leads: generation, notedBy } of notesIn<{ leads?: number }>(history)) {
+        if (generation === undefined) continue;
+        const first = leaders.get(generation) ?? notedBy;
+        if (first !== notedBy)
+          return `Both ${first} and ${notedBy} have led generation ${generation}.`;
+        leaders.set(generation, first);
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_000 },
+);
+
+// The guarantee `one-coordinator` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 04`:
+//
+//   safety('my-property', 'No generation has two leaders.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
 import {
   drawnAs,
   example,
   exhaustive,
   faultPlans,
+  firstRuns,
   listOf,
   liveness,
   property,
-  safety,
   yourRuns,
 } from '#harness';
 import { coordinators, replicas, replicasIn } from './checks/cluster.ts';
@@ -205,6 +250,7 @@ safety(
     run: inCluster,
     invariant: ({ trace }) => void generationClock.check(trace, replicasIn(trace), ['oneLeader']),
   }),
+  firstRuns(20, mainProperty),
 );
 
 liveness(
