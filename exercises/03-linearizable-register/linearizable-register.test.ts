@@ -8,12 +8,12 @@ const reads = [undefined, undefined, undefined, undefined]; // `read` takes no a
 const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class. Only the `processes` get broadcasts.
-    processes: { r1: Replica, r2: Replica, r3: Replica, r4: Replica, r5: Replica },
+    processes: { r1: Replica, r2: Replica, r3: Replica },
     clients: { alice: AbdRegister, bob: AbdRegister, carol: AbdRegister },
 
     // What is generated: calls such as carol.write('a') at random times, and faults of these kinds.
     calls: { alice: { read: reads }, bob: { read: reads }, carol: { write: [...'abcd'] } },
-    faults: ['lose', 'delay', 'partition'],
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'crash'],
 
     // What must hold after every step: some order of all operations keeps their order in time, and
     // lets each read return the last write. A client notes when an operation begins and when it
@@ -34,7 +34,7 @@ const mainProperty = fuzzing(
     },
   },
   // The number of runs. More runs find rarer bugs.
-  { budget: 4_000, durationMs: 1_000 },
+  { budget: 2_000, durationMs: 1_000 },
 );
 
 // The guarantee `linearizable` plays this property's first runs. To play all, or to begin a property of

@@ -1,4 +1,3 @@
-// oxlint-disable-next-line no-unused-vars -- a copy of this property needs `safety`
 import { fuzzing, messagesIn, notesIn, safety } from '#harness';
 import { Store } from './checks/store.ts';
 import { Ledger, type Lock, type Message, Worker } from './lease-fencing.ts';

@@ -30,6 +30,8 @@ export default mistakes({
   },
   'repairs only one replica before it returns': {
     classic: true,
+    sparesOpening:
+      'It takes five replicas, and the opening has three. With five, only about one run in 3,000 finds it.',
     edit: [
       [
         '    this.store(operation, latest);\n',
