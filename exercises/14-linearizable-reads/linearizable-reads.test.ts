@@ -1,12 +1,81 @@
+import { fuzzing, linearizable, notesIn, Process, register, safety } from '#harness';
+import { Server } from './checks/server.ts'; // The given Raft log. It extends your class `Reads`.
+
+// ── The main property: reads and writes are linearizable ─────────────────────────────────────────
+
+type Packet = { type: 'Read' | 'Write' | 'Value' | 'Done' | 'Refused'; id: number; value?: string };
+
+/** A server whose clock is a hundred times too slow. No read may depend on the time. */
+class SlowServer extends Server {
+  override now(): number {
+    return super.now() / 100;
+  }
+}
+
+/** Sends each request to all servers, because it doesn't know the leader. */
+class User extends Process<Packet> {
+  requests = 0;
+
+  read(): void {
+    this.note('reads', { op: 'read', id: ++this.requests });
+    this.broadcast({ type: 'Read', id: this.requests });
+  }
+  write(value: string): void {
+    this.note(`writes ${value}`, { op: 'write', id: ++this.requests, value });
+    this.broadcast({ type: 'Write', id: this.requests, value });
+  }
+  receive({ type, id, value }: Packet): void {
+    if (type !== 'Refused') this.note(`request ${id} is answered`, { answered: id, value });
+  }
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. Only the `processes` get broadcasts.
+    processes: { s1: SlowServer, s2: SlowServer, s3: SlowServer },
+    clients: { alice: User },
+
+    // What is generated: calls such as alice.write('a') at random times, and faults of these kinds.
+    calls: { alice: { write: [...'abcdef'], read: Array(20).fill(undefined) } },
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'pause'],
+
+    // What must hold after every step: the servers act like one variable, a register. `notesIn` lists
+    // all notes, oldest first, so a note's position is its time. A request may have no answer yet.
+    invariant(_servers, history) {
+      const notes = notesIn<{ op?: string; id: number; answered: number; value: string }>(history);
+      if (notes.at(-1)?.answered === undefined) return true; // Only an answer can be wrong.
+      const operations = notes.flatMap(({ op, id, value }, invokedAt) => {
+        if (op === undefined) return [];
+        const request = { client: `request ${id}`, op, argument: value, invokedAt };
+        const respondedAt = notes.findIndex((note) => note.answered === id);
+        if (respondedAt < 0) return request;
+        return { ...request, respondedAt, result: notes[respondedAt]?.value };
+      });
+      return linearizable(operations, register);
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_500, durationMs: 600 },
+);
+
+// The guarantee `linearizable` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 14`:
+//
+//   safety('my-property', 'Reads and writes are linearizable.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import {
   drawnAs,
   example,
   exhaustive,
   faultPlans,
+  firstRuns,
   liveness,
   property,
   Protocol,
-  safety,
   type Trace,
   yourRuns,
 } from '#harness';
@@ -402,6 +471,7 @@ safety(
     covers,
   },
   property({ generate: { faults }, run: readAndWrite, invariant: isLinearizable }),
+  firstRuns(10, mainProperty),
 );
 
 liveness(

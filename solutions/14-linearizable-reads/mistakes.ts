@@ -40,6 +40,8 @@ export default mistakes({
   // ── The empty entry ──────────────────────────────────────────────────────────────────────────
   'adds no entry at the start of a term': {
     classic: true,
+    sparesOpening:
+      'Its reads wait until the next write is committed, so they are late, but never stale.',
     edit: ['    this.addEmptyEntry();\n', ''],
     breaks: 'empty-entry',
     lesson:
@@ -635,6 +637,7 @@ ${asks}`,
   },
   'counts messages, and not servers': {
     classic: true,
+    sparesOpening: 'The opening has three servers, so the first yes already makes a majority.',
     edit: ['read.confirmedBy.add(from)', 'read.confirmedBy.add(String(read.confirmedBy.size))'],
     breaks: 'old-leader',
     lesson: 'The network repeats messages. One server that says yes twice is still one server.',
@@ -682,6 +685,7 @@ ${asks}`,
   },
   'counts a confirmation from an earlier life': {
     classic: true,
+    sparesOpening: 'No server crashes in the opening, so the rounds never begin again.',
     edit: [ignores, 'if (!yes) return;'],
     breaks: 'late-answers',
     lesson: 'After a restart, the rounds begin again. Only the term tells the two questions apart.',
