@@ -1,3 +1,77 @@
+import { fuzzing, notesIn, safety } from '#harness';
+import { type Message, RaftServer } from './snapshots.ts';
+
+// ── The main property: snapshots lose no committed entry ─────────────────────────────────────────
+
+/** Your server, with a timer for elections and heartbeats. As a leader, it often compacts. */
+class TimedServer extends RaftServer {
+  write(key: string): void {
+    if (this.state !== 'leader') return;
+    this.append([{ client: 'alice', seq: this.lastIndex + 1, key, value: 1 }]);
+    this.timeout('tick');
+  }
+  override start(): void {
+    super.start();
+    this.endStep();
+  }
+  override timeout(timer: string): void {
+    if (timer !== 'tick') return super.timeout(timer);
+    if (this.state === 'leader') for (const peer of this.peers) this.heartbeat(peer);
+    else this.campaign();
+    this.endStep();
+  }
+  override receive(message: Message, from: string): void {
+    super.receive(message, from);
+    if (this.state === 'leader' && this.random() < 0.5) this.compact();
+    this.endStep();
+  }
+  endStep(): void {
+    const { lastApplied: applied, log } = this;
+    this.note(`is at entry ${applied}`, { applied, cutUpTo: log.offset });
+    this.setTimer('tick', this.state === 'leader' ? 50 : 150 + 150 * this.random());
+  }
+}
+
+const eightWrites = { write: [...'abcdefgh'] };
+
+// oxlint-disable-next-line no-unused-vars -- The line quoted below uses it.
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { s1: TimedServer, s2: TimedServer, s3: TimedServer },
+
+    // What is generated: calls such as s1.write('a') at random times, and faults of these kinds.
+    calls: { s1: eightWrites, s2: eightWrites, s3: eightWrites },
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'pause', 'crash'],
+
+    // What must hold after every step: a server only cuts entries that its state has, and a majority
+    // keeps each committed one. Return true, or a sentence that says what's wrong.
+    invariant(servers, history) {
+      let committed = 0;
+      for (const note of notesIn<{ applied: number; cutUpTo: number }>(history)) {
+        const { applied, cutUpTo, notedBy } = note;
+        if (applied === undefined || cutUpTo === undefined) continue;
+        if (applied < cutUpTo)
+          return `${notedBy} has cut entry ${cutUpTo}, but its state lacks it.`;
+        committed = Math.max(committed, applied);
+      }
+      const copies = Object.values(servers).filter((server) => server.lastIndex >= committed);
+      return copies.length >= 2 || `Entry ${committed} is committed, but no majority has it.`;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 3_000, durationMs: 600 },
+);
+
+// To play this property, or to begin one of your own, copy the lines above into mine.test.ts in this
+// folder, add this one, and run `npm test 21`:
+//
+//   safety('my-property', 'Snapshots lose no committed entry.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import {
   cover,
   drawnAs,
@@ -8,7 +82,6 @@ import {
   property,
   Protocol,
   row,
-  safety,
   same,
   schedules,
   type Situations,
