@@ -1,5 +1,85 @@
+import { fuzzing, messagesIn, Process, safety } from '#harness';
+import { type Message, Store } from './commit-wait.ts';
+
+// ── The main property: timestamps follow real time, and a read misses no earlier write ───────────
+
+/** A store whose clock can be off by up to 20 ms. TrueTime knows that limit, so it stays right. */
+class SkewedStore extends Store {
+  clockSkewMs = 0;
+
+  skewClock(ms: number): void {
+    this.clockSkewMs = ms;
+  }
+  override now(): number {
+    return super.now() + this.clockSkewMs;
+  }
+  override get uncertaintyMs(): number {
+    return 20;
+  }
+}
+
+/** Writes 1, 2, 3 and so on, and reads a little ahead of its time. */
+class StoreClient extends Process<Message> {
+  writes = 0;
+
+  write(store: string): void {
+    this.send(store, { type: 'commit', value: ++this.writes });
+  }
+  read(store: string): void {
+    this.send(store, { type: 'read', at: this.now() + 30 });
+  }
+  receive(): void {}
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class.
+    processes: { paris: SkewedStore, tokyo: SkewedStore },
+    clients: { alice: StoreClient },
+
+    // What is generated: calls such as alice.write('paris') at random times. The skew is the only fault.
+    calls: {
+      alice: { write: ['paris', 'tokyo', 'paris', 'tokyo'], read: ['paris', 'tokyo'] },
+      paris: { skewClock: [20, -20] },
+      tokyo: { skewClock: [-20, 20] },
+    },
+
+    // What must hold after every step: external consistency. Return true, or a sentence that says
+    // what's wrong. `messagesIn` lists all messages so far, in the order in which they were sent.
+    invariant(_processes, history) {
+      const sent = messagesIn<Message>(history);
+      const writes = sent.filter((each) => each.type === 'committed');
+      for (const { value, timestamp } of writes) {
+        const began = sent.findIndex((each) => each.type === 'commit' && each.value === value);
+        const first = writes.find((w) => sent.indexOf(w) < began && w.timestamp >= timestamp);
+        if (first)
+          return `Write ${value} began after write ${first.value} was committed at ${first.timestamp}, but got ${timestamp}.`;
+      }
+      for (const { sentBy: store, at, value } of sent.filter((each) => each.type === 'answer')) {
+        const past = writes.filter((w) => w.sentBy === store && w.timestamp <= at);
+        const seenAt = value === null ? -Infinity : past.find((w) => w.value === value)?.timestamp;
+        const missed = seenAt !== undefined && past.find((w) => w.timestamp > seenAt);
+        if (missed)
+          return `A read at ${at} missed write ${missed.value}, which ${store} committed at ${missed.timestamp}.`;
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 1_000, durationMs: 2_000 },
+);
+
+// The guarantee `any-clocks` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 13`:
+//
+//   safety('my-property', 'Timestamps follow real time.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import fc from 'fast-check';
-import { drawnAs, example, listOf, liveness, property, safety, yourRuns } from '#harness';
+import { drawnAs, example, firstRuns, listOf, liveness, property, yourRuns } from '#harness';
 import { describeEnding } from './checks/endings.ts';
 import { storeFormatter } from './checks/formatter.ts';
 import { commitWait, hiddenUntilPast, snapshotReads } from './checks/invariants.ts';
@@ -213,6 +293,7 @@ safety(
     invariant: ({ trace }) =>
       void protocol.check(trace, ['paris', 'tokyo'], ['order', 'waits', 'hides', 'history']),
   }),
+  firstRuns(10, mainProperty),
 );
 
 /** After the steps, bob keeps sending one kind of request while others wait, or he asks for times that are far ahead. */
