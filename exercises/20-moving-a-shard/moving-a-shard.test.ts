@@ -1,13 +1,80 @@
+import { fuzzing, messagesIn, Process, safety } from '#harness';
+import { Controller } from './checks/cluster.ts';
+import { type Message, Server } from './moving-a-shard.ts';
+
+// ── The main property: each confirmed write survives and counts once ─────────────────────────────
+
+/** Asks all servers to add 1 to a counter in shard A. A number that comes again is a retry. */
+class Adder extends Process<Message> {
+  add(seq: number): void {
+    this.broadcast({ type: 'request', seq, key: 'apples', amount: 1 });
+  }
+  receive(): void {}
+}
+
+/** The given controller. It moves shard A, and repeats each step until that is confirmed. */
+class Mover extends Controller {
+  lastMove = 0;
+
+  moveTo(server: string): void {
+    if (this.mayMove('A', server)) this.begin(++this.lastMove, 'A', server);
+    this.setTimer('repeat', 100);
+  }
+  override timeout(): void {
+    for (const { move } of this.open) this.sendStep(move);
+    if (this.open.length > 0) this.setTimer('repeat', 100);
+  }
+}
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. Only the `processes` may crash.
+    processes: { red: Server, blue: Server },
+    clients: { controller: Mover, alice: Adder },
+
+    // What is generated: calls such as alice.add(1) at random times, and faults of these kinds.
+    calls: {
+      alice: { add: [1, 2, 1, 3, 2, 4, 3, 5] },
+      controller: { moveTo: ['blue', 'red', 'blue', 'red', 'blue', 'red'] },
+    },
+    faults: ['lose', 'delay', 'duplicate', 'partition', 'crash'],
+
+    // What must hold after every step: each request has one value, and no other request has the same.
+    // Return true, or a sentence that says what's wrong. `messagesIn` lists all messages, also lost ones.
+    invariant(_processes, history) {
+      const replies = messagesIn<Message>(history).filter((sent) => sent.type === 'reply');
+      for (const { seq, value } of replies) {
+        const retry = replies.find((other) => other.seq === seq && other.value !== value);
+        if (retry) return `Request ${seq} got the reply ${value}, and then ${retry.value}.`;
+        const rival = replies.find((other) => other.seq !== seq && other.value === value);
+        if (rival) return `Requests ${seq} and ${rival.seq} both got ${value}, so a write is lost.`;
+      }
+      return true;
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 2_000 },
+);
+
+// The guarantee `counts-once` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 20`:
+//
+//   safety('my-property', 'Each confirmed write counts once.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
 import {
   covered,
   drawnAs,
   example,
   exhaustive,
+  firstRuns,
   liveness,
   property,
   Protocol,
   row,
-  safety,
   schedules,
 } from '#harness';
 import { cluster, messages } from './checks/cluster.ts';
@@ -335,6 +402,7 @@ safety(
         covered('a shard moved twice');
     },
   }),
+  firstRuns(20, mainProperty),
 );
 
 liveness(
