@@ -160,7 +160,11 @@ export class Server extends Reads {
   /** The entries replace all that comes after an index. */
   private raftSave(after: number, entries: readonly Logged[]): void {
     this.log = [...this.log.slice(0, after), ...entries];
-    this.disk.append('log', `${JSON.stringify([after, entries])}\n`);
+    const line = `${JSON.stringify([after, entries])}\n`;
+    const saved = this.disk.read<string>('log') ?? '';
+    // A crash may have torn the last line, and this one mustn't continue it.
+    if (saved === '' || saved.endsWith('\n')) this.disk.append('log', line);
+    else this.disk.write('log', saved.slice(0, saved.lastIndexOf('\n') + 1) + line);
     this.disk.flush();
   }
 
