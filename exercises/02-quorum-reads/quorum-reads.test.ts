@@ -16,7 +16,7 @@ class ClientOfX extends Client {
   }
 }
 
-type Note = { invoked: Operation; responded: number; outcome: string; value: unknown };
+type Note = { invoked: Operation; outcome: string; value: unknown };
 
 export const mainProperty = fuzzing(
   {
@@ -39,13 +39,13 @@ export const mainProperty = fuzzing(
       const written: unknown[] = [null];
       let [done, doneBeforeRead] = [0, 0];
       const failed = new Set<unknown>();
-      for (const { notedBy, invoked, responded, outcome, value } of notesIn<Note>(history)) {
+      for (const { notedBy, text, invoked, outcome, value } of notesIn<Note>(history)) {
         if (invoked?.op === 'write') written.push(invoked.value);
         if (invoked?.op === 'read') doneBeforeRead = done;
-        if (notedBy === 'alice' && responded) done = written.length - 1;
+        if (notedBy === 'alice' && text === 'done') done = written.length - 1;
         // No slip: our solution never calls a write failed in these runs, but other code may.
         if (notedBy === 'alice' && outcome === 'failed') failed.add(written.at(-1));
-        if (notedBy !== 'bob' || !responded) continue;
+        if (notedBy !== 'bob' || !text.startsWith('gets ')) continue;
         if (written.indexOf(value) < doneBeforeRead)
           return `bob got ${show(value)}, but x was ${show(written[doneBeforeRead])} before his read began.`;
         if (failed.has(value)) return `bob got ${show(value)}, but that write had failed.`;

@@ -34,7 +34,6 @@ class TimedServer extends RaftServer {
 
 const eightWrites = { write: [...'abcdefgh'] };
 
-// oxlint-disable-next-line no-unused-vars -- The line quoted below uses it.
 const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class.
@@ -63,8 +62,8 @@ const mainProperty = fuzzing(
   { budget: 3_000, durationMs: 600 },
 );
 
-// To play this property, or to begin one of your own, copy the lines above into mine.test.ts in this
-// folder, add this one, and run `npm test 21`:
+// The guarantee `replay` plays this property's first runs. To play all, or to begin a property of
+// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 21`:
 //
 //   safety('my-property', 'Snapshots lose no committed entry.', {}, mainProperty);
 //
@@ -77,6 +76,7 @@ import {
   drawnAs,
   example,
   exhaustive,
+  firstRuns,
   liveness,
   percentsOf,
   property,
@@ -469,6 +469,7 @@ safety(
     run: ({ rows }) => raft.play(rows, 3, names),
     invariant: (run) => cover(situations, run),
   }),
+  firstRuns(10, mainProperty),
 );
 
 liveness(
