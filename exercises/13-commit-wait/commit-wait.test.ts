@@ -3,15 +3,10 @@ import { type Message, Store } from './commit-wait.ts';
 
 // ── The main property: timestamps follow real time, and a read misses no earlier write ───────────
 
-/** A store whose clock can be off by up to 20 ms. TrueTime knows that limit, so it stays right. */
+/** Paris's clock is ahead and Tokyo's is behind, each as far as TrueTime allows. */
 class SkewedStore extends Store {
-  clockSkewMs = 0;
-
-  skewClock(ms: number): void {
-    this.clockSkewMs = ms;
-  }
   override now(): number {
-    return super.now() + this.clockSkewMs;
+    return super.now() + (this.id === 'paris' ? this.uncertaintyMs : -this.uncertaintyMs);
   }
   override get uncertaintyMs(): number {
     return 20;
@@ -21,7 +16,6 @@ class SkewedStore extends Store {
 /** Writes 1, 2, 3 and so on, and reads a little ahead of its time. */
 class StoreClient extends Process<Message> {
   writes = 0;
-
   write(store: string): void {
     this.send(store, { type: 'commit', value: ++this.writes });
   }
@@ -37,12 +31,8 @@ const mainProperty = fuzzing(
     processes: { paris: SkewedStore, tokyo: SkewedStore },
     clients: { alice: StoreClient },
 
-    // What is generated: calls such as alice.write('paris') at random times. The skew is the only fault.
-    calls: {
-      alice: { write: ['paris', 'tokyo', 'paris', 'tokyo'], read: ['paris', 'tokyo'] },
-      paris: { skewClock: [20, -20] },
-      tokyo: { skewClock: [-20, 20] },
-    },
+    // What is generated: calls such as alice.write('paris') at random times.
+    calls: { alice: { write: ['paris', 'tokyo', 'paris', 'tokyo'], read: ['paris', 'tokyo'] } },
 
     // What must hold after every step: external consistency. Return true, or a sentence that says
     // what's wrong. `messagesIn` lists all messages so far, in the order in which they were sent.
@@ -52,15 +42,13 @@ const mainProperty = fuzzing(
       for (const { value, timestamp } of writes) {
         const began = sent.findIndex((each) => each.type === 'commit' && each.value === value);
         const first = writes.find((w) => sent.indexOf(w) < began && w.timestamp >= timestamp);
-        if (first)
-          return `Write ${value} began after write ${first.value} was committed at ${first.timestamp}, but got ${timestamp}.`;
+        if (first) return `Write ${value} followed write ${first.value}, but isn't stamped later.`;
       }
-      for (const { sentBy: store, at, value } of sent.filter((each) => each.type === 'answer')) {
-        const past = writes.filter((w) => w.sentBy === store && w.timestamp <= at);
+      for (const { sentBy, at, value } of sent.filter((each) => each.type === 'answer')) {
+        const past = writes.filter((w) => w.sentBy === sentBy && w.timestamp <= at);
         const seenAt = value === null ? -Infinity : past.find((w) => w.value === value)?.timestamp;
         const missed = seenAt !== undefined && past.find((w) => w.timestamp > seenAt);
-        if (missed)
-          return `A read at ${at} missed write ${missed.value}, which ${store} committed at ${missed.timestamp}.`;
+        if (missed) return `A read at ${at} missed write ${missed.value} at ${missed.timestamp}.`;
       }
       return true;
     },

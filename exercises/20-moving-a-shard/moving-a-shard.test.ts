@@ -15,7 +15,6 @@ class Adder extends Process<Message> {
 /** The given controller. It moves shard A, and repeats each step until that is confirmed. */
 class Mover extends Controller {
   lastMove = 0;
-
   moveTo(server: string): void {
     if (this.mayMove('A', server)) this.begin(++this.lastMove, 'A', server);
     this.setTimer('repeat', 100);
