@@ -39,8 +39,8 @@ export const mainProperty = fuzzing(
   { budget: 1_000 },
 );
 
-// The guarantee `true-outcome` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 00`:
+// The guarantee `true-outcome` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 00`.
 //
 //   safety('my-property', 'At most one coordinator wins.', {}, mainProperty);
 //

@@ -56,8 +56,8 @@ export const mainProperty = fuzzing(
   { budget: 500 },
 );
 
-// The guarantee `clock-condition` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 01`:
+// The guarantee `clock-condition` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 01`.
 //
 //   safety('my-property', 'A cause has a lower time.', {}, mainProperty);
 //

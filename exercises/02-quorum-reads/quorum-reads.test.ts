@@ -57,8 +57,8 @@ export const mainProperty = fuzzing(
   { budget: 2_000 },
 );
 
-// The guarantee `fresh-reads` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 02`:
+// The guarantee `fresh-reads` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 02`.
 //
 //   safety('my-property', 'No read is stale.', {}, mainProperty);
 //

@@ -37,8 +37,8 @@ const mainProperty = fuzzing(
   { budget: 2_000, durationMs: 1_000 },
 );
 
-// The guarantee `linearizable` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 03`:
+// The guarantee `linearizable` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 03`.
 //
 //   safety('my-property', 'Reads and writes are linearizable.', {}, mainProperty);
 //

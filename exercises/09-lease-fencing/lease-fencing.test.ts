@@ -52,8 +52,8 @@ function goesBack(earlier: Omit<Lock, 'until'>, { holder, token }: Omit<Lock, 'u
   return token < earlier.token || (token === earlier.token && holder !== earlier.holder);
 }
 
-// The guarantee `any-trouble` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 09`:
+// The guarantee `any-trouble` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 09`.
 //
 //   safety('my-property', 'Tokens only grow.', {}, mainProperty);
 //

@@ -55,8 +55,8 @@ const mainProperty = fuzzing(
   { budget: 2_000 },
 );
 
-// The guarantee `any-crash` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 10`:
+// The guarantee `any-crash` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 10`.
 //
 //   safety('my-property', 'A saved entry survives every crash.', {}, mainProperty);
 //

@@ -58,8 +58,8 @@ const mainProperty = fuzzing(
   { budget: 2_000 },
 );
 
-// The guarantee `new-leader` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 12`:
+// The guarantee `new-leader` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 12`.
 //
 //   safety('my-property', 'Each request counts once.', {}, mainProperty);
 //

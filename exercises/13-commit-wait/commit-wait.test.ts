@@ -57,8 +57,8 @@ const mainProperty = fuzzing(
   { budget: 1_000, durationMs: 2_000 },
 );
 
-// The guarantee `any-clocks` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 13`:
+// The guarantee `any-clocks` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 13`.
 //
 //   safety('my-property', 'Timestamps follow real time.', {}, mainProperty);
 //

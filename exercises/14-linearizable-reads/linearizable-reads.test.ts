@@ -58,8 +58,8 @@ const mainProperty = fuzzing(
   { budget: 2_500, durationMs: 600 },
 );
 
-// The guarantee `linearizable` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 14`:
+// The guarantee `linearizable` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 14`.
 //
 //   safety('my-property', 'Reads and writes are linearizable.', {}, mainProperty);
 //

@@ -58,8 +58,8 @@ const mainProperty = fuzzing(
   { budget: 1_000 },
 );
 
-// The guarantee `observed-remove` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 17`:
+// The guarantee `observed-remove` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 17`.
 //
 //   safety('my-property', 'Each cart is an observed-remove set.', {}, mainProperty);
 //

@@ -55,8 +55,8 @@ const mainProperty = fuzzing(
   { budget: 2_000 },
 );
 
-// The guarantee `counts-once` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 20`:
+// The guarantee `counts-once` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 20`.
 //
 //   safety('my-property', 'Each confirmed write counts once.', {}, mainProperty);
 //

@@ -62,8 +62,8 @@ const mainProperty = fuzzing(
   { budget: 3_000, durationMs: 600 },
 );
 
-// The guarantee `replay` plays this property's first runs. To play all, or to begin a property of
-// your own, copy the lines above into mine.test.ts in this folder, add this one, and run `npm test 21`:
+// The guarantee `replay` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 21`.
 //
 //   safety('my-property', 'Snapshots lose no committed entry.', {}, mainProperty);
 //
