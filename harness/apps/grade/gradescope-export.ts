@@ -1,6 +1,6 @@
 // Reads who submitted what in Gradescope's export of submissions: `submission_1001/` folders, and one YAML file.
 
-import { parse } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import { tried } from '../../workspace/system/tried.ts';
 import { type Item, refuse } from './item.ts';
 
@@ -26,10 +26,13 @@ export function isSubmission(name: string): boolean {
 export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submitter[]> {
   const entries = tried(() => {
     // In this schema every value is a string, so a student number keeps its leading zeros.
-    const all = parse(metadata.read().toString(), {
+    const documents = parseAllDocuments(metadata.read().toString(), {
       schema: 'failsafe',
       logLevel: 'error',
-    }) as Metadata;
+    });
+    if (documents.length === 0 || documents.some(({ errors }) => errors.length > 0))
+      return undefined;
+    const all = Object.assign({}, ...documents.map((it) => it.toJS())) as Metadata;
     return Object.entries(all).map(([folder, submission]) => {
       const submitters = submission[':submitters'].map((it) => ({
         name: it[':name']?.trim() || folder,
