@@ -119,7 +119,7 @@ test("names everybody in a course's archive, and finds work next to a checkout",
     leftOut: [
       expect.stringContaining("lamport-clock copy.ts isn't graded"),
       "course.zip/bob isn't graded: there are no exercises in it.",
-      `Which counts, course.zip/ada/exercises/${ATTEMPT} or course.zip/ada/lamport-clock.ts? Remove the one that doesn't.`,
+      `course.zip/ada/lamport-clock.ts isn't graded: course.zip/ada/exercises/${ATTEMPT} counts.`,
     ],
   });
 });
@@ -224,7 +224,7 @@ describe('one person is one row', () => {
       'Ada Lee': 'a+b',
       'Bo Kim': 'first',
       Müller: 'c+d',
-      leftOut: [expect.stringMatching(/^Which counts, .*clock.ts or .*\(1\).ts/)],
+      leftOut: [expect.stringMatching(/\(1\).ts isn't graded: .*clock.ts counts/)],
       isIncomplete: true,
     });
   });
@@ -294,14 +294,14 @@ describe('one person is one row', () => {
       }),
     ).toEqual({
       ada: 'a',
-      bob: '',
+      bob: 'd',
       'kata.zip': 'e',
       'kata (1).zip': 'f',
       leftOut: [
         "ada/clock.ts isn't graded: it isn't named after an exercise.",
         "ada/lamport-clock.js isn't graded: its name doesn't end in .ts.",
         expect.stringContaining("Are kata (1).zip and kata.zip one person's?"),
-        expect.stringMatching(/^Which counts, bob.* or bob.*Remove the one/),
+        expect.stringMatching(/^bob.*new.ts isn't graded: bob.*final.ts counts/),
       ],
       isIncomplete: true,
     });

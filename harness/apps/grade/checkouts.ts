@@ -7,13 +7,15 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { UserError } from '../../base/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import type { Answers } from './answers.ts';
 import { ARCHIVE, isArchive } from './archive.ts';
 import { type ReturnAddress, returnAddressOf } from './feedback/return-address.ts';
 import { METADATA } from './gradescope-export.ts';
-import { itemAt } from './item.ts';
+import { itemAt, itemsIn } from './item.ts';
 import {
   isWithin,
   LeftOut,
+  type OtherFile,
   pathOf,
   type Question,
   TOO_LONG,
@@ -21,6 +23,7 @@ import {
   type UnusedFile,
   type Way,
 } from './left-out.ts';
+import { likelyOwners, type OwnerQuestion, ownerQuestion } from './owners.ts';
 import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
 import type { Roster, Student } from './roster.ts';
 import { isSameName, RosterIndex } from './roster-index.ts';
@@ -35,6 +38,8 @@ export interface Enrolment {
   readonly group?: string | undefined;
   readonly returnTo?: ReturnAddress | undefined;
   readonly questions?: readonly Question[] | undefined;
+  /** The ids of the exercises for which the instructor has chosen a candidate. */
+  readonly settled?: readonly string[] | undefined;
 }
 
 /** Somebody's work. */
@@ -47,6 +52,18 @@ export interface Checkout extends Enrolment {
   readonly folder: string | UserError;
   /** The exercises for which their room's clock ran. */
   readonly taught?: readonly string[] | undefined;
+  /** For an exercise's id: the file that counts, and those that might count instead. */
+  readonly filesFor?: (exercise: string) => {
+    readonly countedWay: Way | undefined;
+    readonly others: readonly OtherFile[];
+  };
+}
+
+interface Options {
+  /** They say whose a doubtful hand-in is. */
+  readonly answers?: Answers;
+  /** Whether a folder is one student's upload, whatever is in it. */
+  readonly isOneUpload?: boolean;
 }
 
 export interface Found {
@@ -55,6 +72,8 @@ export interface Found {
   readonly leftOut: string[];
   /** The questions that are in nobody's row. */
   readonly unowned: readonly Question[];
+  /** Those, and the questions about whose a hand-in is, whether they're answered or not. */
+  readonly ownerQuestions?: readonly OwnerQuestion[];
 }
 
 /** The trouble of somebody who was in the room, or is on the class list. */
@@ -66,14 +85,21 @@ export function checkoutsIn(typed: string): Found {
 }
 
 /** The same for several. A course platform's files may be among them one by one. */
-export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found {
+export function checkoutsAmong(
+  typed: readonly string[],
+  roster?: Roster,
+  { answers = new Map(), isOneUpload = false }: Options = {},
+): Found {
   const leftOut = new LeftOut();
-  const works = typed.flatMap((each) => rowsIn(each, typed.length > 1, leftOut));
+  const ownerQuestions: OwnerQuestion[] = [];
+  const works = typed.flatMap(
+    (each) => (isOneUpload && uploadIn(each, leftOut)) || rowsIn(each, typed.length > 1, leftOut),
+  );
   // With a mistyped path, the whole class would be absent.
   if (roster && works.length === 1 && works[0]?.trouble) throw works[0].trouble;
   const handIns = joinedByPlatform(works, leftOut);
   const rows: readonly Row[] = roster
-    ? enrolled(handIns, roster, leftOut)
+    ? enrolled(handIns, roster, leftOut, answers, ownerQuestions)
     : handIns.map((it) => ({
         ...it,
         id: it.upload?.platform === 'Blackboard' ? undefined : (it.upload ?? it.submitter)?.id,
@@ -81,7 +107,12 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
   const names = numbered(rows.map(namerOf(rows)));
   const paths = numbered(rows.map(({ way }) => pathOf(way)));
   const accounts = new Set(handIns.flatMap(({ upload }) => (upload ? accountOf(upload) : [])));
-  const folders = rows.map((row) => row.trouble ?? row.folder ?? assembled(row, leftOut));
+  const chosen = rows.map((row) =>
+    (row.trouble ?? row.folder) ? row.attempts : counted(row, leftOut),
+  );
+  const folders = rows.map(
+    (row, nth) => row.trouble ?? row.folder ?? assembled(row, chosen[nth] ?? [], leftOut),
+  );
   const index = roster && new RosterIndex(roster);
   const asked = leftOut.questions.map((question) => ({
     question,
@@ -93,15 +124,25 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
   const checkouts = rows.map((row: Row, nth): Checkout => {
     const own = asked.filter(({ owners }) => owners.includes(row));
     const ways = [row, ...row.attempts].map(({ way }) => way);
+    const unusedFor = (id: string) => mayHoldMissing(row, unused.get(row) ?? [], id);
+    const filesFor = (id: string) => {
+      const asking = own.filter(({ question: { exercise = id } }) => exercise === id);
+      const files = [...asking.flatMap(({ question }) => question.file ?? []), ...unusedFor(id)];
+      return {
+        countedWay: chosen[nth]?.find(({ exercise }) => exercise.id === id)?.way,
+        others: [...new Map(files.map((file) => [pathOf(file.way), file])).values()],
+      };
+    };
     return {
       checkout: paths[nth] as string,
       name: names[nth] as string,
       folder: folders[nth] as string | UserError,
       questions: [
         ...(row.questions ?? []),
-        ...own.map(({ question: { text, exercise } }) => ({ text, exercise })),
-        ...questionsOnMissing(row, unused.get(row) ?? []),
+        ...own.map(({ question: { text, exercise, onlyIf } }) => ({ text, exercise, onlyIf })),
+        ...questionsOnMissing(row, unusedFor),
       ],
+      filesFor,
       taught: row.taught,
       id: row.id || undefined,
       isLate: row.isLate || ways.some((way) => uploadOn(way)?.isLate) || undefined,
@@ -109,11 +150,13 @@ export function checkoutsAmong(typed: readonly string[], roster?: Roster): Found
       returnTo: returnAddressOf(ways, accounts, row.group),
     };
   });
-  return {
-    checkouts,
-    leftOut: [...new Set(leftOut.sentences)],
-    unowned: asked.flatMap(({ question, owners }) => (owners.length > 0 ? [] : question)),
-  };
+  const unowned = asked.flatMap(({ question: { text, ways }, owners }) => {
+    if (owners.length > 0) return [];
+    const question = ownerQuestion({ way: ways[0] as Way, attempts: [] }, text, []);
+    ownerQuestions.push(question);
+    return answers.has(question.key) ? [] : { text };
+  });
+  return { checkouts, leftOut: [...new Set(leftOut.sentences)], unowned, ownerQuestions };
 }
 
 interface Row extends Work, Enrolment, Pick<Checkout, 'taught'> {
@@ -145,59 +188,78 @@ function rowsAt(
 }
 
 /** A question for each exercise that's missing while a file of the same person went unused. */
-function questionsOnMissing(row: Row, unused: readonly UnusedFile[]): readonly Question[] {
+function questionsOnMissing(
+  row: Row,
+  unusedFor: (exercise: string) => readonly UnusedFile[],
+): readonly Question[] {
   // A hand-in without any attempt is a question already.
-  if (unused.length === 0 || (row.attempts.length === 0 && row.trouble?.message !== NOT_HANDED_IN))
-    return [];
-  const attempted = new Set(written(row).map((it) => it.exercise.id));
-  return exercises().flatMap(({ id, file }): Question[] => {
-    const files = unused.filter(({ exercise = id }) => exercise === id);
-    if (attempted.has(id) || files.length === 0) return [];
+  if (row.attempts.length === 0 && row.trouble?.message !== NOT_HANDED_IN) return [];
+  return exercises().flatMap(({ id }): Question[] => {
+    const files = unusedFor(id);
+    if (files.length === 0) return [];
     const paths = files.slice(0, MAX_PATHS).map(({ way }) => pathOf(way));
     if (files.length > MAX_PATHS) paths.push(`${files.length - MAX_PATHS} more`);
-    const text = `There's no attempt at ${id}. Is it in ${paths.join(' or ')}? If so, copy its code into a file called ${file} in their hand-in. If not, confirm 0 with a correction.`;
-    return [{ text, exercise: id, isPrecaution: true }];
+    const doubt = files.every(({ isTestFile }) => isTestFile)
+      ? `Its test file came instead: ${paths.join(', ')}.`
+      : `Is it in ${paths.join(' or ')}?`;
+    return [{ text: `There's no attempt at ${id}. ${doubt}`, exercise: id, isPrecaution: true }];
   });
 }
 
+/** The unused files that may hold somebody's attempt at an exercise. None if there is an attempt. */
+function mayHoldMissing(row: Row, unused: readonly UnusedFile[], id: string) {
+  const isAtIt = ({ exercise }: Work['attempts'][number]) => exercise.id === id;
+  const files = unused.filter(
+    ({ exercise = id, isTestFile }) =>
+      exercise === id && !(isTestFile && row.attempts.some(isAtIt)),
+  );
+  return files.length === 0 || written(row).some(isAtIt) ? [] : files;
+}
+
 /** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */
-function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): readonly Row[] {
+function enrolled(
+  all: readonly Row[],
+  roster: Roster,
+  leftOut: LeftOut,
+  answers: Answers,
+  ownerQuestions: OwnerQuestion[],
+): readonly Row[] {
   const index = new RosterIndex(roster);
   const own = new Map(roster.students.map((student): [Student, Row[]] => [student, []]));
   const asked = new Map(roster.students.map((student): [Student, Question[]] => [student, []]));
   const others: Row[] = [];
-  const ask = (text: string, rows: readonly Row[], students: readonly Student[]) => {
-    leftOut.sentences.push(text);
-    others.push(...rows.map((row) => ({ ...row, questions: [{ text }] })));
-    for (const student of students) asked.get(student)?.push({ text });
+  const ask = (question: Question, rows: readonly Row[], students: readonly Student[]) => {
+    leftOut.sentences.push(question.text);
+    others.push(...rows.map((row) => ({ ...row, questions: [question] })));
+    for (const student of students) asked.get(student)?.push(question);
   };
   const called = ({ name, id }: Student) => (id ? `${name} (${id})` : name);
-  for (const row of handIns) {
-    const path = pathOf(row.way);
-    if (resolve(workingDirectory(), path) === resolve(workingDirectory(), roster.file)) continue;
-    const owners = index.ownersOf(row);
+  const isList = ({ way }: Row) =>
+    resolve(workingDirectory(), pathOf(way)) === resolve(workingDirectory(), roster.file);
+  const handIns = all
+    .filter((row) => !isList(row))
+    .map((row) => ({ row, owners: index.ownersOf(row) }));
+  const present = new Set(
+    handIns.flatMap(({ owners }) => (owners[1] ? [] : (owners[0]?.students ?? []))),
+  );
+  for (const { row, owners } of handIns) {
     const students = owners.flatMap((owner) => owner.students);
-    if (row.submitter && owners.length !== 1)
-      ask(
-        `${row.submitter.name} of ${path} fits ${students.map(called).join(' and ') || 'nobody'} in ${roster.file}. Give them the same email address there and in ${METADATA}.`,
-        [row],
-        students,
-      );
-    else if (owners.length === 0)
-      ask(
-        `${path} fits nobody in ${roster.file}. Rename it, or add them to the list. If it's no student's, remove it.`,
-        [row],
-        [],
-      );
-    else if (owners.length > 1)
-      ask(
-        `${path} fits ${students.map(called).join(' and ')}. Name it after one id or group.`,
-        [row],
-        students,
-      );
-    else
+    if (owners.length === 1) {
       for (const student of students)
         own.get(student)?.push({ ...row, group: owners[0]?.group ?? row.group });
+      continue;
+    }
+    const subject = `${row.submitter ? `${row.submitter.name} of ` : ''}${pathOf(row.way)}`;
+    const text = `${subject} fits ${students.map(called).join(' and ') || `nobody in ${roster.file}`}.`;
+    const candidates = students[0]
+      ? students
+      : likelyOwners(row, roster.students, (it) => present.has(it));
+    const question = ownerQuestion(row, text, candidates);
+    ownerQuestions.push(question);
+    const letter = answers.get(question.key);
+    if (letter === undefined) ask({ text, isOfOwner: true }, [row], students);
+    else if (candidates[letter]) own.get(candidates[letter])?.push({ ...row, upload: undefined });
+    else leftOut.note(row.way, "you've said that it's no student's");
   }
   const listed = [...own].map(([student, rows]): Row => {
     const { name, id, isLate, line } = student;
@@ -209,7 +271,9 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
     if (uploads.length > 1 || isApart) {
       const paths = rows.map(({ way }) => pathOf(way)).join(' or ');
       ask(
-        `Which is from ${called(student)}, ${paths}? Remove one, or list both with their ids.`,
+        {
+          text: `Which is from ${called(student)}, ${paths}? Remove one, or list both with their ids.`,
+        },
         rows,
         [student],
       );
@@ -220,7 +284,7 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
         );
       if (student.isDraft)
         ask(
-          `Does the draft of ${called(student)} count? It wasn't submitted. If so, empty its Status in ${roster.file}, line ${line}. Otherwise remove its files.`,
+          { text: `Does the draft of ${called(student)} count? It wasn't submitted.` },
           [],
           [student],
         );
@@ -240,6 +304,17 @@ function enrolled(handIns: readonly Row[], roster: Roster, leftOut: LeftOut): re
     return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble, student, questions };
   });
   return [...listed, ...others];
+}
+
+/** One row with all attempts in a folder, as for a submission in Gradescope's export. Undefined for anything else. */
+function uploadIn(typed: string, leftOut: LeftOut): readonly Row[] | undefined {
+  const path = typedPath(typed, workingDirectory());
+  const item = path === undefined ? undefined : itemAt(path);
+  if (!item?.list || placeOf(path as string)?.isOurs) return undefined;
+  if (itemsIn(item).some(({ name }) => name === METADATA)) return undefined;
+  const way: Way = [dirname(typed), basename(typed)];
+  const works = new Search(leftOut, true).look(item, way, false);
+  return [{ way, attempts: works.flatMap(({ attempts }) => attempts) }];
 }
 
 function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly Row[] {
@@ -323,11 +398,11 @@ function missedBy(
 }
 
 /** A temporary folder with the attempts that count. */
-function assembled(work: Work, leftOut: LeftOut): string | UserError {
+function assembled(work: Work, attempts: Work['attempts'], leftOut: LeftOut): string | UserError {
   const why = leftOut.about(work.way) ?? `${pathOf(work.way)} has nothing that can be graded.`;
   if (work.attempts.length === 0) return new UserError(why, NEXT);
   const folder = makeTemporaryFolder();
-  for (const { exercise, path, way } of counted(work, leftOut)) {
+  for (const { exercise, path, way } of attempts) {
     const read = foreignAttempt(path);
     if ('value' in read) save(join(folder, exercise.id, exercise.file), read.value);
     else leftOut.fail(way, UNREADABLE);

@@ -1,3 +1,4 @@
+import { GENERATED } from './question-sheet.ts';
 import type { SheetRow } from './sheet.ts';
 
 /** Where a file of corrections has what. */
@@ -56,7 +57,9 @@ export function columnsOf(
   const notices = places.flatMap((at, i) =>
     at === titled[i] ? [] : `${called(at)} is read as the ${ROLES[i]}.`,
   );
-  const others = [...titles.keys()].filter((at) => !places.includes(at) && below(at).length > 0);
+  const others = [...titles.keys()].filter(
+    (at) => !places.includes(at) && below(at).length > 0 && !GENERATED.includes(titles[at] ?? ''),
+  );
   if (others.length > 0)
     notices.push(
       `${others.map(called).join(', ')} ${others.length > 1 ? 'are' : 'is'} left out. Students only see a column called 'comment'.`,

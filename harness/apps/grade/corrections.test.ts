@@ -123,3 +123,13 @@ test('correcting only a part of a group names the others', () => {
   readCorrections(file, team, [clock], (sentence) => said.push(sentence));
   expect(said).toEqual([`${file}: line 2 doesn't correct the rest of Team A: Cy.`]);
 });
+
+test('all bad rows are reported at once', () => {
+  expect(() => read('zed,01,50\nbo,01,50\nbo,05,lots')).toThrow(
+    /line 1: nobody.*\n.*line 3: the mark/,
+  );
+});
+
+test('a name may have its family name last', () => {
+  expect(read('Ivo Müller,01,50')).toMatchObject([{ checkout: 'class/Müller, Ivo' }]);
+});

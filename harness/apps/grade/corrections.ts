@@ -2,6 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
+import { indexOfLetter, isKey, letterAt } from './answers.ts';
 import { columnsOf } from './corrections-columns.ts';
 import {
   type ExerciseGrade,
@@ -10,7 +11,8 @@ import {
   sumOf,
   withCourseCap,
 } from './grade-checkout.ts';
-import { rowsIn } from './sheet.ts';
+import { isSameName } from './roster-index.ts';
+import { rowsIn, type SheetRow } from './sheet.ts';
 
 /** The instructor's last word on one exercise of one person. */
 export interface Correction {
@@ -24,9 +26,21 @@ export interface Correction {
 
 type Person = Pick<Graded, 'name' | 'checkout' | 'group'>;
 
+/** What the key of a row in a questions file stands for. */
+export interface Asked {
+  /** The number of candidates. */
+  readonly letters: number;
+  /** Undefined if the question is whose a hand-in is. */
+  readonly exercise?: Exercise;
+  readonly people: readonly Person[];
+  /** Whether candidate A is no attempt at all. Choosing that gives the mark 0. */
+  readonly isMissing?: boolean;
+}
+
 /**
- * @param say Hears of columns that are left out, or taken by their place
- * @throws UserError with the first line that's wrong
+ * @param say Hears of columns that are left out, or taken by their place, and of answers that no longer apply
+ * @param asked By key. A row with a key answers that question, whatever its other cells say
+ * @throws UserError with all lines that are wrong
  */
 export function readCorrections(
   file: string,
@@ -34,6 +48,7 @@ export function readCorrections(
   counted: readonly Exercise[],
   say: (sentence: string) => void = () => {},
   privatePoints: ReadonlyMap<string, number> = new Map(),
+  asked: ReadonlyMap<string, Asked> = new Map(),
 ): readonly Correction[] {
   const wrongAt = (line: number, why: string) =>
     new UserError(visible(`${file}, line ${line}: ${why}.`), NEXT);
@@ -45,16 +60,13 @@ export function readCorrections(
   };
   const { rows, places, width, notices } = columnsOf(rowsIn(file, NEXT), known, wrongAt);
   const corrections: Correction[] = [];
-  for (const { line, cells } of rows) {
-    const wrong = (why: string) => wrongAt(line, why);
-    if (cells.slice(width).some(Boolean))
-      throw wrong('it has too many cells (a text with a separator in it needs quotes)');
-    const [name = '', named = '', mark = '', comment = ''] = places.map((at) => cells[at]);
+  const answeredAt = new Map<string, number>();
+  const outdated: string[] = [];
+
+  /** Whom and what a row without a key names. */
+  function subjectOf(name: string, named: string, wrong: (why: string) => Error): Asked {
     const [person, namesake] = peopleCalled(name, people);
     const [exercise, another] = exercisesCalled(named);
-    // A short row such as `ada,85` or `ada 01 85` has a mark, but in the wrong place.
-    const isInPlace = cells.length > 2 || exercise || (person && named === '');
-    if (mark === '' && comment === '' && isInPlace) continue;
     if (!person && name.includes('?'))
       throw wrong(`'${name}' has lost letters, so save the file as CSV UTF-8`);
     if (!person) throw wrong(`nobody is called '${name}' in the table of grades`);
@@ -63,24 +75,69 @@ export function readCorrections(
       throw wrong(
         `'${named}' isn't one of the graded exercises (${counted.map(numberOf).join(', ')})`,
       );
+    return { letters: 0, exercise, people: [person] };
+  }
+
+  function readRow({ line, cells }: SheetRow): void {
+    const wrong = (why: string) => wrongAt(line, why);
+    if (cells.slice(width).some(Boolean))
+      throw wrong('it has too many cells (a text with a separator in it needs quotes)');
+    const [name = '', named = '', mark = '', comment = ''] = places.map((at) => cells[at]);
+    // A short row such as `ada,85` or `ada 01 85` has a mark, but in the wrong place.
+    const isInPlace =
+      cells.length > 2 || known.isExercise(named) || (known.isPerson(name) && !named);
+    if (mark === '' && comment === '' && isInPlace) return;
+    const key = cells.find(isKey);
+    const subject = key === undefined ? subjectOf(name, named, wrong) : asked.get(key);
+    if (subject === undefined)
+      return void outdated.push(
+        `line ${line} isn't used: that hand-in has changed, or isn't graded this time.`,
+      );
+    if (key !== undefined && answeredAt.has(key))
+      throw wrong(`line ${answeredAt.get(key)} answers the same question`);
+    if (key !== undefined) answeredAt.set(key, line);
+    const { letters, exercise } = subject;
+    const isLetter = (indexOfLetter(mark) ?? Infinity) < letters;
+    const choices = letters > 1 ? `a letter from A to ${letterAt(letters - 1)}` : 'A';
+    if (exercise === undefined) {
+      if (mark !== '' && !isLetter) throw wrong(`the answer '${mark}' isn't ${choices}`);
+      return;
+    }
     const of = guaranteeTable(exercise).reduce(
       (sum, each) => sum + each.points,
       privatePoints.get(exercise.id) ?? 0,
     );
-    const points = pointsIn(mark, of);
-    if (mark !== '' && (points === undefined || points > of))
-      throw wrong(`the mark '${mark}' isn't a number from 0 to ${of}`);
+    const points = subject.isMissing && indexOfLetter(mark) === 0 ? 0 : pointsIn(mark, of);
+    if (mark !== '' && !isLetter && (points === undefined || points > of))
+      throw wrong(
+        `the mark '${mark}' isn't a number from 0 to ${of}${letters > 0 ? `, or ${choices}` : ''}`,
+      );
     if (/^\d+,\d+%?$/.test(`${mark},${comment}`))
       throw wrong(
         `the mark could be ${mark}, ${comment} or ${mark}.${comment}, so a comment needs a word`,
       );
-    const [{ checkout }, { id }] = [person, exercise];
-    const earlier = corrections.find((each) => each.checkout === checkout && each.id === id);
-    if (earlier) throw wrong(`line ${earlier.line} corrects the same mark`);
-    corrections.push({ line, checkout, id, points, comment: comment || undefined });
+    for (const { checkout } of subject.people) {
+      const { id } = exercise;
+      const earlier = corrections.find((each) => each.checkout === checkout && each.id === id);
+      if (earlier) throw wrong(`line ${earlier.line} corrects the same mark`);
+      corrections.push({ line, checkout, id, points, comment: comment || undefined });
+    }
   }
-  for (const notice of [...notices, ...splitGroups(corrections, people)]) say(`${file}: ${notice}`);
-  if (corrections.length === 0) say(`${file} has no mark and no comment, so nothing is corrected.`);
+
+  const complaints = rows.flatMap((row) => {
+    try {
+      readRow(row);
+      return [];
+    } catch (error) {
+      if (error instanceof UserError) return error.message;
+      throw error;
+    }
+  });
+  if (complaints.length > 0) throw new UserError(complaints.join('\n'), NEXT);
+  for (const notice of [...notices, ...outdated, ...splitGroups(corrections, people)])
+    say(`${file}: ${notice}`);
+  if (corrections.length + answeredAt.size + outdated.length === 0)
+    say(`${file} has no mark and no comment, so nothing is corrected.`);
   return corrections;
 }
 
@@ -117,9 +174,11 @@ function peopleCalled(typed: string, people: readonly Person[]): readonly Person
     sensitivity: 'accent',
     ignorePunctuation: true,
   });
-  return exact.length > 0
-    ? exact
-    : people.filter(({ name }) => compare(name.replace(/ \(.*\)$/, ''), typed) === 0);
+  const bare = ({ name }: Person) => name.replace(/ \(.*\)$/, '');
+  const alike = people.filter((person) => compare(bare(person), typed) === 0);
+  // Canvas has the family name first.
+  const reordered = people.filter((person) => typed && isSameName(bare(person), typed));
+  return [exact, alike].find(({ length }) => length > 0) ?? reordered;
 }
 
 /**

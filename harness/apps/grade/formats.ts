@@ -45,8 +45,12 @@ export function formatsIn(options: FormatOptions): readonly Format[] {
   return FORMATS.filter(({ option }) => options[option] !== undefined);
 }
 
-export function writeReports(person: Graded, options: FormatOptions): void {
-  const report = studentReport(person, options.showPrivate);
+export function writeReports(
+  person: Graded,
+  options: FormatOptions,
+  showsQuestions: boolean,
+): void {
+  const report = studentReport(person, options.showPrivate, showsQuestions);
   for (const format of formatsIn(options)) {
     const file = format.file(options);
     if (file === undefined) process.stdout.write(format.text(report));

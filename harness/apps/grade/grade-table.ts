@@ -126,9 +126,7 @@ function rowsOf(
   columns: readonly (readonly string[])[],
   hasTotals: boolean,
 ): string {
-  const totals = ['total', ...grades.map(({ points, of }) => `${points}/${of}`)].map((total) =>
-    hasTotals ? total : '',
-  );
+  const totals = ['total', ...grades.map(totalCell)].map((total) => (hasTotals ? total : ''));
   const widest = Math.max(...totals.map(({ length }) => length));
   const rows = totals.map((total, i) =>
     isAbsent(grades[i - 1])
@@ -145,6 +143,10 @@ function rowsOf(
     return ` ${name}${room < 0 ? `\n${' '.repeat(width)}` : ' '.repeat(room)}${rows[i]?.padStart(length)}`;
   };
   return names.map((name, i) => line(name, i).trimEnd()).join('\n');
+}
+
+function totalCell({ points, of, questions = [] }: Graded): string {
+  return questions.length > 0 ? 'withheld' : `${points}/${of}`;
 }
 
 function sameCode({ numbers, isSolution, people }: Copy): string {

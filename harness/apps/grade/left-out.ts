@@ -15,22 +15,35 @@ export function isWithin(outer: Way, way: Way): boolean {
 
 /** Something that the instructor has to settle before a mark can be trusted. */
 export interface Question {
-  /** What's unclear, and how to settle it. */
+  /** What's unclear. */
   readonly text: string;
   /** The id of the only exercise whose mark depends on it. Default: all of them. */
   readonly exercise?: string | undefined;
-  /** Whether the mark may well be right, so that only a run with a gradebook fails for it. */
+  /** Whether the mark may well be right, so that only a run that writes marks or questions to a file fails for it. */
   readonly isPrecaution?: true;
+  /** For two versions: it's only open if the mark of the one that doesn't count is like this. */
+  readonly onlyIf?: 'higher' | 'different' | undefined;
+  /** Whether it asks whose a hand-in is. */
+  readonly isOfOwner?: true;
 }
 
 /** A question about files, before it's known whose they are. */
 export interface FileQuestion extends Question {
   readonly ways: readonly Way[];
+  /** The file that might count instead. */
+  readonly file?: OtherFile | undefined;
+}
+
+/** A file of a hand-in that isn't graded. */
+export interface OtherFile {
+  readonly way: Way;
+  readonly item?: { readonly size: number; read(): Buffer } | undefined;
 }
 
 /** A file that may hold an attempt which is missing. */
-export interface UnusedFile {
-  readonly way: Way;
+export interface UnusedFile extends OtherFile {
+  /** Whether it's the exercise's test file. That's only a doubt if not even the stub came with it. */
+  readonly isTestFile?: true;
   /** The id of the exercise whose code went unused, if the rest of the file is graded. */
   readonly exercise?: string;
 }
@@ -49,15 +62,21 @@ export class LeftOut {
   }
 
   /** For what can't be read. */
-  fail(way: Way, why: string, subject = pathOf(way)): void {
+  fail(way: Way, why: string, item?: OtherFile['item'], subject = pathOf(way)): void {
     const sentence = `${subject} isn't graded: ${why}.`;
     this.#add(sentence, way, true);
-    this.questions.push({ text: `${sentence} Then remove the unusable one.`, ways: [way] });
+    this.questions.push({ text: sentence, ways: [way], file: { way, item } });
   }
 
-  ask(text: string, ways: readonly Way[], exercise?: Exercise): void {
+  ask(text: string, ways: readonly Way[]): void {
     this.sentences.push(text);
-    this.questions.push({ text, ways, exercise: exercise?.id });
+    this.questions.push({ text, ways });
+  }
+
+  /** For another version of an attempt. Whether that's a question depends on their marks. */
+  compare(counted: Way, file: OtherFile, { id }: Exercise, onlyIf: Question['onlyIf']): void {
+    const text = `Which counts, ${pathOf(counted)} or ${pathOf(file.way)}?`;
+    this.questions.push({ text, ways: [counted, file.way], exercise: id, file, onlyIf });
   }
 
   about(way: Way): string | undefined {

@@ -9,7 +9,14 @@ import { tried } from '../../workspace/system/tried.ts';
 
 type Files = Partial<
   Record<
-    'roster' | 'corrections' | 'csv' | 'junit' | 'gradescope' | 'gradebook' | 'feedback',
+    | 'roster'
+    | 'corrections'
+    | 'questions'
+    | 'csv'
+    | 'junit'
+    | 'gradescope'
+    | 'gradebook'
+    | 'feedback',
     string
   >
 >;
@@ -23,7 +30,10 @@ export function checkOutputs(typed: readonly string[], files: Files): void {
   if (files.corrections) taken.set(pathOf(files.corrections), 'has your corrections');
   const isInside = (path: string) =>
     handIns.some((it) => join(path, sep).startsWith(join(it, sep)));
-  for (const option of ['csv', 'junit', 'gradescope', 'gradebook'] as const) {
+  // Copies of people's files go next to it, and the next run would take those for a hand-in.
+  if (files.questions && isInside(pathOf(files.questions)))
+    throw new UserError(`${files.questions} ${GRADED}, so write to another file.`, NEXT);
+  for (const option of ['questions', 'csv', 'junit', 'gradescope', 'gradebook'] as const) {
     const file = files[option];
     if (!file) continue;
     const path = pathOf(file);

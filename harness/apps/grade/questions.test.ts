@@ -32,6 +32,7 @@ submission_102:
   - :name: A. Lee
     :sid: '007'
   :created_at: 2026-05-07 14:30:00.000000000 Z
+...
 submission_101:
   :submitters:
   - :name: B. Kim
@@ -134,6 +135,17 @@ test.each(Object.entries(PLATFORMS))('%s: no tidy hand-in raises a question', (_
     expect(upload(files)).toEqual({ marks: { 101: 90, 102: 7 }, questions: [] });
 });
 
+test('no file of our hand-out raises a question about an untouched exercise', () => {
+  const handOut = zip({
+    [QUORUM]: '90',
+    [CLOCK]: unwrittenStub(COUNTED[1]!),
+    [CLOCK.replace('.ts', '.test.ts')]: '',
+    'exercises/GRADING.md': '',
+  });
+  for (const upload of Object.values(PLATFORMS))
+    expect(upload({ 'kata.zip': handOut })).toEqual({ marks: { 101: 90, 102: 7 }, questions: [] });
+});
+
 test('a stray, doubled or unreadable file leaves a mark the same, or withholds it with a question', () => {
   const name = fc
     .tuple(
@@ -165,13 +177,14 @@ test('a stray, doubled or unreadable file leaves a mark the same, or withholds i
 
 test.each([
   [{ 'lamport-clock.rar': '' }, 'unpack it first'],
-  [{ 'lamport-clock.js': '40' }, 'a file called lamport-clock.ts'],
+  [{ 'lamport-clock.js': '40' }, 'lamport-clock.js?'],
   [{ 'Aufgabe 2.docx': zip({ 'word/document.xml': '40' }) }, 'Aufgabe 2.docx'],
   [{ 'ex1.patch': '40' }, 'ex1.patch?'],
   [{ 'onlinetext.html': '40' }, 'onlinetext.html?'],
   [{ 'majority-quorum.ts': COUNTED.map((it) => unwrittenStub(it)).join('') }, 'no attempt at 01'],
   [{ 'lamport-clock.ts': '' }, "it's empty"],
   [{ 'mine.ts': '40' }, 'mine.ts?'],
+  [{ 'lamport-clock.test.ts': 'x' }, 'Its test file came instead'],
   [
     { 'a.zip': zip({ [CLOCK]: unwrittenStub(COUNTED[1]!), [`${CLOCK}.txt`]: '40' }) },
     'lamport-clock.ts.txt?',
@@ -180,7 +193,7 @@ test.each([
   for (const upload of Object.values(PLATFORMS))
     expect(upload({ 'majority-quorum.ts': '50', ...files })).toEqual({
       marks: { 102: 7 },
-      questions: [expect.stringContaining(why)],
+      questions: expect.arrayContaining([expect.stringContaining(why)]),
     });
 });
 
@@ -190,7 +203,7 @@ test("code that couldn't run is an upload's question, and has no total until a c
   const tested = { name: 'Ada', checkout: 'ada', ...sumOf([{ ...mark, guarantees }]) };
   const asked = { ...tested, questions: uploadQuestions(tested) };
   expect(openQuestions(tested)).toEqual([]);
-  expect(openQuestions(asked)[0]?.text).toContain('0 to confirm');
+  expect(openQuestions(asked)[0]?.text).toContain('Unexpected token');
   expect(gradeSheet([asked], [], [])).toContain('"ada",0,"",100');
   const zero = { ...mark, line: 1, checkout: 'ada', comment: undefined };
   expect(openQuestions(corrected(asked, [zero]))).toEqual([]);
@@ -225,7 +238,7 @@ test("Moodle's draft is a question", () => {
   const files = { 'Ada_101_assignsubmission_file/lamport-clock.ts': '40' };
   expect(uploadOf(files, MOODLE.replace('Submitted', 'Draft (not submitted)'))).toEqual({
     marks: {},
-    questions: [expect.stringContaining('empty its Status')],
+    questions: [expect.stringContaining("It wasn't submitted")],
   });
 });
 

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { COURSE_FILE, GRADING_PAGE } from '../../base/hand-out.js';
 import { realPath } from '../../base/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts';
@@ -36,8 +37,12 @@ export class Search {
   /** How many archives it has opened in the present hand-in. */
   #innerArchives = 0;
 
-  constructor(leftOut: LeftOut) {
+  /** Whether all that it finds is one person's, as in an autograder. */
+  readonly #isOneUpload: boolean;
+
+  constructor(leftOut: LeftOut, isOneUpload = false) {
     this.#leftOut = leftOut;
+    this.#isOneUpload = isOneUpload;
   }
 
   /** It `isAll` if nothing was typed or found beside it. What goes wrong in an item costs only that item. */
@@ -51,7 +56,7 @@ export class Search {
       if (exercise === undefined || !isTypeScript(item.name)) return [];
       return [{ way, attempts: this.#attempt(item, { exercise, way, isLoose: true }) }];
     } catch (error) {
-      this.#leftOut.fail(way, (error as Error).message);
+      this.#leftOut.fail(way, (error as Error).message, item);
       return [];
     }
   }
@@ -62,7 +67,7 @@ export class Search {
     if (this.#innerArchives > MAX_INNER_ARCHIVES) refuse('unpack it first');
     const { folder, trouble } = opened(item);
     if (trouble && itemsIn(folder).length === 0) refuse(trouble);
-    if (trouble) this.#leftOut.fail(way, trouble, `The end of ${pathOf(way)}`);
+    if (trouble) this.#leftOut.fail(way, trouble, item, `The end of ${pathOf(way)}`);
     const works = this.look(folder, way, isAll, archives + 1);
     return works.length > MAX_PEOPLE ? refuse(TOO_LARGE) : works;
   }
@@ -79,6 +84,7 @@ export class Search {
     const isKata = (item: Item) => KATA.has(item.name) || this.#isExercise(item);
     const items = all.filter((item) => !(own && isKata(item)) && !isOurs(item));
     const isWrapper = isAll && !own && items.filter((it) => it.list || isArchive(it)).length === 1;
+    for (const item of all) this.#recordTestFile(item, [...way, item.name]);
     const rest: Item[] = [];
     const found = items.flatMap((item) => {
       const inner: Way = [...way, item.name];
@@ -94,7 +100,7 @@ export class Search {
     const uploads = new Set(found.filter((work) => work.way.slice(way.length).some(isUpload)));
     const others = found.filter((work) => !uploads.has(work));
     // Nobody has to be asked whose the parts of one upload are.
-    const asked = isInUpload(way) ? new LeftOut() : this.#leftOut;
+    const asked = this.#isOneUpload || isInUpload(way) ? new LeftOut() : this.#leftOut;
     const works = [...joinedByName(way, own, others, asked), ...uploads];
     const people = peopleAmong(works.map((work) => work.way[way.length] ?? ''));
     const failed = rest.filter(({ name }) => this.#leftOut.hasFailed([...way, name]));
@@ -142,10 +148,17 @@ export class Search {
   #recordUnused(item: Item, way: Way): void {
     const name = uploadNamed(item.name)?.file || item.name;
     const isFromUs =
+      [COURSE_FILE, GRADING_PAGE].includes(`exercises/${name}`) ||
       [ROOT, join(ROOT, 'exercises')].some((folder) => existsSync(join(folder, name))) ||
       this.#exercises.some((it) => isHandedOut({ ...item, name }, it));
     if (JUNK.test(name) || isReceipt(item) || (isFromUs && !exerciseByExports(item))) return;
-    this.#leftOut.unused.push({ way });
+    this.#leftOut.unused.push({ way, item });
+  }
+
+  /** Remembers an exercise's test file, because people send that in place of their attempt. */
+  #recordTestFile(item: Item, way: Way): void {
+    const [exercise] = /\.test\b.*\.ts$/i.test(item.name) ? exercisesNamed(item.name) : [];
+    if (exercise) this.#leftOut.unused.push({ way, item, exercise: exercise.id, isTestFile: true });
   }
 
   /** Names what has no attempt in it, if it may have been meant as one. */
@@ -193,9 +206,13 @@ export class Search {
     const taken = named[0]
       ? named
       : items.filter((it) => exerciseByExports(it)?.id === exercise.id);
+    for (const item of all ?? []) this.#recordTestFile(item, [...way, item.name]);
     for (const item of items.filter((it) => !taken.includes(it) && !isHandedOut(it, exercise))) {
-      this.#recordUnused(item, [...way, item.name]);
+      const file = { way: [...way, item.name] as const, item };
+      this.#recordUnused(item, file.way);
       const isAlike = similar.includes(item) || exerciseByExports(item)?.id === exercise.id;
+      if (isAlike && taken[0] && isTypeScript(item.name) && !item.isLink)
+        this.#leftOut.compare([...way, taken[0].name], file, exercise, 'higher');
       if (isAlike || ARCHIVE.test(item.name) || (taken.length === 0 && isTypeScript(item.name)))
         this.#leftOut.note([...way, item.name], `only ${exercise.file} counts`);
     }
@@ -214,10 +231,10 @@ export class Search {
       if ('cannot' in read)
         refuse(!item.isLink && item.read().toString().trim() === '' ? EMPTY_FILE : UNREADABLE);
       for (const { id } of otherExercisesIn(read.value, attempt.exercise))
-        this.#leftOut.unused.push({ way: attempt.way, exercise: id });
+        this.#leftOut.unused.push({ way: attempt.way, item, exercise: id });
       return [{ ...attempt, path }];
     } catch (error) {
-      this.#leftOut.fail(attempt.way, (error as Error).message);
+      this.#leftOut.fail(attempt.way, (error as Error).message, item);
       return [];
     }
   }

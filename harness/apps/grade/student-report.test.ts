@@ -25,16 +25,27 @@ test('a report says that there is an open question, but not which', () => {
   expect(JSON.stringify(report)).not.toContain('SECRET');
 });
 
-test("Gradescope's tests add up to the weighted score", () => {
+test("Gradescope's tests are weighted, and nothing visible depends on a private guarantee", () => {
+  const later = { visibility: 'after_published' };
   expect(gradescopeResults(studentReport(ada))).toEqual({
     score: 15,
-    output: '00: 30 of 100 points.',
+    output:
+      '00: the public tests give 30 of 80 points. Your mark follows when marks are published.',
     output_format: 'text',
     stdout_visibility: 'hidden',
     tests: [
       { name: '00: majority', status: 'passed', score: 15, max_score: 15, output: '' },
       { name: '00: once', status: 'failed', score: 0, max_score: 25, output: 'It resolved twice.' },
-      { name: '00: large', status: 'failed', score: 0, max_score: 10, output: '' },
+      { name: '00: large', status: 'failed', score: 0, max_score: 10, output: '', ...later },
+      { name: '00: mark', output: '00: 30 of 100 points.', ...later },
     ],
   });
+  const visiblePartOf = (grade: ExerciseGrade) => {
+    const { output, tests } = Object(
+      gradescopeResults(studentReport({ ...ada, ...sumOf([grade]) })),
+    );
+    return [output, tests.filter((each: object) => !('visibility' in each))];
+  };
+  const capped = { ...exercise, points: 10, unsafe: 'large', why: ['It is capped.'] };
+  expect(visiblePartOf(capped)).toEqual(visiblePartOf(exercise));
 });

@@ -13,6 +13,8 @@ export interface StudentReport extends Redacted, Pick<Graded, (typeof PERSON_FIE
   readonly exercises: readonly ExerciseReport[];
   /** Why there was nothing to grade, or that the mark is in doubt. The instructor's sentence about that may name folders and other students. */
   readonly notice: string | undefined;
+  /** Their open questions, if only their own files were looked at. */
+  readonly questions: readonly string[];
 }
 
 export interface ExerciseReport
@@ -36,7 +38,11 @@ const EXERCISE_FIELDS = [
 const GUARANTEE_FIELDS = ['id', 'kind', 'verdict', 'points', 'of', 'isPrivate'] as const;
 
 /** @param showsPrivate Whether private guarantees keep their stories, which have the promise and the counterexample */
-export function studentReport(person: Graded, showsPrivate = false): StudentReport {
+export function studentReport(
+  person: Graded,
+  showsPrivate = false,
+  showsQuestions = false,
+): StudentReport {
   const exercises = person.exercises.map((grade) => ({
     ...pick(grade, EXERCISE_FIELDS),
     guarantees: grade.guarantees.map((each) => ({
@@ -48,6 +54,7 @@ export function studentReport(person: Graded, showsPrivate = false): StudentRepo
     ...pick(person, PERSON_FIELDS),
     exercises: exercises.map(branded),
     notice: noticeFor(person),
+    questions: showsQuestions ? (person.questions ?? []).map(({ text }) => text) : [],
   });
 }
 

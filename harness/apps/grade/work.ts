@@ -4,6 +4,7 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
 import { exercisesNamed, ownerIn, peopleAmong, personIn } from './file-names.ts';
 import type { Submitter } from './gradescope-export.ts';
+import { itemAt } from './item.ts';
 import { type LeftOut, pathOf, type Way } from './left-out.ts';
 import { accountOf, type Upload, uploadNamed, uploadOn } from './platforms.ts';
 import { folded } from '../../workspace/exercises/typed-path.ts';
@@ -80,7 +81,7 @@ export function joinedByName(
       return [{ ...together(first.way, works), name: [...way.slice(1), owner].join('/') }];
     const paths = works.map((each) => pathOf(each.way)).join(' and ');
     leftOut.ask(
-      `Are ${paths} one person's? Each has a row, until you remove or rename them.`,
+      `Are ${paths} one person's? A class list would join them.`,
       works.map((each) => each.way),
     );
     return works;
@@ -156,18 +157,20 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[
     const others: readonly Attempt[] = rest.filter(
       (each) => codeOf(each) !== codeOf(best) && !isUntouched(each),
     );
-    const isTie = others.some((each) => later(best, each) === 0 && aptness(each) === aptness(best));
     const path = pathOf(best.way);
     for (const each of others) {
-      if (later(best, each) > 0) leftOut.note(each.way, `${path} came later`);
-      else
-        leftOut.ask(
-          `Which counts, ${path} or ${pathOf(each.way)}? Remove the one that doesn't.`,
-          [best.way, each.way],
+      const isEarlier = later(best, each) > 0;
+      leftOut.note(each.way, isEarlier ? `${path} came later` : `${path} counts`);
+      const onlyIf = aptness(each) === aptness(best) ? 'different' : 'higher';
+      if (!isEarlier)
+        leftOut.compare(
+          best.way,
+          { way: each.way, item: itemAt(each.path) },
           best.exercise,
+          onlyIf,
         );
     }
-    return isTie ? [] : [best];
+    return [best];
   });
 }
 

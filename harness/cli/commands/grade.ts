@@ -16,12 +16,16 @@ import { from } from '../options.ts';
 import { type Checkout, checkoutsAmong, type Enrolment } from '../../apps/grade/checkouts.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, type Copy, remarksOn } from '../../apps/grade/copies.ts';
+import { type Choice, choiceOf, withChosenFiles } from '../../apps/grade/choices.ts';
+import { pathOf } from '../../apps/grade/left-out.ts';
 import {
-  corrected,
-  type Correction,
-  readCorrections,
-  uncapped,
-} from '../../apps/grade/corrections.ts';
+  askedByKey,
+  joinGroups,
+  ownerRow,
+  weighQuestions,
+} from '../../apps/grade/question-rows.ts';
+import { answersIn, hasQuestions, writeQuestions } from '../../apps/grade/question-sheet.ts';
+import { corrected, readCorrections, uncapped } from '../../apps/grade/corrections.ts';
 import {
   checkTotal,
   gradebookFor,
@@ -69,6 +73,7 @@ export const command = new Command()
     'your own marks, as CSV: person, exercise, mark, comment',
     fileName,
   )
+  .option('--questions <file>', 'write the open questions there, and read your answers', fileName)
   .option('--cap <percent>', 'the most that unsafe code gets in an exercise', percentage)
   .option('--json', 'print the grades as JSON, and nothing else')
   .option('--part <nth/of>', 'grade only a part of the checkouts, for example 3/20', readPart)
@@ -93,6 +98,7 @@ interface GradeOptions extends GradebookOptions, FormatOptions {
   readonly feedback?: string;
   readonly semicolons?: boolean;
   readonly corrections?: string;
+  readonly questions?: string;
   readonly cap?: number;
   readonly json?: boolean;
   readonly part?: Part;
@@ -109,9 +115,9 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const isJoined = typed.length > 0 && typed.every((name) => /\.json$/i.test(name));
   if (isJoined && options.only !== undefined)
     throw new UserError('Results keep their exercises, so --only belongs to the parts.', HELP);
-  if (options.semicolons && options.csv === undefined)
+  if (options.semicolons && !options.csv && !options.questions)
     throw new UserError(
-      '--semicolons belongs to --csv.',
+      '--semicolons belongs to --csv or --questions.',
       `npm run grade ${pasted(typed[0] ?? '.')} -- --csv grades.csv --semicolons`,
     );
   const isForOne = formatsIn(options).length > 0;
@@ -143,32 +149,53 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     throw new UserError("--assignment belongs to --gradebook, with Canvas's list.", HELP);
   if (isJoined && roster && !gradebook)
     throw new UserError('Results keep their people, so --roster belongs to the parts.', HELP);
+  if (options.questions && (isJoined || typed.length === 0 || options.part))
+    throw new UserError(
+      '--questions needs all the hand-ins.',
+      'npm run grade ../class -- --questions ../questions.csv',
+    );
+  const sheets = sheetsOf(options);
+  const answers = answersIn(sheets);
+  const isOneUpload =
+    options.gradescope !== undefined && typed.length === 1 && !isJoined && !roster;
   const earlier = isJoined ? joined(typed) : undefined;
-  const found = isJoined ? checkoutsAmong([]) : checkoutsAmong(typed, roster);
+  const found = isJoined
+    ? checkoutsAmong([])
+    : checkoutsAmong(typed, roster, { answers, isOneUpload });
   const { leftOut = [] } = earlier ?? found;
   // A copy that somebody keeps in their checkout is no second person.
   const isOneCheckout = typed.length === 1 && found.checkouts[0]?.checkout === typed[0];
-  const all = isForOne && isOneCheckout ? found.checkouts.slice(0, 1) : found.checkouts;
-  const [only] = all;
-  if (all.length === 1 && only?.folder instanceof UserError && only.checkout === typed[0]) {
+  const handIns = isForOne && isOneCheckout ? found.checkouts.slice(0, 1) : found.checkouts;
+  const [only] = handIns;
+  if (handIns.length === 1 && only?.folder instanceof UserError && only.checkout === typed[0]) {
     list(leftOut);
     throw only.folder;
   }
-  if (isForOne && ((earlier?.checkouts ?? all).length > 1 || options.part !== undefined))
+  if (isForOne && ((earlier?.checkouts ?? handIns).length > 1 || options.part !== undefined))
     throw new UserError(ONE_ONLY, `npm run grade ${pasted(typed[0] ?? '.')} -- --json`);
   if (options.classroom50) submissionIn(process.env);
-  const { modules, cap } = courseFor(all, options);
+  const { modules, cap } = courseFor(handIns, options);
   const counted = earlier
     ? exercises().filter(({ id }) => earlier.checkouts[0]?.exercises.some((each) => each.id === id))
-    : countedBy(options.only ?? (modules.length > 0 ? undefined : taughtTo(all)), modules);
+    : countedBy(options.only ?? (modules.length > 0 ? undefined : taughtTo(handIns)), modules);
   for (const sentence of await ownTestsLeftOut(earlier ? [] : counted))
     process.stderr.write(`${paragraph(sentence)}\n`);
+  const choices = new Map(
+    handIns.map((each) => [each.checkout, counted.map((exercise) => choiceOf(each, exercise))]),
+  );
+  const choicesOf = ({ checkout }: Pick<Checkout, 'checkout'>) => choices.get(checkout) ?? [];
+  const all = handIns.map((each) => withChosenFiles(each, choicesOf(each), answers));
+  const { unowned, ownerQuestions = [] } = found;
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
-  const corrections = correctionsFor(people, counted, options, await checkedPrivatePoints(counted));
+  const privatePoints = await checkedPrivatePoints(counted);
+  const asked = askedByKey(all, choicesOf, ownerQuestions);
+  const corrections = sheets.flatMap((file) =>
+    readCorrections(file, people, counted, say, privatePoints, asked),
+  );
   const weights = new Map(modules.map(({ id, weight }) => [id, weight]));
   if (gradebook) checkTotal(earlier?.checkouts[0]?.exercises ?? counted, weights);
   // Nobody should wait ten minutes to hear that a file can't be written.
-  for (const file of [options.junit, options.csv, options.gradebook])
+  for (const file of [options.junit, options.csv, options.gradebook, options.questions])
     if (file) save(resolve(workingDirectory(), file), '', 'a');
 
   const feedback = options.feedback && resolve(workingDirectory(), options.feedback);
@@ -176,20 +203,27 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
 
   const tested = earlier?.checkouts ?? (await graded(all, counted, options.part));
   const isConcerned = (person: Graded) => !(roster && isBystander(person, roster, options));
-  const grades = tested.map((each) => {
+  const grades: Graded[] = [];
+  const rows = ownerQuestions.filter(({ key }) => !answers.has(key)).map(ownerRow);
+  for (const each of tested) {
     const person = corrected(
       each,
       isConcerned(each) ? corrections : [],
       options.cap ?? cap,
       weights,
     );
-    return withOpenQuestions(person, earlier, options);
-  });
-  const { unowned } = found;
+    const open = withOpenQuestions(person, choicesOf(each), earlier, options);
+    const weighed = await weighQuestions(open, choicesOf(each), options.cap ?? cap);
+    grades.push(weighed.person);
+    rows.push(...weighed.rows);
+  }
+  const separator = options.semicolons ? ';' : ',';
+  if (options.questions) writeQuestions(options.questions, joinGroups(rows), separator);
   const questions = [...grades.flatMap((each) => each.questions ?? []), ...unowned];
   const isIncomplete =
-    questions.some(({ isPrecaution }) => gradebook || !isPrecaution) ||
-    earlier?.isIncomplete === true;
+    questions.some(
+      ({ isPrecaution }) => gradebook || options.csv || options.questions || !isPrecaution,
+    ) || earlier?.isIncomplete === true;
   list(leftOut.filter((sentence) => !questions.some(({ text }) => text.startsWith(sentence))));
   for (const sentence of uncapped(grades, options.cap ?? cap)) say(sentence);
   const first = grades[0] as Graded;
@@ -204,8 +238,9 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     process.stdout.write(
       options.json ? resultsText(results) : gradeTable(grades.filter(isConcerned), copies),
     );
-  write(options.csv, () => gradeSheet(grades, copies, rowless, options.semicolons ? ';' : ','));
-  if (options.csv && !options.semicolons && (1.5).toLocaleString() === '1,5') say(SEMICOLONS);
+  write(options.csv, () => gradeSheet(grades, copies, rowless, separator));
+  if ((options.csv ?? options.questions) && !options.semicolons && (1.5).toLocaleString() === '1,5')
+    say(SEMICOLONS);
   if (gradebook) {
     const { text, sentences } = gradebook(grades);
     write(options.gradebook, () => text);
@@ -217,7 +252,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     say(`Import ${options.gradebook} into ${roster?.platform}.${caveat}`);
     for (const sentence of sentences) say(sentence);
   }
-  if (isForOne) writeReports(first, options);
+  if (isForOne) writeReports(first, options, isOneUpload);
   if (feedback) {
     const sources = all.flatMap(({ checkout, folder }) =>
       typeof folder === 'string' ? [[checkout, folder] as const] : [],
@@ -233,21 +268,26 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
     say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
     for (const sentence of aboutZip) say(sentence);
   }
-  process.stderr.write(questionList(grades, unowned));
+  process.stderr.write(questionList(grades, unowned, options.questions));
   return !isIncomplete;
 }
 
 /** Saved results without `questions` only say that somebody has one. */
 function withOpenQuestions(
   person: Graded,
+  choices: readonly Choice[],
   earlier: Results | undefined,
-  { gradebook, roster, csv }: GradeOptions,
+  { gradebook, roster, csv, questions: file }: GradeOptions,
 ): Graded {
   const text = "These results are incomplete, and don't say for whom. Grade the hand-ins again.";
   const { questions = earlier?.isIncomplete ? [{ text }] : [] } = person;
   // With a class list, the table is the upload for any other platform.
-  const isUpload = gradebook || (roster && csv);
-  const all = [...questions, ...(isUpload ? uploadQuestions(person) : [])];
+  const isUpload = gradebook || file || (roster && csv);
+  const pathFor = (id: string) => {
+    const way = choices.find(({ exercise }) => exercise.id === id)?.counted?.way;
+    return way && pathOf(way);
+  };
+  const all = [...questions, ...(isUpload ? uploadQuestions(person, pathFor) : [])];
   return { ...person, questions: openQuestions({ ...person, questions: all }) };
 }
 
@@ -261,17 +301,12 @@ function courseFor(
   return { modules: isCustom ? modules : [], cap };
 }
 
-/** @throws UserError if one is wrong */
-function correctionsFor(
-  people: readonly Pick<Graded, 'name' | 'checkout'>[],
-  counted: readonly Exercise[],
-  { corrections, classroom, classroom50, gradescope }: GradeOptions,
-  privatePoints: ReadonlyMap<string, number>,
-): readonly Correction[] {
-  if (corrections === undefined) return [];
-  if (classroom || classroom50 || gradescope)
+/** The files with the instructor's marks and answers. @throws UserError if a report has no place for them */
+function sheetsOf(options: GradeOptions): readonly string[] {
+  const { corrections, questions, classroom, classroom50, gradescope } = options;
+  if ((corrections ?? questions) && (classroom || classroom50 || gradescope))
     throw new UserError("An autograder's report has no place for corrections.", HELP);
-  return readCorrections(corrections, people, counted, say, privatePoints);
+  return [corrections ?? [], questions && hasQuestions(questions) ? questions : []].flat();
 }
 
 async function graded(
@@ -289,8 +324,18 @@ async function graded(
     if (process.stderr.isTTY) say(`grading ${nth + 1} of ${chosen.length}: ${chosen[nth]?.name} …`);
   });
   return chosen.map(
-    ({ checkout, name, id, isLate, group, returnTo, questions }, nth) =>
-      ({ checkout, name, id, isLate, group, returnTo, questions, ...grades[nth] }) as Graded,
+    ({ checkout, name, id, isLate, group, returnTo, questions, settled }, nth) =>
+      ({
+        checkout,
+        name,
+        id,
+        isLate,
+        group,
+        returnTo,
+        questions,
+        settled,
+        ...grades[nth],
+      }) as Graded,
   );
 }
 

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { unescape } from 'node:querystring';
 import { marked } from 'marked';
 import { git } from '../../base/git.js';
+import { GRADING_PAGE } from '../../base/hand-out.js';
 import { GRADING_POLICY } from '../../engine/guarantee/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
@@ -28,11 +29,11 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
     ...(cap === undefined ? [] : [`Unsafe code gets at most ${cap} % of its exercise's points.`]),
     ...(isCustom ? ["The total is the sum of each exercise's mark times its weight."] : []),
   ].map((line, i) => `${i + 1}. ${line}`);
-  writeFileSync(join(handOut, GRADING), `# Grading\n\n${rules.join('\n')}\n\n${OWN_MARK}\n`);
+  writeFileSync(join(handOut, GRADING_PAGE), `# Grading\n\n${rules.join('\n')}\n\n${OWN_MARK}\n`);
   for (const page of ['README.md', 'exercises/README.md'].map((file) => join(handOut, file))) {
     if (!existsSync(page)) continue;
     const text = readFileSync(page, 'utf8')
-      .replace('solutions/GRADING.md', GRADING)
+      .replace('solutions/GRADING.md', GRADING_PAGE)
       .replace(LISTS, (lists) => (isCustom ? `## Your course\n\n${table}\n\n` : lists));
     writeFileSync(page, text);
   }
@@ -72,7 +73,6 @@ function asWritten(raw: string): RegExp {
   return new RegExp(literal.replaceAll(/\s+/g, '[\\s>]+'), 'g');
 }
 
-const GRADING = 'exercises/GRADING.md';
 const OWN_MARK =
   '`npm run grade` adds up your own marks. Your instructor grades with their own copy of the tests.';
 /** The README's lists of all our exercises. */
