@@ -165,7 +165,7 @@ describe('npm run grade', () => {
 
   test('still grades the others if one checkout is missing', () => {
     const { exitCode, stdout } = command(['grade', '--from', 'nowhere', '--from', ada]);
-    expect(stdout).toMatch(/ nowhere( +–)+ +0\/\d+\n/);
+    expect(stdout).toMatch(/ nowhere( +–)+ +withheld\n/);
     expect(stdout).toMatch(/ – +100( +–)+\n[^]*( +–)+ +100\/\d+\n/);
     expect(stdout).toMatch(/There is no folder .*nowhere\./);
     expect(exitCode).toBe(1);
