@@ -1,8 +1,8 @@
 // How a row of the questions file finds its question again in a later run.
 import { createHash } from 'node:crypto';
 
-/** The letter that the instructor has chosen for a question's key, as an index from 0. */
-export type Answers = ReadonlyMap<string, number>;
+/** For a question's key: the letter that the instructor has chosen, as an index from 0, and the text behind it in that row. */
+export type Answers = ReadonlyMap<string, { readonly index: number; readonly candidate: string }>;
 
 /** A question's key. It changes with anything that the question is about, so an old answer never settles a new hand-in. */
 export function keyOf(parts: readonly (string | Buffer)[]): string {
@@ -20,7 +20,10 @@ export function letterAt(index: number): string {
   return String.fromCharCode(65 + index);
 }
 
-/** Undefined unless the cell is one letter. */
-export function indexOfLetter(cell: string): number | undefined {
-  return /^[a-z]$/i.test(cell) ? cell.toUpperCase().charCodeAt(0) - 65 : undefined;
+/** The candidate that a row's mark chooses. Undefined unless the mark is the letter of one in that row. */
+export function chosenIn(cells: readonly string[], mark: string) {
+  if (!/^[a-z]$/i.test(mark)) return undefined;
+  const letter = mark.toUpperCase();
+  const [, candidate] = new RegExp(`^${letter}: (.*)`, 'm').exec(cells.join('\n')) ?? [];
+  return candidate === undefined ? undefined : { index: letter.charCodeAt(0) - 65, candidate };
 }

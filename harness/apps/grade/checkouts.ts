@@ -1,4 +1,4 @@
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { exercises, placeOf } from '../../workspace/exercises/catalog.ts';
 import { workingDirectory, typedPath } from '../../workspace/exercises/typed-path.ts';
@@ -9,7 +9,8 @@ import { UserError } from '../../base/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import type { Answers } from './answers.ts';
 import { ARCHIVE, isArchive } from './archive.ts';
-import { type ReturnAddress, returnAddressOf } from './feedback/return-address.ts';
+import { enrolled, type Enrolment, NEXT, NOT_HANDED_IN, type Row } from './enrolled.ts';
+import { returnAddressOf } from './feedback/return-address.ts';
 import { METADATA } from './gradescope-export.ts';
 import { itemAt, itemsIn } from './item.ts';
 import {
@@ -23,24 +24,12 @@ import {
   type UnusedFile,
   type Way,
 } from './left-out.ts';
-import { likelyOwners, type OwnerQuestion, ownerQuestion } from './owners.ts';
+import { type OwnerQuestion, ownerQuestion } from './owners.ts';
 import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
-import type { Roster, Student } from './roster.ts';
-import { isSameName, RosterIndex } from './roster-index.ts';
+import type { Roster } from './roster.ts';
+import { RosterIndex } from './roster-index.ts';
 import { hasHandIns, Search } from './search.ts';
-import { counted, groupedBy, joinedByPlatform, merged, type Work, written } from './work.ts';
-
-/** What a course platform or the class list says about somebody. */
-export interface Enrolment {
-  readonly id?: string | undefined;
-  readonly isLate?: boolean | undefined;
-  /** The group that handed the work in. */
-  readonly group?: string | undefined;
-  readonly returnTo?: ReturnAddress | undefined;
-  readonly questions?: readonly Question[] | undefined;
-  /** The ids of the exercises for which the instructor has chosen a candidate. */
-  readonly settled?: readonly string[] | undefined;
-}
+import { counted, groupedBy, isStub, joinedByPlatform, type Work } from './work.ts';
 
 /** Somebody's work. */
 export interface Checkout extends Enrolment {
@@ -75,9 +64,6 @@ export interface Found {
   /** Those, and the questions about whose a hand-in is, whether they're answered or not. */
   readonly ownerQuestions?: readonly OwnerQuestion[];
 }
-
-/** The trouble of somebody who was in the room, or is on the class list. */
-export const NOT_HANDED_IN = 'not handed in';
 
 /** The people in a folder or an archive, however they're nested. Or else the one checkout that it is itself. */
 export function checkoutsIn(typed: string): Found {
@@ -127,7 +113,13 @@ export function checkoutsAmong(
     const unusedFor = (id: string) => mayHoldMissing(row, unused.get(row) ?? [], id);
     const filesFor = (id: string) => {
       const asking = own.filter(({ question: { exercise = id } }) => exercise === id);
-      const files = [...asking.flatMap(({ question }) => question.file ?? []), ...unusedFor(id)];
+      // People swap two files' names, and then each has the exports of the other's exercise.
+      const misnamed = unused.get(row)?.filter((it) => it.exercise === id && !it.isTestFile) ?? [];
+      const files = [
+        ...asking.flatMap(({ question }) => question.file ?? []),
+        ...unusedFor(id),
+        ...misnamed,
+      ];
       return {
         countedWay: chosen[nth]?.find(({ exercise }) => exercise.id === id)?.way,
         others: [...new Map(files.map((file) => [pathOf(file.way), file])).values()],
@@ -152,18 +144,11 @@ export function checkoutsAmong(
   });
   const unowned = asked.flatMap(({ question: { text, ways }, owners }) => {
     if (owners.length > 0) return [];
-    const question = ownerQuestion({ way: ways[0] as Way, attempts: [] }, text, []);
+    const question = ownerQuestion({ way: ways[0] as Way, attempts: [] }, text, [], answers);
     ownerQuestions.push(question);
-    return answers.has(question.key) ? [] : { text };
+    return question.isOpen ? { text } : [];
   });
   return { checkouts, leftOut: [...new Set(leftOut.sentences)], unowned, ownerQuestions };
-}
-
-interface Row extends Work, Enrolment, Pick<Checkout, 'taught'> {
-  readonly trouble?: UserError;
-  readonly student?: Student;
-  /** What the class list has joined into this row. */
-  readonly handIns?: readonly Work[];
 }
 
 /** The rows that a file or a folder belongs to: by its place, by the platform's account, or by the class list. */
@@ -213,97 +198,7 @@ function mayHoldMissing(row: Row, unused: readonly UnusedFile[], id: string) {
     ({ exercise = id, isTestFile }) =>
       exercise === id && !(isTestFile && row.attempts.some(isAtIt)),
   );
-  return files.length === 0 || written(row).some(isAtIt) ? [] : files;
-}
-
-/** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */
-function enrolled(
-  all: readonly Row[],
-  roster: Roster,
-  leftOut: LeftOut,
-  answers: Answers,
-  ownerQuestions: OwnerQuestion[],
-): readonly Row[] {
-  const index = new RosterIndex(roster);
-  const own = new Map(roster.students.map((student): [Student, Row[]] => [student, []]));
-  const asked = new Map(roster.students.map((student): [Student, Question[]] => [student, []]));
-  const others: Row[] = [];
-  const ask = (question: Question, rows: readonly Row[], students: readonly Student[]) => {
-    leftOut.sentences.push(question.text);
-    others.push(...rows.map((row) => ({ ...row, questions: [question] })));
-    for (const student of students) asked.get(student)?.push(question);
-  };
-  const called = ({ name, id }: Student) => (id ? `${name} (${id})` : name);
-  const isList = ({ way }: Row) =>
-    resolve(workingDirectory(), pathOf(way)) === resolve(workingDirectory(), roster.file);
-  const handIns = all
-    .filter((row) => !isList(row))
-    .map((row) => ({ row, owners: index.ownersOf(row) }));
-  const present = new Set(
-    handIns.flatMap(({ owners }) => (owners[1] ? [] : (owners[0]?.students ?? []))),
-  );
-  for (const { row, owners } of handIns) {
-    const students = owners.flatMap((owner) => owner.students);
-    if (owners.length === 1) {
-      for (const student of students)
-        own.get(student)?.push({ ...row, group: owners[0]?.group ?? row.group });
-      continue;
-    }
-    const subject = `${row.submitter ? `${row.submitter.name} of ` : ''}${pathOf(row.way)}`;
-    const text = `${subject} fits ${students.map(called).join(' and ') || `nobody in ${roster.file}`}.`;
-    const candidates = students[0]
-      ? students
-      : likelyOwners(row, roster.students, (it) => present.has(it));
-    const question = ownerQuestion(row, text, candidates);
-    ownerQuestions.push(question);
-    const letter = answers.get(question.key);
-    if (letter === undefined) ask({ text, isOfOwner: true }, [row], students);
-    else if (candidates[letter]) own.get(candidates[letter])?.push({ ...row, upload: undefined });
-    else leftOut.note(row.way, "you've said that it's no student's");
-  }
-  const listed = [...own].map(([student, rows]): Row => {
-    const { name, id, isLate, line } = student;
-    const questions = asked.get(student);
-    const group = rows.find((row) => row.group)?.group;
-    const uploads = rows.flatMap((row) => (row.group ? [] : (row.upload ?? [])));
-    // Something that was typed by itself comes as a folder, without attempts that could be joined.
-    const isApart = rows.length > 1 && rows.some((it) => it.folder && it.attempts.length === 0);
-    if (uploads.length > 1 || isApart) {
-      const paths = rows.map(({ way }) => pathOf(way)).join(' or ');
-      ask(
-        {
-          text: `Which is from ${called(student)}, ${paths}? Remove one, or list both with their ids.`,
-        },
-        rows,
-        [student],
-      );
-    } else if (rows.length > 0) {
-      if (uploads[0]?.platform === 'Canvas' && !isSameName(name, uploads[0].name))
-        leftOut.sentences.push(
-          `${uploads[0].name} counts only for ${called(student)}. If it's a group, give ${roster.file} a column 'group', with that name for each member.`,
-        );
-      if (student.isDraft)
-        ask(
-          { text: `Does the draft of ${called(student)} count? It wasn't submitted.` },
-          [],
-          [student],
-        );
-      return {
-        ...merged(rows),
-        upload: undefined,
-        student,
-        handIns: rows,
-        questions,
-        name,
-        id: id || rows.find((row) => row.submitter)?.submitter?.id,
-        isLate,
-        group,
-      };
-    }
-    const trouble = new UserError(questions?.[0]?.text ?? NOT_HANDED_IN, NEXT);
-    return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble, student, questions };
-  });
-  return [...listed, ...others];
+  return files.length === 0 || row.attempts.some((it) => isAtIt(it) && !isStub(it)) ? [] : files;
 }
 
 /** One row with all attempts in a folder, as for a submission in Gradescope's export. Undefined for anything else. */
@@ -442,4 +337,3 @@ function numbered(names: readonly string[]): readonly string[] {
 }
 
 const MAX_PATHS = 3;
-const NEXT = 'npm run grade -- --help';

@@ -8,7 +8,8 @@ import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tried } from '../../workspace/system/tried.ts';
 import { type Answers, keyOf } from './answers.ts';
-import { type Checkout, NOT_HANDED_IN } from './checkouts.ts';
+import { type Checkout } from './checkouts.ts';
+import { NOT_HANDED_IN } from './enrolled.ts';
 import { type ExerciseGrade, gradeCheckouts, withCourseCap } from './grade-checkout.ts';
 import type { Way } from './left-out.ts';
 
@@ -60,7 +61,7 @@ export function withChosenFiles(
   if (settled.length === 0) return checkout;
   const folder = makeTemporaryFolder();
   for (const { key, exercise, counted, rivals } of choices) {
-    const { content } = [counted, ...rivals][answers.get(key) ?? 0] ?? {};
+    const { content } = [counted, ...rivals][answers.get(key)?.index ?? 0] ?? {};
     if (content) save(attemptIn(folder, exercise), content);
   }
   // A hand-in without any attempt stays a question until each exercise has its answer.
@@ -92,7 +93,9 @@ function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefi
 
 function mayBeCode(file: Candidate): file is Choice['rivals'][number] {
   const { length = 0 } = file.content ?? {};
-  const isNamedLikeCode = /(?<!\.test)\.([mc]?[jt]sx?|txt)$/i.test(file.way.at(-1) ?? '');
+  const isNamedLikeCode = /(?<!\.test)\.([mc]?[jt]sx?(\.(bak|old|orig))?|txt)$/i.test(
+    file.way.at(-1) ?? '',
+  );
   return isNamedLikeCode && length > 0 && length <= MAX_BYTES;
 }
 

@@ -2,7 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { indexOfLetter, isKey, letterAt } from './answers.ts';
+import { chosenIn, isKey } from './answers.ts';
 import { columnsOf } from './corrections-columns.ts';
 import {
   type ExerciseGrade,
@@ -22,14 +22,14 @@ export interface Correction {
   /** Undefined leaves the mark as it is. */
   readonly points: number | undefined;
   readonly comment: string | undefined;
+  /** Whether it answered a question about files that have changed since. It then only raises a new question. */
+  readonly isOutdated?: true;
 }
 
 type Person = Pick<Graded, 'name' | 'checkout' | 'group'>;
 
 /** What the key of a row in a questions file stands for. */
 export interface Asked {
-  /** The number of candidates. */
-  readonly letters: number;
   /** Undefined if the question is whose a hand-in is. */
   readonly exercise?: Exercise;
   readonly people: readonly Person[];
@@ -75,7 +75,7 @@ export function readCorrections(
       throw wrong(
         `'${named}' isn't one of the graded exercises (${counted.map(numberOf).join(', ')})`,
       );
-    return { letters: 0, exercise, people: [person] };
+    return { exercise, people: [person] };
   }
 
   function readRow({ line, cells }: SheetRow): void {
@@ -89,28 +89,42 @@ export function readCorrections(
     if (mark === '' && comment === '' && isInPlace) return;
     const key = cells.find(isKey);
     const subject = key === undefined ? subjectOf(name, named, wrong) : asked.get(key);
-    if (subject === undefined)
-      return void outdated.push(
-        `line ${line} isn't used: that hand-in has changed, or isn't graded this time.`,
+    if (subject === undefined) {
+      const [{ id } = {}] = exercisesCalled(named);
+      const owners = id ? name.split('; ').flatMap((each) => peopleCalled(each, people)) : [];
+      for (const { checkout } of owners)
+        corrections.push({
+          line,
+          checkout,
+          id: id!,
+          points: undefined,
+          comment: undefined,
+          isOutdated: true,
+        });
+      outdated.push(
+        visible(
+          `your answer for ${name} isn't used: that hand-in has changed, or isn't graded this time.`,
+        ),
       );
+      return;
+    }
     if (key !== undefined && answeredAt.has(key))
       throw wrong(`line ${answeredAt.get(key)} answers the same question`);
     if (key !== undefined) answeredAt.set(key, line);
-    const { letters, exercise } = subject;
-    const isLetter = (indexOfLetter(mark) ?? Infinity) < letters;
-    const choices = letters > 1 ? `a letter from A to ${letterAt(letters - 1)}` : 'A';
+    const { exercise } = subject;
+    const chosen = key === undefined ? undefined : chosenIn(cells, mark);
     if (exercise === undefined) {
-      if (mark !== '' && !isLetter) throw wrong(`the answer '${mark}' isn't ${choices}`);
+      if (mark !== '' && !chosen) throw wrong(`the answer '${mark}' isn't a candidate's letter`);
       return;
     }
     const of = guaranteeTable(exercise).reduce(
       (sum, each) => sum + each.points,
       privatePoints.get(exercise.id) ?? 0,
     );
-    const points = subject.isMissing && indexOfLetter(mark) === 0 ? 0 : pointsIn(mark, of);
-    if (mark !== '' && !isLetter && (points === undefined || points > of))
+    const points = subject.isMissing && chosen?.index === 0 ? 0 : pointsIn(mark, of);
+    if (mark !== '' && !chosen && (points === undefined || points > of))
       throw wrong(
-        `the mark '${mark}' isn't a number from 0 to ${of}${letters > 0 ? `, or ${choices}` : ''}`,
+        `the mark '${mark}' isn't a number from 0 to ${of}${key ? ", or a candidate's letter" : ''}`,
       );
     if (/^\d+,\d+%?$/.test(`${mark},${comment}`))
       throw wrong(
@@ -118,7 +132,9 @@ export function readCorrections(
       );
     for (const { checkout } of subject.people) {
       const { id } = exercise;
-      const earlier = corrections.find((each) => each.checkout === checkout && each.id === id);
+      const earlier = corrections.find(
+        (each) => each.checkout === checkout && each.id === id && !each.isOutdated,
+      );
       if (earlier) throw wrong(`line ${earlier.line} corrects the same mark`);
       corrections.push({ line, checkout, id, points, comment: comment || undefined });
     }
@@ -191,7 +207,8 @@ export function corrected(
   cap = 100,
   weights?: ReadonlyMap<string, number>,
 ): Graded {
-  const own = corrections.filter(({ checkout }) => checkout === person.checkout);
+  const all = corrections.filter(({ checkout }) => checkout === person.checkout);
+  const own = all.filter(({ isOutdated }) => !isOutdated);
   const exercises = person.exercises.map((tested): ExerciseGrade => {
     const { points, comment = tested.comment } = own.find(({ id }) => id === tested.id) ?? {};
     const grade = { ...tested, comment, weight: weights?.get(tested.id) ?? tested.weight };
@@ -206,7 +223,15 @@ export function corrected(
     }
     return withCourseCap(grade, cap);
   });
-  return { ...person, ...sumOf(exercises) };
+  const askedAgain = all
+    .filter(({ isOutdated }) => isOutdated)
+    .map(({ id }) => ({
+      text: `The hand-in for ${id} has changed since your answer.`,
+      exercise: id,
+    }));
+  const questions =
+    askedAgain.length > 0 ? [...(person.questions ?? []), ...askedAgain] : person.questions;
+  return { ...person, ...sumOf(exercises), questions };
 }
 
 /** A sentence if the cap may have missed some marks. Results without `likeSolution` are from releases that didn't save `unsafe`. */

@@ -13,7 +13,7 @@ import { type ExerciseResult, isHang, run } from '../../workspace/runner/run.ts'
 import { UserError } from '../../base/user-error.js';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';
-import type { Enrolment } from './checkouts.ts';
+import type { Enrolment } from './enrolled.ts';
 import { privateOutcomes } from './private-grades.ts';
 import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { digestOf, stepsLikeSolution } from './digest.ts';

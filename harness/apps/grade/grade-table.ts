@@ -2,7 +2,7 @@ import { spreadsheet } from '../../engine/text/csv.ts';
 import { displayWidth } from '../../workspace/terminal/display-width.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { NOT_HANDED_IN } from './checkouts.ts';
+import { NOT_HANDED_IN } from './enrolled.ts';
 import { copiedSteps, type Copy, remarksOn } from './copies.ts';
 import {
   errorIn,

@@ -1,27 +1,33 @@
 // Whose a hand-in is, if the class list doesn't settle that.
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { keyOf } from './answers.ts';
+import { type Answers, keyOf } from './answers.ts';
 import { pathOf } from './left-out.ts';
 import type { Student } from './roster.ts';
 import type { Work } from './work.ts';
 
-/** Its letters stand for the students, and the letter after them for nobody. */
 export interface OwnerQuestion {
   readonly key: string;
   readonly path: string;
   readonly text: string;
-  readonly students: readonly Student[];
+  /** The students, and then the answer that means none of them. */
+  readonly candidates: readonly string[];
+  /** The candidate that the instructor has chosen, in the words of the run that asked. */
+  readonly answer: string | undefined;
+  readonly isOpen: boolean;
 }
 
+/** Its key doesn't depend on the candidates, because each late hand-in changes those. */
 export function ownerQuestion(
-  { way, attempts, submitter }: Work,
+  { way, attempts, name = '' }: Work,
   text: string,
-  students: readonly Student[],
+  students: readonly string[],
+  answers: Answers,
 ): OwnerQuestion {
   const codes = attempts.map(({ path }) => JSON.stringify(foreignAttempt(path)));
-  const names = students.map(({ name, id }) => `${name} ${id}`);
-  const key = keyOf([way.slice(1).join('/') || way[0], submitter?.name ?? '', ...codes, ...names]);
-  return { key, path: pathOf(way), text, students };
+  const key = keyOf([way.slice(1).join('/') || way[0], name, ...codes]);
+  const answer = answers.get(key)?.candidate;
+  const candidates = [...students, 'nobody else on the list'];
+  return { key, path: pathOf(way), text, candidates, answer, isOpen: answer === undefined };
 }
 
 /** The likeliest owners of a hand-in that fits nobody: students with a similar name, and those who have no hand-in. */

@@ -45,14 +45,11 @@ export function askedByKey(
   choicesOf: (person: Checkout) => readonly Choice[],
   ownerQuestions: readonly OwnerQuestion[],
 ): ReadonlyMap<string, Asked> {
-  const asked = new Map<string, Asked>(
-    ownerQuestions.map(({ key, students }) => [key, { letters: students.length + 1, people: [] }]),
-  );
+  const asked = new Map<string, Asked>(ownerQuestions.map(({ key }) => [key, { people: [] }]));
   for (const person of people)
-    for (const { key, exercise, counted, rivals } of choicesOf(person)) {
+    for (const { key, exercise, counted } of choicesOf(person)) {
       const others = asked.get(key)?.people ?? [];
       asked.set(key, {
-        letters: rivals.length + 1,
         exercise,
         people: [...others, person],
         isMissing: !counted,
@@ -61,12 +58,9 @@ export function askedByKey(
   return asked;
 }
 
-export function ownerRow({ key, path, text, students }: OwnerQuestion): QuestionRow {
-  const names = students.map(({ name, id }) => (id ? `${name} (${id})` : name));
-  const candidates = [...names, "no student's, so leave it out"].map(
-    (each, nth) => `${letterAt(nth)}: ${each}`,
-  );
-  return { key, people: [path], exercise: '', question: text, candidates, files: [] };
+export function ownerRow({ key, path, text, candidates }: OwnerQuestion): QuestionRow {
+  const lines = candidates.map((each, nth) => `${letterAt(nth)}: ${each}`);
+  return { key, people: [path], exercise: '', question: text, candidates: lines, files: [] };
 }
 
 /** The members of a group have the same files, so one answer serves them all. */

@@ -5,7 +5,7 @@ import { UserError } from '../../base/user-error.js';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { save } from '../../workspace/system/save.ts';
-import { type Answers, indexOfLetter, isKey } from './answers.ts';
+import { type Answers, chosenIn, isKey } from './answers.ts';
 import type { Candidate } from './choices.ts';
 import { rowsIn } from './sheet.ts';
 
@@ -29,8 +29,8 @@ export function answersIn(files: readonly string[]): Answers {
       const { titles = [], rows } = sheetIn(file);
       return rows.flatMap((cells) => {
         const key = cells.find(isKey);
-        const letter = indexOfLetter(cells[titles.indexOf('mark')] ?? '');
-        return key === undefined || letter === undefined ? [] : [[key, letter] as const];
+        const chosen = chosenIn(cells, cells[titles.indexOf('mark')] ?? '');
+        return key === undefined || chosen === undefined ? [] : [[key, chosen] as const];
       });
     }),
   );

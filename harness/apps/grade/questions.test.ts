@@ -184,6 +184,7 @@ test.each([
   [{ 'majority-quorum.ts': COUNTED.map((it) => unwrittenStub(it)).join('') }, 'no attempt at 01'],
   [{ 'lamport-clock.ts': '' }, "it's empty"],
   [{ 'mine.ts': '40' }, 'mine.ts?'],
+  [{ 'lamport-clock.ts': unwrittenStub(COUNTED[1]!), 'lamport-clock.ts.bak': '40' }, '.bak?'],
   [{ 'lamport-clock.test.ts': 'x' }, 'Its test file came instead'],
   [
     { 'a.zip': zip({ [CLOCK]: unwrittenStub(COUNTED[1]!), [`${CLOCK}.txt`]: '40' }) },
@@ -232,6 +233,14 @@ test('a student without a hand-in needs a correction for each exercise, and a re
   });
   expect(uploadOf(BOBS, CANVAS, [0, 0]).marks).toEqual({ 101: 0, 102: 7 });
   expect(uploadOf(BOBS, CANVAS, [0, 0], { overwrite: ['102'] }).marks).toEqual({ 102: 7 });
+});
+
+test("a student without a hand-in is asked about a partner's", () => {
+  const list = 'Student,ID,Section,group\nAda,101,A,Blue\nBob,102,A,Blue\nCy,103,A,Red';
+  expect(uploadOf({ ...BOBS, 'red_103_801_lamport-clock.ts': '5' }, list)).toEqual({
+    marks: { 102: 7, 103: 5 },
+    questions: [expect.stringContaining('Does that of Bob (102) count')],
+  });
 });
 
 test("Moodle's draft is a question", () => {

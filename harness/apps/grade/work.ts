@@ -202,13 +202,17 @@ function overlap(works: readonly Work[]): boolean {
 }
 
 /** The attempts that aren't untouched stubs. */
-export function written({ attempts }: Work): readonly Attempt[] {
+function written({ attempts }: Work): readonly Attempt[] {
   return attempts.filter((each) => !isUntouched(each));
 }
 
+/** A stub that somebody has sent by itself was meant to be handed in. */
 function isUntouched(attempt: Attempt): boolean {
-  const { exercise, isLoose } = attempt;
-  if (isLoose) return false;
+  return !attempt.isLoose && isStub(attempt);
+}
+
+export function isStub(attempt: Attempt): boolean {
+  const { exercise } = attempt;
   if (!stubs.has(exercise.id))
     stubs.set(
       exercise.id,

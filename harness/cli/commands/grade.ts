@@ -13,7 +13,8 @@ import {
 } from '../../workspace/exercises/catalog.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { from } from '../options.ts';
-import { type Checkout, checkoutsAmong, type Enrolment } from '../../apps/grade/checkouts.ts';
+import { type Checkout, checkoutsAmong } from '../../apps/grade/checkouts.ts';
+import { type Enrolment } from '../../apps/grade/enrolled.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, type Copy, remarksOn } from '../../apps/grade/copies.ts';
 import { type Choice, choiceOf, withChosenFiles } from '../../apps/grade/choices.ts';
@@ -204,7 +205,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const tested = earlier?.checkouts ?? (await graded(all, counted, options.part));
   const isConcerned = (person: Graded) => !(roster && isBystander(person, roster, options));
   const grades: Graded[] = [];
-  const rows = ownerQuestions.filter(({ key }) => !answers.has(key)).map(ownerRow);
+  const rows = ownerQuestions.filter(({ isOpen }) => isOpen).map(ownerRow);
   for (const each of tested) {
     const person = corrected(
       each,

@@ -32,7 +32,7 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
     'Fiona Smit/lamport-clock.ts': RIGHT,
   };
   for (const [name, data] of Object.entries(handIns)) save(at(`class/${name}`), data);
-  const names = ['Ada', 'Bob', 'Cy', 'Di', 'Ed', 'Fiona Smith'];
+  const names = ['Ada', 'Bob', 'Cy', 'Di', 'Ed', 'Fiona Smith', 'Gus'];
   save(
     at('list.csv'),
     `Student,ID,Section\n${names.map((it, i) => `${it},${101 + i},A`).join('\n')}`,
@@ -62,7 +62,7 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
   expect(rowOf('Ada')[5]).toMatch(/^A: \d\d? of 100, .*clock\.ts\nB: 100 of 100, .*final\.ts$/);
   expect(rowOf('Cy')[4]).toMatch(/couldn't run, in .*cy_103_903_lamport-clock\.ts, line \d+: \S/);
   expect(readdirSync(rowOf('Di')[6] as string)).toEqual(['1-di_104_904_report.pdf']);
-  expect(rowOf('Fiona Smit')[5]).toMatch(/^A: Fiona Smith \(106\)\nB: no student's/);
+  expect(rowOf('Fiona Smit')[5]).toMatch(/^A: Fiona Smith \(106\)\nB: Gus \(107\)\nC: nobody/);
 
   answer({ Ada: 'C', Cy: 'lots', 'Fiona Smit': '50' });
   expect(grade().stderr.match(/q\.csv, line \d+/g)).toHaveLength(3);
@@ -75,9 +75,14 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
   ]);
   expect(readFileSync(at('q.csv'))).toEqual(edited);
 
-  save(at('class/cy_103_903_lamport-clock.ts'), `${WRONG}}`);
+  save(at('class/cy_103_903_lamport-clock.ts'), WRONG);
+  // One student fewer is without a hand-in, and that doesn't change whose Fiona's is.
+  save(at('class/gus_107_907_lamport-clock.ts'), RIGHT);
   const again = grade();
-  expect([again.exitCode, uploaded()]).toEqual([1, expect.not.arrayContaining(['Cy 72.5'])]);
+  expect([again.exitCode, uploaded()]).toEqual([
+    1,
+    ['Ada 100', 'Bob 100', 'Di 0', 'Ed 100', 'Fiona Smith 100', 'Gus 100'],
+  ]);
   expect(again.stderr).toMatch(/that\s+hand-in\s+has\s+changed/);
   const marksOfCy = sheet().flatMap(([name, , mark]) => (name === 'Cy' ? [mark] : []));
   expect(marksOfCy).toEqual(['72,5', '']);

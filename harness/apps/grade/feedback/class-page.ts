@@ -3,7 +3,7 @@ import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { knownFailures } from '../../../workspace/exercises/known-failures.ts';
 import type { Mend } from '../../diff/mend.ts';
-import { NOT_HANDED_IN } from '../checkouts.ts';
+import { NOT_HANDED_IN } from '../enrolled.ts';
 import { errorIn, type ExerciseGrade, type Graded } from '../grade-checkout.ts';
 import { markCell, remarksOnMarks, weightsIn } from '../grade-table.ts';
 import { page } from './page.ts';
