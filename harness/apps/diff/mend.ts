@@ -7,53 +7,117 @@ import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { gradeOf } from '../grade/grade-checkout.ts';
 import { reviewJudged } from './review.ts';
-import { tiedTo, withOurSteps } from './transplant.ts';
+import { inseparableFrom, tiedTo, withOurSteps } from './transplant.ts';
 
 /** With these steps of the solution in their code, every guarantee that was asked about holds. */
 export interface Mend {
   readonly steps: readonly number[];
-  /** The likeliest of them. */
-  readonly step: number;
   /** The mark of the mended code, private points included. */
   readonly points: number;
+  /** With `orSeveral`: the steps that fail even if all others are right, each with a guarantee that it breaks. */
+  readonly faults?: ReadonlyMap<number, string>;
 }
+
+type Judged = Pick<Outcome, 'id' | 'verdict' | 'story'>;
+
+/** The mark of their code with some of our steps, or else a guarantee that is still red, if there is one. */
+type Trial =
+  | { readonly points: number }
+  | { readonly red: string | undefined; readonly hangs: boolean };
 
 /**
  * Finds the step whose replacement by ours mends the code. With `orTied`, it may also be several steps that share
- * fields or helpers. The code runs as a stranger's does, in the sandbox.
+ * fields or helpers. With `orSeveral`, it may be any steps, and those that fail by themselves are named.
+ * The code runs as a stranger's does, in the sandbox.
  */
 export async function mendOf(
   exercise: Exercise,
   code: string,
-  guarantees: readonly Pick<Outcome, 'id' | 'verdict' | 'story'>[],
-  { orTied = false } = {},
+  guarantees: readonly Judged[],
+  { orTied = false, orSeveral = false } = {},
 ): Promise<Mend | undefined> {
-  const red = focusOf(guarantees.filter(isRed))?.id;
+  const red = guarantees.filter(isRed);
+  const focus = focusOf(red)?.id;
   // Each try would wait for the hang again.
-  if (red === undefined || guarantees.some(isHang)) return undefined;
+  if (focus === undefined || guarantees.some(isHang)) return undefined;
   const { steps: all } = await reviewJudged(exercise, code, guarantees);
   if (all.some(({ state }) => state === 'to do')) return undefined;
-  const candidates = all
+  const differing = all
     .slice(0, exercise.steps.length)
-    .filter((step) => step.state !== 'same' && step.red.length === guarantees.filter(isRed).length)
-    .toSorted((a, b) => b.weight - a.weight)
+    .filter(({ state }) => state !== 'same')
+    .toSorted((a, b) => b.weight - a.weight);
+  const numbers = differing.map(({ number }) => number);
+  const candidates = differing
+    .filter((step) => step.red.length === red.length)
     .map(({ number }) => number);
-  const tries = candidates.map((step) => ({ step, steps: [step] as readonly number[] }));
-  for (const step of orTied ? candidates : []) {
-    const steps = tiedTo(exercise, code, step);
-    if (!tries.some((each) => each.steps.join() === steps.join())) tries.push({ step, steps });
-  }
-  const options = { from: makeTemporaryFolder(), isOneOfMany: true };
-  for (const each of tries) {
-    save(attemptIn(options.from, exercise), withOurSteps(exercise, code, each.steps));
-    const [quick] = await run([exercise], { ...options, only: red, onlySeeded: true });
-    if (quick?.guarantees.some(({ verdict }) => verdict !== 'holds')) continue;
-    const [full] = await run([exercise], options);
-    if (full?.guarantees.some(isHang)) break;
-    if (full?.verdict !== 'holds') continue;
-    const grade = await gradeOf(exercise, options.from, full);
-    const asked = grade.guarantees.filter(({ id }) => guarantees.some((it) => it.id === id));
-    if (asked.every(({ verdict }) => verdict === 'holds')) return { ...each, points: grade.points };
+  const groupOf = (step: number) => inseparableFrom(exercise, code, step);
+  const tries = [
+    ...candidates.map((step) => [step]),
+    ...(orTied ? candidates.map((step) => tiedTo(exercise, code, step)) : []),
+    ...(orSeveral && numbers.length > 1 ? [[...new Set(numbers.flatMap(groupOf))]] : []),
+  ];
+  const judge = trialJudge(exercise, code, guarantees);
+
+  /** Gives their steps back in turn, the least likely first. One that makes the code red again fails by itself. */
+  const narrowed = async (mend: Mend): Promise<Mend> => {
+    let { points } = mend;
+    const needed = numbers.filter((step) => mend.steps.includes(step)).toReversed();
+    let steps = [...new Set(needed.flatMap(groupOf))];
+    const faults = new Map<number, string>();
+    for (const step of needed) {
+      const group = groupOf(step);
+      const others = steps.filter((each) => !group.includes(each));
+      if (others.length === steps.length) continue;
+      const own = all[step - 1]?.red.map(({ id }) => id) ?? [];
+      const trial =
+        others.length === 0 ? { red: focus } : await judge(others, own.length > 0 ? own : [focus]);
+      const isAlone = group.every((each) => each === step || !numbers.includes(each));
+      if ('points' in trial) {
+        steps = others;
+        points = trial.points;
+      } else if (isAlone && trial.red !== undefined) faults.set(step, trial.red);
+    }
+    return { steps: steps.toSorted((a, b) => a - b), points, faults };
+  };
+
+  for (const steps of tries) {
+    const trial = await judge(steps, [focus]);
+    if ('points' in trial) {
+      const mend = { steps, points: trial.points };
+      return orSeveral && steps.length > 1 ? narrowed(mend) : mend;
+    }
+    if (trial.hangs) break;
   }
   return undefined;
+}
+
+/**
+ * Returns a function that judges their code with some of our steps, once for each set of steps. The guarantees in
+ * `likelyRed` go first, without model checking, because most tries end there.
+ */
+function trialJudge(exercise: Exercise, code: string, asked: readonly Judged[]) {
+  const options = { from: makeTemporaryFolder(), isOneOfMany: true };
+  const judge = async (steps: readonly number[], likelyRed: readonly string[]): Promise<Trial> => {
+    save(attemptIn(options.from, exercise), withOurSteps(exercise, code, steps));
+    const which = likelyRed.length === 1 ? { only: likelyRed[0] } : { among: likelyRed };
+    const [quick] = await run([exercise], { ...options, ...which, onlySeeded: true });
+    if (quick?.guarantees.some(({ verdict }) => verdict !== 'holds'))
+      return { ...failureAmong(quick.guarantees), hangs: false };
+    const [full] = await run([exercise], options);
+    if (full?.verdict !== 'holds') return failureAmong(full?.guarantees ?? []);
+    const { guarantees, points } = await gradeOf(exercise, options.from, full);
+    const counted = guarantees.filter(({ id }) => asked.some((each) => each.id === id));
+    return counted.every(({ verdict }) => verdict === 'holds') ? { points } : failureAmong(counted);
+  };
+  const trials = new Map<string, Trial>();
+  return async (steps: readonly number[], likelyRed: readonly string[]): Promise<Trial> => {
+    const sorted = steps.toSorted((a, b) => a - b);
+    const trial = trials.get(sorted.join()) ?? (await judge(sorted, likelyRed));
+    trials.set(sorted.join(), trial);
+    return trial;
+  };
+}
+
+function failureAmong(guarantees: readonly Judged[]) {
+  return { red: focusOf(guarantees.filter(isRed))?.id, hangs: guarantees.some(isHang) };
 }

@@ -31,11 +31,16 @@ export function reviewText(
     .filter(({ state, number }) => mend?.steps.includes(number) ?? state === 'suspect')
     .filter(({ state }) => state !== 'same')
     .toSorted((a, b) => b.weight - a.weight);
-  const wrong = suspects.filter((step) => mend?.steps.length === 1 || isConvicted(step, shown));
+  const wrong = suspects.filter(
+    (step) =>
+      mend?.steps.length === 1 || mend?.faults?.has(step.number) || isConvicted(step, shown),
+  );
+  // With two bugs, the first red guarantee that needs a step may be the other step's fault.
+  const brokenBy = (step: Step) => mend?.faults?.get(step.number) ?? step.red[0]?.id;
   const first = wrong[0] ?? suspects[0];
   const verdictOn = (step: Step): readonly [mark: string, remark: string] => {
     if (step === first) return [wrong.includes(step) ? '✗' : '?', 'look here first'];
-    if (wrong.includes(step)) return ['✗', `red for ${step.red[0]?.id}`];
+    if (wrong.includes(step)) return ['✗', `red for ${brokenBy(step)}`];
     if (step.state === 'same') return ['✓', "has the solution's code"];
     if (step.state === 'to do') return ['○', "isn't written yet"];
     if (suspects.includes(step)) return ['?', 'may be right'];
@@ -51,7 +56,8 @@ export function reviewText(
     const text = ` ${say(`${titleOf(step)}: ${verdictOn(step)[1]}`, '   ').trimStart()}`;
     return step === first ? colour.bold(text) : text;
   });
-  const failed = first?.red[0] ?? checks.find(isRed);
+  const failed =
+    first?.red.find(({ id }) => id === brokenBy(first)) ?? first?.red[0] ?? checks.find(isRed);
   const summary = [
     ...(failed ? [say(`✗ ${hasRun ? `${failed.id}: ` : ''}${failureText(failed)}`)] : []),
     ...result.troubles.map((trouble) => say(trouble)),

@@ -29,8 +29,8 @@ export function sideBySide(rows: readonly Row[], { name, columns, pointed, only 
       const isPointed = side === 'ours' && pointed?.includes(line.number);
       const text = spaced(line).replace(new RegExp(`^ {0,${indent}}`), '');
       return broken(text, width - GUTTER).map((part, i) => {
-        const mark = isPointed ? '›' : isMarked ? sign : ' ';
-        const cell = `${(i === 0 ? String(line.number) : '').padStart(4)} ${mark} ${part}`;
+        const mark = `${isPointed ? '›' : ' '}${isMarked ? sign : ' '}`;
+        const cell = `${(i === 0 ? String(line.number) : '').padStart(4)}${mark} ${part}`;
         const padded = isWide && side === 'theirs' ? cell.padEnd(width) : cell;
         return isMarked ? tint(padded) : padded;
       });
@@ -69,5 +69,5 @@ function broken(text: string, width: number): readonly string[] {
 
 /** With fewer columns, most lines of code would be broken. */
 const SIDE_BY_SIDE_FROM = 100;
-/** A line number, and a mark. */
+/** A line number, an arrow, and a sign. */
 const GUTTER = 7;

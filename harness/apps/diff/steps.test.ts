@@ -7,6 +7,7 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { inFileOrder, markedLines, rowsOf } from './rows.ts';
 import { sideBySide } from './side-by-side.ts';
 import { stepCodeOf } from './step-code.ts';
+import { inseparableFrom, withOurSteps } from './transplant.ts';
 
 function compared(exercise: Exercise, code: string) {
   return rowsOf(
@@ -69,6 +70,22 @@ test('a bare brace is only marked if nothing else shows the difference', () => {
   };
   expect(marks('if (a) {\nb();\n}', 'b();')).toEqual(['if (a) {']);
   expect(marks('if (a) {\nb();\nc();\n}', 'if (a) {\n}\nb();\nc();')).toEqual(['}', '}']);
+});
+
+test('steps that share fields are only replaced one by one if the fields are like ours', () => {
+  expect(inseparableFrom(paxos, renamed, 4)).toEqual([4]);
+  expect(inseparableFrom(paxos, ownPaxos(), 4)).toEqual([3, 4, 5, 6]);
+});
+
+test('two of our steps use the fields that they share with steps that stay', () => {
+  expect(withOurSteps(paxos, renamed, [3, 4])).not.toContain('this.voices');
+});
+
+test('an arrow leaves the sign of a missing line visible', () => {
+  const texts = ['function f() {\nwrite();\n}', 'function f() {\nwrite();\nflush();\n}'] as const;
+  const rows = rowsOf(...stepCodeOf(texts, '', [['f']])).flat();
+  const text = sideBySide(rows, { name: 'theirs', columns: 80, pointed: [2, 3] });
+  expect(stripVTControlCharacters(text)).toContain('2›  write();\n   3›+ flush();');
 });
 
 test.each([40, 80, 100, 101, 160])(

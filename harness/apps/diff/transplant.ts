@@ -5,8 +5,9 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { stepCodeOf } from './step-code.ts';
 
 /**
- * Their code with these steps of the solution, and the helpers and fields that those need. A single step works on their
- * fields where they match ours. The result needn't work: only judging it tells.
+ * Their code with these steps of the solution, and the helpers and fields that those need. Our steps work on their
+ * fields where they match ours, unless all steps that are tied together are replaced. The result needn't work: only
+ * judging it tells.
  */
 export function withOurSteps(exercise: Exercise, code: string, steps: readonly number[]): string {
   const { ours, given } = divided(exercise, code);
@@ -14,13 +15,15 @@ export function withOurSteps(exercise: Exercise, code: string, steps: readonly n
   const named = (name: string) => theirs.find((each) => each.name === name);
   const functions = steps.flatMap((step) => exercise.steps[step - 1] ?? []);
   const renamed = new Map<string, string>();
+  const replacedWhole = steps.filter((step) => {
+    const tied = tiedTo(exercise, code, step);
+    return tied.length > 1 && tied.every((each) => steps.includes(each));
+  });
+  const fresh = new Set(replacedWhole.flatMap((step) => ours.steps[step - 1] ?? []));
   const moved = [...new Set(steps.flatMap((step) => ours.steps[step - 1] ?? []))].filter((each) => {
     if (functions.includes(each.name)) return true;
     if (given.has(each.name) || !ownerOf(each)) return !named(each.name);
-    const twin =
-      steps.length === 1 && each.tokens[1]?.text !== '('
-        ? (named(each.name) ?? theirs.find((other) => shapeOf(other) === shapeOf(each)))
-        : undefined;
+    const twin = isField(each) && !fresh.has(each) ? twinOf(each, theirs) : undefined;
     renamed.set(`this.${memberOf(each)}`, `this.${twin ? memberOf(twin) : memberOf(each) + OURS}`);
     // A field may come from the disk, under a key of their own.
     const [key, theirKey] = [each, twin].map((it) =>
@@ -60,6 +63,39 @@ export function tiedTo(exercise: Exercise, code: string, step: number): readonly
   return [...tied].toSorted((a, b) => a - b);
 }
 
+/**
+ * The steps that can only be replaced together with this one: all that are tied to it, if their fields aren't like
+ * ours. Some of them would otherwise read fields that no step writes, and right code would look wrong.
+ */
+export function inseparableFrom(exercise: Exercise, code: string, step: number): readonly number[] {
+  const { theirs, ours, given } = divided(exercise, code);
+  const tied = tiedTo(exercise, code, step);
+  const [theirUses = [], ourUses = []] = [theirs, ours].map(({ steps }) =>
+    tied
+      .flatMap((each) => steps[each - 1] ?? [])
+      .filter((each) => isField(each) && !given.has(each.name)),
+  );
+  const { declarations } = outlineOf(code);
+  const twins = [...new Set(ourUses)].map((field) => {
+    const twin = twinOf(field, declarations);
+    return twin && shapeOf(twin) === shapeOf(field) ? twin.name : undefined;
+  });
+  const shared = theirUses.filter((field, i) => theirUses.indexOf(field) < i);
+  const areAlike =
+    !twins.includes(undefined) &&
+    new Set(twins).size === twins.length &&
+    shared.every(({ name }) => twins.includes(name));
+  return areAlike ? [step] : tied;
+}
+
+/** Their field that stands for one of ours: it has the same name, or else the same code. */
+function twinOf(field: Declaration, theirs: readonly Declaration[]): Declaration | undefined {
+  return (
+    theirs.find(({ name }) => name === field.name) ??
+    theirs.find((other) => shapeOf(other) === shapeOf(field))
+  );
+}
+
 function divided(exercise: Exercise, code: string) {
   const stub = unwrittenStub(exercise);
   const solution = solutionOf(exercise).replaceAll('\r\n', '\n');
@@ -68,6 +104,7 @@ function divided(exercise: Exercise, code: string) {
 }
 
 const ownerOf = ({ name }: Declaration) => name.split('.').at(-2);
+const isField = (each: Declaration) => ownerOf(each) !== undefined && each.tokens[1]?.text !== '(';
 const memberOf = ({ name }: Declaration) => name.slice(name.indexOf('.') + 1);
 
 /** A member's class and code, without its name and its strings. */

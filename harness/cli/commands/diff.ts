@@ -133,7 +133,7 @@ async function compared(
     return `\n${await ownStructureText(reviewed, attempt.text, folder, view)}\n`;
   const hidden = reviewed.grade.guarantees.filter(({ isPrivate }) => isPrivate);
   const guarantees = [...reviewed.result.guarantees, ...hidden];
-  const mend = await mendOf(exercise, attempt.text, guarantees, { orTied: true });
+  const mend = await mendOf(exercise, attempt.text, guarantees, { orTied: true, orSeveral: true });
   const text = reviewText(reviewed, view, mend);
   return `${reviewed.steps.length === 0 ? plain() : ''}\n${text}\n`;
 }

@@ -138,7 +138,9 @@ describe('step by step', () => {
     expect(last).toMatch(/100 with our steps 3, 4, 5, 6/);
     expect(stdout.split('\n').length).toBeLessThanOrEqual(40);
     for (const side of last.split(/^ +solution$/m)) {
-      const numbers = [...side.matchAll(/^ +(\d+) [-+› ] /gm)].map(([, number]) => Number(number));
+      const numbers = [...side.matchAll(/^ +(\d+)[› ][-+ ] /gm)].map(([, number]) =>
+        Number(number),
+      );
       expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
     }
     expect(last).not.toMatch(/\d [-+] +}$/m);
@@ -165,6 +167,21 @@ describe('step by step', () => {
     const text = alone(paxos, code);
     expect(text.match(/[✗?] Step \d/g)).toEqual(['✗ Step 2', '✗ Step 2']);
     expect(text).toContain('and 100 with our step 2');
+  });
+
+  test('names both faulty steps, clears a third that only differs, and shows a missing line', () => {
+    const file = '02-quorum-reads/quorum-reads.ts';
+    const code = checkout
+      .read('solutions', file)
+      .replace('this.disk.flush();', '')
+      .replace('Math.max(this.counter, latest.counter) + 1', 'latest.counter + 1')
+      .replace('a.writer > b.writer', 'b.writer < a.writer && true');
+    const text = alone(file, code);
+    expect(text).toMatch(/✓ Step 1, .*: can stay/);
+    expect(text).toMatch(/✗ Step 3, .*: look here first/);
+    expect(text).toMatch(/✗ Step 5, .*: red for time-out-is-pending/);
+    expect(text).toMatch(/\d›\+ +this.disk.flush/);
+    expect(text).toContain('and 100 with our steps 3, 5');
   });
 
   test('a step that returns a constant is wrong, not unwritten', () => {
