@@ -224,7 +224,9 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const isIncomplete =
     questions.some(
       ({ isPrecaution }) => gradebook || options.csv || options.questions || !isPrecaution,
-    ) || earlier?.isIncomplete === true;
+    ) ||
+    (options.questions !== undefined && rows.length > 0) ||
+    earlier?.isIncomplete === true;
   list(leftOut.filter((sentence) => !questions.some(({ text }) => text.startsWith(sentence))));
   for (const sentence of uncapped(grades, options.cap ?? cap)) say(sentence);
   const first = grades[0] as Graded;
