@@ -121,7 +121,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('#detail')).toMatch(/^s1 crashes, and loses unflushed .*votedFor/);
     await choose('s1 restarts');
     await campaign('s3');
-    expect(await text('#caption')).toBe('✗ Broken s2 and s3 have both led term 1.');
+    expect(await text('#caption')).toBe('✗ Broken s2 and s3 both won term 1.');
     await press('Enter');
     expect(await text('#caption')).toMatch(/^✓ Saved in move 7 A server flushes its vote/);
     expect(await text('#detail')).toMatch(/s1 sends “yes.* With it, s1 sends “no/);

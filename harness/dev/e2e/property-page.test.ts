@@ -19,7 +19,7 @@ function tested(text: string) {
 test('it finds the bug in a green answer, and shows the sentence and the whole run', () => {
   const { said, exitCode } = tested(code);
   expect(said).toMatch(
-    /bob read 'new', and then null.*Counterexample.*writes x.*×.*gets 'new'.*gets null/,
+    /bob read 'new', and then null.*Counterexample.*writes x.*gets 'new'.*×.*gets null/,
   );
   expect(said).not.toContain('left out');
   expect(exitCode).toBe(1);

@@ -639,7 +639,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await tab.locator('#cluster .card', { hasText: 'candidate' }).count()).toBe(2);
   });
 
-  test('every red guarantee plays on the cluster, and the exhaustive one can be taken over', async () => {
+  test('every red guarantee plays on the cluster or in turns, and the exhaustive one can be taken over', async () => {
     const raft = findExercise('06');
     const code = solutionOf(raft).replaceAll('this.disk.flush();', '');
     const link = await encodeLink({ tests: versionOf(raft), code });
@@ -650,7 +650,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.getByRole('button', { name: 'every-order: violated' }).waitFor();
     for (const red of await tab.getByRole('button', { name: ': violated' }).all()) {
       await red.click();
-      await tab.locator('#cluster .card.broken').first().waitFor();
+      // A steered run is told in turns.
+      await tab.locator('#cluster .card.broken:visible, #turns:visible').first().waitFor();
     }
     await stepBack(tab);
     await tab.getByRole('button', { name: /^lose s1 → s2/ }).click();
