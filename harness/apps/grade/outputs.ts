@@ -3,7 +3,7 @@ import { join, resolve, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';
 import { UserError } from '../../base/user-error.js';
 import { typedPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
-import { CLASS_PAGE } from './feedback/feedback.ts';
+import { CLASS_PAGE } from './feedback/return-address.ts';
 import { uploadNamed } from './platforms.ts';
 import { tried } from '../../workspace/system/tried.ts';
 

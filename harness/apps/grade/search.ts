@@ -10,7 +10,7 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
 import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports, otherExercisesIn } from './exports.ts';
-import { ZIP_NAMES } from './feedback/return-address.ts';
+import { CLASS_PAGE, ZIP_NAMES } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuse } from './item.ts';
@@ -108,6 +108,8 @@ export class Search {
     // Next to one person's work, a file is a note. In a class, it may be all that somebody has handed in.
     const isClass = count > 1 || (isAll && !own && (count > 0 || works.length > 1));
     const near = own ? 'checkout' : isClass ? 'class' : works.length > 0 ? 'work' : 'nothing';
+    // The pages of an earlier run may lie among the hand-ins, and are named after their students.
+    const isFeedback = !isInUpload(way) && all.some(({ name }) => name === CLASS_PAGE);
     for (const item of rest) {
       const inner: Way = [...way, item.name];
       const person = personIn(item.name);
@@ -117,7 +119,8 @@ export class Search {
         isUpload(item.name) || (near === 'class' && (isNew || failed.includes(item)));
       if (isHandIn) works.push({ way: inner, attempts: [] });
       // The files in a folder have had their turn.
-      if ((!item.list || item.isLink) && !failed.includes(item)) this.#recordUnused(item, inner);
+      const isFile = (!item.list || item.isLink) && !failed.includes(item);
+      if (isFile && !(isFeedback && item.name.endsWith('.html'))) this.#recordUnused(item, inner);
       if (!this.#leftOut.about(inner)) this.#nameOther(item, inner, isHandIn ? 'class' : near);
     }
     return works;

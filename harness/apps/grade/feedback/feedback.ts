@@ -21,8 +21,7 @@ import { type ExerciseReport, studentReport } from '../student-report.ts';
 import { classPage, type Listed, type NearMiss } from './class-page.ts';
 import { personPage, type Reviewed } from './person-page.ts';
 import { type Recipient, writeReturnZip } from './return-zip.ts';
-
-export const CLASS_PAGE = 'class.html';
+import { CLASS_PAGE } from './return-address.ts';
 
 /**
  * Writes a page for each person, one about the class, and the ZIP for a course platform. Returns what to say about the ZIP.

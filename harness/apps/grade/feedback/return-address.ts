@@ -46,3 +46,6 @@ export function returnAddressOf(
     ...(hasGroupId && { hasGroupId }),
   };
 }
+
+/** The instructor's page in a folder of feedback. */
+export const CLASS_PAGE = 'class.html';
