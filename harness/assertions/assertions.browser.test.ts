@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { judge } from '../engine/guarantee/judge.ts';
+import { judge } from '../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from '../dev/checks/guarantees-of.ts';
 import { withBrowser } from '../dev/checks/in-browser.ts';
 import { findExercise } from '../workspace/exercises/catalog.ts';

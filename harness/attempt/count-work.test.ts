@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { evaluate } from '../workspace/exercises/load-attempt.ts';
 import { explore } from '../engine/model-checker/explore.ts';
 import { DEFAULT_SEED, type Guarantee } from '../engine/guarantee/guarantee.ts';
-import { judge } from '../engine/guarantee/judge.ts';
+import { judge } from '../engine/guarantee/marking/judge.ts';
 import type { Process } from '../engine/simulator/process.ts';
 import { beginRun, effortFromNow, measureWith, Runaway } from '../engine/simulator/runaway.ts';
 import { Simulation } from '../engine/simulator/simulation.ts';

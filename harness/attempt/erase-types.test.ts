@@ -2,7 +2,7 @@ import { parse } from 'acorn';
 import { transformSync } from 'rolldown/utils';
 import { expect, test } from 'vitest';
 import { thrownBy } from '../engine/simulator/thrown-by.ts';
-import { markedIn } from '../engine/guarantee/attempted.ts';
+import { markedIn } from '../engine/guarantee/under-test/attempted.ts';
 import { evaluate } from '../workspace/exercises/load-attempt.ts';
 import { eraseTypes } from './erase-types.ts';
 import { exportsOf } from './load.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parseSync } from 'rolldown/utils';
 import { afterEach, describe, expect, test } from 'vitest';
 import * as forAuthors from '../author.ts';
-import { markedIn } from '../engine/guarantee/attempted.ts';
+import { markedIn } from '../engine/guarantee/under-test/attempted.ts';
 import * as everything from '../index.ts';
 import { enterHandler, forgetBroken, leaveHandler } from '../engine/simulator/running.ts';
 import { evaluate, readAttempt } from '../workspace/exercises/load-attempt.ts';

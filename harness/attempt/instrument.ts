@@ -1,5 +1,5 @@
 import MagicString from 'magic-string';
-import { cannotLoad } from '../engine/guarantee/attempted.ts';
+import { cannotLoad } from '../engine/guarantee/under-test/attempted.ts';
 import { countWork } from './count-work.ts';
 import { hideGlobal, isHostsOwn, newerSyntaxIn } from './portable.ts';
 import { isLabel, visitInScope } from './scopes.ts';

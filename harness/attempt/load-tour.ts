@@ -1,6 +1,10 @@
 // Plays an exercise's compiled tour with somebody's code, in a browser's worker or in Node.
-import { attempted } from '../engine/guarantee/attempted.ts';
-import { applyMistake, type Mistake, type Switch } from '../engine/guarantee/mistakes.ts';
+import { attempted } from '../engine/guarantee/under-test/attempted.ts';
+import {
+  applyMistake,
+  type Mistake,
+  type Switch,
+} from '../engine/guarantee/under-test/mistakes.ts';
 import type { Detour } from '../engine/tour/detour.ts';
 import { type PlayedTour, playTour } from '../engine/tour/play-tour.ts';
 import { type Replays, replaysOf } from '../engine/tour/replays.ts';

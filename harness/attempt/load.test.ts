@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markedIn } from '../engine/guarantee/attempted.ts';
+import { markedIn } from '../engine/guarantee/under-test/attempted.ts';
 import { evaluate } from '../workspace/exercises/load-attempt.ts';
 import { exportsOf } from './load.ts';
 

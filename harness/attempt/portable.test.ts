@@ -11,7 +11,7 @@ test('an attempt has the same built-ins on a Danish laptop with a future Node', 
   ] as const;
   const program = `
     import { exportsOf } from './harness/attempt/load.ts';
-    import { protectBuiltIns } from './harness/engine/guarantee/built-ins.ts';
+    import { protectBuiltIns } from './harness/engine/guarantee/language/built-ins.ts';
     Set.prototype.shuffle = globalThis.Future = () => {};
     protectBuiltIns();
     const { probe } = exportsOf({ code: ${JSON.stringify(probeOf(cases))}, path: 'a.ts' }, eval);

@@ -1,6 +1,6 @@
 import { transformSync } from 'rolldown/utils';
 import { expect, test } from 'vitest';
-import { markedIn } from '../engine/guarantee/attempted.ts';
+import { markedIn } from '../engine/guarantee/under-test/attempted.ts';
 import { listing } from '../engine/story/recording/listing.ts';
 import { evaluate } from '../workspace/exercises/load-attempt.ts';
 import { type Attempt, exportsOf, withoutTypes } from './load.ts';

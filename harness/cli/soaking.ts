@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { DEFAULT_SEED } from '../engine/guarantee/guarantee.ts';
-import type { Outcome } from '../engine/guarantee/judge.ts';
-import { whySearchAgain } from '../engine/guarantee/stored-run.ts';
+import type { Outcome } from '../engine/guarantee/marking/judge.ts';
+import { whySearchAgain } from '../engine/guarantee/searching/stored-run.ts';
 import type { Exercise } from '../workspace/exercises/catalog.ts';
 import { isProject } from '../workspace/exercises/curriculum.ts';
 import {

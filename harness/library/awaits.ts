@@ -5,7 +5,7 @@ import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { forgetBroken, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { checkResource } from './outside.ts';
-import { ticks } from './stand-ins.ts';
+import { ticks } from './stand-ins/stand-ins.ts';
 import { ForeignPromises } from './foreign-promises.ts';
 
 /** The process that has made a promise. It's stored on the promise itself. */

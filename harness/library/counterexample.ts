@@ -1,11 +1,11 @@
 // Turns a failing run of `fuzz` into the error that the test shows.
 import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
-import { describesAllowableError } from '../engine/guarantee/bugs.ts';
-import { pictureOf } from '../engine/guarantee/judge.ts';
-import { randomRuns } from '../engine/guarantee/random-runs.ts';
-import type { Found } from '../engine/guarantee/random-search.ts';
-import { scheduleOf } from '../engine/guarantee/search.ts';
-import type { AnySystem } from '../engine/guarantee/system.ts';
+import { describesAllowableError } from '../engine/guarantee/system/bugs.ts';
+import { pictureOf } from '../engine/guarantee/marking/judge.ts';
+import { randomRuns } from '../engine/guarantee/system/random-runs.ts';
+import type { Found } from '../engine/guarantee/searching/random-search.ts';
+import { scheduleOf } from '../engine/guarantee/searching/search.ts';
+import type { AnySystem } from '../engine/guarantee/system/system.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
 import { count } from '../engine/simulator/show.ts';
 import { wrap, wrapInto } from '../engine/text/wrap.ts';

@@ -10,15 +10,15 @@ import {
   namedIn,
 } from '../engine/faults/plan.ts';
 import type { Tactic } from '../engine/fuzzing/tactics.ts';
-import type { Values } from '../engine/guarantee/random-search.ts';
+import type { Values } from '../engine/guarantee/searching/random-search.ts';
 import {
   type AnySystem,
   faultKindsOf,
   type MethodCall,
   namesOf,
   refuse,
-} from '../engine/guarantee/system.ts';
-import type { TimedCall } from '../engine/guarantee/system-run.ts';
+} from '../engine/guarantee/system/system.ts';
+import type { TimedCall } from '../engine/guarantee/system/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import type { Turn } from '../engine/turns/turn.ts';

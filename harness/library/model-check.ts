@@ -1,7 +1,7 @@
 import { promiseHooks } from 'node:v8';
 import type { FaultKind } from '../engine/faults/plan.ts';
 import type { Check } from '../engine/guarantee/given.ts';
-import { judge, type Outcome } from '../engine/guarantee/judge.ts';
+import { judge, type Outcome } from '../engine/guarantee/marking/judge.ts';
 import {
   type AnySystem,
   checkSystem,
@@ -16,7 +16,7 @@ import {
   refuse,
   type System,
   recordCoverage,
-} from '../engine/guarantee/system.ts';
+} from '../engine/guarantee/system/system.ts';
 import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { withSettings } from '../engine/simulator/run-settings.ts';

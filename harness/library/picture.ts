@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tracePage } from '../apps/trace/trace-page.ts';
-import type { Outcome } from '../engine/guarantee/judge.ts';
+import type { Outcome } from '../engine/guarantee/marking/judge.ts';
 
 /** Writes a counterexample as one self-contained page, and returns what `saveInCache` does. */
 export function savePicture(

@@ -3,8 +3,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { raft } from '../dev/bench/planted/raft.ts';
 import { shrinkTrial } from '../engine/fuzzing/shrink.ts';
 import { withoutRun } from '../engine/guarantee/failure.ts';
-import { RandomSearch } from '../engine/guarantee/random-search.ts';
-import type { AnySystem } from '../engine/guarantee/system.ts';
+import { RandomSearch } from '../engine/guarantee/searching/random-search.ts';
+import type { AnySystem } from '../engine/guarantee/system/system.ts';
 import { failureOf, failureText } from './failure-of.ts';
 
 const log = vi.spyOn(console, 'log').mockImplementation(() => {});

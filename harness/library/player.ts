@@ -1,7 +1,7 @@
-import type { RandomRuns } from '../engine/guarantee/random-runs.ts';
-import type { Values } from '../engine/guarantee/random-search.ts';
-import type { AnySystem } from '../engine/guarantee/system.ts';
-import type { Run } from '../engine/guarantee/system-run.ts';
+import type { RandomRuns } from '../engine/guarantee/system/random-runs.ts';
+import type { Values } from '../engine/guarantee/searching/random-search.ts';
+import type { AnySystem } from '../engine/guarantee/system/system.ts';
+import type { Run } from '../engine/guarantee/system/system-run.ts';
 import { type RunFailure, classifyFailure } from '../engine/guarantee/failure.ts';
 import { settings, withAllSettings } from '../engine/simulator/run-settings.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
@@ -11,7 +11,7 @@ import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
 import type { SimulationFeatures } from './kept-run.ts';
 import { Sessions } from './postgres/sessions.ts';
-import { turnEventLoop } from './stand-in-process.ts';
+import { turnEventLoop } from './stand-ins/process.ts';
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
 export class Player {

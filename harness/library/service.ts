@@ -1,4 +1,4 @@
-import { isBug } from '../engine/guarantee/bugs.ts';
+import { isBug } from '../engine/guarantee/system/bugs.ts';
 import type { Host } from '../engine/simulator/host.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import { Process, type ProcessId } from '../engine/simulator/process.ts';

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Exercise, exercises } from '../../harness/workspace/exercises/catalog.ts';
 import { isAsked, isInstructors, records } from '../../harness/dev/checks/asked.ts';
-import { judge } from '../../harness/engine/guarantee/judge.ts';
+import { judge } from '../../harness/engine/guarantee/marking/judge.ts';
 import { catcherOf } from '../../harness/dev/checks/guarantees-of.ts';
 import type { EntryData } from '../../harness/engine/story/trace-data.ts';
 import { recordTour } from '../../harness/workspace/exercises/good-run.ts';

@@ -1,5 +1,5 @@
 import { type CompiledTests, type Evaluate, exportsOf, moduleOf } from '../../attempt/load.ts';
-import { applyMistake, type Mistake } from '../../engine/guarantee/mistakes.ts';
+import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { runCheckOnce } from '../../engine/guarantee/failure.ts';
 import { BadSchedule, type Schedule } from '../../engine/scripted/schedule.ts';
 import { RunStopped } from '../../engine/simulator/event-loop.ts';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';

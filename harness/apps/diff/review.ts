@@ -1,6 +1,6 @@
 import { hasSteps, writtenSteps } from '../../attempt/steps.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
-import { stepsNamed } from '../../engine/guarantee/mark.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
+import { stepsNamed } from '../../engine/guarantee/marking/mark.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';

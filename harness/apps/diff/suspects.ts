@@ -1,5 +1,5 @@
-import { editsIn } from '../../engine/guarantee/mistakes.ts';
-import { withoutMarks } from '../../engine/guarantee/stub-marks.ts';
+import { editsIn } from '../../engine/guarantee/under-test/mistakes.ts';
+import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';

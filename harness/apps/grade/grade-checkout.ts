@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
-import { capOn, withPrivatePoints } from '../../engine/guarantee/mark.ts';
-import { passes } from '../../engine/guarantee/marking.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
+import { capOn, withPrivatePoints } from '../../engine/guarantee/marking/mark.ts';
+import { passes } from '../../engine/guarantee/marking/marking.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
 import { cachedWithTests } from '../../workspace/exercises/compiled-tests.ts';

@@ -1,5 +1,5 @@
 import { type CompiledTests, moduleOf } from '../../attempt/load.ts';
-import { attempted } from '../../engine/guarantee/attempted.ts';
+import { attempted } from '../../engine/guarantee/under-test/attempted.ts';
 import type { Live } from '../../engine/contracts/live.ts';
 import { type Erased, evaluate, loadAttempt } from '../../workspace/exercises/load-attempt.ts';
 

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
-import { attempted } from '../../engine/guarantee/attempted.ts';
+import { attempted } from '../../engine/guarantee/under-test/attempted.ts';
 import type { Happened } from '../../engine/scripted/invariants.ts';
 import { type Ending, endingIn } from '../../engine/scripted/client-notes.ts';
 import { Host, type Maker, type World } from '../../engine/simulator/host.ts';

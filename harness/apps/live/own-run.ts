@@ -1,4 +1,4 @@
-import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
+import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Live } from '../../engine/contracts/live.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';

@@ -1,6 +1,6 @@
 // A link can carry somebody's code and a run of it: `#chatgpt=2.…`. No server gets to see that part of an address.
-import type { Failing } from '../../engine/guarantee/search.ts';
-import type { Route } from '../../engine/guarantee/walk-through.ts';
+import type { Failing } from '../../engine/guarantee/searching/search.ts';
+import type { Route } from '../../engine/guarantee/searching/walk-through.ts';
 
 export interface Link {
   /** None means the stub. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { achieves } from '../../engine/guarantee/achievement.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { violated } from '../../engine/guarantee/verdict.ts';
 import { chart } from '../../engine/story/charts/chart.ts';
 import { scorecard } from '../../engine/story/scorecard.ts';

@@ -1,5 +1,5 @@
 import { achievementsToShow } from '../../engine/guarantee/achievement.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Chart } from '../../engine/story/charts/chart.ts';
 import { chartLines, chartSentences } from '../../engine/story/charts/text.ts';
 import type { Room } from '../../engine/story/room.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { report } from '../../engine/story/report.ts';
 import { FirstRed } from './first-red.ts';
 

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { isPlain, width } from '../../workspace/terminal/plain.ts';
 import { explanation, type Source } from './explanation.ts';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Room } from '../../engine/story/room.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';

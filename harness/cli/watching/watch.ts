@@ -1,5 +1,5 @@
 import { ROOM_KEYS, type RoomKey } from '../../apps/room/room-link.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { type Exercise, exercisesAndOutages, numberOf } from '../../workspace/exercises/catalog.ts';
 import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
 import {

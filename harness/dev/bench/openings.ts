@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';

@@ -1,7 +1,7 @@
 import { type Attempt, testsOf, withoutTypes } from '../../attempt/load.ts';
 import { withProbes } from '../../attempt/probes.ts';
 import { probed } from '../../attempt/record.ts';
-import { judge, recordingIn, replayOf } from '../../engine/guarantee/judge.ts';
+import { judge, recordingIn, replayOf } from '../../engine/guarantee/marking/judge.ts';
 import { fitStory, layOut } from '../../engine/story/fit.ts';
 import type { AnnotatedLine } from '../../engine/story/recording/annotated.ts';
 import type { RecordedCall } from '../../engine/story/recording/recording.ts';

@@ -5,7 +5,7 @@ import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises, isAsked } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 

@@ -6,7 +6,7 @@ import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { hintsOf } from '../../workspace/exercises/hints.ts';
 import { filesOf } from '../verify/files.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 

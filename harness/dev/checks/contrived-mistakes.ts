@@ -1,4 +1,4 @@
-import { applyMistake, type Mistake } from '../../engine/guarantee/mistakes.ts';
+import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 
 /**
  * For the kata's exercises and outages: edits that show that a rule can object, by the rule's name. They have no lesson, so they

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 import { marked } from './marked.ts';
 

@@ -18,7 +18,7 @@ import {
   taughtExercises,
 } from './asked.ts';
 import { filledIn, leavesOut } from './filled-in.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { catcherOf } from './guarantees-of.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';

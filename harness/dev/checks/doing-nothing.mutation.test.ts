@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { assert, describe, test } from 'vitest';
-import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import { placeOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 
 // Code that does nothing breaks no invariant. So each guarantee also has to ask that something happens.

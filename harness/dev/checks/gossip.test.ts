@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testsOf } from '../../attempt/load.ts';
 import { probed } from '../../attempt/record.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { findExercise, SOLUTIONS } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
-import { type Mark, markOf } from '../../engine/guarantee/mark.ts';
-import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
+import { type Mark, markOf } from '../../engine/guarantee/marking/mark.ts';
+import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { workIn } from '../../workspace/exercises/work.ts';
 import { stubOf } from '../verify/stub-of.ts';

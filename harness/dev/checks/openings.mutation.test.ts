@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { askedExercises } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { catcherOf, guaranteesOf } from './guarantees-of.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 

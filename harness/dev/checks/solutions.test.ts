@@ -5,7 +5,7 @@ import { filesOf } from '../verify/files.ts';
 import { placeOf, slipsOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { askedExercises, isAll } from './asked.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { expectNoSlips } from './no-slips.ts';
 import { testWholeSolutions } from './whole-solution.ts';

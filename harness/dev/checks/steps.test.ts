@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
-import { judge } from '../../engine/guarantee/judge.ts';
-import { reconciled } from '../../engine/guarantee/reconcile.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
+import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { askedExercises, ourExercises } from './asked.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, sep } from 'node:path';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
+import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { checkFiles } from '../../workspace/exercises/check-files.ts';
 import { bundleTests } from '../../workspace/exercises/bundle-tests.ts';

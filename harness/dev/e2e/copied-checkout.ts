@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compiledFolder, ensureCompiled } from '../../workspace/build/compiled.js';
-import { withoutMarks } from '../../engine/guarantee/stub-marks.ts';
+import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
 import { command, outsideOfVitest, type Ran } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy, remove } from '../../base/platform/files.js';

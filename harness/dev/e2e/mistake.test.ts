@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { applyMistake } from '../../engine/guarantee/mistakes.ts';
+import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { command } from './command.ts';
 import { copyCheckout, type Told } from './copied-checkout.ts';

@@ -9,7 +9,7 @@ import type * as bundling from '../../workspace/exercises/bundle-tests.ts';
 import type * as catalog from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { loaderOf, SMOKE } from '../checks/guarantees-of.ts';
 import { outsideOfVitest } from './command.ts';
 import { copyCheckout, importFrom } from './copied-checkout.ts';

@@ -1,4 +1,4 @@
-import { applyMistake } from '../../engine/guarantee/mistakes.ts';
+import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { stubInGit } from '../../workspace/exercises/stub-in-git.ts';
 

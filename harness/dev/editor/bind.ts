@@ -1,6 +1,6 @@
 import { test } from 'vitest';
 import { registerWith } from '../../engine/guarantee/guarantee.ts';
-import { judge, type Outcome } from '../../engine/guarantee/judge.ts';
+import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
 
 /** For editors: every guarantee that nobody collects becomes a vitest test. `npm test` needs no vitest. */
 registerWith((guarantee) => {

@@ -14,7 +14,7 @@ const ROOT = normalizePath(fileURLToPath(new URL('../../../', import.meta.url)))
 const HARNESS = `${ROOT}harness/compat/harness.ts`;
 const READERS = 'workspace/exercises';
 const AUTHOR = `${ROOT}harness/author.ts`;
-const ATTEMPTED = `${ROOT}harness/engine/guarantee/attempted.ts`;
+const ATTEMPTED = `${ROOT}harness/engine/guarantee/under-test/attempted.ts`;
 
 /**
  * The plugin that lets editors run single guarantees through vitest. It makes an attempt as safe as `npm test`

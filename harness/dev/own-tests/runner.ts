@@ -4,7 +4,7 @@ import { BroadcastChannel } from 'node:worker_threads';
 import fc from 'fast-check';
 import { it, type RunnerTestCase, type RunnerTestFile, TestRunner } from 'vitest';
 import { type Guarantee, failingWith, registerWith } from '../../engine/guarantee/guarantee.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
 import { checkLineIn } from '../../engine/simulator/stack.ts';
 import { isAskedFor, ownId } from '../../workspace/runner/own-id.ts';

@@ -20,7 +20,7 @@ import { ourFigures } from './our-figures.ts';
 import { withQuotedCode } from './quoted-code.ts';
 import { stubOf } from './stub-of.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import { GRADING_POLICY } from '../../engine/guarantee/mark.ts';
+import { GRADING_POLICY } from '../../engine/guarantee/marking/mark.ts';
 import { curriculum, type Module } from '../../workspace/exercises/course.ts';
 import { CORE, CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.ts';
 
@@ -127,7 +127,7 @@ export const WORKSHOP_PARTS: readonly Part[] = [
   {
     file: 'solutions/GRADING.md',
     what: 'the rule',
-    from: 'harness/engine/guarantee/mark.ts',
+    from: 'harness/engine/guarantee/marking/mark.ts',
     write: (text) =>
       text.replace(
         /(?<=^## The rule\n\n)(?:\d\. .*\n)*/m,

@@ -1,6 +1,6 @@
 // Slips that concern a guarantee as a whole.
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import type { Usage } from '../../engine/slips/usage.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';

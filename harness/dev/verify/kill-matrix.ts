@@ -1,8 +1,8 @@
 import { testsOf } from '../../attempt/load.ts';
 import type { Check } from '../../engine/guarantee/given.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
-import type { Mistake } from '../../engine/guarantee/mistakes.ts';
-import { judge } from '../../engine/guarantee/judge.ts';
+import type { Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';

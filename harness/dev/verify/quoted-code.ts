@@ -1,4 +1,4 @@
-import { withoutMarks } from '../../engine/guarantee/stub-marks.ts';
+import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
 import { read } from './files.ts';
 
 /** `<!-- code: file, from "…" to "…" -->` above a code block. */

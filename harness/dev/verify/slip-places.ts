@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Slip } from '../../engine/slips/slips.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { checkFiles } from '../../workspace/exercises/check-files.ts';

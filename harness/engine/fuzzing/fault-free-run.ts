@@ -1,11 +1,11 @@
 // The first run of a search has no faults, and lasts until each timer has run out. Other runs end after a number of
 // steps, so a poller would keep them from ever getting to an hourly job.
 import { Storm } from '../faults/storm.ts';
-import type { Values } from '../guarantee/random-search.ts';
-import { StormPacer } from '../guarantee/storm-pacer.ts';
-import { stormWorld } from '../guarantee/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system.ts';
-import { play, type Run, type TimedCall } from '../guarantee/system-run.ts';
+import type { Values } from '../guarantee/searching/random-search.ts';
+import { StormPacer } from '../guarantee/system/storm-pacer.ts';
+import { stormWorld } from '../guarantee/system/storm-runs.ts';
+import type { AnySystem } from '../guarantee/system/system.ts';
+import { play, type Run, type TimedCall } from '../guarantee/system/system-run.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { runningTimers } from './long-timers.ts';
 import { shrinkPart, type Trial } from './trial.ts';

@@ -6,9 +6,9 @@ import { fuzzing } from './fuzzing.ts';
 import { runLimitsFor } from './tactics.ts';
 import { type Check, given } from '../guarantee/given.ts';
 import { collect, safety } from '../guarantee/guarantee.ts';
-import { judge } from '../guarantee/judge.ts';
-import { messagesIn, notesIn } from '../guarantee/observations.ts';
-import type { AnySystem } from '../guarantee/system.ts';
+import { judge } from '../guarantee/marking/judge.ts';
+import { messagesIn, notesIn } from '../guarantee/system/observations.ts';
+import type { AnySystem } from '../guarantee/system/system.ts';
 import { violated } from '../guarantee/verdict.ts';
 
 class Greeter extends Process<string> {

@@ -1,8 +1,8 @@
 // Offers the search of the library's `fuzz` (plan.ts) as the check of a guarantee.
-import { takeEmptyResults } from '../guarantee/empty-results.ts';
+import { takeEmptyResults } from '../guarantee/system/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
-import { randomRuns } from '../guarantee/random-runs.ts';
-import type { Values } from '../guarantee/random-search.ts';
+import { randomRuns } from '../guarantee/system/random-runs.ts';
+import type { Values } from '../guarantee/searching/random-search.ts';
 import {
   type AnySystem,
   checkKnown,
@@ -10,7 +10,7 @@ import {
   namesOf,
   refuse,
   type System,
-} from '../guarantee/system.ts';
+} from '../guarantee/system/system.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import { TurnLists } from '../turns/turn-runs.ts';

@@ -1,11 +1,11 @@
 // The one search behind `fuzz` and `fuzzing`. It plays a run without faults, then single faults, and then all tactics in
 // turn. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
 // chooses runs: its caller plays them, with or without `await`.
-import { DURATION_MS, randomRuns } from '../guarantee/random-runs.ts';
-import type { ChosenRuns, Values } from '../guarantee/random-search.ts';
-import { StormRuns } from '../guarantee/storm-runs.ts';
-import { type AnySystem, replicasOf } from '../guarantee/system.ts';
-import type { Run } from '../guarantee/system-run.ts';
+import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
+import type { ChosenRuns, Values } from '../guarantee/searching/random-search.ts';
+import { StormRuns } from '../guarantee/system/storm-runs.ts';
+import { type AnySystem, replicasOf } from '../guarantee/system/system.ts';
+import type { Run } from '../guarantee/system/system-run.ts';
 import { CODES, type Trace } from '../simulator/trace.ts';
 import { faultFreeTrial } from './fault-free-run.ts';
 import { LongTimers } from './long-timers.ts';

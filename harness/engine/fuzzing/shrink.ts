@@ -1,6 +1,6 @@
 // Shrinks a failing trial: first as its tactic does, and then by removing the calls and faults that are still needless.
 import type { Fault } from '../faults/plan.ts';
-import type { ChosenRuns, Values } from '../guarantee/random-search.ts';
+import type { ChosenRuns, Values } from '../guarantee/searching/random-search.ts';
 import type { Trial } from './trial.ts';
 
 export function* shrinkTrial(trial: Trial, needsAllCalls: boolean): ChosenRuns {

@@ -1,9 +1,9 @@
 // Systematic fault injection: plays small workloads without faults, and then again with each fault that could strike them.
 import type { FaultPlan } from '../faults/plan.ts';
-import { allowsRejection } from '../guarantee/rejections.ts';
-import { StormRuns } from '../guarantee/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system.ts';
-import type { Run } from '../guarantee/system-run.ts';
+import { allowsRejection } from '../guarantee/system/rejections.ts';
+import { StormRuns } from '../guarantee/system/storm-runs.ts';
+import type { AnySystem } from '../guarantee/system/system.ts';
+import type { Run } from '../guarantee/system/system-run.ts';
 import { count, countOf, messageOf } from '../simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
 import { shrinkPart, type Trial } from './trial.ts';

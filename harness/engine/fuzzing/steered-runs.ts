@@ -2,10 +2,10 @@
 // that need several changes of leader, which faults at random times seldom arrange.
 import fc from 'fast-check';
 import { LONG_FAULT_MS } from '../faults/limits.ts';
-import { type RunOptions, workloads } from '../guarantee/random-runs.ts';
-import type { Values } from '../guarantee/random-search.ts';
-import type { AnySystem, MethodCall } from '../guarantee/system.ts';
-import { play, type Run } from '../guarantee/system-run.ts';
+import { type RunOptions, workloads } from '../guarantee/system/random-runs.ts';
+import type { Values } from '../guarantee/searching/random-search.ts';
+import type { AnySystem, MethodCall } from '../guarantee/system/system.ts';
+import { play, type Run } from '../guarantee/system/system-run.ts';
 import { Adversary } from '../turns/adversary.ts';
 import { shrinkTurns } from '../turns/shrink.ts';
 import type { Turn } from '../turns/turn.ts';

@@ -1,8 +1,8 @@
 // What the tactics of a search have in common: each is a stream of trials.
 import fc from 'fast-check';
 import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
-import type { RandomRuns } from '../guarantee/random-runs.ts';
-import { RUN_SEEDS, type Values } from '../guarantee/random-search.ts';
+import type { RandomRuns } from '../guarantee/system/random-runs.ts';
+import { RUN_SEEDS, type Values } from '../guarantee/searching/random-search.ts';
 
 /** Yields smaller runs, and is told of each whether it still fails. */
 export type Shrinking<Run = Values> = Generator<Run, unknown, boolean>;

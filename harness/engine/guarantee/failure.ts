@@ -14,10 +14,10 @@ import { OffScript } from '../simulator/simulation.ts';
 import { RunStopped } from '../simulator/event-loop.ts';
 import { blamed, blamedCheck, checkLineIn, relativePath, whereIn } from '../simulator/stack.ts';
 import { STEPS, type Trace } from '../simulator/trace.ts';
-import { CannotLoad } from './attempted.ts';
+import { CannotLoad } from './under-test/attempted.ts';
 import { refusePromise } from '../slips/results.ts';
 import { SlipError } from '../slips/slips.ts';
-import { ToDo } from './todo.ts';
+import { ToDo } from './under-test/todo.ts';
 import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion, sentenceOf } from './verdict.ts';
 
 /** What went wrong in one run of a check. `how` is the kind of failure, and `marks` are the trace entries that show it. */

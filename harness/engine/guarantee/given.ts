@@ -3,8 +3,8 @@ import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
-import type { ChosenRuns, Values } from './random-search.ts';
-import type { AnySystem } from './system.ts';
+import type { ChosenRuns, Values } from './searching/random-search.ts';
+import type { AnySystem } from './system/system.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
 export type Check =

@@ -9,7 +9,7 @@ import { running } from '../simulator/running.ts';
 import { callingCheckLine } from '../simulator/stack.ts';
 import { type Check, inSequence } from './given.ts';
 import type { GuaranteeStatement } from './heading.ts';
-import type { Marking } from './marking.ts';
+import type { Marking } from './marking/marking.ts';
 import { type Proof, findProof } from './proof.ts';
 import { beginRuleNames, type RuleNames } from '../slips/rule-names.ts';
 import { refusePromise } from '../slips/results.ts';

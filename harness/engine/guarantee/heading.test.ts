@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { promiseIn } from '../story/report.ts';
 import { collect, example, type GuaranteeOptions } from './guarantee.ts';
-import { judge } from './judge.ts';
-import { markOf } from './mark.ts';
-import { reconciled } from './reconcile.ts';
+import { judge } from './marking/judge.ts';
+import { markOf } from './marking/mark.ts';
+import { reconciled } from './marking/reconcile.ts';
 import { breaksRule, violates } from './verdict.ts';
 
 async function judged(options: GuaranteeOptions, run: () => void) {

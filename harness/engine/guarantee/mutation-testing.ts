@@ -5,9 +5,9 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { settings, withSettings } from '../simulator/run-settings.ts';
 import { inCheck } from '../simulator/running.ts';
 import type { Check } from './given.ts';
-import { type RandomRuns, randomRuns } from './random-runs.ts';
-import { search } from './search.ts';
-import type { AnySystem } from './system.ts';
+import { type RandomRuns, randomRuns } from './system/random-runs.ts';
+import { search } from './searching/search.ts';
+import type { AnySystem } from './system/system.ts';
 import { Broken, BrokenRule } from './verdict.ts';
 
 /**

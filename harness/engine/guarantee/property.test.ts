@@ -6,7 +6,7 @@ import { StubPeer } from '../scripted/stub-peer.ts';
 import { sentenceIn } from '../story/report.ts';
 import type { Check } from './given.ts';
 import { collect, type Guarantee, safety } from './guarantee.ts';
-import { judge, type JudgeOptions } from './judge.ts';
+import { judge, type JudgeOptions } from './marking/judge.ts';
 import { property } from './property.ts';
 
 const generate = { coins: listOf(9, { cents: fc.integer({ min: 1, max: 5 }) }) };

@@ -17,7 +17,7 @@ import {
 } from '../../index.ts';
 import { slipWarnings } from '../../workspace/runner/slip-warnings.ts';
 import { collect } from '../guarantee/guarantee.ts';
-import { judge } from '../guarantee/judge.ts';
+import { judge } from '../guarantee/marking/judge.ts';
 
 /** Registers a guarantee with a function in one place. The types refuse most of these, but `npm test` reads none. */
 type Place = (check: never) => void;

@@ -17,7 +17,7 @@ import {
   verbsFor,
 } from '../../index.ts';
 import { collect, type GuaranteeOptions } from '../guarantee/guarantee.ts';
-import { judge } from '../guarantee/judge.ts';
+import { judge } from '../guarantee/marking/judge.ts';
 import { withSlips } from './slips.ts';
 import { Usage } from './usage.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../faults/simulate.ts';
 import { collect, example, type Guarantee } from '../guarantee/guarantee.ts';
-import { judge } from '../guarantee/judge.ts';
+import { judge } from '../guarantee/marking/judge.ts';
 import { violated } from '../guarantee/verdict.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import { putUnderTest } from '../simulator/under-test.ts';

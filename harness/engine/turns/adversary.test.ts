@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judge } from '../guarantee/judge.ts';
+import { judge } from '../guarantee/marking/judge.ts';
 import { stuck } from '../guarantee/verdict.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import { turnRuns } from './turn-runs.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drawWith } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
-import { judge, type JudgeOptions } from '../guarantee/judge.ts';
+import { judge, type JudgeOptions } from '../guarantee/marking/judge.ts';
 import { stuck, violated } from '../guarantee/verdict.ts';
 import { Process, type ProcessId } from '../simulator/process.ts';
 import { Moves } from './moves.ts';

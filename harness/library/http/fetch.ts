@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { isBug } from '../../engine/guarantee/bugs.ts';
-import { replace } from '../stand-ins.ts';
+import { isBug } from '../../engine/guarantee/system/bugs.ts';
+import { replace } from '../stand-ins/stand-ins.ts';
 import { Connections } from './connections.ts';
 import { contentOf } from './data-url.ts';
 import { fetchFailed } from './failures.ts';

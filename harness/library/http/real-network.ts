@@ -2,7 +2,7 @@ import { Socket as UdpSocket } from 'node:dgram';
 import { Agent } from 'node:http';
 import { Server, Socket } from 'node:net';
 import { refusal, captureCallSite } from '../outside.ts';
-import { OUTPUT_FDS } from '../stand-in-output.ts';
+import { OUTPUT_FDS } from '../stand-ins/output.ts';
 import { Connections } from './connections.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { culprit, running } from '../../engine/simulator/running.ts';
 import { messageOf } from '../../engine/simulator/show.ts';
-import { isBug } from '../../engine/guarantee/bugs.ts';
+import { isBug } from '../../engine/guarantee/system/bugs.ts';
 import { Connections } from './connections.ts';
 import { fromListener } from './listener.ts';
 import { type End, type Output, overflows, readAll, type Server } from './wire.ts';

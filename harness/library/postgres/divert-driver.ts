@@ -4,7 +4,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
-import { isSimulated } from '../stand-ins.ts';
+import { isSimulated } from '../stand-ins/stand-ins.ts';
 import { type Client, loadDriver, watchDrivers } from './driver.ts';
 import { SimulatedSocket } from './socket.ts';
 

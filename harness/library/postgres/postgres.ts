@@ -1,11 +1,11 @@
-import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
+import { checkKnown, refuse } from '../../engine/guarantee/system/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { messageOf } from '../../engine/simulator/show.ts';
 import { whereIn } from '../../engine/simulator/stack.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import { dateOf, EPOCH_MS } from '../stand-ins.ts';
+import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { withRoleCalls } from './created-roles.ts';
 import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';

@@ -1,4 +1,4 @@
-import { refuse } from '../../engine/guarantee/system.ts';
+import { refuse } from '../../engine/guarantee/system/system.ts';
 import { symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
@@ -7,7 +7,7 @@ import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
 import { type Envelope, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
-import { dateOf, EPOCH_MS } from '../stand-ins.ts';
+import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
 import type { Outcome } from './real/scheduler.ts';
 import { unsimulatedIn } from './sql.ts';

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { culprit } from '../../engine/simulator/running.ts';
 import { withoutStack } from '../../engine/simulator/stack.ts';
-import { isSimulated } from '../stand-ins.ts';
+import { isSimulated } from '../stand-ins/stand-ins.ts';
 import { type ClientEnd, type Failure, type Session, Sessions } from './sessions.ts';
 import { whyRefused } from './sql.ts';
 import { type Frame, framesIn, settingsIn, statementIn } from './wire.ts';

@@ -2,7 +2,7 @@ import { count } from '../../engine/simulator/show.ts';
 import type { Trace } from '../../engine/simulator/trace.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten, wrap } from '../../engine/text/wrap.ts';
-import { EPOCH_MS } from '../stand-ins.ts';
+import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
 import { foldRepeats, type RankedRow, RANKS, type Violation } from './folding.ts';

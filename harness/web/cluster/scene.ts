@@ -1,5 +1,5 @@
 // What there is to see of a cluster at one moment of a run, as markup.
-import { deliveryName } from '../../engine/guarantee/step-names.ts';
+import { deliveryName } from '../../engine/guarantee/searching/step-names.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten } from '../../engine/text/wrap.ts';

@@ -4,7 +4,7 @@ import { collisionsIn } from '../../attempt/collisions.ts';
 import { type Flaw, flawIn, flawOfFormat, invisibleIn } from '../../attempt/flaws.ts';
 import { savedText } from '../../attempt/saved-text.ts';
 import { place } from '../../attempt/syntax.ts';
-import { cannotLoad } from '../../engine/guarantee/attempted.ts';
+import { cannotLoad } from '../../engine/guarantee/under-test/attempted.ts';
 import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { numberOf } from './catalog.ts';

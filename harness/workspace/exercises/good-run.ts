@@ -8,7 +8,7 @@ import {
 } from '../../attempt/load-tour.ts';
 import { exportsOf } from '../../attempt/load.ts';
 import { UserError } from '../../base/user-error.js';
-import { judge } from '../../engine/guarantee/judge.ts';
+import { judge } from '../../engine/guarantee/marking/judge.ts';
 import type { GoodRun } from '../../engine/story/trace-data.ts';
 import { playTour } from '../../engine/tour/play-tour.ts';
 import { ROOT } from '../system/paths.js';

@@ -4,7 +4,7 @@ import { unescape } from 'node:querystring';
 import { marked } from 'marked';
 import { git } from '../../base/git.js';
 import { GRADING_PAGE } from '../../base/hand-out.js';
-import { GRADING_POLICY } from '../../engine/guarantee/mark.ts';
+import { GRADING_POLICY } from '../../engine/guarantee/marking/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
 import { withPrivateNotice } from './private-notice.ts';

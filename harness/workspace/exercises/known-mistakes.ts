@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import type { Mistake } from '../../engine/guarantee/mistakes.ts';
+import type { Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { UserError } from '../../base/user-error.js';
 import { type Exercise, numberOf } from './catalog.ts';
 import { loadData } from './data-in.ts';

@@ -7,7 +7,7 @@ import {
   instrumented,
   withoutTypes,
 } from '../../attempt/load.ts';
-import { markedIn } from '../../engine/guarantee/attempted.ts';
+import { markedIn } from '../../engine/guarantee/under-test/attempted.ts';
 import { attemptFile, flawedCode } from './attempt-file.ts';
 import { tried } from '../system/tried.ts';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Edit } from '../../engine/guarantee/mistakes.ts';
+import type { Edit } from '../../engine/guarantee/under-test/mistakes.ts';
 import type { Exercise } from './catalog.ts';
 
 /** The README of a famous outage in parts, as Markdown. */

@@ -5,7 +5,7 @@ import {
   type Edit,
   editsIn,
   type OtherAnswer,
-} from '../../engine/guarantee/mistakes.ts';
+} from '../../engine/guarantee/under-test/mistakes.ts';
 import type { Exercise } from './catalog.ts';
 import { loadData } from './data-in.ts';
 

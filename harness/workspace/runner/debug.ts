@@ -2,7 +2,7 @@ import { writeSync } from 'node:fs';
 import inspector from 'node:inspector';
 import { setTimeout } from 'node:timers/promises';
 import { format } from 'node:util';
-import type { FailingRun } from '../../engine/guarantee/judge.ts';
+import type { FailingRun } from '../../engine/guarantee/marking/judge.ts';
 import { drawn } from '../../engine/story/diagram.ts';
 import { sentence } from '../../engine/story/sentences.ts';
 import { forgiveFromNowOn, running } from '../../engine/simulator/running.ts';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { progressText } from '../../engine/story/progress.ts';
 import { isShownAtOnce } from './focus.ts';
 import { judgingOrder, type PoolOptions } from './worker-pool.ts';

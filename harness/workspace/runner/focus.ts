@@ -1,4 +1,4 @@
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { eventsLeftOut } from '../../engine/story/fit.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
-import type { JudgeOptions, Outcome } from '../../engine/guarantee/judge.ts';
+import type { JudgeOptions, Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import { report, reportOf } from '../../engine/story/report.ts';
 import { programFile } from '../build/programs.js';

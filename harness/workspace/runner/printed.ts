@@ -5,7 +5,7 @@ import {
   judge,
   type JudgeOptions,
   type Outcome,
-} from '../../engine/guarantee/judge.ts';
+} from '../../engine/guarantee/marking/judge.ts';
 import {
   linesInHandlers,
   onPrint,

@@ -1,4 +1,4 @@
-import { recordingIn, replayOf } from '../../engine/guarantee/judge.ts';
+import { recordingIn, replayOf } from '../../engine/guarantee/marking/judge.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import { attemptIn } from '../exercises/attempts-folder.ts';
 import type { Exercise } from '../exercises/catalog.ts';

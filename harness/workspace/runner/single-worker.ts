@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
 import { type Overdue, processorLimit } from './processor-limit.ts';

@@ -1,5 +1,5 @@
-import { CannotLoad, markedIn } from '../../engine/guarantee/attempted.ts';
-import { ToDo } from '../../engine/guarantee/todo.ts';
+import { CannotLoad, markedIn } from '../../engine/guarantee/under-test/attempted.ts';
+import { ToDo } from '../../engine/guarantee/under-test/todo.ts';
 import type { AttemptError } from '../../engine/contracts/lab.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { whereIn } from '../../engine/simulator/stack.ts';

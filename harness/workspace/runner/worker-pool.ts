@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
-import type { Outcome } from '../../engine/guarantee/judge.ts';
-import type { SearchedSystem } from '../../engine/guarantee/search.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
+import type { SearchedSystem } from '../../engine/guarantee/searching/search.ts';
 import type { GuaranteeInfo } from '../exercises/listed-guarantees.ts';
 import { checkedMessage } from './check-message.ts';
 import type { Job, WorkerMessage, ToJudge } from './judge-worker.ts';

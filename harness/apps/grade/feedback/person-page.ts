@@ -1,6 +1,6 @@
 import type { Achievement } from '../../../engine/guarantee/achievement.ts';
-import { markText, GRADING_POLICY } from '../../../engine/guarantee/mark.ts';
-import { passes } from '../../../engine/guarantee/marking.ts';
+import { markText, GRADING_POLICY } from '../../../engine/guarantee/marking/mark.ts';
+import { passes } from '../../../engine/guarantee/marking/marking.ts';
 import { listing as callListing } from '../../../engine/story/recording/listing.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import { promiseIn, sentenceIn } from '../../../engine/story/report.ts';

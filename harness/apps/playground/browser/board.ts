@@ -1,10 +1,10 @@
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { progressText } from '../../../engine/story/progress.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { html } from '../../../web/html.ts';
 import { type Exercise, markFor, stepsIn } from './exercise.ts';
 import { lineOfStep, stepPlaces } from './step-places.ts';
-import { markText } from '../../../engine/guarantee/mark.ts';
+import { markText } from '../../../engine/guarantee/marking/mark.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 
 /** Shows the verdict of each guarantee. Buttons are changed in place, so that the focus stays where it is. */

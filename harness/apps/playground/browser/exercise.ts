@@ -2,8 +2,8 @@ import type { TourOnPage } from '../../../attempt/load-tour.ts';
 import type { CompiledTests } from '../../../attempt/load.ts';
 import type { StepFunctions } from '../../../attempt/steps.ts';
 import { writtenSteps } from './scans.ts';
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
-import { type Mark, markOf } from '../../../engine/guarantee/mark.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import { type Mark, markOf } from '../../../engine/guarantee/marking/mark.ts';
 import type { GoodRun } from '../../../engine/story/trace-data.ts';
 
 /** What the build puts into the page. */

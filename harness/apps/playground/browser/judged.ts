@@ -1,8 +1,8 @@
 // Judges one guarantee for the page. If a link has brought a run, that run is played first.
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
-import { type FailingRun, judge, type Outcome } from '../../../engine/guarantee/judge.ts';
-import { otherRunWarning } from '../../../engine/guarantee/stored-run.ts';
-import { type Route, routeOf } from '../../../engine/guarantee/walk-through.ts';
+import { type FailingRun, judge, type Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import { otherRunWarning } from '../../../engine/guarantee/searching/stored-run.ts';
+import { type Route, routeOf } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Link } from '../link.ts';
 
 export interface Judged {

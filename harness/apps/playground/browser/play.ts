@@ -1,4 +1,4 @@
-import type { Route, WalkThrough } from '../../../engine/guarantee/walk-through.ts';
+import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 
 /** The run of a small system: at each moment, somebody chooses what happens next. */

@@ -1,5 +1,5 @@
 import { timeLimit } from '../../../attempt/time-limit.ts';
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Thread } from '../../../web/dom.ts';
 import { Play } from './play.ts';

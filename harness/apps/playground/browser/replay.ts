@@ -1,7 +1,12 @@
 import type { Attempt, CompiledTests, testsOf } from '../../../attempt/load.ts';
 import { type Given, probed } from '../../../attempt/record.ts';
-import { judge, type Outcome, recordingIn, replayOf } from '../../../engine/guarantee/judge.ts';
-import { followRoute, type WalkThrough } from '../../../engine/guarantee/walk-through.ts';
+import {
+  judge,
+  type Outcome,
+  recordingIn,
+  replayOf,
+} from '../../../engine/guarantee/marking/judge.ts';
+import { followRoute, type WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Telling } from '../../../engine/story/report.ts';
 

@@ -1,5 +1,5 @@
 // Draws a run: the counterexample of a guarantee, or the run whose steps the user chooses.
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
 import { scorecardHtml } from '../../../engine/story/scorecard.ts';

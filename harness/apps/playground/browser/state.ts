@@ -1,9 +1,9 @@
 // The playground's state, and what follows from it. `update.ts` changes it, and `view.ts` shows it.
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import { achievementsToShow, type Achievement } from '../../../engine/guarantee/achievement.ts';
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
-import { storable } from '../../../engine/guarantee/stored-run.ts';
-import type { Route } from '../../../engine/guarantee/walk-through.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import { storable } from '../../../engine/guarantee/searching/stored-run.ts';
+import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Link } from '../link.ts';
 import { type Exercise, stepsIn } from './exercise.ts';
 import type { Play } from './play.ts';

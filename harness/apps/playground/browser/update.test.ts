@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
-import type { Route } from '../../../engine/guarantee/walk-through.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Exercise } from './exercise.ts';
 import { headlineOf } from './headline.ts';
 import { initialState, linkOf, paneOf, shownOutcome, type State } from './state.ts';

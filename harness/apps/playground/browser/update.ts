@@ -1,8 +1,8 @@
 // How the playground's state changes. Nothing here touches the page, the storage, the worker or a timer:
 // `update` returns such effects as data, and `main.ts` performs them.
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
-import type { Outcome } from '../../../engine/guarantee/judge.ts';
-import type { Route } from '../../../engine/guarantee/walk-through.ts';
+import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
 import type { Link } from '../link.ts';
 import { type Exercise, markFor, stepsIn } from './exercise.ts';

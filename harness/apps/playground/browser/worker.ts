@@ -7,16 +7,16 @@ import { flawIn } from '../../../attempt/flaws.ts';
 import type { Link } from '../link.ts';
 import { type Attempt, exportsOf, testsOf } from '../../../attempt/load.ts';
 import { nameOf, place } from '../../../attempt/syntax.ts';
-import { markedIn } from '../../../engine/guarantee/attempted.ts';
+import { markedIn } from '../../../engine/guarantee/under-test/attempted.ts';
 import { classifyFailure } from '../../../engine/guarantee/failure.ts';
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
-import { judge, type JudgeOptions, type Outcome } from '../../../engine/guarantee/judge.ts';
-import { reconciled } from '../../../engine/guarantee/reconcile.ts';
+import { judge, type JudgeOptions, type Outcome } from '../../../engine/guarantee/marking/judge.ts';
+import { reconciled } from '../../../engine/guarantee/marking/reconcile.ts';
 import {
   type Route,
   type WalkThrough,
   walkThrough,
-} from '../../../engine/guarantee/walk-through.ts';
+} from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Exercise } from './exercise.ts';
 import { impossibleChoice, type Judged, judged, telling } from './judged.ts';

@@ -1,8 +1,8 @@
 // Deep bugs from the exercises' known mistakes. Each system has only what anybody could write: processes, calls, kinds of
 // faults, and one invariant. Some of the mistakes may not break that invariant at this size.
 import fc from 'fast-check';
-import type { Noted } from '../../../engine/guarantee/observations.ts';
-import type { AnySystem, Makers } from '../../../engine/guarantee/system.ts';
+import type { Noted } from '../../../engine/guarantee/system/observations.ts';
+import type { AnySystem, Makers } from '../../../engine/guarantee/system/system.ts';
 import {
   linearizable,
   messagesIn,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runCheckOnce } from '../../guarantee/failure.ts';
 import { collect } from '../../guarantee/guarantee.ts';
-import { judge } from '../../guarantee/judge.ts';
+import { judge } from '../../guarantee/marking/judge.ts';
 import { Process, type ProcessId } from '../../simulator/process.ts';
 import { asRule, Protocol, yourRuns } from '../../../index.ts';
 import { row } from './generated-rows.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { failsWithChart } from '../../guarantee/verdict.ts';
 import type { Guarantee } from '../../guarantee/guarantee.ts';
-import { judge } from '../../guarantee/judge.ts';
+import { judge } from '../../guarantee/marking/judge.ts';
 import { ascii } from '../../../workspace/terminal/plain.ts';
 import { fitStory } from '../fit.ts';
 import { chart } from './chart.ts';

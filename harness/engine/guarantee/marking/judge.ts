@@ -1,0 +1,418 @@
+// Turns one guarantee (a named, tested property) into the `Outcome` that screens and grades are made from. search.ts
+// looks for a counterexample. This file derives the verdict and the points from that, and adds the failure report
+// (`story`) and the data for a diagram of the run (`picture`).
+import { withoutBystanders } from '../../story/bystanders.ts';
+import type { Chart } from '../../story/charts/chart.ts';
+import { notANumber } from '../../story/not-a-number.ts';
+import type { Recording } from '../../story/recording/recording.ts';
+import {
+  report,
+  type Finding,
+  type Report,
+  type ScheduleList,
+  sentenceIn,
+  type Telling,
+  wholeSentence,
+} from '../../story/report.ts';
+import type { Story } from '../../story/story.ts';
+import { type TraceData, traceData } from '../../story/trace-data.ts';
+import { withSettings } from '../../simulator/run-settings.ts';
+import type { Trace } from '../../simulator/trace.ts';
+import { type Achievement, withAchievement } from '../achievement.ts';
+import { DEFAULT_SEED, type Guarantee, type GuaranteeKind } from '../guarantee.ts';
+import { type Failing, search, type SearchOptions } from '../searching/search.ts';
+import { DRAWN_ENTRIES } from '../searching/state-changes.ts';
+import { errorText, type RunFailure } from '../failure.ts';
+import { headingOf, findRuleOwner } from '../heading.ts';
+import { partialCreditOf } from './marking.ts';
+import { type Slip, withSlips } from '../../slips/slips.ts';
+import type { Verdict } from '../verdict.ts';
+
+export interface JudgeOptions extends SearchOptions {
+  /** The seed of the generated runs. Default: the same for everyone. */
+  readonly seed?: number | undefined;
+  /** Plays only so many of each kind of random walk in an example. Default: all. */
+  readonly maxWalks?: number | undefined;
+  /** Returns the counterexample's trace, too. It can be ten thousand entries long. */
+  readonly trace?: boolean | undefined;
+  /** Gets that trace from a replay. Otherwise the traces of all runs are kept, and a project has thousands. */
+  readonly tracesReplay?: boolean | undefined;
+  /** Plays only the first script, or a few generated cases. If that passes, the picture is its first short run with a message. */
+  readonly onlyGoodRun?: boolean | undefined;
+  /** Judges a guarantee that's still to do once more, with `todo()` as an empty body. It has its points if it then holds. */
+  readonly skipsTodo?: boolean | undefined;
+  /** Only this invariant ends a run. */
+  readonly onlyInvariant?: string | undefined;
+  /** The format of failure reports. */
+  readonly telling?: Telling | undefined;
+  /** Gets the counterexample, to replay it. */
+  readonly onFailure?: ((run: FailingRun) => void) | undefined;
+  /** Makes the outcome's `recording` of function calls, if the learner's code is instrumented for that. */
+  readonly record?: ((run: FailingRun) => Recording | undefined) | undefined;
+}
+
+/** A counterexample's trace, with the entries that show the violation (`marks`). */
+export interface FailingRun extends Pick<Finding, 'trace' | 'marks'>, Pick<Outcome, 'line'> {
+  /** Plays it once more, and each handler once. Returns the new trace. */
+  readonly play: () => Trace | undefined;
+}
+
+/** The outcome of judging one guarantee, as plain data. */
+export interface Outcome {
+  readonly id: string;
+  readonly kind: GuaranteeKind;
+  /** The sentence that states the guarantee. */
+  readonly promise: string;
+  readonly verdict: Verdict;
+  /** The points earned. A failure may earn partial credit, so ask `passes` whether it counts as passed. */
+  readonly points: number;
+  /** The maximum points. */
+  readonly of: number;
+  readonly marking?: Guarantee['marking'];
+  readonly runs: number;
+  readonly ms: number;
+  readonly seed: number;
+  readonly invariants?: Guarantee['invariants'];
+  readonly restsOn?: Guarantee['restsOn'];
+  /** Whether a check saw something bad happen, as opposed to nothing good. */
+  readonly isViolation?: boolean | undefined;
+  /** If a supporting invariant broke: a counterexample for the exercise's main safety property, too. */
+  readonly consequence?:
+    | Pick<Outcome, 'id' | 'story' | 'parts' | 'picture' | 'explored' | 'foundBy'>
+    | undefined;
+  /** For such a counterexample: how to play it again. */
+  readonly foundBy?:
+    | (Pick<Outcome, 'id' | 'failing'> & { readonly onlyInvariant: string })
+    | undefined;
+  /** The invariant that broke, if that has a name. */
+  readonly broke?: string | undefined;
+  /** If the counterexample breaks another guarantee's rule: that guarantee, whose hints fit it. */
+  readonly ruleOf?: string | undefined;
+  /** The guarantee whose run breaks this one, if none of its own does. */
+  readonly shownBy?: string;
+  /** Whether it's a level of a project, which people pass in their order. */
+  readonly isLevel?: boolean;
+  /** For one of people's own tests, which no mark counts: the file that vitest ran. */
+  readonly ownFile?: string;
+  /** The failure report. Empty if it holds. */
+  readonly story: string;
+  /** The same report as data, for screens to lay out. */
+  readonly parts?: Story | undefined;
+  /** The last lines that the failing case printed. */
+  readonly printed?: readonly string[] | undefined;
+  /** Whether it holds, and handlers printed lines, which only the diagram of a run shows. */
+  readonly hasUnseenLogs?: boolean | undefined;
+  /** The number of generated items in the first failing schedule, and in the shortest one. */
+  readonly shrunk: { readonly from: number; readonly to: number } | undefined;
+  readonly covered: Readonly<Record<string, number>>;
+  /** Pass this as `replay` to see the same failure again. Undefined if no generated run failed. */
+  readonly failing: Failing | undefined;
+  /** If one of several scripts failed: its index, so that a replay can skip the others. */
+  readonly script?: number | undefined;
+  /** If `replay` no longer fits the tests or the code: which step is impossible. The verdict then says nothing. */
+  readonly unplayable?: string | undefined;
+  /** The number of states that were tried, and whether that was all of them. */
+  readonly explored: { readonly states: number; readonly all: boolean } | undefined;
+  /** If model checking found nothing: its bounds, in words. */
+  readonly tried?: string | undefined;
+  /** The line of the attempt that threw, or is still to do. */
+  readonly line?: number | undefined;
+  readonly recording?: Recording | undefined;
+  /** The counterexample, or a passing run. It's only there if the options ask for one. */
+  readonly picture: { readonly sentence: string; readonly trace: TraceData } | undefined;
+  /** A failure under load has this, and no `picture`. */
+  readonly chart?: Chart | undefined;
+  /** If it holds: what its check passed to `achieves`. */
+  readonly achieved?: Achievement | undefined;
+  /** Mistakes in its checks, if there are any. */
+  readonly slips?: readonly Slip[];
+}
+
+/** Judges a guarantee. Except for `ms`, the outcome is the same on every machine. */
+export function judge(guarantee: Guarantee, options: JudgeOptions = {}): Outcome {
+  if (options.onlyGoodRun && !options.trace) return judgeFirstCase(guarantee, options);
+  if (options.trace && options.tracesReplay) return judgeThenTrace(guarantee, options);
+
+  // Search for a counterexample.
+  const began = performance.now();
+  const seed = options.seed ?? DEFAULT_SEED;
+  const remembers = options.trace === true;
+  const traces: Trace[] | undefined = remembers ? [] : undefined;
+  const remembersOnly = { from: 0, to: DRAWN_ENTRIES };
+  const { onlyInvariant, maxWalks } = options;
+  const skipsStory = options.shrinks === false;
+  const settings = {
+    walkSeed: seed,
+    maxWalks,
+    onlyInvariant,
+    skipsStory,
+    traces,
+    remembers,
+    remembersOnly,
+  };
+  const [[result, slips], achieved] = withAchievement(() =>
+    withSettings(settings, () => withSlips(() => search(guarantee, seed, options))),
+  );
+  const failure = result.failure?.slip
+    ? { ...result.failure, where: guarantee.findLine?.() }
+    : result.failure;
+  const { runs = 1, schedule = [], covered = {}, failing, explored, rerun } = result;
+  const verdict = failure?.how === 'stuck' ? 'violated' : (failure?.how ?? 'holds');
+
+  // Prepare the traces for display, and offer the failing run to callers that replay it.
+  for (const trace of [failure?.trace, ...(failure?.traces ?? traces ?? [])]) {
+    if (trace !== undefined) Object.assign(trace, guarantee.formatter);
+  }
+  const divides = guarantee.formatter?.divides;
+  if (divides && failure?.trace?.length)
+    failure.trace.turns ??= divides(failure.trace, failure.marks);
+  const hasFailed = verdict === 'violated' || verdict === 'error';
+  const run = hasFailed &&
+    failure &&
+    rerun && {
+      ...failure,
+      line: lineOf(failure),
+      play: () => withSettings(settings, rerun)?.trace,
+    };
+  if (run && !run.ranAway && (remembers || options.record))
+    fillInStateChanges(
+      run.trace,
+      () => withSettings({ ...settings, remembers: true }, rerun)?.trace,
+    );
+  if (run) options.onFailure?.(run);
+
+  // Unfinished code may be graded by a second search, in which `todo()` does nothing.
+  const gradedResult =
+    verdict === 'to do' && options.skipsTodo === true
+      ? withSettings({ walkSeed: seed, maxWalks, skipsTodo: true }, () =>
+          search(guarantee, seed, { ...options, shrinks: false }),
+        )
+      : result;
+  // Filling in the remaining `todo()`s can't mend these invariants, so report the violation in place of "to do".
+  if (
+    gradedResult !== result &&
+    guarantee.proof?.invariants.includes(gradedResult.failure?.invariant ?? '')
+  )
+    return withSettings({ skipsTodo: true }, () =>
+      judge(guarantee, { ...options, skipsTodo: false }),
+    );
+
+  // Award the points, and write the report.
+  const total = (count: (list: ScheduleList) => number) =>
+    schedule.reduce((sum, list) => sum + count(list), 0);
+  const ruleOwner = findRuleOwner(guarantee, failure?.invariant ?? failure?.rule);
+  const heading = { id: guarantee.id, promise: headingOf(guarantee, ruleOwner) };
+  const { points: of, marking } = guarantee;
+  const worksInPart = gradedResult.failsAfterExamples && !forfeitsCredit(gradedResult.failure);
+  const credit = worksInPart ? partialCreditOf({ of, marking }) : 0;
+  return {
+    id: guarantee.id,
+    kind: guarantee.kind,
+    promise: guarantee.promise,
+    verdict,
+    points: gradedResult.failure === undefined ? of : credit,
+    of,
+    marking,
+    runs,
+    ms: Math.round(performance.now() - began),
+    seed,
+    invariants: guarantee.invariants,
+    restsOn: guarantee.restsOn,
+    isViolation: gradedResult.failure?.isViolation,
+    consequence: consequenceOf(guarantee, failure, failing, options),
+    broke: gradedResult.failure?.invariant,
+    ruleOf: ruleOwner?.id,
+    ...(failure ? writeReport(heading, failure, schedule, options.telling) : { story: '' }),
+    shrunk:
+      schedule.length === 0
+        ? undefined
+        : { from: total((list) => list.before), to: total((list) => list.after.length) },
+    covered,
+    failing,
+    script: result.script,
+    unplayable: result.unplayable,
+    explored,
+    tried: result.tried,
+    line: failure && lineOf(failure),
+    recording: run && !run.ranAway ? options.record?.(run) : undefined,
+    picture: options.onlyGoodRun
+      ? pictureOf(
+          guarantee.promise,
+          undefined,
+          failure ? [] : traces?.filter(isWatchable).slice(0, 1),
+        )
+      : pictureOf(guarantee.promise, failure, traces),
+    chart: failure?.chart,
+    achieved: verdict === 'holds' && options.quick !== true ? achieved() : undefined,
+    ...(slips.length > 0 && {
+      slips: slips.map((slip) => ({ ...slip, line: slip.line ?? guarantee.findLine?.() })),
+    }),
+  };
+}
+
+/** Code that never ends, or breaks a rule of the exercise, may have passed the fixed examples only that way. */
+function forfeitsCredit(failure: RunFailure | undefined): boolean {
+  return failure?.ranAway === true || (failure?.how === 'violated' && failure.rule !== undefined);
+}
+
+function judgeFirstCase(guarantee: Guarantee, options: JudgeOptions): Outcome {
+  const { check } = guarantee;
+  const first = check.kind === 'once' ? { ...check, scripts: check.scripts.slice(0, 1) } : check;
+  const { picture, ...outcome } = judge(
+    { ...guarantee, check: first, covers: {} },
+    { ...options, runs: FEW_RUNS, quick: true, trace: true, tracesReplay: false },
+  );
+  return {
+    ...outcome,
+    picture: picture && { ...picture, trace: withoutBystanders(picture.trace) },
+  };
+}
+
+/** The very first generated cases tend to be empty. */
+const FEW_RUNS = 4;
+
+/** Whether a run is worth drawing. Most runs without a message only serve a check to find out how the code is built. */
+function isWatchable(trace: Trace): boolean {
+  return trace.length <= DRAWN_ENTRIES && trace.events.some(({ kind }) => kind === 'send');
+}
+
+/** Searches without keeping traces, and then replays one run to draw it: the counterexample, or else the first run. */
+function judgeThenTrace(guarantee: Guarantee, options: JudgeOptions): Outcome {
+  const outcome = judge(guarantee, { ...options, trace: false });
+  if (outcome.chart ?? outcome.achieved) return outcome;
+  const replayOptions = { ...options, ...replayOf(outcome).options, runs: 1, tracesReplay: false };
+  const { verdict, picture } = judge(guarantee, replayOptions);
+  return verdict === outcome.verdict ? { ...outcome, picture } : outcome;
+}
+
+/**
+ * A report in sections (`turns`) shows the state changes of each section. A search only records them near the
+ * violation, and not at all after an error, so this fills them in from a replay.
+ */
+function fillInStateChanges(trace: Trace | undefined, play: () => Trace | undefined): void {
+  if (trace?.turns === undefined || trace.changes?.has(0)) return;
+  const replayed = play();
+  if (replayed?.length !== trace.length) return;
+  trace.changes = new Map([...(trace.changes ?? []), ...(replayed.changes ?? [])]);
+  for (const id of replayed.underTest) trace.underTest.add(id);
+}
+
+/**
+ * The model checker stops at the first invariant that breaks, which is a premise of the one that people care about. This
+ * searches again, for a run that goes on until that one breaks, too.
+ */
+function consequenceOf(
+  guarantee: Guarantee,
+  failure: RunFailure | undefined,
+  failing: Failing | undefined,
+  { quick, telling, trace, seed = DEFAULT_SEED }: JudgeOptions,
+): Outcome['consequence'] {
+  const { proof, check } = guarantee;
+  const [onlyInvariant] = proof?.goal.invariants ?? [];
+  if (proof === undefined || onlyInvariant === undefined || check.kind !== 'explored')
+    return undefined;
+  if (
+    quick === true ||
+    failure?.invariant === onlyInvariant ||
+    !proof.invariants.includes(failure?.invariant ?? '')
+  )
+    return undefined;
+  // No invariant broke in earlier systems. The one with the first violation is the likeliest to have the second, in a longer run.
+  const skipped = failing?.route?.system ?? 0;
+  const explorations = () =>
+    check
+      .explorations()
+      .slice(skipped)
+      .map((each, nth) => (nth === 0 ? { ...each, firstStates: CONSEQUENCE_STATES } : each));
+  const { id, promise, invariants } = proof.goal;
+  const goal = {
+    ...guarantee,
+    id,
+    promise,
+    invariants,
+    proof: undefined,
+    check: { ...check, explorations },
+  };
+  const {
+    broke,
+    story,
+    parts,
+    picture,
+    explored,
+    failing: run,
+  } = judge(goal, { telling, trace, seed, onlyInvariant });
+  if (broke !== onlyInvariant) return undefined;
+  const route = run?.route && { ...run.route, system: run.route.system + skipped };
+  const foundBy = route && { id: guarantee.id, onlyInvariant, failing: { ...run, route } };
+  return { id, story, parts, picture, explored, foundBy };
+}
+
+/** Which guarantee plays an outcome's counterexample again without a search, and with what options. */
+export function replayOf({ seed, ...outcome }: Outcome) {
+  const { id, failing } = outcome.foundBy ?? outcome;
+  const options = {
+    seed,
+    replay: failing,
+    script: outcome.script,
+    onlyInvariant: outcome.foundBy?.onlyInvariant,
+    quick: true,
+  };
+  return { id, options };
+}
+
+/** The recording of a replay, if that went like the original. */
+export function recordingIn(replay: Outcome | undefined, original: Outcome): Recording | undefined {
+  return sentenceIn(replay?.story ?? '') === sentenceIn(original.story)
+    ? replay?.recording
+    : undefined;
+}
+
+/** The states that `consequenceOf` may search, in about two seconds. A Paxos that never flushes needs most of them. */
+const CONSEQUENCE_STATES = 1_000_000;
+
+function lineOf({ where = '' }: RunFailure): number | undefined {
+  const [, line] = /:(\d+):\d+$/.exec(where) ?? [];
+  return line === undefined ? undefined : Number(line);
+}
+
+/** A longer run is only drawn if a check points to it. A minute under load would fill the memory. */
+const MAX_UNMARKED_ENTRIES = 20_000;
+
+/** The run to draw: the one that the check chose, or the longest that has all its fields, or else the shortest. */
+export function pictureOf(
+  promise: string,
+  failure: RunFailure | undefined,
+  traces: readonly Trace[] | undefined,
+): Outcome['picture'] {
+  if (traces === undefined || failure?.how === 'to do' || failure?.chart) return undefined;
+  const all = (failure === undefined ? traces : failure.traces) ?? [];
+  const others = all.filter(({ length }) => length <= MAX_UNMARKED_ENTRIES);
+  const rank = ({ length }: Trace) => (length <= DRAWN_ENTRIES ? length : -length);
+  const trace = failure?.trace ?? others.toSorted((a, b) => rank(b) - rank(a))[0];
+  if (!trace?.events.some((event) => event.kind !== 'start')) return undefined;
+  const sentence = failure === undefined ? promise : wholeSentence(failure);
+  try {
+    return { sentence, trace: traceData(trace, failure?.marks ?? []) };
+  } catch {
+    // The story still has the verdict, and says why a run can't be drawn.
+    return undefined;
+  }
+}
+
+/** If a run can't be drawn, the story goes without its picture. The verdict is never lost. */
+function writeReport(
+  { id, promise }: Pick<Guarantee, 'id' | 'promise'>,
+  failure: RunFailure,
+  schedule: readonly ScheduleList[],
+  telling: Telling | undefined,
+): Report {
+  const finding = { id, promise, ...failure, schedule };
+  try {
+    const cause = failure.trace && notANumber(failure.trace);
+    if (cause !== undefined) finding.sentence = `${cause} After that: ${failure.sentence}`;
+    return report(finding, telling);
+  } catch (error) {
+    const sentence = `${finding.sentence} (No picture: ${errorText(error)})`;
+    return report({ ...finding, sentence, trace: undefined }, telling);
+  }
+}

@@ -1,0 +1,35 @@
+// Partial credit and caps in grading. By default, a guarantee (one test of an exercise) earns all of its points or
+// none. In a large exercise, one small bug can fail many guarantees, and would cost nearly everything. Partial credit
+// softens that, and caps keep code with a basic fault from scoring high.
+import type { Verdict } from '../verdict.ts';
+
+export interface Marking {
+  /**
+   * The guarantee earns half of its points, rounded down, if a run fails only after its check's fixed `examples` have
+   * passed, or if it only fails because of another guarantee. Code that never ends, or does what the exercise forbids,
+   * earns nothing. Choose examples that fail for code that does nothing.
+   */
+  readonly partialCredit?: boolean;
+  /** The most points for the whole exercise while this guarantee earns nothing. */
+  readonly capIfZero?: number;
+  /** The most points for the whole exercise if the code is unsafe, whichever guarantee shows that. */
+  readonly capIfUnsafe?: number;
+}
+
+interface ScoredOutcome {
+  readonly verdict: Verdict;
+  readonly points: number;
+  /** The maximum points. */
+  readonly of: number;
+  readonly marking?: Marking | undefined;
+}
+
+/** Whether a guarantee holds, or is still to do and holds with `todo()` as an empty body. */
+export function passes({ verdict, points, of }: ScoredOutcome): boolean {
+  return verdict === 'holds' || (verdict === 'to do' && points > 0 && points >= of);
+}
+
+/** The points of a guarantee that works in part. The workshop's dashboard and the autograder Classroom 50 need integers. */
+export function partialCreditOf({ of, marking }: Pick<ScoredOutcome, 'of' | 'marking'>): number {
+  return marking?.partialCredit ? Math.floor(of / 2) : 0;
+}

@@ -1,0 +1,62 @@
+// Makes the verdicts of an exercise's guarantees (its tested properties) agree with each other. Each is judged by its
+// own runs, so one may pass by luck although another one's counterexample refutes it.
+import { type Finding, report, sentenceIn, type Telling } from '../../story/report.ts';
+import type { Outcome } from './judge.ts';
+import { partialCreditOf, passes } from './marking.ts';
+
+/**
+ * Revokes the pass of a guarantee in these cases, and returns all other outcomes as the same objects:
+ *
+ * - It's violated if its invariant broke in another guarantee's run, or in the follow-up search (`consequence`) for
+ *   one.
+ * - It's not decided if one of its premises (`restsOn`) is violated.
+ * - It's not decided if a premise that all other guarantees share fails to pass, for whatever reason.
+ */
+export function reconciled(
+  outcomes: readonly Outcome[],
+  reportFormat?: Telling,
+): readonly Outcome[] {
+  const revokePass = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
+    const { id, promise } = outcome;
+    const told = report({ id, promise, sentence, how, marks: [], schedule: [] }, reportFormat);
+    const points = partialCreditOf(outcome);
+    // A guarantee that's still to do stays so. It only loses its points.
+    if (outcome.verdict === 'to do') return { ...outcome, points };
+    return { ...outcome, ...told, verdict: how, points, shownBy: other.id } as Outcome;
+  };
+
+  const afterInvariants = outcomes.map((outcome) => {
+    const { invariants = [] } = outcome;
+    if (!passes(outcome)) return outcome;
+    const other = outcomes.find(
+      ({ verdict, broke = '' }) => verdict === 'violated' && invariants.includes(broke),
+    );
+    if (other !== undefined) {
+      const sentence = `${sentenceIn(other.story)} See ${other.id} for that run.`;
+      return revokePass(outcome, other, 'violated', sentence);
+    }
+    const withFollowUp = outcomes.find(({ consequence }) => consequence?.id === outcome.id);
+    if (withFollowUp === undefined || outcome.verdict !== 'holds') return outcome;
+    return {
+      ...outcome,
+      ...withFollowUp.consequence,
+      verdict: 'violated',
+      points: partialCreditOf(outcome),
+      isViolation: true,
+    } as Outcome;
+  });
+  const isViolated = ({ verdict, isViolation, shownBy }: Outcome) =>
+    verdict === 'violated' && (isViolation || shownBy);
+  const isPremiseOfAll = ({ id }: Outcome) =>
+    outcomes.every((other) => other.id === id || other.restsOn?.includes(id));
+  const failedPremises = afterInvariants.filter(
+    (each) => isViolated(each) || (isPremiseOfAll(each) && !passes(each)),
+  );
+  return afterInvariants.map((outcome) => {
+    const premise = failedPremises.find(({ id }) => outcome.restsOn?.includes(id));
+    if (!passes(outcome) || premise === undefined) return outcome;
+    const fails = premise.verdict === 'violated' ? 'is violated' : "doesn't hold";
+    const sentence = `no run broke it, but it rests on ${premise.id}, which ${fails}.`;
+    return revokePass(outcome, premise, 'not decided', sentence);
+  });
+}

@@ -1,0 +1,176 @@
+// Plays one chosen path through a model-checked system, without a search. In the playground, a person picks each
+// delivery, timeout or fault to provoke a bug by hand, and needs to know what can happen next. The same code replays a
+// counterexample that the model checker has found. A `Route` goes in, and a `WalkThrough` comes out.
+import type { Budgets, Exploration } from '../../model-checker/exploration.ts';
+import type { Transition } from '../../model-checker/transitions.ts';
+import { Steps } from '../../model-checker/steps.ts';
+import { type Thrown, Walk } from '../../model-checker/walk.ts';
+import { type TraceData, traceData } from '../../story/trace-data.ts';
+import type { Trace } from '../../simulator/trace.ts';
+import type { Guarantee } from '../guarantee.ts';
+import { transitionName, crashVariants } from './step-names.ts';
+import { Broken } from '../verdict.ts';
+
+/** A path through a model's states. Its transitions are named, so it can be replayed on other code. */
+export interface Route {
+  /** The index of one of the guarantee's systems. If it's out of range, the largest system is used. */
+  readonly system: number;
+  readonly path: readonly string[];
+  /** After the path, the run is in a livelock. So it's judged there as if it had ended. */
+  readonly isEndless?: boolean;
+}
+
+/** A run in which somebody has chosen every step, as plain data. */
+export interface WalkThrough extends Route {
+  readonly trace: TraceData;
+  /** What the run broke, if anything. */
+  readonly sentence: string | undefined;
+  /** Whether the run has more faults than the tests try. Right code may then break, so its final state isn't judged. */
+  readonly isBeyond: boolean;
+  /** One for each step, and another one for what may come next. */
+  readonly turns: readonly Turn[];
+  /** The number of small systems. */
+  readonly systems: number;
+  /** The description that sets this system apart from the guarantee's others. */
+  readonly about: string | undefined;
+}
+
+/** The names of the transitions that are possible before one step of the run. */
+export interface Turn {
+  /** The index in the trace at which the step begins. */
+  readonly entry: number;
+  /** Everything that may happen at that moment, if nothing goes wrong. */
+  readonly choices: readonly string[];
+  /** Lost messages, copies, crashes, and timeouts beyond those that the tests try. */
+  readonly faults: readonly string[];
+  /** The steps of both kinds in which a timer runs out. */
+  readonly timeouts: readonly string[];
+}
+
+/** Follows a route as far as it goes, and then on to the next moment at which there's a choice. */
+export function walkThrough(guarantee: Guarantee, route: Route): WalkThrough {
+  const { walk, violation, ...rest } = followRoute(guarantee, route);
+  const trace = traceData(walk.trace, violation === undefined ? [] : [violation.mark]);
+  return {
+    ...rest,
+    trace,
+    sentence: violation?.by instanceof Error ? violation.by.message : undefined,
+  };
+}
+
+/**
+ * Does the work of `walkThrough`. Returns the model checker's execution (`walk`), and what was thrown in it, if
+ * anything.
+ */
+export function followRoute({ check, formatter }: Guarantee, route: Route) {
+  const systems = check.kind === 'explored' ? check.explorations() : [];
+  const system =
+    systems[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
+  if (system === undefined) throw new Error('only an exhaustive guarantee has steps to choose');
+  const steps = new Steps(system, () => false);
+  // One run is cheap, so it needn't find out first whether the time matters.
+  steps.readsClock = true;
+  const walk = new Walk(steps);
+  Object.assign(walk.trace, formatter);
+  const nameOf = (transition: Transition) => transitionName(transition, steps, formatter);
+  const former = formatter && {
+    ...formatter,
+    says: { ...formatter.says, ...formatter.formerlySaid },
+  };
+  const turns: Turn[] = [];
+  const path: string[] = [];
+  const budgetLeft = (budget: keyof Budgets) =>
+    (system[budget] ?? 0) -
+    walk.transitions.filter((transition) => budgetsOf(transition).includes(budget)).length;
+  const isOverBudget = () => Object.values(BUDGET_OF).some((budget) => budgetLeft(budget) < 0);
+  let violation: Thrown | undefined;
+  for (;;) {
+    const next = walk.next();
+    const transitions = next.filter(({ kind }) => kind !== 'timeout' || budgetLeft('timeouts') > 0);
+    const isOver = transitions.length === 0 && budgetLeft('crashes') === 0 && !isOverBudget();
+    const isInLivelock = route.isEndless === true && path.length === route.path.length;
+    violation = walk.judge(system.watch, isOver || isInLivelock);
+    if (violation !== undefined) break;
+    const faults = [
+      ...next.filter((it) => !transitions.includes(it)),
+      ...walk.faults(system.losses),
+    ];
+    const names = (some: readonly Transition[]) => [...new Set(some.map(nameOf))];
+    turns.push({
+      entry: walk.trace.length,
+      choices: names(transitions),
+      faults: names(faults),
+      timeouts: names(next.filter(({ kind }) => kind === 'timeout')),
+    });
+    const [forced] =
+      transitions.length === 1 && turns.length < MAX_FORCED_STEPS ? names(transitions) : [];
+    const name = route.path[path.length] ?? forced ?? '';
+    const possible = [...transitions, ...faults].flatMap((each) => [
+      each,
+      ...crashVariants(each, name),
+    ]);
+    const transition =
+      possible.find((each) => nameOf(each) === name) ??
+      possible.find((each) => transitionName(each, steps, former) === name);
+    if (transition === undefined) break;
+    path.push(nameOf(transition));
+    try {
+      walk.apply(transition);
+    } catch (error) {
+      // A process that the test supplies may report a violation from its handler. The simulator wraps that error.
+      const { cause } = error as Error;
+      violation = { by: cause instanceof Broken ? cause : error, mark: walk.trace.length - 1 };
+      break;
+    }
+  }
+  return {
+    system: systems.indexOf(system),
+    path,
+    walk,
+    violation,
+    isBeyond: isOverBudget(),
+    turns,
+    systems: systems.length,
+    about: system.about,
+  };
+}
+
+/** The route to the failure that a search has found. Undefined if the trace isn't from a search. */
+export function routeOf(guarantee: Guarantee, trace: Trace | undefined): Route | undefined {
+  const walk = trace && Walk.of(trace);
+  if (walk === undefined) return undefined;
+  const path = walk.transitions.map((transition) =>
+    transitionName(transition, walk.steps, guarantee.formatter),
+  );
+  // The search tries one system after the other, so it's the first in which this path breaks the guarantee.
+  for (const isEndless of [false, true]) {
+    for (let system = 0, systems = 1; system < systems; system++) {
+      const run = followRoute(guarantee, { system, path, isEndless });
+      if (run.violation?.by instanceof Error && !run.isBeyond)
+        return { system, path: run.path, isEndless };
+      systems = run.systems;
+    }
+  }
+  return undefined;
+}
+
+function countProcesses({ processes, clients }: Exploration<never>): number {
+  return Object.keys({ ...processes, ...clients }).length;
+}
+
+function budgetsOf(transition: Transition): readonly (keyof Budgets)[] {
+  const own = BUDGET_OF[transition.kind];
+  return [
+    ...(own ? [own] : []),
+    ...('crash' in transition && transition.crash ? (['crashes'] as const) : []),
+  ];
+}
+
+const BUDGET_OF: Partial<Record<Transition['kind'], keyof Budgets>> = {
+  timeout: 'timeouts',
+  crash: 'crashes',
+  lose: 'loses',
+  repeat: 'copies',
+};
+/** A step without an alternative is taken automatically, but only up to this length, since some systems go on for ever. */
+const MAX_FORCED_STEPS = 100;

@@ -1,0 +1,308 @@
+// Generates, plays and shrinks storms. A storm is a random run whose faults aren't drawn in advance: a nemesis (a fault
+// injector) watches the run, and strikes where something has just happened. That hits windows that random times would
+// miss. The faults are recorded, so a failing storm is replayed and shrunk as two plain lists, its calls and its
+// faults.
+//
+// The nemesis has one of three tactics:
+// - By default, it injects many faults, again and again at the same kinds of step (`Habits`).
+// - After `aim()`, it injects a few, and times the calls for moments when processes may disagree (`Ambush`).
+// - After `strikeQuorums()`, it lets each broadcast reach only a bare majority (`BareMajorities`).
+import fc from 'fast-check';
+import { Ambush } from '../../faults/ambush.ts';
+import { BareMajorities } from '../../faults/bare-majorities.ts';
+import { Census } from '../../faults/census.ts';
+import { Habits } from '../../faults/habits.ts';
+import { type Draw, drawWith } from '../../faults/lists.ts';
+import { Nemesis } from '../../faults/nemesis.ts';
+import {
+  type Fault,
+  type FaultPlan,
+  isPermanentCrash,
+  lengthOf,
+  withLength,
+} from '../../faults/plan.ts';
+import { Storm } from '../../faults/storm.ts';
+import { Simulation } from '../../simulator/simulation.ts';
+import { AimedPacer, HeldCalls } from './held-calls.ts';
+import {
+  DURATION_MS,
+  maxEventsIn,
+  MAX_WAIT_FACTOR,
+  type RunOptions,
+  workloads,
+} from './random-runs.ts';
+import type { Values } from '../searching/random-search.ts';
+import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
+import { type AnySystem, faultKindsOf, replicasOf } from './system.ts';
+import { play, type Run, type TimedCall } from './system-run.ts';
+
+type Calls = readonly TimedCall[];
+/** Yields smaller runs, and is told of each whether it still fails. */
+type Shrinking<Result = void> = Generator<Values, Result, boolean>;
+
+/** An arbitrary of `[calls, faults]`. A new value has no faults yet: its first run fills that list. */
+export class StormRuns extends fc.Arbitrary<Values> {
+  readonly #system: AnySystem;
+  readonly #durationMs: number;
+  readonly #maxFaultMs: number;
+  readonly #needsAllCalls: () => boolean;
+  readonly #workloads: fc.Arbitrary<Calls>;
+  /** The storm that hasn't run yet, and how many steps it may spend on one wait. */
+  #unplayedStorm:
+    | { readonly draw: Draw; readonly steps: number; readonly held?: HeldCalls }
+    | undefined;
+  /** The sums over all storms so far, on top of a first guess. They predict how much virtual time a step takes. */
+  readonly #total = { ms: 1_000, steps: 100, storms: 1 };
+  /** Counts which kinds of step are rare. Setting it selects the tactic `Ambush`. */
+  #census: Census | undefined;
+  /** The processes that form quorums. Setting them selects the tactic `BareMajorities`. */
+  #replicas: readonly string[] | undefined;
+
+  constructor(
+    system: AnySystem,
+    { durationMs = DURATION_MS, maxFaultMs = Infinity }: RunOptions,
+    needsAllCalls: () => boolean,
+  ) {
+    super();
+    this.#system = system;
+    this.#durationMs = durationMs;
+    this.#maxFaultMs = maxFaultMs;
+    this.#needsAllCalls = needsAllCalls;
+    this.#workloads = workloads(system, durationMs / 20);
+  }
+
+  /** Switches to aimed storms, whose first run also chooses and records the times of the calls. */
+  aim(): void {
+    this.#census = new Census();
+  }
+
+  /** Switches to quorum storms, in which a broadcast reaches only a bare majority of the replicas. */
+  strikeQuorums(): void {
+    this.#replicas = replicasOf(this.#system);
+  }
+
+  override generate(random: fc.Random): fc.Value<Values> {
+    const draw = drawWith((min, max) => random.nextInt(min, max));
+    if (this.#replicas)
+      return this.#generateStretched(random, draw, QUORUM_STEPS, draw.pick([1, 2, 4]));
+    if (this.#census) return this.#generateAimed(random, draw);
+    const isCheap = this.#total.steps < CHEAP_STEPS * this.#total.storms;
+    const steps = draw.chance(isCheap ? 3 : 24) ? MANY_STEPS : FEW_STEPS;
+    const maxStretch = Math.ceil(
+      Math.min(MAX_STRETCH, (5 * this.#virtualMsForSteps(steps)) / this.#durationMs),
+    );
+    const stretch = draw.pick([1, 4, 8, 12, 16, draw.integer(1, maxStretch)]);
+    return this.#generateStretched(random, draw, steps, stretch);
+  }
+
+  /** A storm whose calls are `stretch` times as far apart as in a run of `randomRuns`. */
+  #generateStretched(random: fc.Random, draw: Draw, steps: number, stretch: number) {
+    this.#unplayedStorm = { draw, steps };
+    const stretched = this.#workloads.map((all) =>
+      all.map((call) => ({ ...call, atMs: call.atMs * stretch })),
+    );
+    const calls = stretched.generate(random, undefined);
+    const faults: FaultPlan = [];
+    return new fc.Value<Values>(
+      [calls.value, faults],
+      this.#shrinkGenerated(stretched, calls, faults),
+    );
+  }
+
+  #generateAimed(random: fc.Random, draw: Draw): fc.Value<Values> {
+    // A rare moment would be wasted on a workload with hardly any calls.
+    const workload = Array.from({ length: 3 }, () =>
+      this.#workloads.generate(random, undefined),
+    ).reduce((best, each) => (each.value.length > best.value.length ? each : best));
+    const held = new HeldCalls(workload.value, draw);
+    this.#unplayedStorm = { draw, steps: FEW_STEPS, held };
+    const faults: FaultPlan = [];
+    const shrinking = this.#shrinkGenerated(this.#workloads, workload, faults, (all) =>
+      held.withReleaseTimes(all),
+    );
+    return new fc.Value([held.released, faults], shrinking);
+  }
+
+  /** Plays a storm, and yields after each event. Only a newly generated storm has a nemesis. Any other is a replay. */
+  *events(values: Values, unseenSituations?: Set<string>): Iterable<Run> {
+    const [calls, faults] = values as [Calls, Fault[]];
+    const world = stormWorld(this.#system, this.#durationMs);
+    const lastCallMs = Math.max(0, ...calls.map(({ atMs }) => atMs));
+    const { draw, steps = MANY_STEPS, held } = this.#unplayedStorm ?? {};
+    this.#unplayedStorm = undefined;
+    const nemesis = draw && this.#newNemesis(world, draw, steps, lastCallMs, held);
+    const storm = new Storm(world, faults, nemesis);
+    storm.lastsUntil(lastCallMs);
+    const pacer = held
+      ? new AimedPacer(world, storm, this.#durationMs, held)
+      : new StormPacer(world, storm, this.#durationMs, steps);
+    yield* play(this.#system, calls, pacer, unseenSituations);
+    this.#total.storms++;
+    this.#total.ms += world.nowMs;
+    this.#total.steps += pacer.steps;
+  }
+
+  #newNemesis(world: Simulation, draw: Draw, steps: number, lastCallMs: number, held?: HeldCalls) {
+    const cluster = Object.keys(this.#system.processes);
+    const { mayCrash = cluster, mayStayDown = [] } = this.#system;
+    const options = {
+      draw,
+      kinds: faultKindsOf(this.#system),
+      mayCrash,
+      mayStayDown: mayStayDown.length > 0 ? [draw.pick(mayStayDown)].flat() : [],
+      affordableMs: this.#virtualMsForSteps(steps),
+      maxFaultMs: this.#maxFaultMs,
+    };
+    const replicas = this.#replicas;
+    if (replicas)
+      return new Nemesis(world, options, new BareMajorities(world, { ...options, replicas }));
+    if (held && this.#census) {
+      const isRare = this.#census.addRun(world.trace);
+      const aim = held.releaseSome.bind(held);
+      const usualSteps = this.#total.steps / this.#total.storms;
+      const ambush = new Ambush(world, { ...options, cluster, usualSteps, isRare, aim });
+      return new Nemesis(world, options, ambush);
+    }
+    const usualMs = this.#total.ms / this.#total.storms;
+    const habits = new Habits(world, {
+      ...options,
+      fromMs: draw.chance(5) ? draw.integer(0, Math.ceil(Math.max(usualMs, lastCallMs))) : 0,
+      steps: 3 * FEW_STEPS,
+      isDeep: steps === MANY_STEPS,
+    });
+    return new Nemesis(world, options, habits);
+  }
+
+  #virtualMsForSteps(steps: number): number {
+    return (steps * this.#total.ms) / this.#total.steps;
+  }
+
+  override canShrinkWithoutContext(_: unknown): _ is Values {
+    return false;
+  }
+
+  /** fast-check calls this for each value that fails, and asks for the next candidate if one passes. */
+  override shrink(_: Values, shrinking: Shrinking): fc.Stream<fc.Value<Values>> {
+    function* candidates() {
+      for (let next = shrinking.next(true); !next.done; next = shrinking.next(false))
+        yield new fc.Value(next.value, shrinking);
+    }
+    return fc.stream(candidates());
+  }
+
+  /** Shrinks a newly generated storm, whose calls can still be simplified by the arbitraries that made them. */
+  *#shrinkGenerated(
+    workloads: fc.Arbitrary<Calls>,
+    generated: fc.Value<Calls>,
+    plan: FaultPlan,
+    withTimes = (calls: Calls) => calls,
+  ): Shrinking {
+    const faults = yield* dropItems(plan, (rest) => [withTimes(generated.value), rest]);
+    const calls = yield* simplifyCalls(workloads, generated, faults, withTimes);
+    yield* this.reduce([calls, yield* addRestarts(calls, faults)]);
+  }
+
+  /** Shrinks a failing storm by dropping calls and faults, and by shortening faults. */
+  *reduce(values: Values): Shrinking {
+    let [calls, faults] = values as [Calls, FaultPlan];
+    for (let size = Infinity; size > calls.length + faults.length;) {
+      size = calls.length + faults.length;
+      if (!this.#needsAllCalls()) calls = yield* dropItems(calls, (rest) => [rest, faults]);
+      faults = yield* mergeFaults(calls, faults, this.#maxFaultMs);
+      faults = yield* shortenFaults(calls, faults);
+      faults = yield* dropItems(faults, (rest) => [calls, rest]);
+    }
+  }
+}
+
+/** A simulation in which simultaneous events race, with room for a long recovery. */
+export function stormWorld({ processes, clients = {} }: AnySystem, durationMs: number): Simulation {
+  const maxEvents = 2 * (maxEventsIn(durationMs) + MAX_WAIT_FACTOR * MANY_STEPS);
+  return new Simulation({ processes, clients, maxEvents, races: true });
+}
+
+/** Delta debugging from the end, because a fault depends on those before it. */
+function* dropItems<Item>(
+  all: readonly Item[],
+  runWith: (rest: readonly Item[]) => Values,
+): Shrinking<readonly Item[]> {
+  let list = all;
+  for (let size = list.length; size > 0; size >>= 1) {
+    for (let end = list.length; end > 0; end -= size) {
+      const rest = list.filter((_, i) => i < end - size || i >= end);
+      if (yield runWith(rest)) list = rest;
+    }
+  }
+  return list;
+}
+
+/** Shrinks calls as their own arbitraries do. */
+function* simplifyCalls(
+  workloads: fc.Arbitrary<Calls>,
+  generated: fc.Value<Calls>,
+  faults: FaultPlan,
+  withTimes: (calls: Calls) => Calls,
+): Shrinking<Calls> {
+  let best = generated;
+  let candidates = workloads.shrink(best.value, best.context);
+  for (let tries = 0; tries < MAX_CALL_SHRINKS; tries++) {
+    const next = candidates.next();
+    if (next.done) break;
+    if (!(yield [withTimes(next.value.value), faults])) continue;
+    best = next.value;
+    candidates = workloads.shrink(best.value, best.context);
+  }
+  return withTimes(best.value);
+}
+
+/** A process only stays down in a counterexample if a restart at once would mend the run. */
+function* addRestarts(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
+  let faults = plan;
+  for (const [i, fault] of plan.entries()) {
+    if (!isPermanentCrash(fault)) continue;
+    const candidate = faults.with(i, { ...fault, downMs: 0 } as Fault);
+    if (yield [calls, candidate]) faults = candidate;
+  }
+  return faults;
+}
+
+/** Several outages in a row often do what one long one does. */
+function* mergeFaults(calls: Calls, plan: FaultPlan, maxFaultMs: number): Shrinking<FaultPlan> {
+  let faults = plan;
+  for (let i = 0; i < faults.length; i++) {
+    for (let size = faults.length - i; size > 1; size--) {
+      const group = faults.slice(i, i + size);
+      const ms = Math.min(maxFaultMs, 2 * group.reduce((sum, each) => sum + lengthOf(each), 0));
+      const candidate = faults.toSpliced(i, size, withLength(group[0] as Fault, ms));
+      if (!(yield [calls, candidate])) continue;
+      faults = candidate;
+      break;
+    }
+  }
+  return faults;
+}
+
+/** Bisects the length of each fault, to within an eighth. */
+function* shortenFaults(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
+  let faults = plan;
+  for (const [i, fault] of plan.entries()) {
+    let [low, high] = [0, lengthOf(fault)];
+    for (let ms = 1; low < ms && ms < (high * 7) / 8; ms = Math.floor((low + high) / 2)) {
+      const candidate = faults.with(i, withLength(fault, ms));
+      if (yield [calls, candidate]) [faults, high] = [candidate, ms];
+      else low = ms;
+    }
+  }
+  return faults;
+}
+
+/** Most storms are short, so that there can be many. */
+const FEW_STEPS = 200;
+/** A quorum storm does its damage while the faults last, so one round of messages afterwards is enough to show it. */
+const QUORUM_STEPS = 20;
+/** If the average storm takes fewer steps than this, long storms are drawn more often. */
+const CHEAP_STEPS = 60;
+/** The largest factor by which the pauses between calls are stretched. */
+const MAX_STRETCH = 2_000;
+/** Limits the tries at simpler calls, so that most of the shrinking budget is left for the faults. */
+const MAX_CALL_SHRINKS = 150;

@@ -1,0 +1,247 @@
+import type { DrawnKind } from '../../faults/plan.ts';
+import type { Operation } from '../../linearizability/history.ts';
+import type { Linearizability } from '../../linearizability/linearizability.ts';
+import type { ConnectionFaultName } from '../../simulator/connection-faults.ts';
+import type { Maker } from '../../simulator/host.ts';
+import { thawed } from '../../simulator/plain-data.ts';
+import type { Process, ProcessId } from '../../simulator/process.ts';
+import { RuleBroken } from '../../simulator/rule-broken.ts';
+import { inCheck } from '../../simulator/running.ts';
+import { isLiteral, messageOf, show } from '../../simulator/show.ts';
+import { assertionsSoFar } from '../../slips/assertion-count.ts';
+import { isProgrammingError } from './bugs.ts';
+import { recordEmptyResult } from './empty-results.ts';
+import { locateInvariants, readInvariantResult } from '../invariant-result.ts';
+import { Broken, type Evidence } from '../verdict.ts';
+
+/** Some processes, what happens to them, and what must be true of them. */
+export interface System<P extends Makers = Makers, C extends Makers = {}> {
+  /** The cluster, by name: a class, or a function such as `() => new Replica(3)`. */
+  readonly processes: P;
+  /** Processes outside the cluster. Each makes one call at a time. */
+  readonly clients?: C;
+  /**
+   * Methods that are called from outside, once for each argument: `{ shop: { place: ['tea', 'cake'] } }`. Random runs
+   * also take a fast-check arbitrary of such a list.
+   */
+  readonly calls?: NoInfer<{ readonly [Id in keyof (P & C)]?: Calls<Made<(P & C)[Id]>> }>;
+  /** What may go wrong. A crash may come in the middle of a handler, and take what wasn't flushed. A restart follows. */
+  readonly faults?: readonly (FaultName | ConnectionFaultName)[];
+  /** Default: all of `processes`, and no client. */
+  readonly mayCrash?: readonly NoInfer<keyof (P & C) & string>[];
+  /** In a storm, one of these may crash and never restart. Those of an inner list may do so together. Default: none. */
+  readonly mayStayDown?: readonly OneOrMore<NoInfer<keyof (P & C) & string>>[];
+  /** Safety: must be true after every step. */
+  readonly invariant?: Predicate<NoInfer<P & C>>;
+  /** Liveness: must be true in the end, when the faults are over. `down` names the processes that are down. */
+  readonly eventually?: Predicate<NoInfer<P & C>, [down: readonly ProcessId[]]>;
+  /** Coverage: each must be true after some step of some run. `{ 'a second term': ({ a }) => a.term > 1 }` */
+  readonly sometimes?: Readonly<
+    Record<string, (...seen: Parameters<Predicate<NoInfer<P & C>>>) => boolean | undefined>
+  >;
+  /** The errors with which a call may fail. Its outcome is then unknown, like that of one that never returns. */
+  readonly mayReject?: (error: Error) => boolean;
+}
+
+export type Makers = Readonly<Record<ProcessId, Maker<Process<never>>>>;
+export type AnySystem = System<Makers, Makers>;
+/** The faults that can strike any system. 'hang' and 'gateway' need the connections of the library's `fuzz`. */
+export type FaultName = Exclude<keyof typeof KINDS, ConnectionFaultName>;
+
+/**
+ * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable`. `history` has the calls
+ * that were made so far. `messagesIn(history)` and `notesIn(history)` have what the processes have sent and noted.
+ */
+type Predicate<M, More extends unknown[] = []> = (
+  processes: { readonly [Id in keyof M]: Made<M[Id]> },
+  history: readonly Operation[],
+  ...more: More
+) => boolean | string | Linearizability | void;
+
+type OneOrMore<T> = T | readonly T[];
+
+type Made<M> = M extends new () => infer P ? P : M extends () => infer P ? P : never;
+
+type Calls<P> = {
+  readonly [Method in Exclude<keyof P, keyof Process>]?: P[Method] extends (arg: infer A) => unknown
+    ? readonly A[] | Arbitrary<readonly A[]>
+    : never;
+};
+
+/** Not fast-check's own type, so that a project may have any version of that, or none. */
+interface Arbitrary<T> {
+  generate(...args: never[]): { readonly value: T };
+}
+
+/** @throws RuleBroken if a system has a mistake that would look like a pass */
+export function checkSystem(system: AnySystem): void {
+  checkKnown('option', Object.keys(system ?? {}), OPTIONS);
+  const { processes, clients, calls = {}, faults = [], mayCrash = [] } = system ?? {};
+  const makers = Object.values({ ...processes, ...clients });
+  if (!processes || makers.some((maker) => typeof maker !== 'function'))
+    refuse('processes needs a class for each name, as in { shop: Shop }.');
+  if (!Array.isArray(faults) || !Array.isArray(mayCrash))
+    refuse("faults and mayCrash are lists, as in faults: ['lose', 'crash'].");
+  if (Object.values(calls).some(Array.isArray))
+    refuse("calls needs the arguments of each method, as in { shop: { place: ['tea'] } }.");
+  checkKnown('fault', faults, Object.keys(KINDS));
+  checkKnown('process', [...Object.keys(calls), ...mayCrash], namesOf(system));
+  if (system.mayCrash !== undefined && faults.includes('crash') !== mayCrash.length > 0)
+    refuse("mayCrash needs a name, and 'crash' among the faults. Otherwise nothing crashes.");
+  checkStayingDown(system);
+  const { sometimes = {}, mayReject = () => false } = system;
+  if (
+    !isLiteral(Object(sometimes)) ||
+    Object.values(sometimes).some((each) => typeof each !== 'function')
+  )
+    refuse("sometimes needs a function for each name, as in { 'a leader': ({ a }) => a.leads }.");
+  if (typeof mayReject !== 'function')
+    refuse("mayReject needs a function, such as (error) => error.name === 'TimeoutError'.");
+  const predicates = [system.invariant, system.eventually].filter((each) => each !== undefined);
+  if (predicates.length === 0 || predicates.some((each) => typeof each !== 'function'))
+    refuse("A test needs a function as its invariant or its eventually. Otherwise it can't fail.");
+  locateInvariants(predicates);
+}
+
+function checkStayingDown(system: AnySystem): void {
+  const { processes, faults, mayCrash = Object.keys(processes), mayStayDown = [] } = system;
+  if (!Array.isArray(mayStayDown)) refuse("mayStayDown is a list of names, as in ['a', 'b'].");
+  checkKnown('process', mayStayDown.flat(), namesOf(system));
+  for (const id of mayStayDown.flat()) {
+    if (!faults?.includes('crash')) refuse("mayStayDown needs 'crash' among the faults.");
+    if (!mayCrash.includes(id)) refuse(`${id} can only stay down if you add it to mayCrash.`);
+  }
+}
+
+/** @throws RuleBroken for the first name that isn't known */
+export function checkKnown(noun: string, names: readonly string[], known: readonly string[]): void {
+  for (const name of names)
+    if (!known.includes(name))
+      refuse(`There's no ${noun} ${show(name)}, only ${known.join(', ')}.`);
+}
+
+export function refuse(sentence: string): never {
+  throw new RuleBroken(sentence, 'nowhere');
+}
+
+export function namesOf({ processes, clients }: AnySystem): readonly ProcessId[] {
+  return Object.keys({ ...processes, ...clients });
+}
+
+/** The largest group of `processes` that run the same code, if it has three or more. Otherwise none. */
+export function replicasOf({ processes }: AnySystem): readonly ProcessId[] {
+  const ids = Object.keys(processes);
+  // Each replica may have a function of its own, such as `() => new Replica(3)`.
+  const classOf = (id: ProcessId) => {
+    const maker = processes[id] as Maker<Process<never>>;
+    return maker.prototype ?? /new [\w$.]+/.exec(String(maker))?.[0] ?? maker;
+  };
+  const [largest = []] = ids
+    .map((id) => ids.filter((other) => classOf(other) === classOf(id)))
+    .toSorted((a, b) => b.length - a.length);
+  return largest.length >= 3 ? largest : [];
+}
+
+export function faultKindsOf({ faults = [] }: AnySystem): readonly DrawnKind[] {
+  return [...new Set(faults)].flatMap((name) => KINDS[name]);
+}
+
+/** A call of a method, from outside. */
+export interface MethodCall {
+  readonly id: ProcessId;
+  readonly method: string;
+  readonly argument: unknown;
+}
+
+/** Each method in `calls`, with its list of arguments, or the arbitrary of one. */
+export function methodsOf({ calls = {} }: AnySystem) {
+  return Object.entries<object | undefined>(calls).flatMap(([id, methods = {}]) =>
+    Object.entries(methods).map(([method, args]: [string, unknown]) => ({
+      args,
+      callsWith(list: unknown): readonly MethodCall[] {
+        if (Array.isArray(list)) return list.map((argument) => ({ id, method, argument }));
+        refuse(
+          `calls.${id}.${method} needs a list with one argument for each call, such as [1, 2] or fc.array(…).`,
+        );
+      },
+    })),
+  );
+}
+
+export function labelOf({ method, argument }: MethodCall): string {
+  return `${method}(${argument === undefined ? '' : show(argument)})`;
+}
+
+export function invoke(process: object, { id, method, argument }: MethodCall): unknown {
+  const found: unknown = Reflect.get(process, method);
+  if (typeof found !== 'function') refuse(`calls names ${id}.${method}, but that's no method.`);
+  return Reflect.apply(found, process, [thawed(argument)]);
+}
+
+/** @throws Broken unless the system's `invariant` or `eventually` is true of these processes */
+export function assertPredicate(
+  system: AnySystem,
+  name: 'invariant' | 'eventually',
+  seen: readonly [processes: object, history: readonly Operation[], down?: readonly ProcessId[]],
+  evidence?: () => Evidence,
+): void {
+  const predicate = system[name];
+  if (predicate === undefined) return;
+  let answer: unknown;
+  const assertions = assertionsSoFar();
+  try {
+    // Outside the rules, because an assertion library may read the real clock.
+    answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
+  } catch (error) {
+    // A mistake in the test is no counterexample, and neither is a step that's still to do.
+    if (isProgrammingError(error)) throw error;
+    answer = messageOf(error) || false;
+  }
+  if (answer === undefined) recordEmptyResult(predicate, assertionsSoFar() !== assertions);
+  const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
+  if (why === undefined) return;
+  throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
+}
+
+/** Removes the names whose `sometimes` is true of these processes. */
+export function recordCoverage(
+  { sometimes }: AnySystem,
+  unseen: Set<string>,
+  [processes, history]: Parameters<typeof assertPredicate>[2],
+): void {
+  for (const name of unseen) {
+    const answer: unknown = inCheck('', () => sometimes?.[name]?.(processes as never, history));
+    if (answer === true) unseen.delete(name);
+    else if (answer) refuse(`sometimes ${show(name)} has to return true or false.`);
+  }
+}
+
+/** @throws RuleBroken if a `sometimes` was never true */
+export function demandSeen(unseen: ReadonlySet<string>): void {
+  if (unseen.size > 0)
+    refuse(`sometimes failed: ${[...unseen].map(show).join(' and ')} never happened, in any run.`);
+}
+
+const OPTIONS = [
+  'processes',
+  'clients',
+  'calls',
+  'faults',
+  'mayCrash',
+  'mayStayDown',
+  'invariant',
+  'eventually',
+  'sometimes',
+  'mayReject',
+];
+const KINDS = {
+  lose: ['lose'],
+  duplicate: ['duplicate'],
+  delay: ['delay', 'slow'],
+  partition: ['partition', 'cut'],
+  pause: ['pause'],
+  crash: ['crash', 'crash-mid-step', 'disk-loss'],
+  clock: ['clock-offset', 'clock-drift', 'clock-step'],
+  hang: ['hang'],
+  gateway: ['gateway'],
+} as const satisfies Record<string, readonly DrawnKind[]>;

@@ -1,0 +1,70 @@
+import { putUnderTest } from '../../simulator/under-test.ts';
+import { protectBuiltIns, restoreBuiltIns } from '../language/built-ins.ts';
+
+/** The file under test, or one of its exports, can't be used. The message says why. */
+export class CannotLoad extends Error {
+  override readonly name = 'CannotLoad';
+  /** File, line and column, as far as they are known. */
+  readonly where: string | undefined;
+
+  constructor(sentence: string, where?: string) {
+    super(sentence);
+    this.where = where;
+  }
+}
+
+/** A `CannotLoad` for another thread. Only its message crosses over, inside other text, so it's delimited. */
+export function cannotLoad(sentence: string, where: string): Error {
+  return new Error(`${MARK}${JSON.stringify([sentence, where])}${MARK}`);
+}
+
+/**
+ * Loads the file under test and returns the named exports. An export that's missing or didn't load becomes a
+ * placeholder, which fails only the guarantees that use it. (The plugin in harness/dev/editor/vitest-plugin.ts turns
+ * the import in a test file into this call.)
+ */
+export async function attempted(
+  load: () => Promise<Record<string, unknown>>,
+  names: readonly string[],
+  file: string,
+): Promise<Record<string, unknown>> {
+  protectBuiltIns();
+  const exported = await load().catch(toStandIn);
+  const replaced = restoreBuiltIns();
+  const loaded = replaced === undefined ? exported : standIn(new CannotLoad(replaced));
+  if (typeof loaded !== 'function') putUnderTest(loaded);
+  return Object.fromEntries(
+    names.map((name) => {
+      if (typeof loaded === 'function') return [name, loaded];
+      // Tests extend classes while they load. Anything else in their place would stop all of them.
+      const isClass = /^[A-Z].*[a-z]/.test(name);
+      if (name in loaded && (!isClass || typeof loaded[name] === 'function')) {
+        return [name, loaded[name]];
+      }
+      const missing = isClass ? `the class ${name}` : name;
+      return [name, standIn(new CannotLoad(`${file} doesn't export ${missing}. ${EXPORTS}`))];
+    }),
+  );
+}
+
+function toStandIn(error: unknown): () => never {
+  const marked = markedIn(error);
+  return standIn(marked === undefined ? error : new CannotLoad(...marked));
+}
+
+/** The arguments of `cannotLoad`, if the error's message has them. */
+export function markedIn(error: unknown): [sentence: string, where: string] | undefined {
+  const marked = error instanceof Error ? error.message.split(MARK)[1] : undefined;
+  return marked === undefined ? undefined : (JSON.parse(marked) as [string, string]);
+}
+
+/** Can be imported and extended. Calling or constructing it throws the error. */
+function standIn(error: unknown): () => never {
+  const fail = (): never => {
+    throw error;
+  };
+  return new Proxy(function () {} as () => never, { apply: fail, construct: fail });
+}
+
+const MARK = '\u2063';
+const EXPORTS = 'Write `export` before it, because the tests need every export of the stub.';

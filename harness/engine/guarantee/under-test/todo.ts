@@ -1,0 +1,40 @@
+import { forgetBroken, keepBroken } from '../../simulator/running.ts';
+import { settings, withSettings } from '../../simulator/run-settings.ts';
+
+/** A blank class has no steps. Its calls of `todo` name their function, such as `Acceptor.receive`. */
+const FUNCTION = /^[a-z][\w.]{2,}$/i;
+
+/** The code under test reached a step that isn't written yet. */
+export class ToDo extends Error {
+  override readonly name = 'ToDo';
+  readonly step: string;
+
+  constructor(step: string, what: string) {
+    const part = FUNCTION.test(step) ? step : `step ${step}`;
+    super(`You haven't written ${part} yet: ${what}${/[.?!]$/.test(what) ? '' : '.'}`);
+    this.step = step;
+    keepBroken(this);
+  }
+}
+
+/**
+ * Marks a step of an exercise that isn't written yet. A guarantee that reaches it is *to do*, not wrong.
+ *
+ * @throws ToDo, except in the runs that decide on points. There it does nothing.
+ */
+export function todo(step: string, what: string): never {
+  if (settings.skipsTodo === true) return undefined as never;
+  throw new ToDo(step, what);
+}
+
+/** For a check that can do without a later step: whether it got through, or reached a step that isn't written yet. */
+export function isWritten(check: () => void): boolean {
+  try {
+    withSettings({ skipsTodo: false }, check);
+    return true;
+  } catch (error) {
+    if (!(error instanceof ToDo || (error as Error | null)?.cause instanceof ToDo)) throw error;
+    forgetBroken();
+    return false;
+  }
+}

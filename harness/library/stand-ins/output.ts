@@ -1,0 +1,59 @@
+// Loggers such as pino write to the file descriptors of stdout and stderr. In a process, that counts as `console.log`.
+import type fs from 'node:fs';
+import { running } from '../../engine/simulator/running.ts';
+import { withFieldNames } from '../../engine/story/field-names.ts';
+import type { Callback } from './timers.ts';
+
+/** The file descriptors of stdout and stderr. */
+export const OUTPUT_FDS: ReadonlySet<unknown> = new Set([1, 2]);
+
+/** Stand-ins for `fs.write` and `fs.writeSync`, which leave other files to the real functions. */
+export function outputWriters({ write, writeSync }: typeof fs): Record<string, Callback> {
+  // Node opens these streams at their first use, which would be real I/O if a process's logger came first.
+  void [process.stdout, process.stderr];
+  return {
+    writeSync: (fd, ...args) =>
+      OUTPUT_FDS.has(fd) ? logLines(bytesIn(args)) : (writeSync as Callback)(fd, ...args),
+    write(fd, ...args) {
+      if (!OUTPUT_FDS.has(fd)) return (write as Callback)(fd, ...args);
+      const done = args.pop() as Callback;
+      const written = logLines(bytesIn(args));
+      // No timer: a crash would cancel it, and a logger that all runs share would wait for ever.
+      return queueMicrotask(() => done(null, written, args[0]));
+    },
+  };
+}
+
+/** Node takes `text, position, encoding`, or `bytes, offset, length`, or `bytes, { offset, length }`. */
+function bytesIn([data, second, third]: readonly unknown[]): Buffer {
+  if (!ArrayBuffer.isView(data)) return Buffer.from(data as string, third as BufferEncoding);
+  const { offset, length } = Object(
+    second === Object(second) ? second : { offset: second, length: third },
+  );
+  const rest = Buffer.from(data.buffer, data.byteOffset, data.byteLength).subarray(offset ?? 0);
+  return rest.subarray(0, length ?? rest.length);
+}
+
+/** Returns the number of bytes written. */
+function logLines(bytes: Buffer): number {
+  for (const line of bytes.toString().split(/\r?\n/))
+    if (line !== '') running.host?.log(abridgeRecord(line));
+  return bytes.length;
+}
+
+/**
+ * Puts the message of one of pino's JSON records first, where a row has room for it. The row already says when and where,
+ * and a pid, a host's name or a stack would differ between machines. Any other line stays as it is.
+ */
+function abridgeRecord(line: string): string {
+  if (!line.startsWith('{"level":')) return line;
+  try {
+    const { msg, err, ...fields } = JSON.parse(line);
+    for (const name of ['level', 'time', 'pid', 'hostname']) delete fields[name];
+    const error = err?.message ? `${err.type}: ${err.message}` : JSON.stringify(err);
+    const rest = Object.keys(fields).length > 0 && withFieldNames(fields);
+    return [!error?.includes(msg) && msg, error, rest].filter(Boolean).join(' ');
+  } catch {
+    return line;
+  }
+}

@@ -1,0 +1,131 @@
+import { EventEmitter } from 'node:events';
+import { syncBuiltinESMExports } from 'node:module';
+import type { Machine } from '../../engine/simulator/machine.ts';
+import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
+import { culprit, inHandler, running } from '../../engine/simulator/running.ts';
+import { refusal, captureCallSite } from '../outside.ts';
+import type { Callback } from './timers.ts';
+import { isSimulated } from './stand-ins.ts';
+
+/**
+ * Keeps the code under test from ending Node, and from leaving listeners on `process`. Returns the function that puts
+ * `process` back as it was.
+ */
+export function standInForProcess(): () => void {
+  const { exitCode, exit: realExit } = process;
+  const standIns: Record<string, unknown> = {
+    exit(code?: number) {
+      if (!isTurning) exit(code);
+      restore();
+      // A search that didn't end is no success.
+      realExit(code || 1);
+    },
+    abort: () => crash('process.abort()'),
+    kill: inHandlers('kill', kill as Callback),
+    // Node's own `exit` ends in this function. A module may have kept that one when it loaded.
+    reallyExit(code: number) {
+      Reflect.set(process, '_exiting', false);
+      crash(`process.exit(${code})`);
+    },
+  };
+  for (const name of EMITTER)
+    standIns[name] = inHandlers(name, (...args) => {
+      const result: unknown = Reflect.apply(EventEmitter.prototype[name], emitter(), args);
+      return result instanceof EventEmitter ? process : result;
+    });
+  const before = Object.keys(standIns).map(
+    (key) => [key, Object.getOwnPropertyDescriptor(process, key)] as const,
+  );
+  Object.assign(process, standIns);
+  syncBuiltinESMExports();
+  const restore = () => {
+    for (const [key, descriptor] of before) {
+      if (descriptor) Object.defineProperty(process, key, descriptor);
+      else Reflect.deleteProperty(process, key);
+    }
+    process.exitCode = exitCode;
+    syncBuiltinESMExports();
+  };
+  return restore;
+}
+
+/** Lets Node's event loop turn once, between two runs. A handler for Ctrl-C may then call the real `process.exit`. */
+export async function turnEventLoop(): Promise<void> {
+  isTurning = true;
+  await new Promise((resolve) => realImmediate(resolve));
+  isTurning = false;
+}
+
+let isTurning = false;
+/** Taken now, because a test may install fake timers. */
+const realImmediate = setImmediate;
+
+function inHandlers(name: string, simulated: Callback): Callback {
+  const real = Reflect.get(process, name) as Callback;
+  return (...args) => (running.handler === '' ? real : simulated).apply(process, args);
+}
+
+function exit(code?: number): never {
+  if (isSimulated()) {
+    const listeners = emitter().listeners('exit');
+    // A listener may call `exit` again.
+    emitter().removeAllListeners('exit');
+    for (const listener of listeners) listener(code ?? 0);
+  }
+  crash(`process.exit(${code ?? ''})`);
+}
+
+function kill(pid: number, signal: string | number = 'SIGTERM'): true {
+  if (pid !== process.pid) throw refusal(captureCallSite(), 'a signal to a real process');
+  if (signal === 0) return true;
+  if (emitter().listenerCount(`${signal}`) === 0) crash(`process.kill() with ${signal}`);
+  setImmediate(() => emitter().emit(`${signal}`, signal));
+  return true;
+}
+
+/** As after any crash within a step, code that catches the error goes on without any effect. */
+function crash(called: string): never {
+  if (!isSimulated())
+    throw new RuleBroken(
+      `${culprit()} called ${called}${inHandler()}. Only a process in fuzz may do that, so throw an error instead.`,
+    );
+  const machine = running.host as Machine;
+  if (!machine.hasCrashed) {
+    machine.remark(called);
+    machine.mishaps.crashAfter.set(machine.effects, RESTART_MS);
+    machine.hasCrashed = true;
+  }
+  throw new Error(`${machine.id} has ended with ${called}.`);
+}
+
+/** The listeners of the running process. Like its timers' callbacks, they last until it restarts. */
+function emitter(): EventEmitter {
+  const life = ((running.host as Machine).callbacks ??= new Map());
+  const found =
+    emitters.get(life) ?? new EventEmitter().setMaxListeners(0).on('newListener', noteSignal);
+  emitters.set(life, found);
+  return found;
+}
+
+function noteSignal(event: string | symbol): void {
+  const name = String(event);
+  if (name.startsWith('SIG')) (running.host as Machine).remark(`listens for ${name}`);
+}
+
+const emitters = new WeakMap<object, EventEmitter>();
+/** Long enough for others to notice, and for a process that always exits not to flood its run. */
+const RESTART_MS = 1_000;
+const EMITTER = [
+  'on',
+  'once',
+  'addListener',
+  'prependListener',
+  'prependOnceListener',
+  'off',
+  'removeListener',
+  'removeAllListeners',
+  'listeners',
+  'rawListeners',
+  'listenerCount',
+  'emit',
+] as const;

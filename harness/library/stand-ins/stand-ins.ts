@@ -1,0 +1,173 @@
+import { AsyncResource } from 'node:async_hooks';
+import nodeCrypto from 'node:crypto';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import timers from 'node:timers';
+import promises from 'node:timers/promises';
+import zlib from 'node:zlib';
+import { refuse } from '../../engine/guarantee/system/system.ts';
+import '../../engine/simulator/forbid-clock-and-random.ts';
+import type { Machine } from '../../engine/simulator/machine.ts';
+import { running } from '../../engine/simulator/running.ts';
+import { allowSyncResources } from '../outside.ts';
+import { CODECS, codecStream } from './compression.ts';
+import { outputWriters } from './output.ts';
+import { subtle } from './subtle.ts';
+import { type Callback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
+
+/**
+ * Gives code that was written for Node the clock, the timers and the random numbers of the process that calls it. Returns
+ * the function that ends that.
+ */
+export function standIn(): () => void {
+  if ('clock' in setTimeout)
+    refuse('fuzz has virtual time of its own, so call vi.useRealTimers() first.');
+  isOn = true;
+  ticks.length = 0;
+  return () => (isOn = false);
+}
+
+let isOn = false;
+/** Whether the code that's running belongs to a process in `fuzz`. */
+export const isSimulated = (): boolean => isOn && running.handler !== '';
+const host = (): Machine => running.host as Machine;
+/** Not from 0, which much code takes for "never". */
+export const EPOCH_MS = Date.UTC(2024, 0);
+/** What `Date.now()` says on a machine. */
+export const dateOf = (machine: Machine): number => EPOCH_MS + Math.floor(machine.now());
+const now = (): number => dateOf(host());
+const monotonicMs = (): number => host().now() - host().clock.offsetMs;
+const below = (n: number): number => Math.floor(host().random() * n);
+
+function soon(call: Callback, ...args: unknown[]): void {
+  void Promise.resolve().then(() => call(...args));
+}
+
+/** The queue of `process.nextTick`. The promise tells whose callback it is. */
+export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
+
+function nextTick(call: Callback, ...args: unknown[]): void {
+  const run = () => void new Promise((resolve) => resolve(call(...args)));
+  ticks.push({ promise: Promise.resolve(), run: AsyncResource.bind(run) });
+}
+
+function hrtime([seconds, ns] = [0, 0]): [number, number] {
+  const passedNs = (monotonicMs() - seconds * 1e3) * 1e6 - ns;
+  return [Math.floor(passedNs / 1e9), passedNs % 1e9];
+}
+
+/** `offset` and `size` count elements. */
+function fill<T extends ArrayBufferView | ArrayBuffer>(target: T, offset = 0, size?: number): T {
+  const view = ArrayBuffer.isView(target) ? target : new DataView(target);
+  const width = (view as Uint8Array).BYTES_PER_ELEMENT ?? 1;
+  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  const drawn = new Uint8Array(size === undefined ? bytes.length - offset * width : size * width);
+  for (let at = 0; at < drawn.length; at++) drawn[at] = below(256);
+  bytes.set(drawn, offset * width);
+  return target;
+}
+
+const realRandomInt = nodeCrypto.randomInt;
+
+function randomInt(min: number, max?: number): number {
+  if (max === undefined) return randomInt(0, min ?? NaN);
+  const isRange = Number.isSafeInteger(min) && Number.isSafeInteger(max) && min < max;
+  // Otherwise, Node throws its own error.
+  return isRange ? min + below(max - min) : realRandomInt(min, max);
+}
+
+/** If the last argument is a callback, that gets the result in a later step. */
+function withCallback(draw: (...args: never[]) => unknown): Callback {
+  return (...args) => {
+    const callback = typeof args.at(-1) === 'function' && (args.pop() as Callback);
+    const result = draw(...(args as never[]));
+    return callback ? void callbackTimers.setImmediate(callback, null, result) : result;
+  };
+}
+
+const uuid = Buffer.from('xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx');
+const RANDOM_DIGITS = [...uuid.keys()].filter((at) => uuid[at] === 'x'.charCodeAt(0));
+
+function randomUUID(): string {
+  for (const at of RANDOM_DIGITS) uuid[at] = '0123456789abcdef'.charCodeAt(below(16));
+  return uuid.toString('latin1');
+}
+
+/** For good, because a package may keep what it finds when it loads. Outside handlers, nothing changes. */
+export function replace(
+  owner: object,
+  standIns: Record<string, (...args: never[]) => unknown>,
+): void {
+  for (const [key, simulated] of Object.entries(standIns)) {
+    const value = new Proxy(Reflect.get(owner, key) as Callback, {
+      apply: (real, self, args) => Reflect.apply(isSimulated() ? simulated : real, self, args),
+    });
+    Reflect.set(owner, key, value);
+  }
+}
+
+function allowComputing(owner: object, names: RegExp): void {
+  for (const name of Object.keys(owner).filter((key) => names.test(key))) {
+    const real = Reflect.get(owner, name) as Callback;
+    replace(owner, { [name]: (...args) => allowSyncResources(() => real(...args)) });
+  }
+}
+
+replace(globalThis, { ...callbackTimers, queueMicrotask: soon });
+replace(timers, callbackTimers);
+replace(promises, promiseTimers);
+replace(promises.scheduler, {
+  wait: (ms: number, options?: object) => promiseTimers.setTimeout(ms, undefined, options),
+  yield: () => promiseTimers.setImmediate(undefined),
+});
+replace(AbortSignal, { timeout: timeoutSignal });
+replace(Date, { now });
+replace(performance, { now: monotonicMs });
+replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) });
+replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick });
+replace(Math, { random: () => host().random() });
+replace(Object.getPrototypeOf(crypto) as object, {
+  getRandomValues: (array) => fill(array),
+  randomUUID,
+});
+replace(nodeCrypto, {
+  randomUUID,
+  randomBytes: withCallback((size: number) => fill(Buffer.alloc(size))),
+  randomInt: withCallback(randomInt),
+  randomFill: withCallback(fill),
+  randomFillSync: fill,
+});
+replace(Object.getPrototypeOf(crypto.subtle) as object, subtle);
+replace(fs, outputWriters(fs));
+allowComputing(nodeCrypto, /^(pbkdf2|scrypt|hkdf)Sync$/);
+allowComputing(zlib, /Sync$/);
+syncBuiltinESMExports();
+
+for (const [name, codecs] of Object.entries(CODECS)) {
+  const stream = new Proxy(Reflect.get(globalThis, name) as typeof CompressionStream, {
+    construct: (real, args, target) =>
+      isSimulated() && Object.hasOwn(codecs, args[0])
+        ? codecStream(Reflect.get(codecs, args[0]))
+        : Reflect.construct(real, args, target),
+  });
+  Reflect.set(globalThis, name, stream);
+}
+
+const GuardedDate = Date;
+globalThis.Date = new Proxy(Date.prototype.constructor as DateConstructor, {
+  construct: (real, args, target) =>
+    isSimulated()
+      ? Reflect.construct(real, args.length > 0 ? args : [now()], target)
+      : Reflect.construct(GuardedDate, args, target),
+  apply: () => (isSimulated() ? new Date().toString() : GuardedDate()),
+});
+const { timeOrigin } = performance;
+Object.defineProperty(performance, 'timeOrigin', {
+  configurable: true,
+  get: () => (isSimulated() ? EPOCH_MS : timeOrigin),
+});
+const tick = Object.getOwnPropertyDescriptor(process, 'nextTick') as Required<PropertyDescriptor>;
+Object.defineProperty(process, 'nextTick', {
+  get: (): unknown => (isSimulated() ? nextTick : tick.get()),
+  set: tick.set,
+});

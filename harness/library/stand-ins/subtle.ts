@@ -1,0 +1,97 @@
+import {
+  constants,
+  createHash,
+  createHmac,
+  KeyObject,
+  sign,
+  verify,
+  type webcrypto,
+} from 'node:crypto';
+import { allowSyncResources } from '../outside.ts';
+
+type Algorithm = string | { name: string; hash?: Algorithm; saltLength?: number };
+type Bytes = ArrayBuffer | ArrayBufferView;
+type CryptoKey = webcrypto.CryptoKey;
+
+/**
+ * The methods of `crypto.subtle` that tokens and ETags need, without Node's thread pool. Importing and exporting raw or
+ * JWK keys needs no stand-in. Signing with ECDSA or RSA-PSS has none, because OpenSSL's random numbers take no seed.
+ */
+export const subtle = {
+  digest: atOnce('digest', (algorithm: Algorithm, data: Bytes) =>
+    bufferOf(createHash(hashOf(algorithm)).update(bytesOf(data)).digest()),
+  ),
+  sign: atOnce('sign', (algorithm: Algorithm, key: CryptoKey, data: Bytes) => {
+    const { name, hash, options } = schemeOf(algorithm, key, 'sign');
+    if (name === 'HMAC') return bufferOf(hmac(hash, options.key, data));
+    if (name !== 'RSASSA-PKCS1-V1_5' && name !== 'ED25519') return undefined;
+    return bufferOf(sign(hash, bytesOf(data), options));
+  }),
+  verify: atOnce('verify', (algorithm: Algorithm, key: CryptoKey, signed: Bytes, data: Bytes) => {
+    const { name, hash, options } = schemeOf(algorithm, key, 'verify');
+    if (name === 'HMAC') return hmac(hash, options.key, data).equals(bytesOf(signed));
+    try {
+      return verify(hash, bytesOf(data), options, bytesOf(signed));
+    } catch (error) {
+      if ((error as Error).message === 'Malformed signature') return false;
+      throw error;
+    }
+  }),
+};
+
+/** If `compute` throws or has no result, Node's own method rejects with the right error, or is refused for its thread. */
+function atOnce<A extends unknown[]>(
+  method: keyof typeof crypto.subtle,
+  compute: (...args: A) => unknown,
+) {
+  const real = crypto.subtle[method];
+  return (...args: A): unknown => {
+    let result: unknown;
+    try {
+      result = allowSyncResources(() => compute(...args));
+    } catch {
+      result = undefined;
+    }
+    return result === undefined
+      ? Reflect.apply(real, crypto.subtle, args)
+      : Promise.resolve(result);
+  };
+}
+
+function schemeOf(algorithm: Algorithm, key: CryptoKey, usage: 'sign' | 'verify') {
+  const name = nameOf(algorithm);
+  if (name !== nameOf(key.algorithm) || !key.usages.includes(usage)) throw new Error('a wrong key');
+  const { hash, saltLength } = { ...Object(algorithm), ...key.algorithm };
+  const options = {
+    key: KeyObject.from(key),
+    dsaEncoding: 'ieee-p1363' as const,
+    ...(name === 'RSA-PSS' && { padding: constants.RSA_PKCS1_PSS_PADDING, saltLength }),
+  };
+  return { name, hash: name === 'ED25519' ? undefined : hashOf(hash), options };
+}
+
+function nameOf(algorithm: Algorithm): string {
+  return (typeof algorithm === 'string' ? algorithm : algorithm.name).toUpperCase();
+}
+
+function hashOf(algorithm: Algorithm): string {
+  const name = nameOf(algorithm);
+  if (!/^SHA-(1|256|384|512)$/.test(name)) throw new Error('an unknown hash');
+  return name.replace('-', '');
+}
+
+function hmac(hash: string | undefined, key: KeyObject, data: Bytes): Buffer {
+  return createHmac(hash as string, key)
+    .update(bytesOf(data))
+    .digest();
+}
+
+export function bytesOf(data: Bytes): Uint8Array {
+  const view = ArrayBuffer.isView(data) ? data : new DataView(data);
+  return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+}
+
+/** A copy, because a small Buffer shares its memory with others. */
+function bufferOf(bytes: Buffer): ArrayBuffer {
+  return new Uint8Array(bytes).buffer;
+}
