@@ -26,4 +26,5 @@ export const RELEASES: readonly Release[] = [
   { commit: '40b079cf', version: '0.6.0' },
   { commit: 'f78f4a63', version: '0.7.0' },
   { commit: 'ad39f301', version: '0.8.0' },
+  { commit: 'e92f11be', version: '0.9.0' },
 ];
