@@ -1,4 +1,4 @@
-// The guarantees of this exercise. .github/CHECKS.md explains how to write them.
+// The guarantees of this exercise. docs/checks.md explains how to write them.
 import fc from 'fast-check';
 import { fuzzing, liveness, messagesIn, notesIn, Process, safety } from '#harness';
 import { type Message, Shop } from './its-name.ts';

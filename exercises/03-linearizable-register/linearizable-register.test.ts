@@ -42,7 +42,7 @@ const mainProperty = fuzzing(
 //
 //   safety('my-property', 'Reads and writes are linearizable.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see docs/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 

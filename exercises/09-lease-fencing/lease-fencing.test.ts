@@ -57,7 +57,7 @@ function goesBack(earlier: Omit<Lock, 'until'>, { holder, token }: Omit<Lock, 'u
 //
 //   safety('my-property', 'Tokens only grow.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see docs/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 

@@ -63,7 +63,7 @@ const mainProperty = fuzzing(
 //
 //   safety('my-property', 'Each request counts once.', {}, mainProperty);
 //
-// In a project of your own, `await fuzz(…)` takes the same arguments: see harness/library/README.md.
+// In a project of your own, `await fuzz(…)` takes the same arguments: see docs/library/README.md.
 
 // ── The grader: all guarantees, with their points ────────────────────────────────────────────────
 

@@ -12,7 +12,7 @@ export interface FuzzOptions {
   /** Plays only this run: the `run` of an earlier failure's error. */
   readonly replay?: KeptRun;
 
-  // Exact counts, in place of a budget. "Upgrading" in REFERENCE.md has their defaults.
+  // Exact counts, in place of a budget. "Exact counts" in docs/library/reference.md has their defaults.
   /** The number of plain runs, and by default of each kind of storm. Prefer `budget`. */
   readonly runs?: number;
   /** The number of storms. Prefer `budget`. */

@@ -6,7 +6,7 @@ import { remove } from '../base/platform/files.js';
 import { ROOT, STATE_DIR } from '../workspace/system/paths.js';
 
 /** The examples on the library's page compile, and print what the page says. */
-const page = readFileSync(new URL('README.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/library/README.md', import.meta.url), 'utf8');
 const blocks = (kind: string) =>
   [...page.matchAll(new RegExp(`^\`\`\`${kind}\\n([^]*?)\\n\`\`\`$`, 'gm'))].map(
     ([, code = '']) => code,

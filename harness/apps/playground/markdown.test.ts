@@ -8,7 +8,7 @@ const WEB = 'https://example.com/kata';
 test.each([
   ['../01-lamport-clock/README.md#story', '', '#01-lamport-clock'],
   ['../02-quorum-reads/README.md', '', undefined],
-  ['../PROCESS.md', '', '#exercises/PROCESS.md'],
+  ['../../docs/process.md', '', '#docs/process.md'],
   ['../../slides/00-welcome.md', '', undefined],
   ['../../slides/00-welcome.md#a', WEB, `${WEB}/blob/HEAD/slides/00-welcome.md#a`],
   ['../../slides/gone.md', WEB, undefined],

@@ -37,14 +37,14 @@ export function markdownIn(folder: string, site: Site): Marked {
 
 /** The guides as HTML, by their paths. */
 export function guidesOf(site: Site): Readonly<Record<string, string>> {
-  const markdown = markdownIn('exercises', site);
+  const markdown = markdownIn('docs', site);
   const html = (path: string) => String(markdown.parse(readFileSync(join(ROOT, path), 'utf8')));
   return Object.fromEntries(guides().map((path) => [path, html(path)]));
 }
 
 /** The pages that briefs rely on, so they have to be readable without a network. */
 function guides(): readonly string[] {
-  return ['exercises/PROCESS.md', 'exercises/PROPERTY-TEST.md'].filter((path) =>
+  return ['docs/process.md', 'docs/property-test.md'].filter((path) =>
     existsSync(join(ROOT, path)),
   );
 }

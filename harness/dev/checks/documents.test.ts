@@ -23,7 +23,7 @@ import { catcherOf } from './guarantees-of.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
-const documents = ['.', '.github', 'exercises', 'solutions', 'harness', 'slides'].flatMap(
+const documents = ['.', '.github', 'docs', 'exercises', 'solutions', 'harness', 'slides'].flatMap(
   (folder) =>
     readdirSync(join(ROOT, folder), { recursive: folder !== '.', encoding: 'utf8' })
       .map((file) => join(folder, file))

@@ -19,4 +19,4 @@ export async function expectNoSlips(
 }
 
 const HELP =
-  'If a line is right, but no known run uses it, say why above it: `// No slip: …`. See .github/CHECKS.md#slips';
+  'If a line is right, but no known run uses it, say why above it: `// No slip: …`. See docs/checks.md#slips';

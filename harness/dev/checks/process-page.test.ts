@@ -8,7 +8,7 @@ import { read } from '../verify/files.ts';
 
 test('the example of "How your code runs" does what its diagram shows', async () => {
   const [, code = '', shown] =
-    /```ts\n(.*?)```.*?```text\n(.*?)\n```/s.exec(read('exercises/PROCESS.md')) ?? [];
+    /```ts\n(.*?)```.*?```text\n(.*?)\n```/s.exec(read('docs/process.md')) ?? [];
   // Only in the checkout does #harness mean something.
   const file = join(STATE_DIR, 'process-example.ts');
   save(file, code);

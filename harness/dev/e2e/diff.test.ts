@@ -278,7 +278,7 @@ test("gives grade's mark, with private guarantees and the course's cap, and find
 test("the manual's private guarantee for a project holds for the solution, and counts in a review", () => {
   const [, path = '', example = ''] =
     /`(solutions\/23-gossip\/private.test.ts)`.*?```ts\n(.*?)```/s.exec(
-      bare.read('solutions/COURSE.md'),
+      bare.read('docs/teaching/course.md'),
     ) ?? [];
   save(join(bare.root, path), example);
   const { said, exitCode } = bare.told('diff', '23');

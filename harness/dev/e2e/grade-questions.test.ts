@@ -1,4 +1,4 @@
-// A week's grading as GRADING.md describes it: one run, one edited file, and one more run.
+// A week's grading as docs/teaching/grading.md describes it: one run, one edited file, and one more run.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import AdmZip from 'adm-zip';

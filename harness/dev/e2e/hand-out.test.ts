@@ -54,7 +54,7 @@ test('neither its files nor its history have a solution', () => {
 
 test('no link in its pages is dead', () => {
   expect(deadLinksIn(handOut)).toEqual([]);
-  expect(git(handOut, ['grep', '-lF', '](../PROCESS.md'])).toContain('README.md');
+  expect(git(handOut, ['grep', '-lF', '](../../docs/process.md'])).toContain('README.md');
 });
 
 test('it has the recording of a tour, but not the solution to take it over with', () => {

@@ -50,7 +50,7 @@ test('a project that installs the packed kata gets a library with types and a vi
   expect(project.read(`node_modules/${NAME}/.kata/library/LICENSES.txt`)).toMatch(
     /contains fast-check\.\s+MIT License/,
   );
-  expect(project.read(`node_modules/${NAME}/harness/library/HTTP.md`)).toContain('# HTTP');
+  expect(project.read(`node_modules/${NAME}/docs/library/http.md`)).toContain('# HTTP');
   expect(readdirSync(join(project.root, 'node_modules', NAME, '.kata/library'))).toEqual(
     expect.arrayContaining(['postgres-keeper.js', 'postgres-thread.js']),
   );

@@ -88,7 +88,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
   });
 
   test('the example of the manual prints what it says, on a throwaway server', () => {
-    const page = readFileSync(join(ROOT, 'harness/library/POSTGRES.md'), 'utf8');
+    const page = readFileSync(join(ROOT, 'docs/library/postgres.md'), 'utf8');
     const [code, screen = ''] = [...page.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(
       ([, all]) => all,
     );

@@ -11,7 +11,7 @@ afterAll(() => kata.remove());
 const write = (path: string, text: string) => save(join(kata.root, path), text);
 const PRIVATE = 'solutions/00-majority-quorum/private.test.ts';
 const [, EXAMPLE = ''] =
-  /## Private guarantees.*?```ts\n(.*?)```/s.exec(kata.read('solutions/COURSE.md')) ?? [];
+  /## Private guarantees.*?```ts\n(.*?)```/s.exec(kata.read('docs/teaching/course.md')) ?? [];
 const solution = kata.read('solutions/00-majority-quorum/majority-quorum.ts');
 write('class/ada/majority-quorum.ts', solution);
 write(

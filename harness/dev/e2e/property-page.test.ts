@@ -9,7 +9,7 @@ import { hasTmux, terminal } from './terminal.ts';
 const kata = copyCheckout();
 afterAll(() => kata.remove());
 const [, code = '', command = ''] =
-  /```ts\n(.*?)```.*?```sh\nnpm (.*?)\n/s.exec(kata.read('exercises/PROPERTY-TEST.md')) ?? [];
+  /```ts\n(.*?)```.*?```sh\nnpm (.*?)\n/s.exec(kata.read('docs/property-test.md')) ?? [];
 
 function tested(text: string) {
   writeFileSync(join(kata.root, 'exercises/02-quorum-reads/mine.test.ts'), text);

@@ -247,7 +247,7 @@ describe.skipIf(process.platform === 'win32')("with npm 12's defaults", () => {
   test("the README's npx line makes a kata", () => {
     const { ours, around } = workshop();
     const [, options = ''] =
-      /^npx (.*) git\+/m.exec(readFileSync(join(ROOT, 'exercises/REFERENCE.md'), 'utf8')) ?? [];
+      /^npx (.*) git\+/m.exec(readFileSync(join(ROOT, 'docs/reference.md'), 'utf8')) ?? [];
     const args = ['--yes', ...options.split(' '), `git+${pathToFileURL(ours.root).href}`];
     expect(around.run('npx', args, npm12(around))).toContain('ran start --board');
   });

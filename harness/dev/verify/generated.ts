@@ -125,7 +125,7 @@ export const WORKSHOP_PARTS: readonly Part[] = [
     },
   },
   {
-    file: 'solutions/GRADING.md',
+    file: 'docs/teaching/grading.md',
     what: 'the rule',
     from: 'harness/engine/guarantee/marking/mark.ts',
     write: (text) =>

@@ -25,7 +25,7 @@ export function missing(exercise: Exercise): readonly string[] {
   if (isOutage(exercise)) return said;
   if (!isTaught(exercise, read('WORKSHOP.md')) && lacks(deck)) return said;
   const forInstructors = [
-    [deck, 'the deck, as slides/README.md describes it'],
+    [deck, 'the deck, as docs/teaching/slides.md describes it'],
     [notes, "the instructor's notes, in the shape of the others"],
   ] as const;
   return said.concat(

@@ -519,7 +519,7 @@ test.each(Object.entries(DIFFERENCES))('differs: %s', async (_, [each, ...expect
 });
 
 test('the manual lists these differences', () => {
-  const manual = readFileSync(new URL('../HTTP.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/library/http.md', import.meta.url), 'utf8');
   const rows = manual.split('## Differences from Node')[1]?.match(/(?<=^\| )[^|]+(?= \|)/gm);
   expect(rows?.slice(1)).toEqual(Object.keys(DIFFERENCES));
 });

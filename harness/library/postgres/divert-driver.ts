@@ -83,7 +83,7 @@ function checkListener(emitter: EventEmitter, [event, error]: unknown[]): void {
   const { id, hasCrashed } = running.host as Machine;
   if (hasCrashed) return;
   throw new RuleBroken(
-    `pg emitted "${(error as Error).message}" in ${id}, and an 'error' event without a listener ends Node. A pool and its clients each need one: pool.on('error', log).on('connect', (client) => client.on('error', log)). If a package makes the pool, see "Packages over pg" in POSTGRES.md.`,
+    `pg emitted "${(error as Error).message}" in ${id}, and an 'error' event without a listener ends Node. A pool and its clients each need one: pool.on('error', log).on('connect', (client) => client.on('error', log)). If a package makes the pool, see "Packages over pg" in docs/library/postgres.md.`,
     'nowhere',
   );
 }

@@ -4,7 +4,7 @@ import { visible } from '../terminal/visible.ts';
 import { blankOf, lacksBlank } from './blank.ts';
 import { type Exercise, fitting } from './catalog.ts';
 
-/** What a course file says. solutions/COURSE.md has its format. */
+/** What a course file says. docs/teaching/course.md has its format. */
 export interface CourseFile {
   readonly entries: readonly Entry[];
   readonly cap: number | undefined;

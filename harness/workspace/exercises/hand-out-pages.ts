@@ -33,7 +33,7 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
   for (const page of ['README.md', 'exercises/README.md'].map((file) => join(handOut, file))) {
     if (!existsSync(page)) continue;
     const text = readFileSync(page, 'utf8')
-      .replace('solutions/GRADING.md', GRADING_PAGE)
+      .replace('docs/teaching/grading.md', GRADING_PAGE)
       .replace(LISTS, (lists) => (isCustom ? `## Your course\n\n${table}\n\n` : lists));
     writeFileSync(page, text);
   }

@@ -100,4 +100,4 @@ const IN_BUBBLEWRAP = `Their code runs in a sandbox, without your files, your pr
 const IN_NAMESPACES = `${BELT}. Linux refuses it the network.`;
 const INSTALL = 'For a real sandbox, install bubblewrap.';
 const NO_START = "Bubblewrap is installed, but Node didn't start in it.";
-const ONLY_NODE = `${BELT}, and the network may be open. Grade strangers on Linux with bubblewrap, or with the workflow in solutions/GRADING.md.`;
+const ONLY_NODE = `${BELT}, and the network may be open. Grade strangers on Linux with bubblewrap, or with the workflow in docs/teaching/grading.md.`;

@@ -1,7 +1,7 @@
 import type { Way } from '../left-out.ts';
 import { accountOf, uploadNamed } from '../platforms.ts';
 
-/** Where somebody's page has to be in a ZIP, so that a platform's importer gives it to them. Sources: solutions/FEEDBACK.md */
+/** Where somebody's page has to be in a ZIP, so that a platform's importer gives it to them. Sources: docs/teaching/feedback.md */
 export interface ReturnAddress {
   readonly platform: keyof typeof ZIP_NAMES;
   readonly path: string;

@@ -38,7 +38,7 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
     }
     if (missing.length > 0 && people.some((each) => platformOf(each) === platform))
       sentences.push(
-        `No page goes through ${platform} to ${missing.join('; ')}. solutions/FEEDBACK.md says why.`,
+        `No page goes through ${platform} to ${missing.join('; ')}. docs/teaching/feedback.md says why.`,
       );
     return sentences;
   });

@@ -8,7 +8,7 @@ import type { GoodRun } from '../../../engine/story/trace-data.ts';
 
 /** What the build puts into the page. */
 export type PageData = Columns & {
-  /** Pages such as `exercises/PROCESS.md`, as HTML. */
+  /** Pages such as `docs/process.md`, as HTML. */
   readonly guides: Readonly<Record<string, string>>;
   /** The script of the trace page. */
   readonly player: string;

@@ -1,6 +1,6 @@
 import { element } from '../../../web/dom.ts';
 
-/** Shows a test file or a page such as `exercises/PROCESS.md` over the exercise, if `html` is one. */
+/** Shows a test file or a page such as `docs/process.md` over the exercise, if `html` is one. */
 export function showGuide(html: string | undefined): void {
   if (typeof html !== 'string') return;
   element('guide').innerHTML = html;

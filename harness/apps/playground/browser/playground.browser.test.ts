@@ -249,7 +249,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         `Promise.all([...document.querySelectorAll('#brief img')].map((it) => it.decode()))`,
       );
       expect(await tab.locator('#watch').isVisible(), number).toBe(true);
-      for (const link of await tab.locator('#brief [href$="PROCESS.md"]').all()) {
+      for (const link of await tab.locator('#brief [href$="process.md"]').all()) {
         await link.dispatchEvent('click');
         await tab.getByRole('heading', { name: 'How your code runs' }).waitFor();
         await tab.getByRole('button', { name: 'Close' }).click();

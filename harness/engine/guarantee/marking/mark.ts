@@ -4,7 +4,7 @@
 import type { Outcome } from './judge.ts';
 import { passes } from './marking.ts';
 
-/** The grading policy in words, for feedback pages and hand-outs. `verify --fix` writes it into solutions/GRADING.md. */
+/** The grading policy in words, for feedback pages and hand-outs. `verify --fix` writes it into docs/teaching/grading.md. */
 export const GRADING_POLICY = [
   'A guarantee that holds earns its points, and the mark is their sum.',
   'A todo() counts as an empty body, and a stub gets 0.',
