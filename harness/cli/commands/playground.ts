@@ -2,7 +2,8 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { buildPlayground } from '../../apps/playground/playground-build.ts';
-import { STATE_DIR } from '../../workspace/system/paths.js';
+import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
+import { save } from '../../workspace/system/save.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { exercisesAndOutages } from '../../workspace/exercises/catalog.ts';
 import { ownTestsLeftOut } from '../../workspace/exercises/own-test-files.ts';
@@ -10,7 +11,9 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 
 export const command = new Command()
   .description('Makes a page with all exercises, for people who can install nothing.')
-  .action(async () => {
+  .option('--picture', "for maintainers: takes the README's screenshot of the page instead")
+  .action(async ({ picture }: { readonly picture?: boolean }) => {
+    if (picture) return savePicture();
     const { playground, outages } = await buildPlayground(join(STATE_DIR, 'playground'));
     for (const sentence of await ownTestsLeftOut(exercisesAndOutages()))
       console.log(paragraph(sentence));
@@ -19,5 +22,12 @@ export const command = new Command()
     );
     console.log(`Only the outages, for a link to a colleague:\n${pathToFileURL(outages)}`);
   });
+
+async function savePicture(): Promise<void> {
+  // Only this option needs the package that drives a browser.
+  const { README_PICTURE, readmePicture } = await import('../../apps/playground/readme-picture.ts');
+  save(join(ROOT, README_PICTURE), await readmePicture());
+  console.log(`Wrote ${README_PICTURE}`);
+}
 
 const NEXT = 'It needs no network. Put its folder on any web server, or open it in a browser:';

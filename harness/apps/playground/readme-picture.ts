@@ -1,0 +1,46 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { UserError } from '../../base/user-error.js';
+import { findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
+import { findChromium } from '../../workspace/system/find-chromium.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { buildPageOf } from './playground-build.ts';
+
+/** From the root of the checkout. */
+export const README_PICTURE = 'docs/playground.png';
+
+/**
+ * A screenshot of the page for the README, as a PNG. It shows the same mistake as the README's counterexample, so it
+ * gives no further answer away.
+ *
+ * @throws UserError if there's no Chromium
+ */
+export async function readmePicture(): Promise<Buffer> {
+  const executablePath = findChromium();
+  if (executablePath === undefined)
+    throw new UserError(
+      'The picture needs Chromium, Chrome or Edge.',
+      'install one, or put its path into KATA_CHROMIUM',
+    );
+  const exercise = findExercise('00');
+  const file = join(makeTemporaryFolder(), 'page.html');
+  await buildPageOf(exercise, `#${numberOf(exercise)}`, file);
+  const browser = await chromium.launch({ executablePath });
+  try {
+    const page = await browser.newPage({ viewport: VIEWPORT, reducedMotion: 'reduce' });
+    await page.goto(pathToFileURL(file).href);
+    // The page opens with the first step selected.
+    await page.locator('.cm-content').focus();
+    await page.keyboard.insertText('Math.ceil(n / 2)');
+    // This button appears after the verdict, and leads to the lines that decided it.
+    await page.locator('#suspect').click();
+    await page.locator('.ran').first().waitFor();
+    return await page.screenshot();
+  } finally {
+    await browser.close();
+  }
+}
+
+/** In px. GitHub shows a README about 850 px wide, and the text has to stay legible there. */
+const VIEWPORT = { width: 1200, height: 720 };
