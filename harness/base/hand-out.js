@@ -1,4 +1,7 @@
-/** What a hand-out lacks. The slides run the solutions, and the tests of the harness quote them. Two workflows need those. */
+/**
+ * What a hand-out lacks: the solutions, the instructors' manuals, the slides, which run the solutions, the tests of the
+ * harness, which quote them, and two workflows that need those.
+ */
 export const ANSWERS =
   /^(solutions|slides|docs\/teaching)\/|^harness\/.*\.test(-d)?\.ts$|^\.github\/workflows\/(verify|pages)\.yml$/;
 /** The subject of each commit of a hand-out. */

@@ -9,6 +9,8 @@ test.each([
   ['../01-lamport-clock/README.md#story', '', '#01-lamport-clock'],
   ['../02-quorum-reads/README.md', '', undefined],
   ['../../docs/process.md', '', '#docs/process.md'],
+  ['../PROCESS.md#the-disk', '', '#docs/process.md'],
+  ['../../.github/CHECKS.md#slips', WEB, `${WEB}/blob/HEAD/docs/checks.md#slips`],
   ['../../slides/00-welcome.md', '', undefined],
   ['../../slides/00-welcome.md#a', WEB, `${WEB}/blob/HEAD/slides/00-welcome.md#a`],
   ['../../slides/gone.md', WEB, undefined],

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';
+import { currentPath } from '../../base/moved-pages.js';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -59,7 +60,7 @@ function targetOf(
   if (/^(https?|mailto):/.test(href)) return outside(href);
   const [file = ''] = href.split('#');
   if (file === '') return undefined;
-  const path = posix.join(folder, file);
+  const path = currentPath(posix.join(folder, file));
   const exercise = exercises.find((each) => each.folder === path.replace(/\/(README\.md)?$/, ''));
   if (exercise !== undefined) return `href="#${escape(exercise.id)}"`;
   const own = exercises.find((each) => each.folder === folder);

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { marked, type Tokens } from 'marked';
 import { type Exercise, exercises, fitting, headingOf } from '../../workspace/exercises/catalog.ts';
 
@@ -19,7 +20,11 @@ export interface Row {
   readonly exercise: string | undefined;
 }
 
-/** The agendas in WORKSHOP.md: each table with a column of minutes, under the heading above it. */
+/** The pages with our agendas, from the root of the checkout. */
+export const WORKSHOP_PAGE = 'WORKSHOP.md';
+export const FOUR_DAYS_PAGE = 'docs/teaching/four-days.md';
+
+/** The agendas in a page: each table with a column of minutes, under the heading above it. */
 export function agendasIn(workshop: string): readonly Agenda[] {
   const agendas: Agenda[] = [];
   let title = '';
@@ -70,9 +75,10 @@ function exerciseIn(what: string): string | undefined {
   return linked ?? (number && fitting(number, exercises())[0]?.id);
 }
 
-/** From a document at the top of the repository. */
-export function briefLink(exercise: Exercise): string {
-  return `[${headingOf(exercise)}](exercises/${exercise.id}/README.md)`;
+/** A Markdown link to an exercise's brief, for a page with this path. */
+export function briefLink(exercise: Exercise, page: string): string {
+  const href = posix.relative(posix.dirname(page), `${exercise.folder}/README.md`);
+  return `[${headingOf(exercise)}](${href})`;
 }
 
 /** The end of a heading: `: 90 minutes`, or `(90 min)`. */

@@ -6,7 +6,15 @@ import { UserError } from '../../base/user-error.js';
 import { digitsOf, type Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { addedUp, type Agenda, agendasIn, briefLink, nameOf } from './agenda.ts';
+import {
+  addedUp,
+  type Agenda,
+  agendasIn,
+  briefLink,
+  FOUR_DAYS_PAGE,
+  nameOf,
+  WORKSHOP_PAGE,
+} from './agenda.ts';
 import { discussionOf } from './writing-time.ts';
 
 /**
@@ -19,24 +27,30 @@ export function chosenAgenda(typed: string | undefined): {
   readonly days: readonly Agenda[];
   readonly workshop: string;
 } {
+  const now = textOf(join(ROOT, WORKSHOP_PAGE));
+  // The four days link to sections of WORKSHOP.md, which are printed with them.
+  const withFourDays = `${now}\n${textOf(join(ROOT, FOUR_DAYS_PAGE))}`;
   // An update that brings a new WORKSHOP.md moves an instructor's to the copies.
-  const folders = copyNumbers(ROOT).map((number) => join(ROOT, COPIES, number));
-  const [now = '', ...earlier] = [ROOT, ...folders.toReversed()]
-    .map((folder) => join(folder, 'WORKSHOP.md'))
-    .map((file) => (existsSync(file) ? savedText(readFileSync(file)) : ''));
+  const earlier = copyNumbers(ROOT)
+    .toReversed()
+    .map((number) => textOf(join(ROOT, COPIES, number, WORKSHOP_PAGE)));
   const { modules, isCustom } = course();
   if (typed === undefined && isCustom) return { days: [agendaOf(modules)], workshop: now };
-  for (const workshop of [now, ...earlier]) {
+  for (const workshop of [now, withFourDays, ...earlier]) {
     const days = agendasIn(workshop).filter((each) =>
       namesOf(each).includes(nameOf(typed ?? ONE_DAY)),
     );
     if (days.length > 0) return { days, workshop };
   }
-  const names = [...new Set(agendasIn(now).map((each) => namesOf(each)[0]))];
+  const names = [...new Set(agendasIn(withFourDays).map((each) => namesOf(each)[0]))];
   throw new UserError(
-    `WORKSHOP.md has no agenda '${typed ?? ONE_DAY}'. It has ${names.join(', ') || 'none'}.`,
+    `There's no agenda '${typed ?? ONE_DAY}'. There are ${names.join(', ') || 'none'}.`,
     `npm run room -- --prepare --agenda ${names[0] ?? ONE_DAY}`,
   );
+}
+
+function textOf(file: string): string {
+  return existsSync(file) ? savedText(readFileSync(file)) : '';
 }
 
 /** A course without an agenda of its own: each exercise, and then its deck's discussion. */
@@ -44,7 +58,7 @@ function agendaOf(modules: readonly Exercise[]): Agenda {
   const rows = modules.flatMap((each) => {
     const { from = 0, to = 0 } = discussionOf(each.id) ?? {};
     return [
-      { from: '', minutes: each.minutes, what: briefLink(each), exercise: each.id },
+      { from: '', minutes: each.minutes, what: briefLink(each, WORKSHOP_PAGE), exercise: each.id },
       { from: '', minutes: to - from, what: `Discuss ${digitsOf(each)}`, exercise: undefined },
     ].filter(({ minutes }) => minutes > 0);
   });

@@ -1,16 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
-import { ROOT } from '../../workspace/system/paths.js';
 import { pagesIn } from '../slides/slides-pdf.ts';
 import { agendasIn } from './agenda.ts';
+import { chosenAgenda } from './chosen-agenda.ts';
 import { notes } from './paper.ts';
 
 const MAX_PAGES = 10;
 
-const workshop = readFileSync(join(ROOT, 'WORKSHOP.md'), 'utf8');
+const { workshop } = chosenAgenda('course');
 
 describe.skipIf(lacksChromium)('the notes, printed by Chromium', () => {
   let browser: Browser;

@@ -94,10 +94,10 @@ const STUCK = [
   ['Nothing works', 'npm run doctor'],
 ] as const;
 
-/** The running order of one day, and what it links to: sections of `workshop` (WORKSHOP.md), an outage, and decks. */
+/** The running order of one day, and what it links to: sections of `workshop` (the agenda's page), an outage, and decks. */
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
-  const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\(#)[\w-]+/g)];
+  const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\((?:[./]*WORKSHOP\.md)?#)[\w-]+/g)];
   const guides = sectionsOf(workshop, anchors);
   const outages = linked(/exercises\/outages\/[\w-]+\/README\.md/g).map((file) => {
     const { where, lesson, right, wrong } = outageIn({ readme: join(ROOT, file) });
@@ -147,7 +147,10 @@ function shortcutOf(exercise: string): readonly Html[] {
   const file = `solutions/${exercise}/NOTES.md`;
   if (!existsSync(join(ROOT, file)))
     return [markdown(`\`${file}\` is missing. It says what to do if time is short.`)];
-  return sectionsOf(readFileSync(join(ROOT, file), 'utf8'), ['if-time-is-short']);
+  return sectionsOf(readFileSync(join(ROOT, file), 'utf8'), [
+    'two-mistakes-to-look-for',
+    'if-time-is-short',
+  ]);
 }
 
 function sectionsOf(document: string, anchors: readonly string[]): readonly Html[] {
@@ -197,7 +200,7 @@ function clone(address: string): string {
   return `git clone ${address === '' ? NO_ADDRESS : address} kata`;
 }
 
-const DECK_LINK = /(?<=\]\(slides\/)\d\d-[\w-]+/;
+const DECK_LINK = /(?<=\]\([./]*slides\/)\d\d-[\w-]+/;
 export const NO_ADDRESS = '<the address of the kata>';
 
 function paper(title: string, sections: readonly Html[]): string {

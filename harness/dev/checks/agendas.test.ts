@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { digitsOf, type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { CORE, CURRICULUM, isOurs, isProject } from '../../workspace/exercises/curriculum.ts';
 import { ourAgendas } from '../verify/agendas.ts';
-import { minutesOf, type Row } from '../../apps/room/agenda.ts';
+import { FOUR_DAYS_PAGE, minutesOf, type Row } from '../../apps/room/agenda.ts';
 import { minutesBefore, writingIn, writingMinutes } from '../../apps/room/writing-time.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { taughtExercises } from './asked.ts';
@@ -13,34 +13,43 @@ import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 const mostMinutesOnEnd = 110;
 /** An agenda that's longer than this is a whole day. */
 const mostMinutesWithoutLunch = 300;
-const mostWords = 2500;
+/** What an instructor reads for one day, besides the briefs. */
+const mostWords = 8000;
 
 /** Ends the row of a discussion that includes the deck's slide "Break it". */
 const BREAK_IT = ', and break it';
+/** Comments, tags and the addresses of links. */
+const MARKUP = /<!--[^]*?-->|<\/?[a-z][^>]*>|(?<=\])\([^)]*\)\S*/g;
 const REST = /^(Break|Lunch)$/;
 /** `<!-- story: exercise, mistake -->` on a slide, or in the notes. */
 const STORY = /<!-- story: ([\w-]+), ([^>]+?) -->/;
 
 const workshop = read('WORKSHOP.md');
-const agendas = ourAgendas(workshop);
+const agendas = ourAgendas();
 const ours = exercises().filter(isOurs);
 const findExercise = (number: string) => ours.find((each) => digitsOf(each) === number) as Exercise;
 /** An instructor's sections and agendas have other headings. */
 const OUR_HEADING =
-  /^#+ (Teach the|The week|On the day|Agendas|A first session:|One day:|Course, day [1-4]:|Open with an|How to run each|Decks and|Show a mistake|Catch the bugs|Close the day)/;
+  /^#+ (Teach the|The week|On the day|Agendas|A first session:|One day:|Open with an|How to run each|Close the day)/;
 const sections = workshop.split(/^(?=#)/m).filter((each) => OUR_HEADING.test(each));
 
 test('there are agendas for a first session, one day, and a course', () => {
   expect(agendas.map(({ name }) => name)).toEqual([
-    'first-session',
     'one-day',
+    'first-session',
     ...[1, 2, 3, 4].map((day) => `course-day-${day}`),
   ]);
 });
 
-test(`WORKSHOP.md has at most ${mostWords} words`, () => {
-  expect(sections).toHaveLength(10 + agendas.length);
-  expect(sections.join('').trim().split(/\s+/).length).toBeLessThanOrEqual(mostWords);
+test(`WORKSHOP.md, and the one day's decks and notes, have at most ${mostWords} words`, () => {
+  const files = numbersIn(rowsOf('one-day')).flatMap((number) => {
+    const { deck, notes } = filesOf(findExercise(number));
+    return [deck, notes];
+  });
+  for (const file of files) expect(workshop).toContain(`](${file})`);
+  expect(sections).toHaveLength(9);
+  const visible = [...sections, ...files.map(read)].join('').replaceAll(MARKUP, ' ');
+  expect(visible.match(/\S*\w\S*/g)?.length).toBeLessThanOrEqual(mostWords);
 });
 
 test('the first session takes 90 minutes', () => {
@@ -82,18 +91,18 @@ test.for(['one-day', 'course'])('%s has time for each slide "Break it" of its de
   );
 });
 
-test('the first sentence says how long all exercises take', () => {
+test('the page of the four days says how long all exercises take', () => {
   const sum = ours.reduce((all, { minutes }) => all + minutes, 0);
-  expect(workshop).toContain(`take ${sum} minutes, plus the discussions.`);
+  expect(read(FOUR_DAYS_PAGE)).toContain(`take ${sum} minutes, plus the discussions.`);
 });
 
 test('no slide is named by its number, which changes with the deck', () => {
-  expect(sections.join('')).not.toMatch(/\bslides?\s+\d/i);
+  expect(sections.join('') + read(FOUR_DAYS_PAGE)).not.toMatch(/\bslides?\s+\d/i);
 });
 
-describe.each(agendas)('WORKSHOP.md, $title', ({ rows }) => {
+describe.each(agendas)('$title', ({ rows }) => {
   test('opens with an outage', () => {
-    expect(rows[0]?.what).toMatch(/\(exercises\/[a-z]/);
+    expect(rows[0]?.what).toMatch(/\([./]*exercises\/[a-z]/);
   });
 
   test('has no longer discussion than the deck, and none before its exercise is over', () => {

@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Command } from 'commander';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, test } from 'vitest';
 import { exercises, findExercise, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { findMistake, knownMistakes, typeable } from '../../workspace/exercises/known-mistakes.ts';
+import { deadLinksIn, linksIn } from '../e2e/dead-links.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { fitStory } from '../../engine/story/fit.ts';
 import { recorded } from '../bench/suspects.ts';
@@ -23,14 +24,21 @@ import { catcherOf } from './guarantees-of.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
-const documents = ['.', '.github', 'docs', 'exercises', 'solutions', 'harness', 'slides'].flatMap(
-  (folder) =>
+/** Those that the index lists. People may have pages of their own in `docs/`. */
+const manuals = ['README.md', ...linksIn(join(ROOT, 'docs/README.md'))]
+  .map((href) => join('docs', href.replace(/#.*/, '')))
+  .filter((file) => file.startsWith('docs') && existsSync(join(ROOT, file)));
+
+const documents = [
+  ...manuals,
+  ...['.', '.github', 'exercises', 'solutions', 'harness', 'slides'].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: folder !== '.', encoding: 'utf8' })
       .map((file) => join(folder, file))
       .filter(
         (file) => file.endsWith('.md') && !file.includes('new-exercise') && !isInstructors(file),
       ),
-);
+  ),
+];
 
 const all = documents.filter(isAsked).map((file) => {
   const tokens: Token[] = [];
@@ -40,21 +48,8 @@ const all = documents.filter(isAsked).map((file) => {
   return { file, tokens };
 });
 
-describe('links lead to files and headings that exist', () => {
-  const links = all.flatMap(({ file, tokens }) =>
-    tokens
-      .filter((token): token is Tokens.Link => token.type === 'link')
-      // GitHub leads from a README to the pages of its repository.
-      .filter(({ href }) => !/^[a-z]+:|^\.\.\/\.\.\/deployments\//.test(href))
-      .map(({ href }) => [file, href] as const),
-  );
-
-  test.each(links)('%s: %s', (file, href) => {
-    const [path = '', anchor = ''] = href.split('#');
-    const target = path === '' ? file : join(dirname(file), path);
-    expect(existsSync(join(ROOT, target))).toBe(true);
-    expect(['', ...headingsOf(target)]).toContain(anchor);
-  });
+test.for(all)('the links in $file lead to files and headings that exist', ({ file }) => {
+  expect(deadLinksIn(ROOT, [file])).toEqual([]);
 });
 
 describe('commands in documents are understood', () => {
@@ -239,19 +234,6 @@ function replaceIn(file: string, before: string, after: string): void {
   writeFileSync(join(ROOT, file), text);
 }
 
-function headingsOf(file: string): readonly string[] {
-  if (!file.endsWith('.md')) return [];
-  return marked
-    .lexer(read(file))
-    .filter((token): token is Tokens.Heading => token.type === 'heading')
-    .map(({ text }) =>
-      text
-        .toLowerCase()
-        .replace(/[^\w\s-]/g, '')
-        .replace(/\s/g, '-'),
-    );
-}
-
 /** Each line of code that is typed into a shell. */
 function linesIn(token: Token): readonly string[] {
   const isShell = token.type === 'code' && token.lang === 'sh';
@@ -262,7 +244,7 @@ function linesIn(token: Token): readonly string[] {
 /** The kata's own commands, and not those of npm. */
 function commandsIn(token: Token): readonly string[] {
   return linesIn(token).filter((line) =>
-    /^npm (?!ci|config|install|pack|run format)[^…]*$/.test(line),
+    /^npm (?!ci|config|install|pack|version|run format)[^…]*$/.test(line),
   );
 }
 

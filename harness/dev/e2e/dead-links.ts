@@ -3,12 +3,48 @@ import { dirname, join } from 'node:path';
 import { marked } from 'marked';
 import { git, linesOf } from '../../base/git.js';
 
-/** The links and pictures in a repository's Markdown pages that lead to no file. */
-export function deadLinksIn(root: string): readonly string[] {
-  return linesOf(git(root, ['ls-files', '*.md'])).flatMap((page) => {
-    const html = String(marked.parse(readFileSync(join(root, page), 'utf8')));
-    return [...html.matchAll(/ (?:href|src|srcset)="(?!\w+:)([^"#]+)/g)]
-      .filter(([, path = '']) => !existsSync(join(root, dirname(page), path)))
-      .map(([, path]) => `${page}: ${path}`);
-  });
+/**
+ * The links and pictures that lead to no file or to no heading, each with its page.
+ *
+ * @param pages Markdown files, from `root`. Default: all that git has there
+ */
+export function deadLinksIn(
+  root: string,
+  pages: readonly string[] = linesOf(git(root, ['ls-files', '*.md'])),
+): readonly string[] {
+  return pages.flatMap((page) =>
+    linksIn(join(root, page))
+      .filter((href) => !leadsSomewhere(join(root, page), href))
+      .map((href) => `${page}: ${href}`),
+  );
 }
+
+/** The addresses in a Markdown file that lead into its own repository. */
+export function linksIn(file: string): readonly string[] {
+  const html = String(marked.parse(readFileSync(file, 'utf8')));
+  const hrefs = html.match(/(?<=<\w+ (?:[^>]* )?(?:href|src|srcset)=")[^"]+/g) ?? [];
+  return hrefs.filter((href) => !ELSEWHERE.test(href));
+}
+
+function leadsSomewhere(from: string, href: string): boolean {
+  const [path = '', anchor = ''] = decodeURI(href).split('#');
+  const target = path === '' ? from : join(dirname(from), path);
+  return existsSync(target) && (anchor === '' || anchorsIn(target).includes(anchor));
+}
+
+/** The anchors that GitHub gives a file's headings. */
+function anchorsIn(file: string): readonly string[] {
+  if (!file.endsWith('.md')) return [];
+  const tokens = marked.lexer(readFileSync(file, 'utf8'));
+  return tokens.flatMap((token) =>
+    token.type === 'heading'
+      ? token.text
+          .toLowerCase()
+          .replaceAll(/[^\w\s-]/g, '')
+          .replaceAll(/\s/g, '-')
+      : [],
+  );
+}
+
+/** Another site, or the deployments, to which GitHub leads from a README. */
+const ELSEWHERE = /^\w+:|^\.\.\/\.\.\/deployments\//;

@@ -21,6 +21,7 @@ const folder = makeTemporaryFolder('hand out ');
 const [handOut, attendee] = [join(folder, 'for class'), join(folder, 'attendee')];
 const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
 const solution = 'solutions/01-lamport-clock/lamport-clock.ts';
+const OWN_PAGE = 'exercises/our-rules.md';
 const stub = instructor.read(attempt);
 const wrong = instructor.read(solution).replace('this.time += 1;', 'this.time += 0;');
 
@@ -37,6 +38,7 @@ function told(line: string, root = attendee, ...more: readonly string[]) {
 beforeAll(() => {
   // An instructor may have committed an answer.
   writeFileSync(join(instructor.root, attempt), instructor.read(solution));
+  writeFileSync(join(instructor.root, OWN_PAGE), '[Slips](../.github/CHECKS.md#slips)\n');
   commit(instructor.root);
   instructor.told('update', '--hand-out', handOut);
   clone(handOut, attendee);
@@ -55,6 +57,23 @@ test('neither its files nor its history have a solution', () => {
 test('no link in its pages is dead', () => {
   expect(deadLinksIn(handOut)).toEqual([]);
   expect(git(handOut, ['grep', '-lF', '](../../docs/process.md'])).toContain('README.md');
+});
+
+test('it has the manuals, but none for instructors', () => {
+  const textOf = (page: string) => readFileSync(join(handOut, page), 'utf8');
+  expect(git(handOut, ['rev-list', '--all', '--objects'])).not.toContain('docs/teaching');
+  for (const page of ['docs/README.md', 'docs/upgrading.md']) {
+    expect(instructor.read(page)).toContain('## Instructors');
+    expect(textOf(page).match(/^## (Attendees|Instructors|Authors)/gm)).toEqual([
+      '## Attendees',
+      '## Authors',
+    ]);
+  }
+  expect(textOf('docs/checks.md')).toContain('[unsafe](../exercises/GRADING.md)');
+});
+
+test("an older link in an instructor's own page leads to where the manual is now", () => {
+  expect(readFileSync(join(handOut, OWN_PAGE), 'utf8')).toBe('[Slips](../docs/checks.md#slips)\n');
 });
 
 test('it has the recording of a tour, but not the solution to take it over with', () => {

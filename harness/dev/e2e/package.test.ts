@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { deadLinksIn } from './dead-links.ts';
 import { NAME, projectWithLibrary } from './packed-library.ts';
 import { Folder } from './small-kata.ts';
 
@@ -50,7 +51,13 @@ test('a project that installs the packed kata gets a library with types and a vi
   expect(project.read(`node_modules/${NAME}/.kata/library/LICENSES.txt`)).toMatch(
     /contains fast-check\.\s+MIT License/,
   );
-  expect(project.read(`node_modules/${NAME}/docs/library/http.md`)).toContain('# HTTP');
+  // npm also packs the README, whose links are for the repository.
+  const unpacked = join(project.root, 'node_modules', NAME);
+  const manuals = readdirSync(join(unpacked, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join('docs', name));
+  expect(manuals).toContain(join('docs/library/http.md'));
+  expect(deadLinksIn(unpacked, manuals)).toEqual([]);
   expect(readdirSync(join(project.root, 'node_modules', NAME, '.kata/library'))).toEqual(
     expect.arrayContaining(['postgres-keeper.js', 'postgres-thread.js']),
   );

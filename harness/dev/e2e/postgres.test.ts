@@ -87,16 +87,26 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     for (const undo of undos.toReversed()) await undo();
   });
 
-  test('the example of the manual prints what it says, on a throwaway server', () => {
-    const page = readFileSync(join(ROOT, 'docs/library/postgres.md'), 'utf8');
-    const [code, screen = ''] = [...page.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(
-      ([, all]) => all,
-    );
+  const page = readFileSync(join(ROOT, 'docs/library/postgres.md'), 'utf8');
+  const [example = '', screen = ''] = [...page.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(
+    ([, all]) => all,
+  );
+
+  function runInVitest(code: string): string {
     project.write({ 'bank.test.ts': code });
-    const vitest = 'node_modules/vitest';
-    symlinkSync(join(ROOT, vitest), join(project.root, vitest), 'junction');
-    const said = project.run(process.execPath, [`${vitest}/vitest.mjs`, 'run'], { NO_COLOR: '1' });
-    expect(said).toContain(screen.replaceAll(/\s+/g, ' '));
+    const vitest = join(project.root, 'node_modules/vitest');
+    if (!existsSync(vitest)) symlinkSync(join(ROOT, 'node_modules/vitest'), vitest, 'junction');
+    return project.run(process.execPath, [join(vitest, 'vitest.mjs'), 'run'], { NO_COLOR: '1' });
+  }
+
+  test('the example of the manual prints what it says, on a throwaway server', () => {
+    expect(runInVitest(example)).toContain(screen.replaceAll(/\s+/g, ' '));
+  });
+
+  // docs/figures.md has the time of this test.
+  test('the example of the manual passes with its fix', () => {
+    const fixed = example.replace("from account');", "from account for update');");
+    expect(runInVitest(fixed)).toContain('fuzz passed 800 runs');
   });
 
   const isCovered = (rows: Rows) => rows('select sum(balance) from accounts')[0].sum >= 0;

@@ -36,13 +36,13 @@ test('a part of the answer without its private stays out of the stub', () => {
 
 test('the example passes, the sums are right, and an attempt in the stub is kept', () => {
   const row = '| 0:55 | 30      | [01 ';
-  edit('WORKSHOP.md', row, `| 0:00 | 7 | Break |\n${row}`);
+  edit('docs/teaching/four-days.md', row, `| 0:00 | 7 | Break |\n${row}`);
   writeFileSync(join(checkout.root, 'exercises/99-prices/prices.ts'), '// my attempt\n');
   const { said } = checkout.told('verify', '99', '--fix');
   expect(said).toMatch(/npm run restore 99 001 .* \d+ passed, 0 failed/);
   expect(checkout.read('.kata/attempts/001/99-prices/prices.ts')).toBe('// my attempt\n');
   const sum = exercises().reduce((all, { minutes }) => all + minutes, 0);
-  const workshop = checkout.read('WORKSHOP.md');
+  const workshop = checkout.read('docs/teaching/four-days.md');
   expect(workshop).toContain(`The ${exercises().length} exercises take ${sum} minutes`);
   expect(workshop).toContain('### Course, day 1: 412 minutes');
   expect(workshop).toContain('| 1:02 | 30      | [01 ');
@@ -100,7 +100,7 @@ test('with the verbs and the brief of an older release, that slip is a warning',
 
 test('a change to a written part is noticed, and the message says where the fact lives', () => {
   edit('exercises/99-prices/README.md', '| 50 |', '| 90 |');
-  edit('WORKSHOP.md', '| 2 votes to 2. Who wins? |', '| Who wins? |');
+  edit('README.md', '| 2 votes to 2. Who wins? |', '| Who wins? |');
   // That spares the time of the checks.
   rmSync(join(checkout.root, 'exercises/99-prices/prices.ts'));
   rmSync(join(checkout.root, 'solutions/99-prices/told.json'));
@@ -108,7 +108,7 @@ test('a change to a written part is noticed, and the message says where the fact
   expect(said).toContain(
     'the table of guarantees. That is written from exercises/99-prices/prices.test.ts.',
   );
-  expect(said).toContain('the table of modules. That is written from the top of each brief.');
+  expect(said).toContain('the table of the core. That is written from the top of each brief.');
   expect(exitCode).toBe(1);
 });
 

@@ -1,25 +1,36 @@
-import { addedUp, type Agenda, agendasIn, briefLink, minutesOf } from '../../apps/room/agenda.ts';
+import {
+  addedUp,
+  type Agenda,
+  agendasIn,
+  briefLink,
+  FOUR_DAYS_PAGE,
+  minutesOf,
+  WORKSHOP_PAGE,
+} from '../../apps/room/agenda.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { read } from './files.ts';
+
+export const AGENDA_PAGES = [WORKSHOP_PAGE, FOUR_DAYS_PAGE];
 
 /** Those that came with the kata. `--fix` and our tests leave an instructor's alone. */
-export function ourAgendas(workshop: string): readonly Agenda[] {
-  return agendasIn(workshop).filter(({ name }) => OURS.test(name));
+export function ourAgendas(text = AGENDA_PAGES.map(read).join('\n')): readonly Agenda[] {
+  return agendasIn(text).filter(({ name }) => OURS.test(name));
 }
 
 /** Whether one of our agendas has this exercise. Then an instructor needs its deck and its notes. */
-export function isTaught({ id }: Exercise, workshop: string): boolean {
-  return ourAgendas(workshop).some(({ rows }) => rows.some(({ exercise }) => exercise === id));
+export function isTaught({ id }: Exercise): boolean {
+  return ourAgendas().some(({ rows }) => rows.some(({ exercise }) => exercise === id));
 }
 
-/** Gives each exercise in our agendas its title and its minutes, and adds up again. */
-export function withSums(workshop: string, exercises: readonly Exercise[]): string {
-  return workshop.replaceAll(AGENDA, (all, head: string) => {
+/** Gives each exercise in a page's agendas its title and its minutes, and adds up again. */
+export function withSums(page: string, text: string, exercises: readonly Exercise[]): string {
+  return text.replaceAll(AGENDA, (all, head: string) => {
     const [agenda] = ourAgendas(all);
     if (agenda === undefined) return all;
     const rows = agenda.rows.map((row) => {
       const exercise = exercises.find(({ id }) => id === row.exercise);
       if (exercise === undefined) return row;
-      const what = row.what.replace(/\[.*?\]\(.*?\)/, () => briefLink(exercise));
+      const what = row.what.replace(/\[.*?\]\(.*?\)/, () => briefLink(exercise, page));
       return { ...row, what, minutes: exercise.minutes };
     });
     const lines = addedUp(rows).map(

@@ -10,7 +10,7 @@ import {
 import { declaredGuarantees } from '../../workspace/exercises/declared-guarantees.ts';
 import { outageIn } from '../../workspace/exercises/outage.ts';
 import { briefLink } from '../../apps/room/agenda.ts';
-import { withSums } from './agendas.ts';
+import { AGENDA_PAGES, withSums } from './agendas.ts';
 import { blankFrom, type Outline } from './blank-from.ts';
 import { blankFile } from '../../workspace/exercises/blank.ts';
 import { loadData } from '../../workspace/exercises/data-in.ts';
@@ -97,6 +97,8 @@ export function partsOf(exercise: Exercise): readonly Part[] {
 }
 
 const TOPS = 'the top of each brief';
+const AFTER_THE_CORE = 'After the core';
+const LATER_GROUPS = Object.keys(CURRICULUM).filter((group) => group !== CORE);
 
 /** What follows from all exercises together. They're read again, because a new one only counts once it has a stub. */
 export const WORKSHOP_PARTS: readonly Part[] = [
@@ -107,22 +109,38 @@ export const WORKSHOP_PARTS: readonly Part[] = [
     write: (text) =>
       withTable(text, CORE, [
         ['exercise', 'minutes', 'the question'],
-        ...inGroup(CORE).map((each) => [briefLink(each), each.minutes, each.question]),
+        ...inGroup(CORE).map((each) => [briefLink(each, 'README.md'), each.minutes, each.question]),
       ]),
   },
   {
     file: 'README.md',
     what: 'the table of the other exercises',
     from: 'harness/workspace/exercises/curriculum.ts',
-    write: (text) => {
-      const withNeeds = (each: Module) =>
-        briefLink(each) + (each.needs.length > 0 ? ` (${each.needs.join(', ')})` : '');
-      const groups = Object.keys(CURRICULUM).filter((group) => group !== CORE);
-      return withTable(text, 'After the core', [
-        ['group', 'exercises, and what they need'],
-        ...groups.map((group) => [group, inGroup(group).map(withNeeds).join(', ')]),
-      ]);
-    },
+    write: (text) =>
+      withTable(text, AFTER_THE_CORE, [
+        ['group', 'exercises'],
+        ...LATER_GROUPS.map((group) => [
+          group,
+          inGroup(group)
+            .map((each) => briefLink(each, 'README.md'))
+            .join(', '),
+        ]),
+      ]),
+  },
+  {
+    file: 'exercises/README.md',
+    what: 'the table of electives and projects',
+    from: TOPS,
+    write: (text) =>
+      withTable(text, AFTER_THE_CORE, [
+        ['exercise', 'minutes', 'needs', 'the question'],
+        ...LATER_GROUPS.flatMap(inGroup).map((each) => [
+          briefLink(each, 'exercises/README.md'),
+          each.minutes,
+          each.needs.join(', '),
+          each.question.replaceAll('|', '\\|'),
+        ]),
+      ]),
   },
   {
     file: 'docs/teaching/grading.md',
@@ -140,23 +158,17 @@ export const WORKSHOP_PARTS: readonly Part[] = [
     from: TOPS,
     write: (text) => withTable(text, 'By pattern', byPattern(text)),
   },
-  {
-    file: 'WORKSHOP.md',
-    what: 'the table of modules',
-    from: TOPS,
-    write: (text) => withTable(text, 'Decks and notes', tableOfModules()),
-  },
-  {
-    file: 'WORKSHOP.md',
+  ...AGENDA_PAGES.map((file) => ({
+    file,
     what: 'the minutes of exercises, and all sums',
     from: TOPS,
-    write: (text) => {
+    write: (text: string) => {
       const all = ours();
       const sum = all.reduce((total, { minutes }) => total + minutes, 0);
       const said = `The ${all.length} exercises take ${sum} minutes`;
-      return withSums(text, all).replace(/The \w+ exercises take \d+ minutes/, said);
+      return withSums(file, text, all).replace(/The \w+ exercises take \d+ minutes/, said);
     },
-  },
+  })),
 ];
 
 /** An instructor's exercises stay out of our pages, which an update replaces. */
@@ -208,19 +220,6 @@ function withMethods(brief: string, all: readonly Guarantee[]): string {
     return ids.length === 0 ? '' : `${method}: ${ids.join(', ')}.\n\n`;
   });
   return brief.replace(/(?<=^<!-- methods:.*\n\n)[^]*?(?=<\/details>)/m, paragraphs.join(''));
-}
-
-/** An exercise without a deck or notes is for people who work alone, and has no row. */
-function tableOfModules(): Table {
-  return [
-    ['exercise', 'question', 'teach'],
-    ...ours().flatMap((each) => {
-      const { deck, notes } = filesOf(each);
-      if (read(deck) === '' || read(notes) === '') return [];
-      const question = each.question.replaceAll('|', '\\|');
-      return [[briefLink(each), question, `[deck](${deck}), [notes](${notes})`]];
-    }),
-  ];
 }
 
 /** A pattern that has nothing to play keeps its row, which says why. */

@@ -23,7 +23,7 @@ export function missing(exercise: Exercise): readonly string[] {
   if (exercise.question === '')
     said.push(`${brief}: a first sentence in **bold**, right below the heading.`);
   if (isOutage(exercise)) return said;
-  if (!isTaught(exercise, read('WORKSHOP.md')) && lacks(deck)) return said;
+  if (!isTaught(exercise) && lacks(deck)) return said;
   const forInstructors = [
     [deck, 'the deck, as docs/teaching/slides.md describes it'],
     [notes, "the instructor's notes, in the shape of the others"],

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, folders } from '../../workspace/exercises/catalog.ts';
+import { AGENDA_PAGES } from './agendas.ts';
 import { filesOf } from './files.ts';
 import type { Check } from './tests.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -60,7 +61,7 @@ function withoutOtherExercises(check: Check, only: Exercise): Check {
 function pathsOf(only: Exercise | undefined): readonly string[] {
   if (only === undefined) return [];
   const own = [only.folder, `solutions/${only.id}`, filesOf(only).deck];
-  const common = ['exercises/shared', 'exercises/README.md', 'README.md', 'WORKSHOP.md'];
+  const common = ['exercises/shared', 'exercises/README.md', 'README.md', ...AGENDA_PAGES];
   return [...own, ...common].filter((path) => existsSync(join(ROOT, path)));
 }
 

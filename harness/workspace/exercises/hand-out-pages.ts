@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { marked } from 'marked';
 import { git } from '../../base/git.js';
 import { GRADING_PAGE } from '../../base/hand-out.js';
+import { currentPath } from '../../base/moved-pages.js';
 import { GRADING_POLICY } from '../../engine/guarantee/marking/mark.ts';
 import { headingOf } from './catalog.ts';
 import type { Course } from './course.ts';
@@ -30,13 +31,12 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
     ...(isCustom ? ["The total is the sum of each exercise's mark times its weight."] : []),
   ].map((line, i) => `${i + 1}. ${line}`);
   writeFileSync(join(handOut, GRADING_PAGE), `# Grading\n\n${rules.join('\n')}\n\n${OWN_MARK}\n`);
-  for (const page of ['README.md', 'exercises/README.md'].map((file) => join(handOut, file))) {
-    if (!existsSync(page)) continue;
-    const text = readFileSync(page, 'utf8')
-      .replace('docs/teaching/grading.md', GRADING_PAGE)
-      .replace(LISTS, (lists) => (isCustom ? `## Your course\n\n${table}\n\n` : lists));
-    writeFileSync(page, text);
-  }
+  if (isCustom)
+    edit(handOut, 'README.md', (text) =>
+      text.replace(LISTS, () => `## Your course\n\n${table}\n\n`),
+    );
+  for (const page of FOR_ALL_READERS)
+    edit(handOut, page, (text) => text.replace(FOR_INSTRUCTORS, ''));
   const pages = git(handOut, [
     'ls-files',
     '-z',
@@ -45,26 +45,33 @@ export function writePages(handOut: string, { modules, cap, isCustom }: Course):
     '--exclude-standard',
     '*.md',
   ]);
-  for (const page of pages.split('\0').filter(Boolean)) removeDeadLinks(join(handOut, page));
+  for (const page of pages.split('\0').filter(Boolean))
+    edit(handOut, page, (text) => withLivingLinks(handOut, page, text));
 }
 
-/** A link to a file that isn't there becomes its words, and such a picture goes. */
-function removeDeadLinks(page: string): void {
-  const isDead = (href: string) =>
-    !/^(\w+:|\/)/.test(href) &&
-    !existsSync(join(dirname(page), unescape(href.replace(/[#?].*/, ''))));
-  const dead = new Map<string, string>();
-  const text = readFileSync(page, 'utf8');
+function edit(handOut: string, page: string, change: (text: string) => string): void {
+  const file = join(handOut, page);
+  if (existsSync(file)) writeFileSync(file, change(readFileSync(file, 'utf8')));
+}
+
+/** A link to a file that the hand-out lacks leads to its replacement, or else becomes its words. Such a picture goes. */
+function withLivingLinks(handOut: string, page: string, text: string): string {
+  const mended = new Map<string, string>();
   void marked.walkTokens(marked.lexer(text), (token) => {
-    if ('href' in token && isDead(token.href))
-      dead.set(token.raw, token.type === 'link' ? token.text : '');
+    if (!('href' in token) || /^(\w+:|\/)/.test(token.href)) return;
+    const [, file = '', anchor = ''] = /^([^#?]*)(.*)/s.exec(token.href) ?? [];
+    const path = posix.join(posix.dirname(page), unescape(file));
+    if (existsSync(join(handOut, path))) return;
+    const isGrading = currentPath(path) === INSTRUCTORS_GRADING_PAGE;
+    const other = isGrading ? GRADING_PAGE : currentPath(path);
+    const href = posix.relative(posix.dirname(page), other) + (isGrading ? '' : anchor);
+    if (token.type !== 'link') mended.set(token.raw, '');
+    else if (existsSync(join(handOut, other))) mended.set(token.raw, `[${token.text}](${href})`);
+    else mended.set(token.raw, token.text);
   });
   // `[name]` is a part of its own definition, so the longest go first.
-  const sorted = [...dead].toSorted(([a], [b]) => b.length - a.length);
-  writeFileSync(
-    page,
-    sorted.reduce((rest, [raw, words]) => rest.replaceAll(asWritten(raw), () => words), text),
-  );
+  const sorted = [...mended].toSorted(([a], [b]) => b.length - a.length);
+  return sorted.reduce((rest, [raw, words]) => rest.replaceAll(asWritten(raw), () => words), text);
 }
 
 /** The parser has normalized line ends, and has taken the indentation of lists and quotes away. */
@@ -73,6 +80,11 @@ function asWritten(raw: string): RegExp {
   return new RegExp(literal.replaceAll(/\s+/g, '[\\s>]+'), 'g');
 }
 
+/** A hand-out has `GRADING_PAGE` in its place. */
+const INSTRUCTORS_GRADING_PAGE = 'docs/teaching/grading.md';
+/** The pages that have a section for each kind of reader. */
+const FOR_ALL_READERS = ['docs/README.md', 'docs/upgrading.md'];
+const FOR_INSTRUCTORS = /^## Instructors\r?\n[^]*?(?=^## )/m;
 const OWN_MARK =
   '`npm run grade` adds up your own marks. Your instructor grades with their own copy of the tests.';
 /** The README's lists of all our exercises. */
