@@ -7,6 +7,8 @@ export const COPIES = '.kata/attempts';
 
 /** A file in such a folder: what people had added to our files has been carried over from there. */
 export const CARRIED = '.carried';
+/** A file in such a folder: its pages are back in `docs/`. */
+export const PAGES_BACK = '.pages-back';
 /** A file in such a folder: what couldn't be carried over. Each command prints it. */
 export const LEFT_OUT = 'left-out.txt';
 

@@ -4,10 +4,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CARRIED, COPIES, copyNumbers, LEFT_OUT } from '../base/copies.js';
 import { inLines } from './news.js';
+import { bringBackPages } from './own-pages.js';
+import { upgradeNotice } from './upgrade-notice.js';
 
 /**
- * Puts back what people had added to the files that an update has replaced. Older updaters only keep a copy of such a
- * file, so every command calls this first. The work needs packages and the new version's code, so it has its own process.
+ * Puts back what people had added to the files that an update has replaced, and points to the page on upgrading. Older
+ * updaters only keep a copy of such a file, so every command calls this first. Merging code needs packages and the new
+ * version's code, so it has its own process.
  *
  * @returns {string} what to tell them, as a command's last lines
  */
@@ -23,7 +26,8 @@ export function carryOver(/** @type {string} */ root) {
   const reminders = folders
     .filter(having(LEFT_OUT))
     .map((each) => readFileSync(join(root, each, LEFT_OUT), 'utf8'));
-  return news + reminders.join('');
+  const notices = [...bringBackPages(root), ...upgradeNotice(root)];
+  return news + (notices.length > 0 ? `${inLines(notices)}\n` : '') + reminders.join('');
 }
 
 function run(/** @type {string} */ root, /** @type {readonly string[]} */ folders) {

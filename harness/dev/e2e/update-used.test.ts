@@ -198,6 +198,38 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
     },
   );
 
+  test.each(['saved', 'committed'])(
+    'of 40b079cf has its own docs/, and what was %s in a moved page, and hears once of the upgrade steps',
+    (how) => {
+      const checkout = checkoutOf('40b079cf');
+      const own = { 'docs/README.md': '# Ours\n', 'docs/week-1/plan.md': '[Gone](gone.md)\n' };
+      checkout.write(own);
+      edit(checkout, 'solutions/GRADING.md', (text) => `${text}\nLate work loses 10 %.\n`);
+      const grading = checkout.read('solutions/GRADING.md');
+      if (how === 'committed') checkout.commit();
+      checkout.kata(['update']);
+      copyCompiled(checkout.root);
+      const said = checkout.kata(['hint', '00']);
+      expect(said).toContain('Your solutions/GRADING.md is now docs/teaching/own-grading.md');
+      expect(said).toMatch(/You had version 0\.6\.0, and now have [\d.]+ .*docs\/upgrading\.md/);
+      expect(checkout.kata(['update'])).not.toMatch(/own-|upgrading/);
+      expect(checkout.read('docs/teaching/own-grading.md')).toBe(grading);
+      expect(checkout.read('docs/own-README.md')).toBe(own['docs/README.md']);
+      expect(checkout.read('docs/week-1/plan.md')).toBe(own['docs/week-1/plan.md']);
+      expect(checkout.read('docs/README.md')).toBe(ours.read('docs/README.md'));
+      remove(checkout.root);
+    },
+  );
+
+  test('hears of the upgrade steps from the update itself, if the version changes', () => {
+    const checkout = checkoutOf('HEAD');
+    publish();
+    expect(checkout.kata(['update'])).not.toContain('upgrading');
+    edit(ours, 'package.json', (text) => text.replace(/(?<="version": ")[\d.]+/, '9.0.0'));
+    ours.commit();
+    expect(checkout.kata(['update'])).toContain('now have 9.0.0. What to check: docs/upgrading.md');
+  });
+
   test('goes without a mistake that would keep the game from loading', () => {
     const checkout = checkoutOf('HEAD');
     edit(checkout, MISTAKES, (text) =>

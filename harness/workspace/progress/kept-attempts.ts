@@ -1,7 +1,15 @@
 import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type Exercise, numberOf } from '../exercises/catalog.ts';
-import { CARRIED, COPIES, copyNumbers, folderOf, LEFT_OUT, nextNumber } from '../../base/copies.js';
+import {
+  CARRIED,
+  COPIES,
+  copyNumbers,
+  folderOf,
+  LEFT_OUT,
+  nextNumber,
+  PAGES_BACK,
+} from '../../base/copies.js';
 import { whoseCode } from './whose-code.ts';
 import { ROOT } from '../system/paths.js';
 import { removeFile } from '../../base/platform/files.js';
@@ -51,7 +59,7 @@ export function discard({ path }: Pick<Copy, 'path'>): void {
 export function copies(): readonly Copy[] {
   return copyNumbers(ROOT).flatMap((number) =>
     readdirSync(join(ATTEMPTS, number), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name !== CARRIED && name !== LEFT_OUT)
+      .filter((name) => ![CARRIED, LEFT_OUT, PAGES_BACK].includes(name))
       .map((name) => ({
         number,
         name: name.replaceAll('\\', '/'),
