@@ -3,7 +3,6 @@ import { type Tour, violationOf } from '#harness';
 import { askingCall, Replica } from './checks/cluster.ts';
 import { votes } from './checks/formatter.ts';
 import { Coordinator, type Message } from './majority-quorum.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './majority-quorum.test.ts';
 
 const replicas = ['r1', 'r2', 'r3', 'r4'];

@@ -3,7 +3,6 @@ import { type Tour, violationOf } from '#harness';
 import { City, type Letter, type Stamped } from './checks/cluster.ts';
 import { clocks, nameOf } from './checks/formatter.ts';
 import { compare, type Timestamp } from './lamport-clock.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './lamport-clock.test.ts';
 
 const cities = ['athens', 'byzantium', 'corinth'];

@@ -2,7 +2,6 @@
 import { show, type Tour, violationOf } from '#harness';
 import { quorumReads } from './checks/formatter.ts';
 import { Client, type Message, type Operation, Replica, type Value } from './quorum-reads.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './quorum-reads.test.ts';
 
 const quorum = { replicas: ['r1', 'r2', 'r3'], R: 2, W: 2 };

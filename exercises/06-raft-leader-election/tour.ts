@@ -2,7 +2,6 @@
 import { type Tour, violationOf } from '#harness';
 import { election } from './checks/formatter.ts';
 import { type Message, RaftServer } from './raft-leader-election.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './raft-leader-election.test.ts';
 
 const servers = ['s1', 's2', 's3'];

@@ -3,7 +3,6 @@ import { type Tour, violationOf } from '#harness';
 import { Client } from './checks/client.ts';
 import { replicatedLog } from './checks/formatter.ts';
 import { type Entry, type Message, RaftServer } from './replicated-log.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './replicated-log.test.ts';
 
 const server = () => new RaftServer({ currentTerm: 3, log: [{ term: 1, command: 'a' }] });

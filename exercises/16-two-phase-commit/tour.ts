@@ -3,7 +3,6 @@ import { type Tour, violationOf } from '#harness';
 import { agency, begins, cluster, type Server, setsRoom } from './checks/cluster.ts';
 import { twoPhaseCommit } from './checks/formatter.ts';
 import type { Message } from './two-phase-commit.ts';
-// oxlint-disable-next-line no-restricted-imports -- a tour only gets the opening of this file
 import { mainProperty } from './two-phase-commit.test.ts';
 
 const participants = ['flight', 'hotel'];

@@ -1,14 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { read } from '../verify/files.ts';
-import { isAll } from './asked.ts';
+import { isAll, isAsked } from './asked.ts';
+import { findRefusedImports, OUR_FOLDERS } from './our-imports.ts';
 import { copy } from '../../base/platform/files.js';
 
-// The rules for imports are in .oxlintrc.json.
+// The rules for imports are in .oxlintrc.json. Those that only our own exercises follow are in our-imports.ts.
 
 test('exercises only import shared files that the index lists, because compiled tests find no others', () => {
   const indexes = read('exercises/shared/index.ts') + read('harness/compat/shared/index.ts');
@@ -35,6 +36,55 @@ test('the engine never imports compat/, not even where a comment silences the li
   const files = readdirSync(join(ROOT, 'harness/engine'), { recursive: true, encoding: 'utf8' });
   const importsCompat = (file: string) => read(`harness/engine/${file}`).includes('../compat/');
   expect(files.filter((file) => file.endsWith('.ts')).filter(importsCompat)).toEqual([]);
+});
+
+test('our exercises and outages import no deprecated name, no old path and no test file', () => {
+  const asked = OUR_FOLDERS.filter((folder) => isAsked(basename(folder)));
+  expect(asked.flatMap((folder) => findRefusedImports(folder))).toEqual([]);
+});
+
+describe.runIf(isAll)('in one of our folders', () => {
+  const FOLDER = 'exercises/08-cap-lab';
+  const OLD = `import { Puppet } from '#harness';`;
+
+  function refusalsOf(file: string, code: string): readonly string[] {
+    const files: Record<string, string> = {
+      'cap-lab.test.ts': `import './checks/a.ts'; import './checks/figures.ts'; import './helper.ts';`,
+      'checks/a.ts': `import type { B } from './deep/b.ts';`,
+      [file]: code,
+    };
+    return findRefusedImports(FOLDER, (path) => files[path.slice(FOLDER.length + 1)] ?? '');
+  }
+
+  test.for([
+    ['cap-lab.test.ts', OLD],
+    ['cap-lab.test.ts', `import { type Law as Mine } from '#harness';`],
+    ['cap-lab.test.ts', `import * as harness from '#harness';`],
+    ['checks/a.ts', `export { readOf } from '#harness';`],
+    ['cap-lab.ts', `import '../shared/whiteboards.ts';`],
+    ['cap-lab.ts', `import '../shared/index.ts';`],
+    ['cap-lab.ts', `await import('../../harness/compat/shared/whiteboards.ts');`],
+    ['checks/a.ts', `export { a } from '../a.test.ts';`],
+    ['checks/deep/b.ts', `import type { A } from '../../a.test.ts';`],
+    ['live.ts', `import { a } from './cap-lab.test.ts';`],
+    ['live.ts', `import { mainProperty } from './cap-lab.test.ts';`],
+    ['tour.ts', `import * as a from './cap-lab.test.ts';`],
+    ['lab.ts', `export { a } from './cap-lab.test.ts';`],
+  ] as const)('%s is refused with: %s', ([file, code]) => {
+    expect(refusalsOf(file, code)).toEqual([expect.stringContaining(`${FOLDER}/${file} imports`)]);
+  });
+
+  test.for([
+    ['cap-lab.ts', `import { Process } from '#harness'; import '../shared/versions.ts';`],
+    ['cap-lab.test.ts', `import './mine.test.ts';`],
+    ['tour.ts', `import { mainProperty } from './cap-lab.test.ts';`],
+    ['mine.test.ts', `${OLD} import { drawing } from './cap-lab.test.ts';`],
+    ['helper.ts', `${OLD} import '../shared/whiteboards.ts';`],
+    ['checks/helper.ts', `${OLD} import '../cap-lab.test.ts';`],
+    ['checks/figures.ts', `${OLD} export { drawing } from '../cap-lab.test.ts';`],
+  ] as const)('%s may have: %s', ([file, code]) => {
+    expect(refusalsOf(file, code)).toEqual([]);
+  });
 });
 
 describe.runIf(isAll)('the linter', () => {
@@ -66,14 +116,7 @@ describe.runIf(isAll)('the linter', () => {
     ['harness/cli', `import '../../exercises/shared/a.ts';`],
     ['slides/player', `import '../../harness/workspace/system/a.ts';`],
     ['harness/cli', `import '../compat/names.ts';`],
-    ['exercises/01-lamport-clock', `import { Puppet } from '#harness';`, 'lamport-clock.test'],
-    ['exercises/01-lamport-clock', `import '../shared/whiteboards.ts';`, 'lamport-clock'],
     ['harness/engine/scripted/protocol', `import type { A } from '../../../compat/a.ts';`],
-    ['exercises/01-lamport-clock/checks', `export { a } from '../a.test.ts';`],
-    ['exercises/01-lamport-clock/checks/deep', `import type { A } from '../../a.test.ts';`],
-    ['exercises/08-cap-lab', `import { a } from './cap-lab.test.ts';`, 'live'],
-    ['exercises/08-cap-lab', `import * as a from './cap-lab.test.ts';`, 'tour'],
-    ['exercises/08-cap-lab', `export { a } from './cap-lab.test.ts';`, 'lab'],
     ['exercises/shared', `import '#harness';`],
     ['exercises/05-paxos', `import 'node:fs';`],
     ['exercises/05-paxos', `import '../06-raft/raft.ts';`],
@@ -97,6 +140,7 @@ describe.runIf(isAll)('the linter', () => {
     ['exercises/08-cap-lab', `import { drawing } from './cap-lab.test.ts';`, 'more.test'],
     ['exercises/08-cap-lab', `import './mine.test.ts';`, 'cap-lab.test'],
     ['exercises/15-own', `import { Puppet } from '#harness'; import '../shared/whiteboards.ts';`],
+    ['exercises/08-cap-lab/checks', `import { Puppet } from '#harness'; import '../a.test.ts';`],
     ['harness/engine/faults', `import 'fast-check';`],
     ['harness/cli', `import '../engine/simulator/a.ts'; import 'node:fs';`],
     ['exercises/05-paxos', `import '#harness'; import './paxos.ts';`],

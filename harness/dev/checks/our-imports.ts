@@ -1,0 +1,86 @@
+// What the kata's own exercises and outages must not import. The linter can't tell their files from people's own, which
+// may use the names of older releases, and import a test file.
+import { posix } from 'node:path';
+import { parseSync } from 'rolldown/utils';
+import { CURRICULUM, OUTAGES } from '../../workspace/exercises/curriculum.ts';
+import { read } from '../verify/files.ts';
+
+export const OUR_FOLDERS = [
+  ...Object.values(CURRICULUM).flatMap((group) => Object.keys(group)),
+  ...OUTAGES.map((id) => `outages/${id}`),
+].map((name) => `exercises/${name}`);
+
+/**
+ * A sentence for each refused import in our files of a folder. Those are the files that the harness loads by name, and
+ * all of `checks/` that they lead to. Any other file is one that people have added.
+ */
+export function findRefusedImports(folder: string, codeOf = read): readonly string[] {
+  const name = posix.basename(folder).replace(/^\d\d-/, '');
+  const loaded = [name, `${name}.test`, 'tour', 'live', 'lab', 'checks/game', 'checks/blank'];
+  const files = new Set(loaded.map((each) => `${folder}/${each}.ts`));
+  const sentences: string[] = [];
+  // A set goes on to what was added meanwhile.
+  for (const file of files)
+    for (const each of importsIn(file, codeOf(file))) {
+      const refusal = findRefusal(file, each);
+      if (refusal) sentences.push(`${file} imports ${each.source}. ${refusal}`);
+      const path = pathOf(each, file);
+      if (path.startsWith(`${folder}/checks/`) && !PEOPLES_CHECKS.test(path)) files.add(path);
+    }
+  return sentences;
+}
+
+/** An import, or an export from another file. The name `*` stands for all. */
+interface Import {
+  readonly source: string;
+  readonly names: readonly string[];
+}
+
+function findRefusal(file: string, imported: Import): string | undefined {
+  const { source, names } = imported;
+  if (source === '#harness') {
+    const old = names.filter((name) => name === '*' || DEPRECATED.has(name));
+    return old.length > 0 ? `Replace ${old.join(', ')}: see ${NAMES}.` : undefined;
+  }
+  const path = pathOf(imported, file);
+  const kept = path.replace(/^exercises\/shared\//, 'harness/compat/shared/');
+  if (kept.startsWith('harness/compat/') && read(kept) !== '')
+    return `That path is only for older releases: see ${kept}.`;
+  if (!path.endsWith('.test.ts')) return undefined;
+  const isOpening = file.endsWith('/tour.ts') && names.join() === 'mainProperty';
+  // People may import a test file of their own into ours.
+  const isAddition = file.endsWith('.test.ts') && source.startsWith('./');
+  return isOpening || isAddition ? undefined : 'Move what both files need to checks/.';
+}
+
+function importsIn(file: string, code: string): readonly Import[] {
+  const { staticImports, staticExports, dynamicImports } = parseSync(file, code).module;
+  return [
+    ...staticImports.map(({ moduleRequest, entries }) => ({
+      source: moduleRequest.value,
+      names: entries.map(({ importName }) => importName.name ?? '*'),
+    })),
+    ...staticExports
+      .flatMap(({ entries }) => entries)
+      .flatMap(({ moduleRequest, importName }) =>
+        moduleRequest ? { source: moduleRequest.value, names: [importName.name ?? '*'] } : [],
+      ),
+    ...dynamicImports.map(({ moduleRequest: { start, end } }) => ({
+      source: code.slice(start + 1, end - 1),
+      names: ['*'],
+    })),
+  ];
+}
+
+function pathOf({ source }: Import, importer: string): string {
+  return posix.join(posix.dirname(importer), source);
+}
+
+const NAMES = 'harness/compat/names.ts';
+const DEPRECATED = new Set(
+  parseSync(NAMES, read(NAMES)).module.staticExports.flatMap(({ entries }) =>
+    entries.map(({ exportName }) => exportName.name),
+  ),
+);
+/** We ship neither, but what people have added to our files for an older release may import them. */
+const PEOPLES_CHECKS = /\/checks\/(figures|live)\.ts$/;
