@@ -1,4 +1,3 @@
-import { execSync } from 'node:child_process';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseSync } from 'rolldown/utils';
@@ -24,14 +23,13 @@ test(`they take at most ${MAX_MB} MB unpacked`, () => {
   expect(bytesIn(modules) / 1e6).toBeLessThanOrEqual(MAX_MB);
 });
 
-test('`npx tsc` is TypeScript 7, although the editor in the browser needs version 6', () => {
-  expect(execSync('npx tsc --version', { cwd: ROOT, encoding: 'utf8' })).toMatch(/^Version 7\./);
-  const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
-  expect(
-    packages['node_modules/typescript-service'],
-    'Delete its "bin" from package-lock.json, or `npm install` may link its tsc',
-  ).not.toHaveProperty('bin');
-});
+test.for(['typescript', 'typescript-service'])(
+  'the lockfile has the `bin` of %s, as npm writes it',
+  (name) => {
+    const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
+    expect(packages[`node_modules/${name}`].bin).toHaveProperty('tsc');
+  },
+);
 
 test('CONTRIBUTING.md says what each direct dependency is for', () => {
   const { devDependencies = {}, dependencies = {} } = JSON.parse(

@@ -46,6 +46,16 @@ test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) 
   expect(refusedLines(project)).toEqual([...LINES.map((_, i) => i + 1), WITHHELD]);
 });
 
+// Both packages have a `tsc`. A fresh install links that of TypeScript 7, and one that only adds or upgrades
+// TypeScript 6 links that of 6. `npm run verify` calls 7 by its path.
+test('`npx tsc -p harness` also passes where npm has linked TypeScript 6', () => {
+  const tsc = ['node_modules/typescript-service/bin/tsc', '-p', 'harness'];
+  expect(spawnSync(process.execPath, tsc, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({
+    stdout: '',
+    status: 0,
+  });
+});
+
 test("an attempt isn't told to write override, which would hide a collision of names", async () => {
   const file = join(folder, 'helper.ts');
   writeFileSync(file, 'class A { start() {} }\nclass B extends A { start() {} }\nnew B().stop();');
