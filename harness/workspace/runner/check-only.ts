@@ -1,14 +1,18 @@
 import { UserError } from '../../base/user-error.js';
+import { OWN_TESTS, YOUR_RUNS } from '../../engine/contracts/game.ts';
 import { numberOf } from '../exercises/catalog.ts';
+import { hasGame } from '../exercises/game.ts';
 import type { ExerciseResult } from './run.ts';
-import { TEST_GROUPS } from './test-groups.ts';
 
 /** @throws UserError if no exercise has a guarantee with this id. */
 export async function checkOnly(only: string, results: readonly ExerciseResult[]): Promise<void> {
   if (results.some(({ guarantees }) => guarantees.length > 0)) return;
   const { exercise } = results[0] as ExerciseResult;
-  const emptyError = TEST_GROUPS.get(only)?.emptyError(exercise);
-  if (emptyError) throw emptyError;
+  if (only === YOUR_RUNS && hasGame(exercise))
+    throw new UserError(
+      `There's no run of yours in exercises/${exercise.id}/${OWN_TESTS} yet.`,
+      `npm run catch ${numberOf(exercise)}`,
+    );
   const { guaranteeTable } = await import('../exercises/guarantee-table.ts');
   const all = guaranteeTable(exercise).map(({ id }) => id);
   const similar = all.filter((id) => only.split('-').some((word) => id.includes(word)));

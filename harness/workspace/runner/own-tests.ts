@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { YOUR_RUNS } from '../../engine/contracts/game.ts';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
@@ -18,7 +19,6 @@ import { isAskedFor, ownId } from './own-id.ts';
 import { endWithThisProcess } from './prefork.ts';
 import { processorLimit } from './processor-limit.ts';
 import { isForeign } from './sandbox.ts';
-import { TEST_GROUPS } from './test-groups.ts';
 
 /** What `dev/own-tests/program.ts` has to run. */
 export interface OwnTask extends Pick<Exercise, 'stub' | 'test'> {
@@ -97,7 +97,8 @@ export async function runOwnTests(
     const nth = (counts.get(name) ?? 0) + 1;
     counts.set(name, nth);
     const id = nth === 1 ? name : `${name}:${nth}`;
-    const isAsked = (only ?? id) === id || (only === name && TEST_GROUPS.has(name));
+    // An id selects one test, but `your-runs` selects the pasted runs of all files.
+    const isAsked = (only ?? id) === id || (only === YOUR_RUNS && name === YOUR_RUNS);
     return !isFound || isAsked ? outcomeOf(id, result.verdict, result, options) : [];
   });
   return { outcomes, remarks: remarksOn(results, task) };
