@@ -6,6 +6,7 @@ import { gitKnows } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
 import { partsOf } from '../../cli/additions/parts.js';
 import { RELEASES } from '../../compat/releases.ts';
+import { CORE, CURRICULUM } from '../../workspace/exercises/curriculum.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copyCompiled } from './copied-checkout.ts';
 import { IN_HISTORY } from './released.ts';
@@ -18,13 +19,6 @@ const TESTS = `${FOLDER}/lamport-clock.test.ts`;
 const INDEX = 'exercises/shared/index.ts';
 const MISTAKES = 'solutions/01-lamport-clock/mistakes.ts';
 const BEST_RUNS = 'solutions/01-lamport-clock/best-runs.txt';
-const CORE = [
-  '00-majority-quorum',
-  '01-lamport-clock',
-  '02-quorum-reads',
-  '05-single-value-paxos',
-  '06-raft-leader-election',
-];
 const COPY = '.kata/attempts/001';
 
 const FIRST_TABLE = /(?<=\()`\r?\n[^`]+`/;
@@ -164,7 +158,7 @@ describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
 
   test("of 13594d3a still runs what uses the names in the core's test files", () => {
     const checkout = checkoutOf('13594d3a');
-    const core = CORE.map((id) => {
+    const core = Object.keys(CURRICULUM[CORE]!).map((id) => {
       const path = `exercises/${id}/${id.slice(3)}.test.ts`;
       edit(checkout, path, withCopies);
       return { id, path, pasted: checkout.read(path)!.match(/(?<=')my-[\w-]+/g)! };

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deckNameOf } from '../../apps/slides/deck-files.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -20,6 +20,15 @@ export function filesOf(exercise: Exercise) {
     notes: `solutions/${id}/NOTES.md`,
     deck: `slides/${deckNameOf(id) ?? id}.md`,
   };
+}
+
+/** All files and folders below these folders. Paths start at the root of the checkout, and have forward slashes. */
+export function pathsIn(...folders: readonly string[]): readonly string[] {
+  return folders.flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map(
+      (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+    ),
+  );
 }
 
 /** A file's text, or none if it isn't there. */

@@ -1,17 +1,10 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../workspace/system/paths.js';
 import { findAffected } from './affected-tests.ts';
 import { findDependents } from './dependents.ts';
+import { pathsIn } from './files.ts';
 import { describeLeftOut, isInScope, QUICK, scopeOfChanges, type TestFile } from './scope.ts';
 
-const files = ['harness', 'slides', 'exercises', 'solutions']
-  .flatMap((folder) =>
-    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map(
-      (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-    ),
-  )
+const files = pathsIn('harness', 'slides', 'exercises', 'solutions')
   // This file names the others, and would count as their test.
   .filter((file) => file.includes('.') && !file.endsWith('/scope.test.ts'));
 const dependents = findDependents([...files, 'package.json', 'vitest.config.ts']);
