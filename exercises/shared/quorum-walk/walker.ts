@@ -15,7 +15,7 @@ import {
   checkShortest,
   checkSmallest,
   drawFor,
-  walksToPlay,
+  forEachWalk,
 } from '../../../harness/engine/scripted/walks/walks.ts';
 import { isAbove } from '../versions.ts';
 import { list } from '../../../harness/engine/scripted/wording.ts';
@@ -50,12 +50,11 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   walks: number,
   setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
 ): void {
-  const draw = drawFor(`${walks} walks`);
-  for (let nth = 0; nth < walksToPlay(walks); nth++) {
+  forEachWalk(`${walks} walks`, walks, (draw, nth) => {
     const options = setUp(draw, nth);
     const moves = movesOf(options, OPERATIONS, draw, nth < walks / 3);
     checkWalk(options, moves);
-  }
+  });
 }
 
 /** @throws Broken with the shortest and plainest part of these moves that fails */

@@ -7,12 +7,7 @@ import {
 } from '../../../../exercises/shared/quorum-walk/walker.ts';
 import type { Draw } from '../../../engine/faults/lists.ts';
 import { LARGE } from '../../../engine/scripted/variants.ts';
-import {
-  checkShortest,
-  checkSmallest,
-  drawFor,
-  walksToPlay,
-} from '../../../engine/scripted/walks/walks.ts';
+import { checkShortest, checkSmallest, forEachWalk } from '../../../engine/scripted/walks/walks.ts';
 import { list } from '../../../engine/scripted/wording.ts';
 import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
 import {
@@ -44,8 +39,7 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   walks: number,
   setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
 ): void {
-  const draw = drawFor(`${walks} walks`);
-  for (let nth = 0; nth < walksToPlay(walks); nth++) {
+  forEachWalk(`${walks} walks`, walks, (draw, nth) => {
     const given = setUp(draw, nth);
     const isPlain = nth < walks / 3;
     if ('timesOut' in given) {
@@ -55,7 +49,7 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
       const options = requireOptions(given, CLUSTER_OPTIONS);
       checkWalk(options, movesOf<T>(options, OPERATIONS, draw, isPlain));
     }
-  }
+  });
 }
 
 /** Like the one in walker.ts, for a set-up that has this file's type. */

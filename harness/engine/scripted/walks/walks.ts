@@ -22,14 +22,19 @@ export function walks<Move>(
   movesOf: (draw: Draw, nth: number) => readonly Move[],
   play: (moves: readonly Move[], nth: number) => void,
 ): void {
-  const draw = drawFor('walks');
-  for (let nth = 0; nth < walksToPlay(count); nth++)
-    checkShortest(movesOf(draw, nth), (moves) => play(moves, nth));
+  forEachWalk('walks', count, (draw, nth) =>
+    checkShortest(movesOf(draw, nth), (moves) => play(moves, nth)),
+  );
 }
 
-/** The number of walks to play: all of them, unless the judge has asked for fewer. */
-export function walksToPlay(count: number): number {
-  return Math.min(count, settings.maxWalks ?? count);
+/** Calls `check` for `count` walks, unless the judge has asked for fewer. All draw from the stream with this name. */
+export function forEachWalk(
+  streamName: string,
+  count: number,
+  check: (draw: Draw, nth: number) => void,
+): void {
+  const draw = drawFor(streamName);
+  for (let nth = 0; nth < Math.min(count, settings.maxWalks ?? count); nth++) check(draw, nth);
 }
 
 /**
