@@ -1,5 +1,15 @@
 import { mistakes } from '#harness';
 
+/** Moves in which s1 becomes the leader, and crashes with an entry that only it has. */
+const S1_CRASHES_WITH_X = [
+  's1: election timeout',
+  'Run 100 ms',
+  'alice writes x to s1',
+  'alice → s1 Write',
+  'Lose all messages',
+  's1 crashes',
+];
+
 export default mistakes({
   // ── One log ──────────────────────────────────────────────────────────────────────────────────
   'sends one entry too few': {
@@ -45,12 +55,7 @@ export default mistakes({
         position:
           's1 has crashed with x, and the others have committed y. A new leader assumes that all have its whole log.',
         moves: [
-          's1: election timeout',
-          'Run 100 ms',
-          'alice writes x to s1',
-          'alice → s1 Write',
-          'Lose all messages',
-          's1 crashes',
+          ...S1_CRASHES_WITH_X,
           's2: election timeout',
           'Run 100 ms',
           'bob writes y to s2',
@@ -197,12 +202,7 @@ export default mistakes({
       opening: {
         position: 'Two leaders have crashed, each with an entry that only it has.',
         moves: [
-          's1: election timeout',
-          'Run 100 ms',
-          'alice writes x to s1',
-          'alice → s1 Write',
-          'Lose all messages',
-          's1 crashes',
+          ...S1_CRASHES_WITH_X,
           's3: election timeout',
           'Run 100 ms',
           'bob writes y to s3',

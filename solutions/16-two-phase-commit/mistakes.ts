@@ -11,6 +11,16 @@ const SAVES = "this.disk.write('outcomes', this.outcomes);\n    this.disk.flush(
 const TELLS = "this.broadcast({ type: 'decision', tx, outcome });";
 const HAS_ALL = 'yeses.size === this.everyone.length';
 
+/** Moves in which both vote yes, and the decision is still on its way to the hotel. */
+const ONLY_FLIGHT_COMMITS = [
+  'agency begins T1',
+  'agency → flight prepare',
+  'flight → agency vote',
+  'agency → hotel prepare',
+  'hotel → agency vote',
+  'agency → flight decision',
+];
+
 export default mistakes({
   'looks for room again when a prepare is repeated': {
     edit: [PREPARES, "this.save(tx, this.hasRoom ? 'prepared' : 'abort');"],
@@ -113,15 +123,7 @@ export default mistakes({
     switch: {
       flaw: 'A participant that has voted yes aborts when it gets tired of waiting.',
       rule: 'After its yes, a participant can only ask and wait, because the others may have committed.',
-      win: [
-        'agency begins T1',
-        'agency → flight prepare',
-        'flight → agency vote',
-        'agency → hotel prepare',
-        'hotel → agency vote',
-        'agency → flight decision',
-        'hotel: T1 timeout',
-      ],
+      win: [...ONLY_FLIGHT_COMMITS, 'hotel: T1 timeout'],
     },
   },
   'commits after ten inquiries without an answer': {
@@ -227,12 +229,7 @@ export default mistakes({
       flaw: 'The agency forgets its decision in a restart.',
       rule: 'The agency flushes its decision before it sends it, so that whoever asks later hears the same.',
       win: [
-        'agency begins T1',
-        'agency → flight prepare',
-        'flight → agency vote',
-        'agency → hotel prepare',
-        'hotel → agency vote',
-        'agency → flight decision',
+        ...ONLY_FLIGHT_COMMITS,
         'lose agency → hotel decision',
         'agency crashes',
         'agency restarts',
