@@ -140,17 +140,17 @@ function moduleOf(id: string, rows: readonly Row[]): Html | '' {
       : '',
   );
   return html`<h1>${deck.title}</h1>
-    ${slides}${written ? shortcutOf(written) : ''}`;
+    ${slides}${written ? adviceOf(written) : ''}`;
 }
 
-function shortcutOf(exercise: string): readonly Html[] {
+/** What an instructor needs from an exercise's notes while people write. */
+function adviceOf(exercise: string): readonly Html[] {
   const file = `solutions/${exercise}/NOTES.md`;
   if (!existsSync(join(ROOT, file)))
-    return [markdown(`\`${file}\` is missing. It says what to do if time is short.`)];
-  return sectionsOf(readFileSync(join(ROOT, file), 'utf8'), [
-    'two-mistakes-to-look-for',
-    'if-time-is-short',
-  ]);
+    return [markdown(`\`${file}\` is missing. It has likely mistakes, and shortcuts.`)];
+  // A counterexample is too wide for a printed column.
+  const text = readFileSync(join(ROOT, file), 'utf8').replaceAll(QUOTED_STORY, '.');
+  return sectionsOf(text, ['two-mistakes-to-look-for', 'if-time-is-short']);
 }
 
 function sectionsOf(document: string, anchors: readonly string[]): readonly Html[] {
@@ -200,6 +200,8 @@ function clone(address: string): string {
   return `git clone ${address === '' ? NO_ADDRESS : address} kata`;
 }
 
+/** With the colon or the full stop before it. */
+const QUOTED_STORY = /[:.]?\s*<!-- story:[^`]*```[^]*?```/g;
 const DECK_LINK = /(?<=\]\([./]*slides\/)\d\d-[\w-]+/;
 export const NO_ADDRESS = '<the address of the kata>';
 
