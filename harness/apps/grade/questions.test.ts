@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import AdmZip from 'adm-zip';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { MOVED_PAGES } from '../../base/moved-pages.js';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
@@ -135,15 +136,44 @@ test.each(Object.entries(PLATFORMS))('%s: no tidy hand-in raises a question', (_
     expect(upload(files)).toEqual({ marks: { 101: 90, 102: 7 }, questions: [] });
 });
 
-test('no file of our hand-out raises a question about an untouched exercise', () => {
-  const handOut = zip({
-    [QUORUM]: '90',
-    [CLOCK]: unwrittenStub(COUNTED[1]!),
-    [CLOCK.replace('.ts', '.test.ts')]: '',
-    'exercises/GRADING.md': '',
-  });
+const UNTOUCHED = {
+  [QUORUM]: '90',
+  [CLOCK]: unwrittenStub(COUNTED[1]!),
+  [CLOCK.replace('.ts', '.test.ts')]: '',
+};
+const emptyFiles = (paths: Iterable<string>): Files =>
+  Object.fromEntries([...paths].map((path) => [path, '']));
+const MANUALS = emptyFiles(MOVED_PAGES.values());
+
+test.each([
+  ['our hand-out', emptyFiles(['exercises/GRADING.md'])],
+  ['our docs/', MANUALS],
+  ['an older release', emptyFiles(MOVED_PAGES.keys())],
+])('no file of %s raises a question about an untouched exercise', (_, ours) => {
+  const checkout = { ...UNTOUCHED, ...ours };
+  const tidy = { marks: { 101: 90, 102: 7 }, questions: [] };
+  expect(PLATFORMS.folders(checkout)).toEqual(tidy);
   for (const upload of Object.values(PLATFORMS))
-    expect(upload({ 'kata.zip': handOut })).toEqual({ marks: { 101: 90, 102: 7 }, questions: [] });
+    expect(upload({ 'kata.zip': zip(checkout) })).toEqual(tidy);
+});
+
+test.each(['docs/answer.ts', 'docs/report.pdf', 'docs/library/notes.md', 'process.md'])(
+  "a student's own %s raises a question, and the manuals beside it don't",
+  (path) => {
+    for (const upload of Object.values(PLATFORMS)) {
+      const { marks, questions } = upload({
+        'kata.zip': zip({ ...UNTOUCHED, ...MANUALS, [path]: '40' }),
+      });
+      expect(marks).toEqual({ 102: 7 });
+      expect(questions).toEqual([expect.stringContaining(`${join('kata.zip', path)}?`)]);
+      expect(questions[0]).not.toContain(' or ');
+    }
+  },
+);
+
+test('an attempt among our manuals counts', () => {
+  const checkout = zip({ [QUORUM]: '50', ...MANUALS, 'docs/lamport-clock.ts': '40' });
+  expect(PLATFORMS.Canvas({ 'kata.zip': checkout }).marks).toEqual({ 101: 90, 102: 7 });
 });
 
 test('a stray, doubled or unreadable file leaves a mark the same, or withholds it with a question', () => {

@@ -1,16 +1,13 @@
-import { existsSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { COURSE_FILE, GRADING_PAGE } from '../../base/hand-out.js';
 import { realPath } from '../../base/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts';
-import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
 import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports, otherExercisesIn } from './exports.ts';
-import { CLASS_PAGE, ZIP_NAMES } from './feedback/return-address.ts';
+import { CLASS_PAGE } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuse } from './item.ts';
@@ -24,6 +21,7 @@ import {
   UNREADABLE,
   type Way,
 } from './left-out.ts';
+import { isHandedOut, isKataFile, isOurs, withoutKata } from './our-files.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
 import { type Attempt, joinedByName, type Work } from './work.ts';
 import { tried } from '../../workspace/system/tried.ts';
@@ -81,8 +79,8 @@ export class Search {
     const collection = list[0] && tried(() => collectionIn(folder.path ?? copied(list)));
     if (collection !== undefined) this.rooms.push({ way, collection });
     // Even next to a checkout, there may be newer work, or that of others.
-    const isKata = (item: Item) => KATA.has(item.name) || this.#isExercise(item);
-    const items = all.filter((item) => !(own && isKata(item)) && !isOurs(item));
+    const beside = own ? withoutKata(all).filter((item) => !this.#isExercise(item)) : all;
+    const items = beside.filter((item) => !isOurs(item));
     const isWrapper = isAll && !own && items.filter((it) => it.list || isArchive(it)).length === 1;
     for (const item of all) this.#recordTestFile(item, [...way, item.name]);
     const rest: Item[] = [];
@@ -151,9 +149,7 @@ export class Search {
   #recordUnused(item: Item, way: Way): void {
     const name = uploadNamed(item.name)?.file || item.name;
     const isFromUs =
-      [COURSE_FILE, GRADING_PAGE].includes(`exercises/${name}`) ||
-      [ROOT, join(ROOT, 'exercises')].some((folder) => existsSync(join(folder, name))) ||
-      this.#exercises.some((it) => isHandedOut({ ...item, name }, it));
+      isKataFile(name) || this.#exercises.some((it) => isHandedOut({ ...item, name }, it));
     if (JUNK.test(name) || isReceipt(item) || (isFromUs && !exerciseByExports(item))) return;
     this.#leftOut.unused.push({ way, item });
   }
@@ -281,17 +277,6 @@ function isStray({ isLink, path = '' }: Item, around: Way): boolean {
   return around.length > 1 || (tried(() => real(dirname(path)).startsWith(real(path))) ?? true);
 }
 
-/** Whether a file of this name comes with the exercise's stub, such as its tour or a figure. */
-function isHandedOut({ name }: Item, { file, stub }: Exercise): boolean {
-  return name.toLowerCase() !== file && existsSync(join(dirname(stub), name));
-}
-
-function isOurs({ name, list }: Item): boolean {
-  if (list) return name === 'checks' || name === 'also-right';
-  if (Object.values(ZIP_NAMES).includes(name)) return true;
-  return /\.(json|csv|test\.ts)$/.test(name) && uploadNamed(name) === undefined;
-}
-
 /** A temporary folder with these files. */
 function copied(files: readonly Item[]): string {
   const folder = makeTemporaryFolder();
@@ -303,7 +288,6 @@ function copied(files: readonly Item[]): string {
 const MAX_LEVELS = 100;
 const MAX_INNER_ARCHIVES = 20;
 const MAX_PEOPLE = 20_000;
-const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
 const JUNK = /^(?:\.|thumbs\.db$|desktop\.ini$)/i;
 const UNNAMED = "it isn't named after an exercise";
 const CLONE = 'If it was a clone, git has stored only a link: push it as a ZIP file';

@@ -1,0 +1,58 @@
+// Tells the files that come from the kata, or from an earlier run of grading, from a student's own.
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
+import { COURSE_FILE, GRADING_PAGE } from '../../base/hand-out.js';
+import { MOVED_PAGES } from '../../base/moved-pages.js';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { tried } from '../../workspace/system/tried.ts';
+import { ZIP_NAMES } from './feedback/return-address.ts';
+import { type Item, itemsIn } from './item.ts';
+import { uploadNamed } from './platforms.ts';
+
+/** Whether it's no student's work, wherever it lies. */
+export function isOurs({ name, list }: Item): boolean {
+  if (list) return name === 'checks' || name === 'also-right';
+  if (Object.values(ZIP_NAMES).includes(name)) return true;
+  return /\.(json|csv|test\.ts)$/.test(name) && uploadNamed(name) === undefined;
+}
+
+/** Whether a file of this name comes with the exercise's stub, such as its tour or a figure. */
+export function isHandedOut({ name }: Item, { file, stub }: Exercise): boolean {
+  return name.toLowerCase() !== file && existsSync(join(dirname(stub), name));
+}
+
+/** Whether a file of this name lies at the top or in `exercises/` of this checkout, a hand-out, or an older release. */
+export function isKataFile(name: string): boolean {
+  const path = `exercises/${name}`;
+  if ([COURSE_FILE, GRADING_PAGE].includes(path) || MOVED_PAGES.has(path)) return true;
+  return [name, path].some((each) => existsSync(join(ROOT, each)));
+}
+
+/** What's at the top of a checkout, without the kata's folders and manuals. Students keep files in `docs/`, too. */
+export function withoutKata(items: readonly Item[]): readonly Item[] {
+  return items.flatMap((item) => (KATA.has(item.name) ? [] : withoutManuals(item, item.name)));
+}
+
+/** Nothing is left of a manual, or of a folder that has only manuals. `path` leads from the checkout to the item. */
+function withoutManuals(item: Item, path: string): readonly Item[] {
+  if (!item.list) return manuals().includes(path) ? [] : [item];
+  const mayHaveManuals = !item.isLink && manuals().some((it) => it.startsWith(`${path}/`));
+  const inside = mayHaveManuals ? tried(() => itemsIn(item)) : undefined;
+  if (inside === undefined) return [item];
+  const rest = inside.flatMap((it) => withoutManuals(it, `${path}/${it.name}`));
+  return rest.length === 0 ? [] : [{ ...item, list: () => rest }];
+}
+
+/** The paths of our pages in `docs/`. The moved ones are added, because this may be a hand-out, which lacks some. */
+function manuals(): readonly string[] {
+  if (knownManuals) return knownManuals;
+  const files = tried(() => readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }));
+  const pages = files?.filter((file) => file.endsWith('.md')) ?? [];
+  knownManuals = [...pages.map((it) => `docs/${it.replaceAll(sep, '/')}`), ...MOVED_PAGES.values()];
+  return knownManuals;
+}
+
+let knownManuals: readonly string[] | undefined;
+/** The folders of a checkout that aren't searched for a student's other files. */
+const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);
