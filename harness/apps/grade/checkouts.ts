@@ -29,7 +29,7 @@ import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
 import type { Roster } from './roster.ts';
 import { RosterIndex } from './roster-index.ts';
 import { hasHandIns, Search } from './search.ts';
-import { counted, groupedBy, isStub, joinedByPlatform, type Work } from './work.ts';
+import { counted, groupedBy, isStub, joinedByPlatform, together, type Work } from './work.ts';
 
 /** Somebody's work. */
 export interface Checkout extends Enrolment {
@@ -208,8 +208,7 @@ function uploadIn(typed: string, leftOut: LeftOut): readonly Row[] | undefined {
   if (!item?.list || placeOf(path as string)?.isOurs) return undefined;
   if (itemsIn(item).some(({ name }) => name === METADATA)) return undefined;
   const way: Way = [dirname(typed), basename(typed)];
-  const works = new Search(leftOut, true).look(item, way, false);
-  return [{ way, attempts: works.flatMap(({ attempts }) => attempts) }];
+  return [together(way, new Search(leftOut, true).look(item, way, false))];
 }
 
 function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly Row[] {

@@ -6,7 +6,7 @@ import { MOVED_PAGES } from '../../base/moved-pages.js';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { tried } from '../../workspace/system/tried.ts';
-import { ZIP_NAMES } from './feedback/return-address.ts';
+import { CLASS_PAGE, ZIP_NAMES } from './feedback/return-address.ts';
 import { type Item, itemsIn } from './item.ts';
 import { uploadNamed } from './platforms.ts';
 
@@ -15,6 +15,12 @@ export function isOurs({ name, list }: Item): boolean {
   if (list) return name === 'checks' || name === 'also-right';
   if (Object.values(ZIP_NAMES).includes(name)) return true;
   return /\.(json|csv|test\.ts)$/.test(name) && uploadNamed(name) === undefined;
+}
+
+/** The pages of an earlier run's feedback among a folder's items. They're named after their students. */
+export function feedbackPagesAmong(items: readonly Item[]): readonly Item[] {
+  const hasFeedback = items.some(({ name }) => name === CLASS_PAGE);
+  return hasFeedback ? items.filter(({ name }) => name.endsWith('.html')) : [];
 }
 
 /** Whether a file of this name comes with the exercise's stub, such as its tour or a figure. */

@@ -7,7 +7,6 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { type Collection, COLLECTION, collectionIn, TABLE } from '../room/collection.ts';
 import { ARCHIVE, isArchive, opened } from './archive.ts';
 import { exerciseByExports, otherExercisesIn } from './exports.ts';
-import { CLASS_PAGE } from './feedback/return-address.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuse } from './item.ts';
@@ -21,9 +20,9 @@ import {
   UNREADABLE,
   type Way,
 } from './left-out.ts';
-import { isHandedOut, isKataFile, isOurs, withoutKata } from './our-files.ts';
+import { feedbackPagesAmong, isHandedOut, isKataFile, isOurs, withoutKata } from './our-files.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
-import { type Attempt, joinedByName, type Work } from './work.ts';
+import { type Attempt, joinedByName, together, type Work } from './work.ts';
 import { tried } from '../../workspace/system/tried.ts';
 
 /** Walks through folders and archives. Everything in a class's folder is a hand-in, with or without attempts. */
@@ -73,7 +72,7 @@ export class Search {
   #lookInFolder(folder: Item, way: Way, isAll: boolean, archives: number): readonly Work[] {
     const all = itemsIn(folder);
     const metadata = all.find(({ name }) => name === METADATA);
-    if (metadata && !isInUpload(way)) return this.#lookInExport(metadata, all, way, archives);
+    if (metadata && !this.#isInUpload(way)) return this.#lookInExport(metadata, all, way, archives);
     const own = this.#checkoutAt(folder, all, way);
     const list = all.filter(({ name }) => name === COLLECTION || name === TABLE);
     const collection = list[0] && tried(() => collectionIn(folder.path ?? copied(list)));
@@ -98,7 +97,7 @@ export class Search {
     const uploads = new Set(found.filter((work) => work.way.slice(way.length).some(isUpload)));
     const others = found.filter((work) => !uploads.has(work));
     // Nobody has to be asked whose the parts of one upload are.
-    const asked = this.#isOneUpload || isInUpload(way) ? new LeftOut() : this.#leftOut;
+    const asked = this.#isInUpload(way) ? new LeftOut() : this.#leftOut;
     const works = [...joinedByName(way, own, others, asked), ...uploads];
     const people = peopleAmong(works.map((work) => work.way[way.length] ?? ''));
     const failed = rest.filter(({ name }) => this.#leftOut.hasFailed([...way, name]));
@@ -106,8 +105,8 @@ export class Search {
     // Next to one person's work, a file is a note. In a class, it may be all that somebody has handed in.
     const isClass = count > 1 || (isAll && !own && (count > 0 || works.length > 1));
     const near = own ? 'checkout' : isClass ? 'class' : works.length > 0 ? 'work' : 'nothing';
-    // The pages of an earlier run may lie among the hand-ins, and are named after their students.
-    const isFeedback = !isInUpload(way) && all.some(({ name }) => name === CLASS_PAGE);
+    // These can't be left out like our other files, because ada.html may also be all that Ada has handed in.
+    const ourPages = new Set(this.#isInUpload(way) ? [] : feedbackPagesAmong(all));
     for (const item of rest) {
       const inner: Way = [...way, item.name];
       const person = personIn(item.name);
@@ -118,7 +117,7 @@ export class Search {
       if (isHandIn) works.push({ way: inner, attempts: [] });
       // The files in a folder have had their turn.
       const isFile = (!item.list || item.isLink) && !failed.includes(item);
-      if (isFile && !(isFeedback && item.name.endsWith('.html'))) this.#recordUnused(item, inner);
+      if (isFile && !ourPages.has(item)) this.#recordUnused(item, inner);
       if (!this.#leftOut.about(inner)) this.#nameOther(item, inner, isHandIn ? 'class' : near);
     }
     return works;
@@ -134,7 +133,7 @@ export class Search {
       const inner: Way = [...way, name];
       const item = items.get(name);
       const works = item && !isStray(item, way) ? this.look(item, inner, false, archives) : [];
-      const work = { way: inner, attempts: works.flatMap(({ attempts }) => attempts) };
+      const work = together(inner, works);
       const submitters = listed.get(name) ?? [];
       const group = submitters.length > 1 ? name : undefined;
       if (submitters.length > 0)
@@ -167,12 +166,12 @@ export class Search {
     const isCode = !item.list && isTypeScript(item.name);
     const note = (why: string) => this.#leftOut.note(way, why);
     if (item.isLink && near !== 'checkout') note(UNREADABLE);
-    else if (isCode && (near !== 'nothing' || isInUpload(way))) note(UNNAMED);
+    else if (isCode && (near !== 'nothing' || this.#isInUpload(way))) note(UNNAMED);
     else if (ARCHIVE.test(item.name)) note(EMPTY);
     else if (!item.list && exercisesNamed(item.name)[0]) note(whyNotTypeScript(item.name));
     // Git's branch has such a folder in place of a clone.
     else if (way.length === 2 && near !== 'checkout' && item.path && item.list?.().length === 0)
-      note(isInUpload(way) ? EMPTY : `${EMPTY}. ${CLONE}`);
+      note(this.#isInUpload(way) ? EMPTY : `${EMPTY}. ${CLONE}`);
     else if (near === 'class' || (near === 'work' && item.list)) note(EMPTY);
   }
 
@@ -238,6 +237,11 @@ export class Search {
     }
   }
 
+  /** Whether a platform says whose everything at the end of this way is. */
+  #isInUpload(way: Way): boolean {
+    return this.#isOneUpload || uploadOn(way) !== undefined || way.slice(1).some(isSubmission);
+  }
+
   #exerciseOf({ name, list }: Item): Exercise | undefined {
     return list && this.#exercises.find(({ id }) => id === name);
   }
@@ -253,11 +257,6 @@ export function hasHandIns(folder: Item): boolean {
   const named = items.filter(({ name }) => isTypeScript(name) && exercisesNamed(name).length > 0);
   if (peopleAmong(named.map(({ name }) => name)).size > 1) return true;
   return items.some((it) => (it.list ? personIn(it.name) : isArchive(it) || uploadNamed(it.name)));
-}
-
-/** Whether a platform says whose everything at the end of this way is. */
-function isInUpload(way: Way): boolean {
-  return uploadOn(way) !== undefined || way.slice(1).some(isSubmission);
 }
 
 /** Blackboard adds a receipt to each submission. */

@@ -191,7 +191,8 @@ function aptness({ exercise, way, isLoose }: Attempt): number {
   return (uploadNamed(name)?.file ?? name) === exercise.file ? (isLoose ? 1 : 2) : 0;
 }
 
-function together(way: Way, works: readonly Work[]): Work {
+/** All attempts of several works as one person's. */
+export function together(way: Way, works: readonly Work[]): Work {
   return { way, attempts: works.flatMap(({ attempts }) => attempts) };
 }
 
