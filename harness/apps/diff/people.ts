@@ -14,7 +14,7 @@ export function peopleIn(
   typed: string,
   exercise: Exercise,
   name: string | undefined,
-): Omit<Found, 'unowned'> {
+): Pick<Found, 'checkouts' | 'leftOut'> {
   const folder = name === undefined ? folderWith(exercise, typed) : undefined;
   if (folder !== undefined)
     return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: [] };

@@ -7,7 +7,7 @@ import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { checkoutsAmong, checkoutsIn } from './checkouts.ts';
+import { checkoutsAmong, checkoutsIn, unownedQuestions } from './checkouts.ts';
 
 const ATTEMPT = '01-lamport-clock/lamport-clock.ts';
 const QUORUM = '00-majority-quorum/majority-quorum.ts';
@@ -42,8 +42,10 @@ function folderWith(files: Files): string {
 /** Each name with the texts of its attempts, and the sentences about the rest. */
 function found(files: Files) {
   const room = folderWith(files);
-  const { checkouts, leftOut, unowned } = checkoutsIn(room);
-  const isIncomplete = unowned.length > 0 || checkouts.some((it) => it.questions?.length);
+  const found = checkoutsIn(room);
+  const { checkouts, leftOut } = found;
+  const isIncomplete =
+    unownedQuestions(found).length > 0 || checkouts.some((it) => it.questions?.length);
   const short = (text: string) =>
     text.replaceAll('\\', '/').replaceAll(`${room.replaceAll('\\', '/')}/`, '');
   const textsIn = (folder: string) =>

@@ -59,10 +59,8 @@ export interface Found {
   readonly checkouts: Checkout[];
   /** A sentence for each file, folder or archive that may be somebody's work, and isn't graded. */
   readonly leftOut: string[];
-  /** The questions that are in nobody's row. */
-  readonly unowned: readonly Question[];
-  /** Those, and the questions about whose a hand-in is, whether they're answered or not. */
-  readonly ownerQuestions?: readonly OwnerQuestion[];
+  /** The questions about whose a hand-in or a file is, whether they're answered or not. */
+  readonly ownerQuestions: readonly OwnerQuestion[];
 }
 
 /** The people in a folder or an archive, however they're nested. Or else the one checkout that it is itself. */
@@ -77,19 +75,15 @@ export function checkoutsAmong(
   { answers = new Map(), isOneUpload = false }: Options = {},
 ): Found {
   const leftOut = new LeftOut();
-  const ownerQuestions: OwnerQuestion[] = [];
   const works = typed.flatMap(
     (each) => (isOneUpload && uploadIn(each, leftOut)) || rowsIn(each, typed.length > 1, leftOut),
   );
   // With a mistyped path, the whole class would be absent.
   if (roster && works.length === 1 && works[0]?.trouble) throw works[0].trouble;
   const handIns = joinedByPlatform(works, leftOut);
-  const rows: readonly Row[] = roster
-    ? enrolled(handIns, roster, leftOut, answers, ownerQuestions)
-    : handIns.map((it) => ({
-        ...it,
-        id: it.upload?.platform === 'Blackboard' ? undefined : (it.upload ?? it.submitter)?.id,
-      }));
+  const { rows, ownerQuestions } = roster
+    ? enrolled(handIns, roster, leftOut, answers)
+    : { rows: handIns.map(withPlatformId), ownerQuestions: [] };
   const names = numbered(rows.map(namerOf(rows)));
   const paths = numbered(rows.map(({ way }) => pathOf(way)));
   const accounts = new Set(handIns.flatMap(({ upload }) => (upload ? accountOf(upload) : [])));
@@ -142,13 +136,28 @@ export function checkoutsAmong(
       returnTo: returnAddressOf(ways, accounts, row.group),
     };
   });
-  const unowned = asked.flatMap(({ question: { text, ways }, owners }) => {
-    if (owners.length > 0) return [];
-    const question = ownerQuestion({ way: ways[0] as Way, attempts: [] }, text, [], answers);
-    ownerQuestions.push(question);
-    return question.isOpen ? { text } : [];
-  });
-  return { checkouts, leftOut: [...new Set(leftOut.sentences)], unowned, ownerQuestions };
+  const aboutFiles = asked
+    .filter(({ owners }) => owners.length === 0)
+    .map(({ question: { text, ways } }) =>
+      ownerQuestion({ way: ways[0] as Way, attempts: [] }, text, [], answers),
+    );
+  return {
+    checkouts,
+    leftOut: [...new Set(leftOut.sentences)],
+    ownerQuestions: [...ownerQuestions, ...aboutFiles],
+  };
+}
+
+/** The open questions that are in nobody's row. */
+export function unownedQuestions({ checkouts, ownerQuestions }: Found): readonly Question[] {
+  const inRows = new Set(checkouts.flatMap(({ questions = [] }) => questions.map((it) => it.text)));
+  return ownerQuestions.filter(({ isOpen, text }) => isOpen && !inRows.has(text));
+}
+
+/** Without a class list, a row has the id that its platform gives it. Blackboard gives none. */
+function withPlatformId(work: Work): Row {
+  const { upload, submitter } = work;
+  return { ...work, id: upload?.platform === 'Blackboard' ? undefined : (upload ?? submitter)?.id };
 }
 
 /** The rows that a file or a folder belongs to: by its place, by the platform's account, or by the class list. */

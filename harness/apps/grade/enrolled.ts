@@ -40,12 +40,12 @@ export function enrolled(
   roster: Roster,
   leftOut: LeftOut,
   answers: Answers,
-  ownerQuestions: OwnerQuestion[],
-): readonly Row[] {
+): { readonly rows: readonly Row[]; readonly ownerQuestions: readonly OwnerQuestion[] } {
   const index = new RosterIndex(roster);
   const own = new Map(roster.students.map((student): [Student, Row[]] => [student, []]));
   const asked = new Map(roster.students.map((student): [Student, Question[]] => [student, []]));
   const others: Row[] = [];
+  const ownerQuestions: OwnerQuestion[] = [];
   const ask = (question: Question, rows: readonly Row[], students: readonly Student[]) => {
     leftOut.sentences.push(question.text);
     others.push(...rows.map((row) => ({ ...row, questions: [question] })));
@@ -141,7 +141,7 @@ export function enrolled(
     const trouble = new UserError(questions?.[0]?.text ?? NOT_HANDED_IN, NEXT);
     return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble, student, questions };
   });
-  return [...listed, ...others];
+  return { rows: [...listed, ...others], ownerQuestions };
 }
 
 function called({ name, id }: Student): string {

@@ -11,7 +11,7 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tried } from '../../workspace/system/tried.ts';
-import { checkoutsAmong } from './checkouts.ts';
+import { checkoutsAmong, unownedQuestions } from './checkouts.ts';
 import { corrected } from './corrections.ts';
 import { type ExerciseGrade, sumOf } from './grade-checkout.ts';
 import { gradeSheet } from './grade-table.ts';
@@ -52,7 +52,8 @@ function uploadOf(
   for (const [name, data] of Object.entries(files)) save(join(home, 'class', name), data);
   save(join(home, 'list.csv'), list);
   const roster = readRoster(join(home, 'list.csv'));
-  const { checkouts, unowned } = checkoutsAmong([join(home, 'class')], roster);
+  const found = checkoutsAmong([join(home, 'class')], roster);
+  const { checkouts } = found;
   const corrections = adasMarks.map((points, line) => ({
     line,
     checkout: checkouts[0]!.checkout,
@@ -75,7 +76,9 @@ function uploadOf(
   const rows = gradebookFor(roster, options)(grades).text.matchAll(/"(10\d)",".*?",(\d+)/g);
   return {
     marks: Object.fromEntries([...rows].map(([, id, mark]) => [id, Number(mark)])),
-    questions: [...grades.flatMap(openQuestions), ...unowned].map(({ text }) => text),
+    questions: [...grades.flatMap(openQuestions), ...unownedQuestions(found)].map(
+      ({ text }) => text,
+    ),
   };
 }
 

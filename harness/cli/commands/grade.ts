@@ -13,7 +13,7 @@ import {
 } from '../../workspace/exercises/catalog.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { from } from '../options.ts';
-import { type Checkout, checkoutsAmong } from '../../apps/grade/checkouts.ts';
+import { type Checkout, checkoutsAmong, unownedQuestions } from '../../apps/grade/checkouts.ts';
 import { type Enrolment } from '../../apps/grade/enrolled.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, type Copy, remarksOn } from '../../apps/grade/copies.ts';
@@ -187,7 +187,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   );
   const choicesOf = ({ checkout }: Pick<Checkout, 'checkout'>) => choices.get(checkout) ?? [];
   const all = handIns.map((each) => withChosenFiles(each, choicesOf(each), answers));
-  const { unowned, ownerQuestions = [] } = found;
+  const { ownerQuestions } = found;
+  const unowned = unownedQuestions(found);
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
   const privatePoints = await checkedPrivatePoints(counted);
   const asked = askedByKey(all, choicesOf, ownerQuestions);
