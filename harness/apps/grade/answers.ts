@@ -1,18 +1,42 @@
 // How a row of the questions file finds its question again in a later run.
 import { createHash } from 'node:crypto';
+import { rowsIn, type SheetRow } from './sheet.ts';
 
-/** For a question's key: the letter that the instructor has chosen, as an index from 0, and the text behind it in that row. */
-export type Answers = ReadonlyMap<string, { readonly index: number; readonly candidate: string }>;
+/** A file of corrections or of questions. Either may have rows that answer a question. */
+export interface MarkSheet {
+  /** As it was typed. */
+  readonly file: string;
+  readonly rows: readonly MarkRow[];
+}
+
+export interface MarkRow extends SheetRow {
+  /** Of the question that this row is about, in whichever column. */
+  readonly key: string | undefined;
+}
+
+/** The letter that the instructor has chosen, as an index from 0, and the text behind it in that row. */
+export interface Answer {
+  readonly index: number;
+  readonly candidate: string;
+}
+
+/** By a question's key. */
+export type Answers = ReadonlyMap<string, Answer>;
+
+/** @throws UserError if the file can't be read as CSV */
+export function readMarkSheet(file: string): MarkSheet {
+  return { file, rows: rowsIn(file).map((row) => ({ ...row, key: row.cells.find(isKey) })) };
+}
 
 /** A question's key. It changes with anything that the question is about, so an old answer never settles a new hand-in. */
-export function keyOf(parts: readonly (string | Buffer)[]): string {
+export function questionKey(parts: readonly (string | Buffer)[]): string {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${part.length}:`).update(part);
   // The letter keeps a spreadsheet from reading 12e4 as a number.
   return `q${hash.digest('hex').slice(0, 12)}`;
 }
 
-export function isKey(cell: string): boolean {
+function isKey(cell: string): boolean {
   return /^q[\da-f]{12}$/.test(cell);
 }
 
@@ -20,9 +44,9 @@ export function letterAt(index: number): string {
   return String.fromCharCode(65 + index);
 }
 
-/** The candidate that a row's mark chooses. Undefined unless the mark is the letter of one in that row. */
-export function chosenIn(cells: readonly string[], mark: string) {
-  if (!/^[a-z]$/i.test(mark)) return undefined;
+/** The candidate that a row's mark chooses. Undefined unless the row has a key, and the mark is the letter of one in it. */
+export function chosenIn({ key, cells }: MarkRow, mark: string): Answer | undefined {
+  if (key === undefined || !/^[a-z]$/i.test(mark)) return undefined;
   const letter = mark.toUpperCase();
   const [, candidate] = new RegExp(`^${letter}: (.*)`, 'm').exec(cells.join('\n')) ?? [];
   return candidate === undefined ? undefined : { index: letter.charCodeAt(0) - 65, candidate };

@@ -29,7 +29,14 @@ import { accountOf, uploadNamed, uploadOn } from './platforms.ts';
 import type { Roster } from './roster.ts';
 import { RosterIndex } from './roster-index.ts';
 import { hasHandIns, Search } from './search.ts';
-import { counted, groupedBy, isStub, joinedByPlatform, together, type Work } from './work.ts';
+import {
+  counted,
+  groupedBy,
+  hasOnlyStubCode,
+  joinedByPlatform,
+  together,
+  type Work,
+} from './work.ts';
 
 /** Somebody's work. */
 export interface Checkout extends Enrolment {
@@ -207,7 +214,9 @@ function mayHoldMissing(row: Row, unused: readonly UnusedFile[], id: string) {
     ({ exercise = id, isTestFile }) =>
       exercise === id && !(isTestFile && row.attempts.some(isAtIt)),
   );
-  return files.length === 0 || row.attempts.some((it) => isAtIt(it) && !isStub(it)) ? [] : files;
+  return files.length === 0 || row.attempts.some((it) => isAtIt(it) && !hasOnlyStubCode(it))
+    ? []
+    : files;
 }
 
 /** One row with all attempts in a folder, as for a submission in Gradescope's export. Undefined for anything else. */

@@ -7,7 +7,7 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tried } from '../../workspace/system/tried.ts';
-import { type Answers, keyOf } from './answers.ts';
+import { type Answers, questionKey } from './answers.ts';
 import { type Checkout } from './checkouts.ts';
 import { NOT_HANDED_IN } from './enrolled.ts';
 import { type ExerciseGrade, gradeCheckouts, withCourseCap } from './grade-checkout.ts';
@@ -43,7 +43,7 @@ export function choiceOf({ name, folder, filesFor }: Checkout, exercise: Exercis
   const parts = all.flatMap(({ way, content = '' }) => [way.slice(1).join('/') || name, content]);
   const rivals = read.filter(mayBeCode).slice(0, MAX_RIVALS);
   return {
-    key: keyOf([exercise.id, ...(all.length > 0 ? parts : [name])]),
+    key: questionKey([exercise.id, ...(all.length > 0 ? parts : [name])]),
     exercise,
     counted,
     rivals,

@@ -1,10 +1,10 @@
+import type { MarkRow } from './answers.ts';
 import { GENERATED } from './question-sheet.ts';
-import type { SheetRow } from './sheet.ts';
 
 /** Where a file of corrections has what. */
 export interface Columns {
   /** The rows below the header. */
-  readonly rows: readonly SheetRow[];
+  readonly rows: readonly MarkRow[];
   /** Of the person, the exercise, the mark and the comment. -1 if there's no such column. */
   readonly places: readonly number[];
   readonly width: number;
@@ -25,7 +25,7 @@ interface Known {
  * @throws what `wrong` makes, if the header leaves a doubt
  */
 export function columnsOf(
-  all: readonly SheetRow[],
+  all: readonly MarkRow[],
   known: Known,
   wrong: (line: number, why: string) => Error,
 ): Columns {
@@ -68,15 +68,12 @@ export function columnsOf(
 }
 
 /** A title may stand above the header, and the header may be in another language. */
-function headerIn(
-  rows: readonly SheetRow[],
-  { isPerson, isExercise }: Known,
-): SheetRow | undefined {
+function headerIn(rows: readonly MarkRow[], { isPerson, isExercise }: Known): MarkRow | undefined {
   const first = rows.findIndex(({ cells }) => isPerson(cells[0]) && isExercise(cells[1]));
   const above = first < 0 ? rows : rows.slice(0, first);
   const withTitles = (count: number) =>
     above.find(({ cells }) => placesIn(cells).filter((at) => at >= 0).length >= count);
-  const isForeign = ({ cells: [person, exercise, mark = ''] }: SheetRow) =>
+  const isForeign = ({ cells: [person, exercise, mark = ''] }: MarkRow) =>
     !isPerson(person) && !isExercise(exercise) && /^\D+$/.test(mark);
   return withTitles(3) ?? withTitles(2) ?? above.find(isForeign);
 }

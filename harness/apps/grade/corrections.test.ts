@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { readMarkSheet } from './answers.ts';
 import { corrected, readCorrections, uncapped } from './corrections.ts';
 
 const file = join(makeTemporaryFolder(), 'marks.csv');
@@ -14,7 +15,7 @@ const clock = findExercise('01');
 
 function read(content: string | Buffer, say?: (sentence: string) => void) {
   save(file, content);
-  return readCorrections(file, people, [clock, findExercise('05')], say);
+  return readCorrections(readMarkSheet(file), people, [clock, findExercise('05')], say);
 }
 
 test.each([
@@ -120,7 +121,7 @@ test('correcting only a part of a group names the others', () => {
   const team = ['Bo', 'Cy'].map((name) => ({ name, checkout: name, group: 'Team A' }));
   const said: string[] = [];
   save(file, 'person,exercise,mark\nBo,01,90');
-  readCorrections(file, team, [clock], (sentence) => said.push(sentence));
+  readCorrections(readMarkSheet(file), team, [clock], (sentence) => said.push(sentence));
   expect(said).toEqual([`${file}: line 2 doesn't correct the rest of Team A: Cy.`]);
 });
 

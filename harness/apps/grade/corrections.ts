@@ -2,7 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { chosenIn, isKey } from './answers.ts';
+import { chosenIn, type MarkRow, type MarkSheet } from './answers.ts';
 import { columnsOf } from './corrections-columns.ts';
 import {
   type ExerciseGrade,
@@ -12,7 +12,6 @@ import {
   withCourseCap,
 } from './grade-checkout.ts';
 import { isSameName } from './roster-index.ts';
-import { rowsIn, type SheetRow } from './sheet.ts';
 
 /** The instructor's last word on one exercise of one person. */
 export interface Correction {
@@ -43,7 +42,7 @@ export interface Asked {
  * @throws UserError with all lines that are wrong
  */
 export function readCorrections(
-  file: string,
+  { file, rows: allRows }: MarkSheet,
   people: readonly Person[],
   counted: readonly Exercise[],
   say: (sentence: string) => void = () => {},
@@ -58,7 +57,7 @@ export function readCorrections(
     isPerson: (cell = '') => peopleCalled(cell, people).length > 0,
     isExercise: (cell = '') => exercisesCalled(cell).length > 0,
   };
-  const { rows, places, width, notices } = columnsOf(rowsIn(file, NEXT), known, wrongAt);
+  const { rows, places, width, notices } = columnsOf(allRows, known, wrongAt);
   const corrections: Correction[] = [];
   const answeredAt = new Map<string, number>();
   const outdated: string[] = [];
@@ -78,7 +77,8 @@ export function readCorrections(
     return { exercise, people: [person] };
   }
 
-  function readRow({ line, cells }: SheetRow): void {
+  function readRow(row: MarkRow): void {
+    const { line, cells, key } = row;
     const wrong = (why: string) => wrongAt(line, why);
     if (cells.slice(width).some(Boolean))
       throw wrong('it has too many cells (a text with a separator in it needs quotes)');
@@ -87,7 +87,6 @@ export function readCorrections(
     const isInPlace =
       cells.length > 2 || known.isExercise(named) || (known.isPerson(name) && !named);
     if (mark === '' && comment === '' && isInPlace) return;
-    const key = cells.find(isKey);
     const subject = key === undefined ? subjectOf(name, named, wrong) : asked.get(key);
     if (subject === undefined) {
       const [{ id } = {}] = exercisesCalled(named);
@@ -112,7 +111,7 @@ export function readCorrections(
       throw wrong(`line ${answeredAt.get(key)} answers the same question`);
     if (key !== undefined) answeredAt.set(key, line);
     const { exercise } = subject;
-    const chosen = key === undefined ? undefined : chosenIn(cells, mark);
+    const chosen = chosenIn(row, mark);
     if (exercise === undefined) {
       if (mark !== '' && !chosen) throw wrong(`the answer '${mark}' isn't a candidate's letter`);
       return;

@@ -1,6 +1,6 @@
 // Whose a hand-in is, if the class list doesn't settle that.
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { type Answers, keyOf } from './answers.ts';
+import { type Answers, questionKey } from './answers.ts';
 import { pathOf } from './left-out.ts';
 import type { Student } from './roster.ts';
 import type { Work } from './work.ts';
@@ -24,7 +24,7 @@ export function ownerQuestion(
   answers: Answers,
 ): OwnerQuestion {
   const codes = attempts.map(({ path }) => JSON.stringify(foreignAttempt(path)));
-  const key = keyOf([way.slice(1).join('/') || way[0], name, ...codes]);
+  const key = questionKey([way.slice(1).join('/') || way[0], name, ...codes]);
   const answer = answers.get(key)?.candidate;
   const candidates = [...students, 'nobody else on the list'];
   return { key, path: pathOf(way), text, candidates, answer, isOpen: answer === undefined };

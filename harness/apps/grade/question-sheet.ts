@@ -5,9 +5,8 @@ import { UserError } from '../../base/user-error.js';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { save } from '../../workspace/system/save.ts';
-import { type Answers, chosenIn, isKey } from './answers.ts';
+import { type Answers, chosenIn, type MarkRow, type MarkSheet, readMarkSheet } from './answers.ts';
 import type { Candidate } from './choices.ts';
-import { rowsIn } from './sheet.ts';
 
 export interface QuestionRow {
   readonly key: string;
@@ -22,25 +21,25 @@ export interface QuestionRow {
   readonly files: readonly Candidate[];
 }
 
-/** The letters in these files. Only `readCorrections` complains of a wrong one, when the questions are known. */
-export function answersIn(files: readonly string[]): Answers {
+/** The letters in these sheets. Only `readCorrections` complains of a wrong one, when the questions are known. */
+export function answersIn(sheets: readonly MarkSheet[]): Answers {
   return new Map(
-    files.flatMap((file) => {
-      const { titles = [], rows } = sheetIn(file);
-      return rows.flatMap((cells) => {
-        const key = cells.find(isKey);
-        const chosen = chosenIn(cells, cells[titles.indexOf('mark')] ?? '');
-        return key === undefined || chosen === undefined ? [] : [[key, chosen] as const];
+    sheets.flatMap((sheet) => {
+      const { titles = [], rows } = tableOf(sheet);
+      return rows.flatMap((row) => {
+        const chosen = chosenIn(row, row.cells[titles.indexOf('mark')] ?? '');
+        return row.key && chosen ? [[row.key, chosen] as const] : [];
       });
     }),
   );
 }
 
-/** Whether an earlier run has written the file. @throws UserError if it's something else, which a run would overwrite */
-export function hasQuestions(file: string): boolean {
-  if (!existsSync(resolve(workingDirectory(), file))) return false;
-  const { titles, rows } = sheetIn(file);
-  if (titles !== undefined || rows.length === 0) return titles !== undefined;
+/** Undefined unless an earlier run has written the file. @throws UserError if it's something else, which a run would overwrite */
+export function readQuestions(file: string): MarkSheet | undefined {
+  if (!existsSync(resolve(workingDirectory(), file))) return undefined;
+  const sheet = readMarkSheet(file);
+  if (sheet.rows.length === 0) return undefined;
+  if (tableOf(sheet).titles) return sheet;
   throw new UserError(
     `${file} lacks a column of a questions file (${TITLES.join(', ')}).`,
     'put that back, or give --questions a new file, and --corrections this one',
@@ -53,15 +52,16 @@ export function writeQuestions(
   open: readonly QuestionRow[],
   separator: string,
 ): void {
-  const exists = hasQuestions(file);
-  const { titles = TITLES, rows = [] } = exists ? sheetIn(file) : {};
-  const isOpen = (cells: readonly string[]) => open.some(({ key }) => cells.includes(key));
-  const isTheirs = (cells: readonly string[]) =>
-    !cells.some(isKey) || cells.some((cell, at) => cell && !GENERATED.includes(titles[at] ?? ''));
-  const kept = rows.filter((cells) => isOpen(cells) || isTheirs(cells));
+  // The instructor may have saved the file while the hand-ins were judged.
+  const sheet = readQuestions(file);
+  const { titles = TITLES, rows = [] } = sheet ? tableOf(sheet) : {};
+  const isOpen = ({ cells }: MarkRow) => open.some(({ key }) => cells.includes(key));
+  const isTheirs = ({ key, cells }: MarkRow) =>
+    key === undefined || cells.some((cell, at) => cell && !GENERATED.includes(titles[at] ?? ''));
+  const kept = rows.filter((row) => isOpen(row) || isTheirs(row)).map(({ cells }) => cells);
   const added = open.filter(({ key }) => !kept.some((cells) => cells.includes(key)));
   // The file may be open in a spreadsheet, so it's left alone unless there's news.
-  if (exists && added.length === 0 && kept.length === rows.length) return;
+  if (sheet && added.length === 0 && kept.length === rows.length) return;
   const newRows = added.map((row) => {
     const cells: Record<string, string> = {
       person: row.people.join('; '),
@@ -87,12 +87,11 @@ function copyFiles(sheet: string, { key, files }: QuestionRow): string {
   return files.some(({ content }) => content) ? folder : '';
 }
 
-/** Without the header of a questions file, it has no titles. */
-function sheetIn(file: string) {
-  const all = rowsIn(file).map(({ cells }) => cells);
-  const lowered = all.map((cells) => cells.map((cell) => cell.toLowerCase()));
-  const at = lowered.findIndex((cells) => TITLES.every((title) => cells.includes(title)));
-  return { titles: lowered[at], rows: all.toSpliced(at, at < 0 ? 0 : 1) };
+/** A sheet's header, and its other rows. Without the header of a questions file, it has no titles. */
+function tableOf({ rows }: MarkSheet) {
+  const lowered = rows.map(({ cells }) => cells.map((cell) => cell.toLowerCase()));
+  const header = lowered.findIndex((cells) => TITLES.every((title) => cells.includes(title)));
+  return { titles: lowered[header], rows: rows.filter((_, nth) => nth !== header) };
 }
 
 const TITLES = ['person', 'exercise', 'mark', 'comment', 'question', 'candidates', 'files', 'key'];

@@ -28,13 +28,13 @@ export class RosterIndex {
       const owner = { students: [student] };
       // One or two digits in a file's name are more likely an exercise's.
       const logins = aliases
-        .map((it) => keyOf(it.replace(/@.*/, '')))
+        .map((it) => plainSpellingOf(it.replace(/@.*/, '')))
         .filter((it) => !/^\d{0,2}$/.test(it));
       for (const key of [...spellingsOf(name), ...logins]) this.#add(key, owner);
-      if (keyOf(group) === '') continue;
-      const team = this.#groups.get(keyOf(group)) ?? { students: [], group };
+      if (plainSpellingOf(group) === '') continue;
+      const team = this.#groups.get(plainSpellingOf(group)) ?? { students: [], group };
       team.students.push(student);
-      this.#groups.set(keyOf(group), team);
+      this.#groups.set(plainSpellingOf(group), team);
     }
   }
 
@@ -42,7 +42,7 @@ export class RosterIndex {
   ownersOf({ way, name, upload, submitter }: Work): readonly Owner[] {
     if (submitter) return this.#studentsLike(submitter).map((it) => ({ students: [it] }));
     // A group's upload has the id of one member, or of the group.
-    const team = upload && this.#groups.get(keyOf(upload.name));
+    const team = upload && this.#groups.get(plainSpellingOf(upload.name));
     if (team) return [team];
     const named = uploadOn(way);
     const student = this.#byId.get(named?.id ?? '');
@@ -95,7 +95,7 @@ export class RosterIndex {
 
 /** Whether two names differ only in capitals, accents, punctuation, or in whether the family name comes first. */
 export function isSameName(one: string, other: string): boolean {
-  return spellingsOf(one).includes(keyOf(other));
+  return spellingsOf(one).includes(plainSpellingOf(other));
 }
 
 function spellingsOf(name: string): readonly string[] {
@@ -103,7 +103,7 @@ function spellingsOf(name: string): readonly string[] {
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
 }
 
-function keyOf(name: string): string {
+function plainSpellingOf(name: string): string {
   return wordsIn(name).join('');
 }
 

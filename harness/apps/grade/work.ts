@@ -209,10 +209,10 @@ function written({ attempts }: Work): readonly Attempt[] {
 
 /** A stub that somebody has sent by itself was meant to be handed in. */
 function isUntouched(attempt: Attempt): boolean {
-  return !attempt.isLoose && isStub(attempt);
+  return !attempt.isLoose && hasOnlyStubCode(attempt);
 }
 
-export function isStub(attempt: Attempt): boolean {
+export function hasOnlyStubCode(attempt: Attempt): boolean {
   const { exercise } = attempt;
   if (!stubs.has(exercise.id))
     stubs.set(

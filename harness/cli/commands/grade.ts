@@ -18,6 +18,7 @@ import { type Enrolment } from '../../apps/grade/enrolled.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { copiesIn, type Copy, remarksOn } from '../../apps/grade/copies.ts';
 import { type Choice, choiceOf, withChosenFiles } from '../../apps/grade/choices.ts';
+import { type MarkSheet, readMarkSheet } from '../../apps/grade/answers.ts';
 import { pathOf } from '../../apps/grade/left-out.ts';
 import {
   askedByKey,
@@ -25,7 +26,7 @@ import {
   ownerRow,
   weighQuestions,
 } from '../../apps/grade/question-rows.ts';
-import { answersIn, hasQuestions, writeQuestions } from '../../apps/grade/question-sheet.ts';
+import { answersIn, readQuestions, writeQuestions } from '../../apps/grade/question-sheet.ts';
 import { corrected, readCorrections, uncapped } from '../../apps/grade/corrections.ts';
 import {
   checkTotal,
@@ -192,8 +193,8 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   const people = earlier?.checkouts ?? (all.length === 0 ? [HERE] : all);
   const privatePoints = await checkedPrivatePoints(counted);
   const asked = askedByKey(all, choicesOf, ownerQuestions);
-  const corrections = sheets.flatMap((file) =>
-    readCorrections(file, people, counted, say, privatePoints, asked),
+  const corrections = sheets.flatMap((sheet) =>
+    readCorrections(sheet, people, counted, say, privatePoints, asked),
   );
   const weights = new Map(modules.map(({ id, weight }) => [id, weight]));
   if (gradebook) checkTotal(earlier?.checkouts[0]?.exercises ?? counted, weights);
@@ -307,11 +308,12 @@ function courseFor(
 }
 
 /** The files with the instructor's marks and answers. @throws UserError if a report has no place for them */
-function sheetsOf(options: GradeOptions): readonly string[] {
+function sheetsOf(options: GradeOptions): readonly MarkSheet[] {
   const { corrections, questions, classroom, classroom50, gradescope } = options;
   if ((corrections ?? questions) && (classroom || classroom50 || gradescope))
     throw new UserError("An autograder's report has no place for corrections.", HELP);
-  return [corrections ?? [], questions && hasQuestions(questions) ? questions : []].flat();
+  const answered = questions ? readQuestions(questions) : undefined;
+  return [corrections === undefined ? [] : readMarkSheet(corrections), answered ?? []].flat();
 }
 
 async function graded(
