@@ -1,5 +1,6 @@
 // How a row of the questions file finds its question again in a later run.
 import { createHash } from 'node:crypto';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { rowsIn, type SheetRow } from './sheet.ts';
 
 /** A file of corrections or of questions. Either may have rows that answer a question. */
@@ -22,6 +23,15 @@ export interface Answer {
 
 /** By a question's key. */
 export type Answers = ReadonlyMap<string, Answer>;
+
+/** What the key of a row in a questions file stands for. */
+export interface Asked {
+  /** Undefined if the question is whose a hand-in is. */
+  readonly exercise?: Exercise;
+  readonly people: readonly { readonly checkout: string }[];
+  /** Whether candidate A is no attempt at all. Choosing that gives the mark 0. */
+  readonly isMissing?: boolean;
+}
 
 /** @throws UserError if the file can't be read as CSV */
 export function readMarkSheet(file: string): MarkSheet {

@@ -7,82 +7,134 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tried } from '../../workspace/system/tried.ts';
-import { type Answers, questionKey } from './answers.ts';
-import { type Checkout } from './checkouts.ts';
+import { type Answers, type Asked, questionKey } from './answers.ts';
+import type { Checkout } from './checkouts.ts';
 import { NOT_HANDED_IN } from './enrolled.ts';
 import { type ExerciseGrade, gradeCheckouts, withCourseCap } from './grade-checkout.ts';
-import type { Way } from './left-out.ts';
+import type { OtherFile, Way } from './left-out.ts';
+import { groupedBy } from './work.ts';
 
 export interface Candidate {
   readonly way: Way;
   /** Undefined if it can't be read, or is too large. */
-  readonly content: Buffer | undefined;
+  read(): Buffer | undefined;
 }
 
 export interface Choice {
-  readonly key: string;
+  /** The name of the person who has these files. */
+  readonly name: string;
   readonly exercise: Exercise;
   /** Candidate A: what counts unless the instructor chooses otherwise. Undefined if there's no attempt. */
   readonly counted: Candidate | undefined;
-  /** The candidates from B on, which can be judged. */
-  readonly rivals: readonly (Candidate & { readonly content: Buffer })[];
-  /** The files that only a person can read, such as a PDF. */
-  readonly documents: readonly Candidate[];
+  /** The files that might count instead. */
+  readonly others: readonly Candidate[];
+  /** Those of the others that can be judged. They're the candidates from B on. */
+  readonly rivals: readonly Candidate[];
 }
 
-export function choiceOf({ name, folder, filesFor }: Checkout, exercise: Exercise): Choice {
-  const { countedWay, others = [] } = filesFor?.(exercise.id) ?? {};
-  const code = codeIn(folder, exercise);
-  const counted = code && { way: countedWay ?? ([name] as const), content: code };
-  const read = others.map(({ way, item }) => ({
-    way,
-    content: item && item.size <= MAX_COPIED_BYTES ? tried(() => item.read()) : undefined,
-  }));
-  const all = [...(counted ? [counted] : []), ...read];
-  // Without the folder that was typed, which may be spelled differently next time.
-  const parts = all.flatMap(({ way, content = '' }) => [way.slice(1).join('/') || name, content]);
-  const rivals = read.filter(mayBeCode).slice(0, MAX_RIVALS);
-  return {
-    key: questionKey([exercise.id, ...(all.length > 0 ? parts : [name])]),
-    exercise,
-    counted,
-    rivals,
-    documents: read.filter((each) => !rivals.some((rival) => rival === each)),
+/** Somebody's choice for each of these exercises. A file is read at most once, and a document only when it's needed. */
+export function choicesOf(
+  { name, folder, filesFor }: Checkout,
+  exercises: readonly Exercise[],
+): readonly Choice[] {
+  const contents = new Map<OtherFile['item'], Buffer | undefined>();
+  const contentOf = (item: OtherFile['item']) => {
+    if (item && item.size <= MAX_COPIED_BYTES && !contents.has(item))
+      contents.set(
+        item,
+        tried(() => item.read()),
+      );
+    return contents.get(item);
   };
+  return exercises.map((exercise) => {
+    const { countedWay = [name] as const, others = [] } = filesFor?.(exercise.id) ?? {};
+    const code = codeIn(folder, exercise);
+    const candidates = others.map(({ way, item }) => ({ way, read: () => contentOf(item) }));
+    return {
+      name,
+      exercise,
+      counted: code && { way: countedWay, read: () => code },
+      others: candidates,
+      rivals: candidates.filter(mayBeCode).slice(0, MAX_RIVALS),
+    };
+  });
 }
 
-/** Somebody's work with the files that the instructor has chosen. `settled` has the exercises with a letter. */
-export function withChosenFiles(
+/** The key of the question which file counts. It takes reading and hashing all of them. */
+export function choiceKey({ name, exercise, counted, others }: Choice): string {
+  const all = [...(counted ? [counted] : []), ...others];
+  // Without the folder that was typed, which may be spelled differently next time.
+  const parts = all.flatMap(({ way, read }) => [way.slice(1).join('/') || name, read() ?? '']);
+  return questionKey([exercise.id, ...(all.length > 0 ? parts : [name])]);
+}
+
+/** The files that only a person can read, such as a PDF. */
+export function documentsOf({ others, rivals }: Choice): readonly Candidate[] {
+  return others.filter((each) => !rivals.includes(each));
+}
+
+/**
+ * Everybody's work with the files that the instructor has chosen, and all that the key of a choice can stand for.
+ * That's known before any code is judged, so a wrong answer costs no waiting.
+ */
+export function applyAnswers(
+  handIns: readonly Checkout[],
+  exercises: readonly Exercise[],
+  answers: Answers,
+): { readonly checkouts: readonly Checkout[]; readonly asked: ReadonlyMap<string, Asked> } {
+  const asked = new Map<string, Asked>();
+  const checkouts = handIns.map((person) => {
+    const choices = new Map(choicesOf(person, exercises).map((it) => [choiceKey(it), it]));
+    for (const [key, { exercise, counted }] of choices) {
+      const people = [...(asked.get(key)?.people ?? []), person];
+      asked.set(key, { exercise, people, isMissing: !counted });
+    }
+    return withChosenFiles(person, choices, answers);
+  });
+  return { checkouts, asked };
+}
+
+/** `choices` are by their keys. In the result, `settled` has the exercises with a letter. */
+function withChosenFiles(
   checkout: Checkout,
-  choices: readonly Choice[],
+  choices: ReadonlyMap<string, Choice>,
   answers: Answers,
 ): Checkout {
-  const settled = choices.filter(({ key }) => answers.has(key));
+  const settled = [...choices].flatMap(([key, { exercise }]) =>
+    answers.has(key) ? exercise.id : [],
+  );
   if (settled.length === 0) return checkout;
   const folder = makeTemporaryFolder();
-  for (const { key, exercise, counted, rivals } of choices) {
-    const { content } = [counted, ...rivals][answers.get(key)?.index ?? 0] ?? {};
+  for (const [key, { exercise, counted, rivals }] of choices) {
+    const content = [counted, ...rivals][answers.get(key)?.index ?? 0]?.read();
     if (content) save(attemptIn(folder, exercise), content);
   }
   // A hand-in without any attempt stays a question until each exercise has its answer.
   const { message = NOT_HANDED_IN } = typeof checkout.folder === 'string' ? {} : checkout.folder;
   const doubts = message === NOT_HANDED_IN ? [] : [{ text: message }];
   const questions = checkout.questions?.length ? checkout.questions : doubts;
-  return { ...checkout, folder, questions, settled: settled.map(({ exercise }) => exercise.id) };
+  return { ...checkout, folder, questions, settled };
 }
 
-/** The grades of a choice's rivals, under the course's cap. */
+/** The grades of these choices' rivals, under the course's cap. A text that several people have is judged once. */
 export async function gradeRivals(
-  { exercise, rivals }: Choice,
+  choices: readonly Choice[],
   cap: number | undefined,
-): Promise<readonly ExerciseGrade[]> {
-  const folders = rivals.map(({ content }) => {
-    const folder = makeTemporaryFolder();
-    save(attemptIn(folder, exercise), content);
-    return folder;
-  });
-  const grades = await gradeCheckouts(folders, [exercise], () => {});
-  return grades.flatMap(({ exercises }) => exercises.map((each) => withCourseCap(each, cap)));
+): Promise<ReadonlyMap<Candidate, ExerciseGrade>> {
+  const grades = new Map<Candidate, ExerciseGrade>();
+  for (const sameExercise of groupedBy(choices, ({ exercise }) => exercise.id).values()) {
+    const { exercise } = sameExercise[0] as Choice;
+    const rivals = sameExercise.flatMap((choice) => choice.rivals);
+    const folders = rivals.map(({ read }) => {
+      const folder = makeTemporaryFolder();
+      save(attemptIn(folder, exercise), read() as Buffer);
+      return folder;
+    });
+    const judged = await gradeCheckouts(folders, [exercise], () => {});
+    for (const [nth, grade] of judged.flatMap(({ exercises }) => exercises).entries())
+      grades.set(rivals[nth] as Candidate, withCourseCap(grade, cap));
+  }
+  return grades;
 }
 
 function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefined {
@@ -91,12 +143,10 @@ function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefi
   return 'value' in read ? Buffer.from(read.value) : undefined;
 }
 
-function mayBeCode(file: Candidate): file is Choice['rivals'][number] {
-  const { length = 0 } = file.content ?? {};
-  const isNamedLikeCode = /(?<!\.test)\.([mc]?[jt]sx?(\.(bak|old|orig))?|txt)$/i.test(
-    file.way.at(-1) ?? '',
-  );
-  return isNamedLikeCode && length > 0 && length <= MAX_BYTES;
+function mayBeCode({ way, read }: Candidate): boolean {
+  if (!/(?<!\.test)\.([mc]?[jt]sx?(\.(bak|old|orig))?|txt)$/i.test(way.at(-1) ?? '')) return false;
+  const { length = 0 } = read() ?? {};
+  return length > 0 && length <= MAX_BYTES;
 }
 
 /** Each takes seconds to judge. The others are only listed. */

@@ -2,7 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { chosenIn, type MarkRow, type MarkSheet } from './answers.ts';
+import { type Asked, chosenIn, type MarkRow, type MarkSheet } from './answers.ts';
 import { columnsOf } from './corrections-columns.ts';
 import {
   type ExerciseGrade,
@@ -26,15 +26,6 @@ export interface Correction {
 }
 
 type Person = Pick<Graded, 'name' | 'checkout' | 'group'>;
-
-/** What the key of a row in a questions file stands for. */
-export interface Asked {
-  /** Undefined if the question is whose a hand-in is. */
-  readonly exercise?: Exercise;
-  readonly people: readonly Person[];
-  /** Whether candidate A is no attempt at all. Choosing that gives the mark 0. */
-  readonly isMissing?: boolean;
-}
 
 /**
  * @param say Hears of columns that are left out, or taken by their place, and of answers that no longer apply

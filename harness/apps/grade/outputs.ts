@@ -3,6 +3,7 @@ import { join, resolve, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';
 import { UserError } from '../../base/user-error.js';
 import { typedPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { save } from '../../workspace/system/save.ts';
 import { CLASS_PAGE } from './feedback/return-address.ts';
 import { uploadNamed } from './platforms.ts';
 import { tried } from '../../workspace/system/tried.ts';
@@ -51,6 +52,12 @@ export function checkOutputs(typed: readonly string[], files: Files): void {
       `${files.feedback} has pages that were handed in, so write to another folder.`,
       NEXT,
     );
+}
+
+/** Makes the output files, because nobody should wait ten minutes to hear that one can't be written. */
+export function reserveOutputs({ junit, csv, gradebook, questions, feedback }: Files): void {
+  for (const file of [junit, csv, gradebook, questions, feedback && join(feedback, CLASS_PAGE)])
+    if (file) save(resolve(workingDirectory(), file), '', 'a');
 }
 
 const GRADED = 'is among what you grade';

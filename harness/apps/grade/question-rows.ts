@@ -1,9 +1,9 @@
 // Judges the candidates of open questions. That closes a question whose answer can't change the mark, and gives each
 // of the others its row in the questions file.
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { letterAt } from './answers.ts';
 import type { Checkout } from './checkouts.ts';
-import { type Choice, gradeRivals } from './choices.ts';
-import type { Asked } from './corrections.ts';
+import { type Choice, choiceKey, choicesOf, documentsOf, gradeRivals } from './choices.ts';
 import { couldNotRun, type ExerciseGrade, type Graded } from './grade-checkout.ts';
 import { pathOf, type Question } from './left-out.ts';
 import type { OwnerQuestion } from './owners.ts';
@@ -11,82 +11,101 @@ import type { QuestionRow } from './question-sheet.ts';
 import { isSettled } from './questions.ts';
 import { groupedBy } from './work.ts';
 
-/** @param person somebody's grade, with only their open questions */
+/** One exercise of one person, with the questions that may change its mark. */
+export interface OpenChoice {
+  readonly person: Graded;
+  readonly choice: Choice;
+  readonly questions: readonly Question[];
+  /** Of each candidate, from A on. */
+  readonly grades: readonly ExerciseGrade[];
+}
+
+/**
+ * Everybody without the questions that can't change a mark, and the choices that are still open.
+ *
+ * @param people Their grades, with only their open questions
+ * @param handIns Their files, by `checkout`
+ */
 export async function weighQuestions(
-  person: Graded,
-  choices: readonly Choice[],
+  people: readonly Graded[],
+  handIns: ReadonlyMap<string, Checkout>,
+  exercises: readonly Exercise[],
   cap: number | undefined,
-): Promise<{ readonly person: Graded; readonly rows: readonly QuestionRow[] }> {
-  const { questions = [], exercises, name } = person;
+): Promise<{ readonly people: readonly Graded[]; readonly open: readonly OpenChoice[] }> {
+  const doubts = people.flatMap((person) => {
+    const handIn = handIns.get(person.checkout);
+    const doubted = exercises.filter((exercise) => questionsAbout(person, exercise).length > 0);
+    return handIn ? choicesOf(handIn, doubted).map((choice) => ({ person, choice })) : [];
+  });
+  const rivalGrades = await gradeRivals(
+    doubts.map(({ choice }) => choice),
+    cap,
+  );
   const closed = new Set<Question>();
-  const rows: QuestionRow[] = [];
-  for (const choice of choices) {
-    const { id } = choice.exercise;
-    const grade = exercises.find((each) => each.id === id);
-    const own = questions.filter(({ exercise = id, isOfOwner }) => exercise === id && !isOfOwner);
-    if (grade === undefined || own.length === 0 || isSettled(person, grade)) continue;
-    const rivals = await gradeRivals(choice, cap);
+  const open = doubts.flatMap(({ person, choice }): OpenChoice[] => {
+    const grade = gradeIn(person, choice.exercise) as ExerciseGrade;
+    const rivals = choice.rivals.map((rival) => rivalGrades.get(rival) as ExerciseGrade);
     const mattersIf = {
       higher: rivals.some(({ points }) => points > grade.points),
       different: rivals.some(({ points }) => points !== grade.points),
     };
-    const isAllJudged = choice.documents.length === 0;
+    const isAllJudged = documentsOf(choice).length === 0;
+    const own = questionsAbout(person, choice.exercise);
     for (const each of own)
       if (each.onlyIf && isAllJudged && !mattersIf[each.onlyIf]) closed.add(each);
-    const texts = own.filter((each) => !closed.has(each)).map(({ text }) => text);
-    if (texts.length > 0) rows.push(rowOf(name, texts, choice, [grade, ...rivals]));
-  }
-  return { person: { ...person, questions: questions.filter((each) => !closed.has(each)) }, rows };
+    const questions = own.filter((each) => !closed.has(each));
+    return questions.length > 0 ? [{ person, choice, questions, grades: [grade, ...rivals] }] : [];
+  });
+  const withoutClosed = (person: Graded) => ({
+    ...person,
+    questions: person.questions?.filter((each) => !closed.has(each)) ?? [],
+  });
+  return { people: people.map(withoutClosed), open };
 }
 
-/** All that a row's key can stand for. That's known before any code is judged, so a wrong answer costs no waiting. */
-export function askedByKey(
-  people: readonly Checkout[],
-  choicesOf: (person: Checkout) => readonly Choice[],
+/** The rows of the questions file. The members of a group have the same files, so one answer serves them all. */
+export function questionRows(
   ownerQuestions: readonly OwnerQuestion[],
-): ReadonlyMap<string, Asked> {
-  const asked = new Map<string, Asked>(ownerQuestions.map(({ key }) => [key, { people: [] }]));
-  for (const person of people)
-    for (const { key, exercise, counted } of choicesOf(person)) {
-      const others = asked.get(key)?.people ?? [];
-      asked.set(key, {
-        exercise,
-        people: [...others, person],
-        isMissing: !counted,
-      });
-    }
-  return asked;
-}
-
-export function ownerRow({ key, path, text, candidates }: OwnerQuestion): QuestionRow {
-  const lines = candidates.map((each, nth) => `${letterAt(nth)}: ${each}`);
-  return { key, people: [path], exercise: '', question: text, candidates: lines, files: [] };
-}
-
-/** The members of a group have the same files, so one answer serves them all. */
-export function joinGroups(rows: readonly QuestionRow[]): readonly QuestionRow[] {
+  choices: readonly OpenChoice[],
+): readonly QuestionRow[] {
+  const owners = ownerQuestions.filter(({ isOpen }) => isOpen);
+  const rows = [...owners.map(ownerRow), ...choices.map(choiceRow)];
   return [...groupedBy(rows, ({ key }) => key).values()].map((same) => ({
     ...(same[0] as QuestionRow),
     people: same.flatMap(({ people }) => people),
   }));
 }
 
-function rowOf(
-  name: string,
-  texts: readonly string[],
-  { key, exercise, counted, rivals, documents }: Choice,
-  grades: readonly ExerciseGrade[],
-): QuestionRow {
+/** Somebody's questions about which file counts for an exercise. None if its mark is settled. */
+function questionsAbout(person: Graded, { id }: Exercise): readonly Question[] {
+  const { questions = [] } = person;
+  const grade = gradeIn(person, { id });
+  if (grade === undefined || isSettled(person, grade)) return [];
+  return questions.filter(({ exercise = id, isOfOwner }) => exercise === id && !isOfOwner);
+}
+
+function gradeIn({ exercises }: Graded, { id }: Pick<Exercise, 'id'>): ExerciseGrade | undefined {
+  return exercises.find((each) => each.id === id);
+}
+
+function ownerRow({ key, path, text, candidates }: OwnerQuestion): QuestionRow {
+  const lines = candidates.map((each, nth) => `${letterAt(nth)}: ${each}`);
+  return { key, people: [path], exercise: '', question: text, candidates: lines, files: [] };
+}
+
+function choiceRow({ person, choice, questions, grades }: OpenChoice): QuestionRow {
+  const { exercise, counted, rivals } = choice;
+  const documents = documentsOf(choice);
   const judged = [counted, ...rivals].map((file, nth) => {
     const grade = grades[nth] as ExerciseGrade;
     const mark = `${grade.points} of ${grade.of}${couldNotRun(grade) ? " (couldn't run)" : ''}`;
     return `${letterAt(nth)}: ${mark}, ${file ? pathOf(file.way) : 'no attempt'}`;
   });
   return {
-    key,
-    people: [name],
+    key: choiceKey(choice),
+    people: [person.name],
     exercise: exercise.id,
-    question: [...new Set(texts)].join('\n'),
+    question: [...new Set(questions.map(({ text }) => text))].join('\n'),
     candidates: [...judged, ...documents.map(({ way }) => `not judged: ${pathOf(way)}`)],
     files: [...(counted ? [counted] : []), ...rivals, ...documents],
   };

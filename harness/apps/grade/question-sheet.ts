@@ -79,12 +79,13 @@ export function writeQuestions(
 /** Returns the folder of the copies, or '' if there are none. */
 function copyFiles(sheet: string, { key, files }: QuestionRow): string {
   const folder = join(`${sheet.replace(/\.csv$/i, '')}-files`, key);
-  for (const [nth, { way, content }] of files.entries()) {
+  for (const [nth, { way, read }] of files.entries()) {
+    const content = read();
     const name = basename(way.at(-1) ?? '').replaceAll(/[^\p{L}\p{N}.-]+/gu, '_');
     if (content)
       save(resolve(workingDirectory(), folder, `${nth + 1}-${name.slice(-80)}`), content);
   }
-  return files.some(({ content }) => content) ? folder : '';
+  return files.some(({ read }) => read()) ? folder : '';
 }
 
 /** A sheet's header, and its other rows. Without the header of a questions file, it has no titles. */

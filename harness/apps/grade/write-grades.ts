@@ -1,0 +1,67 @@
+// Writes a run's marks to the files that its options name, and says what to do with each.
+import { resolve } from 'node:path';
+import { plural } from '../../engine/text/plural.ts';
+import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { save } from '../../workspace/system/save.ts';
+import { writeFeedback } from './feedback/feedback.ts';
+import { CLASS_PAGE } from './feedback/return-address.ts';
+import { formatsIn, writeReports } from './formats.ts';
+import type { Graded } from './grade-checkout.ts';
+import { type ClassGrades, isConcerned } from './grade-class.ts';
+import { gradeSheet } from './grade-table.ts';
+import type { HandIns } from './hand-ins.ts';
+import { type Job, separatorFor } from './job.ts';
+
+export async function writeGrades(job: Job, handIns: HandIns, graded: ClassGrades): Promise<void> {
+  const { options, say } = job;
+  const { grades, copies } = graded;
+  if (options.csv !== undefined)
+    write(options.csv, gradeSheet(grades, copies, rowlessIn(graded), separatorFor(options)));
+  if ((options.csv ?? options.questions) && !options.semicolons && (1.5).toLocaleString() === '1,5')
+    say(SEMICOLONS);
+  writeGradebook(job, grades);
+  if (formatsIn(options).length > 0)
+    writeReports(grades[0] as Graded, options, handIns.isOneUpload);
+  await writePages(job, graded);
+}
+
+function writeGradebook({ gradebook, options, roster, say }: Job, grades: readonly Graded[]): void {
+  if (!gradebook || !options.gradebook) return;
+  const { text, sentences } = gradebook(grades);
+  write(options.gradebook, text);
+  const withheld = grades.filter((each) => each.id && each.questions?.length).length;
+  const caveat =
+    withheld > 0
+      ? ` It withholds ${plural(withheld, 'mark')}, until you settle the open questions below.`
+      : '';
+  say(`Import ${options.gradebook} into ${roster?.platform}.${caveat}`);
+  for (const sentence of sentences) say(sentence);
+}
+
+async function writePages(job: Job, graded: ClassGrades): Promise<void> {
+  const { typed, options, say } = job;
+  if (!options.feedback) return;
+  const sources = graded.checkouts.flatMap(({ checkout, folder }) =>
+    typeof folder === 'string' ? [[checkout, folder] as const] : [],
+  );
+  const aboutZip = await writeFeedback(
+    resolve(workingDirectory(), options.feedback),
+    graded.results.checkouts.filter((each) => isConcerned(job, each)),
+    new Map(typed.length === 0 ? [['here', undefined]] : sources),
+    rowlessIn(graded),
+    options.showPrivate,
+  );
+  say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
+  for (const sentence of aboutZip) say(sentence);
+}
+
+/** The sentences about what was left out, except those that stand in somebody's row. */
+function rowlessIn({ grades, results: { leftOut = [] } }: ClassGrades): readonly string[] {
+  return leftOut.filter((each) => !grades.some(({ trouble }) => trouble === each));
+}
+
+function write(file: string, text: string): void {
+  save(resolve(workingDirectory(), file), text);
+}
+
+const SEMICOLONS = 'If Excel shows everything in one column, add --semicolons.';
