@@ -20,9 +20,10 @@ export async function writePages(
   refuseLeaks();
   const read = (name: string) => readFileSync(join(ROOT, 'harness', name), 'utf8');
   const folder = `apps/${app}/browser`;
-  const [thread, page] = await Promise.all([
+  const [thread, page, unpack] = await Promise.all([
     bundleScript(`${folder}/worker.ts`),
     bundleScript(`${folder}/main.ts`),
+    bundleScript('web/unpack-page.ts'),
   ]);
   const own = read(`${folder}/style.css`).replaceAll(IMPORT, (_, file) =>
     read(`${folder}/${file}`),
@@ -34,7 +35,7 @@ export async function writePages(
     // On a stick or by post, it's a third of the size.
     const packed = gzipSync(parts, { level: 9 }).toString('base64');
     const opens = hash && `if (!location.hash) history.replaceState(null, '', '${hash}');`;
-    const scripts = `<script type="text/plain" id="packed">${packed}</script><script nonce="${NONCE}">${opens}${UNPACK}</script>`;
+    const scripts = `<script type="text/plain" id="packed">${packed}</script><script nonce="${NONCE}">${opens}${unpack}</script>`;
     const text = read(`${folder}/index.html`)
       .replace('</head>', () => `${ALONE}${style}</head>`)
       .replace('<body', isSite ? '<body data-site' : '<body')
@@ -54,23 +55,3 @@ const NONCE = 'kata';
 
 /** The content security policy: no other requests. It allows `eval`, because the worker runs attempts with it. */
 const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">`;
-
-/**
- * The script that unzips the data, the worker and the page's own script into `<script>` elements. Its loop is much
- * faster than `Uint8Array.from`.
- */
-const UNPACK = `(async () => {
-  const binary = atob(document.getElementById('packed').textContent);
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-  const unzipped = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  const parts = JSON.parse(await new Response(unzipped).text());
-  for (const [id, text] of Object.entries(parts)) {
-    const part = document.createElement('script');
-    if (id !== 'page') part.type = 'text/plain';
-    part.id = id;
-    part.nonce = '${NONCE}';
-    part.textContent = text;
-    document.body.append(part);
-  }
-})();`;

@@ -1,6 +1,7 @@
 // The page's side of the language service: loads its thread, asks it one question at a time, and survives its failure.
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element } from '../../../web/dom.ts';
+import { unzipped } from '../../../web/unzip.ts';
 import type { LanguageService } from '../types/language-service.ts';
 import type { TypeQuestion } from './types-worker.ts';
 
@@ -101,13 +102,7 @@ async function loadProgram(src: string): Promise<Blob> {
       Object.assign(document.createElement('script'), { nonce, src, onload, onerror }),
     ),
   );
-  const binary = atob(kataTypes);
-  // Uint8Array.from would hold up typing for much longer than this loop.
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-  return new Response(
-    new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')),
-  ).blob();
+  return unzipped(kataTypes).blob();
 }
 
 /** The first answer includes starting the compiler, which takes a slow phone many seconds. */

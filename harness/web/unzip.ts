@@ -1,0 +1,8 @@
+/** The content of a gzip file that's written in base64. */
+export function unzipped(base64: string): Response {
+  const binary = atob(base64);
+  // Uint8Array.from would hold up the page for much longer than this loop.
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')));
+}
