@@ -13,6 +13,7 @@ import { nextBet } from '../../workspace/progress/bets.ts';
 import { type Failure, failureIn, rememberFailure } from '../../workspace/progress/last-failure.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { record } from '../../workspace/runner/record.ts';
+import { recordingOnce } from '../../workspace/runner/record-once.ts';
 import { type ExerciseResult, withOwnTests } from '../../workspace/runner/run.ts';
 import { watchFile } from '../../workspace/system/watch-file.ts';
 import { readKeys } from '../../workspace/terminal/keyboard.ts';
@@ -44,10 +45,10 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
     /** The soak's last counterexample. It's kept here, because a red save replaces the remembered failure. */
     let soaked: Failure | undefined;
     const show = (now: Judged) => view.show((judged = now), footerOf(now, runs === 1, isInRoom));
-    const showRecorded = async (now: Judged) => {
+    const showRecorded = async (now: Judged, recordFailure = record) => {
       const { signal } = running;
       judged = now;
-      const recording = await record(exercise, now.focus, { signal });
+      const recording = await recordFailure(exercise, now.focus, { signal });
       if (!signal.aborted && judged?.focus === now.focus) show({ ...judged, recording });
     };
     const again = async (why: 'saved' | 'again') => {
@@ -57,10 +58,11 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       running.abort();
       const { signal } = (running = new AbortController());
       const code = codeIn(exercise.stub);
-      let early: Pick<Judged, 'focus' | 'recording'> | undefined;
+      const recordOnce = recordingOnce();
+      let early: Outcome | undefined;
       const onFirstFailure = async (focus: Outcome) => {
-        const recording = await record(exercise, focus, { signal });
-        early = { focus, recording };
+        const recording = await recordOnce(exercise, focus, { signal });
+        early = focus;
         if (!signal.aborted) view.early(focus, { code, recording });
       };
       const onProgress = (sentence: string) => signal.aborted || view.progress(sentence);
@@ -75,11 +77,9 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       watchImports([...new Set(imported.flat())]);
       const movesOn = holds && runs === 1 && !isAsked;
       if (movesOn && !result.awaitsOwnTests) return leave('green');
-      const focus = focusOf(result.guarantees, early?.focus?.id);
+      const focus = focusOf(result.guarantees, early?.id);
       rememberFailure([result], {}, focus);
-      const now = { result, focus, bet, code };
-      if (early && early.focus?.story === focus?.story) show({ ...early, ...now });
-      else await showRecorded(now);
+      await showRecorded({ result, focus, bet, code }, recordOnce);
       // Only now, so that no verdict waits for the compiler.
       const typeError = await typeErrorIn(exercise.stub);
       if (signal.aborted || judged === undefined) return;

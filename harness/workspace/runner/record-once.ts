@@ -1,0 +1,15 @@
+import { record } from './record.ts';
+
+/**
+ * A `record` for one run of the tests, which plays each counterexample only once. The first failure is recorded while
+ * the others are still being judged, and the result has it again, with the same story.
+ */
+export function recordingOnce(): typeof record {
+  const recordings = new Map<string, ReturnType<typeof record>>();
+  return (exercise, outcome, options) => {
+    const key = `${exercise.id}\n${outcome?.story}`;
+    const recording = recordings.get(key) ?? record(exercise, outcome, options);
+    recordings.set(key, recording);
+    return recording;
+  };
+}
