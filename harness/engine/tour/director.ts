@@ -1,7 +1,7 @@
 // The commands of a tour's script.
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
-import type { Links, TraceEvent, TraceKind } from '../simulator/trace.ts';
+import { type Links, linksBetween, type TraceEvent, type TraceKind } from '../simulator/trace.ts';
 import type { Chart } from '../story/charts/chart.ts';
 
 /** A stretch of a run, and the sentence that says why it goes that way. */
@@ -104,7 +104,7 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
 
   /** Makes a network partition between two groups of processes. */
   partition = (some: readonly ProcessId[], others: readonly ProcessId[]): void => {
-    const links = some.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
+    const links = linksBetween(some, others);
     const text = `network partition: ${some.join(', ')} | ${others.join(', ')}`;
     this.#cuts.push([links, text]);
     this.world.cut(links, text);

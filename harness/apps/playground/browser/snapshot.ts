@@ -1,3 +1,4 @@
+import { linksBetween } from '../../../engine/simulator/trace.ts';
 import type { ProcessView } from '../../../engine/story/formatter.ts';
 import type { EntryData, TraceData } from '../../../engine/story/trace-data.ts';
 import type { Extras } from '../../../web/cluster/scene.ts';
@@ -23,15 +24,7 @@ export interface Card extends ProcessView {
 export function asRun(snapshot: Snapshot): readonly [TraceData, cursor: number, Extras] {
   const { upper, lower, messages = [], partition: [side, otherSide] = [[], []] } = snapshot;
   const cards = Object.entries({ ...upper, ...lower });
-  const links = side.flatMap((a) =>
-    otherSide.flatMap(
-      (b) =>
-        [
-          [a, b],
-          [b, a],
-        ] as const,
-    ),
-  );
+  const links = linksBetween(side, otherSide);
   // Values get their shapes in the order in which they occur. Sorted, they keep them from one answer to the next.
   const values = cards.flatMap(([, { has = [] }]) => has.map(({ value }) => value)).toSorted();
   const entries = [
