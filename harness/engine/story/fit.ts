@@ -1,26 +1,18 @@
-// Lays a story out for the room that there is. It needs no trace, so a window can be resized without another run.
-import { wrap, wrapInto } from '../text/wrap.ts';
-import { linesOfRows, rowsWithin } from './excerpt.ts';
-import { suspectLines, suspectSizes } from './recording/suspect-lines.ts';
+// Decides how much of a story (a counterexample as text) is shown in a window of a given size.
+//
+// A story has a heading and a sentence, and optional parts: a list of turns, paragraphs of details, the run's events, and
+// the attendee's code. `layOut` hands the window's lines to those parts in the order of their priority, and render.ts
+// writes the result. Neither needs the trace, so a window can be resized without another run.
+//
+// `suspects` are always the calls of the attendee's functions that may have caused the failure, the likeliest first.
+import { rowsWithin } from './excerpt.ts';
 import type { RecordedCall } from './recording/recording.ts';
+import { suspectSizes } from './recording/suspect-lines.ts';
+import { type Layout, render, WIDTH } from './render.ts';
 import type { Room } from './room.ts';
 import type { Detail, Story } from './story.ts';
-import { turnLines } from './turn-list.ts';
 
-/** What a story's parts get of its room. The heading and the sentence always stay. */
-export interface Layout {
-  /** In lines. */
-  readonly turns: number;
-  readonly details: readonly Detail[];
-  /** The number of the run's events. */
-  readonly events: number;
-  /** In lines. */
-  readonly code: number;
-  /** Whether there are empty lines where the text can be read without them. */
-  readonly isAiry: boolean;
-}
-
-/** The sentence, the run, and the attendee's lines: as much of them as fits. */
+/** As much of a story as fits in the room. If even the least is too long, its blank lines go, and then its end. */
 export function fitStory(
   story: Story,
   room: Room,
@@ -31,125 +23,142 @@ export function fitStory(
   return dense.slice(0, Math.max(0, room.rows));
 }
 
-/** A story with every event that it has, however long that gets. */
+/** A story with all its events and all its code, however long that gets. */
 export function wholeStory(
   story: Story,
   columns: number,
   suspects: readonly RecordedCall[] = [],
 ): readonly string[] {
-  const layout = { ...forScrolling(story, columns, suspects), events: Infinity, code: Infinity };
-  return render(story, suspects, layout, columns);
+  const scrolling = scrollingLayout(story, columns, suspects);
+  return render(story, suspects, { ...scrolling, events: Infinity, codeHeight: Infinity }, columns);
 }
 
-/** Gives the room to the parts, in the order of their priority. A part that doesn't fit leaves its room to later ones. */
+/** Chooses how much of each part is shown. A part that doesn't fit leaves its lines to parts of lower priority. */
 export function layOut(story: Story, room: Room, suspects: readonly RecordedCall[] = []): Layout {
-  const most = forScrolling(story, room.columns, suspects);
-  if (room.rows === Infinity) return most;
+  if (room.rows === Infinity) return scrollingLayout(story, room.columns, suspects);
 
-  let layout: Layout = { turns: 0, details: [], events: 0, code: 0, isAiry: false };
-  const spare = (it = layout) => room.rows - render(story, suspects, it, room.columns).length;
-  const grant = (more: Partial<Layout>) => {
-    const fits = spare({ ...layout, ...more }) >= 0;
-    if (fits) layout = { ...layout, ...more };
-    return fits;
-  };
-  const grantDetails = (...kinds: readonly Detail['kind'][]) => {
-    for (const detail of most.details)
-      if (kinds.includes(detail.kind)) grant({ details: [...layout.details, detail] });
-  };
-  const grantEvents = (wanted: number) => {
-    const count = most.events > 0 ? Math.min(wanted, story.run?.rows.length ?? 0) : 0;
-    // The whole run needs no line for a count, so it may fit where one event less doesn't.
-    if (count > layout.events && count <= room.rows) grant({ events: count });
-    while (layout.events < count && grant({ events: layout.events + 1 }));
-  };
-  const grantCode = (wanted: number) => {
-    for (let code = Math.min(wanted, room.rows); code > layout.code && !grant({ code });) code--;
-  };
-  const sizes = suspectSizes(suspects, room.columns);
-
-  grantDetails('timers');
-  // Turns tell the run by themselves, so they may take the empty lines, too.
-  if (story.turns) layout = { ...layout, turns: spare() + layout.details.length };
-  grantEvents(END_OF_RUN);
-  grantDetails('chart', 'cycle');
-  grantCode(Math.min(sizes.first, MAX_CODE_BEFORE_RUN));
-  grantDetails('overview');
-  grantEvents(ENOUGH_EVENTS);
-  grantCode(sizes.likely);
-  grantDetails('changes');
-  grant({ isAiry: true });
-  grantEvents(2 * ENOUGH_EVENTS);
-  grantDetails('schedule');
-  grantEvents(Infinity);
-  return layout;
+  const codeHeights = suspectSizes(suspects, room.columns);
+  const builder = new LayoutBuilder(story, room, suspects);
+  builder.addDetails('timers');
+  builder.addTurns();
+  builder.growEventsTo(FEWEST_EVENTS);
+  builder.addDetails('chart', 'cycle');
+  builder.growCodeTo(Math.min(codeHeights.first, MAX_EARLY_CODE_HEIGHT));
+  builder.addDetails('overview');
+  builder.growEventsTo(ENOUGH_EVENTS);
+  builder.growCodeTo(codeHeights.likely);
+  builder.addDetails('changes');
+  builder.addBlankLines();
+  builder.growEventsTo(2 * ENOUGH_EVENTS);
+  builder.addDetails('schedule');
+  builder.growEventsTo(Infinity);
+  return builder.layout;
 }
 
-/** The number of events that led to a failure, but that its text has no room for. Turns tell all, as does one round of a cycle. */
+/**
+ * The number of events that led to a failure, but that its story leaves out even where text can scroll. It's 0 for a story
+ * with turns or with a cycle, because the turns, or one round of the cycle, tell the whole run.
+ */
 export function eventsLeftOut(story: Story): number {
   const { run, turns, details } = story;
   if (!run || turns || details.some(({ kind }) => kind === 'cycle')) return 0;
-  return run.events - forScrolling(story, WIDTH, []).events;
+  return run.events - scrollingLayout(story, WIDTH, []).events;
 }
 
-/** All parts, but only so much of the run that the story without its code fits on a page. */
-function forScrolling(story: Story, columns: number, suspects: readonly RecordedCall[]): Layout {
+/** The layout for text that scrolls: every part, but only so many events that the story without its code fits a page. */
+function scrollingLayout(story: Story, columns: number, suspects: readonly RecordedCall[]): Layout {
   const { run, turns, details, isUnmarked } = story;
-  const withoutRun = { turns: Infinity, details, events: 0, code: 0, isAiry: true };
-  const left = PAGE - render(story, [], withoutRun, columns).length - 1;
-  const height = Math.min(isUnmarked ? Infinity : MAX_DIAGRAM, left);
+  const withoutRun = { turnHeight: Infinity, details, events: 0, codeHeight: 0, isSpacious: true };
+  // One line is for the blank line above the run.
+  const freeLines = PAGE_HEIGHT - render(story, [], withoutRun, columns).length - 1;
+  const runHeight = Math.min(isUnmarked ? Infinity : MAX_RUN_HEIGHT, freeLines);
+  const showsRun = run !== undefined && (!turns || runHeight >= MIN_RUN_HEIGHT_BELOW_TURNS);
   return {
     ...withoutRun,
-    // The values beside the code say what has changed.
+    // A listing has the fields' values beside the code, so a paragraph of changed fields would repeat them.
     details: details.filter(({ kind }) => kind !== 'changes' || suspects.length === 0),
-    events: run && (!turns || height >= MIN_DIAGRAM) ? rowsWithin(run, height) : 0,
-    code: suspectSizes(suspects, columns).likely,
+    events: showsRun ? rowsWithin(run, runHeight) : 0,
+    codeHeight: suspectSizes(suspects, columns).likely,
   };
 }
 
-function render(
-  story: Story,
-  suspects: readonly RecordedCall[],
-  { turns, details, events, code, isAiry }: Layout,
-  columns: number,
-): readonly string[] {
-  const width = columns > WIDTH ? columns - 4 : columns - 3;
-  const sentence = wrapInto(story.sentence, width, Math.ceil(MAX_SENTENCE * (WIDTH / columns)));
-  const run = events > 0 ? (columns >= WIDE && story.wideRun) || story.run : undefined;
-  const runLines = run ? linesOfRows(run, events) : [];
-  const codeLines = suspectLines(suspects, { rows: code, columns });
-  // The line that counts what's left out sets the run apart from the code.
-  const isSetApart = run && !isAiry && (events < run.events || run.omissions.length > 0);
-  return [
-    ...wrap(story.heading, width).map((line, i) => (i === 0 ? ' ' : INDENT) + line),
-    ...(isAiry ? [''] : []),
-    ...[...sentence, ...story.place].map((line) => INDENT + line),
-    ...apart(story.turns && turns > 0 ? turnLines(story.turns, { rows: turns, columns }) : []),
-    ...story.details.flatMap((detail) => (details.includes(detail) ? apart(detail.lines) : [])),
-    ...apart(runLines.map((line) => (run?.head.length ? '  ' : INDENT) + line)),
-    ...(isSetApart ? codeLines : apart(codeLines)),
-  ].map((line) => line.trimEnd());
+/** Grows a layout from nothing. It renders the story to try each addition, and keeps the addition if the story still fits. */
+class LayoutBuilder {
+  layout: Layout = { turnHeight: 0, details: [], events: 0, codeHeight: 0, isSpacious: false };
+  readonly #story: Story;
+  readonly #room: Room;
+  readonly #suspects: readonly RecordedCall[];
+  /** A window shows no part that scrolling text goes without. */
+  readonly #scrolling: Layout;
+
+  constructor(story: Story, room: Room, suspects: readonly RecordedCall[]) {
+    this.#story = story;
+    this.#room = room;
+    this.#suspects = suspects;
+    this.#scrolling = scrollingLayout(story, room.columns, suspects);
+  }
+
+  /** Adds each paragraph of these kinds that fits as a whole. */
+  addDetails(...kinds: readonly Detail['kind'][]): void {
+    for (const detail of this.#scrolling.details)
+      if (kinds.includes(detail.kind)) this.#tryWith({ details: [...this.layout.details, detail] });
+  }
+
+  /**
+   * Offers the turns all free lines, because they tell the run by themselves. That includes the blank line above each
+   * paragraph, which `fitStory` drops if the story gets too long.
+   */
+  addTurns(): void {
+    if (!this.#story.turns) return;
+    const turnHeight = this.#freeLines(this.layout) + this.layout.details.length;
+    this.layout = { ...this.layout, turnHeight };
+  }
+
+  /** Shows up to so many events in all. */
+  growEventsTo(wanted: number): void {
+    if (this.#scrolling.events === 0) return;
+    const most = Math.min(wanted, this.#story.run?.rows.length ?? 0);
+    // The whole run needs no footer that counts what's left out, so it may fit where one event less doesn't.
+    if (most > this.layout.events && most <= this.#room.rows) this.#tryWith({ events: most });
+    for (let events = this.layout.events + 1; events <= most; events++)
+      if (!this.#tryWith({ events })) return;
+  }
+
+  /** Gives the code up to so many lines in all. */
+  growCodeTo(wanted: number): void {
+    const most = Math.min(wanted, this.#room.rows);
+    for (let codeHeight = most; codeHeight > this.layout.codeHeight; codeHeight--)
+      if (this.#tryWith({ codeHeight })) return;
+  }
+
+  addBlankLines(): void {
+    this.#tryWith({ isSpacious: true });
+  }
+
+  /** Changes the layout if the story then still fits, and returns whether it did. */
+  #tryWith(change: Partial<Layout>): boolean {
+    const changed = { ...this.layout, ...change };
+    if (this.#freeLines(changed) < 0) return false;
+    this.layout = changed;
+    return true;
+  }
+
+  #freeLines(layout: Layout): number {
+    return this.#room.rows - render(this.#story, this.#suspects, layout, this.#room.columns).length;
+  }
 }
 
-function apart(lines: readonly string[]): readonly string[] {
-  return lines.length > 0 ? ['', ...lines] : [];
-}
-
-/** The columns of a story, unless the screen has another width. */
-export const WIDTH = 80;
-/** The columns for a story's `wideRun`. */
-export const WIDE = 100;
-const INDENT = '   ';
-/** In events: the one that breaks, its trigger, and one that it contradicts. */
-const END_OF_RUN = 3;
+/** The event that violates the guarantee, its trigger, and one event that it contradicts. */
+const FEWEST_EVENTS = 3;
 /** With fewer events, a diagram rarely shows a cause. */
 const ENOUGH_EVENTS = 8;
-// The other limits are in lines.
-/** A longer function waits until the run has enough events. */
-const MAX_CODE_BEFORE_RUN = 13;
-/** A story without its code fits on a large screen. */
-const PAGE = 40;
-const MAX_DIAGRAM = 24;
-/** A long list of turns tells the run by itself, and needs no scrap of a diagram. */
-const MIN_DIAGRAM = 8;
-const MAX_SENTENCE = 6;
+
+// Heights are in lines.
+/** The code gets no more than this until the run has `ENOUGH_EVENTS`. */
+const MAX_EARLY_CODE_HEIGHT = 13;
+/** What a large screen shows without scrolling. */
+const PAGE_HEIGHT = 40;
+/** For a run with a marked event, in text that scrolls. */
+const MAX_RUN_HEIGHT = 24;
+/** If a long list of turns leaves less, the run isn't drawn: so small a piece would add nothing to the turns. */
+const MIN_RUN_HEIGHT_BELOW_TURNS = 8;

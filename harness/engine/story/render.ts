@@ -1,0 +1,62 @@
+// Turns a story into lines of text. A `Layout` says how much of each part is shown, and fit.ts chooses the layout.
+import { wrap, wrapInto } from '../text/wrap.ts';
+import { linesOfRows } from './excerpt.ts';
+import type { RecordedCall } from './recording/recording.ts';
+import { suspectLines } from './recording/suspect-lines.ts';
+import type { Detail, Story } from './story.ts';
+import { turnLines } from './turn-list.ts';
+
+/** How much of each optional part of a story is shown. The heading and the sentence are always shown. */
+export interface Layout {
+  /** The most lines for the list of turns. */
+  readonly turnHeight: number;
+  /** The paragraphs that are shown, out of `story.details`. */
+  readonly details: readonly Detail[];
+  /** How many of the run's events are shown. The most relevant ones are taken. */
+  readonly events: number;
+  /** The most lines for the listing of the attendee's code. */
+  readonly codeHeight: number;
+  /** Whether it also has the blank lines that only help the eye: below the heading, and always above the code. */
+  readonly isSpacious: boolean;
+}
+
+/** The lines of a story. `suspects` are the calls of the attendee's functions to list, the likeliest cause first. */
+export function render(
+  story: Story,
+  suspects: readonly RecordedCall[],
+  { turnHeight, details, events, codeHeight, isSpacious }: Layout,
+  columns: number,
+): readonly string[] {
+  const width = columns > WIDTH ? columns - 4 : columns - 3;
+  const sentenceHeight = Math.ceil(MAX_SENTENCE_HEIGHT * (WIDTH / columns));
+  const sentence = wrapInto(story.sentence, width, sentenceHeight);
+  const turns =
+    story.turns && turnHeight > 0 ? turnLines(story.turns, { rows: turnHeight, columns }) : [];
+  const run = events > 0 ? (columns >= WIDE && story.wideRun) || story.run : undefined;
+  const runLines = run ? linesOfRows(run, events) : [];
+  const code = suspectLines(suspects, { rows: codeHeight, columns });
+  // A footer such as "… 5 events left out" separates the run from the code as well as a blank line does.
+  const hasFooter = run !== undefined && (events < run.events || run.omissions.length > 0);
+  return [
+    ...wrap(story.heading, width).map((line, i) => (i === 0 ? ' ' : INDENT) + line),
+    ...(isSpacious ? [''] : []),
+    ...[...sentence, ...story.place].map((line) => INDENT + line),
+    ...paragraph(turns),
+    ...story.details.flatMap((detail) => (details.includes(detail) ? paragraph(detail.lines) : [])),
+    ...paragraph(runLines.map((line) => (run?.head.length ? '  ' : INDENT) + line)),
+    ...(hasFooter && !isSpacious ? code : paragraph(code)),
+  ].map((line) => line.trimEnd());
+}
+
+/** Puts a blank line above some lines, if there are any. */
+function paragraph(lines: readonly string[]): readonly string[] {
+  return lines.length > 0 ? ['', ...lines] : [];
+}
+
+/** The columns of a story, unless the screen has another width. */
+export const WIDTH = 80;
+/** A screen with at least so many columns shows a story's `wideRun`. */
+export const WIDE = 100;
+const INDENT = '   ';
+/** In lines of `WIDTH` columns. A narrower screen gets more lines, for the same amount of text. */
+const MAX_SENTENCE_HEIGHT = 6;
