@@ -2,7 +2,7 @@ import type { ProcessId } from '../simulator/process.ts';
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { leadingTo } from './culprit.ts';
 import type { Excerpt, Row } from './excerpt.ts';
-import { excerptOf, type Focus, fold, type Folded } from './folding.ts';
+import { excerptOf, type Focus, fold, foldAndRank, type Folded } from './folding.ts';
 import { label } from './label.ts';
 import { Lifelines, put } from './lifelines.ts';
 import { endsOf, processesIn } from './relevance.ts';
@@ -27,11 +27,15 @@ interface Drawn {
 /**
  * The space-time diagram of a run as lines of text. Each process has a column, and time runs down. Each message
  * is an arrow, drawn when it arrives. Events that can't have influenced the marked entries are only counted.
+ * To draw one run in several widths, pass the same `ranked` to each call.
  */
-export function diagram(trace: Trace, options: DiagramOptions): Excerpt {
-  const folded = fold(trace, options);
-  const { head, rows, missing } = draw(trace, options, folded);
-  const excerpt = excerptOf(trace, { width: WIDTH, ...options }, folded, rows);
+export function diagram(
+  trace: Trace,
+  options: DiagramOptions,
+  ranked = foldAndRank(trace, options),
+): Excerpt {
+  const { head, rows, missing } = draw(trace, options, ranked);
+  const excerpt = excerptOf(ranked, rows, options.width ?? WIDTH);
   const undrawn = missing > 0 ? [`${plural(missing, 'more process')} not drawn`] : [];
   return { ...excerpt, head, omissions: [...excerpt.omissions, ...undrawn] };
 }

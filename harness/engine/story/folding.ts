@@ -1,6 +1,6 @@
 // What a story tells of a run, and what it folds away. A stuck run is cut to one round of its cycle (`focusOn`).
-// Entries that can't have influenced the marks are only counted (`fold`). The rest is ranked, for a screen to choose from.
-// If an exercise chooses highlights, only those are told.
+// Entries that can't have influenced the marks are only counted (`fold`). The rest is ranked (`foldAndRank`), for a
+// screen to choose from. If an exercise chooses highlights, only those are told.
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
@@ -35,6 +35,11 @@ export interface Folded {
   readonly counted: readonly TraceEvent[];
   /** The number of entries that aren't involved. */
   readonly aside: number;
+}
+
+export interface Ranked extends Folded {
+  /** The indexes of the told entries, the most relevant first. */
+  readonly ranking: readonly number[];
 }
 
 /** For a run without progress, the part that it repeats says most. */
@@ -77,20 +82,26 @@ export function fold(trace: Trace, focus: Focus, latest = MAX_TOLD): Folded {
   return { involved, told, counted, aside: shown.length - past.length };
 }
 
-/** Ranks the rows of the told entries. */
+/** Chooses the entries for a story, and ranks them. The result holds for every width. */
+export function foldAndRank(trace: Trace, focus: Focus): Ranked {
+  const { marks, sentence = '', highlights } = focus;
+  const folded = fold(trace, focus);
+  const ranking = highlights ?? byRelevance(trace, [...folded.told], marks, sentence);
+  return { ...folded, ranking: [...ranking] };
+}
+
+/** Puts the rows of the told entries in the order of their rank. `width` is the one that the rows were written for. */
 export function excerptOf(
-  trace: Trace,
-  { marks, sentence = '', highlights, width }: Focus & Pick<Excerpt, 'width'>,
-  { told, counted, aside }: Folded,
+  { ranking, counted, aside }: Ranked,
   rows: readonly Row[],
+  width: number,
 ): Excerpt {
   const places = new Map(counted.map(({ index }, nth) => [index, nth]));
   const byIndex = new Map(rows.map((row) => [row.index, { ...row, nth: places.get(row.index)! }]));
-  const ranking = highlights ?? byRelevance(trace, [...told], marks, sentence);
   return {
     head: [],
     width,
-    rows: [...ranking].flatMap((index) => byIndex.get(index) ?? []),
+    rows: ranking.flatMap((index) => byIndex.get(index) ?? []),
     events: counted.length,
     omissions: aside > 0 ? [`${plural(aside, 'event')} not involved`] : [],
   };

@@ -5,7 +5,7 @@ import type { Chart } from './charts/chart.ts';
 import type { Cycle } from './cycle.ts';
 import { diagram } from './diagram.ts';
 import { fitStory } from './fit.ts';
-import { focusOn } from './folding.ts';
+import { type Focus, focusOn, foldAndRank } from './folding.ts';
 import { overviewOf } from './overview.ts';
 import { plural } from '../text/plural.ts';
 import { WIDE, WIDTH } from './render.ts';
@@ -100,14 +100,20 @@ function partsOf(finding: Finding, { plain = false, width = WIDTH }: Telling): S
   if (focus.cycle) add('cycle', wrap(repeating(focus.cycle), width - 3).map(indent));
   else if (overview.length === 0 && !story.turns && !focus.highlights)
     add('changes', changed(trace, marks, width - 3).map(indent));
-  const run = isInWords ? sentences(trace, { ...focus, width: width - 3 }) : diagram(trace, focus);
-  const wraps = !isInWords && run.rows.some(({ lines }) => lines.length > 1);
-  return {
-    ...story,
-    run,
-    wideRun: wraps ? diagram(trace, { ...focus, width: WIDE - 3 }) : undefined,
-    isUnmarked: how === 'violated' && marks.length === 0,
-  };
+  const { run, wideRun }: Runs = isInWords
+    ? { run: sentences(trace, { ...focus, width: width - 3 }) }
+    : diagrams(trace, focus);
+  return { ...story, run, wideRun, isUnmarked: how === 'violated' && marks.length === 0 };
+}
+
+type Runs = Pick<Story, 'run' | 'wideRun'>;
+
+/** The diagram of a run, and a wider one if some of its labels take several lines. */
+function diagrams(trace: Trace, focus: Focus): Runs {
+  const ranked = foldAndRank(trace, focus);
+  const run = diagram(trace, focus, ranked);
+  if (run.rows.every(({ lines }) => lines.length <= 1)) return { run };
+  return { run, wideRun: diagram(trace, { ...focus, width: WIDE - 3 }, ranked) };
 }
 
 /** With the word before it that says how the run ended, if it needs one. */

@@ -1,6 +1,6 @@
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import type { Excerpt } from './excerpt.ts';
-import { excerptOf, type Focus, fold } from './folding.ts';
+import { excerptOf, type Focus, foldAndRank } from './folding.ts';
 import { label } from './label.ts';
 import { words } from './words.ts';
 import { oneLine, wrapInto } from '../text/wrap.ts';
@@ -16,13 +16,13 @@ interface SentenceOptions extends Focus {
  */
 export function sentences(trace: Trace, options: SentenceOptions): Excerpt {
   const { marks, width } = options;
-  const folded = fold(trace, options);
-  const rows = [...folded.told].map((event) => {
+  const ranked = foldAndRank(trace, options);
+  const rows = [...ranked.told].map((event) => {
     const { index } = event;
     const at = `${marks.includes(index) ? 'Look here: at' : 'At'} ${Math.round(event.at)} ms`;
     return { index, lines: wrapInto(`${at} ${sentence(event, trace)}.`, width, MAX_LINES) };
   });
-  return excerptOf(trace, options, folded, rows);
+  return excerptOf(ranked, rows, width);
 }
 
 /** An entry of a trace as a sentence, without its time and its full stop. */
