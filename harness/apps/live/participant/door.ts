@@ -1,0 +1,36 @@
+// Connects a server's gateway, where external clients such as curl arrive, to the attendee's code.
+// oxlint-disable-next-line no-restricted-imports -- an exercise's `door` enters here
+import { DirectAdapter } from '../../../compat/direct-adapter.ts';
+import type { Live } from '../../../engine/contracts/live.ts';
+import type { Role } from '../control-messages.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import {
+  firstRequestOf,
+  OUTSIDE,
+  type Server,
+  StateMachineAdapter,
+} from '../gateway/state-machine-adapter.ts';
+import { machineMs } from '../node-event.ts';
+
+/** Turns the gateway's requests into the exercise's messages, and the server's answers into responses. */
+export type Door = StateMachineAdapter | DirectAdapter;
+
+/** Makes the adapter that the exercise's `door` asks for, and lets the gateway serve it. */
+export function openDoor(
+  role: Role,
+  live: Live,
+  gateway: Gateway,
+  server: Server,
+): Door | undefined {
+  const { door } = live;
+  if (door === undefined) return undefined;
+  const ids = Object.keys(live.processes);
+  if (door.applied !== undefined) return new StateMachineAdapter(role, ids, gateway, door, server);
+
+  // A `door` in the shape of an older release has no replicated log: each request is a message to this server.
+  const adapter = new DirectAdapter(door, firstRequestOf(role, ids), (message) =>
+    server.pass(role.id, { key: server.name(), from: OUTSIDE, at: machineMs(), message }),
+  );
+  gateway.serve(adapter);
+  return adapter;
+}
