@@ -5,7 +5,8 @@ import type { Excerpt, Row } from './excerpt.ts';
 import { excerptOf, type Focus, fold, foldAndRank, type Folded } from './folding.ts';
 import { label } from './label.ts';
 import { Lifelines, put } from './lifelines.ts';
-import { endsOf, processesIn } from './relevance.ts';
+import { processesIn } from './naming.ts';
+import { endsOf } from './relevance.ts';
 import { plural } from '../text/plural.ts';
 import { words } from './words.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
@@ -52,7 +53,7 @@ function draw(trace: Trace, options: DiagramOptions, { involved, told }: Folded)
     `${mark} ${String(at).padStart(clock)}  `;
   const margin = gutter(' ');
 
-  const ids = whoIsDrawn(trace, involved, marks, processesIn(sentence, trace));
+  const ids = whoIsDrawn(trace, involved, marks, processesIn(sentence, trace.processes));
   const lifelines = new Lifelines(ids.inOrder, ids.byRank, width - margin.length);
   const drawing = new Drawing(trace, involved, lifelines, decisive(trace, marks, involved));
   const rows: Row[] = [];

@@ -7,7 +7,8 @@ import { type Cycle, cycleIn } from './cycle.ts';
 import type { Excerpt, Row } from './excerpt.ts';
 import { highlightsIn } from './highlights.ts';
 import { LIFE_AFTER } from './life.ts';
-import { byRelevance, endsOf, essentialsIn, processesIn } from './relevance.ts';
+import { processesIn } from './naming.ts';
+import { byRelevance, endsOf, essentialsIn } from './relevance.ts';
 import { plural } from '../text/plural.ts';
 
 /** What a story is about. */
@@ -115,7 +116,7 @@ function withNamed(
   sentence: string,
 ): readonly TraceEvent[] {
   const past = influencing(trace, shown, ends);
-  const lastOfNamed = processesIn(sentence, trace).flatMap((id) => {
+  const lastOfNamed = processesIn(sentence, trace.processes).flatMap((id) => {
     if (past.some((event) => endsOf(event).includes(id))) return [];
     return shown.findLast(({ process }) => process === id)?.index ?? [];
   });

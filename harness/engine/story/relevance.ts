@@ -1,15 +1,10 @@
 // Which events of a counterexample matter most. A screen that can't show them all takes them in this order.
-import { changedFields } from '../simulator/changes.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { culpritOf, leadingTo } from './culprit.ts';
+import { causesEntries, changesFields } from './effects.ts';
+import { processesIn, wordsOf } from './naming.ts';
 import { words } from './words.ts';
-
-/** The processes that a sentence names. */
-export function processesIn(sentence: string, { processes }: Trace): readonly ProcessId[] {
-  const text = ` ${wordsOf(sentence).join(' ')} `;
-  return processes.filter((id) => text.includes(` ${wordsOf(id).join(' ')} `));
-}
 
 /** The processes of an entry: both ends of a message. */
 export function endsOf(event: TraceEvent): readonly ProcessId[] {
@@ -46,7 +41,7 @@ export function byRelevance(
   const scores = scoresOf(trace, entries, marks, sentence);
   const ranked = entries.toReversed().sort((a, b) => scores.get(b)! - scores.get(a)!);
   const seen = essentials.flatMap((index) => endsOf(trace.at(index)));
-  const ofNamed = processesIn(sentence, trace)
+  const ofNamed = processesIn(sentence, trace.processes)
     .filter((id) => !seen.includes(id))
     .flatMap((id) => ranked.find((event) => endsOf(event).includes(id)) ?? []);
   const end = marks.length === 0 ? entries.slice(-1) : [];
@@ -73,19 +68,18 @@ function scoresOf(
 ): ReadonlyMap<TraceEvent, number> {
   const chain = leadingTo(trace, marks);
   const blamed = blamedIn(trace, marks);
-  const named = [...blamed, ...processesIn(sentence, trace)];
+  const named = [...blamed, ...processesIn(sentence, trace.processes)];
   const phrases = new Set(phrasesOf(sentence));
   const texts = entries.map((event) => `${event.process} ${words(event, trace)}`);
   const scoreOf = (event: TraceEvent, nth: number) => {
-    const changes = trace.changes?.get(event.index);
     const shared = phrasesOf(texts[nth]!).filter((phrase) => phrases.has(phrase));
     // Otherwise one note that comes in each round would take all rows.
     const isNews = texts.lastIndexOf(texts[nth]!) === nth;
-    const hasEffect = trace.events[event.index + 1]?.cause === event.index;
+    const hasEffect = causesEntries(trace.events, event.index);
     const reasons: Record<keyof typeof WEIGHTS, boolean | number> = {
       'led to the last mark': chain.includes(event),
       'is a note or a fault': isNews && !ROUTINE.has(event.kind),
-      'changed a field': changes !== undefined && changedFields(changes).length > 0,
+      'changed a field': changesFields(trace, event.index),
       'is in a blamed process': isNews && blamed.includes(event.process),
       'is among named processes': isNews && endsOf(event).every((id) => named.includes(id)),
       'has words of the sentence': isNews && Math.min(1, shared.length / 2),
@@ -105,10 +99,6 @@ function scoresOf(
 function blamedIn(trace: Trace, marks: readonly number[]): readonly ProcessId[] {
   const events = [culpritOf(trace, marks), ...marks.map((mark) => trace.at(mark))];
   return [...new Set(events.flatMap((event) => event?.process ?? []))];
-}
-
-function wordsOf(text: string): readonly string[] {
-  return text.match(/[\p{L}\d]+(?:[.-][\p{L}\d]+)*/gu) ?? [];
 }
 
 /** Each pair of neighbouring words, such as `term 3`. */

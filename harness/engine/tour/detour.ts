@@ -1,6 +1,6 @@
 // Plays the moves of somebody who has taken a tour over.
-import { changedFields } from '../simulator/changes.ts';
 import type { Trace } from '../simulator/trace.ts';
+import { changesFields, isIgnoredMessage } from '../story/effects.ts';
 import { label } from '../story/label.ts';
 import { words } from '../story/words.ts';
 import type { Director } from './director.ts';
@@ -77,8 +77,7 @@ function remarkOn(trace: Trace, first: number): string | undefined {
   if (event?.kind !== 'deliver' && event?.kind !== 'lose') return undefined;
   const message = `“${label(event.message, trace.says)}” from ${event.from}`;
   if (event.kind === 'lose') return `${event.to} never gets ${message}: ${event.why}.`;
-  const changes = trace.changes?.get(event.index);
-  return changes && changedFields(changes).length > 0
-    ? `${event.to} takes note of ${message}, and sends nothing.`
-    : `${event.to} ignores ${message}.`;
+  return isIgnoredMessage(trace.events, event.index, changesFields(trace, event.index))
+    ? `${event.to} ignores ${message}.`
+    : `${event.to} takes note of ${message}, and sends nothing.`;
 }

@@ -1,7 +1,7 @@
 // Compares a run in which a rule was missing with the same moves under that rule, to find where the rule saves the run.
 import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
-import { processesIn } from '../story/relevance.ts';
+import { processesIn } from '../story/naming.ts';
 import { words } from '../story/words.ts';
 import type { FollowedDetour, MadeMove } from './detour.ts';
 import { messageId } from './moves.ts';
@@ -46,7 +46,7 @@ export function findRescue(
   const notes = differences.filter(({ step }) =>
     effectsOf(step, broken).some(({ kind }) => kind === 'note'),
   );
-  const named = processesIn(violation.toLowerCase(), broken);
+  const named = processesIn(violation.toLowerCase(), broken.processes);
   const harm = notes.find(({ step }) => named.includes(step.process)) ?? notes.at(-1);
   let pair = (impossible ? undefined : harm) ?? differences.at(-1);
   let found: Pair | undefined;

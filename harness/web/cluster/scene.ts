@@ -1,5 +1,7 @@
 // What there is to see of a cluster at one moment of a run, as markup.
 import { deliveryName } from '../../engine/guarantee/searching/step-names.ts';
+import { isIgnoredMessage } from '../../engine/story/effects.ts';
+import { processesIn } from '../../engine/story/naming.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten } from '../../engine/text/wrap.ts';
@@ -91,8 +93,7 @@ export class Scenes {
     const step = entries[stepOf(entry)] as EntryData;
     const isOver = cursor >= (marks.at(-1) ?? Infinity);
     const where = isOver ? marks.map((it) => entries[it]?.process) : [];
-    const words = (isOver && extras.sentence?.match(/[\w'-]+(\.\w+)*/g)) || ([] as string[]);
-    const named = processes.filter((id) => words.includes(id));
+    const named = isOver ? accusedIn(extras.sentence ?? '', processes) : [];
     // A run that's judged at its end is marked at its last event, which may be anybody's.
     const isMarkedRight = named.length === 0 || named.some((id) => where.includes(id));
     // The last mark is the violation. The earlier ones are its evidence, often at processes that did nothing wrong.
@@ -184,9 +185,9 @@ export class Scenes {
   }
 
   /** The words for a message that has arrived without any effect. Otherwise it would just vanish. */
-  #ignored({ kind, index, cause = -1, fields }: EntryData): string | undefined {
+  #ignored({ index, cause = -1, fields }: EntryData): string | undefined {
     const { entries } = this.trace;
-    if (kind !== 'deliver' || fields || entries[index + 1]?.cause === index) return undefined;
+    if (!isIgnoredMessage(entries, index, fields !== undefined)) return undefined;
     // A run without any fields may hide an effect.
     const sent = entries.some((it) => it.fields) ? entries[cause] : undefined;
     return sent?.kind === 'send' ? `ignores “${sent.label}”` : undefined;
@@ -264,6 +265,11 @@ export class Scenes {
   }
 }
 
+/** The processes that a failure's sentence may blame. An owner ("alice's request") or a quoted value ('p2') is no culprit. */
+function accusedIn(sentence: string, processes: readonly string[]): readonly string[] {
+  return processesIn(sentence.replaceAll(/[\w-]*'[\w'-]*/g, ' '), processes);
+}
+
 /** The processes to highlight, out of those that have acted. */
 function subjectsOf(
   caption: string | undefined,
@@ -272,8 +278,12 @@ function subjectsOf(
   now: Moment,
 ): readonly string[] {
   if (caption === undefined) return acted;
-  const words = caption.toLowerCase().split(/[^\w-]+/);
-  const named = acted.filter((id) => words.includes(id.toLowerCase()));
+  // A caption may write `anna` as "Anna".
+  const inLowerCase = processesIn(
+    caption.toLowerCase(),
+    acted.map((id) => id.toLowerCase()),
+  );
+  const named = acted.filter((id) => inLowerCase.includes(id.toLowerCase()));
   if (named.length > 0) return named;
   return acted.filter((id) =>
     isNews(before.processes.get(id)?.stands, now.processes.get(id)?.stands),
