@@ -49,7 +49,7 @@ export async function postgres(
   divertDrivers(driver);
   const database = await Database.create(driver, url);
   try {
-    database.ask('begin', EPOCH_MS);
+    database.ask('installStandIns', EPOCH_MS);
     const setups = { schema, seed };
     if (url === undefined) await setUp(database, setups);
     else

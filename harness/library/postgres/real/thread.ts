@@ -1,4 +1,12 @@
-/** The thread that has the real sockets of a `Database`. It does one action at a time. */
+/**
+ * The worker thread that talks to the real PostgreSQL server for a `Database` (../database.ts).
+ *
+ * The simulator is synchronous, and sockets aren't. So `Database.ask` posts the name of one of the `actions` below, and
+ * blocks its own thread until this one has posted the reply. That's why only one action runs at a time.
+ *
+ * `postgres()` prepares the database once, with `installStandIns`, `setUp` and `takeSnapshot`. Each run then begins with
+ * `reset`. The statements of simulated processes go to the `Scheduler`, and those of invariants to `rows`.
+ */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { type Client, connect } from '../driver.ts';
 import { READS_CLOCK, READS_SERVER_STATE, unsimulatedIn } from '../sql.ts';
@@ -12,17 +20,22 @@ import { takeSnapshot } from './snapshot.ts';
 import { restartUuids, standIns, TIMEOUTS, withStandIns, withStoredTimeouts } from './stand-ins.ts';
 
 export interface ThreadData {
+  /** Which client library to load. It's passed to `connect`. */
   readonly driver: string;
   readonly url: string;
+  /** Requests arrive here as `[action, arguments]`, and each gets one `Reply`. */
   readonly port: MessagePort;
+  /** One number in shared memory, on which the other thread waits. It becomes 1 when the reply has been posted. */
   readonly hasReplied: Int32Array;
 }
 
 export type Actions = typeof actions;
+/** `version` grows whenever committed rows may have changed, so that `Database` knows when its cached rows are stale. */
 export type Reply = { value: unknown; version: number } | { error: string };
 
-/** Nothing may depend on real time, on other processes, or on where the server stands. */
-const SETTINGS = [
+/** Options for every connection. With them, no result depends on real time, on parallel workers, or on the server's locale. */
+const DETERMINISTIC_OPTIONS = [
+  // The simulation counts these timeouts in virtual time (see stand-ins.ts).
   ...TIMEOUTS.flatMap((name) => [`${name}=0`, `kata.${name}=0`]),
   'deadlock_timeout=24d',
   'max_parallel_workers_per_gather=0',
@@ -35,13 +48,15 @@ const SETTINGS = [
 
 const { driver, url, port, hasReplied } = workerData as ThreadData;
 
+/** Opens a connection. `settings` are more options of the form `-c name=value`, which override the others. */
 function connectWith(settings = ''): Promise<Client> {
   const address = new URL(url);
   const given = address.searchParams.get('options') ?? '';
-  address.searchParams.set('options', [given, ...SETTINGS, settings].join(' '));
+  address.searchParams.set('options', [given, ...DETERMINISTIC_OPTIONS, settings].join(' '));
   return connect(driver, address.href);
 }
 
+/** The harness's own connection, for the stand-ins, the snapshot and the clock. */
 const admin = await connectWith();
 const clock = new Clock(admin);
 const scheduler = new Scheduler(
@@ -49,17 +64,38 @@ const scheduler = new Scheduler(
   clock,
   async (settings) => new Backend(await connectWith(withStoredTimeouts(settings))),
 );
-let reader: Client;
+
+// These are set while the database is prepared.
 let schema: SchemaFacts;
+/** The name of a feature that the seed's SQL uses, but that isn't simulated. */
 let unsimulatedInSeed: string | undefined;
-/** Whether the current run has `preciseSql`. */
+let restoreSnapshot: Awaited<ReturnType<typeof takeSnapshot>>;
+
+// These are set by `reset`.
+/** The current run's `preciseSql`. It's false for a run that was kept before version 0.6.0, so that it still replays. */
 let isPrecise: boolean | undefined;
-const databaseSettings = () => (isPrecise ? schema.settings : '');
-let restore: Awaited<ReturnType<typeof takeSnapshot>>;
+/** The read-only connection for the queries of invariants. */
+let reader: Client;
+
+/** What the schema has set with ALTER DATABASE, as options of a connection. */
+function databaseSettings(): string {
+  return isPrecise ? schema.settings : '';
+}
+
+function connectReader(): Promise<Client> {
+  // No other session moves while an invariant reads, so without a timeout, a wait for a lock would never end.
+  return connectWith(
+    `${withStoredTimeouts(databaseSettings())} -c default_transaction_read_only=on -c lock_timeout=1s`,
+  );
+}
 
 const actions = {
-  begin: async (epochMs: number) => void (await admin.query(standIns(epochMs))),
+  /** Replaces the server's clock and UUIDs with deterministic ones. Virtual time begins at `epochMs`. */
+  async installStandIns(epochMs: number) {
+    await admin.query(standIns(epochMs));
+  },
 
+  /** Runs the SQL of an option of `postgres()`, which is `schema` or `seed`, and adapts what that has created. */
   async setUp(option: string, sql: string) {
     if (option === 'schema') await admin.query(restartUuids(1));
     else unsimulatedInSeed = unsimulatedIn(sql);
@@ -70,38 +106,41 @@ const actions = {
     schema = await adaptSchema(admin);
   },
 
+  /** Saves the rows and sequences with which every run begins. */
   async takeSnapshot() {
-    restore = await takeSnapshot(admin);
+    restoreSnapshot = await takeSnapshot(admin);
   },
 
-  /** Begins a run. Resolves with what the schema uses that isn't simulated. */
+  /** Begins a run from the snapshot. Resolves with the features in the schema and the seed that aren't simulated. */
   async reset(preciseSql: boolean) {
     if (isPrecise !== preciseSql) {
       isPrecise = preciseSql;
       await reader?.end();
-      // No other session moves while an invariant reads, so a wait for a lock would never end.
-      reader = await connectWith(
-        `${withStoredTimeouts(databaseSettings())} -c default_transaction_read_only=on -c lock_timeout=1s`,
-      );
+      reader = await connectReader();
     }
     await scheduler.closeAll();
-    await restore(scheduler.written);
+    await restoreSnapshot(scheduler.written);
     await scheduler.reset(schema, preciseSql);
     return [...schema.unsimulated, unsimulatedInSeed];
   },
 
+  /**
+   * Runs an invariant's query, at the virtual time `nowMs`. The two flags tell `Database` how long it may cache the rows:
+   * with `readsClock` only until time passes, and with `readsServerState` (locks, for example) until the next action.
+   */
   async rows(sql: string, parameters: readonly unknown[], nowMs: number) {
     const adapted = withStandIns(sql);
     const readsClock = schema.readsClock || READS_CLOCK.test(sql);
     const readsServerState = isPrecise && (schema.readsServerState || READS_SERVER_STATE.test(sql));
     if (readsClock) await reader.query(clock.sqlForInvariant(nowMs));
     const { rows } = await reader.query<object>(adapted, parameters).catch(({ code, message }) => {
-      throw new Error(code === '55P03' ? TABLE_IS_LOCKED : `rows() failed: ${message}.`);
+      throw new Error(code === LOCK_NOT_AVAILABLE ? TABLE_IS_LOCKED : `rows() failed: ${message}.`);
     });
     if (rows === undefined) throw new Error('rows() takes one statement at a time.');
     return { rows, readsClock, readsServerState };
   },
 
+  // A session is one connection of a simulated process. `Scheduler` describes these actions.
   run: (session: number, job: Job) =>
     scheduler.run(session, { ...job, settings: `${databaseSettings()} ${job.settings}` }),
   commit: (session: number, nowMs: number) => scheduler.commit(session, nowMs),
@@ -110,6 +149,8 @@ const actions = {
   closeAll: () => scheduler.closeAll(),
 };
 
+/** The SQLSTATE of a lock timeout. */
+const LOCK_NOT_AVAILABLE = '55P03';
 const TABLE_IS_LOCKED =
   "rows() can't read a table that a transaction has locked against readers. Use LOCK … IN EXCLUSIVE MODE, or judge the history.";
 
@@ -123,4 +164,5 @@ port.on('message', async ([name, args]: [keyof Actions, unknown[]]) => {
   Atomics.store(hasReplied, 0, 1);
   Atomics.notify(hasReplied, 0);
 });
+// `Database.create` waits for this message.
 parentPort?.postMessage('ready');
