@@ -5,7 +5,7 @@ import { type Html, html } from '../../../web/html.ts';
 import type { Mismatch } from '../mismatch.ts';
 import { type Bug, type Deviation, SOLUTION } from '../mutants.ts';
 import { catchable, exercise } from './case.ts';
-import { control } from './run-view.ts';
+import { controlAttributes } from './run-view.ts';
 import { collection } from './trophies.ts';
 
 // What the page says about the programs.
@@ -76,7 +76,9 @@ export function list(some: readonly Bug[], caught: readonly Deviation[]): readon
     const when = deviation ? `✓ row ${deviation.row + 1}` : known.has(bug.title) ? '✓ earlier' : '';
     const help = catchable.includes(bug)
       ? html`It takes ${plural(rowsFor(bug), 'row')}.
-          <button ${control('hint', { index: bugs.indexOf(bug) })}>Give me a hint</button>`
+          <button ${controlAttributes('hint', { index: bugs.indexOf(bug) })}>
+            Give me a hint
+          </button>`
       : `We know no run for it. It takes ${bug.needs ?? 'more than these moves'}.`;
     return html`<details name="bug" class="bug ${when && 'caught'}">
       <summary><b>Bug:</b> ${bug.title} <b>${when}</b></summary>

@@ -5,7 +5,7 @@ import { html } from '../../../web/html.ts';
 import { commands, hint, list, news, refusal, wanted } from './bugs-view.ts';
 import { catchable, exercise } from './case.ts';
 import { showRun } from './picture.ts';
-import { line, moves, sizes } from './run-view.ts';
+import { addRowButtons, resizeButtons, rowEditor } from './run-view.ts';
 import type { Session } from './session.ts';
 import { best, collection } from './trophies.ts';
 import type { Played } from './worker.ts';
@@ -18,10 +18,10 @@ export function showWaiting(session: Session): void {
 function showRows({ schedule, played, earlier }: Session): void {
   const id = document.activeElement?.getAttribute('id') ?? '';
   const { columns, rows } = schedule;
-  const lines = rows.map((row, at) => line(row, at, columns));
-  render('figure', lines);
-  fill('moves', moves(schedule, played?.next ?? []));
-  fill('sizes', sizes(schedule));
+  const editors = rows.map((row, at) => rowEditor(row, at, columns));
+  render('figure', editors);
+  fill('moves', addRowButtons(schedule, played?.next ?? []));
+  fill('sizes', resizeButtons(schedule));
   document.getElementById(id)?.focus({ preventScroll: true });
   element('example').hidden = rows.length > 0;
   element('empty').hidden = rows.length > 0;
