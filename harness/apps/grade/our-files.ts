@@ -50,12 +50,12 @@ function withoutManuals(item: Item, path: string): readonly Item[] {
   return rest.length === 0 ? [] : [{ ...item, list: () => rest }];
 }
 
-/** The paths of our pages in `docs/`. The moved ones are added, because this may be a hand-out, which lacks some. */
+/** The paths of all that we have in `docs/`. The moved pages are added, because this may be a hand-out, which lacks some. */
 function manuals(): readonly string[] {
   if (knownManuals) return knownManuals;
   const files = tried(() => readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }));
-  const pages = files?.filter((file) => file.endsWith('.md')) ?? [];
-  knownManuals = [...pages.map((it) => `docs/${it.replaceAll(sep, '/')}`), ...MOVED_PAGES.values()];
+  const paths = files?.map((file) => `docs/${file.replaceAll(sep, '/')}`) ?? [];
+  knownManuals = [...paths, ...MOVED_PAGES.values()];
   return knownManuals;
 }
 

@@ -146,7 +146,7 @@ const UNTOUCHED = {
 };
 const emptyFiles = (paths: Iterable<string>): Files =>
   Object.fromEntries([...paths].map((path) => [path, '']));
-const MANUALS = emptyFiles(MOVED_PAGES.values());
+const MANUALS = emptyFiles([...MOVED_PAGES.values(), 'docs/README.md', 'docs/playground.png']);
 
 test.each([
   ['our hand-out', emptyFiles(['exercises/GRADING.md'])],
