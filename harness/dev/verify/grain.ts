@@ -7,6 +7,10 @@ import type { SiteUsage, Visits } from './site-usage.ts';
 /**
  * With `lines`, each objection and each search has to be used. With `names`, each invariant, rule and obligation has to,
  * but not each of its lines: large checks have many that word a rare case, or allow for another right answer.
+ *
+ * Outages and the kata's own exercises have `names`. There, a watch has to object in some run, too, and a query may find
+ * nothing (see `byNames`). If no known mistake breaks a rule, an edit in dev/checks/contrived-mistakes.ts has to. A plain
+ * `npm run verify` doesn't look for vacuous checks in the kata's exercises, but `--full` does.
  */
 export type Grain = 'lines' | 'names';
 

@@ -55,7 +55,7 @@ export class SingleFaults {
     this.#options = options;
   }
 
-  /** Yields the runs to try. Play each before you ask for the next, which depends on what happened. */
+  /** Yields the runs to try, small workloads first. Play each before you ask for the next, which depends on what happened. */
   *trials(maxFaults: number): Generator<Trial> {
     const { seed, durationMs, keepsAllCalls } = this.#options;
     const pauseMs = Math.ceil(durationMs / 20);

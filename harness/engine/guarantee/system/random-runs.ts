@@ -36,6 +36,7 @@ export interface RandomRuns extends GivenCheck {
 
 /**
  * A property-based test of a system: generates its calls and faults, which begin in the first twentieth of `durationMs`.
+ * A fault of a single message hits one of the first eight on its link.
  *
  * @throws RuleBroken if the system's definition is invalid
  */
