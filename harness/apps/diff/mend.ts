@@ -28,6 +28,9 @@ type Trial =
 /**
  * Finds the step whose replacement by ours mends the code. With `orTied`, it may also be several steps that share
  * fields or helpers. With `orSeveral`, it may be any steps, and those that fail by themselves are named.
+ * To name them, it puts in all our steps that differ, and gives theirs back in turn. Steps that share fields unlike ours
+ * are only given back together, so a bug among them may stay unnamed. Nothing is found if the code hangs, has an
+ * unwritten step, or stays red with all our steps, as it does with a bug outside them.
  * The code runs as a stranger's does, in the sandbox.
  */
 export async function mendOf(

@@ -7,7 +7,10 @@ import type { Replay } from './replay.ts';
 import { runToRecord, type State } from './state.ts';
 import { WORKER_URL } from './tests.ts';
 
-/** Records the run that's shown. That has a thread of its own, so no verdict waits for it or depends on it. */
+/**
+ * Records the run that's shown. That has a thread of its own, so no verdict waits for it or depends on it.
+ * If the replay fails, differs or takes too long, the page goes without values.
+ */
 export class Recordings {
   current: Recording | undefined;
   #shown: Outcome | Play | undefined;

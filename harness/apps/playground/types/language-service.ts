@@ -1,4 +1,6 @@
 // Answers the editor's questions about one attempt, with TypeScript's language service. It needs neither Node nor a DOM.
+// The package `typescript-service` has a slower `tsc` of its own, which npm links if an install only brings that package.
+// Both check the harness, and `npm rebuild typescript` links version 7 again.
 import ts from 'typescript-service';
 import { type CompilerError, MISSING_MODULE } from '../../../attempt/type-errors.ts';
 
