@@ -32,7 +32,8 @@ export function controlAttributes(
 /** One row of the run as a list item: its words, its cells, and buttons that move it up or delete it. */
 export function rowEditor(row: Row, rowIndex: number, columns: readonly string[]): Html {
   const name = rowName(rowIndex);
-  const [up, drop] = ['up', 'drop'].map((action) => controlAttributes(action, { row: rowIndex }));
+  const up = controlAttributes('up', { row: rowIndex });
+  const drop = controlAttributes('drop', { row: rowIndex });
   const words = deedEditor(row, rowIndex, columns);
   const cells = cellEditors(row, rowIndex, columns);
   return html`<li id="row-${rowIndex}" tabindex="-1">

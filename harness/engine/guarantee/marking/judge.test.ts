@@ -183,7 +183,9 @@ describe('to do', () => {
     expect(outcome.story).toContain(
       "You haven't written step 2 yet: promise only a higher ballot.",
     );
-    expect(outcome.story).toMatch(/at harness\/engine\/guarantee\/judge\.test\.ts:\d+:\d+/);
+    expect(outcome.story).toMatch(
+      /at harness\/engine\/guarantee\/marking\/judge\.test\.ts:\d+:\d+/,
+    );
     expect(outcome.story).not.toContain('shortest schedule');
   });
 
@@ -359,7 +361,9 @@ describe('error', () => {
     expect(outcome).toMatchObject({ verdict: 'error', points: 0 });
     const story = outcome.story.replace(/\s+/g, ' ');
     expect(story).toContain(words);
-    expect(/ at harness\/engine\/guarantee\/judge\.test\.ts:\d+:\d+/.test(story)).toBe(here);
+    expect(/ at harness\/engine\/guarantee\/marking\/judge\.test\.ts:\d+:\d+/.test(story)).toBe(
+      here,
+    );
   });
 
   test('an undeclared name in covered() is a mistake in the exercise, not in the attempt', async () => {
