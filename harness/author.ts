@@ -13,4 +13,4 @@ export { todo } from './engine/guarantee/under-test/todo.ts';
 export type { Operation } from './engine/linearizability/history.ts';
 export { linearizable } from './engine/linearizability/linearizability.ts';
 export { register } from './engine/linearizability/models.ts';
-export type { FaultName, System } from './engine/guarantee/system/system.ts';
+export type { FaultName, System } from './engine/guarantee/system.ts';

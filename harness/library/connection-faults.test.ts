@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { fuzzing } from '../engine/fuzzing/fuzzing.ts';
-import type { AnySystem } from '../engine/guarantee/system/system.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
 import {
   CONNECTION_FAULTS,
   countConnectionFaults,

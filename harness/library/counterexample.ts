@@ -5,7 +5,7 @@ import { pictureOf } from '../engine/guarantee/marking/judge.ts';
 import { randomRuns } from '../engine/guarantee/system/random-runs.ts';
 import type { Found } from '../engine/guarantee/searching/random-search.ts';
 import { scheduleOf } from '../engine/guarantee/searching/search.ts';
-import type { AnySystem } from '../engine/guarantee/system/system.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
 import { count } from '../engine/simulator/show.ts';
 import { wrap, wrapInto } from '../engine/text/wrap.ts';

@@ -1,5 +1,5 @@
 import type { RunFailure } from '../engine/guarantee/failure.ts';
-import { refuse } from '../engine/guarantee/system/system.ts';
+import { refuse } from '../engine/guarantee/system.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';
 import {

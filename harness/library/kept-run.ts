@@ -17,7 +17,7 @@ import {
   type MethodCall,
   namesOf,
   refuse,
-} from '../engine/guarantee/system/system.ts';
+} from '../engine/guarantee/system.ts';
 import type { TimedCall } from '../engine/guarantee/system/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';

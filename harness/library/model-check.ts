@@ -16,7 +16,7 @@ import {
   refuse,
   type System,
   recordCoverage,
-} from '../engine/guarantee/system/system.ts';
+} from '../engine/guarantee/system.ts';
 import type { Exploration } from '../engine/model-checker/exploration.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { withSettings } from '../engine/simulator/run-settings.ts';

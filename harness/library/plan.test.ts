@@ -4,7 +4,7 @@ import { raft } from '../dev/bench/planted/raft.ts';
 import { shrinkTrial } from '../engine/fuzzing/shrink.ts';
 import { withoutRun } from '../engine/guarantee/failure.ts';
 import { RandomSearch } from '../engine/guarantee/searching/random-search.ts';
-import type { AnySystem } from '../engine/guarantee/system/system.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
 import { failureOf, failureText } from './failure-of.ts';
 
 const log = vi.spyOn(console, 'log').mockImplementation(() => {});

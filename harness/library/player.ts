@@ -1,6 +1,6 @@
 import type { RandomRuns } from '../engine/guarantee/system/random-runs.ts';
 import type { Values } from '../engine/guarantee/searching/random-search.ts';
-import type { AnySystem } from '../engine/guarantee/system/system.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
 import type { Run } from '../engine/guarantee/system/system-run.ts';
 import { type RunFailure, classifyFailure } from '../engine/guarantee/failure.ts';
 import { settings, withAllSettings } from '../engine/simulator/run-settings.ts';

@@ -1,5 +1,5 @@
 import type { Run } from '../engine/guarantee/system/system-run.ts';
-import { type AnySystem, refuse } from '../engine/guarantee/system/system.ts';
+import { type AnySystem, refuse } from '../engine/guarantee/system.ts';
 import { count } from '../engine/simulator/show.ts';
 import { CODES, type Trace } from '../engine/simulator/trace.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';

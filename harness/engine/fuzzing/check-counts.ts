@@ -1,5 +1,5 @@
 // Validates the numeric options of `fuzz`, `fuzzing` and `modelCheck`.
-import { checkKnown, refuse } from '../guarantee/system/system.ts';
+import { checkKnown, refuse } from '../guarantee/system.ts';
 import { show } from '../simulator/show.ts';
 
 /** @throws RuleBroken unless each option is known, and a whole number from its least value on */

@@ -4,7 +4,7 @@ import { Storm } from '../faults/storm.ts';
 import type { Values } from '../guarantee/searching/random-search.ts';
 import { StormPacer } from '../guarantee/system/storm-pacer.ts';
 import { stormWorld } from '../guarantee/system/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import { play, type Run, type TimedCall } from '../guarantee/system/system-run.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { runningTimers } from './long-timers.ts';

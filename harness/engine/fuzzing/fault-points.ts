@@ -1,7 +1,7 @@
 // Lists each single fault that could have struck a run without faults.
 import type { FaultPlan } from '../faults/plan.ts';
 import { shapeOf } from '../faults/shape.ts';
-import type { AnySystem } from '../guarantee/system/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import { crashPoints, EFFECTS } from '../scripted/crashes.ts';
 import { faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
 import { CALM_LATENCY_MS } from '../simulator/network.ts';

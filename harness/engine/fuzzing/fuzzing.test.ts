@@ -8,7 +8,7 @@ import { type Check, given } from '../guarantee/given.ts';
 import { collect, safety } from '../guarantee/guarantee.ts';
 import { judge } from '../guarantee/marking/judge.ts';
 import { messagesIn, notesIn } from '../guarantee/system/observations.ts';
-import type { AnySystem } from '../guarantee/system/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import { violated } from '../guarantee/verdict.ts';
 
 class Greeter extends Process<string> {

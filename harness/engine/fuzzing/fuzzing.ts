@@ -10,7 +10,7 @@ import {
   namesOf,
   refuse,
   type System,
-} from '../guarantee/system/system.ts';
+} from '../guarantee/system.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import { TurnLists } from '../turns/turn-runs.ts';

@@ -4,7 +4,7 @@
 import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
 import type { ChosenRuns, Values } from '../guarantee/searching/random-search.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
-import { type AnySystem, replicasOf } from '../guarantee/system/system.ts';
+import { type AnySystem, replicasOf } from '../guarantee/system.ts';
 import type { Run } from '../guarantee/system/system-run.ts';
 import { CODES, type Trace } from '../simulator/trace.ts';
 import { faultFreeTrial } from './fault-free-run.ts';

@@ -1,7 +1,7 @@
 // Plays a stored run, without the tactic that made it.
 import { DURATION_MS, randomRuns, type RunOptions } from '../guarantee/system/random-runs.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import { faultFreeEvents } from './fault-free-run.ts';
 import { steeredEvents } from './steered-runs.ts';
 import type { Tactic } from './tactics.ts';

@@ -2,7 +2,7 @@
 import type { FaultPlan } from '../faults/plan.ts';
 import { allowsRejection } from '../guarantee/system/rejections.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import type { Run } from '../guarantee/system/system-run.ts';
 import { count, countOf, messageOf } from '../simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { LONG_FAULT_MS } from '../faults/limits.ts';
 import { type RunOptions, workloads } from '../guarantee/system/random-runs.ts';
 import type { Values } from '../guarantee/searching/random-search.ts';
-import type { AnySystem, MethodCall } from '../guarantee/system/system.ts';
+import type { AnySystem, MethodCall } from '../guarantee/system.ts';
 import { play, type Run } from '../guarantee/system/system-run.ts';
 import { Adversary } from '../turns/adversary.ts';
 import { shrinkTurns } from '../turns/shrink.ts';

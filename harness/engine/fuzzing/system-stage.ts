@@ -2,12 +2,7 @@
 // beyond the run's end. A timer is only late while its process is paused, so it runs out before that process does anything
 // else. Without 'pause', no timer is late.
 import type { Draw } from '../faults/lists.ts';
-import {
-  type AnySystem,
-  labelOf,
-  type MethodCall,
-  replicasOf,
-} from '../guarantee/system/system.ts';
+import { type AnySystem, labelOf, type MethodCall, replicasOf } from '../guarantee/system.ts';
 import type { Pacer, TimedCall } from '../guarantee/system/system-run.ts';
 import { list } from '../scripted/wording.ts';
 import type { Machine } from '../simulator/machine.ts';

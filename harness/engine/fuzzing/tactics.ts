@@ -1,6 +1,6 @@
 // The tactics of a search, and how many runs each gets. SEARCHES.md says what each is for.
 import type { RunOptions } from '../guarantee/system/random-runs.ts';
-import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system/system.ts';
+import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system.ts';
 import { SINGLE_FAULTS } from './fault-points.ts';
 
 /**

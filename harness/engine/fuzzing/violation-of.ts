@@ -1,7 +1,7 @@
 import type { Check } from '../guarantee/given.ts';
 import { readInvariantResult } from '../guarantee/invariant-result.ts';
 import { observe } from '../guarantee/system/observations.ts';
-import { refuse } from '../guarantee/system/system.ts';
+import { refuse } from '../guarantee/system.ts';
 import type { Trace } from '../simulator/trace.ts';
 
 /**

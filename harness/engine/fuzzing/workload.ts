@@ -1,6 +1,6 @@
 // The calls of the runs that don't draw their own.
 import { workloads } from '../guarantee/system/random-runs.ts';
-import type { AnySystem, MethodCall } from '../guarantee/system/system.ts';
+import type { AnySystem, MethodCall } from '../guarantee/system.ts';
 import type { TimedCall } from '../guarantee/system/system-run.ts';
 import { drawValues } from './trial.ts';
 

@@ -4,7 +4,7 @@ import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
 import type { ChosenRuns, Values } from './searching/random-search.ts';
-import type { AnySystem } from './system/system.ts';
+import type { AnySystem } from './system.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
 export type Check =

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Process } from '../simulator/process.ts';
 import { judge } from './marking/judge.ts';
 import { failsWithin, passesAll } from './mutation-testing.ts';
-import type { AnySystem, System } from './system/system.ts';
+import type { AnySystem, System } from './system.ts';
 
 /** A counter that adds `step` at each call, and a test that it never gets past 3. */
 function counting(step: () => number, limit = () => 3): AnySystem {

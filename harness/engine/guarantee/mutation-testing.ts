@@ -7,7 +7,7 @@ import { inCheck } from '../simulator/running.ts';
 import type { Check } from './given.ts';
 import { type RandomRuns, randomRuns } from './system/random-runs.ts';
 import { search } from './searching/search.ts';
-import type { AnySystem } from './system/system.ts';
+import type { AnySystem } from './system.ts';
 import { Broken, BrokenRule } from './verdict.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { checkKnown, refuse } from '../../engine/guarantee/system/system.ts';
+import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';

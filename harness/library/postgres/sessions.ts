@@ -1,4 +1,4 @@
-import { refuse } from '../../engine/guarantee/system/system.ts';
+import { refuse } from '../../engine/guarantee/system.ts';
 import { symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';

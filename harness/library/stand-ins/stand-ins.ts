@@ -5,7 +5,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
 import zlib from 'node:zlib';
-import { refuse } from '../../engine/guarantee/system/system.ts';
+import { refuse } from '../../engine/guarantee/system.ts';
 import '../../engine/simulator/forbid-clock-and-random.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';

@@ -1,4 +1,4 @@
-import type { AnySystem, Makers, System } from '../../../engine/guarantee/system/system.ts';
+import type { AnySystem, Makers, System } from '../../../engine/guarantee/system.ts';
 
 /** A right protocol, with bugs that can be switched on one at a time. */
 export interface Protocol<Bug extends string = string> {

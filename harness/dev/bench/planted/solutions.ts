@@ -2,7 +2,7 @@
 // faults, and one invariant. Some of the mistakes may not break that invariant at this size.
 import fc from 'fast-check';
 import type { Noted } from '../../../engine/guarantee/system/observations.ts';
-import type { AnySystem, Makers } from '../../../engine/guarantee/system/system.ts';
+import type { AnySystem, Makers } from '../../../engine/guarantee/system.ts';
 import {
   linearizable,
   messagesIn,

@@ -7,7 +7,7 @@ import {
   type Tactic,
 } from '../../../engine/fuzzing/tactics.ts';
 import { DEFAULT_SEED } from '../../../engine/guarantee/guarantee.ts';
-import type { AnySystem } from '../../../engine/guarantee/system/system.ts';
+import type { AnySystem } from '../../../engine/guarantee/system.ts';
 import { featuresFor } from '../../../library/kept-run.ts';
 import { Player } from '../../../library/player.ts';
 import { standIn } from '../../../library/stand-ins/stand-ins.ts';

@@ -2,7 +2,7 @@
 import type { Operation } from '../../linearizability/history.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { CODES, type Trace, type TraceEvent } from '../../simulator/trace.ts';
-import { refuse } from './system.ts';
+import { refuse } from '../system.ts';
 
 /** A message's fields, with its sender and its receiver. A message that's no object is in the field `message`. */
 export type Sent<Message> = (Message extends object ? Message : { readonly message: Message }) & {

@@ -16,7 +16,7 @@ import {
   methodsOf,
   namesOf,
   type System,
-} from './system.ts';
+} from '../system.ts';
 import { play, type Run, type TimedCall } from './system-run.ts';
 
 type CallsAndFaults = Parameters<GivenCheck['run']>[0];

@@ -1,5 +1,5 @@
 import { isBug } from './bugs.ts';
-import type { AnySystem } from './system.ts';
+import type { AnySystem } from '../system.ts';
 
 /**
  * Whether a call may fail with this error. A connection that breaks within a body leaves the outcome as unknown as one

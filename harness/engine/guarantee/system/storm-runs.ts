@@ -33,7 +33,7 @@ import {
 } from './random-runs.ts';
 import type { Values } from '../searching/random-search.ts';
 import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
-import { type AnySystem, faultKindsOf, replicasOf } from './system.ts';
+import { type AnySystem, faultKindsOf, replicasOf } from '../system.ts';
 import { play, type Run, type TimedCall } from './system-run.ts';
 
 type Calls = readonly TimedCall[];

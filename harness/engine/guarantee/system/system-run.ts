@@ -18,7 +18,7 @@ import {
   labelOf,
   type MethodCall,
   recordCoverage,
-} from './system.ts';
+} from '../system.ts';
 import { Broken } from '../verdict.ts';
 
 export type TimedCall = MethodCall & { readonly atMs: number };

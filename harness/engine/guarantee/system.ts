@@ -1,18 +1,18 @@
-import type { DrawnKind } from '../../faults/plan.ts';
-import type { Operation } from '../../linearizability/history.ts';
-import type { Linearizability } from '../../linearizability/linearizability.ts';
-import type { ConnectionFaultName } from '../../simulator/connection-faults.ts';
-import type { Maker } from '../../simulator/host.ts';
-import { thawed } from '../../simulator/plain-data.ts';
-import type { Process, ProcessId } from '../../simulator/process.ts';
-import { RuleBroken } from '../../simulator/rule-broken.ts';
-import { inCheck } from '../../simulator/running.ts';
-import { isLiteral, messageOf, show } from '../../simulator/show.ts';
-import { assertionsSoFar } from '../../slips/assertion-count.ts';
-import { isProgrammingError } from './bugs.ts';
-import { recordEmptyResult } from './empty-results.ts';
-import { locateInvariants, readInvariantResult } from '../invariant-result.ts';
-import { Broken, type Evidence } from '../verdict.ts';
+import type { DrawnKind } from '../faults/plan.ts';
+import type { Operation } from '../linearizability/history.ts';
+import type { Linearizability } from '../linearizability/linearizability.ts';
+import type { ConnectionFaultName } from '../simulator/connection-faults.ts';
+import type { Maker } from '../simulator/host.ts';
+import { thawed } from '../simulator/plain-data.ts';
+import type { Process, ProcessId } from '../simulator/process.ts';
+import { RuleBroken } from '../simulator/rule-broken.ts';
+import { inCheck } from '../simulator/running.ts';
+import { isLiteral, messageOf, show } from '../simulator/show.ts';
+import { assertionsSoFar } from '../slips/assertion-count.ts';
+import { isProgrammingError } from './system/bugs.ts';
+import { recordEmptyResult } from './system/empty-results.ts';
+import { locateInvariants, readInvariantResult } from './invariant-result.ts';
+import { Broken, type Evidence } from './verdict.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
 export interface System<P extends Makers = Makers, C extends Makers = {}> {
