@@ -191,7 +191,7 @@ test.each([
   ],
   [
     'room --prepare --agenda week',
-    "There's no agenda 'week'. There are first-session, one-day, course. Next: npm run room -- --prepare --agenda first-session ",
+    "There's no agenda 'week'. There are one-day, first-session, course. Next: npm run room -- --prepare --agenda one-day ",
   ],
   ['room --prepare 9999', 'A room has at most 500 seats. Next: npm run room -- --prepare 40 '],
   ['start --room abc', /^abc isn't the address of a room\..* Next: npm start -- --room \S+ $/],
