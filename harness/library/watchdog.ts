@@ -1,6 +1,6 @@
 // Stops infinite loops in the code under test. A worker thread polls `stuckMs()` on the main thread. If one handler has
-// run for too long, the worker pauses the main thread in the debugger, and calls `stop()` there. That records the
-// loop's line and cleans up. If it returns true, the worker terminates the running code.
+// run for too long, the worker pauses the main thread in the debugger, steps into the code under test, and calls
+// `stop()` there. That records the loop's line and cleans up. If it returns true, the worker terminates the running code.
 import { url as debuggerUrl } from 'node:inspector';
 import { promiseHooks } from 'node:v8';
 import { isMainThread, Worker } from 'node:worker_threads';
@@ -13,6 +13,7 @@ import {
   leaveEverything,
   running,
 } from '../engine/simulator/running.ts';
+import { packageIn, whereIn } from '../engine/simulator/stack.ts';
 
 /**
  * Rejects if a handler never returns. The kata compiles counters into its exercises, but can't do that to other people's
@@ -34,7 +35,7 @@ export async function withLoopWatchdog<T>(run: () => Promise<T>, onStop: () => v
     const stop = () => {
       if (stuckMs() < MAX_HANDLER_CPU_MS) return false;
       const loop = new Runaway(`${culprit()} is stuck in an infinite loop${inHandler()}.`);
-      // The pause may fall between two awaits, where the stack has no line of the user's. Then discard the error, and
+      // The pause may fall deep in a package, where the stack has no line of the user's. Then discard the error, and
       // try again at the next poll.
       if (loop.where === undefined && stuckMs() < 2 * MAX_HANDLER_CPU_MS) return forgetBroken();
       // Termination skips all `finally` blocks, so their work is done here.
@@ -48,7 +49,7 @@ export async function withLoopWatchdog<T>(run: () => Promise<T>, onStop: () => v
       setImmediate(() => reject(new Error(where ? `${sentence}\n at ${where}` : sentence)));
       return true;
     };
-    Reflect.set(globalThis, Symbol.for(PROBE_KEY), { stuckMs, stop });
+    Reflect.set(globalThis, Symbol.for(PROBE_KEY), { stuckMs, isInCodeUnderTest, stop });
   });
   Atomics.store(isWatched, 0, 1);
   try {
@@ -58,6 +59,16 @@ export async function withLoopWatchdog<T>(run: () => Promise<T>, onStop: () => v
   } finally {
     Atomics.store(isWatched, 0, 0);
   }
+}
+
+/**
+ * Whether the debugger has paused in the user's code or one of their packages. A loop of awaits spends most of its time
+ * in promise hooks, and a termination there can crash or hang Node.
+ */
+function isInCodeUnderTest(): boolean {
+  // Above the paused frame are the error's message, this function, and the debugger's expression.
+  const frame = new Error('paused').stack?.split('\n')[3];
+  return (whereIn(frame) ?? packageIn(frame)) !== undefined;
 }
 
 /** Node aborts if code ends without unwinding its stack of async contexts. It only clears it after an uncaught exception that was handled. */
@@ -75,6 +86,7 @@ function forgetAsyncStack(): void {
 function startThread(): Worker {
   const source = `
     const { workerData: isWatched } = require('node:worker_threads');
+    const { once } = require('node:events');
     const { Session } = require('node:inspector/promises');
     let isLooking = false;
     setInterval(async () => {
@@ -85,8 +97,17 @@ function startThread(): Worker {
         (await session.post('Runtime.evaluate', { expression: 'globalThis[Symbol.for("${PROBE_KEY}")].' + call })).result.value;
       session.connectToMainThread();
       if ((await ask('stuckMs()')) >= ${MAX_HANDLER_CPU_MS}) {
-        const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
-        await Promise.all([session.post('Debugger.enable'), session.post('Debugger.pause'), paused]);
+        const pauseAfter = async (command) => {
+          // A step out of a function that loops would never end.
+          const timer = setTimeout(() => session.post('Debugger.pause'), ${POLL_MS});
+          const [[{ params }]] = await Promise.all([once(session, 'Debugger.paused'), session.post(command)]);
+          clearTimeout(timer);
+          return params.callFrames;
+        };
+        await session.post('Debugger.enable');
+        let frames = await pauseAfter('Debugger.pause');
+        for (let steps = 0; steps < ${MAX_STEPS} && !(await ask('isInCodeUnderTest()')); steps++)
+          frames = await pauseAfter(frames.length > 1 ? 'Debugger.stepOut' : 'Debugger.stepInto');
         await session.post('Debugger.resume', { terminateOnResume: (await ask('stop()')) === true });
       }
       session.disconnect();
@@ -103,4 +124,6 @@ let thread: Worker | undefined;
 const isWatched = new Int32Array(new SharedArrayBuffer(4));
 const PROBE_KEY = 'kata.look';
 const POLL_MS = 200;
+/** More steps of the debugger than all hooks take between two awaits. After so many, the loop is stopped wherever it is. */
+const MAX_STEPS = 50;
 const MAX_HANDLER_CPU_MS = 2_000;
