@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';
-import { currentPath } from '../../base/moved-pages.js';
+import { currentPath, MOVED_PAGES } from '../../base/moved-pages.js';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -36,11 +36,14 @@ export function markdownIn(folder: string, site: Site): Marked {
   });
 }
 
-/** The guides as HTML, by their paths. */
+/** The guides as HTML, by their paths. People's links to the page may have a guide's older path, so that works, too. */
 export function guidesOf(site: Site): Readonly<Record<string, string>> {
   const markdown = markdownIn('docs', site);
   const html = (path: string) => String(markdown.parse(readFileSync(join(ROOT, path), 'utf8')));
-  return Object.fromEntries(guides().map((path) => [path, html(path)]));
+  const paths = [...guides(), ...MOVED_PAGES.keys()].filter((path) =>
+    guides().includes(currentPath(path)),
+  );
+  return Object.fromEntries(paths.map((path) => [path, html(currentPath(path))]));
 }
 
 /** The pages that briefs rely on, so they have to be readable without a network. */

@@ -261,6 +261,16 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test.each([
+    ['docs/process.md', 'How your code runs'],
+    ['exercises/PROCESS.md', 'How your code runs'],
+    ['exercises/PROPERTY-TEST.md', 'Your first property test'],
+  ])('a stored link to #%s opens its guide', async (path, title) => {
+    const tab = await emptyTab();
+    await tab.goto(`${pathToFileURL(file).href}#${path}`);
+    expect(await tab.locator('#guide h1').innerText()).toBe(title);
+  });
+
+  test.each([
     ['an infinite loop', '(() => { for (;;); })()', /infinite loop/, 11],
     ['a clock', 'Date.now()', /called Date\.now\(\)/, 11],
     ['an import', "0; }\nimport 'node:fs'; {", /An attempt can import only/, 12],
