@@ -33,7 +33,7 @@ async function handOutTo(typed: string): Promise<void> {
   const { modules, isCustom } = course(folder);
   const only = isCustom ? ` Its exercises are ${modules.map(numberOf).join(', ')}.` : '';
   const said = [
-    `${typed} ${isNew ? 'has' : 'already has'} your last commit, without the solutions and the slides.${only} From now on, npm run room serves it.`,
+    `${typed} ${isNew ? 'has' : 'already has'} your last commit, without the solutions, the slides and docs/teaching.${only} From now on, npm run room serves it.`,
   ];
   const withPrivate = modules.filter((each) => privatePartOf(each)).map(numberOf);
   if (withPrivate.length > 0)
