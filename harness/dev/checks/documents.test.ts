@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { marked, type Token, type Tokens } from 'marked';
 import { describe, expect, test } from 'vitest';
+import { currentPath } from '../../base/moved-pages.js';
 import { exercises, findExercise, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { findMistake, knownMistakes, typeable } from '../../workspace/exercises/known-mistakes.ts';
 import { deadLinksIn, linksIn } from '../e2e/dead-links.ts';
@@ -11,6 +12,7 @@ import { fitStory } from '../../engine/story/fit.ts';
 import { recorded } from '../bench/suspects.ts';
 import { fixCommand } from '../verify/fix-command.ts';
 import {
+  allOutages,
   askedExercises,
   isAll,
   isAsked,
@@ -22,7 +24,7 @@ import { filledIn, leavesOut } from './filled-in.ts';
 import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { catcherOf } from './guarantees-of.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { isOurs } from '../../workspace/exercises/curriculum.ts';
+import { isOurs, OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
 
 /** Those that the index lists. People may have pages of their own in `docs/`. */
 const manuals = ['README.md', ...linksIn(join(ROOT, 'docs/README.md'))]
@@ -49,7 +51,11 @@ const all = documents.filter(isAsked).map((file) => {
 });
 
 test.for(all)('the links in $file lead to files and headings that exist', ({ file }) => {
-  expect(deadLinksIn(ROOT, [file])).toEqual([]);
+  // People's own outages may link to where a manual was in an older release.
+  const isOwn = allOutages.some(
+    ({ id, folder }) => !OUR_OUTAGES.includes(id) && file.startsWith(join(folder, '/')),
+  );
+  expect(deadLinksIn(ROOT, [file], isOwn ? currentPath : undefined)).toEqual([]);
 });
 
 describe('commands in documents are understood', () => {

@@ -2,12 +2,12 @@
 // may use the names of older releases, and import a test file.
 import { posix } from 'node:path';
 import { parseSync } from 'rolldown/utils';
-import { CURRICULUM, OUTAGES } from '../../workspace/exercises/curriculum.ts';
+import { CURRICULUM, OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
 import { read } from '../verify/files.ts';
 
 export const OUR_FOLDERS = [
   ...Object.values(CURRICULUM).flatMap((group) => Object.keys(group)),
-  ...OUTAGES.map((id) => `outages/${id}`),
+  ...OUR_OUTAGES.map((id) => `outages/${id}`),
 ].map((name) => `exercises/${name}`);
 
 /**

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { currentPath } from '../../base/moved-pages.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { deadLinksIn } from './dead-links.ts';
 import { Folder } from './small-kata.ts';
@@ -16,4 +17,14 @@ test.each([
     'b.md': "## What's kept",
   });
   expect(deadLinksIn(root, ['a.md'])).toEqual(dead);
+});
+
+test('a link to a moved page is dead, unless it is redirected', () => {
+  const page = 'exercises/mine/README.md';
+  const { root } = new Folder(makeTemporaryFolder()).write({
+    [page]: '[a](../PROCESS.md#the-disk), [a](../PROCESS.md#gone)',
+    'docs/process.md': '## The disk',
+  });
+  expect(deadLinksIn(root, [page])).toHaveLength(2);
+  expect(deadLinksIn(root, [page], currentPath)).toEqual([`${page}: ../PROCESS.md#gone`]);
 });

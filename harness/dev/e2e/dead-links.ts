@@ -7,14 +7,22 @@ import { git, linesOf } from '../../base/git.js';
  * The links and pictures that lead to no file or to no heading, each with its page.
  *
  * @param pages Markdown files, from `root`. Default: all that git has there
+ * @param redirect From the path that a link names to the file that counts for it
  */
 export function deadLinksIn(
   root: string,
   pages: readonly string[] = linesOf(git(root, ['ls-files', '*.md'])),
+  redirect = (path: string) => path,
 ): readonly string[] {
+  const leadsSomewhere = (page: string, href: string) => {
+    const [path = '', anchor = ''] = decodeURI(href).split('#');
+    const named = path === '' ? page : join(dirname(page), path);
+    const target = join(root, redirect(named.replaceAll('\\', '/')));
+    return existsSync(target) && (anchor === '' || anchorsIn(target).includes(anchor));
+  };
   return pages.flatMap((page) =>
     linksIn(join(root, page))
-      .filter((href) => !leadsSomewhere(join(root, page), href))
+      .filter((href) => !leadsSomewhere(page, href))
       .map((href) => `${page}: ${href}`),
   );
 }
@@ -24,12 +32,6 @@ export function linksIn(file: string): readonly string[] {
   const html = String(marked.parse(readFileSync(file, 'utf8')));
   const hrefs = html.match(/(?<=<\w+ (?:[^>]* )?(?:href|src|srcset)=")[^"]+/g) ?? [];
   return hrefs.filter((href) => !ELSEWHERE.test(href));
-}
-
-function leadsSomewhere(from: string, href: string): boolean {
-  const [path = '', anchor = ''] = decodeURI(href).split('#');
-  const target = path === '' ? from : join(dirname(from), path);
-  return existsSync(target) && (anchor === '' || anchorsIn(target).includes(anchor));
 }
 
 /** The anchors that GitHub gives a file's headings. */
