@@ -85,11 +85,8 @@ process.once('exit', () => {
   for (const child of alive) child.kill('SIGKILL');
 });
 
-/** V8's options for less inlining. A run is over in a second or two, and optimizing would take a third of that. */
-export const HASTY = [
-  '--max-inlined-bytecode-size=60',
-  '--max-inlined-bytecode-size-cumulative=100',
-];
+/** V8's option for less inlining. A run is over in a second or two, and optimizing would take a third of that. */
+export const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=100';
 
 /** Node's options for a process that runs an attendee's code. */
 export const NODE_OPTIONS_FOR_ATTEMPTS = [
@@ -104,5 +101,7 @@ export const NODE_OPTIONS_FOR_ATTEMPTS = [
   '--expose-gc',
   // Runs make garbage from the start, so there's no point in beginning with less room for it.
   '--min-semi-space-size=16',
-  ...HASTY,
+  LESS_INLINING,
+  // This limit is only for a new process. V8 aborts if it's lowered while a function is compiled in the background.
+  '--max-inlined-bytecode-size=60',
 ];
