@@ -98,7 +98,7 @@ const STUCK = [
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
   const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\((?:[./]*WORKSHOP\.md)?#)[\w-]+/g)];
-  const guides = sectionsOf(workshop, anchors);
+  const guides = sectionsOf(workshop, (anchor) => anchors.includes(anchor));
   const outages = linked(/exercises\/outages\/[\w-]+\/README\.md/g).map((file) => {
     const { where, lesson, right, wrong } = outageIn({ readme: join(ROOT, file) });
     return markdown(`# ${where}\n${lesson}\n## Right\n${right}\n## Tempting, but wrong\n${wrong}`);
@@ -150,13 +150,13 @@ function adviceOf(exercise: string): readonly Html[] {
     return [markdown(`\`${file}\` is missing. It has likely mistakes, and shortcuts.`)];
   // A counterexample is too wide for a printed column.
   const text = readFileSync(join(ROOT, file), 'utf8').replaceAll(QUOTED_STORY, '.');
-  return sectionsOf(text, ['two-mistakes-to-look-for', 'if-time-is-short']);
+  return sectionsOf(text, (anchor) => /mistakes-to-look-for|^if-time-is-short$/.test(anchor));
 }
 
-function sectionsOf(document: string, anchors: readonly string[]): readonly Html[] {
+function sectionsOf(document: string, isWanted: (anchor: string) => boolean): readonly Html[] {
   return document
     .split(/^(?=## )/m)
-    .filter((section) => anchors.includes(anchorOf(section)))
+    .filter((section) => isWanted(anchorOf(section)))
     .map(markdown);
 }
 
