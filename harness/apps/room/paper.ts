@@ -154,10 +154,12 @@ function adviceOf(exercise: string): readonly Html[] {
 }
 
 function sectionsOf(document: string, isWanted: (anchor: string) => boolean): readonly Html[] {
+  // A link such as [a guide][guide] may be defined in another section.
+  const definitions = document.match(/^\[.+\]: .+/gm)?.join('\n') ?? '';
   return document
     .split(/^(?=## )/m)
     .filter((section) => isWanted(anchorOf(section)))
-    .map(markdown);
+    .map((section) => markdown(`${section}\n\n${definitions}`));
 }
 
 function anchorOf(section: string): string {
