@@ -28,6 +28,14 @@ export interface SwitchOnPage extends Switch {
   readonly edit?: Mistake['edit'] | undefined;
   /** The winning run, which a hand-out has in place of the edit. */
   readonly recorded?: Replays;
+  /** The code that a win shows. Neither a puzzle nor a hand-out has any. */
+  readonly lines?: readonly RuleLine[] | undefined;
+}
+
+/** A line of the diff that puts a rule back into the flawed code. */
+export interface RuleLine {
+  readonly change: 'added' | 'removed' | 'none';
+  readonly text: string;
 }
 
 export interface TourJob {

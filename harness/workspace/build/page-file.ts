@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { save } from '../system/save.ts';
 import { bundleScript } from './page-script.ts';
+import { pageStyle } from './page-style.ts';
 import { ROOT } from '../system/paths.js';
 import { refuseLeaks } from '../exercises/private-leaks.ts';
 
@@ -25,10 +26,7 @@ export async function writePages(
     bundleScript(`${folder}/main.ts`),
     bundleScript('web/unpack-page.ts'),
   ]);
-  const own = read(`${folder}/style.css`).replaceAll(IMPORT, (_, file) =>
-    read(`${folder}/${file}`),
-  );
-  const style = `<style>${read('web/colours.css')}${read('web/page.css')}${own}</style>`;
+  const style = `<style>${pageStyle(`${folder}/style.css`)}</style>`;
   for (const { file, data, hash = '' } of pages) {
     // The page's own script comes last, because it reads the others.
     const parts = JSON.stringify({ data: JSON.stringify(data), thread, page });
@@ -44,9 +42,6 @@ export async function writePages(
   }
 }
 
-/** An import in `style.css`. The file takes its place, and can't import others. */
-const IMPORT = /^@import '(.+)';$/gm;
-
 /**
  * A script element with this nonce may load a file next to the page. Workers have no elements, so attempts can load
  * nothing, and the nonce needn't be secret.
@@ -54,4 +49,4 @@ const IMPORT = /^@import '(.+)';$/gm;
 const NONCE = 'kata';
 
 /** The content security policy: no other requests. It allows `eval`, because the worker runs attempts with it. */
-const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'">`;
+const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'">`;

@@ -19,7 +19,7 @@ import { type Exercise, numberOf, type PageData } from './exercise.ts';
 import { watchGoodRun } from './good-run.ts';
 import { showGuide } from './guide.ts';
 import { fromFile, fromLink, redirected } from './incoming.ts';
-import { closeLikeMenu } from './menu.ts';
+import { closeLikeMenu } from '../../../web/menu.ts';
 import { askedOf, showNavigation } from './navigation.ts';
 import { Recordings } from './recordings.ts';
 import { cluster, isNarrow, run, showCluster, showSuspect } from './run-view.ts';

@@ -28,6 +28,14 @@ export interface Mistake {
 
 /** A rule that people can take away in a tour. Its moves go by their ids (engine/tour/moves.ts). */
 export interface Switch {
+  /** The rule in two to four words: `Remember your vote`. Links and stored wins name the rule by it. Default: `Rule 1`. */
+  readonly title?: string;
+  /** A nudge for somebody who is stuck, which doesn't list the moves. */
+  readonly hint?: string;
+  /** The number of the step in which attendees write this rule. */
+  readonly step?: number;
+  /** The brief lets attendees work this rule out, so a win doesn't show its code. */
+  readonly isPuzzle?: true;
   /** What the code does without the rule: `A server forgets its vote in a restart.` */
   readonly flaw: string;
   /** The rule, and what it's for. */

@@ -1,4 +1,4 @@
-import { closest } from '../../../web/dom.ts';
+import { closest } from './dom.ts';
 
 /** Closes a `<details>` of buttons after a choice, on Escape, and when a click or the focus goes elsewhere. */
 export function closeLikeMenu(menu: HTMLDetailsElement): void {
