@@ -5,6 +5,7 @@ import {
   type Mistake,
   type Switch,
 } from '../engine/guarantee/under-test/mistakes.ts';
+import type { GoodRun } from '../engine/story/trace-data.ts';
 import type { Detour } from '../engine/tour/detour.ts';
 import { type PlayedTour, playTour } from '../engine/tour/play-tour.ts';
 import { type Replays, replaysOf } from '../engine/tour/replays.ts';
@@ -21,6 +22,11 @@ export interface TourOnPage {
   /** The solution's code, to take over with. A hand-out has none. */
   readonly solution?: string | undefined;
   readonly switches?: readonly SwitchOnPage[] | undefined;
+}
+
+/** Whether there's something to watch before the attempt is green. A project without a tour has nothing. */
+export function isRecorded(run: TourOnPage | GoodRun): boolean {
+  return 'script' in run || run.trace !== undefined;
 }
 
 export interface SwitchOnPage extends Switch {

@@ -7,14 +7,30 @@ export function element<Kind extends HTMLElement = HTMLElement>(id: string): Kin
   return found as Kind;
 }
 
+/** The first element inside `root` that matches a selector. @throws Error if there is none */
+export function partOf<Kind extends HTMLElement = HTMLElement>(
+  root: Element,
+  selector: string,
+): Kind {
+  const found = root.querySelector<Kind>(selector);
+  if (found === null) throw new Error(`the page has no ${selector}`);
+  return found;
+}
+
+/** False if the user has asked their system for less motion. */
+export function mayAnimate(): boolean {
+  return !matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
 /** Replaces an element's content. A string is text. */
 export function render(id: string, content: Value): void {
   element(id).innerHTML = html`${content}`.text;
 }
 
 /** Renders, unless that's what it put there last time. So the focus, the selection and the scroll position stay. */
-export function fill(id: string, content: Value): void {
-  const [target, { text }] = [element(id), html`${content}`];
+export function fill(place: string | Element, content: Value): void {
+  const target = typeof place === 'string' ? element(place) : place;
+  const { text } = html`${content}`;
   if (text !== filled.get(target)) target.innerHTML = text;
   filled.set(target, text);
 }

@@ -42,7 +42,7 @@ export function possibleMoves(director: Director, { calls, crashes }: TakeOver):
   }
   for (const [id, words, act] of calls?.(trace) ?? [])
     if (world.machine(id).up) offer('choice', `${id} ${words}`, () => world.call(id, words, act));
-  offer('world', `Run ${RUN_MS} ms`, () => world.runFor(RUN_MS));
+  offer('world', LET_TIME_PASS, () => world.runFor(RUN_MS));
   offer('world', 'Lose all messages', () => {
     for (const { id, make } of moves) if (id.startsWith('lose ')) make();
   });
@@ -62,3 +62,5 @@ export function messageId(trace: Trace, sent: number): string {
 
 /** Enough for a few round trips, and few enough events to read. */
 const RUN_MS = 100;
+/** The name of the move that lets messages arrive and timers run out by themselves for a while. */
+export const LET_TIME_PASS = `Run ${RUN_MS} ms`;

@@ -48,9 +48,7 @@ function inScenes(
     sceneOf('Before the first move.', 0, start - 1),
     ...made
       .filter(({ first }) => first <= until)
-      .map(({ name, remark, first, last }) =>
-        sceneOf(remark ?? name, first, Math.min(last, until)),
-      ),
+      .map(({ name, first, last }) => sceneOf(name, first, Math.min(last, until))),
   ];
   const end = { ...(scenes.pop() as Scene), ...ending };
   return { ...played, scenes: [...scenes, end], trouble: undefined, detour: undefined };

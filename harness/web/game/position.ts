@@ -21,9 +21,8 @@ export interface Position {
   readonly violation?: string | undefined;
 }
 
-/** A move that has been made, with the indexes of its first and its last entry in the trace. */
+/** A move that has been made, as the indexes of its first and its last entry in the trace. */
 export interface PastMove {
-  readonly name: string;
   readonly first: number;
   readonly last: number;
 }

@@ -21,3 +21,6 @@ export interface TourHost {
   /** Called after a win has been stored. */
   onWin?(): void;
 }
+
+/** The part of a host that's plain data, which the page of `npm run trace` has as JSON. */
+export type TourData = Pick<TourHost, 'id' | 'number' | 'title' | 'tour' | 'attempt'>;

@@ -1,33 +1,26 @@
-// The script of the trace page and of a tour's page.
+// The script of the trace page.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import type { Cluster } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
 import { element } from '../../../web/dom.ts';
 import { picture, pressInRun, run, showRun } from './run-view.ts';
-import { TourPage } from './tour.ts';
 
 const data = JSON.parse(element('data').textContent) as TraceData;
-const tour = document.getElementById('tour');
-if (tour === null) openTrace();
-else new TourPage(JSON.parse(tour.textContent), data).start();
+const { entries, marks, turns } = data;
+const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
+// The page's address may name an entry: `trace.html#12`.
+const askedFor = entries[Number(location.hash.slice(1) || -1)]?.index;
+const extras = { sentence: element('sentence').textContent };
 
-function openTrace(): void {
-  const { entries, marks, turns } = data;
-  const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
-  // The page's address may name an entry: `trace.html#12`.
-  const askedFor = entries[Number(location.hash.slice(1) || -1)]?.index;
-  const extras = { sentence: element('sentence').textContent };
+document.querySelector<HTMLElement>('.turns :checked')?.focus();
+run.addEventListener('moved', () =>
+  element<Cluster>('cluster').show(data, picture().cursor, extras),
+);
+showRun(data, askedFor ?? opening);
+if (marks.includes(picture().cursor)) run.togglePast();
 
-  document.querySelector<HTMLElement>('.turns :checked')?.focus();
-  run.addEventListener('moved', () =>
-    element<Cluster>('cluster').show(data, picture().cursor, extras),
-  );
-  showRun(data, askedFor ?? opening);
-  if (marks.includes(picture().cursor)) run.togglePast();
-
-  document.addEventListener('keydown', pressInRun);
-  document.querySelector('.turns')?.addEventListener('change', ({ target }) => {
-    const turn = turns?.[Number((target as HTMLInputElement).value)];
-    if (turn !== undefined) picture().goTo(picture().layout.shownFrom(turn.to - 1, -1));
-  });
-}
+document.addEventListener('keydown', pressInRun);
+document.querySelector('.turns')?.addEventListener('change', ({ target }) => {
+  const turn = turns?.[Number((target as HTMLInputElement).value)];
+  if (turn !== undefined) picture().goTo(picture().layout.shownFrom(turn.to - 1, -1));
+});

@@ -1,0 +1,68 @@
+// The panel beside the board, after a rule has been broken and after it has been put back.
+import type { RuleLine } from '../../../attempt/load-tour.ts';
+import { type Html, html } from '../../../web/html.ts';
+import { ICONS } from '../../../web/icons.ts';
+import type { TourHost } from './host.ts';
+import { type BreakableRule, unbrokenRules } from './rules.ts';
+
+/** Shows what was missing. Its button is named `restore`. */
+export function brokenPanel(host: TourHost, rule: BreakableRule): Html {
+  const { lines = [] } = rule;
+  return html`<h2>${headingFor(lines)}</h2>
+    ${lines.length > 0 ? html`<div class="rule-code">${lines.map(codeLine)}</div>` : ''}
+    <p class="${lines.length > 0 ? '' : 'rule-words'}">${rule.rule}</p>
+    ${rule.isPuzzle ? html`<p>How to write that is this exercise's puzzle, so we don't show the code.</p>` : ''}
+    <button type="button" class="button primary" name="restore">Put the rule back</button>
+    <p>Watch the same moves fail with the rule in place.</p>
+    ${waysOn(host, rule)}`;
+}
+
+/** `difference` says what a process does with the rule, and what it did without. */
+export function savedPanel(host: TourHost, rule: BreakableRule, difference: string): Html {
+  const sentences = difference.split(/(?<=\.) (?=With it, |So move )/);
+  return html`<h2>What the rule changes</h2>
+    ${sentences.map((sentence) => html`<p class="rule-words">${sentence}</p>`)}
+    ${waysOn(host, rule)}`;
+}
+
+function headingFor(lines: readonly RuleLine[]): string {
+  const count = (change: RuleLine['change']) => lines.filter((it) => it.change === change).length;
+  if (lines.length === 0) return 'This rule was missing';
+  if (count('removed') > 0) return 'This change repairs it';
+  return count('added') > 1 ? 'These lines were missing' : 'This line was missing';
+}
+
+function codeLine({ change, text }: RuleLine): Html {
+  const code = html`<code style="--indent: ${Math.max(0, text.search(/\S/))}ch"
+    >${text.trim()}</code
+  >`;
+  if (change === 'none') return html`<span>${code}</span>`;
+  return change === 'added' ? html`<ins>${code}</ins>` : html`<del>${code}</del>`;
+}
+
+/** Leads to the next rule and to the code. Once all rules are broken, "Catch the bugs" is an optional last round. */
+function waysOn(host: TourHost, { slug, step }: BreakableRule): Html {
+  const next = unbrokenRules(host).find((rule) => rule.slug !== slug);
+  const build = host.buildAddress?.(step);
+  const task = step === undefined ? '' : ` It's step ${step} of the exercise.`;
+  const where = build ? 'Open the editor.' : `Run “npm start ${host.number}” in your terminal.`;
+  const ways = [
+    next ? way('Break the next rule', next.flaw, host.gameAddress(next.slug)) : '',
+    way('Write this rule yourself', where + task, build),
+    !next && host.catchAddress
+      ? way('One more round: catch the bugs', CATCH, host.catchAddress)
+      : '',
+  ];
+  return html`<ul class="choices">
+    ${ways}
+  </ul>`;
+}
+
+function way(title: string, detail: string, address: string | undefined): Html {
+  const words = html`<span><b>${title}</b> <span class="label">${detail}</span></span>`;
+  return html`<li>
+    ${address ? html`<a href="${address}">${words}${ICONS.next}</a>` : html`<p>${words}</p>`}
+  </li>`;
+}
+
+const CATCH = "Find the runs that expose faulty programs, without knowing what's wrong with them.";

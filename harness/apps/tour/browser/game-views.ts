@@ -1,0 +1,146 @@
+// What "Break it" shows at each point: while people play, while a run is replayed, and at the end of either.
+import type { TourResult } from '../../../attempt/load-tour.ts';
+import { plural } from '../../../engine/text/plural.ts';
+import type { FollowedDetour } from '../../../engine/tour/detour.ts';
+import type { Scene } from '../../../engine/tour/director.ts';
+import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
+import type { Replays } from '../../../engine/tour/replays.ts';
+import type { GameView } from '../../../web/game/game-view.ts';
+import { type Html, html } from '../../../web/html.ts';
+import { brokenPanel, savedPanel } from './endings.ts';
+import type { TourHost } from './host.ts';
+import { type BreakableRule, rulesOf, unbrokenRules } from './rules.ts';
+
+/** A view without what all of a game's views share, and without its buttons. */
+export type GameContent = Omit<GameView, 'context' | 'switcher' | 'actions' | 'moreActions'>;
+
+/** A game that waits for the next move. Without a `rule`, nothing is missing from the code. */
+export function playingView(
+  host: TourHost,
+  { trace, clients }: TourResult,
+  { made, start, moves, violation, nowMs }: FollowedDetour,
+  rule: BreakableRule | undefined,
+  isOwnCode: boolean,
+): GameContent {
+  const named = (...kinds: readonly string[]) => [
+    ...new Set(moves.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
+  ];
+  const whose = isOwnCode
+    ? html`<b>This is your code.</b> If it's right, you won't manage, so see what stops you.`
+    : html`<b>No rule is missing,</b> so you won't manage. See what stops you.`;
+  return {
+    heading: violation ? 'This run breaks the code' : taskOf(host),
+    lead: violation ?? (rule ? flawOf(rule) : whose),
+    position: {
+      trace,
+      clients,
+      violation,
+      nowMs,
+      cursor: trace.entries.length - 1,
+      since: made.at(-1)?.first ?? start,
+      choices: named('choice', 'timeout'),
+      faults: named('fault'),
+      timeouts: named('timeout'),
+    },
+    moves: made,
+    status:
+      made.length > 0
+        ? undefined
+        : html`<b>Your move.</b> ${rule?.opening?.position ?? HOW_TO_PLAY}`,
+  };
+}
+
+/** The end of a winning run. It only congratulates people who have found that run themselves. */
+export function brokenView(
+  host: TourHost,
+  rule: BreakableRule,
+  { broken, saved }: Replays,
+  isOwnWin: boolean,
+  restore: () => void,
+): GameContent {
+  const count = broken.scenes.length - 1;
+  const { position, moves } = afterMoves(broken, count);
+  const [all, left] = [rulesOf(host).length, unbrokenRules(host).length];
+  const par = count > rule.win.length ? `, and it can be done in ${rule.win.length}` : '';
+  const tally = left === 0 ? 'every rule of this exercise' : `${all - left} of the ${all} rules`;
+  return {
+    heading: isOwnWin ? 'You broke it!' : 'This run breaks it',
+    lead: isOwnWin
+      ? `That took ${plural(count, 'move')}${par}. You've broken ${tally}.`
+      : `${rule.flaw} It takes ${plural(count, 'move')} here to show why that's wrong.`,
+    position: { ...position, violation: broken.scenes[count]?.caption },
+    moves,
+    ending: {
+      isWin: true,
+      panel: brokenPanel(host, rule),
+      handlers: { restore },
+      // The first scene is the position before any move, and the last one is where the rule would have mattered.
+      decisive: [saved.scenes.length - 2],
+    },
+  };
+}
+
+/** A winning run that's being shown, after `count` of its moves. */
+export function demonstrationView(
+  host: TourHost,
+  rule: BreakableRule,
+  { broken }: Replays,
+  count: number,
+): GameContent {
+  const lead = rule.recorded
+    ? 'This kata came without solutions, so you can only watch.'
+    : 'Here is one way.';
+  return {
+    heading: taskOf(host),
+    lead: flawOf(rule),
+    status: count > 0 ? undefined : html`<b>${lead}</b> ${rule.opening?.position ?? ''}`,
+    ...afterMoves(broken, count),
+  };
+}
+
+/** The same moves with the rule in place, after `count` of them. They end where the rule makes the difference. */
+export function savedView(
+  host: TourHost,
+  rule: BreakableRule,
+  { saved }: Replays,
+  count: number,
+): GameContent {
+  const isAtEnd = count === saved.scenes.length - 1;
+  const difference = saved.scenes[count]?.caption ?? '';
+  return {
+    heading: isAtEnd ? `The rule stops this run in move ${count}` : 'The same moves, with the rule',
+    lead: html`<b class="rule-back">The rule is back:</b> ${afterColon(rule.rule)}`,
+    status: count > 0 ? undefined : 'This is where the game began.',
+    ending: isAtEnd ? { isWin: false, panel: savedPanel(host, rule, difference) } : undefined,
+    ...afterMoves(saved, count),
+  };
+}
+
+function afterMoves(
+  { trace, clients, scenes }: PlayedTour,
+  count: number,
+): Pick<GameView, 'position' | 'moves'> {
+  const { first, last } = scenes[count] as Scene;
+  return {
+    position: { trace, clients, cursor: last, since: count > 0 ? first : last + 1 },
+    moves: scenes.slice(1, count + 1),
+  };
+}
+
+/** The challenge as a heading: "Try to get two leaders." becomes "Get two leaders". */
+export function taskOf({ tour }: TourHost): string {
+  const { challenge = '' } = tour.recording;
+  return challenge.replace(/^Try to (.)/, (_, letter) => letter.toUpperCase()).replace(/\.$/, '');
+}
+
+function flawOf({ flaw }: BreakableRule): Html {
+  return html`<b class="rule-missing">One rule is missing:</b> ${afterColon(flaw)}`;
+}
+
+/** Only words that can't be names lose their capital letter. */
+function afterColon(sentence: string): string {
+  return sentence.replace(/^(An?|The|Each|Every|Only|Half)\b/, (word) => word.toLowerCase());
+}
+
+const HOW_TO_PLAY =
+  "You're the network, so a message waits until you deliver it or let the clock run.";

@@ -1,0 +1,47 @@
+// The script of the page that tour-page.ts writes. `#learn` shows the tour, and `#break/…` a game.
+import { element, render } from '../../../web/dom.ts';
+import { listenForLarge } from '../../../web/header.ts';
+import { html } from '../../../web/html.ts';
+import { mountGame } from './game.ts';
+import type { TourData, TourHost } from './host.ts';
+import { rulesInvitation } from './rules.ts';
+import { mountTour } from './tour-player.ts';
+
+const host: TourHost = {
+  ...(JSON.parse(element('data').textContent) as TourData),
+  workerSource: () => JSON.parse(element('worker').textContent),
+  gameAddress: (path) => `#break/${path}`,
+};
+const hasGame = host.tour.recording.challenge !== undefined;
+let unmount: (() => void) | undefined;
+
+function showStage(): void {
+  const path = hasGame ? /^#break\/?(.*)/.exec(location.hash)?.[1] : undefined;
+  unmount?.();
+  unmount = path === undefined ? mountLearn() : mountGame(element('stage'), host, path);
+  element('learn').ariaCurrent = path === undefined ? 'step' : null;
+  element('break').ariaCurrent = path === undefined ? null : 'step';
+  scrollTo(0, 0);
+}
+
+function mountLearn(): () => void {
+  render(
+    'stage',
+    html`<h1 class="said">${host.title}</h1>
+      <div id="tour"></div>
+      ${rulesInvitation(host)}`,
+  );
+  return mountTour(element('tour'), host, { fillsPage: true });
+}
+
+element('break').hidden = !hasGame;
+for (const stage of ['learn', 'break'])
+  element(stage).addEventListener('click', () => (location.hash = stage));
+document.addEventListener('keydown', ({ key, altKey, ctrlKey, metaKey }) => {
+  const isLearning = element('learn').ariaCurrent !== null;
+  if (key === 'b' && hasGame && isLearning && !altKey && !ctrlKey && !metaKey)
+    location.hash = 'break';
+});
+addEventListener('hashchange', showStage);
+listenForLarge();
+showStage();

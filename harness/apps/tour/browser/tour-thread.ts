@@ -1,0 +1,45 @@
+// Plays tours in a worker, so that an endless loop in an attempt can't freeze the page.
+import type { TourJob, TourResult } from '../../../attempt/load-tour.ts';
+import { timeLimit } from '../../../attempt/time-limit.ts';
+import type { TourHost } from './host.ts';
+
+let worker: Worker | undefined;
+/** The worker's answers don't say which job they belong to, so each job waits for the one before. */
+let lastJob: Promise<TourResult | undefined> = Promise.resolve(undefined);
+
+/** Plays a host's tour with some code. If not even a process starts, the result is a sentence that says why. */
+export async function playInThread(
+  host: TourHost,
+  code: string,
+  how: Pick<TourJob, 'detour' | 'edit'> = {},
+): Promise<TourResult | string> {
+  const job = { script: host.tour.script, attempt: { code, path: host.attempt.path }, ...how };
+  lastJob = lastJob.then(() => askWorker(host, job));
+  const played = await lastJob;
+  return played?.trace.entries.length ? played : (played?.trouble ?? HANGS);
+}
+
+/** Undefined if the worker crashes or doesn't answer. */
+async function askWorker(host: TourHost, job: TourJob): Promise<TourResult | undefined> {
+  worker ??= new Worker(URL.createObjectURL(new Blob([await host.workerSource()])));
+  const thread = worker;
+  return new Promise((resolve) => {
+    const giveUp = () => {
+      limit.close();
+      thread.terminate();
+      worker = undefined;
+      resolve(undefined);
+    };
+    const limit = timeLimit(TIMEOUT_MS, giveUp);
+    thread.onerror = giveUp;
+    thread.onmessage = ({ data }) => {
+      limit.close();
+      resolve(data);
+    };
+    thread.postMessage(job);
+  });
+}
+
+/** Loops are counted, so this is only for code that can't be, such as a regular expression. */
+const TIMEOUT_MS = 20_000;
+const HANGS = "The code didn't finish this run. Its tests show where it hangs.";

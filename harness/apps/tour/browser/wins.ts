@@ -1,0 +1,21 @@
+// The rules that people have broken in this browser. Each is stored with the moves of its latest win.
+import { kataStore } from '../../../web/storage.ts';
+
+/** The slugs of an exercise's broken rules. */
+export function brokenRules(exerciseId: string): readonly string[] {
+  return Object.keys(winsIn(exerciseId));
+}
+
+/** Whether the game at this path was won here, and didn't come with somebody else's link. */
+export function isOwnWin(exerciseId: string, path: string): boolean {
+  return Object.values(winsIn(exerciseId)).includes(path);
+}
+
+export function keepWin(exerciseId: string, rule: string, path: string): void {
+  kataStore.setJson(`${exerciseId}:wins`, { ...winsIn(exerciseId), [rule]: path });
+}
+
+function winsIn(exerciseId: string): object {
+  const stored = kataStore.getJson<object>(`${exerciseId}:wins`);
+  return typeof stored === 'object' ? stored : {};
+}

@@ -1,0 +1,152 @@
+import type { GameBoard } from '../board/game-board.ts';
+import '../board/game-board.ts';
+import { closest, fill, partOf } from '../dom.ts';
+import { type Html, html } from '../html.ts';
+import { ICONS } from '../icons.ts';
+import { closeLikeMenu } from '../menu.ts';
+import type { GameAction, GameView } from './game-view.ts';
+import { moveDiagram } from './move-diagram.ts';
+import { decisiveMoves, narrate } from './narration.ts';
+import type { PastMove } from './position.ts';
+
+/**
+ * The screen of every game in which people choose the events: the task, the board, the moves so far, and some buttons.
+ * It only draws. Whoever owns it plays each move, and shows the next view. Its style is in `game.css`.
+ */
+export class GameScreen {
+  readonly #root = document.createElement('div');
+  readonly #board: GameBoard;
+  #view: GameView | undefined;
+
+  constructor(container: HTMLElement, onMove: (name: string) => void) {
+    this.#root.className = 'game-screen';
+    container.replaceChildren(this.#root);
+    fill(this.#root, FRAME);
+    this.#board = partOf(this.#root, 'game-board');
+    this.#board.addEventListener('move', (event) => onMove((event as CustomEvent<string>).detail));
+    this.#root.addEventListener('click', (event) => {
+      const name = closest<HTMLButtonElement>(event, 'button[name]')?.name;
+      if (name !== undefined) void this.#press(name);
+    });
+    closeLikeMenu(partOf(this.#root, '.game-more'));
+  }
+
+  show(view: GameView): void {
+    const { position, moves, ending, moreActions = [] } = view;
+    const focused = this.#root.querySelector(':focus');
+    const isNewEnding =
+      ending !== undefined && ending.panel.text !== this.#view?.ending?.panel.text;
+    this.#view = view;
+    this.#root.classList.toggle('ended', ending !== undefined);
+    this.#root.classList.toggle('won', ending?.isWin === true);
+    this.#root.classList.toggle('violated', position.violation !== undefined);
+    const contents = {
+      context: view.context,
+      heading: view.heading,
+      lead: view.lead,
+      switcher: view.switcher ?? '',
+      story: ending?.isWin ? storyOf(view) : '',
+      diagram: moveDiagram(position.trace, moves),
+      status: view.status ?? latestMoveOf(view),
+      ending: ending?.panel ?? '',
+      actions: view.actions.map(buttonOf),
+      menu: moreActions.map(buttonOf),
+      tip: tipFor(view),
+      notice: '',
+    };
+    for (const [name, content] of Object.entries(contents)) fill(this.#part(name), content);
+    this.#part('more').hidden = moreActions.length === 0;
+    this.#part('diagram').scrollTop = this.#part('diagram').scrollHeight;
+    this.#board.show(position);
+    if (focused !== null) this.#keepFocus(focused, isNewEnding);
+  }
+
+  #part(name: string): HTMLElement {
+    return partOf(this.#root, `.game-${name}`);
+  }
+
+  async #press(name: string): Promise<void> {
+    const { actions = [], moreActions = [], ending } = this.#view ?? {};
+    const action = [...actions, ...moreActions].find(({ label }) => label === name);
+    if (action === undefined) return void ending?.handlers?.[name]?.();
+    const notice = action.isDisabled ? undefined : await action.run();
+    if (notice) fill(this.#part('notice'), notice);
+  }
+
+  /** Drawing may have replaced the control that had the focus, which would send the keyboard back to the page's top. */
+  #keepFocus(focused: Element, isNewEnding: boolean): void {
+    const primary = this.#part('ending').querySelector<HTMLElement>('.primary');
+    if (isNewEnding && primary) return primary.focus({ preventScroll: true });
+    if (focused.getClientRects().length > 0) return;
+    const buttons = [...this.#part('actions').querySelectorAll('button')];
+    const same = buttons.find(({ name }) => name === focused.getAttribute('name'));
+    (same ?? (this.#view?.position.choices ? this.#board : buttons[0]))?.focus();
+  }
+}
+
+function latestMoveOf({ position: { trace }, moves }: GameView): Html {
+  const move = moves.at(-1);
+  return move
+    ? html`<b>Move ${moves.length}.</b> ${narrate(trace, move)}`
+    : html`<b>Your move.</b> Nothing happens until you make it happen.`;
+}
+
+function storyOf({ position: { trace }, moves, ending }: GameView): readonly Html[] {
+  return decisiveMoves(trace, moves, ending?.decisive).map(
+    (i) =>
+      html`<li>
+        <span class="label">Move ${i + 1}</span> ${narrate(trace, moves[i] as PastMove)}
+      </li>`,
+  );
+}
+
+function tipFor({ position: { choices, timeouts = [] }, ending }: GameView): Html {
+  if (ending !== undefined || choices === undefined) return html``;
+  const verb = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
+  const other = timeouts.length > 0 ? 'a ring to fire its timer' : 'its ⋮ for more';
+  return html`${verb} a message to deliver it, or ${other}.
+    <span>Or use <kbd>Tab</kbd> and <kbd>Enter</kbd></span>`;
+}
+
+/** A button that's really disabled would drop the keyboard's focus, so it only says that it is. */
+function buttonOf({ label, icon, isDisabled = false }: GameAction, nth: number): Html {
+  return html`<button
+    type="button"
+    class="button ${nth > 0 ? 'plain' : ''}"
+    name="${label}"
+    aria-disabled="${String(isDisabled)}"
+  >
+    ${icon ?? ''}${label}
+  </button>`;
+}
+
+const FRAME = html`<div class="game-layout">
+  <div class="game-task">
+    <span class="game-seal">${ICONS.tick}</span>
+    <div class="game-words">
+      <p class="game-context label"></p>
+      <h1 class="game-heading" tabindex="-1" aria-live="polite"></h1>
+      <div class="game-lead"></div>
+    </div>
+    <div class="game-switcher"></div>
+  </div>
+  <div class="game-table">
+    <game-board role="group" aria-label="The board"></game-board>
+    <ol class="game-story" aria-label="The moves that decided the game"></ol>
+  </div>
+  <div class="game-side">
+    <h2 class="label">The moves so far</h2>
+    <div class="game-diagram" role="group" aria-label="The moves so far" tabindex="0"></div>
+    <p class="game-status" role="status"></p>
+  </div>
+  <div class="game-ending"></div>
+  <div class="game-dock">
+    <div class="game-actions"></div>
+    <details class="game-more">
+      <summary class="button plain">More</summary>
+      <div class="game-menu"></div>
+    </details>
+    <p class="game-notice" role="status"></p>
+    <p class="game-tip"></p>
+  </div>
+</div>`;

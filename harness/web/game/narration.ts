@@ -1,0 +1,98 @@
+// Says what a move has done. The sentences come from the trace, so they're true of any run that a player finds.
+import { isIgnoredMessage } from '../../engine/story/effects.ts';
+import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
+import { plural } from '../../engine/text/plural.ts';
+import type { PastMove } from './position.ts';
+
+type Send = EntryData & { readonly kind: 'send' };
+
+/** The entries that a move has added to the trace. */
+export function entriesOf({ entries }: TraceData, { first, last }: PastMove): readonly EntryData[] {
+  return entries.slice(first, last + 1);
+}
+
+/** The one event that a move consists of. Undefined if it has several or none, as when it lets time pass. */
+export function soleEventOf(trace: TraceData, move: PastMove): EntryData | undefined {
+  const all = entriesOf(trace, move);
+  const events = all.filter(({ kind }) => INPUTS.has(kind));
+  if (all[0] && CHANGES.has(all[0].kind)) return all[0];
+  return events.length === 1 ? events[0] : undefined;
+}
+
+/** The entry that sent the message which an event delivers or loses. */
+export function messageOf({ entries }: TraceData, event: EntryData): Send | undefined {
+  const cause = entries[event.cause ?? -1];
+  return cause?.kind === 'send' ? cause : undefined;
+}
+
+export function hasEntry(trace: TraceData, move: PastMove, kind: EntryData['kind']): boolean {
+  return entriesOf(trace, move).some((entry) => entry.kind === kind);
+}
+
+/** A few words for a move without a sole event: `6 messages arrive`. */
+export function summaryOf(trace: TraceData, move: PastMove): string {
+  const count = (kind: string) => entriesOf(trace, move).filter((it) => it.kind === kind).length;
+  const [arrived, lost] = [count('deliver'), count('lose')];
+  if (arrived > 0) return `${plural(arrived, 'message')} ${arrived > 1 ? 'arrive' : 'arrives'}`;
+  return lost > 0
+    ? `${plural(lost, 'message')} ${lost > 1 ? 'are' : 'is'} lost`
+    : 'No message arrives';
+}
+
+/** A sentence about a move: `s2 gets “vote for me?” from s1, and answers “yes”.` */
+export function narrate(trace: TraceData, move: PastMove): string {
+  const [all, event] = [entriesOf(trace, move), soleEventOf(trace, move)];
+  const note = all.findLast(({ kind }) => kind === 'note');
+  if (event === undefined)
+    return `${summaryOf(trace, move)}${note ? `, and ${note.process} reports “${note.words}”` : ''}.`;
+  const { kind, process, words } = event;
+  const message = messageOf(trace, event);
+  if (kind === 'heal') return 'The network partition is over.';
+  if (kind === 'crash') {
+    const loss = all.find((entry) => entry.kind === 'forgot');
+    const restarts = hasEntry(trace, move, 'restart') ? ' and restarts' : '';
+    return `${process} crashes${restarts}${loss ? `, and ${loss.words}` : ''}.`;
+  }
+  const sent = all.find((entry): entry is Send => entry.kind === 'send');
+  const reaction = note
+    ? `reports “${note.words}”`
+    : sent && `${sent.to === message?.process ? 'answers' : 'sends'} “${sent.label}”`;
+  if (message === undefined) {
+    const deed = words.replace(/^timer (.+) runs out$/, 'fires its $1 timer');
+    return `${process} ${deed}${reaction ? `, and ${reaction}` : ''}.`;
+  }
+  const copy = hasEntry(trace, move, 'duplicate') ? 'a duplicate of ' : '';
+  const what = `${copy}“${message.label}” from ${message.process}`;
+  if (kind === 'lose')
+    return `${message.to} never gets ${what}: ${words.split(' is lost: ').at(-1)}.`;
+  if (isIgnoredMessage(trace.entries, event.index, event.fields !== undefined))
+    return `${process} ignores ${what}.`;
+  return `${process} gets ${what}, and ${reaction ?? 'sends nothing'}.`;
+}
+
+/**
+ * The indexes of the few moves that explain how a game ended, in their order: the last move, the `known` ones, and then
+ * the latest faults and the latest moves in which a process reported something.
+ */
+export function decisiveMoves(
+  trace: TraceData,
+  moves: readonly PastMove[],
+  known: readonly number[] = [],
+): readonly number[] {
+  const latestFirst = [...moves.keys()].toReversed();
+  const telling = TELLING.flatMap((kind) =>
+    latestFirst.filter((i) => hasEntry(trace, moves[i] as PastMove, kind)),
+  );
+  return [...new Set([moves.length - 1, ...known, ...telling, ...latestFirst])]
+    .filter((i) => i in moves)
+    .slice(0, MAX_DECISIVE)
+    .toSorted((a, b) => a - b);
+}
+
+/** What happens to one process, which then reacts. */
+const INPUTS = new Set<EntryData['kind']>(['deliver', 'lose', 'timeout', 'step']);
+/** These are the point of their move, whatever else follows from them. */
+const CHANGES = new Set<EntryData['kind']>(['crash', 'restart', 'pause', 'resume', 'heal']);
+const TELLING = ['forgot', 'duplicate', 'crash', 'pause', 'note'] as const;
+/** As many as fit side by side below the board. */
+const MAX_DECISIVE = 3;
