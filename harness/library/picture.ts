@@ -12,8 +12,9 @@ export function savePicture(
   story: string,
 ): string | undefined {
   const about = { title: 'Counterexample', promise: '', sentence: picture.sentence, story };
+  const read = (file: string) => readFileSync(join(HERE, file), 'utf8');
   return saveInCache(
-    () => tracePage(picture.trace, about, readFileSync(join(HERE, VIEWER), 'utf8')),
+    () => tracePage(picture.trace, about, read(VIEWER), read(VIEWER_STYLE)),
     'html',
   );
 }
@@ -47,3 +48,5 @@ function cacheFor(folder: string): string {
 const HERE = dirname(fileURLToPath(import.meta.url));
 /** The script of the trace viewer. The build puts it next to the bundle. */
 export const VIEWER = 'viewer.js';
+/** The colours and controls of the viewer's page, which the build puts there too. */
+export const VIEWER_STYLE = 'viewer.css';

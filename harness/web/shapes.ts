@@ -25,12 +25,11 @@ function circle(r: number): string {
 
 export const CROWN = '<path class="crown" d="M-26 4l-4 -30l14 12l12 -20l12 20l14 -12l-4 30z"/>';
 
+/** Gives each shape the colours of its value: `--tone` for its outline, `--fill` inside, and `--word` for its text. */
 export const TONES = `
-:host, :root { --cool: #174a7c; --cool-ground: #dbe9f8; --warm: #8a3200; --warm-ground: #ffa54a; }
-@media (prefers-color-scheme: dark) { :host, :root { --cool: #a9cbf2; --cool-ground: #1d3048; --warm: #ffb061; --warm-ground: #ffb061; } }
-.token, .disc { --tone: var(--cool); --fill: var(--cool-ground); --word: var(--cool); }
-.burst { --tone: var(--warm); --fill: var(--warm-ground); --word: #2b1000; }
-.box { --tone: var(--ink); --fill: var(--paper, var(--ground)); --word: var(--ink); }
+.token, .disc { --tone: var(--first); --fill: var(--first-soft); --word: var(--first-text); }
+.burst { --tone: var(--second); --fill: var(--second-soft); --word: var(--second-text); }
+.box { --tone: var(--third); --fill: var(--third-soft); --word: var(--third-text); }
 .token :is(circle, path, rect) { fill: var(--fill); stroke: var(--tone); stroke-linejoin: round; }
-.crown { fill: var(--warm-ground); stroke: var(--warm); stroke-linejoin: round; }
+.crown { fill: var(--ink); stroke: var(--ink); stroke-linejoin: round; }
 `;

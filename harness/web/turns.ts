@@ -61,9 +61,9 @@ export const TURNS_STYLE = `
 .turns { container-type: inline-size; font-size: 14px; line-height: 1.35; overflow-wrap: anywhere; }
 .turns > div { display: grid; grid-template: repeat(var(--turns), max-content) minmax(150px, 1fr) / minmax(0, 1fr); height: 100%; }
 .turns label { display: flex; gap: 8px; grid-column: 1; padding: 2px 6px; white-space: normal; cursor: pointer; }
-.turns label:has(:focus-visible) { outline: 2px solid var(--accent); outline-offset: -2px; }
-.turns input { flex: none; height: 1.35em; margin: 0; outline: none; font: inherit; accent-color: var(--accent); }
-.turns .breaks { color: var(--broken, var(--bad)); }
+.turns label:has(:focus-visible) { outline: 2px solid var(--ink); outline-offset: -2px; }
+.turns input { flex: none; height: 1.35em; margin: 0; outline: none; font: inherit; accent-color: var(--ink); }
+.turns .breaks { color: var(--broken); }
 .turn { padding: 0 10px 8px; overflow: auto; background: var(--panel); }
 .turn b { display: block; margin-top: 6px; }
 .turn dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px 12px; margin: 0; }
@@ -71,9 +71,9 @@ export const TURNS_STYLE = `
 .turn summary { font-weight: bold; cursor: pointer; }
 .turn dd { margin: 0; }
 .turn pre { margin: 0; padding: 0; font-size: 12px; white-space: pre-wrap; }
-.turn i { display: inline-block; margin-left: 6ch; color: var(--accent); }
+.turn i { display: inline-block; margin-left: 6ch; color: var(--first-text); }
 @media screen {
-  .turns label:has(:checked) { background: var(--panel); box-shadow: inset 3px 0 var(--accent); }
+  .turns label:has(:checked) { background: var(--panel); box-shadow: inset 3px 0 var(--ink); }
   .turns label:not(:has(:checked)) + .turn { display: none; }
   .turn { order: 1; max-height: 70dvh; margin-top: 6px; }
   @container (min-width: 1000px) {

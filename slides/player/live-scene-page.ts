@@ -4,28 +4,25 @@ export const STYLE = `
 <style>
 :host { gap: 8px; font: 24px/1.15 var(--prose, system-ui); }
 /* Darker than on the page of a trace: a projector takes away half of any contrast. */
-@media (prefers-color-scheme: light) {
-  :host { --faint: #454d57; --accent: #084a9c; --bad: #9a0e19; }
-}
 /* The keys do the same, and the room needs the space. */
 #controls { display: none; }
-#picture { border: 1px solid var(--rule); border-radius: 8px; }
+#picture { border: 1px solid var(--line); border-radius: 8px; }
 #standing { position: relative; flex: none; overflow: hidden; border-left: 1px solid transparent; }
 #standing dl { position: absolute; top: 0; line-height: 28px; overflow: hidden; }
 #standing div { display: flex; gap: 8px; white-space: nowrap; }
-#standing dt { color: var(--faint); overflow: hidden; text-overflow: ellipsis; }
+#standing dt { color: var(--quiet); overflow: hidden; text-overflow: ellipsis; }
 #standing dd { flex: none; font-weight: 600; }
-#standing b { color: var(--bad); display: block; }
+#standing b { color: var(--broken); display: block; }
 /* For people who don't see the picture. */
 #told { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-#trouble { padding: 12px 16px; border-left: 6px solid var(--bad); background: var(--panel); }
+#trouble { padding: 12px 16px; border-left: 6px solid var(--broken); background: var(--panel); }
 .row { display: flex; align-items: center; gap: 8px; height: 48px; }
 label { flex: none; display: inline-flex; align-items: center; gap: 8px; }
 input[type='range'] { width: 90px; height: 24px; }
 output { min-width: 3.4em; font-variant-numeric: tabular-nums; }
 button, select { flex: none; min-height: 40px; }
 #faults { flex: 1; display: flex; gap: 8px; overflow-x: auto; padding: 4px; scrollbar-width: none; }
-#faults button { border-color: var(--bad); }
+#faults button { border-color: var(--broken); }
 </style>
 `;
 

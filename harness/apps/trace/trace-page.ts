@@ -26,13 +26,14 @@ interface About {
 export function chartPage(
   { chart, scorecard }: Pick<Achievement, 'chart' | 'scorecard'>,
   { title, sentence }: Pick<About, 'title' | 'sentence'>,
+  sharedStyle: string,
 ): string {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(title)}</title>
-<style>body { max-width: 900px; margin: auto; padding: 16px; font: 20px system-ui; } svg { width: 100%; height: auto; }${SCORECARD_STYLE}</style>
+<style>${sharedStyle}body { max-width: 900px; margin: auto; padding: 16px; font: 20px system-ui; } svg { width: 100%; height: auto; }${SCORECARD_STYLE}</style>
 <h1>${escape(title)}</h1>
 <p>${escape(sentence)}</p>
 ${scorecard ? scorecardHtml(scorecard) : ''}${chart ? chartSvg(chart) : ''}`;
@@ -41,8 +42,14 @@ ${scorecard ? scorecardHtml(scorecard) : ''}${chart ? chartSvg(chart) : ''}`;
 /**
  * Writes a run as one self-contained page. It has the cluster, the history, a cursor to step through the entries, and the state
  * of every process at the cursor. `script` is `apps/trace/browser/main.ts` with all its imports, as one classic script.
+ * `sharedStyle` is the result of `pageStyle()`. It's an argument because this also runs in a browser, which can't read files.
  */
-export function tracePage(data: TraceData, about: About, script: string): string {
+export function tracePage(
+  data: TraceData,
+  about: About,
+  script: string,
+  sharedStyle: string,
+): string {
   const { title, promise, sentence, story, recording } = about;
   const told =
     story === ''
@@ -56,7 +63,7 @@ export function tracePage(data: TraceData, about: About, script: string): string
 </header>
 ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}`;
   const style = data.turns ? TURNS_STYLE + BELOW_TURNS : '';
-  return runPage(data, { ...about, style, above, below: '', script });
+  return runPage(data, { ...about, style, above, below: '', script }, sharedStyle);
 }
 
 type PageParts = Pick<About, 'title' | 'recording' | 'opensAtStart'> &
@@ -66,7 +73,7 @@ type PageParts = Pick<About, 'title' | 'recording' | 'opensAtStart'> &
   };
 
 /** The cluster and the diagram of a run, with some markup above and below them. */
-export function runPage(data: TraceData, parts: PageParts): string {
+export function runPage(data: TraceData, parts: PageParts, sharedStyle = ''): string {
   const { title, style, above, below, script } = parts;
   const { suspects = [], steps = [] } = parts.recording ?? {};
   return `<!doctype html>
@@ -75,9 +82,9 @@ export function runPage(data: TraceData, parts: PageParts): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'${parts.runsCode ? ` 'unsafe-eval'; worker-src blob:` : ''}; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'${parts.runsCode ? ` 'unsafe-eval'; worker-src blob:` : ''}; style-src 'unsafe-inline'; font-src data:">
 <title>${escape(title)}</title>
-<style>${STYLE}${COLUMNS}${style}</style>
+<style>${sharedStyle}${STYLE}${COLUMNS}${style}</style>
 </head>
 <body id="page"${parts.opensAtStart ? ' data-start' : ''}>
 ${above}<main>
@@ -102,10 +109,16 @@ export function goodRunPage(
   data: TraceData,
   { heading, promise, isOwn }: { heading: string; promise: string; isOwn: boolean },
   script: string,
+  sharedStyle: string,
 ): string {
   const title = `${heading}: ${whoseWork(isOwn)}`;
   const sentence = 'Press → or ▶ for the next event, or Space to play.';
-  return tracePage(data, { title, promise, sentence, story: '', opensAtStart: true }, script);
+  return tracePage(
+    data,
+    { title, promise, sentence, story: '', opensAtStart: true },
+    script,
+    sharedStyle,
+  );
 }
 
 export function whoseWork(isOwn: boolean): string {
@@ -125,7 +138,7 @@ const COLUMNS = `
 #run { --board: none; }
 #chart { display: none; }
 #cluster { min-height: 0; margin: 10px 16px; }
-#ran { height: 26dvh; margin: 0; padding: 6px 12px; border-top: 1px solid var(--rule); background: var(--panel); }
+#ran { height: 26dvh; margin: 0; padding: 6px 12px; border-top: 1px solid var(--line); background: var(--panel); }
 #ran b { display: block; }
 #ran i { display: inline-block; margin-left: 6ch; color: var(--accent); }
 .large #ran { font-size: 16px; }
@@ -143,7 +156,7 @@ const COLUMNS = `
 /** Turns come first, and the page scrolls on to the picture. */
 const BELOW_TURNS = `
 #page { display: block; height: auto; overflow: visible; }
-.turns { padding: 10px 16px; border-bottom: 1px solid var(--rule); }
+.turns { padding: 10px 16px; border-bottom: 1px solid var(--line); }
 .large .turns { font-size: 19px; }
 @media screen and (min-width: 861px) { #page main { height: 90dvh; } .turn { height: 70dvh; } }`;
 

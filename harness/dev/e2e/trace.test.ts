@@ -12,6 +12,7 @@ import { TRACE_SCRIPT, tracePage } from '../../apps/trace/trace-page.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ifSkipped, lacksChromium, launchChromium } from './chromium.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
+import { pageStyle } from '../../workspace/build/page-style.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { watched } from './watched-page.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -106,6 +107,7 @@ describe('npm run trace', () => {
       { processes: [], entries: [], marks: [] },
       { ...about, sentence: about.promise },
       '',
+      '',
     );
     expect(text.split(about.promise)).toHaveLength(2);
   });
@@ -151,7 +153,7 @@ describe('npm run trace', () => {
 describe('the page', () => {
   test('contains the whole run, and loads nothing else', () => {
     const run = data([3]);
-    const page = tracePage(run, about, script);
+    const page = tracePage(run, about, script, pageStyle());
     expect(dataIn(page)).toEqual(run);
     expect(/<title>.*<\/title>/.exec(page)?.[0]).toBe(
       '<title>gossip: no &#60;secrets&#62;</title>',
@@ -240,7 +242,7 @@ describe('the page', () => {
       const suspects = [{ ...call, title: 'suspect' }];
       const recording = { suspects, steps: [[call]], head: [], rows: [] };
       const page = await browser.newPage();
-      await page.setContent(tracePage(run, { ...about, recording }, script));
+      await page.setContent(tracePage(run, { ...about, recording }, script, pageStyle()));
       expect(await page.textContent('#ran')).toMatch(/^suspect/);
       await page.keyboard.press('w');
       await page.getByRole('slider').fill(String(entry));
@@ -384,7 +386,7 @@ async function browse(
   scheme: 'light' | 'dark' = 'light',
 ): Promise<Seen> {
   const file = join(folder, 'browsed.html');
-  writeFileSync(file, tracePage(run, about, script));
+  writeFileSync(file, tracePage(run, about, script, pageStyle()));
   await tab.emulateMedia({ colorScheme: scheme });
   const { problems, requests } = watched(tab);
   const address = pathToFileURL(file).href;

@@ -3,10 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'rolldown';
 import { TRACE_SCRIPT } from '../../apps/trace/trace-page.ts';
-import { VIEWER } from '../../library/picture.ts';
+import { VIEWER, VIEWER_STYLE } from '../../library/picture.ts';
 import { copy, remove } from '../../base/platform/files.js';
 import { UserError } from '../../base/user-error.js';
 import { bundleScript } from '../../workspace/build/page-script.ts';
+import { styleWithoutFont } from '../../workspace/build/page-style.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 
 /** Builds what `exports` in package.json names: one file that needs no other package, its types, the viewer, and the programs of `postgres()`. */
@@ -23,6 +24,7 @@ export async function buildScripts(folder: string): Promise<void> {
     await bundle(folder, `postgres-${name}`, `library/postgres/real/${name}.ts`);
   writeFileSync(join(folder, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
   writeFileSync(join(folder, VIEWER), await bundleScript(TRACE_SCRIPT));
+  writeFileSync(join(folder, VIEWER_STYLE), styleWithoutFont());
 }
 
 function bundle(folder: string, name: string, entry: string) {

@@ -1,82 +1,68 @@
 import { TONES } from '../shapes.ts';
 import { COLOURS } from './draw.ts';
 
-/** The style of a run's picture, in light mode, in dark mode and on paper. Most colours of processes are from Okabe and Ito. */
+/** The arrows of a whole run cross each other, so each has its sender's colour. The processes themselves are ink. */
+const SENDERS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'edge', 'ink'];
+
+/** The style of a run's picture. It inherits the tokens of `colours.css` from the page, also in a shadow tree. */
 export const PICTURE_STYLE = `
-:root, :host {
-  --paper: #fff; --ink: #1b1f24; --faint: #656d76; --rule: #d8dee4; --panel: #f6f8fa;
-  --accent: #0a5dc2; --here: #dbe9fb; --bad: #c1121f; --bad-paper: #fdecec; --changed: #fff1b8;
-  --c0: #0072b2; --c1: #b35300; --c2: #00795a; --c3: #a0457a; --c4: #6a5acd; --c5: #7a6400; --c6: #00707f; --c7: #59636e;
-  --some: #b8860b33; --side0: #0072b22b; --side1: #d55e002b; --side2: #009e732b;
-}
-@media (prefers-color-scheme: dark) {
-  :root, :host {
-    --paper: #0f1419; --ink: #e6e9ed; --faint: #9aa4af; --rule: #2d353e; --panel: #161c23;
-    --accent: #6cb2ff; --here: #1b3350; --bad: #ff7b72; --bad-paper: #3d1a1c; --changed: #5a4a10;
-    --c0: #6cb8ee; --c1: #f0a35e; --c2: #4fd1a5; --c3: #e79cc4; --c4: #b3a7ff; --c5: #e0c95a; --c6: #5fd4e3; --c7: #b8c2cc;
-    --some: #e3b34133; --side0: #6cb8ee30; --side1: #f0a35e30; --side2: #4fd1a530;
-  }
-}
-svg text { fill: var(--ink); paint-order: stroke; stroke: var(--paper); stroke-width: 4px; stroke-linejoin: round; }
-svg .head rect { fill: var(--paper); }
-svg .name { fill: currentColor; font-weight: 600; font-size: 13px; }
-svg .ms { text-anchor: end; fill: var(--faint); font-variant-numeric: tabular-nums; }
-svg .mark { font-size: 15px; fill: var(--bad); }
-svg rect.marked { fill: var(--bad-paper); }
-svg rect.here { fill: var(--here); }
-svg .instant { stroke: var(--rule); stroke-width: 0.5; }
-svg .life { stroke: var(--faint); stroke-width: 1.5; }
-svg .life.down { stroke: var(--bad); stroke-width: 1; stroke-dasharray: 1 7; }
+svg text { fill: var(--ink); paint-order: stroke; stroke: var(--ground); stroke-width: 4px; stroke-linejoin: round; }
+svg .head rect { fill: var(--ground); }
+svg .name { font-weight: 600; font-size: 13px; }
+svg .ms { text-anchor: end; fill: var(--quiet); font-variant-numeric: tabular-nums; }
+svg .mark { font-size: 15px; fill: var(--broken); }
+svg rect.marked { fill: var(--broken-soft); }
+svg rect.here { fill: var(--line); }
+svg .instant { stroke: var(--line); stroke-width: 0.5; }
+svg .life { stroke: var(--quiet); stroke-width: 1.5; }
+svg .life.down { stroke: var(--broken); stroke-width: 1; stroke-dasharray: 1 7; }
 svg .life.still { stroke-width: 7; stroke-dasharray: 2 3; opacity: 0.7; }
-svg .cut.some { fill: var(--some); }
-svg .cut.side0 { fill: var(--side0); }
-svg .cut.side1 { fill: var(--side1); }
-svg .cut.side2 { fill: var(--side2); }
-${Array.from({ length: COLOURS }, (_, i) => `.c${i} { --own: var(--c${i}); color: var(--own); }`).join('\n')}
-svg .arrow { cursor: pointer; }
+svg .cut.some { fill: var(--sixth); fill-opacity: 0.18; }
+svg .cut.side0 { fill: var(--first); fill-opacity: 0.16; }
+svg .cut.side1 { fill: var(--second); fill-opacity: 0.16; }
+svg .cut.side2 { fill: var(--third); fill-opacity: 0.16; }
+${Array.from({ length: COLOURS }, (_, i) => `.c${i} { --own: var(--${SENDERS[i]}); }`).join('\n')}
+svg .arrow { color: var(--own); cursor: pointer; }
 svg .line { fill: none; stroke: currentColor; stroke-width: 1.4; }
 svg .hit { fill: none; stroke: transparent; stroke-width: 12; }
 svg .tip { fill: currentColor; }
-svg .cross { stroke: var(--bad); stroke-width: 2.2; fill: none; }
+svg .cross { stroke: var(--broken); stroke-width: 2.2; fill: none; }
 svg .lost .line, svg .again .line, svg .going .line { stroke-dasharray: 5 4; }
 svg .event { cursor: pointer; }
 svg .event .dot, svg .event circle { fill: var(--ink); }
-svg .event .sign { stroke: var(--bad); stroke-width: 2; fill: none; }
-svg .event.restart .sign { stroke: var(--c2); }
-svg .event.restart circle { fill: var(--c2); }
-svg .write text, svg .append text, svg .flush text, svg .timer-set text, svg .timer-cancel text, svg .start text { fill: var(--faint); }
-svg .crash text, svg .throw text, svg .lose text, svg .missed text, svg .forgot text, svg .flush-failed text { fill: var(--bad); }
-svg .event.marked .dot { fill: var(--bad); }
+svg .event .sign { stroke: var(--broken); stroke-width: 2; fill: none; }
+svg .event.restart .sign { stroke: var(--holds); }
+svg .event.restart circle { fill: var(--holds); }
+svg .write text, svg .append text, svg .flush text, svg .timer-set text, svg .timer-cancel text, svg .start text { fill: var(--quiet); }
+svg .crash text, svg .throw text, svg .lose text, svg .missed text, svg .forgot text, svg .flush-failed text { fill: var(--broken); }
+svg .event.marked .dot { fill: var(--broken); }
 svg .event.marked text { font-weight: 600; }
 svg .marked text, svg .current text { stroke-width: 0; }
-svg .across { stroke: var(--c5); stroke-dasharray: 8 4; }
-svg .cut text, svg .heal text { fill: var(--c5); font-weight: 600; }
+svg .across { stroke: var(--fault); stroke-dasharray: 8 4; }
+svg .cut text, svg .heal text { fill: var(--fault); font-weight: 600; }
 svg .aside { opacity: 0.28; }
 svg .future { opacity: 0.3; }
 svg .aside.future { opacity: 0.16; }
 svg .thread .line { stroke-width: 3; }
-svg .thread .dot, svg .thread circle { stroke: var(--accent); stroke-width: 3; stroke-opacity: 0.55; }
-svg .event.current .dot { stroke: var(--accent); stroke-width: 3; }
+svg .thread .dot, svg .thread circle { stroke: var(--ink); stroke-width: 3; stroke-opacity: 0.55; }
+svg .event.current .dot { stroke: var(--ink); stroke-width: 3; }
 @media (forced-colors: active) {
   svg .line, svg .life { stroke: CanvasText; }
 }
-@media print {
-  :root, :host { --paper: #fff; --ink: #000; --faint: #444; --rule: #bbb; --panel: #fff; --here: #e8e8e8; --bad-paper: #f3e0e0;
-    --bad: #a00; --c0: #0072b2; --c1: #b35300; --c2: #00795a; --c3: #a0457a; --c4: #6a5acd; --c5: #7a6400; }
-}
 `;
 
+/** The controls of `page.css`, whose rules don't reach into a shadow tree. */
 const BUTTONS = `
 button, select {
-  font: inherit; color: var(--ink); background: var(--paper); border: 1px solid var(--faint); border-radius: 6px;
+  font: inherit; color: var(--ink); background: var(--card); border: 1px solid var(--line); border-radius: 8px;
   padding: 3px 9px;
 }
 button { cursor: pointer; white-space: nowrap; }
-button:hover:enabled { border-color: var(--accent); background: var(--here); }
-button:disabled { color: var(--faint); border-color: var(--rule); cursor: default; }
-button[aria-pressed='true'] { background: var(--here); border-color: var(--accent); }
-input[type='range'] { accent-color: var(--accent); min-width: 60px; }
-:focus-visible { outline: 3px solid var(--accent); outline-offset: 1px; }
+button:hover:enabled { border-color: var(--ink); }
+button:disabled { opacity: 0.45; cursor: default; }
+button[aria-pressed='true'] { background: var(--panel); border-color: var(--ink); }
+input[type='range'] { accent-color: var(--ink); min-width: 60px; }
+:focus-visible { outline: 2px solid var(--ink); outline-offset: 2px; }
 `;
 
 /** Values, and what's new about them. */
@@ -86,7 +72,7 @@ ins:has(.token) { padding: 0; background: none; }
 ins .token { position: relative; box-shadow: 0 0 0 1px var(--tone), 0 0 0 0.22em var(--changed); }
 del { position: relative; display: inline-block; text-decoration: none; }
 del .token { opacity: 0.65; }
-del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var(--bad); content: ''; rotate: -11deg; }
+del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var(--broken); content: ''; rotate: -11deg; }
 .token { display: inline-block; min-width: 1.9em; margin: 0.08em 0.05em; padding: 0.08em 0.45em; border: 1px solid var(--tone); background: var(--fill); color: var(--word); font-weight: 650; text-align: center; white-space: nowrap; print-color-adjust: exact; }
 .token.disc { border-radius: 0.8em; }
 .token.burst { border-radius: 0.7em 0; }
@@ -95,41 +81,41 @@ del::after { position: absolute; inset: 48% 0 auto; border-top: 0.16em solid var
 
 /** Everybody's state, and the summary. Their sizes follow the font's. */
 const BOARD_STYLE = `${TONES}
-#board { flex: none; max-height: 45%; overflow: auto; padding: 0.25em 0.6em; border-bottom: 1px solid var(--rule); background: var(--panel); }
+#board { flex: none; max-height: 45%; overflow: auto; padding: 0.25em 0.6em; border-bottom: 1px solid var(--line); background: var(--panel); }
 #board table { border-spacing: 0.2em 0.1em; }
 #board th { font-weight: 650; }
 #board th[scope='row'] { padding-right: 0.3em; text-align: left; }
-#board :is(th[scope='col'], .legend) { color: var(--faint); font-size: 0.88em; font-weight: normal; vertical-align: bottom; }
+#board :is(th[scope='col'], .legend) { color: var(--quiet); font-size: 0.88em; font-weight: normal; vertical-align: bottom; }
 #board td:not(.is, .legend) { text-align: center; white-space: nowrap; }
 #board .is { padding-right: 0.5em; }
 #board .down .token { opacity: 0.6; }
-#board small b { color: var(--bad); }
-#views small { color: var(--faint); font-size: 0.9em; }
+#board small b { color: var(--broken); }
+#views small { color: var(--quiet); font-size: 0.9em; }
 #views .sign { width: 1.3em; margin-right: 0.25em; stroke-width: 4; vertical-align: -0.05em; }
 ${TOKEN_STYLE}
-#summary { position: relative; flex: 1 1 0; min-width: 0; min-height: 120px; overflow: auto; background: var(--paper); }
+#summary { position: relative; flex: 1 1 0; min-width: 0; min-height: 120px; overflow: auto; background: var(--ground); }
 #summary:focus-visible { outline-offset: -3px; }
 #summary ol { padding: 0; list-style: none; }
-#summary :is(li, header) { display: grid; grid-template-columns: 5.2em minmax(0, 1fr); padding-right: 0.5em; --back: var(--paper); background: var(--back); }
+#summary :is(li, header) { display: grid; grid-template-columns: 5.2em minmax(0, 1fr); padding-right: 0.5em; --back: var(--ground); background: var(--back); }
 #summary header { position: sticky; top: 0; z-index: 1; padding-block: 0.25em; }
 #summary header div { display: flex; }
 #summary header b { flex: 1 1 0; min-width: 0; overflow-wrap: anywhere; text-align: center; }
-#summary time { padding: 0.15em 0.4em 0 0; color: var(--faint); font-variant-numeric: tabular-nums; text-align: right; white-space: nowrap; }
-#summary :is(time b, strong) { color: var(--bad); }
+#summary time { padding: 0.15em 0.4em 0 0; color: var(--quiet); font-variant-numeric: tabular-nums; text-align: right; white-space: nowrap; }
+#summary :is(time b, strong) { color: var(--broken); }
 #summary li > div { position: relative; grid-column: 2; padding: 0.12em 0; }
 #summary .group { cursor: pointer; }
-#summary .earlier { --back: var(--panel); --accent: var(--faint); --bad: var(--faint); --changed: none; color: var(--faint); }
+#summary .earlier { --back: var(--panel); --broken: var(--quiet); --changed: none; color: var(--quiet); }
 #summary .earlier .token { box-shadow: none; }
-#summary .marked { --back: var(--bad-paper); }
-#summary .current { box-shadow: inset 0.25em 0 var(--accent); }
-#summary .life { position: absolute; inset-block: 0; border-left: 1px solid var(--faint); opacity: 0.55; }
+#summary .marked { --back: var(--broken-soft); }
+#summary .current { box-shadow: inset 0.25em 0 var(--ink); }
+#summary .life { position: absolute; inset-block: 0; border-left: 1px solid var(--quiet); opacity: 0.55; }
 #summary p { position: relative; display: flex; }
 #summary p > span { flex: none; max-width: 100%; margin-left: -0.3em; padding: 0 0.3em; background: var(--back); overflow-wrap: anywhere; }
-#summary .fold { color: var(--faint); }
+#summary .fold { color: var(--quiet); }
 #summary .fold p { font-size: 0.85em; line-height: 1.15; }
-#summary .network { border-bottom: 1px dashed; color: var(--c5); font-weight: 600; }
-#summary .arrow { height: 0.7em; color: var(--accent); }
-#summary .arrow.lost { color: var(--bad); }
+#summary .network { border-bottom: 1px dashed; color: var(--fault); font-weight: 600; }
+#summary .arrow { height: 0.7em; }
+#summary .arrow.lost { color: var(--broken); }
 #summary .arrow i { position: absolute; top: 50%; translate: 0 -50%; }
 #summary .shaft { border-top: 0.13em solid; }
 #summary .arrow:not(.arrives) .shaft { border-top-style: dashed; }
@@ -142,7 +128,7 @@ ${TOKEN_STYLE}
 @container (min-width: 900px) {
   :host([data-summary]) #views { flex-direction: row-reverse; font-size: calc(15px * var(--scale, 1)); }
   :host([data-summary]) #board small { display: block; margin-bottom: 0.4em; }
-  :host([data-summary]) #board { max-width: 46%; max-height: none; border-bottom: 0; border-left: 1px solid var(--rule); }
+  :host([data-summary]) #board { max-width: 46%; max-height: none; border-bottom: 0; border-left: 1px solid var(--line); }
 }
 :host([data-summary]) #controls :is([data-act='first'], [data-act='last'], #play, #past, #speed, #mark-before, #mark-after) { display: none; }
 @container (max-width: 480px) {
@@ -156,11 +142,11 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
 :host { display: flex; flex-direction: column; min-height: 0; color: var(--ink); container-type: inline-size; }
 [hidden] { display: none !important; }
 * { box-sizing: border-box; margin: 0; }
-#picture { flex: 1 1 0; min-height: 120px; overflow: auto; position: relative; background: var(--paper); }
+#picture { flex: 1 1 0; min-height: 120px; overflow: auto; position: relative; background: var(--ground); }
 #picture:focus-visible { outline-offset: -3px; }
 #sheet { position: relative; min-height: 100%; }
 #canvas { position: sticky; top: 0; display: block; font-size: 12px; }
-#controls { flex: none; display: var(--controls, flex); flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--rule); background: var(--panel); }
+#controls { flex: none; display: var(--controls, flex); flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--line); background: var(--panel); }
 /* For a projector: the keys do the same as the controls. */
 #board#board { display: var(--board, block); }
 :host(.large) { --scale: 1.35; }
@@ -168,18 +154,16 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
 #said { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 #seek { flex: 1 1 120px; }
 #where { min-width: 11em; text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
-#play { min-width: 5.2em; background: var(--accent); border-color: var(--accent); color: var(--paper); font-weight: 650; }
+#play { min-width: 5.2em; background: var(--ink); border-color: var(--ink); color: var(--ground); font-weight: 650; }
 `;
 
-/** The style of the page around it. */
-export const STYLE = `${PICTURE_STYLE}${BUTTONS}
-* { box-sizing: border-box; }
+/** The style of the page around it, which follows that of `pageStyle`. */
+export const STYLE = `${PICTURE_STYLE}
 html, body { height: 100%; margin: 0; }
 body {
-  display: grid; grid-template-rows: auto minmax(0, 1fr); background: var(--paper); color: var(--ink);
-  font: 14px/1.4 system-ui, -apple-system, 'Segoe UI', sans-serif;
+  display: grid; grid-template-rows: auto minmax(0, 1fr); font-size: 14px; line-height: 1.4;
 }
-header { padding: 10px 16px 8px; border-bottom: 1px solid var(--rule); }
+header { padding: 10px 16px 8px; border-bottom: 1px solid var(--line); }
 h1 { font-size: 16px; margin: 0; }
 #sentence { margin: 2px 0 6px; max-width: 150ch; }
 #promise { margin: 2px 0; font-weight: 650; }
@@ -189,43 +173,43 @@ h1 { font-size: 16px; margin: 0; }
 .large #promise { font-size: 34px; line-height: 1.15; text-wrap: balance; }
 .large #sentence { max-width: none; font-size: 24px; line-height: 1.3; }
 #extras { display: flex; flex-wrap: wrap; gap: 4px 24px; }
-summary { cursor: pointer; color: var(--accent); }
+summary { cursor: pointer; color: var(--ink); }
 #story[open], #filter[open] { flex-basis: 100%; }
 #story pre { max-height: 40vh; }
 fieldset { border: 0; padding: 0; margin: 4px 0; display: flex; flex-wrap: wrap; gap: 2px 14px; max-height: 6em; overflow: auto; }
-legend { float: left; min-width: 6.5em; color: var(--faint); padding: 0; }
+legend { float: left; min-width: 6.5em; color: var(--quiet); padding: 0; }
 label { white-space: nowrap; display: inline-flex; align-items: center; gap: 5px; }
-.sample { width: 18px; height: 3px; background: currentColor; }
+.sample { width: 18px; height: 3px; background: var(--own); }
 main { display: grid; grid-template-columns: minmax(0, 1fr) minmax(260px, 340px); min-height: 0; }
 main:has([data-summary]) { grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
 main:has([data-summary]) #moment { display: none; }
-#moment { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; padding: 10px 14px; background: var(--panel); border-left: 1px solid var(--rule); overflow-wrap: anywhere; }
+#moment { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; padding: 10px 14px; background: var(--panel); border-left: 1px solid var(--line); overflow-wrap: anywhere; }
 h2 { font-size: 14px; margin: 0; }
 h3 { font-size: 13px; margin: 8px 0 2px; }
 .words { font-size: 15px; margin: 2px 0; }
-.fine { color: var(--faint); font-size: 12px; font-weight: normal; margin: 2px 0; }
-pre { font: 12px/1.4 ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace; white-space: pre-wrap; margin: 4px 0; overflow: auto; }
+.fine { color: var(--quiet); font-size: 12px; font-weight: normal; margin: 2px 0; }
+pre { font: 12px/1.4 var(--mono); white-space: pre-wrap; margin: 4px 0; overflow: auto; }
 #story pre { white-space: pre; }
 #now { overflow: auto; }
-#entry { height: 19em; overflow: auto; border-bottom: 1px solid var(--rule); padding-bottom: 8px; }
+#entry { height: 19em; overflow: auto; border-bottom: 1px solid var(--line); padding-bottom: 8px; }
 ul { list-style: none; margin: 0; padding: 0; }
 dl { display: grid; grid-template-columns: fit-content(45%) 1fr; gap: 0 10px; margin: 0; font-size: 13px; }
-dt { color: var(--faint); }
-dd { margin: 0; font-family: ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace; font-size: 12px; }
+dt { color: var(--quiet); }
+dd { margin: 0; font-family: var(--mono); font-size: 12px; }
 .card { padding: 2px 0 6px 8px; border-left: 3px solid transparent; }
-.card.active { border-left-color: var(--accent); }
+.card.active { border-left-color: var(--ink); }
 .card h3 { margin: 4px 0 0; }
 .card ul { font-size: 13px; }
-.state { color: var(--bad); font-weight: normal; }
+.state { color: var(--broken); font-weight: normal; }
 mark { background: var(--changed); color: inherit; border-radius: 2px; padding: 0 2px; }
-.mark { color: var(--bad); fill: var(--bad); font-weight: bold; }
-#moment button { white-space: normal; border: 0; background: none; padding: 1px 4px; text-align: left; color: var(--accent); width: 100%; }
+.mark { color: var(--broken); fill: var(--broken); font-weight: bold; }
+#moment button { white-space: normal; border: 0; background: none; padding: 1px 4px; text-align: left; color: var(--ink); width: 100%; }
 #moment button:hover { text-decoration: underline; }
 #paper { display: none; }
 
 @media (max-width: 860px) {
   main { grid-template-columns: minmax(0, 1fr); grid-template-rows: minmax(0, 3fr) minmax(0, 2fr); }
-  #moment { border-left: 0; border-top: 1px solid var(--rule); grid-template: minmax(0, 1fr) / 1fr 1fr; gap: 12px; }
+  #moment { border-left: 0; border-top: 1px solid var(--line); grid-template: minmax(0, 1fr) / 1fr 1fr; gap: 12px; }
   #entry { height: auto; border: 0; }
 }
 /* In a low window, or with large letters, the page scrolls. */

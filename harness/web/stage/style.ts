@@ -40,7 +40,7 @@ svg { font: 600 30px var(--prose); fill: var(--ink); stroke-width: 4; }
 .end { text-anchor: end; }
 .label { fill: var(--fault); font-size: 28px; text-anchor: middle; }
 .compared path { marker-end: none; }
-.wait { stroke: var(--tone, var(--cool)); stroke-width: 14; }
+.wait { stroke: var(--tone, var(--first)); stroke-width: 14; }
 `;
 
 /** For a run that's told in stops. */
@@ -78,19 +78,19 @@ svg { overflow: visible; }
 .words.end { text-anchor: end; }
 .words.large { font-size: 44px; font-weight: 700; }
 .words.inside { fill: var(--ground); }
-.words.on-warm { fill: #2b1000; }
+.words.on-warm { fill: var(--second-text); }
 .sign { stroke-width: 10; stroke-linecap: round; stroke-linejoin: round; }
 .words.quiet { fill: var(--quiet); font-weight: 500; }
 .words.bad { fill: var(--broken); }
 .words.good { fill: var(--holds); }
-.span rect, .cool { fill: var(--cool-ground); stroke: var(--cool); }
-.span text { fill: var(--cool); text-anchor: middle; }
+.span rect, .cool { fill: var(--first-soft); stroke: var(--first); }
+.span text { fill: var(--first-text); text-anchor: middle; }
 .span.bad rect { fill: var(--ground); stroke: var(--broken); stroke-dasharray: 14 9; }
 .span.bad text { fill: var(--broken); }
-.span.good rect, .warm { fill: var(--warm-ground); stroke: var(--warm); }
-.span.good text { fill: #2b1000; }
+.span.good rect, .warm { fill: var(--second-soft); stroke: var(--second); }
+.span.good text { fill: var(--second-text); }
 .panel { fill: var(--panel); stroke: var(--quiet); stroke-width: 3; }
-.bar { fill: var(--cool); }
+.bar { fill: var(--first-text); }
 .bar.bad { fill: var(--broken); stroke: none; }
 .dots { fill: url(#dots); }
 .dot { fill: var(--quiet); opacity: 0.6; }

@@ -13,10 +13,18 @@ export function pageStyle(...sheets: readonly string[]): string {
   const font = readFileSync(createRequire(import.meta.url).resolve(FONT), 'base64');
   return [
     `@font-face { font-family: Inter; font-weight: 100 900; src: url(data:font/woff2;base64,${font}); }`,
-    ...['web/colours.css', 'web/page.css', ...sheets].map((sheet) =>
-      withImports(join(ROOT, 'harness', sheet)),
-    ),
+    styleWithoutFont(...sheets),
   ].join('\n');
+}
+
+/**
+ * Like `pageStyle`, but the page falls back on the system's typeface. That saves about 100 KB in each of the files that
+ * are written by the hundred, such as the feedback for a class.
+ */
+export function styleWithoutFont(...sheets: readonly string[]): string {
+  return ['web/colours.css', 'web/page.css', ...sheets]
+    .map((sheet) => withImports(join(ROOT, 'harness', sheet)))
+    .join('\n');
 }
 
 /** A style sheet's text, with each imported file in the place of its `@import`. */

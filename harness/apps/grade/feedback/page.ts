@@ -8,12 +8,14 @@ import { drawSummary } from '../../../web/space-time/draw-summary.ts';
 import { ELEMENT_STYLE } from '../../../web/space-time/style.ts';
 import { MAX_GROUPS, Summary } from '../../../web/space-time/summary.ts';
 import { TURNS_STYLE } from '../../../web/turns.ts';
+import { styleWithoutFont } from '../../../workspace/build/page-style.ts';
 
 /** A whole page in one file. It has no script, so it can be mailed, printed, and uploaded to a course platform. */
 export function page(title: string, body: Html): string {
   // A page has several pictures, so their parts have classes instead of ids.
   const pictures = ELEMENT_STYLE.replaceAll(/#(?=summary|board|views)/g, '.');
   const style =
+    styleWithoutFont() +
     pictures +
     TURNS_STYLE +
     SCORECARD_STYLE +

@@ -1,8 +1,12 @@
 import { count } from '../../simulator/show.ts';
-import { BOX, Canvas, GAP, INK, LETTER, LINE, MARGIN } from './canvas.ts';
+import { escape } from '../../text/escape.ts';
+import { BOX, Canvas, GAP, LETTER, LINE, MARGIN } from './canvas.ts';
 import type { Chart, Series } from './chart.ts';
 
-/** Draws a chart at a width in px, so that its letters keep their size on a phone. */
+/**
+ * Draws a chart at a width in px, so that its letters keep their size on a phone. It takes its colours from the page's
+ * tokens, so it has to be inline: the source of an `<img>` wouldn't inherit them.
+ */
 export function chartSvg({ title, from, to, series, events }: Chart, width = 900): string {
   const canvas = new Canvas();
   const room = width - 2 * MARGIN;
@@ -33,7 +37,12 @@ export function chartSvg({ title, from, to, series, events }: Chart, width = 900
     nameBars(canvas, each.names, room);
   }
   canvas.down(GAP);
-  return canvas.toSvg(title, width);
+  const height = canvas.y + MARGIN;
+  return `<svg class="load-chart" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${escape(title)}">
+<style>${STYLE}</style>
+${canvas.shapes.join('\n')}
+</svg>
+`;
 }
 
 function plot(
@@ -72,6 +81,13 @@ function nameBars(canvas: Canvas, names: readonly string[], room: number): void 
 const BAR = 0.8;
 /** The height of one series, in px. */
 const PLOT = 64;
-/** By Okabe and Ito, as in the labs. */
-const COLOURS = ['#0072b2', '#e69f00', '#d55e00'];
-const GROUND = '#eaeef2';
+const COLOURS = ['var(--first)', 'var(--second)', 'var(--third)'];
+const GROUND = 'var(--panel)';
+const INK = 'var(--ink)';
+/** The style of an inline SVG applies to the whole page, so each rule names the chart. */
+const STYLE = `
+svg.load-chart { max-width: 100%; height: auto; }
+svg.load-chart text { font: 13px var(--mono); fill: var(--ink); stroke: none; }
+svg.load-chart .head { font-weight: bold; }
+svg.load-chart .pale { fill: var(--quiet); }
+`;
