@@ -75,7 +75,7 @@ export const tour: Tour<Coordinator | Replica, Message> = {
   },
 
   takeOver: {
-    challenge: 'Try to let both Anna and Ben win.',
+    challenge: 'Try to sell one seat to both Anna and Ben.',
     crashes: replicas,
     calls: (trace) =>
       ['anna', 'ben']

@@ -96,7 +96,7 @@ export const tour: Tour<Archive, Letter> = {
   },
 
   takeOver: {
-    challenge: "Try to give an event a time that isn't above that of its cause.",
+    challenge: 'Try to make an effect seem no later than its cause.',
     crashes: [],
     calls: () =>
       cities.flatMap((id) => [

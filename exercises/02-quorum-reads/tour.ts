@@ -114,7 +114,7 @@ export const tour: Tour<Client | Replica, Message> = {
   },
 
   takeOver: {
-    challenge: 'Try to make Bob miss a write that was done before his read began.',
+    challenge: "Try to make Bob's read miss a finished write.",
     crashes: quorum.replicas,
     calls(trace) {
       const writes = trace

@@ -138,7 +138,7 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
   },
 
   takeOver: {
-    challenge: 'Try to get both pizza and sushi learned.',
+    challenge: 'Try to make p1 and p2 learn different values.',
     crashes: ['a1', 'a2', 'a3', 'p1', 'p2'],
     // A proposer gets at most one request between restarts.
     calls: ({ events }) =>

@@ -144,7 +144,7 @@ export const tour: Tour<RaftServer | Client, Message> = {
   },
 
   takeOver: {
-    challenge: 'Try to make two servers apply different commands at the same index.',
+    challenge: 'Try to make two servers apply conflicting entries.',
     crashes: ['s1', 's2', 's3'],
     // Each client writes to the server that was elected last.
     calls(trace) {

@@ -9,8 +9,12 @@ export default mistakes({
     lesson:
       "For three or five replicas, that's the right number. But with four, it takes only two, and two groups of two may have nobody in common.",
     switch: {
+      title: 'More than half',
+      rank: 1,
+      step: 1,
       flaw: 'Half of the servers count as a majority.',
       rule: 'A majority is more than half, so any two majorities share a server, which says yes only once.',
+      hint: 'Each server says yes to whoever reaches it first. Can you share the four servers out between Anna and Ben?',
       win: [
         'anna asks r1, r2, r3 and r4',
         'ben asks r1, r2, r3 and r4',
@@ -52,8 +56,12 @@ export default mistakes({
     lesson:
       'The network can deliver the same answer twice. Remember which replicas said yes, not how many answers arrived.',
     switch: {
+      title: 'Count each yes once',
+      rank: 2,
+      step: 2,
       flaw: 'A yes that arrives twice counts twice.',
       rule: 'Each server counts once, because the network can repeat a message.',
+      hint: "It takes three yeses to win, but they needn't come from three servers. Try duplicating an answer.",
       win: [
         'anna asks r1, r2, r3 and r4',
         'anna → r1 ask',

@@ -52,8 +52,13 @@ export default mistakes({
     lesson:
       'If the sender is behind, this turns the clock back. The new time has to be later than both.',
     switch: {
-      flaw: 'A reader takes the time from the letter, and forgets its own.',
-      rule: "Reading also comes after the reader's own events, so a clock never goes back.",
+      title: 'Never go back',
+      rank: 2,
+      step: 3,
+      isPuzzle: true,
+      flaw: "A city that reads a letter goes by the letter's time, and forgets its own.",
+      rule: "A city's own events happen one after another, so its clock must never go back.",
+      hint: "What happens to a busy city's clock when a letter arrives from a city that has done very little?",
       win: [
         'athens writes',
         'byzantium works',
@@ -68,8 +73,13 @@ export default mistakes({
     breaks: 'letters-move-clocks',
     lesson: 'If the sender is ahead, the letter seems to be read before it was written.',
     switch: {
-      flaw: 'A reader ignores the time in the letter.',
-      rule: "A letter is read after it's written, so the reader's clock has to pass the letter's time.",
+      title: 'Read after writing',
+      rank: 1,
+      step: 3,
+      isPuzzle: true,
+      flaw: 'A city that reads a letter ignores the time in it.',
+      rule: "A letter is read after it's written, so reading it has to get a later time than writing it.",
+      hint: 'Let one city get ahead of another before it writes to it.',
       win: ['athens works', 'athens writes', 'athens → byzantium letter'],
     },
   },

@@ -78,8 +78,12 @@ export default mistakes({
     lesson:
       "A crash can wipe everything that isn't flushed. An acknowledgement says that the value is safe, so flush first.",
     switch: {
+      title: 'Save, then confirm',
+      rank: 2,
+      step: 3,
       flaw: 'A replica forgets its value in a restart.',
-      rule: 'A replica flushes a value before it confirms it, because the writer counts on that copy.',
+      rule: 'A replica flushes a value to its disk before it confirms it, because the writer counts on that copy.',
+      hint: 'Let Alice finish a write. Bob will listen to two replicas, so neither of those may still have her value.',
       win: [
         'alice starts a write',
         'Run 100 ms',
@@ -189,8 +193,12 @@ export default mistakes({
     lesson:
       'That replica may have missed the write. Any R replicas include at least one that has it.',
     switch: {
+      title: 'Read two replicas',
+      rank: 1,
+      step: 4,
       flaw: 'A client trusts the first reply.',
-      rule: 'A client waits for R = 2 replies, because one replica may have missed the last write.',
+      rule: 'A client waits for replies from two of the three replicas, because one of them may have missed the last write.',
+      hint: 'A write is done once two replicas have it. Keep it away from the third, and think about who should answer Bob first.',
       win: [
         'r3 crashes',
         'alice starts a write',
@@ -429,8 +437,12 @@ export default mistakes({
     lesson:
       'A reader may ask R other replicas and miss it. Only W replicas are enough to overlap every read.',
     switch: {
+      title: 'Write two replicas',
+      rank: 3,
+      step: 5,
       flaw: 'A write is done as soon as one replica confirms it.',
-      rule: 'A write waits for W = 2 replicas, so that any two replies to a read include one of them.',
+      rule: 'A write waits for two of the three replicas, so that any two replies to a read include one of them.',
+      hint: "A write first asks for the current version, and then sends the value. Let that value reach only one replica, which Bob doesn't hear from.",
       win: [
         'alice starts a write',
         'alice → r1 fetch',

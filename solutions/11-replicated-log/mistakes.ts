@@ -49,11 +49,15 @@ export default mistakes({
     lesson:
       'Two logs of the same length can hold different entries. Only the term tells them apart. Kafka compared offsets alone until it got leader epochs (the second scenario of KIP-101).',
     switch: {
-      flaw: "A follower only checks that its log is long enough, and not the previous entry's term.",
+      title: 'Compare the terms',
+      rank: 2,
+      step: 3,
+      flaw: "A follower takes its log to match the leader's as soon as it's long enough.",
       rule: 'Logs of the same length can differ. Only an entry with the same index and term proves that they agree up to there.',
+      hint: 'A new leader begins by assuming that everybody has its whole log. Bring s1 back, and let it hear from such a leader.',
       opening: {
         position:
-          's1 has crashed with x, and the others have committed y. A new leader assumes that all have its whole log.',
+          's1 has crashed with x in its log, and the others have since committed y at the same index.',
         moves: [
           ...S1_CRASHES_WITH_X,
           's2: election timeout',
@@ -197,8 +201,13 @@ export default mistakes({
     lesson:
       'A server whose last entry is from a later term can still win, and replace it. An entry of your own term on top protects everything below it.',
     switch: {
-      flaw: "A leader commits an earlier term's entry as soon as a majority has it.",
-      rule: "Only an entry of the leader's own term is committed by counting. An older one can still lose an election.",
+      title: "Commit what's safe",
+      rank: 3,
+      step: 5,
+      isPuzzle: true,
+      flaw: 'A leader commits any entry as soon as a majority has it.',
+      rule: "A leader may only commit an entry that no future leader can replace, and copies on a majority don't always ensure that.",
+      hint: 'Let s1 lead again and spread x, which may take two timeouts. Voters prefer the log that ends in the later term, so who can still win after that?',
       opening: {
         position: 'Two leaders have crashed, each with an entry that only it has.',
         moves: [
@@ -286,10 +295,14 @@ export default mistakes({
     lesson:
       'If the leader crashes now, the entry is gone, and its client has already been told that it was done.',
     switch: {
+      title: 'Wait for a majority',
+      rank: 1,
+      step: 2,
       flaw: 'A leader applies a write at once, without waiting for a majority.',
       rule: 'An entry is only applied once a majority has it. Until then, a server without it can be elected.',
+      hint: 'Give s1 a write that the others never hear of. Then they can elect a new leader, and the other client can write to that one.',
       opening: {
-        position: 's1 leads.',
+        position: 's1 is the leader, and all logs are empty.',
         moves: ['s1: election timeout', 'Run 100 ms', 'Lose all messages'],
       },
       win: [

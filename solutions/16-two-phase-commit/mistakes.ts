@@ -121,8 +121,12 @@ export default mistakes({
     lesson:
       'Silence looks the same whether the coordinator has committed or not. After a yes, a participant can only wait.',
     switch: {
-      flaw: 'A participant that has voted yes aborts when it gets tired of waiting.',
+      title: 'Await the decision',
+      rank: 2,
+      step: 3,
+      flaw: 'After voting yes, the flight or the hotel aborts if the decision is late.',
       rule: 'After its yes, a participant can only ask and wait, because the others may have committed.',
+      hint: 'Get both to vote yes, but let only one of them hear the decision.',
       win: [...ONLY_FLIGHT_COMMITS, 'hotel: T1 timeout'],
     },
   },
@@ -172,8 +176,12 @@ export default mistakes({
     lesson:
       'The message that got lost may have been a no. Before the decision, only abort is always safe.',
     switch: {
+      title: 'Hear every yes',
+      rank: 1,
+      step: 6,
       flaw: 'The agency commits if a vote is late.',
       rule: 'A commit needs a yes from each participant, because a missing vote may be a no.',
+      hint: "Fill the hotel before the trip begins, and don't let its answer reach the agency in time.",
       win: [
         'hotel is full',
         'agency begins T1',
@@ -226,8 +234,12 @@ export default mistakes({
     lesson:
       "Without a record, the coordinator presumes abort. That's only right if every commit has a record.",
     switch: {
+      title: 'Save the decision',
+      rank: 3,
+      step: 5,
       flaw: 'The agency forgets its decision in a restart.',
-      rule: 'The agency flushes its decision before it sends it, so that whoever asks later hears the same.',
+      rule: 'The agency flushes its decision to its disk before it sends it, so that whoever asks later hears the same.',
+      hint: 'Let only the flight hear of the commit. The hotel asks again when its timer fires, so make the agency forget before that.',
       win: [
         ...ONLY_FLIGHT_COMMITS,
         'lose agency → hotel decision',

@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { findExercise, tourFile } from '../../workspace/exercises/catalog.ts';
+import { ourCodeFor } from '../../apps/diff/our-code.ts';
+import { rowsOf } from '../../apps/diff/rows.ts';
+import { stepCodeOf } from '../../apps/diff/step-code.ts';
+import { loadTour } from '../../attempt/load-tour.ts';
+import { exportsOf } from '../../attempt/load.ts';
+import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
+import { findExercise, numberOf, tourFile } from '../../workspace/exercises/catalog.ts';
 import { playSwitch, recordTour, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { evaluate } from '../../workspace/exercises/load-attempt.ts';
+import { ruleLines } from '../../workspace/exercises/rule-lines.ts';
 import { askedExercises, isAsked } from './asked.ts';
 
 /** People give up on a longer puzzle. */
@@ -16,9 +24,9 @@ describe.for(askedExercises)('the switches of $id', async (exercise) => {
 
   test('are all offered', () => {
     expect(
-      switches.map(({ flaw }) => flaw),
+      switches.map(({ flaw }) => flaw).toSorted(),
       'A switch needs a tour with a takeOver.',
-    ).toEqual(flaws);
+    ).toEqual(flaws.toSorted());
     expect(flaws.length).toBeGreaterThanOrEqual(TAUGHT.test(exercise.id) ? 2 : 0);
   });
 
@@ -38,9 +46,70 @@ describe.for(askedExercises)('the switches of $id', async (exercise) => {
   test.for(tour ? [tour] : [])('a hand-out has their winning runs, and no code', async (whole) => {
     const handedOut = JSON.stringify({ ...(await withoutSolution(whole)), script: undefined });
     expect(handedOut.match(/"recorded":/g)).toHaveLength(flaws.length);
-    expect(handedOut).not.toMatch(/"edit"|"solution"|this\.\w/);
+    expect(handedOut).not.toMatch(/"edit"|"lines"|"solution"|this\.\w/);
   });
 });
+
+/** The page has this much room for a rule's title, for the challenge in its heading, and for a win's code. */
+const MAX_TITLE_LENGTH = 20;
+const MAX_HEADING_LENGTH = 45;
+const MAX_LINES = 9;
+
+/** The code of each solution that answers what its brief lets people work out. */
+const ANSWERS: Readonly<Record<string, RegExp>> = {
+  '00': /missing/,
+  '01': /Math\.max/,
+  '02': /this\.counter|'pending'/,
+  '05': /highest|this\.promised = ballot/,
+  '06': /isFree/,
+  '11': /isMine/,
+  '16': /outcome === undefined/,
+};
+
+describe.for(askedExercises.filter(({ id }) => TAUGHT.test(id)))(
+  'the game of $id',
+  async (exercise) => {
+    const { script, solution = '', switches = [] } = await recordTour(exercise);
+    const answer = ANSWERS[numberOf(exercise)]!;
+
+    test('has a challenge that fits in a heading', () => {
+      const exported = exportsOf({ code: solution, path: exercise.file }, evaluate);
+      const { challenge } = loadTour(script, exported, evaluate).takeOver!;
+      expect(/^Try to (.+)\.$/.exec(challenge)?.[1]?.length).toBeLessThanOrEqual(
+        MAX_HEADING_LENGTH,
+      );
+    });
+
+    test('offers its rules by rank, under different titles', () => {
+      expect(switches.map(({ rank }) => rank)).toEqual(switches.map((_, i) => i + 1));
+      expect(new Set(switches.map(({ title }) => title)).size).toBe(switches.length);
+    });
+
+    test.for(switches)('$flaw It has a short title and a hint', ({ title = '', hint }) => {
+      expect(title).toMatch(/^\S+( \S+){1,3}$/);
+      expect(title.length).toBeLessThanOrEqual(MAX_TITLE_LENGTH);
+      expect(hint).toMatch(/[.?]$/);
+    });
+
+    test.for(switches)('$title is written in step $step', ({ edit, step }) => {
+      const flawed = applyMistake(solution, { edit: edit! });
+      const { stub } = ourCodeFor(exercise, solution);
+      const changedSteps = rowsOf(...stepCodeOf([flawed, solution], stub, exercise.steps)).flatMap(
+        (rows, i) => (rows.some(({ theirs, ours }) => theirs?.text !== ours?.text) ? i + 1 : []),
+      );
+      expect(changedSteps).toContain(step);
+    });
+
+    test.for(switches)('$title shows a few lines, unless they solve the puzzle', (rule) => {
+      const lines = ruleLines(solution, rule.edit!);
+      expect(solution).toMatch(answer);
+      expect(lines.some(({ text }) => answer.test(text))).toBe(rule.isPuzzle === true);
+      expect(rule.lines).toEqual(rule.isPuzzle ? undefined : lines);
+      expect(lines.some(({ change }) => change !== 'none')).toBe(true);
+      expect(lines.length).toBeLessThanOrEqual(MAX_LINES);
+    });
+  },
+);
 
 const RESCUES = [
   ['00', 'Half of the servers', 'anna says “reached”'],

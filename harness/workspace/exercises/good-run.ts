@@ -16,9 +16,10 @@ import { save } from '../system/save.ts';
 import { type Exercise, hasSolutions, numberOf, tourFile } from './catalog.ts';
 import { isProject } from './curriculum.ts';
 import { declaredGuarantees } from './declared-guarantees.ts';
-import { NO_GOOD_RUN } from './facts.ts';
+import { NO_GOOD_RUN, UNRANKED } from './facts.ts';
 import { knownMistakes } from './known-mistakes.ts';
 import { evaluate } from './load-attempt.ts';
+import { ruleLines } from './rule-lines.ts';
 import { solutionOf } from './solution.ts';
 import { testsOnPage } from './tests-on-page.ts';
 
@@ -69,9 +70,11 @@ export async function recordTour(exercise: Exercise): Promise<TourOnPage> {
       `The solution doesn't get through scene ${recording.scenes.length + 1} of ${exercise.folder}/tour.ts. ${recording.trouble ?? 'The script has no scene.'}`,
     );
   if (tour.takeOver === undefined) return { script, recording };
-  const switches = (await knownMistakes(exercise)).flatMap((mistake) =>
-    mistake.switch ? { ...mistake.switch, edit: mistake.edit } : [],
-  );
+  const switches = (await knownMistakes(exercise))
+    .flatMap(({ switch: rule, edit }) =>
+      rule ? { ...rule, edit, lines: rule.isPuzzle ? undefined : ruleLines(code, edit) } : [],
+    )
+    .toSorted((a, b) => (a.rank ?? UNRANKED) - (b.rank ?? UNRANKED));
   return { script, recording, solution: code, switches };
 }
 
@@ -94,7 +97,7 @@ export async function withoutSolution(run: TourOnPage | GoodRun): Promise<TourOn
   const switches: SwitchOnPage[] = [];
   for (const each of run.switches ?? []) {
     const { replays } = await playSwitch(run, each);
-    if (replays) switches.push({ ...each, edit: undefined, recorded: replays });
+    if (replays) switches.push({ ...each, edit: undefined, lines: undefined, recorded: replays });
     else
       process.stderr.write(
         `Left out "${each.flaw}", whose moves don't win. To see why: npm run verify\n`,

@@ -30,6 +30,8 @@ export interface Mistake {
 export interface Switch {
   /** The rule in two to four words: `Remember your vote`. Links and stored wins name the rule by it. Default: `Rule 1`. */
   readonly title?: string;
+  /** Its place among the exercise's rules, from 1 for the easiest to break. Default: after those that have one. */
+  readonly rank?: number;
   /** A nudge for somebody who is stuck, which doesn't list the moves. */
   readonly hint?: string;
   /** The number of the step in which attendees write this rule. */

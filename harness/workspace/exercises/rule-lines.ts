@@ -1,0 +1,59 @@
+// The code that a won game shows. It has little context, because people still have to write the rest themselves.
+import type { RuleLine } from '../../attempt/load-tour.ts';
+import { outlineOf } from '../../attempt/outline.ts';
+import { bestPairing } from '../../attempt/pairing.ts';
+import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
+
+/**
+ * The diff that takes a mistake out of the solution again. For each function or field, it has the first group of
+ * changed lines, since later ones usually just adapt to it.
+ */
+export function ruleLines(solution: string, edit: Mistake['edit']): readonly RuleLine[] {
+  const flawed = linesByDeclaration(applyMistake(solution, { edit }));
+  const whole = linesByDeclaration(applyMistake(solution, { edit: [] }));
+  return [...new Set([...whole.keys(), ...flawed.keys()])].flatMap((name) =>
+    firstChangeIn(diffOf(flawed.get(name) ?? [], whole.get(name) ?? [])),
+  );
+}
+
+/** The lines of each declaration, dedented, and without comments or empty lines. */
+function linesByDeclaration(code: string): ReadonlyMap<string, readonly string[]> {
+  const lines = code
+    .replaceAll(STRING_OR_COMMENT, (text, quote) => (quote ? text : text.replaceAll(/./g, '')))
+    .split('\n');
+  return new Map(
+    outlineOf(code).declarations.map(({ name, firstLine, lastLine }) => {
+      const own = lines.slice(firstLine - 1, lastLine).filter((line) => line.trim() !== '');
+      const indent = Math.min(...own.map((line) => line.search(/\S/)));
+      return [name, own.map((line) => line.slice(indent).trimEnd())];
+    }),
+  );
+}
+
+function diffOf(before: readonly string[], after: readonly string[]): readonly RuleLine[] {
+  const pairs = bestPairing(before, after, (one, other) => (one === other ? 1 : -1));
+  return pairs.map(([old, text]): RuleLine => {
+    if (text === undefined) return { change: 'removed', text: old ?? '' };
+    return { change: old === undefined ? 'added' : 'none', text };
+  });
+}
+
+/** The first group of changed lines, between the first and the last line of its declaration. */
+function firstChangeIn(diff: readonly RuleLine[]): readonly RuleLine[] {
+  const start = diff.findIndex(({ change }) => change !== 'none');
+  if (start < 0) return [];
+  const unchanged = diff.findIndex(({ change }, i) => i > start && change === 'none');
+  const end = unchanged < 0 ? diff.length : unchanged;
+  // A line that replaces nothing, such as a flush, only makes sense after the line before it.
+  const isReplacement = diff[start]?.change !== diff[end - 1]?.change;
+  const first = isReplacement ? start : start - 1;
+  const isShown = (i: number) => i === 0 || i === diff.length - 1 || (i >= first && i < end);
+  return diff.flatMap((line, i) => {
+    if (isShown(i)) return line;
+    return isShown(i - 1) ? GAP : [];
+  });
+}
+
+const GAP: RuleLine = { change: 'none', text: '  …' };
+/** Strings are matched too, so that the slashes in one aren't taken for a comment. */
+const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1).)*\1|\/\/.*|\/\*[^]*?\*\//g;
