@@ -7,14 +7,12 @@ import type { TourOnPage } from '../../attempt/load-tour.ts';
 import { findBarriers } from '../../dev/e2e/accessibility.ts';
 import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
 import { watched, type Watched } from '../../dev/e2e/watched-page.ts';
-import { bundleScript } from '../../workspace/build/page-script.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { recordTour, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { TOUR_THREAD, tourPage } from './tour-page.ts';
-import { TRACE_SCRIPT } from './trace-page.ts';
+import { tourPage } from './tour-page.ts';
 
 describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const raft = findExercise('06');
@@ -24,13 +22,11 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   let page: Page;
   let seen: Watched;
   let tour: TourOnPage;
-  let scripts: Parameters<typeof tourPage>[2];
   beforeAll(async () => {
     browser = await launchChromium();
     page = await browser.newPage();
     seen = watched(page);
     tour = await recordTour(raft);
-    scripts = { page: await bundleScript(TRACE_SCRIPT), thread: await bundleScript(TOUR_THREAD) };
   });
   afterAll(() => browser.close());
 
@@ -39,142 +35,226 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     shown = tour,
     { reducedMotion = 'reduce', viewport }: BrowserContextOptions = {},
   ) {
-    const attendee = { heading: raft.title, path: raft.file, own, isGreen: false };
-    writeFileSync(file, tourPage(shown, attendee, scripts));
+    const attempt = { path: raft.file, code: own, isGreen: false };
+    writeFileSync(
+      file,
+      await tourPage({ id: raft.id, number: '06', title: raft.title, tour: shown, attempt }),
+    );
     await page.emulateMedia({ reducedMotion });
     await page.setViewportSize(viewport ?? { width: 1280, height: 720 });
     const before = seen.problems.length;
     onTestFinished(() => expect(seen.problems.slice(before)).toEqual([]));
     await page.goto(pathToFileURL(file).href);
-    /** Presses keys, and waits after each until the worker has answered. */
-    const press = async (...keys: string[]) => {
-      for (const key of keys) {
-        await page.keyboard.press(key);
-        await page.locator('body:not([aria-busy=true])').waitFor();
-      }
-    };
-    const choose = async (name: string) => {
-      await page.getByRole('button', { name, exact: true }).focus();
-      await press('Enter');
-    };
-    return { press, choose, text: (selector: string) => page.innerText(selector) };
+    await page.evaluate('localStorage.clear()');
   }
 
+  const text = (selector: string) => page.innerText(selector);
+  /** Waits until the page has followed its address, and the worker has answered. */
+  async function settle(): Promise<void> {
+    await page.evaluate('new Promise((done) => setTimeout(done))');
+    await page.locator('[aria-busy=true]').waitFor({ state: 'detached' });
+  }
+  async function press(...keys: string[]): Promise<void> {
+    for (const key of keys) {
+      await page.keyboard.press(key);
+      await settle();
+    }
+  }
+  async function choose(...names: string[]): Promise<void> {
+    for (const name of names) {
+      await page.getByRole('button', { name }).first().focus();
+      await press('Enter');
+    }
+  }
+  /** Makes moves on the board, by the beginnings of their names. */
+  async function move(...names: string[]): Promise<void> {
+    for (const name of names) {
+      await page.locator(`game-board button[value^="${name}"]`).first().focus();
+      await press('Enter');
+    }
+  }
+  async function follow(hash: string): Promise<void> {
+    await page.goto('about:blank');
+    await page.goto(pathToFileURL(file).href + hash);
+    await settle();
+  }
+  const stateOf = (id: string) => text(`game-board [data-id=${id}]`);
+  const tickedRules = () => page.locator('button:has(.done) .rule-title').allTextContents();
+
   test('keys lead through the scenes, and raw fields are one key away', async () => {
-    const { press, text } = await open('');
-    expect(await text('#caption')).toMatch(/^1\/10 Three servers/);
-    expect(await page.isVisible('#moment')).toBe(false);
+    await open('');
+    expect(await text('.tour-caption')).toMatch(/^Scene 1 of 10\s+Three servers/);
+    expect(await page.isVisible('.tour-fields')).toBe(false);
     await press('ArrowRight', 'Space', 'PageDown', 'ArrowLeft');
-    expect(await text('#caption')).toMatch(/^3\/10/);
+    expect(await text('.tour-caption')).toMatch(/^Scene 3 /);
     await press('w');
-    expect(await text('#moment')).toContain('votedFor');
+    expect(await text('.tour-fields')).toContain('votedFor');
+    expect(await findBarriers(page)).toEqual([]);
     await press('w', 'End');
-    expect(await text('#caption')).toMatch(/^10\/10/);
+    expect(await text('.tour-caption')).toMatch(/^Scene 10 /);
   });
 
   test("a scene's messages fly, but not with reduced motion", async () => {
-    const flights = `document.getElementById('next').click(), document.getElementById('cluster').shadowRoot.getAnimations().length`;
+    const flights = `document.querySelector('.tour-next').click(), document.querySelector('cluster-view').shadowRoot.getAnimations().length`;
     await open('');
     expect(await page.evaluate(flights)).toBe(0);
     await open('', tour, { reducedMotion: 'no-preference' });
     expect(await page.evaluate(flights)).toBeGreaterThan(0);
   });
 
-  test("on a phone, each scene's cluster ends above the buttons", async () => {
-    const { press } = await open('', tour, { viewport: { width: 390, height: 750 } });
+  test("on a phone, each scene's cluster, caption and buttons are in sight together", async () => {
+    await open('', tour, { viewport: { width: 390, height: 750 } });
     for (const { caption } of tour.recording.scenes) {
-      const cluster = (await page.locator('#cluster').boundingBox())!;
-      const buttons = (await page.locator('footer').boundingBox())!;
-      expect(cluster.y + cluster.height, caption).toBeLessThanOrEqual(buttons.y);
+      const next = (await page.locator('.tour-next').boundingBox())!;
+      expect(next.y + next.height, caption).toBeLessThanOrEqual(750);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
       await press('ArrowRight');
     }
   });
 
-  test('whoever takes over can crash the leader, elect another one, and undo that', async () => {
-    const { press, choose, text } = await open('');
+  test('whoever takes over can elect another leader, undo that, and go back to the scene', async () => {
+    await open('');
     await choose('Scene 6');
     await press('t');
-    for (const move of ['crash s1', 's3: election timeout', 'Run 100 ms']) await choose(move);
-    expect(await text('[data-id=s3]')).toContain('leader in term 2');
-    await press('ArrowLeft');
-    expect(await text('[data-id=s3]')).toContain('candidate in term 2');
+    await move('s1 crashes', 's3: election timeout');
+    await choose('Run 100 ms');
+    expect(await stateOf('s3')).toMatch(/leader.*term 2/is);
+    await choose('Undo');
+    expect(await stateOf('s3')).toMatch(/candidate.*term 2/is);
+    await page.goBack();
+    expect(await text('.tour-caption')).toMatch(/^Scene 6 /);
   });
 
-  const FORGETS = 'A server forgets its vote and its term in a restart.';
+  const FORGETS = '#break/remember-your-vote';
+  /** A link as version 0.11.0 shares it. */
+  const WIN = `${FORGETS}/s2-election-timeout.s2-s1-requestvote.s1-s2-requestvotereply.s1-crashes.s1-restarts.s3-election-timeout.s3-s1-requestvote.s1-s3-requestvotereply`;
 
-  test('without a rule, people get two leaders by hand, and with it their moves stop at a refused vote', async () => {
-    const { press, choose, text } = await open('');
-    const deliver = async (link: string) => {
-      await page.locator(`button[value^="${link}"]`).first().focus();
-      await press('Enter');
-    };
-    const campaign = async (id: string) => {
-      await choose(`${id}: election timeout`);
-      for (const link of [`${id} → s1`, `s1 → ${id}`]) await deliver(link);
-    };
-    await choose('Break it');
+  test('a win ticks the rule and shows its line, and with the rule the moves stop at a refused vote', async () => {
+    await open('');
+    await choose('Break it', 'Remember your vote', 'Hint');
+    expect(await text('.game-status')).toMatch(/^Hint\. Two candidates/);
+    await move('s2: election timeout', 's2 → s1', 's1 → s2', 's1 crashes');
+    expect(await text('.game-status')).toMatch(
+      /^Move 4\. s1 crashes, and loses unflushed .*termAndVote/,
+    );
     expect(await findBarriers(page)).toEqual([]);
-    await choose(FORGETS);
-    await campaign('s2');
-    await choose('crash s1');
-    expect(await text('#detail')).toMatch(/^s1 crashes, and loses unflushed .*termAndVote/);
-    await choose('s1 restarts');
-    await campaign('s3');
-    expect(await text('#caption')).toBe('✗ Broken s2 and s3 both won term 1.');
+    await move('s1 restarts', 's3: election timeout', 's3 → s1', 's1 → s3');
+    expect(await text('h1')).toBe('You broke it!');
+    expect(await page.locator('game-board').ariaSnapshot()).toContain('s2 and s3 both won term 1');
+    expect(await tickedRules()).toEqual(['Remember your vote']);
+    expect(await text('.rule-code ins')).toBe('this.disk.flush();');
+    expect(await page.locator('.game-story .label').allTextContents()).toEqual([
+      'Move 4',
+      'Move 7',
+      'Move 8',
+    ]);
+    expect(await findBarriers(page)).toEqual([]);
+    expect(new URL(page.url()).hash).toBe(WIN);
+
     await press('Enter');
-    expect(await text('#caption')).toMatch(/^✓ Saved in move 7 A server flushes its vote/);
-    expect(await text('#detail')).toMatch(/s1 sends “yes.* With it, s1 sends “no/);
-    for (const name of ['My moves', '↶ Undo']) await choose(name);
-    expect(await text('#caption')).toMatch(/^Your turn/);
-    for (const link of ['s2 → s3', 's3 → s2: no']) await deliver(link);
-    expect(await text('#detail')).toMatch(/^s2 ignores “no.*” from s3\.$/);
-    expect(await text('[data-id=s2]')).toContain('ignores “no');
+    expect(await text('h1')).toBe('The rule stops this run in move 7');
+    expect(await text('.game-ending')).toMatch(/s1 sends “yes.*With it, s1 sends “no/s);
+    expect(await findBarriers(page)).toEqual([]);
+    await page.getByRole('link', { name: 'Break the next rule' }).click();
+    await settle();
+    expect(await text('[aria-current=true] .rule-title')).toBe('Vote only once');
+    await follow(WIN);
+    expect(await text('h1')).toBe('You broke it!');
+  });
+
+  test("somebody else's win opens from its link, and earns no tick", async () => {
+    await open('');
+    await follow(`${WIN}.`);
+    expect(await text('h1')).toBe('This run breaks it');
+    expect(await tickedRules()).toEqual([]);
+    await choose('Try it yourself');
+    expect(await text('.game-status')).toMatch(/^Your move/);
   });
 
   test.each([
-    ['on request', async () => tour, ['Show me']],
-    ['at once in a hand-out', async () => (await withoutSolution(tour)) as TourOnPage, []],
-  ])('a winning run plays %s', async (_, shown, buttons) => {
-    const { press, choose, text } = await open('', await shown());
-    for (const name of ['Break it', FORGETS, ...buttons, 'Next →']) await choose(name);
-    expect(await text('#caption')).toBe('Move 1 s1: election timeout');
-    await press('End');
-    expect(await text('#caption')).toMatch(/^✗ Broken s1 and s3/);
+    ['is cut off', WIN.slice(0, -20), /its last moves are missing/, 7],
+    ['has a broken character', `${FORGETS}/s1-crashes.x%E2%8`, /its last moves are missing/, 1],
+    [
+      'names no rule',
+      '#break/never-heard-of-it/s1-crashes',
+      /a game that this page doesn't have/,
+      0,
+    ],
+    ['names no scene', '#break/scene-99', /a game that this page doesn't have/, 0],
+  ])('a link that %s says so, and leads to a game', async (_, hash, sentence, moves) => {
+    await open('');
+    await follow(hash);
+    expect(await text('.game-status')).toMatch(sentence);
+    expect(await page.locator('.game-diagram li').count()).toBe(moves);
+  });
+
+  test('each kind of move is told in a sentence', async () => {
+    await open('');
+    const moves = {
+      's1-election-timeout': /^s1 .*, and .*“/,
+      'a-copy-of-s1-s2-requestvote': /^s2 gets a duplicate of “.+” from s1, and answers “yes/,
+      'lose-s1-s2-requestvote': /^s2 never gets “.+” from s1/,
+      's2-s1-requestvotereply': /^s1 gets “yes.*” from s2, and reports “leads term 1”\.$/,
+      's1-s3-requestvote': /^s3 gets “/,
+      's3-s1-requestvotereply': /^s1 ignores “yes.*” from s3\.$/,
+      'lose-all-messages': /^2 messages are lost\.$/,
+      'run-100-ms': /^\d+ messages arrive/,
+    };
+    await follow(`${FORGETS}/${Object.keys(moves).join('.')}`);
+    expect(await page.locator('.game-diagram .said').allTextContents()).toEqual(
+      Object.values(moves).map((sentence) => expect.stringMatching(sentence)),
+    );
+  });
+
+  test.each([
+    ['on request', false],
+    ['at once in a hand-out, without code', true],
+  ])('a winning run plays %s', async (_, isHandOut) => {
+    await open('', isHandOut ? ((await withoutSolution(tour)) as TourOnPage) : tour);
+    await follow(FORGETS);
+    if (!isHandOut) {
+      await page.click('.game-more summary');
+      await choose('Show me');
+    }
+    await choose('Next move');
+    expect(await text('.game-status')).toMatch(/^Move 1\. s1 /);
+    await press(...Array.from({ length: 7 }, () => 'Enter'));
+    expect(await text('h1')).toBe('This run breaks it');
+    expect(await page.isVisible('.rule-code')).toBe(!isHandOut);
+    expect(await tickedRules()).toHaveLength(isHandOut ? 1 : 0);
     await choose('Put the rule back');
-    expect(await text('#caption')).toMatch(/^✓ Saved in move 7/);
+    expect(await text('h1')).toBe('The rule stops this run in move 7');
   });
 
   test.each([
     [
       'never leads',
       solution.replace('this.becomeLeader();', 'return;'),
-      /^5\/10 ✗ Stopped .* waiting for a candidate to win/,
+      /^Scene 5 .* stops\s.* waiting for a candidate to win/,
     ],
-    ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^5\/10 ✗ Stopped .*loop/],
-    ["can't be read", 'class {', /^1\/10 ✗ Stopped .*cannot be read/],
+    ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^Scene 5 .* stops\s.*loop/],
+    ["can't be read", 'class {', /^Scene 1 .* stops\s.*cannot be read/],
   ])('code that %s plays as far as it gets', async (_, code, caption) => {
-    const { press, choose, text } = await open(code);
+    await open(code);
     await choose('Run my code');
     await press('End');
-    expect(await text('#title')).toContain('your code at work');
-    expect(await text('#caption')).toMatch(caption);
+    expect(await text('.tour-caption')).toMatch(caption);
   });
 
   test("code that isn't green is told that one run is no test", async () => {
-    const { press, choose, text } = await open(solution.replace('this.disk.flush();', ''));
+    await open(solution.replace('this.disk.flush();', ''));
     await choose('Run my code');
     await press('End');
-    expect(await text('#notice')).toContain("its tests aren't green yet");
+    expect(await text('.tour-notice')).toContain("its tests aren't green yet");
   });
 
   test('a recording is only taken over once the own code runs', async () => {
     const recorded = { ...tour, solution: undefined };
-    const early = await open(unwrittenStub(raft), recorded);
-    await early.press('t');
-    expect(await early.text('#notice')).toMatch(/This is a recording.*haven't written step 1/);
-    const late = await open(solution, recorded);
-    await late.press('t');
-    expect(await late.text('header')).toMatch(/your code at work.*Your turn/s);
+    await open(unwrittenStub(raft), recorded);
+    await press('t');
+    expect(await text('.game-refused')).toMatch(/without solutions.*haven't written step 1/);
+    await open(solution, recorded);
+    await press('t');
+    expect(await text('.game-lead')).toMatch(/^This is your code/);
   });
 });
