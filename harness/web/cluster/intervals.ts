@@ -1,20 +1,20 @@
 import type { Interval } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { Html, html } from '../html.ts';
-import type { Board } from '../space-time/board.ts';
+import type { StateTable } from '../space-time/state-table.ts';
 import { colourOf } from '../space-time/draw.ts';
 import type { Moment } from '../space-time/moments.ts';
 
 /** Draws the intervals of all processes on one time axis, with the true time and the latest timestamps. */
 export class Intervals {
   readonly #trace: TraceData;
-  readonly #board: Board;
+  readonly #board: StateTable;
   /** For each process with intervals: the most that it has at once. */
   readonly #lanes = new Map<string, number>();
   /** The times that are always on the axis. A long run has none, because its intervals would shrink to dots. */
   readonly #steadyMs: readonly number[];
 
-  constructor(trace: TraceData, board: Board) {
+  constructor(trace: TraceData, board: StateTable) {
     this.#trace = trace;
     this.#board = board;
     for (const { process, stands } of trace.entries) {

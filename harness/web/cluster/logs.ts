@@ -1,7 +1,7 @@
 import { MAX_TOKENS, type Token } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { Html, html } from '../html.ts';
-import { type Board, placesOf } from '../space-time/board.ts';
+import { type StateTable, placesOf } from '../space-time/state-table.ts';
 import { colourOf } from '../space-time/draw.ts';
 import type { Moment, ProcessNow } from '../space-time/moments.ts';
 import { isCutOff } from './partition.ts';
@@ -11,11 +11,11 @@ export class Logs {
   /** The processes that have an entry at some time of the run, and the servers whose log stays empty. */
   readonly owners: readonly string[];
   readonly #trace: TraceData;
-  readonly #board: Board;
+  readonly #board: StateTable;
   /** The last indexes that the run gets to. */
   readonly #places: readonly Token['place'][];
 
-  constructor(trace: TraceData, board: Board) {
+  constructor(trace: TraceData, board: StateTable) {
     const changes = trace.entries.filter(({ stands }) => stands?.has?.some(isEntry));
     this.owners = trace.processes.filter((id) => {
       if (changes.length === 0) return false;

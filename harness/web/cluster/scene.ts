@@ -6,7 +6,7 @@ import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import { Html, html } from '../html.ts';
-import { Board, isNews } from '../space-time/board.ts';
+import { StateTable, isNews } from '../space-time/state-table.ts';
 import { colourOf } from '../space-time/draw.ts';
 import { stepOf } from '../space-time/layout.ts';
 import { type Moment, Moments, type ProcessNow } from '../space-time/moments.ts';
@@ -47,7 +47,7 @@ type Send = EntryData & { readonly kind: 'send' };
 export class Scenes {
   readonly trace: TraceData;
   readonly #moments: Moments;
-  readonly #board: Board;
+  readonly #board: StateTable;
   readonly #logs: Logs;
   readonly #intervals: Intervals;
   /** A formatter says what matters, so fields are only for runs without one. */
@@ -60,7 +60,7 @@ export class Scenes {
   constructor(trace: TraceData) {
     this.trace = trace;
     this.#moments = new Moments(trace);
-    this.#board = new Board(trace);
+    this.#board = new StateTable(trace);
     this.#logs = new Logs(trace, this.#board);
     this.#intervals = new Intervals(trace, this.#board);
     this.#maxFields = trace.entries.some(({ stands }) => stands) ? 0 : MAX_FIELDS;

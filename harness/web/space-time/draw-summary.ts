@@ -3,7 +3,7 @@ import { plural } from '../../engine/text/plural.ts';
 import type { EntryData } from '../../engine/story/trace-data.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import type { EventGroup, HandlerRun } from './event-groups.ts';
-import type { Board } from './board.ts';
+import type { StateTable } from './state-table.ts';
 import { colourOf } from './draw.ts';
 import type { Summary } from './summary.ts';
 
@@ -13,7 +13,7 @@ import type { Summary } from './summary.ts';
  */
 export function drawSummary(
   summary: Summary,
-  board: Board,
+  board: StateTable,
   most: number,
   earlier: readonly Summary[] = [],
 ): string {
@@ -91,7 +91,7 @@ function action(
 function results(
   { steps, times }: EventGroup,
   summary: Summary,
-  board: Board,
+  board: StateTable,
   x: Where,
 ): readonly string[] {
   const who = new Map<string, Set<string>>();

@@ -1,3 +1,4 @@
+import { STEPS } from '../../engine/simulator/trace.ts';
 import { type Life, LIFE_AFTER } from '../../engine/story/life.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 
@@ -19,6 +20,17 @@ export interface ProcessNow {
   readonly notes: readonly number[];
   /** The processes that its links are cut to, and how many cuts there are. */
   readonly cutFrom: ReadonlyMap<string, number>;
+  /** Its latest crash, until it takes its first step after the restart. */
+  readonly crash: Crash | undefined;
+}
+
+interface Crash {
+  /** The crash's entry. */
+  readonly by: number;
+  /** The view of the process just before it crashed. */
+  readonly stands: EntryData['stands'];
+  /** The keys whose latest writes the disk has lost, with the values that they had. */
+  readonly erased: ReadonlyMap<string, string | undefined>;
 }
 
 interface Cell {
@@ -59,6 +71,7 @@ export class Moments {
 
 interface Kept extends ProcessNow {
   life: Life;
+  crash: Crash | undefined;
   stands: EntryData['stands'];
   readonly fields: Map<string, Pick<Cell, 'value' | 'by'>>;
   readonly disk: Map<string, Cell>;
@@ -86,7 +99,10 @@ class State implements Moment {
   apply(entry: EntryData): void {
     const { index, cause } = entry;
     const here = this.processes.get(entry.process);
-    if (here !== undefined) here.stands = entry.stands ?? here.stands;
+    if (here !== undefined) {
+      here.crash = crashAfter(entry, here);
+      here.stands = entry.stands ?? here.stands;
+    }
     if (entry.kind === 'crash') here?.fields.clear();
     for (const [name, value] of entry.fields ?? []) here?.fields.set(name, { value, by: index });
     switch (entry.kind) {
@@ -153,6 +169,7 @@ class State implements Moment {
 function kept(like?: Kept): Kept {
   return {
     life: like?.life ?? 'up',
+    crash: like?.crash,
     stands: like?.stands,
     fields: new Map(like?.fields),
     disk: new Map(like?.disk),
@@ -160,6 +177,13 @@ function kept(like?: Kept): Kept {
     notes: like?.notes ?? [],
     cutFrom: new Map(like?.cutFrom),
   };
+}
+
+function crashAfter(entry: EntryData, { crash, stands, disk }: ProcessNow): Crash | undefined {
+  if (entry.kind === 'crash') return { by: entry.index, stands, erased: new Map() };
+  if (entry.kind === 'forgot' && crash)
+    return { ...crash, erased: new Map(entry.keys.map((key) => [key, disk.get(key)?.value])) };
+  return STEPS.has(entry.kind) && entry.kind !== 'restart' ? undefined : crash;
 }
 
 function flush({ disk }: Kept): void {

@@ -1,6 +1,6 @@
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { closest } from '../dom.ts';
-import { Board } from './board.ts';
+import { StateTable } from './state-table.ts';
 import { spoken } from './draw.ts';
 import { drawSummary } from './draw-summary.ts';
 import { MIN_GROUPS, type Span, Summary, MAX_GROUPS } from './summary.ts';
@@ -34,7 +34,7 @@ export class SpaceTime extends HTMLElement {
   #root: ShadowRoot | undefined;
   #sizes: ResizeObserver | undefined;
   #picture: Picture | undefined;
-  #board: Board | undefined;
+  #board: StateTable | undefined;
   #summary: Summary | undefined;
   #earlier: readonly Summary[] = [];
   #playing: number | undefined;
@@ -84,7 +84,7 @@ export class SpaceTime extends HTMLElement {
     const frame = { box, sheet, canvas, scale };
     this.#picture = new Picture(data, filter, cursor, frame, () => this.#moved());
     if (showsPast) this.#picture.showsPast = true;
-    this.#board = new Board(data);
+    this.#board = new StateTable(data);
     const { causes } = this.#picture;
     this.#earlier = earlier.map((each) => new Summary(data, causes, each));
     this.#summary = hasSummary ? new Summary(data, causes, span) : undefined;

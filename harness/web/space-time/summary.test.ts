@@ -5,7 +5,7 @@ import { traceData } from '../../engine/story/trace-data.ts';
 import type { Formatter } from '../../engine/story/formatter.ts';
 import { Process } from '../../engine/simulator/process.ts';
 import { withSettings } from '../../engine/simulator/run-settings.ts';
-import { Board } from './board.ts';
+import { StateTable } from './state-table.ts';
 import { drawSummary } from './draw-summary.ts';
 import { Summary, MAX_GROUPS } from './summary.ts';
 
@@ -42,7 +42,7 @@ for (let i = 0; i < 100; i++) tell({ type: 'ping' }, 's2', 's3');
 tell({ type: 'keep', log: ['a', 'x'] }, 's2');
 const last = world.trace.length - 1;
 const data = traceData(Object.assign(world.trace, formatter), [last]);
-const board = new Board(data);
+const board = new StateTable(data);
 
 function text(html: string): string {
   const marked = html
@@ -100,6 +100,6 @@ describe('the board', () => {
         is: fields.log.no.field,
       }),
     };
-    expect(new Board(traceData(Object.assign(world.trace, broken), [])).at(last)).toBe('');
+    expect(new StateTable(traceData(Object.assign(world.trace, broken), [])).at(last)).toBe('');
   });
 });

@@ -1,7 +1,7 @@
 import type { Causes } from '../../engine/story/causes.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { type EventGroup, groupEvents } from './event-groups.ts';
-import { isNews } from './board.ts';
+import { isNews } from './state-table.ts';
 import { stepOf } from './layout.ts';
 
 /** The indexes of the first and the last entry of a part of a run. */

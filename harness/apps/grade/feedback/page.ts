@@ -3,7 +3,7 @@ import { Causes } from '../../../engine/story/causes.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { Html, html } from '../../../web/html.ts';
 import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
-import { Board } from '../../../web/space-time/board.ts';
+import { StateTable } from '../../../web/space-time/state-table.ts';
 import { drawSummary } from '../../../web/space-time/draw-summary.ts';
 import { ELEMENT_STYLE } from '../../../web/space-time/style.ts';
 import { MAX_GROUPS, Summary } from '../../../web/space-time/summary.ts';
@@ -38,7 +38,7 @@ export function page(title: string, body: Html): string {
 /** The events that lead to a violation, and each process's state after the last one. None if it can't be drawn. */
 export function picture(data: TraceData): Html | undefined {
   try {
-    const board = new Board(data);
+    const board = new StateTable(data);
     const summary = new Summary(data, new Causes(data.entries, data.processes));
     const events = drawSummary(summary, board, MAX_GROUPS);
     const states = board.at(data.marks.at(-1) ?? data.entries.length - 1);

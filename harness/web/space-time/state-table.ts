@@ -7,7 +7,7 @@ import { Moments } from './moments.ts';
 import { CROWN, type Shape } from '../shapes.ts';
 
 /** Draws the state of all processes as a table, for any moment of a run. */
-export class Board {
+export class StateTable {
   readonly #data: TraceData;
   readonly #moments: Moments;
   /** For each group of rivals: all that were ever in it, the first one first. */

@@ -1,0 +1,56 @@
+// The buttons for the moves that happen at one process: its timeouts, its crash or restart, and its requests.
+import type { Position } from '../game/position.ts';
+import { type Html, html } from '../html.ts';
+import { ICONS } from '../icons.ts';
+import type { ProcessNow } from '../space-time/moments.ts';
+import { firstTimer } from './figures.ts';
+
+/** Short buttons stand beside the disc. Those that take a sentence stand above the inbox, or below it if they're rare. */
+type Place = 'timers' | 'power' | 'requests' | 'rare';
+
+export interface Controls extends Readonly<Record<Place, readonly Html[]>> {
+  /** The timeout that a tap on the ring fires. */
+  readonly ringMove: string | undefined;
+}
+
+export function controlsOf(
+  id: string,
+  process: ProcessNow,
+  { trace, choices = [], faults = [], timeouts = [] }: Position,
+): Controls {
+  const moves = [...new Set([...choices, ...faults])].filter(
+    (move) => ownerOf(move, trace.processes) === id && !move.startsWith(`${id} → `),
+  );
+  const controls: Record<Place, Html[]> = { timers: [], power: [], requests: [], rare: [] };
+  const crashes = moves.filter((move) => /^ crashes(,|$)/.test(move.slice(id.length)));
+  const plainCrash = crashes.find((move) => move === `${id} crashes`) ?? crashes[0];
+  const ownTimeouts = moves.filter((move) => timeouts.includes(move));
+  for (const move of moves) {
+    const words = move.slice(id.length).replace(/^:? /, '');
+    // A name contains the button's words in a row, because people with voice control say what they see.
+    const add = (place: Place, look: string, icon: Html, face: Html | string, name = move) =>
+      controls[place].push(
+        html`<button class="${look}" value="${move}" aria-label="${name}" title="${move}">
+          ${icon}<span>${face}</span>
+        </button>`,
+      );
+    const [, timer, ending = ''] = /^(\S+) (timeout|runs out)$/.exec(words) ?? [];
+    if (ownTimeouts.includes(move) && timer)
+      add('timers', 'tool', ICONS.clock, html`${timer} <span class="ending">${ending}</span>`);
+    else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, words);
+    else if (move === plainCrash) add('power', 'tool crash', ICONS.bolt, 'Crash', `crash ${id}`);
+    else if (crashes.includes(move)) add('rare', 'tool crash', ICONS.bolt, words);
+    else if (words === 'restarts') add('power', 'tool restart', ICONS.undo, 'Restart');
+    else add('requests', 'request', ICONS.next, words);
+  }
+  const shown = firstTimer(process, [...process.timers.keys()]);
+  const ringMove =
+    ownTimeouts.find((move) => move.startsWith(`${id}: ${shown} `)) ?? ownTimeouts[0];
+  return { ...controls, ringMove };
+}
+
+/** The process whose name a move begins with. One name may be the first word of another, so the longest counts. */
+function ownerOf(move: string, processes: readonly string[]): string | undefined {
+  const owners = processes.filter((id) => move.startsWith(`${id} `) || move.startsWith(`${id}: `));
+  return owners.toSorted((a, b) => b.length - a.length)[0];
+}

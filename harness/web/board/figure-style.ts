@@ -1,0 +1,59 @@
+/**
+ * The style of what `Figures` draws. A picture sets `--ring` (a disc's height with its ring), `--name` (the size of the
+ * name on it) and `--letters`. Only values and failures have a colour.
+ */
+export const FIGURE_STYLE = `
+* { box-sizing: border-box; margin: 0; }
+:host([hidden]) { display: none; }
+ol, ul { padding: 0; list-style: none; }
+b { font-weight: 620; }
+small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
+.icon { flex: none; width: 1.15em; height: 1.15em; }
+.unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
+
+.first { --value: var(--first); --on: var(--first-text); --soft: var(--first-soft); --shape: 1em; }
+.second { --value: var(--second); --on: var(--second-text); --soft: var(--second-soft); --shape: 3px; }
+.third { --value: var(--third); --on: var(--third-text); --soft: var(--third-soft); --shape: 0.8em 2px; }
+.value { display: inline-block; max-width: 100%; padding: 0 0.45em; border-radius: var(--shape); background: var(--soft); color: var(--on); font-weight: 600; }
+
+.ring { --stroke: clamp(2.5px, var(--ring) * 0.04, 4.5px); --rim: max(4.5px, var(--ring) * 0.1);
+  position: relative; display: grid; flex: none; height: var(--ring); padding: var(--rim); font-size: var(--name); line-height: 1.05;
+  width: max(var(--ring), var(--letters) * 0.56em + 0.5em + 2 * var(--rim)); max-width: 100%; }
+.ring > svg { position: absolute; inset: calc(var(--stroke) / 2); width: calc(100% - var(--stroke)); height: calc(100% - var(--stroke)); overflow: visible; fill: none; stroke-width: var(--stroke); }
+.track { stroke: var(--line); }
+.left { stroke: var(--ink); stroke-linecap: round; }
+.disc { display: flex; flex-direction: column; align-items: center; justify-content: center; min-width: 0; min-height: 0; border-radius: var(--ring); background: var(--card); white-space: nowrap; }
+.disc .icon { width: max(0.7em, 10px); height: max(0.7em, 10px); margin-top: -0.25em; }
+.leads .disc { background: var(--ink); color: var(--ground); }
+.ring:is(.down, .still) .disc { border: 1.5px dashed var(--edge); background: var(--panel); color: var(--quiet); }
+.down .track { stroke: none; }
+
+.state { min-width: 0; max-width: 100%; color: var(--quiet); overflow-wrap: anywhere; }
+.role, .fields, .says { color: var(--ink); }
+.title { text-transform: capitalize; }
+.term { white-space: nowrap; }
+.has, .fields { display: flex; flex-wrap: wrap; justify-content: var(--justify, center); gap: 2px 0.6em; }
+.fields { gap: 0 0.8em; }
+.fields ins { border-radius: 3px; background: var(--line); box-shadow: 0 0 0 1px var(--line); text-decoration: none; }
+.says { font-weight: 560; }
+.trouble { color: var(--broken); font-weight: 560; }
+del { color: var(--broken); font-weight: 400; }
+
+.log { display: grid; grid-template-columns: repeat(auto-fill, var(--cell, 3.8em)); gap: 2px; text-align: center; }
+.index { display: block; }
+.cell { display: block; min-height: calc(1.6em + 2px); border: 1px solid var(--line); border-radius: 4px; line-height: 1.6; overflow-wrap: anywhere; }
+.cell sub { line-height: 0; }
+.cell del { font-size: 0.85em; }
+.entry { border: 1px dashed var(--value); border-radius: var(--shape); color: var(--on); font-weight: 600; }
+.entry.sure { border-style: solid; background: var(--soft); }
+#logs { display: grid; grid-template-columns: auto minmax(0, auto); justify-content: center; align-items: end; gap: 3px 0.7em; }
+#logs > b { line-height: 1.75; }
+#logs .log { width: calc(var(--cells) * (var(--cell, 3.8em) + 2px)); max-width: 100%; }
+#logs .log ~ .log .index { height: 0; overflow: hidden; }
+#legend { color: var(--quiet); font-size: 12px; text-align: center; }
+#legend::first-letter { text-transform: uppercase; }
+
+#wires { position: absolute; inset: 0; z-index: -1; width: 100%; height: 100%; fill: none; stroke-width: 1.6; stroke-linecap: round; stroke-linejoin: round; }
+.wire { stroke: var(--value, var(--quiet)); }
+@media (forced-colors: active) { .value, .disc { outline: 1px solid; } .left, .wire { stroke: CanvasText; } }
+`;

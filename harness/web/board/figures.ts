@@ -1,0 +1,167 @@
+import type { ProcessView, Token } from '../../engine/story/formatter.ts';
+import { wordsOf } from '../../engine/story/naming.ts';
+import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
+import { shorten } from '../../engine/text/wrap.ts';
+import { type Html, html } from '../html.ts';
+import { ICONS } from '../icons.ts';
+import { Moments, type ProcessNow } from '../space-time/moments.ts';
+import { Logs } from './logs.ts';
+import { Values } from './values.ts';
+
+interface DiscOptions {
+  readonly headingLevel: number;
+  /** The timers that the ring may show. It shows the one that runs out first. */
+  readonly timers: readonly string[];
+  readonly nowMs: number;
+}
+
+interface StateOptions {
+  /** The same process a little earlier. Fields that have changed since then are marked. */
+  readonly before: ProcessNow;
+  /** Hides the raw fields in a run that's too short for its formatter to have described a process. */
+  readonly hasFormatter: boolean;
+}
+
+/** Draws a run's processes for the board and the cluster: each is a disc inside its timer's ring, and lines of state. */
+export class Figures {
+  readonly trace: TraceData;
+  readonly moments: Moments;
+  readonly values: Values;
+  readonly logs: Logs;
+  /** The length of the longest name. All discs are wide enough for it. */
+  readonly letters: number;
+  /** A formatter says what matters, so raw fields are only for runs without one. */
+  readonly #hasViews: boolean;
+
+  constructor(trace: TraceData) {
+    this.trace = trace;
+    this.moments = new Moments(trace);
+    this.values = new Values(trace);
+    this.logs = new Logs(trace, this.values);
+    this.letters = Math.max(0, ...trace.processes.map(({ length }) => length));
+    this.#hasViews = trace.entries.some(({ stands }) => stands);
+  }
+
+  disc(id: string, process: ProcessNow, { headingLevel, timers, nowMs }: DiscOptions): Html {
+    const leads = process.stands?.leads === true && process.life !== 'down';
+    const timer = process.timers.get(firstTimer(process, timers) ?? '');
+    const setMs = this.trace.entries[timer?.by ?? -1]?.at ?? 0;
+    const share = timer ? (timer.dueMs - nowMs) / (timer.dueMs - setMs || 1) : 0;
+    const percent = Math.max(MIN_RING_PERCENT, Math.round(100 * share));
+    const outline = html`width="100%" height="100%" ry="50%"`;
+    const left = html`<rect
+      class="left"
+      ${outline}
+      pathLength="100"
+      stroke-dasharray="${percent} 100"
+    />`;
+    return html`<div
+      class="ring ${process.life} ${leads ? 'leads' : ''} ${timer ? 'timed' : ''}"
+      data-disc="${id}"
+    >
+      <svg aria-hidden="true">
+        <rect class="track" ${outline} />
+        ${timer ? left : ''}
+      </svg>
+      <div class="disc">
+        ${leads ? ICONS.crown : ''}<b role="heading" aria-level="${headingLevel}">${id}</b>
+      </div>
+    </div>`;
+  }
+
+  /** What a process is and holds, and what a crash has just taken from it. A log is drawn by `logs` instead. */
+  state(id: string, process: ProcessNow, { before, hasFormatter }: StateOptions): Html {
+    const { life, stands, crash } = process;
+    const tokensOf = (view?: ProcessView) =>
+      this.logs.owners.includes(id) ? [] : (view?.has ?? []);
+    const held = tokensOf(stands).filter((token) => !this.#isErased(token, process));
+    const forgotten = tokensOf(crash?.stands).filter(
+      ({ place }) => !held.some((it) => it.place === place),
+    );
+    const loss =
+      forgotten.length > 0
+        ? html`forgot
+            <del>${forgotten.map((it) => this.values.split(it).join('')).join(', ')}</del>`
+        : crash?.erased.size
+          ? html`forgot <del>${[...crash.erased.keys()].join(', ')}</del>`
+          : '';
+    // A crashed process has no role any more, while what it holds may well be on its disk.
+    const view = life === 'down' ? undefined : stands;
+    const lines = {
+      trouble: { up: '', down: 'crashed', still: 'paused' }[life],
+      role: view?.is && this.#role(view.is),
+      has: held.length > 0 && held.map((token) => this.#token(token)),
+      also: view?.also && this.values.inText(view.also),
+      fields:
+        !hasFormatter && !this.#hasViews && process.fields.size > 0 && rawFields(process, before),
+      'trouble forgotten': loss,
+    };
+    return html`${Object.entries(lines).flatMap(([look, line]) => (line ? html`<p class="${look}">${line}</p>` : []))}`;
+  }
+
+  /** A process's latest note, unless its state says the same, as "leader in term 1" does for "leads term 1". */
+  noteOf({ notes, stands, crash }: ProcessNow): EntryData | undefined {
+    const note = this.trace.entries[notes.at(-1) ?? -1];
+    if (note === undefined || note.index < (crash?.by ?? 0)) return undefined;
+    const tokens = stands?.has?.flatMap(({ value, small, place }) => [value, small, place]) ?? [];
+    return isSaidIn([stands?.is, stands?.also, ...tokens].join(' '), note.words) ? undefined : note;
+  }
+
+  /** A line below the state, for something that a process has said or done. */
+  remark(words: string): Html {
+    return html`<p class="says">${this.values.inText(shorten(words, MAX_CHARACTERS))}</p>`;
+  }
+
+  #role(role: string): Html {
+    const [, name, term] = /^(\w+) in (term \d+)$/.exec(role) ?? [];
+    return name && term
+      ? html`<b class="title">${name}</b>, <span class="term">${term}</span>`
+      : html`<b>${this.values.inText(role)}</b>`;
+  }
+
+  #token(token: Token): Html {
+    const { place = '', small = '' } = token;
+    const name = place === '' ? '' : html`<small>${place}</small> `;
+    const version =
+      small === '' || (small === place && typeof place === 'string')
+        ? ''
+        : html` <small>${small}</small>`;
+    return html`<span class="token">${name}${this.values.chip(token)}${version}</span> `;
+  }
+
+  /** A formatter only sees a process again when it restarts. Until then, the disk tells which of its values are gone. */
+  #isErased(token: Token, { life, crash, disk }: ProcessNow): boolean {
+    if (life !== 'down' || crash === undefined) return false;
+    const [, name] = this.values.split(token);
+    const hasValue = (text = '') => wordsOf(text).includes(name);
+    return [...crash.erased].some(([key, old]) => hasValue(old) && !hasValue(disk.get(key)?.value));
+  }
+}
+
+/** Of these timers, the running one that runs out first. */
+export function firstTimer({ timers }: ProcessNow, names: readonly string[]): string | undefined {
+  const running = [...timers].filter(([name]) => names.includes(name));
+  return running.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)[0]?.[0];
+}
+
+/** Whether a text has each word of a phrase, apart from the words' endings. */
+export function isSaidIn(text: string, phrase: string): boolean {
+  const stemsOf = (it: string) =>
+    wordsOf(it).map((word) => word.replace(/^([a-z]{4})[a-z]+$/, '$1'));
+  const stems = stemsOf(text);
+  return stemsOf(phrase).every((stem) => stems.includes(stem));
+}
+
+function rawFields({ fields }: ProcessNow, before: ProcessNow): readonly Html[] {
+  return [...fields].slice(0, MAX_FIELDS).map(([name, { value }]) => {
+    const text = shorten(value, MAX_CHARACTERS);
+    const isNew = value !== before.fields.get(name)?.value;
+    return html`<span><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</span> `;
+  });
+}
+
+/** Of a note or a field's value. The history has the whole text. */
+const MAX_CHARACTERS = 120;
+const MAX_FIELDS = 6;
+/** A timer that's overdue is still running, so a little of its ring stays. */
+const MIN_RING_PERCENT = 3;

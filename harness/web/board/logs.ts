@@ -1,0 +1,65 @@
+import { MAX_TOKENS, type Token } from '../../engine/story/formatter.ts';
+import type { TraceData } from '../../engine/story/trace-data.ts';
+import { type Html, html } from '../html.ts';
+import type { Moment } from '../space-time/moments.ts';
+import { placesOf } from '../space-time/state-table.ts';
+import { isLogEntry, type Values } from './values.ts';
+
+/** Draws replicated logs as the Raft paper does: a row of cells for each server, and a column for each index. */
+export class Logs {
+  /** The processes that have an entry at some time of the run, and the servers whose log stays empty. */
+  readonly owners: readonly string[];
+  readonly #values: Values;
+  /** The last indexes that the run gets to. */
+  readonly #places: readonly Token['place'][];
+
+  constructor(trace: TraceData, values: Values) {
+    const changes = trace.entries.filter(({ stands }) => stands?.has?.some(isLogEntry));
+    this.owners = trace.processes.filter((id) => {
+      if (changes.length === 0) return false;
+      const views = trace.entries.flatMap((it) => (it.process === id && it.stands) || []);
+      const tokens = views.flatMap(({ has = [] }) => has);
+      return tokens.length > 0 ? tokens.some(isLogEntry) : views.some((view) => 'leads' in view);
+    });
+    this.#values = values;
+    this.#places = placesOf(changes.map(({ stands }) => stands));
+  }
+
+  /** All logs below each other, with the names of their servers. Entries that were different `before` are marked. */
+  table(now: Moment, before: Moment): Html {
+    if (this.owners.length === 0) return html``;
+    const rows = this.owners.map((id) => html`<b>${id}</b>${this.row(id, now, before)}`);
+    return html`<div id="logs">${rows}</div>`;
+  }
+
+  /** One server's log. All rows of a moment have the same cells, so they line up even if they have to wrap. */
+  row(id: string, now: Moment, before: Moment): Html {
+    if (!this.owners.includes(id)) return html``;
+    const [log = [], oldLog = []] = [now, before].map((it) => it.processes.get(id)?.stands?.has);
+    const cells = this.#placesAt(now).map((place = '') => {
+      const [entry, old] = [log, oldLog].map((it) => it.find((token) => token.place === place));
+      const index = html`<small class="index">${place}</small>`;
+      if (entry === undefined) {
+        const isOmitted = log.length === MAX_TOKENS && Number(place) < Number(log[0]?.place);
+        const rest = isOmitted ? '…' : old ? html`<del>${old.value}</del>` : '';
+        return html`<li>${index}<span class="cell">${rest}</span></li>`;
+      }
+      const { value, small = '', isSure } = entry;
+      const replaced = old && old.value !== value ? html`<del>${old.value}</del> ` : '';
+      const look = `${this.#values.lookOf(entry)} ${isSure ? 'sure' : ''}`;
+      const words = html`${value}<sub>${small}</sub>${isSure ? '✓' : ''}`;
+      return html`<li>${index}<span class="cell entry ${look}">${replaced}${words}</span></li>`;
+    });
+    return html`<ol class="log" aria-label="Log of ${id}" style="--cells: ${cells.length}">
+      ${cells}
+    </ol>`;
+  }
+
+  /** Short logs have all their columns from the start. Of long ones, each log's end is in sight. */
+  #placesAt({ processes }: Moment): readonly Token['place'][] {
+    if (this.#places.length < MAX_TOKENS) return this.#places;
+    const views = this.owners.map((id) => processes.get(id)?.stands);
+    const ends = views.flatMap((view) => view?.has?.at(-1)?.place ?? []);
+    return [...new Set([...ends, ...placesOf(views)])].toSorted((a, b) => Number(a) - Number(b));
+  }
+}

@@ -1,0 +1,145 @@
+import { FIGURE_STYLE } from './figure-style.ts';
+
+/** The style inside `<game-board>`. The element chooses the layout's classes, and sets the sizes that it has measured. */
+export const BOARD_STYLE = `${FIGURE_STYLE}
+:host { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); height: 100%; min-width: 0; min-height: 0; color: var(--ink); }
+#board { position: relative; isolation: isolate; display: flex; flex-direction: column; overflow: hidden auto; outline: 0; font: 14px / 1.35 var(--prose); font-feature-settings: 'cv05'; }
+#board.narrow { font-size: 13px; line-height: 1.25; }
+#board.tight { font-size: 11.5px; line-height: 1.15; }
+#seats, .seat, .process { display: grid; min-width: 0; }
+#seats { flex: 1; }
+.ring { --name: clamp(11.5px, var(--ring) * 1.2 / var(--letters), 9px + var(--ring) * 0.135); }
+button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; touch-action: manipulation; }
+:focus-visible { outline: 2px solid var(--ink); outline-offset: -1px; }
+
+/* Timers, crashes and requests */
+[data-ring-move]:not([data-ring-move='']) .ring { cursor: pointer; }
+.tools, .timers, .requests { display: flex; flex-wrap: wrap; gap: 2px 4px; }
+:is(.timers, .power, .requests, ul, .more):empty { display: none; }
+.tool, .request { display: flex; align-items: center; gap: 3px; border-radius: 8px; line-height: 1.15; }
+:is(.tool, .request) > span::first-letter { text-transform: uppercase; }
+.tool { min-height: 28px; padding: 2px 6px 2px 4px; color: var(--quiet); font-size: 13px; }
+.timers .tool, .restart { background: var(--card); box-shadow: inset 0 0 0 1px var(--line); color: var(--ink); }
+.requests { gap: 4px; }
+.request { flex: 1 1 auto; gap: 6px; min-height: 38px; padding: 3px 10px; border: 1.5px solid var(--ink); background: var(--card); font-weight: 560; }
+.request:focus-visible { outline-offset: 0; }
+.dense .tools:has(.power button) .ending { display: none; }
+
+/* Inboxes. Their content has no say in the layout, so a full one scrolls and moves nothing else. */
+.tray { position: relative; display: flex; flex-direction: column; min-width: 0; contain: size; }
+.caption { padding: 0 4px 5px; color: var(--quiet); font-size: 13px; }
+.inbox { position: relative; display: grid; flex: 1; grid-auto-rows: max-content; min-height: 0; padding: 2px; overflow: hidden auto; scrollbar-width: thin; }
+.inbox, .inbox ul { grid-template-columns: minmax(0, 1fr); gap: 6px; }
+ul { display: grid; }
+.more { position: absolute; bottom: -3px; left: 50%; padding: 0 8px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
+.tray:has(.selected) .more { display: none; }
+.tray:not(:has(.more:empty, .selected)) .inbox { mask: linear-gradient(to top, transparent, black 16px); }
+.message { position: relative; display: grid; grid-template-columns: minmax(0, 1fr) auto; border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
+.held { border: 1px dashed var(--edge); background: none; color: var(--quiet); }
+.face { display: flex; align-items: center; gap: 7px; min-height: 44px; padding: 4px 0 4px 7px; border-radius: 9px; font-weight: 520; line-height: 1.25; overflow-wrap: anywhere; }
+.face:last-child { padding-right: 7px; }
+.sender { flex: none; min-width: 26px; padding: 0 4px; border: 1px solid var(--edge); border-radius: 13px; font-size: 12px; font-weight: 600; line-height: 24px; text-align: center; }
+.copies { font-weight: 620; white-space: nowrap; }
+.select { display: grid; place-items: center; width: 26px; border-radius: 9px; color: var(--quiet); }
+.fates { display: none; grid-column: 1 / -1; border-top: 1px solid var(--line); }
+.fates button { flex: auto; height: 36px; border-radius: 0 0 9px 9px; font-weight: 520; text-align: center; white-space: nowrap; }
+.fates button + button { border-left: 1px solid var(--line); border-bottom-left-radius: 0; }
+kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: var(--quiet); font: 500 11px var(--prose); }
+.message.selected { border-color: var(--ink); box-shadow: 0 0 0 1px var(--ink); }
+.selected .fates { display: flex; }
+#board:not(.over) .shaft { stroke-dasharray: 4 5; }
+
+/* Each process is a column, with its inbox below it. */
+.columns { --ring: clamp(52px, min(var(--column) * 0.5, var(--height) * 0.21), 124px); padding: 32px 12px 12px; }
+.columns #seats { grid-template: auto minmax(110px, 1fr) / repeat(var(--count), minmax(0, 1fr)); }
+.columns .seat { grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding-inline: 3px; }
+.columns .process { position: relative; grid-template: auto auto 1fr / minmax(0, 1fr); justify-items: center; text-align: center; }
+.columns .state { grid-row: 3; min-height: 84px; padding-block: 6px; }
+.wide .state p + p { margin-top: 3px; }
+.wide:not(.rows, .tight) .role { font-size: 15px; }
+.columns .tools { justify-content: center; align-items: start; min-height: 28px; margin-top: 6px; }
+.columns .timers { justify-content: center; }
+.columns .inbox:not(:has(li, button))::before { content: ''; height: 44px; border: 1px dashed var(--line); border-radius: 10px; }
+.columns.dense .message { font-size: 13px; }
+.columns.roomy .seat { padding-inline: 8px; }
+.columns.roomy .tray { justify-self: center; width: min(100%, 360px); }
+.columns.roomy .face { gap: 10px; padding-left: 9px; font-size: 15px; }
+.columns.roomy .select { width: 34px; }
+.columns.roomy .state { padding-top: 12px; min-height: 90px; }
+.columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: end; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
+.columns.roomy .tool { pointer-events: auto; }
+.columns.roomy .timers { justify-content: end; }
+.columns.roomy .timers .tool { max-width: min-content; }
+.columns.roomy .ending { white-space: nowrap; }
+.columns.roomy .power { grid-column: 2; }
+:is(.columns, .over) .beyond { margin-left: -2px; border-left: 2px dashed var(--broken); }
+
+/* Each process is a row, with its inbox beside it. */
+.rows { --justify: start; padding: 0 8px 0 13px; }
+.rows #seats { grid-template: var(--rows) / minmax(0, 1fr); }
+.rows .seat { grid-template-columns: minmax(0, 1fr) 50%; column-gap: 2px; padding-block: 3px; }
+.rows .seat + .seat { border-top: 1px solid var(--line); }
+.rows .seat.beyond { border-top: 2px dashed var(--broken); }
+.rows .process { grid-template: 'ring state' 1fr 'ring tools' auto 'log log' auto / auto minmax(0, 1fr); align-items: start; column-gap: 6px; }
+.rows .ring { grid-area: ring; max-width: none; margin-top: 2px; }
+.rows .state { grid-area: state; padding-top: 2px; }
+.rows .tools { grid-area: tools; }
+.rows .log { grid-area: log; }
+.rows .caption, .narrow kbd, .narrow #legend { display: none; }
+.rows.wide { --ring: clamp(44px, var(--height) / var(--count) * 0.8, 88px); padding: 6px 18px 8px 22px; }
+.rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 5px; }
+.rows.wide .process { grid-template: 'ring state log' 1fr 'ring tools log' auto / minmax(var(--ring), auto) 185px minmax(0, 1fr); column-gap: 14px; align-self: center; }
+.rows.wide .process:not(:has(.log)) :is(.state, .tools) { grid-column: 2 / -1; }
+.rows.wide :is(.ring, .state, .log) { align-self: center; }
+.rows.wide .client .ring { --ring: 54px; justify-self: center; }
+.rows.wide .face { min-height: 32px; padding-block: 2px; }
+.rows :is(.inbox, .inbox ul) { gap: 3px; }
+.rows.narrow { --ring: 46px; --cell: 42px; }
+.narrow .tool { gap: 2px; min-height: 24px; padding: 0 4px 0 3px; font-size: 12px; }
+.narrow .request { gap: 4px; min-height: 32px; padding: 2px 6px; }
+.narrow .face { gap: 5px; min-height: 38px; padding: 2px 0 2px 4px; line-height: 1.15; }
+.narrow .sender { min-width: 22px; padding: 0 3px; font-size: 11px; line-height: 20px; }
+.narrow .fates button { height: 32px; }
+.rows.narrow.dense { font-size: 12px; }
+.rows.narrow.dense :is(.state, .message, .log) { font-size: min(1em, 12px); }
+.rows.narrow.dense .face { min-height: 32px; }
+.rows.narrow.dense .tools { column-gap: 0; margin-inline: -3px -2px; }
+.rows.narrow .log { margin-block: 3px 2px; }
+.rows.narrow .index { height: 0; overflow: hidden; }
+.rows.roomy { --ring: clamp(40px, var(--height) / var(--count) * 0.44, 64px); }
+.rows.roomy.long-names { --ring: 38px; }
+.rows.roomy .seat { grid-template-columns: minmax(0, 1fr) 54%; padding-top: 5px; }
+.rows.roomy .process { grid-template: 'ring tools' auto 'state state' 1fr 'log log' auto / auto minmax(0, 1fr); }
+.rows.roomy .tools { flex-direction: column; justify-content: center; align-items: start; align-self: stretch; }
+.rows.roomy .timers .tool { min-height: 32px; max-width: min-content; }
+.rows.roomy .state { padding: 4px 2px 0; }
+
+/* The game is over. */
+.over { --ring: clamp(48px, min(var(--column) * 0.6, var(--height) * 0.35), 132px); justify-content: safe center; padding: 12px 8px; text-align: center; }
+.over.wide:is(.tight, :has(#logs)) { --ring: 68px; }
+.over.narrow { --ring: clamp(44px, var(--column) * 0.7, 60px); padding: 8px 2px; }
+.over.narrow.long-names { --ring: 42px; }
+.over #seats { flex: none; grid-template-columns: repeat(var(--count), minmax(0, 1fr)); margin-top: 36px; }
+.over.narrow #seats { margin-top: 24px; }
+.over:has(#fatal) #seats { margin-top: 58px; }
+.over .process { grid-template-columns: minmax(0, 1fr); place-items: start center; align-content: start; gap: 0.6em; padding-inline: 2px; }
+.over.narrow .state { font-size: clamp(11px, var(--column) * 0.12, 13px); }
+.over.narrow .also { display: none; }
+.over #logs { margin-top: 4px; }
+#violation { align-self: center; max-width: 100%; padding-inline: 12px; color: var(--broken); font-size: 16px; font-weight: 620; text-wrap: balance; overflow-wrap: anywhere; }
+.narrow #violation { padding-inline: 8px; font-size: 14px; }
+.bracket { stroke: var(--broken); stroke-width: 2; }
+#fatal { position: absolute; max-width: 100%; padding: 1px 6px; overflow: hidden; border-radius: 6px; background: var(--card); font-size: 0.93em; font-weight: 560; text-overflow: ellipsis; white-space: nowrap; }
+
+@media (hover: hover) {
+  .message:not(.selected):has(button:hover) { border-color: var(--edge); }
+  :is(.request, .select, .fates button):hover { background: var(--panel); }
+  :is(.timers .tool, .restart):hover { box-shadow: inset 0 0 0 1px var(--ink); }
+  .crash:hover { background: var(--broken-soft); color: var(--broken); }
+  .seat:not([data-ring-move='']):has(.ring:hover, .timers:hover) .left { stroke-width: calc(var(--stroke) * 1.5); }
+}
+@media (prefers-reduced-motion: no-preference) {
+  .new { animation: arrive 0.25s ease-out; }
+  @keyframes arrive { from { border-color: var(--ink); scale: 0.9; } }
+}
+`;

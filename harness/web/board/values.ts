@@ -1,0 +1,78 @@
+import type { Token } from '../../engine/story/formatter.ts';
+import type { TraceData } from '../../engine/story/trace-data.ts';
+import { shorten } from '../../engine/text/wrap.ts';
+import { type Html, html } from '../html.ts';
+
+/**
+ * Draws the values of a run as chips. Values get their colours and shapes in the order in which they first occur, so
+ * they keep them while a game's trace grows.
+ */
+export class Values {
+  readonly #processes: readonly string[];
+  /** The entries that have competed for each index of a log. All other values are listed under `undefined`. */
+  readonly #rivals = new Map<Token['place'], string[]>();
+
+  constructor({ processes, entries }: TraceData) {
+    this.#processes = processes;
+    for (const { stands } of entries) {
+      if (stands === undefined) continue;
+      const quoted = `${stands.is} ${stands.also}`.match(QUOTED) ?? [];
+      for (const token of [...(stands.has ?? []), ...quoted.map((value) => ({ value }))]) {
+        const [group, name] = this.#rivalOf(token);
+        const rivals = this.#rivals.get(group) ?? [];
+        if (!rivals.includes(name)) this.#rivals.set(group, [...rivals, name]);
+      }
+    }
+  }
+
+  /** Which of the three looks a token has, from 0. It's -1 if no process ever has that value. */
+  rankOf(token: Token): number {
+    const [group, name] = this.#rivalOf(token);
+    return (this.#rivals.get(group)?.indexOf(name) ?? -1) % LOOKS.length;
+  }
+
+  /** The class that gives a token its colour and its shape. */
+  lookOf(token: Token): string {
+    return LOOKS[this.rankOf(token)] ?? '';
+  }
+
+  /** The look of the first value that a text quotes, or an empty string. */
+  lookIn(text: string): string {
+    const [value] = text.match(QUOTED) ?? [];
+    return value === undefined ? '' : this.lookOf({ value });
+  }
+
+  chip(token: Token): Html {
+    const [lead, name] = this.split(token);
+    const words = `${shorten(name, MAX_CHARACTERS)}${token.isSure ? ' ✓' : ''}`;
+    return html`${lead}<span class="value ${this.lookOf(token)}">${words}</span>`;
+  }
+
+  /** A text in which each quoted value of the run has become a chip. */
+  inText(text: string): Html {
+    const parts = text.split(QUOTED);
+    return html`${parts.map((value, i) => (i % 2 === 1 && this.lookOf({ value }) ? this.chip({ value }) : value))}`;
+  }
+
+  /** The words in front of a token's chip, and those on it. In `voted for s1`, only the process is the value. */
+  split({ value }: Token): readonly [lead: string, name: string] {
+    const text = String(value);
+    const id = this.#processes.find((it) => text.endsWith(` ${it}`));
+    return id ? [text.slice(0, -id.length), id] : ['', text.replace(/^'([^']+)'$/, '$1')];
+  }
+
+  #rivalOf(token: Token): readonly [group: Token['place'], name: string] {
+    const [, name] = this.split(token);
+    return isLogEntry(token) ? [token.place, `${name} ${token.small}`] : [undefined, name];
+  }
+}
+
+export function isLogEntry({ place, isSure }: Token): boolean {
+  return typeof place === 'number' && isSure !== undefined;
+}
+
+const LOOKS = ['first', 'second', 'third'];
+/** The apostrophe in "anna's" doesn't begin a quotation. */
+const QUOTED = /(\B'[^']+'\B)/g;
+/** A longer chip wouldn't fit below its process on a phone. */
+const MAX_CHARACTERS = 18;

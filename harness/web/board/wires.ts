@@ -1,0 +1,126 @@
+// The lines that connect a board's parts once they have their places: a message's route, and a violation's bracket.
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** An element's middle and its size, in the coordinates of its picture. */
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Adds up offsets, because those don't depend on a running animation or on the page's zoom. */
+export function boxOf(element: HTMLElement, picture: HTMLElement): Box {
+  const { offsetWidth: width, offsetHeight: height } = element;
+  let [x, y] = [width / 2, height / 2];
+  for (
+    let it: Element | null = element;
+    it instanceof HTMLElement && it !== picture;
+    it = it.offsetParent
+  ) {
+    x += it.offsetLeft;
+    y += it.offsetTop;
+  }
+  return { x, y, width, height };
+}
+
+export function discsIn(picture: HTMLElement): ReadonlyMap<string | undefined, Box> {
+  const discs = [...picture.querySelectorAll<HTMLElement>('[data-disc]')];
+  return new Map(discs.map((disc) => [disc.dataset['disc'], boxOf(disc, picture)]));
+}
+
+/** An arrow through two or more points, as SVG. */
+export function arrow(points: readonly Point[], look = ''): string {
+  const [before, tip] = points.slice(-2) as [Point, Point];
+  const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
+  return `<g class="wire ${look}"><path class="shaft" d="${roundedPath(points)}"/>
+    <path d="M-7 -4.5L0 0L-7 4.5" transform="translate(${tip.x} ${tip.y}) rotate(${degrees})"/></g>`;
+}
+
+/** The point at a distance from `start`, on the way to `goal`. */
+export function towards(start: Point, goal: Point, px: number): Point {
+  const share = Math.min(1, px / (Math.hypot(goal.x - start.x, goal.y - start.y) || 1));
+  return { x: start.x + share * (goal.x - start.x), y: start.y + share * (goal.y - start.y) };
+}
+
+/** The arrow from a message's sender to its receiver. It goes around other discs, and a `label` is moved onto it. */
+export function drawRoute(board: HTMLElement, message: HTMLElement, label?: HTMLElement): string {
+  const discs = discsIn(board);
+  const [from, to] = [discs.get(message.dataset['from']), discs.get(message.dataset['to'])];
+  if (from === undefined || to === undefined || from === to) return '';
+  const { look } = message.dataset;
+  if (board.matches('.rows')) {
+    const [start, end] = [from, to].map(({ x, y, width }) => ({ x: x - width / 2 - 1, y })) as [
+      Point,
+      Point,
+    ];
+    return arrow([start, { x: 3, y: from.y }, { x: 3, y: to.y }, end], look);
+  }
+  const side = Math.sign(to.x - from.x);
+  const isBlocked = [...discs.values()].some(({ x }) => (x - from.x) * (x - to.x) < 0);
+  const [startX, endX] = [
+    from.x + side * (from.width / 2 + GAP_PX),
+    to.x - side * (to.width / 2 + GAP_PX),
+  ];
+  const isStraight = !isBlocked && side * (endX - startX) > (label?.offsetWidth ?? LANE_PX);
+  const top = Math.min(...[...discs.values()].map(({ y, height }) => y - height / 2));
+  const y = isStraight ? from.y : top - LANE_PX;
+  if (label) {
+    const left = (from.x + to.x - label.offsetWidth) / 2;
+    label.style.left = `${Math.max(0, Math.min(left, board.clientWidth - label.offsetWidth))}px`;
+    label.style.top = `${y - label.offsetHeight - 4}px`;
+  }
+  if (isStraight)
+    return arrow(
+      [
+        { x: startX, y },
+        { x: endX, y },
+      ],
+      look,
+    );
+  // The middle of a disc's top is kept free for the bracket.
+  const [start, end] = [
+    { x: from.x + (side * from.width) / 4, y: from.y - from.height / 2 - 2 },
+    { x: to.x - (side * to.width) / 4, y: to.y - to.height / 2 - 2 },
+  ];
+  return arrow([start, { ...start, y }, { ...end, y }, end], look);
+}
+
+/** Moves a violation's sentence above the processes that it names, and returns the bracket that joins them. */
+export function drawBracket(board: HTMLElement, sentence: HTMLElement): string {
+  const feet = [...board.querySelectorAll<HTMLElement>('.named .ring')]
+    .map((ring) => boxOf(ring, board))
+    .map(({ x, y, height }) => ({ x, y: y - height / 2 - GAP_PX }));
+  const [first, last] = [feet[0], feet.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const text = boxOf(sentence, board);
+  const half = text.width / 2;
+  const x = Math.max(half, Math.min((first.x + last.x) / 2, board.clientWidth - half));
+  sentence.style.translate = `${Math.round(x - text.x)}px`;
+  const isInside = feet.every((foot) => Math.abs(foot.x - x) > half + CORNER_PX);
+  const y = isInside ? text.y : text.y + text.height / 2 + 5;
+  const paths = feet.map((foot) => {
+    const end = isInside ? x + Math.sign(foot.x - x) * half : (first.x + last.x) / 2;
+    return roundedPath([foot, { x: foot.x, y }, { x: end, y }]);
+  });
+  return `<path class="bracket" d="${paths.join('')}"/>`;
+}
+
+function roundedPath(points: readonly Point[]): string {
+  const pair = ({ x, y }: Point) => `${x} ${y}`;
+  const parts = points.map((point, i) => {
+    const [before, after] = [points[i - 1], points[i + 1]];
+    if (before === undefined) return `M${pair(point)}`;
+    if (after === undefined) return `L${pair(point)}`;
+    return `L${pair(towards(point, before, CORNER_PX))}Q${pair(point)} ${pair(towards(point, after, CORNER_PX))}`;
+  });
+  return parts.join('');
+}
+
+const CORNER_PX = 10;
+/** Between a line's end and its disc. */
+const GAP_PX = 7;
+/** How far above the discs a route passes. The style sheet keeps that room free. */
+const LANE_PX = 20;
