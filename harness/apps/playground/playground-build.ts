@@ -15,7 +15,7 @@ import { versionOf } from '../../workspace/progress/last-failure.ts';
 import { UserError } from '../../base/user-error.js';
 import { briefOf } from './brief.ts';
 import { guidesOf, type Site } from './markdown.ts';
-import { isRecorded } from '../trace/tour-page.ts';
+import { isRecorded } from '../../attempt/load-tour.ts';
 import { TRACE_SCRIPT } from '../trace/trace-page.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { goodRunOf, withoutSolution } from '../../workspace/exercises/good-run.ts';
