@@ -4,8 +4,9 @@ import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';
 import type { ProcessNow } from '../space-time/moments.ts';
 import { firstTimer } from './figures.ts';
+import type { Values } from './values.ts';
 
-/** Short buttons stand beside the disc. Those that take a sentence stand above the inbox, or below it if they're rare. */
+/** Short buttons stand beside the disc. Those that take a sentence stand below the messages, the rare ones last. */
 type Place = 'timers' | 'power' | 'requests' | 'rare';
 
 export interface Controls extends Readonly<Record<Place, readonly Html[]>> {
@@ -17,6 +18,7 @@ export function controlsOf(
   id: string,
   process: ProcessNow,
   { trace, choices = [], faults = [], timeouts = [] }: Position,
+  values: Values,
 ): Controls {
   const moves = [...new Set([...choices, ...faults])].filter(
     (move) => ownerOf(move, trace.processes) === id && !move.startsWith(`${id} → `),
@@ -37,11 +39,11 @@ export function controlsOf(
     const [, timer, ending = ''] = /^(\S+) (timeout|runs out)$/.exec(words) ?? [];
     if (ownTimeouts.includes(move) && timer)
       add('timers', 'tool', ICONS.clock, html`${timer} <span class="ending">${ending}</span>`);
-    else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, words);
+    else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, move);
     else if (move === plainCrash) add('power', 'tool crash', ICONS.bolt, 'Crash', `crash ${id}`);
     else if (crashes.includes(move)) add('rare', 'tool crash', ICONS.bolt, words);
     else if (words === 'restarts') add('power', 'tool restart', ICONS.undo, 'Restart');
-    else add('requests', 'request', ICONS.next, words);
+    else add('requests', 'request', ICONS.next, values.inText(move));
   }
   const shown = firstTimer(process, [...process.timers.keys()]);
   const ringMove =

@@ -43,8 +43,10 @@ export function drawPosition(position: Position, figures: Figures): Html {
         <div class="process">${figure}</div>
       </section>`;
 
-    const controls = controlsOf(id, process, position);
-    const waiting = messages.filter(({ to }) => to === id);
+    const controls = controlsOf(id, process, position, values);
+    const waiting = messages
+      .filter(({ to }) => to === id)
+      .map((it) => drawMessage(it, position, values));
     return html`<section
       class="seat ${looks}"
       data-seat="${id}"
@@ -60,10 +62,10 @@ export function drawPosition(position: Position, figures: Figures): Html {
       <div class="tray">
         <p class="caption" aria-hidden="true">Inbox of ${id}</p>
         <div class="inbox" role="group" aria-label="Inbox of ${id}">
-          <div class="requests">${controls.requests}</div>
           <ul>
-            ${waiting.map((message) => drawMessage(message, position, values))}
+            ${waiting}
           </ul>
+          <div class="requests">${controls.requests}</div>
           ${controls.rare}
         </div>
         <small class="more" aria-hidden="true"></small>

@@ -78,13 +78,13 @@ export class Figures {
     const forgotten = tokensOf(crash?.stands).filter(
       ({ place }) => !held.some((it) => it.place === place),
     );
-    const loss =
+    const lost =
       forgotten.length > 0
-        ? html`forgot
-            <del>${forgotten.map((it) => this.values.split(it).join('')).join(', ')}</del>`
-        : crash?.erased.size
-          ? html`forgot <del>${[...crash.erased.keys()].join(', ')}</del>`
-          : '';
+        ? forgotten.map((token) => this.values.split(token))
+        : [...(crash?.erased.keys() ?? [])].map((key) => ['', key] as const);
+    const losses = lost.map(
+      ([lead, name], i) => html`${i > 0 ? ', ' : ''}${lead && `it ${lead}`}<del>${name}</del>`,
+    );
     // A crashed process has no role any more, while what it holds may well be on its disk.
     const view = life === 'down' ? undefined : stands;
     const lines = {
@@ -94,7 +94,7 @@ export class Figures {
       also: view?.also && this.values.inText(view.also),
       fields:
         !hasFormatter && !this.#hasViews && process.fields.size > 0 && rawFields(process, before),
-      'trouble forgotten': loss,
+      'trouble forgotten': losses.length > 0 && html`forgot ${losses}`,
     };
     return html`${Object.entries(lines).flatMap(([look, line]) => (line ? html`<p class="${look}">${line}</p>` : []))}`;
   }

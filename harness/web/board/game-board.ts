@@ -175,7 +175,7 @@ export class GameBoard extends HTMLElement {
       const { bottom } = inbox.getBoundingClientRect();
       const { length } = this.#all('.face, .request, .tool', inbox).filter((item) => {
         const { top, height } = item.getBoundingClientRect();
-        return top + height * 0.7 > bottom;
+        return top + height * 0.85 > bottom;
       });
       inbox.nextElementSibling?.replaceChildren(length > 0 ? `${length} more` : '');
       // A replay has no buttons, so the keyboard needs another way to scroll.
@@ -219,6 +219,6 @@ const MAX_ROOMY_ROWS = 4;
 /** In letters. A longer name doesn't fit into a small circle. */
 const MAX_SHORT_NAME = 5;
 /** The heights of rows, compared with a plain server's. A client gets a reply from each server at once. */
-const [LOG_SHARE, CLIENT_SHARE] = [1.8, 1.45];
+const [LOG_SHARE, CLIENT_SHARE] = [1.8, 1.12];
 
 customElements.define('game-board', GameBoard);

@@ -22,7 +22,12 @@ export class Logs {
       return tokens.length > 0 ? tokens.some(isLogEntry) : views.some((view) => 'leads' in view);
     });
     this.#values = values;
-    this.#places = placesOf(changes.map(({ stands }) => stands));
+    const places = placesOf(changes.map(({ stands }) => stands));
+    const spare = Array.from(
+      { length: MIN_CELLS - places.length },
+      (_, i) => Number(places.at(-1)) + i + 1,
+    );
+    this.#places = [...places, ...spare];
   }
 
   /** All logs below each other, with the names of their servers. Entries that were different `before` are marked. */
@@ -63,3 +68,6 @@ export class Logs {
     return [...new Set([...ends, ...placesOf(views)])].toSorted((a, b) => Number(a) - Number(b));
   }
 }
+
+/** Empty cells make a short log look like a log. */
+const MIN_CELLS = 3;

@@ -7,7 +7,7 @@ export const BOARD_STYLE = `${FIGURE_STYLE}
 #board.narrow { font-size: 13px; line-height: 1.25; }
 #board.tight { font-size: 11.5px; line-height: 1.15; }
 #seats, .seat, .process { display: grid; min-width: 0; }
-#seats { flex: 1; }
+#seats { flex: 1; min-height: 0; }
 .ring { --name: clamp(11.5px, var(--ring) * 1.2 / var(--letters), 9px + var(--ring) * 0.135); }
 button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; touch-action: manipulation; }
 :focus-visible { outline: 2px solid var(--ink); outline-offset: -1px; }
@@ -15,22 +15,24 @@ button { padding: 0; border: 0; background: none; color: inherit; font: inherit;
 /* Timers, crashes and requests */
 [data-ring-move]:not([data-ring-move='']) .ring { cursor: pointer; }
 .tools, .timers, .requests { display: flex; flex-wrap: wrap; gap: 2px 4px; }
-:is(.timers, .power, .requests, ul, .more):empty { display: none; }
+:is(.timers, .power, .requests, .more):empty { display: none; }
 .tool, .request { display: flex; align-items: center; gap: 3px; border-radius: 8px; line-height: 1.15; }
-:is(.tool, .request) > span::first-letter { text-transform: uppercase; }
+.tool > span::first-letter { text-transform: uppercase; }
 .tool { min-height: 28px; padding: 2px 6px 2px 4px; color: var(--quiet); font-size: 13px; }
 .timers .tool, .restart { background: var(--card); box-shadow: inset 0 0 0 1px var(--line); color: var(--ink); }
 .requests { gap: 4px; }
 .request { flex: 1 1 auto; gap: 6px; min-height: 38px; padding: 3px 10px; border: 1.5px solid var(--ink); background: var(--card); font-weight: 560; }
 .request:focus-visible { outline-offset: 0; }
-.dense .tools:has(.power button) .ending { display: none; }
+.columns.dense .tools:has(.power button) .ending, .timers:has(.tool + .tool) .ending { display: none; }
 
 /* Inboxes. Their content has no say in the layout, so a full one scrolls and moves nothing else. */
 .tray { position: relative; display: flex; flex-direction: column; min-width: 0; contain: size; }
 .caption { padding: 0 4px 5px; color: var(--quiet); font-size: 13px; }
-.inbox { position: relative; display: grid; flex: 1; grid-auto-rows: max-content; min-height: 0; padding: 2px; overflow: hidden auto; scrollbar-width: thin; }
-.inbox, .inbox ul { grid-template-columns: minmax(0, 1fr); gap: 6px; }
-ul { display: grid; }
+.inbox { position: relative; display: flex; flex: 1; flex-direction: column; gap: 6px; min-height: 0; padding: 2px; overflow: hidden auto; scrollbar-width: thin; }
+.inbox > * { flex: none; }
+.inbox ul { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: inherit; }
+.wide .inbox ul { flex-grow: 1; padding: 4px; border-radius: 14px; background: color-mix(in srgb, var(--line) 30%, transparent); }
+.rows ul:not(:has(li)):has(+ .requests > *) { display: none; }
 .more { position: absolute; bottom: -3px; left: 50%; padding: 0 8px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
 .tray:has(.selected) .more { display: none; }
 .tray:not(:has(.more:empty, .selected)) .inbox { mask: linear-gradient(to top, transparent, black 16px); }
@@ -52,24 +54,26 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 /* Each process is a column, with its inbox below it. */
 .columns { --ring: clamp(52px, min(var(--column) * 0.5, var(--height) * 0.21), 124px); padding: 32px 12px 12px; }
 .columns #seats { grid-template: auto minmax(110px, 1fr) / repeat(var(--count), minmax(0, 1fr)); }
-.columns .seat { grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding-inline: 3px; }
+.columns .seat { grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding-inline: 1px; }
 .columns .process { position: relative; grid-template: auto auto 1fr / minmax(0, 1fr); justify-items: center; text-align: center; }
 .columns .state { grid-row: 3; min-height: 84px; padding-block: 6px; }
 .wide .state p + p { margin-top: 3px; }
 .wide:not(.rows, .tight) .role { font-size: 15px; }
 .columns .tools { justify-content: center; align-items: start; min-height: 28px; margin-top: 6px; }
 .columns .timers { justify-content: center; }
-.columns .inbox:not(:has(li, button))::before { content: ''; height: 44px; border: 1px dashed var(--line); border-radius: 10px; }
 .columns.dense .message { font-size: 13px; }
+.columns.dense .face { gap: 5px; padding-left: 5px; }
+.columns.dense kbd { padding-inline: 2px; }
 .columns.roomy .seat { padding-inline: 8px; }
 .columns.roomy .tray { justify-self: center; width: min(100%, 360px); }
 .columns.roomy .face { gap: 10px; padding-left: 9px; font-size: 15px; }
 .columns.roomy .select { width: 34px; }
 .columns.roomy .state { padding-top: 12px; min-height: 90px; }
-.columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: end; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
+.columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: center; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
 .columns.roomy .tool { pointer-events: auto; }
 .columns.roomy .timers { justify-content: end; }
-.columns.roomy .timers .tool { max-width: min-content; }
+.columns.roomy .timers .tool { gap: 5px; max-width: min-content; }
+.columns.roomy .timers .tool:not(:hover) { background: none; box-shadow: none; color: var(--quiet); }
 .columns.roomy .ending { white-space: nowrap; }
 .columns.roomy .power { grid-column: 2; }
 :is(.columns, .over) .beyond { margin-left: -2px; border-left: 2px dashed var(--broken); }
@@ -87,30 +91,41 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows .log { grid-area: log; }
 .rows .caption, .narrow kbd, .narrow #legend { display: none; }
 .rows.wide { --ring: clamp(44px, var(--height) / var(--count) * 0.8, 88px); padding: 6px 18px 8px 22px; }
-.rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 5px; }
-.rows.wide .process { grid-template: 'ring state log' 1fr 'ring tools log' auto / minmax(var(--ring), auto) 185px minmax(0, 1fr); column-gap: 14px; align-self: center; }
+.rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 3px; }
+.rows.wide .process { grid-template: 'ring state log' 1fr 'ring tools tools' minmax(28px, auto) / minmax(var(--ring), auto) 160px minmax(0, 1fr); column-gap: 14px; padding-block: 3px; }
 .rows.wide .process:not(:has(.log)) :is(.state, .tools) { grid-column: 2 / -1; }
 .rows.wide :is(.ring, .state, .log) { align-self: center; }
 .rows.wide .client .ring { --ring: 54px; justify-self: center; }
 .rows.wide .face { min-height: 32px; padding-block: 2px; }
-.rows :is(.inbox, .inbox ul) { gap: 3px; }
-.rows.narrow { --ring: 46px; --cell: 42px; }
+.rows.wide .log { --cell: 50px; }
+.rows.wide .cell { min-height: 32px; line-height: 30px; }
+.rows .power { order: -1; }
+.rows .inbox { gap: 3px; }
+.rows.narrow { --cell: 41px; }
 .narrow .tool { gap: 2px; min-height: 24px; padding: 0 4px 0 3px; font-size: 12px; }
 .narrow .request { gap: 4px; min-height: 32px; padding: 2px 6px; }
 .narrow .face { gap: 5px; min-height: 38px; padding: 2px 0 2px 4px; line-height: 1.15; }
 .narrow .sender { min-width: 22px; padding: 0 3px; font-size: 11px; line-height: 20px; }
 .narrow .fates button { height: 32px; }
-.rows.narrow.dense { font-size: 12px; }
-.rows.narrow.dense :is(.state, .message, .log) { font-size: min(1em, 12px); }
+.rows.narrow.dense { --ring: clamp(32px, var(--height) / var(--count) - 33px, 46px); }
+.rows.narrow.dense.tight { --ring: 32px; }
+.rows.narrow.dense .seat { padding-block: 2px 1px; }
+.rows.narrow.dense .process { grid-template: 'ring state' auto 'power state' 1fr 'power timers' auto 'log log' auto / 47px minmax(0, 1fr); }
+.rows.narrow.dense .ring { --name: clamp(11px, 46px / var(--letters), 14px); justify-self: center; }
+.rows.narrow.dense :is(.state, .inbox, .log) { font-size: min(1em, 12px); }
 .rows.narrow.dense .face { min-height: 32px; }
-.rows.narrow.dense .tools { column-gap: 0; margin-inline: -3px -2px; }
-.rows.narrow .log { margin-block: 3px 2px; }
+.rows.narrow.dense .tools { display: contents; }
+.rows.narrow.dense .timers { grid-area: timers; margin-bottom: 2px; }
+.rows.narrow.dense .power { grid-area: power; justify-self: center; }
+.rows.narrow.dense .crash { gap: 0; padding: 0; font-size: 11px; }
+.rows.narrow.dense :is(.restart, .timers:has(.tool + .tool)) .icon { display: none; }
+.rows.narrow .log { margin-block: 1px 3px; }
 .rows.narrow .index { height: 0; overflow: hidden; }
 .rows.roomy { --ring: clamp(40px, var(--height) / var(--count) * 0.44, 64px); }
 .rows.roomy.long-names { --ring: 38px; }
 .rows.roomy .seat { grid-template-columns: minmax(0, 1fr) 54%; padding-top: 5px; }
 .rows.roomy .process { grid-template: 'ring tools' auto 'state state' 1fr 'log log' auto / auto minmax(0, 1fr); }
-.rows.roomy .tools { flex-direction: column; justify-content: center; align-items: start; align-self: stretch; }
+.rows.roomy .tools { flex-direction: column; align-items: start; }
 .rows.roomy .timers .tool { min-height: 32px; max-width: min-content; }
 .rows.roomy .state { padding: 4px 2px 0; }
 

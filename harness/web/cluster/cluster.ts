@@ -1,16 +1,15 @@
 import type { TraceData } from '../../engine/story/trace-data.ts';
-import { closest } from '../dom.ts';
+import { arrow, type Box, boxOf, type Point, towards } from '../board/wires.ts';
 import { partitionLine } from './partition-line.ts';
 import { type Extras, Scenes } from './scene.ts';
 import { CLUSTER_STYLE } from './style.ts';
 
 /**
- * `<cluster-view>`: the processes of any run as cards, and the messages on their way as envelopes. Importing this
+ * `<cluster-view>`: the processes of any run as discs, and the messages on their way on arrows. Importing this
  * file defines the element. It brings its style, fills the box that it's given, and grows if that's too small.
  *
  * `cluster.show(trace, cursor)` draws the moment after an entry. To follow a `<space-time>`, call it on each `moved`.
- * A third argument has the failure's sentence, and the steps that people may take. A tap on one dispatches `step`,
- * with its name as `detail`.
+ * A third argument has the failure's sentence. It's only for watching: games are played on `<game-board>`.
  */
 export class Cluster extends HTMLElement {
   readonly #room = document.createElement('div');
@@ -25,11 +24,7 @@ export class Cluster extends HTMLElement {
     super();
     const root = this.attachShadow({ mode: 'open' });
     root.innerHTML = `<style>${CLUSTER_STYLE}</style>`;
-    root.append(Object.assign(this.#room, { id: 'room', tabIndex: -1 }));
-    root.addEventListener('click', (event) => {
-      const detail = closest<HTMLButtonElement>(event, 'button')?.value;
-      if (detail !== undefined) this.dispatchEvent(new CustomEvent('step', { detail }));
-    });
+    root.append(Object.assign(this.#room, { id: 'room' }));
     new ResizeObserver(() => {
       this.#fit();
       this.#drawLines();
@@ -50,20 +45,12 @@ export class Cluster extends HTMLElement {
     const hasSameScenes = steady.join() === this.#steady.join();
     if (text === this.#drawn && hasSameScenes) return;
     const before = this.#parts();
-    const hasFocus = this.matches(':focus-within');
     this.#drawn = text;
     this.#steady = steady;
-    this.#room.innerHTML = `${text}<svg id="ways" aria-hidden="true"></svg>`;
+    this.#room.innerHTML = `${text}<svg id="wires" aria-hidden="true"></svg>`;
     if (steady.length === 0 || !hasSameScenes) this.#fit();
     this.#drawLines();
-    if (hasFocus) this.focus();
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.#move(before);
-  }
-
-  /** Lets whoever uses the keyboard go on choosing. */
-  override focus(): void {
-    const first = this.#room.querySelector<HTMLElement>('button:not(.fault)');
-    (first ?? this.#room).focus({ preventScroll: true });
   }
 
   /** Takes the largest letters with which everything is in sight, in each scene. */
@@ -105,20 +92,16 @@ export class Cluster extends HTMLElement {
 
   /** Draws each message's way, and the line of a network partition. */
   #drawLines(): void {
-    const ways = this.#room.querySelector('#ways');
-    if (ways === null) return;
+    const wires = this.#room.querySelector('#wires');
+    if (wires === null) return;
     const parts = this.#parts();
     const paths = [...parts.values()].map((mail) => {
       const [from, to] = [parts.get(mail.from), parts.get(mail.to)];
       if (from === undefined || to === undefined) return '';
-      const side = (card: Part) => Math.sign(mail.y - card.y);
-      const edge = (card: Part) => card.y + side(card) * (card.height / 2 + 3);
-      const back = from === to ? '' : `M${from.x} ${edge(from)}L${mail.x} ${mail.y}`;
-      return `<g class="${mail.element.className}"><path class="behind" d="${back}"/>
-        <path d="M${mail.x} ${mail.y}L${to.x} ${edge(to) + side(to) * 9}"/>
-        <path class="tip" d="M${to.x} ${edge(to)}l-6 ${side(to) * 11}h12z"/></g>`;
+      const start = from === to ? [] : [rimOf(from, mail)];
+      return arrow([...start, mail, rimOf(to, mail)], mail.element.dataset['look']);
     });
-    ways.innerHTML =
+    wires.innerHTML =
       paths.join('') + partitionLine([...this.#room.querySelectorAll<HTMLElement>('.seat')]);
   }
 
@@ -136,7 +119,7 @@ export class Cluster extends HTMLElement {
       const [{ element, x, y, width, height }, to] = [part, now.get(part.to)];
       if (now.has(id) || to === undefined) continue;
       // What doesn't change its receiver was lost.
-      const translate = to.element.matches('.acted, .broken') ? away(part, to) : '0 3em';
+      const translate = to.element.closest('.acted, .broken') ? away(part, to) : '0 3em';
       element.style.cssText = `position: absolute; left: ${x - width / 2}px; top: ${y - height / 2}px; width: ${width + 1}px`;
       element.inert = true;
       element.removeAttribute('data-id');
@@ -146,23 +129,32 @@ export class Cluster extends HTMLElement {
     }
   }
 
-  /** Cards and envelopes, with their middles. Offsets don't depend on motion or on the page's zoom. */
+  /** Discs and envelopes, with their boxes. */
   #parts(): ReadonlyMap<string, Part> {
-    const all = [...this.#room.querySelectorAll<HTMLElement>('[data-id]')].map((element) => {
-      const { offsetLeft, offsetTop, offsetWidth: width, offsetHeight: height } = element;
-      const { id = '', from = '', to = '' } = element.dataset;
-      const [x, y] = [offsetLeft + width / 2, offsetTop + height / 2];
-      return [id, { element, from, to, x, y, width, height }] as const;
-    });
+    const all = [...this.#room.querySelectorAll<HTMLElement>('[data-id], [data-disc]')].map(
+      (element) => {
+        const { disc = '', id = disc, from = '', to = '' } = element.dataset;
+        return [id, { element, from, to, ...boxOf(element, this.#room) }] as const;
+      },
+    );
     return new Map(all);
   }
 }
 
-type Part = { readonly element: HTMLElement } & Readonly<
-  Record<'from' | 'to', string> & Record<'x' | 'y' | 'width' | 'height', number>
->;
+interface Part extends Box {
+  readonly element: HTMLElement;
+  readonly from: string;
+  readonly to: string;
+}
 
-const [MIN_PX, MAX_PX] = [12.5, 21];
+/** The point just outside a disc that faces a message. A long name stretches a disc, which then has two centres. */
+function rimOf({ x, y, width, height }: Box, mail: Point): Point {
+  const stretch = (width - height) / 2;
+  const centre = { x: Math.max(x - stretch, Math.min(mail.x, x + stretch)), y };
+  return towards(centre, mail, height / 2 + 3);
+}
+
+const [MIN_PX, MAX_PX] = [12, 19];
 const MOTION = { duration: 400, easing: 'ease-in-out' };
 
 customElements.define('cluster-view', Cluster);

@@ -1,22 +1,19 @@
 import type { Interval } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
-import { Html, html } from '../html.ts';
-import type { StateTable } from '../space-time/state-table.ts';
-import { colourOf } from '../space-time/draw.ts';
+import type { Values } from '../board/values.ts';
+import { type Html, html } from '../html.ts';
 import type { Moment } from '../space-time/moments.ts';
 
 /** Draws the intervals of all processes on one time axis, with the true time and the latest timestamps. */
 export class Intervals {
-  readonly #trace: TraceData;
-  readonly #board: StateTable;
+  readonly #values: Values;
   /** For each process with intervals: the most that it has at once. */
   readonly #lanes = new Map<string, number>();
   /** The times that are always on the axis. A long run has none, because its intervals would shrink to dots. */
   readonly #steadyMs: readonly number[];
 
-  constructor(trace: TraceData, board: StateTable) {
-    this.#trace = trace;
-    this.#board = board;
+  constructor(trace: TraceData, values: Values) {
+    this.#values = values;
     for (const { process, stands } of trace.entries) {
       const count = stands?.intervals?.length ?? 0;
       if (count > (this.#lanes.get(process) ?? 0)) this.#lanes.set(process, count);
@@ -35,9 +32,12 @@ export class Intervals {
     );
     const stamps = views
       .flatMap((view) => {
-        const { small: ms, place } = view.has?.at(-1) ?? {};
-        return typeof ms === 'number'
-          ? { ms, token: new Html(this.#board.cell(place, view, view)) }
+        const token = view.has?.at(-1);
+        return typeof token?.small === 'number'
+          ? {
+              ms: token.small,
+              token: html`<span>${this.#values.chip(token)} <small>${token.small}</small></span>`,
+            }
           : [];
       })
       .toSorted((a, b) => a.ms - b.ms)
@@ -58,10 +58,7 @@ export class Intervals {
           ><small class="to">${toMs}</small>
         </p>`;
       });
-      return html`<div
-        class="lane ${colourOf(this.#trace, id)}"
-        style="--bars: ${this.#lanes.get(id) ?? 1}"
-      >
+      return html`<div class="lane" style="--bars: ${this.#lanes.get(id) ?? 1}">
         <b>${id}</b>${bars}
       </div>`;
     });

@@ -4,29 +4,23 @@ import { isIgnoredMessage } from '../../engine/story/effects.ts';
 import { processesIn } from '../../engine/story/naming.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
-import { shorten } from '../../engine/text/wrap.ts';
-import { Html, html } from '../html.ts';
-import { StateTable, isNews } from '../space-time/state-table.ts';
-import { colourOf } from '../space-time/draw.ts';
+import { Figures } from '../board/figures.ts';
+import { type Html, html } from '../html.ts';
+import { isNews } from '../space-time/state-table.ts';
 import { stepOf } from '../space-time/layout.ts';
-import { type Moment, Moments, type ProcessNow } from '../space-time/moments.ts';
+import type { Moment, ProcessNow } from '../space-time/moments.ts';
 import { Intervals } from './intervals.ts';
-import { Logs } from './logs.ts';
 import { isCutOff, isSplitInTwo } from './partition.ts';
 
-/** What a trace doesn't know. Steps go by their names (`step-names.ts`), and each becomes a button. */
+/** What a trace doesn't know. */
 export interface Extras {
   /** What the run broke. If it names processes, the damage is shown at them. */
   readonly sentence?: string | undefined;
-  readonly choices?: readonly string[];
-  readonly faults?: readonly string[];
-  /** Those of both in which a timer runs out. */
-  readonly timeouts?: readonly string[];
   /** Marks all that has changed or got lost from this entry on. Default: what the cursor's step has changed. */
   readonly since?: number;
   /** The processes of the upper row. Default: the first half. */
   readonly clients?: readonly string[];
-  /** The timers whose remaining time is on the cards. */
+  /** The timers whose remaining time is drawn as a ring. */
   readonly timers?: readonly string[];
   /** The time from which that is counted. Default: the time of the cursor's entry. */
   readonly nowMs?: number | undefined;
@@ -34,7 +28,7 @@ export interface Extras {
   readonly hasFormatter?: boolean;
   /** Only the processes that it names are highlighted. If none of them has acted, those are whose state has changed. */
   readonly caption?: string;
-  /** All scenes of the run. The cards get one size that fits each of them. */
+  /** All scenes of the run. Each process keeps one place in all of them. */
   readonly scenes?: readonly {
     readonly first: number;
     readonly last: number;
@@ -46,12 +40,8 @@ type Send = EntryData & { readonly kind: 'send' };
 
 export class Scenes {
   readonly trace: TraceData;
-  readonly #moments: Moments;
-  readonly #board: StateTable;
-  readonly #logs: Logs;
+  readonly #figures: Figures;
   readonly #intervals: Intervals;
-  /** A formatter says what matters, so fields are only for runs without one. */
-  readonly #maxFields: number;
   /** Random runs have spare processes, which never do or get anything. */
   readonly #involved: ReadonlySet<string>;
   /** The smaller side of the run's first partition, if it has several processes. They sit together, behind one line. */
@@ -59,12 +49,11 @@ export class Scenes {
 
   constructor(trace: TraceData) {
     this.trace = trace;
-    this.#moments = new Moments(trace);
-    this.#board = new StateTable(trace);
-    this.#logs = new Logs(trace, this.#board);
-    this.#intervals = new Intervals(trace, this.#board);
-    this.#maxFields = trace.entries.some(({ stands }) => stands) ? 0 : MAX_FIELDS;
-    const split = this.#moments.after(trace.entries.findIndex(({ kind }) => kind === 'cut'));
+    this.#figures = new Figures(trace);
+    this.#intervals = new Intervals(trace, this.#figures.values);
+    const split = this.#figures.moments.after(
+      trace.entries.findIndex(({ kind }) => kind === 'cut'),
+    );
     const minority = trace.processes.filter((id) => isCutOff(split, id));
     this.#minority = minority.length > 1 ? minority : [];
     const events = trace.entries.filter(
@@ -76,20 +65,24 @@ export class Scenes {
   }
 
   /**
-   * Two rows of cards. Between them, each message waits in front of its receiver, so nothing can overlap. Logs and
+   * Two rows of processes. Between them, each message waits in front of its receiver, so nothing can overlap. Logs and
    * intervals are below, where they can be compared.
    */
   at(cursor: number, extras: Extras): Html {
     const { processes, entries, marks, legend } = this.trace;
     const entry = entries[cursor];
     if (entry === undefined) return html``;
-    const { since, clients = [], timers = [], nowMs = entry.at } = extras;
+    const { since, clients = [], timers = [], nowMs = entry.at, hasFormatter = false } = extras;
+    const figures = this.#figures;
     const first = since ?? stepOf(entry);
     const recent = since === undefined ? [] : entries.slice(since, cursor + 1);
     const lost = recent.flatMap(({ kind, cause = -1 }) =>
       kind === 'lose' ? ((entries[cause] as Send | undefined) ?? []) : [],
     );
-    const [now, before] = [this.#moments.after(cursor), this.#moments.after(first - 1)];
+    const [now, before] = [
+      this.#figures.moments.after(cursor),
+      this.#figures.moments.after(first - 1),
+    ];
     const step = entries[stepOf(entry)] as EntryData;
     const isOver = cursor >= (marks.at(-1) ?? Infinity);
     const where = isOver ? marks.map((it) => entries[it]?.process) : [];
@@ -101,15 +94,14 @@ export class Scenes {
     const witnesses = isMarkedRight ? where : [];
     const sends = [...now.onTheWay.keys()].map((it) => entries[it] as Send);
     // Once it's broken, a crowd of other messages only hides where.
-    const room = extras.choices?.length
-      ? Infinity
-      : isOver && sends.length > MAX_WAITING
+    const room =
+      isOver && sends.length > MAX_WAITING
         ? 0
         : since === undefined
           ? MAX_WAITING
           : MAX_WAITING_IN_SCENE;
     const shown = [...now.processes]
-      .filter(([id]) => extras.choices || this.#involved.has(id) || named.includes(id))
+      .filter(([id]) => this.#involved.has(id) || named.includes(id))
       .toSorted(
         ([a], [b]) => Number(this.#minority.includes(b)) - Number(this.#minority.includes(a)),
       );
@@ -126,27 +118,18 @@ export class Scenes {
       const isWitness = !isBroken && witnesses.includes(id);
       const isActive = since === undefined && id === entry.process;
       const cause = isBroken && isActive && step.kind === 'deliver' && entries[step.cause ?? -1];
-      const fatal = cause && cause.kind === 'send' ? [this.#envelope(cause, 1, {}, 'broken')] : [];
+      const fatal = cause && cause.kind === 'send' ? [this.#envelope(cause, 1, 'broken')] : [];
       const look = isBroken ? 'broken' : highlighted.includes(id) ? 'changed' : '';
-      const said = entries[process.notes.at(-1) ?? -1];
+      const said = figures.noteOf(process);
       const isBack =
         process.life !== 'down' &&
         (isActive ? [step] : recent).some((it) => it.process === id && it.kind === 'restart');
-      const isTold = look !== '' && isActive && extras.choices === undefined && !cause;
+      const isTold = look !== '' && isActive && !cause;
       const lines = [
         isBack ? 'crashed, and is back' : isTold && process.life === 'up' && step.words,
         recent.find((it) => it.process === id) === entry && this.#ignored(entry),
-        said &&
-          said.words !== process.stands?.is &&
-          (!process.stands || said.index >= first || isBroken || isWitness) &&
-          said.words,
-      ].flatMap((it) => (it ? html`<p class="says">${shorten(it, LONGEST)}</p>` : []));
-      const waits = [...process.timers]
-        .filter(([name]) => timers.includes(name))
-        .map(([name, { dueMs }]) => {
-          const leftMs = Math.max(0, Math.round(dueMs - nowMs));
-          return html`<p><small>${CLOCK} ${name} in ${leftMs} ms</small></p>`;
-        });
+        said && (!process.stands || said.index >= first || isBroken || isWitness) && said.words,
+      ].flatMap((it) => (it ? figures.remark(it) : []));
       // What a partition has stopped stays on its sender's side of the line.
       const stopped = lost.filter((it) => it.process === id && isCut(it));
       const missed = lost.filter((it) => it.to === id && !isCut(it));
@@ -154,7 +137,7 @@ export class Scenes {
       const cuts =
         unreachable.length === 0
           ? ''
-          : html`<p class="${isLineEnough ? 'heard' : 'trouble'}">
+          : html`<p class="${isLineEnough ? 'unseen' : 'trouble'}">
               can't reach ${unreachable.join(', ')}
             </p>`;
       const inbox = sends.filter(({ to }) => to === id);
@@ -163,25 +146,28 @@ export class Scenes {
         data-seat="${id}"
         data-cuts="${JSON.stringify(unreachable)}"
       >
-        <section
-          class="card ${colourOf(this.trace, id)} ${look} ${acted.has(id) ? 'acted' : ''} ${isWitness ? 'witness' : ''} ${process.life}"
-          data-id="${id}"
-        >
-          <h3>${isBroken ? '✗ ' : ''}${id}</h3>
-          ${cuts}${this.#state(id, process, oldOf(id), extras)}${lines}${waits}${this.#actions(id, extras)}
+        <section class="card ${look} ${acted.has(id) ? 'acted' : ''} ${isWitness ? 'witness' : ''}">
+          ${figures.disc(id, process, { headingLevel: 3, timers, nowMs })}
+          <div class="state">
+            ${figures.state(id, process, { before: oldOf(id), hasFormatter })}${cuts}${lines}
+          </div>
         </section>
         <div class="inbox">
-          ${fatal}${this.#inbox(inbox, extras, room)}${losses(missed, 'from')}${losses(stopped, 'to')}
+          ${fatal}${this.#inbox(inbox, room)}${losses(missed, 'from')}${losses(stopped, 'to')}
         </div>
       </div>`;
     });
     const isUpper = shown.map(([id], i) =>
       clients.length > 0 ? clients.includes(id) : i < shown.length / 2,
     );
-    return html`<div class="row upper">${seats.filter((_, i) => isUpper[i])}</div>
-      <div class="row lower">${seats.filter((_, i) => !isUpper[i])}</div>
-      ${this.#logs.at(now, oldOf)}${this.#intervals.at(now, nowMs)}
-      ${legend ? html`<p id="legend">${this.#logs.owners.length > 0 ? 'Logs' : 'On the cards'}: ${legend}</p>` : ''}`;
+    const rows = [true, false].map(
+      (upper) =>
+        html`<div class="row ${upper ? 'upper' : 'lower'}" style="--letters: ${figures.letters}">
+          ${seats.filter((_, i) => isUpper[i] === upper)}
+        </div>`,
+    );
+    return html`${rows}${figures.logs.table(now, before)}${this.#intervals.at(now, nowMs)}
+    ${legend ? html`<p id="legend">${legend}</p>` : ''}`;
   }
 
   /** The words for a message that has arrived without any effect. Otherwise it would just vanish. */
@@ -193,75 +179,38 @@ export class Scenes {
     return sent?.kind === 'send' ? `ignores “${sent.label}”` : undefined;
   }
 
-  #state(id: string, { life, stands, fields }: ProcessNow, old: ProcessNow, extras: Extras): Html {
-    const troubles =
-      life === 'up' ? '' : html`<p class="trouble">${life === 'down' ? 'crashed' : 'paused'}</p>`;
-    if (stands) {
-      const withoutLog = this.#logs.owners.includes(id) && { has: [] };
-      const view = { ...stands, ...withoutLog, ...(life === 'down' && { leads: false }) };
-      return html`${troubles}${new Html(this.#board.card(view, { is: '', ...old.stands, ...withoutLog }))}`;
-    }
-    const values = [...fields]
-      .slice(0, extras.hasFormatter ? 0 : this.#maxFields)
-      .map(([name, { value }]) => {
-        const [text, isNew] = [shorten(value, LONGEST), value !== old.fields.get(name)?.value];
-        return html`<p><small>${name}</small> ${isNew ? html`<ins>${text}</ins>` : text}</p>`;
-      });
-    return html`${troubles}${values}`;
-  }
-
-  /** Calls, timeouts and crashes: the steps that begin with the process's name, and aren't messages. */
-  #actions(id: string, { choices = [], faults = [], timeouts = [] }: Extras): readonly Html[] {
-    return [...choices, ...faults].flatMap((step) => {
-      const [, words] = (step.startsWith(id) && /^:? (?!→)(.*)/.exec(step.slice(id.length))) || [];
-      if (words === undefined) return [];
-      if (timeouts.includes(step)) return button(step, 'deed', html`${CLOCK}${words}`);
-      if (choices.includes(step)) return button(step, 'deed', html`${PLAY}${words}`);
-      if (words === 'crashes') return button(step, 'fault crash', 'crash', `crash ${id}`);
-      const face = words.replace('crashes, and', 'crash:');
-      return button(step, 'fault', face, `${id} ${face}`);
-    });
-  }
-
   /** Messages that read the same share an envelope. */
-  #envelopes(sends: readonly Send[], extras: Extras): readonly Html[] {
+  #envelopes(sends: readonly Send[]): readonly Html[] {
     const names = sends.map(deliveryName);
     return sends
       .filter((it, i) => names.indexOf(deliveryName(it)) === i)
-      .map((it) => this.#envelope(it, names.filter((n) => n === deliveryName(it)).length, extras));
+      .map((it) => this.#envelope(it, names.filter((n) => n === deliveryName(it)).length));
   }
 
-  #inbox(sends: readonly Send[], extras: Extras, room: number): readonly Html[] {
-    const all = this.#envelopes(sends, extras);
+  #inbox(sends: readonly Send[], room: number): readonly Html[] {
+    const all = this.#envelopes(sends);
     if (all.length <= room) return all;
     return [
       ...all.slice(0, room),
-      html`<small>${MAIL} ${room > 0 ? '+' : ''}${all.length - room} under way</small>`,
+      html`<small class="rest">${room > 0 ? '+' : ''}${all.length - room} under way</small>`,
     ];
   }
 
-  #envelope(sent: Send, count: number, { choices = [], faults = [] }: Extras, look = ''): Html {
+  #envelope(sent: Send, count: number, look = ''): Html {
     const { process: from, to, label } = sent;
+    const { values } = this.#figures;
     const name = deliveryName(sent);
-    // A trace has only the beginning of a very long message.
-    const isIt = (it: string) =>
-      name.endsWith('…') ? it.startsWith(name.slice(0, -1)) : it === name;
-    const step = choices.find(isIt);
-    const times = count > 1 ? ` (${count}×)` : '';
-    const words = `${shorten(label, LONGEST)}${times}`;
-    const face = html`<b>${MAIL}${from}</b> <span>${words}</span>`;
-    const mishaps = Object.entries({ lose: `lose ${step}`, copy: `a copy of ${step}` })
-      .filter(([, it]) => faults.includes(it))
-      .map(([word, it]) => button(it, 'fault', word));
-    return html`<div
-      class="mail ${colourOf(this.trace, from)} ${look}"
+    return html`<p
+      class="mail ${look}"
+      role="img"
+      aria-label="${name}"
       data-id="${name}${look}"
       data-from="${from}"
       data-to="${to}"
+      data-look="${look || values.lookIn(label)}"
     >
-      ${step ? button(step, 'face', face, `${from}: ${words}, to ${to}`) : html`<p class="face" role="img" aria-label="${name}">${face}</p>`}
-      <span class="faults">${mishaps}</span>
-    </div>`;
+      <small>${from}:</small> ${values.inText(label)}${count > 1 ? ` ×${count}` : ''}
+    </p>`;
   }
 }
 
@@ -304,23 +253,11 @@ function losses(sends: readonly Send[], side: 'from' | 'to'): Html {
   >`;
 }
 
-/** `name` has to contain the words of `face` in a row, because people with voice control say what they see. */
-function button(step: string, look: string, face: Html | string, name = step): Html {
-  return html`<button class="${look}" value="${step}" aria-label="${name}">${face}</button>`;
-}
-
-const icon = (path: string) =>
-  html`<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="${path}" /></svg>`;
-const MAIL = icon('M2 5h20v14H2zM3 7l9 7l9 -7');
-const CLOCK = icon('M12 2a10 10 0 1 0 .01 0M12 6v6l4 2');
-const PLAY = icon('M7 5l12 7l-12 7z');
 /** In characters. The history has the whole text. */
-const LONGEST = 120;
 const LONGEST_LOST = 32;
 /** Events that are recorded at a process, although it does nothing worth a highlight. */
 const BACKDROP = new Set<EntryData['kind']>(['start', 'cut', 'heal', 'lose']);
-const MAX_FIELDS = 6;
-/** In front of one process, if none of them can be delivered. */
+/** In front of one process. */
 const MAX_WAITING = 2;
 /** A tour's scene often shows the answers of three servers. */
 const MAX_WAITING_IN_SCENE = 3;

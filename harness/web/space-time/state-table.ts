@@ -2,6 +2,7 @@ import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { MAX_TOKENS, type ProcessView, type Token } from '../../engine/story/formatter.ts';
 import { shorten } from '../../engine/text/wrap.ts';
+import { Values } from '../board/values.ts';
 import { stepOf } from './layout.ts';
 import { Moments } from './moments.ts';
 import { CROWN, type Shape } from '../shapes.ts';
@@ -10,9 +11,7 @@ import { CROWN, type Shape } from '../shapes.ts';
 export class StateTable {
   readonly #data: TraceData;
   readonly #moments: Moments;
-  /** For each group of rivals: all that were ever in it, the first one first. */
-  readonly #rivals = new Map<unknown, string[]>();
-
+  readonly #values: Values;
   /** The processes that use timers. */
   readonly #timed: ReadonlySet<string>;
 
@@ -22,11 +21,7 @@ export class StateTable {
     );
     this.#data = data;
     this.#moments = new Moments(data);
-    for (const token of data.entries.flatMap(({ stands }) => stands?.has ?? [])) {
-      const [group, name] = rivalOf(token);
-      const rivals = this.#rivals.get(group) ?? [];
-      if (!rivals.includes(name)) this.#rivals.set(group, [...rivals, name]);
-    }
+    this.#values = new Values(data);
   }
 
   /** A table for the moment after an entry, in which the changes of its step are marked. Empty if nobody has a state. */
@@ -57,7 +52,7 @@ export class StateTable {
       ];
       const trouble = troubles.filter(Boolean).join(' · ');
       const small = `<span class="also">${escape(also.filter(Boolean).join(', '))}</span> <b>${escape(trouble)}</b>`;
-      const cells = places.map((place) => `<td>${this.cell(place, stands, before)}</td>`);
+      const cells = places.map((place) => `<td>${this.#cell(place, stands, before)}</td>`);
       return `<tr class="${life}"><th scope="row">${escape(id)}</th><td class="is">${role(stands, before)} <small>${small}</small></td>${cells.join('')}</tr>`;
     });
     const heads = places.map(
@@ -67,18 +62,6 @@ export class StateTable {
     return `<table><tr><td colspan="2" class="legend">${about}</td>${heads.join('')}</tr>${lines.join('')}</table>`;
   }
 
-  /** One process by itself, with each token beside the name of its place. */
-  card(now: ProcessView, before: ProcessView = { is: '' }): string {
-    const cells = placesOf([now, before]).map((place) => {
-      const isOnToken =
-        typeof place === 'string' && tokensAt(place, now, before).token?.small === place;
-      const name =
-        place === undefined || isOnToken ? '' : `${escape(shorten(String(place), LONGEST))}:`;
-      return `<span><small>${name}</small>${this.cell(place, now, before)}</span>`;
-    });
-    return `<p>${role(now, before)}</p><p class="has"><small>${escape(now.also ?? '')}</small>${cells.join('')}</p>`;
-  }
-
   /** What a step has changed, on one line. Empty if that's nothing. */
   change(before: ProcessView | undefined, after: ProcessView | undefined): string {
     if (after === undefined || !isNews(before, after)) return '';
@@ -86,15 +69,15 @@ export class StateTable {
     const hasNew = JSON.stringify(old.has ?? []) !== JSON.stringify(after.has ?? []);
     const places = hasNew ? placesOf([old, after]) : [];
     const firstNew = places.findIndex((place) => tokensAt(place, after, old).isNew);
-    // A long row would take a second line, and the board has all of it.
+    // A long row would take a second line, and the table has all of it.
     const from = places.length > MAX_IN_LINE ? Math.max(0, firstNew - 2) : 0;
-    const cells = places.slice(from).map((place) => this.cell(place, after, old));
+    const cells = places.slice(from).map((place) => this.#cell(place, after, old));
     const row = `${from > 0 ? '… ' : ''}${cells.join('')}`;
     return `${old.is === after.is ? '' : role(after, old)} ${row}`;
   }
 
   /** The token at one place, after the one that it has replaced. */
-  cell(place: Token['place'], now: ProcessView, before: ProcessView): string {
+  #cell(place: Token['place'], now: ProcessView, before: ProcessView): string {
     const { token, replaced, isNew } = tokensAt(place, now, before);
     const gone = replaced === undefined ? '' : `<del>${this.#token(replaced)}</del>`;
     if (token === undefined) return gone;
@@ -103,8 +86,7 @@ export class StateTable {
 
   #token(token: Token): string {
     const { value, small = '', isSure } = token;
-    const [group, name] = rivalOf(token);
-    const shape = SHAPES[(this.#rivals.get(group)?.indexOf(name) ?? 0) % SHAPES.length] ?? 'disc';
+    const shape = SHAPES[this.#values.rankOf(token)] ?? 'disc';
     const words = `${escape(shorten(String(value), LONGEST))}<sub>${escape(String(small))}</sub>${isSure ? '✓' : ''}`;
     return `<span class="token ${shape}">${words}</span>`;
   }
@@ -121,13 +103,6 @@ function tokensAt(place: Token['place'], now: ProcessView, before: ProcessView) 
   const isSame = old?.value === token?.value && old?.small === token?.small;
   const isNew = !isSame || old?.isSure !== token?.isSure;
   return { token, replaced: isSame ? undefined : old, isNew };
-}
-
-/** Entries compete with those at the same place. A vote or a single value keeps its shape wherever it is. */
-function rivalOf({ value, small, place, isSure }: Token): readonly [group: unknown, name: string] {
-  return place === undefined || (small ?? isSure) === undefined
-    ? [undefined, value]
-    : [place, `${value} ${small}`];
 }
 
 function role({ is, leads }: ProcessView, before: ProcessView): string {
