@@ -52,7 +52,7 @@ export async function winOutage(outage: Exercise): Promise<WonGame> {
   return { title: outage.id, positions: [...positions, end] };
 }
 
-export function positionAfter({ trace, clients, detour }: PlayedTour): Position {
+function positionAfter({ trace, clients, detour }: PlayedTour): Position {
   const namesOf = (...kinds: readonly string[]) =>
     detour?.moves.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
   return {

@@ -30,11 +30,12 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 
 .state { min-width: 0; max-width: 100%; color: var(--quiet); overflow-wrap: anywhere; }
 .role, .fields, .says { color: var(--ink); }
-.title { text-transform: capitalize; }
+.role:has(.title)::first-letter { text-transform: uppercase; }
 .term { white-space: nowrap; }
 .has, .fields { display: flex; flex-wrap: wrap; justify-content: var(--justify, center); gap: 2px 0.6em; }
-.fields { gap: 0 0.8em; }
-.fields ins { border-radius: 3px; background: var(--line); box-shadow: 0 0 0 1px var(--line); text-decoration: none; }
+.fields { flex-flow: column; gap: 0; }
+.fields ins { font-weight: 650; text-decoration: none; }
+.down + .state b { color: var(--quiet); font-weight: 400; }
 .says { font-weight: 560; }
 .trouble { color: var(--broken); font-weight: 560; }
 del { color: var(--broken); font-weight: 400; }
@@ -51,7 +52,7 @@ del { color: var(--broken); font-weight: 400; }
 #logs .log { width: calc(var(--cells) * (var(--cell, 3.8em) + 2px)); max-width: 100%; }
 #logs .log ~ .log .index { height: 0; overflow: hidden; }
 #legend { color: var(--quiet); font-size: 12px; text-align: center; }
-#legend::first-letter { text-transform: uppercase; }
+
 
 #wires { position: absolute; inset: 0; z-index: -1; width: 100%; height: 100%; fill: none; stroke-width: 1.6; stroke-linecap: round; stroke-linejoin: round; }
 .wire { stroke: var(--value, var(--quiet)); }

@@ -31,7 +31,7 @@ export class Figures {
   /** The length of the longest name. All discs are wide enough for it. */
   readonly letters: number;
   /** A formatter says what matters, so raw fields are only for runs without one. */
-  readonly #hasViews: boolean;
+  readonly hasViews: boolean;
 
   constructor(trace: TraceData) {
     this.trace = trace;
@@ -39,7 +39,7 @@ export class Figures {
     this.values = new Values(trace);
     this.logs = new Logs(trace, this.values);
     this.letters = Math.max(0, ...trace.processes.map(({ length }) => length));
-    this.#hasViews = trace.entries.some(({ stands }) => stands);
+    this.hasViews = trace.entries.some(({ stands }) => stands);
   }
 
   disc(id: string, process: ProcessNow, { headingLevel, timers, nowMs }: DiscOptions): Html {
@@ -74,26 +74,27 @@ export class Figures {
     const { life, stands, crash } = process;
     const tokensOf = (view?: ProcessView) =>
       this.logs.owners.includes(id) ? [] : (view?.has ?? []);
-    const held = tokensOf(stands).filter((token) => !this.#isErased(token, process));
+    const held = tokensOf(stands);
     const forgotten = tokensOf(crash?.stands).filter(
       ({ place }) => !held.some((it) => it.place === place),
     );
     const lost =
       forgotten.length > 0
         ? forgotten.map((token) => this.values.split(token))
-        : [...(crash?.erased.keys() ?? [])].map((key) => ['', key] as const);
+        : (crash?.erased ?? []).map((key) => ['', key] as const);
     const losses = lost.map(
       ([lead, name], i) => html`${i > 0 ? ', ' : ''}${lead && `it ${lead}`}<del>${name}</del>`,
     );
-    // A crashed process has no role any more, while what it holds may well be on its disk.
-    const view = life === 'down' ? undefined : stands;
+    // While a process is down, it's neither a leader nor a follower, and a loss says more than what is left.
+    const isRoleGone = life === 'down' && (stands?.leads !== undefined || lost.length > 0);
+    const view = isRoleGone ? undefined : stands;
     const lines = {
       trouble: { up: '', down: 'crashed', still: 'paused' }[life],
       role: view?.is && this.#role(view.is),
       has: held.length > 0 && held.map((token) => this.#token(token)),
-      also: view?.also && this.values.inText(view.also),
+      also: life !== 'down' && lost.length === 0 && view?.also && this.values.inText(view.also),
       fields:
-        !hasFormatter && !this.#hasViews && process.fields.size > 0 && rawFields(process, before),
+        !hasFormatter && !this.hasViews && process.fields.size > 0 && rawFields(process, before),
       'trouble forgotten': losses.length > 0 && html`forgot ${losses}`,
     };
     return html`${Object.entries(lines).flatMap(([look, line]) => (line ? html`<p class="${look}">${line}</p>` : []))}`;
@@ -113,7 +114,7 @@ export class Figures {
   }
 
   #role(role: string): Html {
-    const [, name, term] = /^(\w+) in (term \d+)$/.exec(role) ?? [];
+    const [, name, term] = /^([\w-]+) in (term \d+)$/.exec(role) ?? [];
     return name && term
       ? html`<b class="title">${name}</b>, <span class="term">${term}</span>`
       : html`<b>${this.values.inText(role)}</b>`;
@@ -127,14 +128,6 @@ export class Figures {
         ? ''
         : html` <small>${small}</small>`;
     return html`<span class="token">${name}${this.values.chip(token)}${version}</span> `;
-  }
-
-  /** A formatter only sees a process again when it restarts. Until then, the disk tells which of its values are gone. */
-  #isErased(token: Token, { life, crash, disk }: ProcessNow): boolean {
-    if (life !== 'down' || crash === undefined) return false;
-    const [, name] = this.values.split(token);
-    const hasValue = (text = '') => wordsOf(text).includes(name);
-    return [...crash.erased].some(([key, old]) => hasValue(old) && !hasValue(disk.get(key)?.value));
   }
 }
 

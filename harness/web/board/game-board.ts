@@ -3,7 +3,7 @@ import type { Position } from '../game/position.ts';
 import { drawPosition, seatingOrder } from './draw-position.ts';
 import { Figures } from './figures.ts';
 import { BOARD_STYLE } from './style.ts';
-import { drawBracket, drawRoute } from './wires.ts';
+import { drawBracket, drawFatalRoute, drawRoute } from './wires.ts';
 
 /**
  * `<game-board>`: the processes of a game, each with its inbox and the buttons for its moves. Importing this file
@@ -145,25 +145,23 @@ export class GameBoard extends HTMLElement {
       isRoomy ? 'roomy' : 'dense',
       figures.letters > MAX_SHORT_NAME ? 'long-names' : '',
     ].join(' ');
-    const shareOf = (id: string) =>
-      owners.includes(id)
-        ? LOG_SHARE
-        : owners.length === 0 && position.clients?.includes(id)
-          ? CLIENT_SHARE
-          : 1;
-    const rows = order.map((id) => `${shareOf(id)}fr`).join(' ');
+    const rows = order.map((id) => `${rowShare(id, position, figures)}fr`).join(' ');
     const height = isOver && isNarrow ? 0 : this.clientHeight;
     board.style.cssText = `--count: ${order.length}; --letters: ${figures.letters}; --column: ${columnPx}px; --height: ${height}px; --rows: ${rows}`;
-    board.classList.toggle('tight', board.scrollHeight > board.clientHeight);
     this.#drawWires();
+    if (board.scrollHeight > board.clientHeight) {
+      board.classList.add('tight');
+      this.#drawWires();
+    }
     this.#countHidden();
   }
 
   #drawWires(): void {
     const board = this.#board;
     const wires = [
+      ...this.#all('#fatal').map((label) => drawFatalRoute(board, label)),
       ...this.#all('#violation').map((sentence) => drawBracket(board, sentence)),
-      ...this.#all('#fatal').map((label) => drawRoute(board, label, label)),
+
       ...this.#all('.selected').map((message) => drawRoute(board, message)),
     ];
     for (const svg of this.#all('#wires')) svg.innerHTML = wires.join('');
@@ -198,6 +196,14 @@ interface Place {
   readonly isPower: boolean;
 }
 
+/** The height of a process's row, compared with a plain one. It goes by what is known from the start of a game. */
+function rowShare(id: string, { trace, clients }: Position, { logs, hasViews }: Figures): number {
+  if (logs.owners.length > 0) return logs.owners.includes(id) ? 1.8 : 1;
+  // A client gets a reply from each server at once.
+  if (clients || hasViews) return clients?.includes(id) ? 1.12 : 1;
+  return trace.entries.find(({ process }) => process === id)?.fields ? 1.6 : 1;
+}
+
 /** Scrolls an element's inbox until the element is in sight. `scrollIntoView` would move the page as well. */
 function reveal(element: HTMLElement): void {
   const inbox = element.closest('.inbox');
@@ -218,7 +224,5 @@ const MIN_ROOMY_COLUMN_PX = 295;
 const MAX_ROOMY_ROWS = 4;
 /** In letters. A longer name doesn't fit into a small circle. */
 const MAX_SHORT_NAME = 5;
-/** The heights of rows, compared with a plain server's. A client gets a reply from each server at once. */
-const [LOG_SHARE, CLIENT_SHARE] = [1.8, 1.12];
 
 customElements.define('game-board', GameBoard);

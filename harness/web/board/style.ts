@@ -8,7 +8,7 @@ export const BOARD_STYLE = `${FIGURE_STYLE}
 #board.tight { font-size: 11.5px; line-height: 1.15; }
 #seats, .seat, .process { display: grid; min-width: 0; }
 #seats { flex: 1; min-height: 0; }
-.ring { --name: clamp(11.5px, var(--ring) * 1.2 / var(--letters), 9px + var(--ring) * 0.135); }
+.ring { --name: clamp(11.5px, var(--ring) * 1.1 / var(--letters), 9px + var(--ring) * 0.135); }
 button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; touch-action: manipulation; }
 :focus-visible { outline: 2px solid var(--ink); outline-offset: -1px; }
 
@@ -68,6 +68,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .columns.roomy .tray { justify-self: center; width: min(100%, 360px); }
 .columns.roomy .face { gap: 10px; padding-left: 9px; font-size: 15px; }
 .columns.roomy .select { width: 34px; }
+.columns:has(.fields) .state.state { min-height: calc(var(--height) * 0.21); }
 .columns.roomy .state { padding-top: 12px; min-height: 90px; }
 .columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: center; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
 .columns.roomy .tool { pointer-events: auto; }
@@ -87,6 +88,8 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows .process { grid-template: 'ring state' 1fr 'ring tools' auto 'log log' auto / auto minmax(0, 1fr); align-items: start; column-gap: 6px; }
 .rows .ring { grid-area: ring; max-width: none; margin-top: 2px; }
 .rows .state { grid-area: state; padding-top: 2px; }
+.rows .fields { flex-flow: wrap; column-gap: 0.8em; }
+.narrow .fields { font-size: min(1em, 12px); }
 .rows .tools { grid-area: tools; }
 .rows .log { grid-area: log; }
 .rows .caption, .narrow kbd, .narrow #legend { display: none; }
@@ -122,7 +125,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows.narrow .log { margin-block: 1px 3px; }
 .rows.narrow .index { height: 0; overflow: hidden; }
 .rows.roomy { --ring: clamp(40px, var(--height) / var(--count) * 0.44, 64px); }
-.rows.roomy.long-names { --ring: 38px; }
+.rows.roomy:is(.long-names, :has(.fields)) { --ring: 38px; }
 .rows.roomy .seat { grid-template-columns: minmax(0, 1fr) 54%; padding-top: 5px; }
 .rows.roomy .process { grid-template: 'ring tools' auto 'state state' 1fr 'log log' auto / auto minmax(0, 1fr); }
 .rows.roomy .tools { flex-direction: column; align-items: start; }
@@ -136,15 +139,16 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .over.narrow.long-names { --ring: 42px; }
 .over #seats { flex: none; grid-template-columns: repeat(var(--count), minmax(0, 1fr)); margin-top: 36px; }
 .over.narrow #seats { margin-top: 24px; }
-.over:has(#fatal) #seats { margin-top: 58px; }
-.over .process { grid-template-columns: minmax(0, 1fr); place-items: start center; align-content: start; gap: 0.6em; padding-inline: 2px; }
+.over:has(#fatal.above) #seats { margin-top: 58px; }
+.over .process { grid-template-columns: minmax(0, 1fr); place-items: start center; align-content: start; gap: 0.6em; padding-inline: 3px; }
 .over.narrow .state { font-size: clamp(11px, var(--column) * 0.12, 13px); }
 .over.narrow .also { display: none; }
 .over #logs { margin-top: 4px; }
 #violation { align-self: center; max-width: 100%; padding-inline: 12px; color: var(--broken); font-size: 16px; font-weight: 620; text-wrap: balance; overflow-wrap: anywhere; }
 .narrow #violation { padding-inline: 8px; font-size: 14px; }
+.named .track { stroke: var(--broken); stroke-width: 2; }
 .bracket { stroke: var(--broken); stroke-width: 2; }
-#fatal { position: absolute; max-width: 100%; padding: 1px 6px; overflow: hidden; border-radius: 6px; background: var(--card); font-size: 0.93em; font-weight: 560; text-overflow: ellipsis; white-space: nowrap; }
+#fatal { position: absolute; max-width: 100%; font-size: 0.93em; font-weight: 560; white-space: nowrap; }
 
 @media (hover: hover) {
   .message:not(.selected):has(button:hover) { border-color: var(--edge); }

@@ -9,26 +9,26 @@ import { type Html, html } from '../html.ts';
  */
 export class Values {
   readonly #processes: readonly string[];
-  /** The entries that have competed for each index of a log. All other values are listed under `undefined`. */
-  readonly #rivals = new Map<Token['place'], string[]>();
+  /** The ranks of the entries that have competed for each index of a log. All other values are under `undefined`. */
+  readonly #ranks = new Map<Token['place'], Map<string, number>>();
 
   constructor({ processes, entries }: TraceData) {
     this.#processes = processes;
-    for (const { stands } of entries) {
+    const held = new Map<string, readonly Token[]>();
+    for (const { process, stands } of entries) {
       if (stands === undefined) continue;
       const quoted = `${stands.is} ${stands.also}`.match(QUOTED) ?? [];
-      for (const token of [...(stands.has ?? []), ...quoted.map((value) => ({ value }))]) {
-        const [group, name] = this.#rivalOf(token);
-        const rivals = this.#rivals.get(group) ?? [];
-        if (!rivals.includes(name)) this.#rivals.set(group, [...rivals, name]);
-      }
+      const tokens = [...(stands.has ?? []), ...quoted.map((value) => ({ value }))];
+      held.set(process, tokens);
+      for (const token of tokens)
+        if (this.rankOf(token) < 0) this.#add(token, [...held.values()].flat());
     }
   }
 
   /** Which of the three looks a token has, from 0. It's -1 if no process ever has that value. */
   rankOf(token: Token): number {
     const [group, name] = this.#rivalOf(token);
-    return (this.#rivals.get(group)?.indexOf(name) ?? -1) % LOOKS.length;
+    return this.#ranks.get(group)?.get(name) ?? -1;
   }
 
   /** The class that gives a token its colour and its shape. */
@@ -59,6 +59,18 @@ export class Values {
     const text = String(value);
     const id = this.#processes.find((it) => text.endsWith(` ${it}`));
     return id ? [text.slice(0, -id.length), id] : ['', text.replace(/^'([^']+)'$/, '$1')];
+  }
+
+  /** A fourth value has to share a look, so it takes one that no value in sight has, if there is one. */
+  #add(token: Token, inSight: readonly Token[]): void {
+    const [group, name] = this.#rivalOf(token);
+    const ranks = this.#ranks.get(group) ?? new Map<string, number>();
+    const taken = inSight
+      .filter((it) => this.#rivalOf(it)[0] === group)
+      .map((it) => this.rankOf(it));
+    const inTurn = LOOKS.map((_, i) => (ranks.size + i) % LOOKS.length);
+    const rank = inTurn.find((it) => !taken.includes(it)) ?? ranks.size % LOOKS.length;
+    this.#ranks.set(group, ranks.set(name, rank));
   }
 
   #rivalOf(token: Token): readonly [group: Token['place'], name: string] {

@@ -26,7 +26,7 @@ export function boxOf(element: HTMLElement, picture: HTMLElement): Box {
   return { x, y, width, height };
 }
 
-export function discsIn(picture: HTMLElement): ReadonlyMap<string | undefined, Box> {
+function discsIn(picture: HTMLElement): ReadonlyMap<string | undefined, Box> {
   const discs = [...picture.querySelectorAll<HTMLElement>('[data-disc]')];
   return new Map(discs.map((disc) => [disc.dataset['disc'], boxOf(disc, picture)]));
 }
@@ -45,18 +45,49 @@ export function towards(start: Point, goal: Point, px: number): Point {
   return { x: start.x + share * (goal.x - start.x), y: start.y + share * (goal.y - start.y) };
 }
 
-/** The arrow from a message's sender to its receiver. It goes around other discs, and a `label` is moved onto it. */
-export function drawRoute(board: HTMLElement, message: HTMLElement, label?: HTMLElement): string {
+/** The arrow from a message's sender to its receiver. It goes around other discs. */
+export function drawRoute(board: HTMLElement, message: HTMLElement): string {
+  const points = routeOf(board, message, LANE_PX);
+  return points ? arrow(points, message.dataset['look']) : '';
+}
+
+/** Moves the last message's label onto its route, and returns the arrow. Both are left out if they'd cross the bracket. */
+export function drawFatalRoute(board: HTMLElement, label: HTMLElement): string {
+  label.hidden = false;
+  const width = label.offsetWidth;
+  const route = () => routeOf(board, label, width - 2 * GAP_PX) ?? [];
+  const xs = route().map(({ x }) => x);
+  const left = (Math.min(...xs) + Math.max(...xs) - width) / 2;
+  const [start, end] = [Math.min(left - 3, ...xs), Math.max(left + width + 3, ...xs)];
+  label.hidden =
+    xs.length === 0 ||
+    start < 0 ||
+    end > board.clientWidth ||
+    feetOfBracket(board).some(({ x }) => start < x && x < end);
+  label.classList.toggle('above', !label.hidden && xs.length > 2);
+  if (label.hidden) return '';
+  // The room for a label above the discs has moved them down.
+  const points = route();
+  label.style.left = `${left}px`;
+  label.style.top = `${Math.min(...points.map(({ y }) => y)) - label.offsetHeight - GAP_PX}px`;
+  return arrow(points, label.dataset['look']);
+}
+
+/** The corners of a message's route. Between neighbours it's a straight line, if that is at least `minPx` long. */
+function routeOf(
+  board: HTMLElement,
+  message: HTMLElement,
+  minPx: number,
+): readonly Point[] | undefined {
   const discs = discsIn(board);
   const [from, to] = [discs.get(message.dataset['from']), discs.get(message.dataset['to'])];
-  if (from === undefined || to === undefined || from === to) return '';
-  const { look } = message.dataset;
+  if (from === undefined || to === undefined || from === to) return undefined;
   if (board.matches('.rows')) {
     const [start, end] = [from, to].map(({ x, y, width }) => ({ x: x - width / 2 - 1, y })) as [
       Point,
       Point,
     ];
-    return arrow([start, { x: 3, y: from.y }, { x: 3, y: to.y }, end], look);
+    return [start, { x: 3, y: from.y }, { x: 3, y: to.y }, end];
   }
   const side = Math.sign(to.x - from.x);
   const isBlocked = [...discs.values()].some(({ x }) => (x - from.x) * (x - to.x) < 0);
@@ -64,35 +95,20 @@ export function drawRoute(board: HTMLElement, message: HTMLElement, label?: HTML
     from.x + side * (from.width / 2 + GAP_PX),
     to.x - side * (to.width / 2 + GAP_PX),
   ];
-  const isStraight = !isBlocked && side * (endX - startX) > (label?.offsetWidth ?? LANE_PX);
-  const top = Math.min(...[...discs.values()].map(({ y, height }) => y - height / 2));
-  const y = isStraight ? from.y : top - LANE_PX;
-  if (label) {
-    const left = (from.x + to.x - label.offsetWidth) / 2;
-    label.style.left = `${Math.max(0, Math.min(left, board.clientWidth - label.offsetWidth))}px`;
-    label.style.top = `${y - label.offsetHeight - 4}px`;
-  }
-  if (isStraight)
-    return arrow(
-      [
-        { x: startX, y },
-        { x: endX, y },
-      ],
-      look,
-    );
+  if (!isBlocked && side * (endX - startX) >= minPx)
+    return [startX, endX].map((x) => ({ x, y: from.y }));
+  const y = from.y - from.height / 2 - LANE_PX;
   // The middle of a disc's top is kept free for the bracket.
   const [start, end] = [
     { x: from.x + (side * from.width) / 4, y: from.y - from.height / 2 - 2 },
     { x: to.x - (side * to.width) / 4, y: to.y - to.height / 2 - 2 },
   ];
-  return arrow([start, { ...start, y }, { ...end, y }, end], look);
+  return [start, { ...start, y }, { ...end, y }, end];
 }
 
 /** Moves a violation's sentence above the processes that it names, and returns the bracket that joins them. */
 export function drawBracket(board: HTMLElement, sentence: HTMLElement): string {
-  const feet = [...board.querySelectorAll<HTMLElement>('.named .ring')]
-    .map((ring) => boxOf(ring, board))
-    .map(({ x, y, height }) => ({ x, y: y - height / 2 - GAP_PX }));
+  const feet = feetOfBracket(board);
   const [first, last] = [feet[0], feet.at(-1)];
   if (first === undefined || last === undefined) return '';
   const text = boxOf(sentence, board);
@@ -106,6 +122,12 @@ export function drawBracket(board: HTMLElement, sentence: HTMLElement): string {
     return roundedPath([foot, { x: foot.x, y }, { x: end, y }]);
   });
   return `<path class="bracket" d="${paths.join('')}"/>`;
+}
+
+function feetOfBracket(board: HTMLElement): readonly Point[] {
+  return [...board.querySelectorAll<HTMLElement>('.named .ring')]
+    .map((ring) => boxOf(ring, board))
+    .map(({ x, y, height }) => ({ x, y: y - height / 2 }));
 }
 
 function roundedPath(points: readonly Point[]): string {

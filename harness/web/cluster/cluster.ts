@@ -60,7 +60,7 @@ export class Cluster extends HTMLElement {
     if (this.#width !== this.offsetWidth) this.style.minHeight = '';
     let height = 0;
     for (let px = Math.min(MAX_PX, Math.max(15, this.clientWidth / 40)); ; px -= 1.5) {
-      style.cssText = `font-size: ${Math.max(px, MIN_PX)}px`;
+      style.cssText = `--letter-size: ${Math.max(px, MIN_PX)}px`;
       if (this.#steady.length > 0)
         for (const row of ['upper', 'lower'])
           style.setProperty(
@@ -131,7 +131,7 @@ export class Cluster extends HTMLElement {
 
   /** Discs and envelopes, with their boxes. */
   #parts(): ReadonlyMap<string, Part> {
-    const all = [...this.#room.querySelectorAll<HTMLElement>('[data-id], [data-disc]')].map(
+    const all = [...this.#room.querySelectorAll<HTMLElement>('.mail[data-id], [data-disc]')].map(
       (element) => {
         const { disc = '', id = disc, from = '', to = '' } = element.dataset;
         return [id, { element, from, to, ...boxOf(element, this.#room) }] as const;

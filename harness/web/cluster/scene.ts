@@ -146,14 +146,17 @@ export class Scenes {
         data-seat="${id}"
         data-cuts="${JSON.stringify(unreachable)}"
       >
-        <section class="card ${look} ${acted.has(id) ? 'acted' : ''} ${isWitness ? 'witness' : ''}">
+        <section
+          class="card ${look} ${acted.has(id) ? 'acted' : ''} ${isWitness ? 'witness' : ''}"
+          data-id="${id}"
+        >
           ${figures.disc(id, process, { headingLevel: 3, timers, nowMs })}
           <div class="state">
             ${figures.state(id, process, { before: oldOf(id), hasFormatter })}${cuts}${lines}
           </div>
         </section>
         <div class="inbox">
-          ${fatal}${this.#inbox(inbox, room)}${losses(missed, 'from')}${losses(stopped, 'to')}
+          ${fatal}${this.#inbox(inbox, room, since ?? 0)}${losses(missed, 'from')}${losses(stopped, 'to')}
         </div>
       </div>`;
     });
@@ -179,16 +182,22 @@ export class Scenes {
     return sent?.kind === 'send' ? `ignores “${sent.label}”` : undefined;
   }
 
-  /** Messages that read the same share an envelope. */
-  #envelopes(sends: readonly Send[]): readonly Html[] {
+  /** Messages that read the same share an envelope. Those from before the entry `since` step into the background. */
+  #envelopes(sends: readonly Send[], since: number): readonly Html[] {
     const names = sends.map(deliveryName);
     return sends
       .filter((it, i) => names.indexOf(deliveryName(it)) === i)
-      .map((it) => this.#envelope(it, names.filter((n) => n === deliveryName(it)).length));
+      .map((it) =>
+        this.#envelope(
+          it,
+          names.filter((n) => n === deliveryName(it)).length,
+          it.index < since ? 'earlier' : '',
+        ),
+      );
   }
 
-  #inbox(sends: readonly Send[], room: number): readonly Html[] {
-    const all = this.#envelopes(sends);
+  #inbox(sends: readonly Send[], room: number, since: number): readonly Html[] {
+    const all = this.#envelopes(sends, since);
     if (all.length <= room) return all;
     return [
       ...all.slice(0, room),
@@ -204,10 +213,10 @@ export class Scenes {
       class="mail ${look}"
       role="img"
       aria-label="${name}"
-      data-id="${name}${look}"
+      data-id="${name}${look === 'broken' ? look : ''}"
       data-from="${from}"
       data-to="${to}"
-      data-look="${look || values.lookIn(label)}"
+      data-look="${look} ${values.lookIn(label)}"
     >
       <small>${from}:</small> ${values.inText(label)}${count > 1 ? ` ×${count}` : ''}
     </p>`;

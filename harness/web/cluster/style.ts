@@ -3,7 +3,7 @@ import { FIGURE_STYLE } from '../board/figure-style.ts';
 /** The style inside `<cluster-view>`. The two rows of discs face each other, so no arrow crosses a process's state. */
 export const CLUSTER_STYLE = `${FIGURE_STYLE}
 :host { display: grid; grid-template-columns: minmax(0, 1fr); overflow: hidden; color: var(--ink); }
-#room { position: relative; isolation: isolate; display: flex; flex-direction: column; padding: 0.3em 2px; font-family: var(--prose); line-height: 1.3; overflow: clip; overflow-wrap: anywhere; }
+#room { position: relative; isolation: isolate; display: flex; flex-direction: column; padding: 0.3em 2px; font: var(--letter-size) / 1.3 var(--prose); overflow: clip; overflow-wrap: anywhere; }
 .row { flex: 1 0 auto; display: grid; grid-template-columns: repeat(auto-fit, minmax(max(var(--narrowest-card, 5.4em), var(--letters) * 0.6em + 2em), 1fr)); }
 .row:not(:has(.seat)) { display: none; }
 .seat { display: grid; grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding: 4px 0.25em; }
@@ -15,13 +15,13 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .state p + p { margin-top: 0.1em; }
 .says { font-weight: 400; }
 
-.ring { --name: 1.05em; --ring: 3.9em; }
+.ring { --name: min(1.15em, 4.8em / min(var(--letters), 5)); --ring: calc(var(--letter-size) * 4.2); }
 .ring:not(.timed) .track { stroke: none; }
 .ring:not(.timed) { padding: 3px; }
-.up .disc { border: 1.5px solid var(--edge); }
+.up .disc { border: 1.5px solid var(--ink); }
 .timed .disc { border-color: var(--line); }
 :is(.changed, .witness) .up .disc { border: 2px solid var(--ink); }
-.changed .ring { border-radius: var(--ring); background: var(--line); box-shadow: 0 0 0 2px var(--line); }
+.changed .ring:not(.timed) { border-radius: var(--ring); background: var(--line); box-shadow: 0 0 0 2px var(--line); }
 .broken { --value: var(--broken); }
 .card.broken .disc { border: 2.5px solid var(--broken); background: var(--broken-soft); color: var(--broken); }
 .broken .ring::after { content: '✗'; position: absolute; top: 0; right: -0.2em; width: 1.3em; border-radius: 50%; background: var(--broken); color: var(--ground); line-height: 1.3; }
@@ -32,6 +32,8 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .lower .inbox { padding-bottom: 20px; }
 .mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; }
 .inbox:has(.mail + .mail) .mail { flex: 1 1 6.5em; max-width: max-content; }
+.mail.earlier { border-style: dashed; color: var(--quiet); }
+.wire.earlier .shaft { stroke-dasharray: 1 5; }
 .mail.broken { border: 2px solid var(--broken); }
 .lost, .rest { padding: 0 0.3em; border-radius: 4px; background: var(--card); text-align: center; }
 .lost b { color: var(--broken); }

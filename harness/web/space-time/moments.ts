@@ -29,8 +29,8 @@ interface Crash {
   readonly by: number;
   /** The view of the process just before it crashed. */
   readonly stands: EntryData['stands'];
-  /** The keys whose latest writes the disk has lost, with the values that they had. */
-  readonly erased: ReadonlyMap<string, string | undefined>;
+  /** The keys whose latest writes the disk has lost. */
+  readonly erased: readonly string[];
 }
 
 interface Cell {
@@ -179,10 +179,9 @@ function kept(like?: Kept): Kept {
   };
 }
 
-function crashAfter(entry: EntryData, { crash, stands, disk }: ProcessNow): Crash | undefined {
-  if (entry.kind === 'crash') return { by: entry.index, stands, erased: new Map() };
-  if (entry.kind === 'forgot' && crash)
-    return { ...crash, erased: new Map(entry.keys.map((key) => [key, disk.get(key)?.value])) };
+function crashAfter(entry: EntryData, { crash, stands }: ProcessNow): Crash | undefined {
+  if (entry.kind === 'crash') return { by: entry.index, stands, erased: [] };
+  if (entry.kind === 'forgot' && crash) return { ...crash, erased: entry.keys };
   return STEPS.has(entry.kind) && entry.kind !== 'restart' ? undefined : crash;
 }
 
