@@ -78,7 +78,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await page.goto(pathToFileURL(file).href + hash);
     await settle();
   }
-  const stateOf = (id: string) => text(`game-board [data-id=${id}]`);
+  const stateOf = (id: string) => text(`game-board [data-seat=${id}] .process`);
   const tickedRules = () => page.locator('button:has(.done) .rule-title').allTextContents();
 
   test('keys lead through the scenes, and raw fields are one key away', async () => {

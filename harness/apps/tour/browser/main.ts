@@ -28,6 +28,7 @@ function mountLearn(): () => void {
   render(
     'stage',
     html`<h1 class="said">${host.title}</h1>
+      <h2 class="said">An example run</h2>
       <div id="tour"></div>
       ${rulesInvitation(host)}`,
   );
