@@ -17,13 +17,29 @@ export function pictureNamed(name: string): string {
  */
 export function pictureFile(inside: string, deckStyle: string): string {
   const [width, height] = [WIDTH + 2 * MARGIN, HEIGHT + 2 * MARGIN];
+  const style = STAGE_STYLE + STILL_STYLE;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${SHOWN_WIDTH}" height="${Math.round((SHOWN_WIDTH * height) / width)}" viewBox="${-MARGIN} ${-MARGIN} ${width} ${height}">
-<style>${deckStyle.match(COLOURS)?.join('\n')}${STAGE_STYLE}${STILL_STYLE}</style>
+<style>${tokensUsedIn(style + inside, deckStyle)}${style}</style>
 <rect x="${-MARGIN}" y="${-MARGIN}" width="${width}" height="${height}" rx="${MARGIN}" fill="var(--ground)"/>
 ${inLines(inside)}
 </svg>
 `;
 }
+
+/** Defines the tokens that a picture names, in light and dark. A token for another page thus changes no picture's file. */
+function tokensUsedIn(picture: string, deckStyle: string): string {
+  const used = new Set(picture.match(/(?<=var\()--[\w-]+/g));
+  const [light, dark] = deckStyle
+    .split(IN_THE_DARK)
+    .map((rules) =>
+      [...rules.matchAll(/(--[\w-]+):[^;]+;/g)]
+        .flatMap(([declaration, token = '']) => (used.has(token) ? declaration : []))
+        .join(' '),
+    );
+  return `:root { ${light} }\n${IN_THE_DARK} { :root { ${dark} } }`;
+}
+
+const IN_THE_DARK = '@media (prefers-color-scheme: dark)';
 
 function stopOf(name: string): string {
   const [, scene = '', stop] = /^(.+)-(\d+)$/.exec(name) ?? [];
@@ -44,6 +60,3 @@ export function inLines(inside: string): string {
 /** In px: the text is as large as that of a README. */
 const SHOWN_WIDTH = 640;
 const MARGIN = 32;
-/** The colours of the decks, in light and dark. */
-const COLOURS =
-  /^:root \{[^}]*\}|^@media \(prefers-color-scheme: dark\) \{\s*:root \{[^}]*\}\s*\}/gm;

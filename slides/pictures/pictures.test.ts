@@ -59,6 +59,12 @@ test.each(shown.filter(([document]) => isAsked(document)))(
   },
 );
 
+test("a picture's file defines the tokens that it uses, in light and dark, and no others", () => {
+  const file = pictureFile('<path fill="var(--fourth)"/>', deckStyle);
+  expect(file).toMatch(/--fourth: #.*prefers-color-scheme: dark.*--fourth: #/s);
+  expect(file).not.toContain('--fifth');
+});
+
 test('there are some', () => {
   expect(shown.length).toBeGreaterThan(0);
 });

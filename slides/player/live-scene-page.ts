@@ -3,7 +3,6 @@
 export const STYLE = `
 <style>
 :host { gap: 8px; font: 24px/1.15 var(--prose, system-ui); }
-/* Darker than on the page of a trace: a projector takes away half of any contrast. */
 /* The keys do the same, and the room needs the space. */
 #controls { display: none; }
 #picture { border: 1px solid var(--line); border-radius: 8px; }

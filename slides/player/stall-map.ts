@@ -13,8 +13,7 @@ class StallMap extends HTMLElement {
 }
 
 const STYLE = `
-:host { flex: 1; min-height: 0; display: flex; flex-direction: column; justify-content: space-between; --good: #2f6f8f; --many: #ffc46b; --many-2: #e79a2b; }
-@media (prefers-color-scheme: dark) { :host { --good: #4f94b5; --many: #dca045; --many-2: #8f5a10; } }
+:host { flex: 1; min-height: 0; display: flex; flex-direction: column; justify-content: space-between; }
 table { width: 100%; border-spacing: 6px; table-layout: fixed; font-size: 26px; line-height: 1.05; }
 thead td { width: 400px; }
 th { padding: 0; font-weight: 600; text-align: left; }
@@ -24,9 +23,9 @@ td { height: 55px; padding: 0; text-align: center; vertical-align: middle; borde
 /* For people who hear the table. */
 td i { position: absolute; clip-path: inset(50%); width: 1px; height: 1px; overflow: hidden; color: var(--ink); background: var(--ground); }
 b { font-size: 30px; }
-.one { background: var(--good); }
-.many { background: repeating-linear-gradient(90deg, var(--many) 0 12px, var(--many-2) 12px 16px); color: #1a1000; font-weight: 700; }
-.many b { padding: 0 8px; background: var(--many); }
+.one { background: var(--first); }
+.many { background: repeating-linear-gradient(90deg, var(--second-soft) 0 12px, var(--second) 12px 16px); color: var(--second-text); font-weight: 700; }
+.many b { padding: 0 8px; background: var(--second-soft); }
 .lost { background: var(--broken); color: var(--ground); font-weight: 700; }
 .none { background: var(--ground); box-shadow: inset 0 0 0 3px var(--broken); color: var(--broken); font-weight: 700; }
 svg { flex: none; overflow: visible; fill: var(--ground); stroke: var(--ink); stroke-width: 3; }
