@@ -118,7 +118,7 @@ function write(request: IncomingMessage, response: ServerResponse, reply: Reply)
 }
 
 const STRICT =
-  "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 const TIMEOUT_MS = 10_000;
 /** A browser opens up to six. */
 const MAX_CONNECTIONS = 4_000;

@@ -7,7 +7,8 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import type { Pages } from './build-pages.ts';
 import { asset, type Reply, text } from './http.ts';
 import { programFile } from '../../workspace/build/programs.js';
-import { ROOT } from '../../workspace/system/paths.js';
+import { pageStyle } from '../../workspace/build/page-style.ts';
+import { SITE_BAR } from '../../web/site-bar.ts';
 
 const page = (name: string, body: string) =>
   asset(
@@ -44,7 +45,8 @@ export const PAGES = {
   ),
   instructor: page(
     'instructor',
-    `<main id="page"></main>
+    `${SITE_BAR.text}
+<main id="page" tabindex="0"></main>
 <div id="code"></div>
 <form>
 <p>
@@ -81,8 +83,7 @@ export function buildAssets(
   handOut: string | undefined,
 ): ReadonlyMap<string, Promise<Reply>> {
   const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
-  const style =
-    read(ROOT, 'harness/web/colours.css') + read(ROOT, 'harness/apps/room/browser/style.css');
+  const style = pageStyle('apps/room/browser/style.css');
   const assets = new Map([['GET /style.css', Promise.resolve(asset('text/css', style))]]);
   const folder = makeTemporaryFolder();
   let built = Promise.resolve();

@@ -4,7 +4,9 @@ import { chartSvg } from '../../engine/story/charts/svg.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { scorecardHtml } from '../../engine/story/scorecard.ts';
+import { SITE_NAME } from '../../web/icons.ts';
 import { SCORECARD_STYLE } from '../../web/scorecard-style.ts';
+import { SITE_BAR } from '../../web/site-bar.ts';
 import { STYLE } from '../../web/space-time/style.ts';
 import { TURNS_STYLE, turnsHtml } from '../../web/turns.ts';
 
@@ -33,10 +35,12 @@ export function chartPage(
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(title)}</title>
-<style>${sharedStyle}body { max-width: 900px; margin: auto; padding: 16px; font: 20px system-ui; } svg { width: 100%; height: auto; }${SCORECARD_STYLE}</style>
+<style>${sharedStyle}${SCORECARD_STYLE}${CHART_STYLE}</style>
+${SITE_BAR.text}
+<main>
 <h1>${escape(title)}</h1>
 <p>${escape(sentence)}</p>
-${scorecard ? scorecardHtml(scorecard) : ''}${chart ? chartSvg(chart) : ''}`;
+${scorecard ? scorecardHtml(scorecard) : ''}${chart ? chartSvg(chart) + chartSvg(chart, NARROW_CHART_PX) : ''}</main>`;
 }
 
 /**
@@ -54,9 +58,9 @@ export function tracePage(
   const told =
     story === ''
       ? ''
-      : `<details id="story"><summary>The story as text</summary><pre>${escape(story)}</pre></details>`;
+      : `<details id="story"><summary>The story as text</summary><pre tabindex="0">${escape(story)}</pre></details>`;
   const above = `<header>
-<h1>${escape(title)}</h1>
+<div class="site-bar"><span class="site-name">${SITE_NAME.text}</span><h1 class="where">${escape(title)}</h1></div>
 <p id="promise">${escape(promise)}</p>
 <p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
 <div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
@@ -88,13 +92,14 @@ export function runPage(data: TraceData, parts: PageParts, sharedStyle = ''): st
 </head>
 <body id="page"${parts.opensAtStart ? ' data-start' : ''}>
 ${above}<main>
+<h2 class="said">The run</h2>
 <cluster-view id="cluster"></cluster-view>
 <space-time id="run"></space-time>
 <div id="chart"></div>
 <div id="paper"></div>
 <aside id="moment" aria-label="At the cursor">
-<div id="entry" aria-live="polite"></div>
-<div id="now"></div>
+<div id="entry" tabindex="0" aria-live="polite"></div>
+<div id="now" tabindex="0"></div>
 </aside>
 <pre id="ran" tabindex="0" role="group" aria-label="Your code, as it ran"${steps.length > 0 ? '' : ' hidden'}></pre>
 </main>
@@ -133,14 +138,25 @@ export function dataScript(id: string, data: unknown): string {
 export const FILTER =
   '<details id="filter"><summary>What is shown</summary><div id="filters"></div></details>';
 
+/** A chart is drawn a second time at this width, because its letters would be too small if a phone scaled it down. */
+const NARROW_CHART_PX = 356;
+
+const CHART_STYLE = `
+main { display: grid; grid-template-columns: minmax(0, 900px); justify-content: center; gap: 16px; padding: var(--gutter); }
+h1 { font-size: var(--heading); }
+p { font-size: var(--text); text-wrap: pretty; }
+.load-chart { border: 1px solid var(--line); border-radius: var(--radius); }
+@media (width < 700px) { .load-chart:first-of-type { display: none; } }
+@media (width >= 700px) { .load-chart:last-of-type { display: none; } }`;
+
 /** The cluster is beside the history, or above it on a phone. The whole run has a third column. */
 const COLUMNS = `
 #run { --board: none; }
 #chart { display: none; }
-#cluster { min-height: 0; margin: 10px 16px; }
+#cluster { min-height: 0; margin: 10px var(--gutter); }
 #ran { height: 26dvh; margin: 0; padding: 6px 12px; border-top: 1px solid var(--line); background: var(--panel); }
 #ran b { display: block; }
-#ran i { display: inline-block; margin-left: 6ch; color: var(--accent); }
+#ran i { display: inline-block; margin-left: 6ch; color: var(--first-text); }
 .large #ran { font-size: 16px; }
 @media screen and (min-width: 861px) {
   #page main { grid-template-rows: minmax(0, 1fr) auto; }
@@ -156,7 +172,7 @@ const COLUMNS = `
 /** Turns come first, and the page scrolls on to the picture. */
 const BELOW_TURNS = `
 #page { display: block; height: auto; overflow: visible; }
-.turns { padding: 10px 16px; border-bottom: 1px solid var(--line); }
+.turns { padding: 10px var(--gutter); border-bottom: 1px solid var(--line); }
 .large .turns { font-size: 19px; }
 @media screen and (min-width: 861px) { #page main { height: 90dvh; } .turn { height: 70dvh; } }`;
 

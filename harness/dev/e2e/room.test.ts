@@ -9,6 +9,7 @@ import { exercises } from '../../workspace/exercises/catalog.ts';
 import { lacksChromium, launchChromium } from './chromium.ts';
 import { outsideOfVitest, temporaryIn } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
+import { findBarriersInEachView } from './each-view.ts';
 import { Folder } from './small-kata.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { watched } from './watched-page.ts';
@@ -98,6 +99,7 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await button(instructor, 'Start the clock').click();
     const ada = await open(room.addresses.attendees);
     await ada.getByRole('textbox').fill('Ada');
+    expect(await findBarriersInEachView(ada)).toEqual([]);
     await button(ada, 'Join').click();
     const kata = ada.frameLocator('#kata');
     await kata.getByRole('button', { name: 'return the smallest quorum' }).click();
@@ -109,10 +111,12 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await button(instructor, 'Collect').click();
     await instructor.getByText('0 of 1 handed in').waitFor();
     await instructor.getByText('Missing: Ada.').waitFor();
+    expect(await findBarriersInEachView(instructor)).toEqual([]);
     // Laptops hear it when they report something, or after ten seconds.
     await button(ada, 'You asked for help').click();
     await button(ada, 'Hand in my code').click();
     await ada.getByText('Your instructor has your code.').waitFor();
+    expect(await findBarriersInEachView(ada)).toEqual([]);
     await ada.getByRole('link', { name: 'Now: 01' }).click();
     await kata.getByText('lamport-clock.ts').waitFor();
   });
@@ -136,11 +140,13 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await says('Go to Bob');
     await instructor.getByRole('listitem').getByRole('button', { name: 'Code' }).first().click();
     await instructor.getByText('export class').waitFor();
+    expect(await findBarriersInEachView(instructor)).toEqual([]);
     await button(instructor, 'Close').click();
 
     const projector = await open(room.addresses.projector);
     await projector.getByText('2 people here').waitFor();
     expect(await projector.innerText('body')).not.toMatch(/Ada|Bob/);
+    expect(await findBarriersInEachView(projector)).toEqual([]);
 
     screen.close();
     const left = terminal(`${command} none`, { cwd: checkout.root });
@@ -158,6 +164,7 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await cleo.frameLocator('#kata').getByRole('button', { name: 'Show an example' }).click();
     await cleo.getByText(/^With \d+, your run leads on the projector!$/).waitFor();
     await projector.getByText(/\d+ bugs with 2 rows/).waitFor();
+    expect(await findBarriersInEachView(projector)).toEqual([]);
   });
 
   test('the projector shows the deck, a break, and the deck where it was', async () => {
@@ -169,6 +176,7 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await deck.locator('.slide-number-a', { hasText: '2' }).waitFor();
     await button(instructor, 'Break').click();
     await projector.getByText('We go on at').waitFor();
+    expect(await findBarriersInEachView(projector)).toEqual([]);
     await button(instructor, 'Deck').click();
     await deck.locator('.slide-number-a', { hasText: '2' }).waitFor();
   });

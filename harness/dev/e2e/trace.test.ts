@@ -14,6 +14,7 @@ import { ifSkipped, lacksChromium, launchChromium } from './chromium.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { pageStyle } from '../../workspace/build/page-style.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { findBarriersInEachView } from './each-view.ts';
 import { watched } from './watched-page.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -158,7 +159,7 @@ describe('the page', () => {
     expect(/<title>.*<\/title>/.exec(page)?.[0]).toBe(
       '<title>gossip: no &#60;secrets&#62;</title>',
     );
-    const asks = /\b(src|href)=|@import|url\(|https?:[^"]*/g;
+    const asks = /\b(src|href)=|@import|url\((?!data:)|https?:[^"]*/g;
     expect([...new Set(page.match(asks))]).toEqual(['http://www.w3.org/2000/svg']);
   });
 
@@ -232,6 +233,24 @@ describe('the page', () => {
         );
       }
       await page.close();
+    });
+
+    test('a failure is accessible, as a summary and as a whole run with its folds open', async () => {
+      checkout.told('mistake', '11', 'commits more than it has checked');
+      const page = await openTrace('11', '--from', '.kata/mistake', '--only', 'committed');
+      expect(await findBarriersInEachView(page)).toEqual([]);
+      await page.keyboard.press('w');
+      for (const fold of await page.locator('#extras summary').all()) await fold.click();
+      expect(await findBarriersInEachView(page)).toEqual([]);
+    });
+
+    test.each([
+      ['chart', '19 --only recovers', '.load-chart'],
+      ['scorecard', '23', '.scorecard'],
+    ])('a %s is accessible', async (_, args, selector) => {
+      const page = await openTrace(...args.split(' '), '--from', 'solutions');
+      expect(await page.locator(`${selector}:visible`).count()).toBe(1);
+      expect(await findBarriersInEachView(page)).toEqual([]);
     });
 
     test('shows the code that the event at the cursor ran, and its values as text', async () => {
@@ -366,6 +385,15 @@ interface Seen {
 let browser: Browser;
 /** The tab that `browse` opens its pages in. */
 let tab: Page;
+
+/** Runs `npm run trace`, and opens its page until the test ends. */
+async function openTrace(...args: readonly string[]): Promise<Page> {
+  expect(checkout.told('trace', ...args).exitCode).toBe(0);
+  const page = await browser.newPage();
+  onTestFinished(() => page.close());
+  await page.goto(pathToFileURL(join(checkout.root, '.kata/trace.html')).href);
+  return page;
+}
 
 /** Opens a page, and tells what a piece of script finds in it. */
 async function look<Found>(

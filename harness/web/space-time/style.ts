@@ -163,17 +163,20 @@ html, body { height: 100%; margin: 0; }
 body {
   display: grid; grid-template-rows: auto minmax(0, 1fr); font-size: 14px; line-height: 1.4;
 }
-header { padding: 10px 16px 8px; border-bottom: 1px solid var(--line); }
-h1 { font-size: 16px; margin: 0; }
+header { min-width: 0; padding: 0 var(--gutter) 8px; border-bottom: 1px solid var(--line); }
+header .site-bar { margin: 0 calc(-1 * var(--gutter)) 12px; font-size: var(--ui); }
+.site-bar h1.where { display: block; font: inherit; white-space: normal; line-height: 1.25; }
 #sentence { margin: 2px 0 6px; max-width: 150ch; }
-#promise { margin: 2px 0; font-weight: 650; }
+#promise { margin: 2px 0; font-size: var(--text); font-weight: 650; line-height: 1.25; }
 .large main { grid-template-columns: minmax(0, 1fr); }
-.large :is(#extras, #moment, h1) { display: none; }
+.large :is(#extras, #moment, .site-bar) { display: none; }
 .large header { padding: 14px 28px 8px; }
 .large #promise { font-size: 34px; line-height: 1.15; text-wrap: balance; }
 .large #sentence { max-width: none; font-size: 24px; line-height: 1.3; }
 #extras { display: flex; flex-wrap: wrap; gap: 4px 24px; }
-summary { cursor: pointer; color: var(--ink); }
+summary { padding-block: 2px; cursor: pointer; }
+#extras summary { color: var(--quiet); font-weight: 550; }
+input { accent-color: var(--ink); }
 #story[open], #filter[open] { flex-basis: 100%; }
 #story pre { max-height: 40vh; }
 fieldset { border: 0; padding: 0; margin: 4px 0; display: flex; flex-wrap: wrap; gap: 2px 14px; max-height: 6em; overflow: auto; }
@@ -203,7 +206,7 @@ dd { margin: 0; font-family: var(--mono); font-size: 12px; }
 .state { color: var(--broken); font-weight: normal; }
 mark { background: var(--changed); color: inherit; border-radius: 2px; padding: 0 2px; }
 .mark { color: var(--broken); fill: var(--broken); font-weight: bold; }
-#moment button { white-space: normal; border: 0; background: none; padding: 1px 4px; text-align: left; color: var(--ink); width: 100%; }
+#moment button { white-space: normal; border: 0; background: none; padding: 1px 4px; text-align: left; text-decoration: underline var(--edge); text-underline-offset: 3px; width: 100%; }
 #moment button:hover { text-decoration: underline; }
 #paper { display: none; }
 

@@ -6,7 +6,7 @@ import type { Mend } from '../../diff/mend.ts';
 import { NOT_HANDED_IN } from '../enrolled.ts';
 import { errorIn, type ExerciseGrade, type Graded } from '../grade-checkout.ts';
 import { markCell, remarksOnMarks, weightsIn } from '../grade-table.ts';
-import { page } from './page.ts';
+import { page, table } from './page.ts';
 
 /** Somebody, the name of their page's file, and what the copy check says about them. */
 export interface Listed extends Graded {
@@ -43,20 +43,18 @@ export function classPage(
         </td>
       </tr>`,
   );
+  const head = html`<tr>
+    <th>name</th>
+    ${exercises.map((each) => html`<th class="number">${numberOf(each)}</th>`)}
+    <th class="number">of ${people[0]?.of ?? 0}</th>
+    <th>remarks</th>
+  </tr>`;
   return page(
     'The class',
     html`<p>This page has everybody's marks. Each person gets only their own page.</p>
       ${toLookAt(people, nearMisses, leftOut)} ${nearly(nearMisses, exercises)}
       <h2>Marks</h2>
-      <table class="rows">
-        <tr>
-          <th>name</th>
-          ${exercises.map((each) => html`<th class="number">${numberOf(each)}</th>`)}
-          <th class="number">of ${people[0]?.of ?? 0}</th>
-          <th>remarks</th>
-        </tr>
-        ${rows}
-      </table>
+      ${table([head, ...rows])}
       <p>
         ! couldn't run. In brackets: what the tests gave, before your correction or cap.
         ${weightsIn(people[0])}
@@ -153,9 +151,7 @@ function commonest(exercise: Exercise, people: readonly Listed[]): Html | string
         </tr>`,
     );
   return html`<h2>The commonest mistakes in ${headingOf(exercise)}</h2>
-    <table class="rows">
-      ${rows}
-    </table>`;
+    ${table(rows)}`;
 }
 
 /** The first failure, and the known mistakes that fail with one of the same sentences. */

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import AdmZip from 'adm-zip';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
+import { findBarriersInEachView } from '../../../dev/e2e/each-view.ts';
 import { command } from '../../../dev/e2e/command.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
@@ -44,6 +46,20 @@ test('a page has the mark, the faulty step, a picture, and the command that show
   expect(page).toContain('class="group marked"');
   expect(page).not.toContain('<script');
   expect(page).not.toContain('Math.floor');
+});
+
+test.skipIf(lacksChromium)('each kind of page is accessible, with its folds open', async () => {
+  const browser = await launchChromium();
+  onTestFinished(() => browser.close());
+  for (const file of ['Bob.html', 'class-2.html', 'class.html']) {
+    const page = await browser.newPage();
+    await page.setContent(read(file).replaceAll('<details', '<details open'));
+    expect(await findBarriersInEachView(page), file).toEqual([]);
+  }
+});
+
+test("a page doesn't embed the typeface, which would be most of its size", () => {
+  expect(read('Bob.html')).not.toContain('@font-face');
 });
 
 test('a page shows the code as it ran, with its values', () => {

@@ -4,6 +4,7 @@ import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { Html, html } from '../../../web/html.ts';
 import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
 import { StateTable } from '../../../web/space-time/state-table.ts';
+import { SITE_BAR } from '../../../web/site-bar.ts';
 import { drawSummary } from '../../../web/space-time/draw-summary.ts';
 import { ELEMENT_STYLE } from '../../../web/space-time/style.ts';
 import { MAX_GROUPS, Summary } from '../../../web/space-time/summary.ts';
@@ -29,10 +30,21 @@ export function page(title: string, body: Html): string {
         content="default-src 'none'; style-src 'unsafe-inline'"
       />
       <title>${title}</title>
-      ${new Html(`<style>${style}</style>`)}
-      <h1>${title}</h1>
-      ${body}
+      ${new Html(`<style>${style}</style>`)} ${SITE_BAR}
+      <main>
+        <h1>${title}</h1>
+        ${body}
+      </main>
     </html>`.text;
+}
+
+/** A table that scrolls sideways if the screen is too narrow for it, which also has to work by keyboard. */
+export function table(rows: Html | readonly Html[]): Html {
+  return html`<div class="rows" tabindex="0">
+    <table>
+      ${rows}
+    </table>
+  </div>`;
 }
 
 /** The events that lead to a violation, and each process's state after the last one. None if it can't be drawn. */
@@ -42,7 +54,7 @@ export function picture(data: TraceData): Html | undefined {
     const summary = new Summary(data, new Causes(data.entries, data.processes));
     const events = drawSummary(summary, board, MAX_GROUPS);
     const states = board.at(data.marks.at(-1) ?? data.entries.length - 1);
-    const below = states && `<div class="board">${states}</div>`;
+    const below = states && `<div class="board" tabindex="0">${states}</div>`;
     return new Html(`<figure class="views"><div class="summary">${events}</div>${below}</figure>`);
   } catch {
     // The story has the same run as text.

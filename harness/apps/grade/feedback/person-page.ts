@@ -12,7 +12,7 @@ import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
 import { hasMark, isThere, sumOf } from '../grade-checkout.ts';
 import type { Step } from '../../diff/suspects.ts';
-import { page, picture } from './page.ts';
+import { page, picture, table } from './page.ts';
 import type { ExerciseReport, StudentReport } from '../student-report.ts';
 import { hasSteps, writtenSteps } from '../../../attempt/steps.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
@@ -50,18 +50,11 @@ export function personPage(
   );
   return page(
     `${name}: ${points} of ${of} points`,
-    html`${notice === undefined ? '' : html`<p>${notice}</p>`}
-      ${
-        all.length > 1
-          ? html`<table class="rows">
-              ${marks}
-            </table>`
-          : ''
-      }
+    html`${notice === undefined ? '' : html`<p>${notice}</p>`} ${all.length > 1 ? table(marks) : ''}
       ${weightsIn(person) && html`<p>${weightsIn(person)}</p>`}
       ${all.filter(({ grade }) => hasMark(grade) || grade.comment).map(section)}
       <footer>
-        <h3>How an exercise is marked</h3>
+        <h2>How an exercise is marked</h2>
         <ol>
           ${GRADING_POLICY.map((line) => html`<li>${line}</li>`)}
         </ol>
@@ -132,12 +125,7 @@ function guarantees({ exercise, grade }: Reviewed): Html {
       </tr>`,
   );
   const holding = grade.guarantees.filter(passes);
-  return folded(
-    `${holding.length} of ${rows.length} guarantees hold`,
-    html`<table class="rows">
-      ${rows}
-    </table>`,
-  );
+  return folded(`${holding.length} of ${rows.length} guarantees hold`, table(rows));
 }
 
 /** Which steps are missing, and what that means for the guarantees. */
@@ -188,7 +176,7 @@ function failure({ exercise, grade, trace, recording }: Reviewed): Html | string
     ${
       ran &&
       html`<h3>Your code, as it ran</h3>
-        <pre>${ran}</pre>`
+        <pre tabindex="0">${ran}</pre>`
     }
     <p>
       To see it again, run this in your kata:
@@ -198,7 +186,7 @@ function failure({ exercise, grade, trace, recording }: Reviewed): Html | string
 
 /** The line that names the file would have its path on the instructor's machine. */
 function storyOf(story: string): Html {
-  return html`<pre>${story.replaceAll(/(?<=^ +at ).*[\\/]/gm, '')}</pre>`;
+  return html`<pre tabindex="0">${story.replaceAll(/(?<=^ +at ).*[\\/]/gm, '')}</pre>`;
 }
 
 function listing(lines: readonly { readonly number: number; readonly text: string }[]): Html {

@@ -117,8 +117,8 @@ function code(name: string, { code, story }: NonNullable<Seat['shown']>): Html {
     <button type="button" data-name="">Close</button>
     <h2>${name}</h2>
     <div>
-      <pre>${code}</pre>
-      <pre>${story}</pre>
+      <pre tabindex="0">${code}</pre>
+      <pre tabindex="0">${story}</pre>
     </div>
   </dialog>`;
 }

@@ -86,7 +86,7 @@ const GROUND = 'var(--panel)';
 const INK = 'var(--ink)';
 /** The style of an inline SVG applies to the whole page, so each rule names the chart. */
 const STYLE = `
-svg.load-chart { max-width: 100%; height: auto; }
+svg.load-chart { max-width: 100%; height: auto; shape-rendering: crispEdges; }
 svg.load-chart text { font: 13px var(--mono); fill: var(--ink); stroke: none; }
 svg.load-chart .head { font-weight: bold; }
 svg.load-chart .pale { fill: var(--quiet); }
