@@ -1,9 +1,12 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ROOM_KEYS } from '../../apps/room/room-link.ts';
 import { type Exercise, isOutage, tourFile, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { NO_GOOD_RUN } from '../../workspace/exercises/facts.ts';
 import { hasGame } from '../../workspace/exercises/game.ts';
 import { isRed } from '../../workspace/runner/focus.ts';
+import { ROOT } from '../../workspace/system/paths.js';
 import { keyList } from '../../workspace/terminal/keyboard.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { ARROWS } from '../screen/stepping.ts';
@@ -60,7 +63,9 @@ function meaningsFor(exercise: Exercise, isInRoom = false): Readonly<Record<stri
     r: 'replay the failure',
     t: 'open its trace in the browser',
     ...(offersGoodRun(exercise, true) && {
-      [watchKey(isInRoom)]: "watch it work: your code, once it's green",
+      [watchKey(isInRoom)]: hasRulesToBreak(exercise)
+        ? "watch it work (your code, once it's green), or break it"
+        : "watch it work: your code, once it's green",
     }),
     k: 'print a token to share it',
     d: 'compare with the solution',
@@ -88,6 +93,12 @@ function offersGoodRun(exercise: Exercise, isGreen: boolean): boolean {
   );
 }
 
+/** Whether the tour's page has the tab Break it. The brief says so, which saves loading the known mistakes. */
+function hasRulesToBreak({ folder, watch }: Exercise): boolean {
+  const brief = join(ROOT, folder, 'README.md');
+  return watch === '' && existsSync(brief) && /^Then break it:/m.test(readFileSync(brief, 'utf8'));
+}
+
 /** One row, with as many of these keys as fit. The first ones matter most. */
 function keyRow(keys: Readonly<Record<string, string>>): string {
   const row = `Keys: ${keyList({ ...keys, '?': 'all keys', q: 'quit' })}`;
@@ -105,8 +116,11 @@ export function footerOf(
   const { exercise, verdict } = result;
   const { b, c } = commandsFor(exercise);
   const arrows = recording?.steps.length ? { '↑↓': recording.turns ? 'turn' : 'step' } : {};
+  const [long, short] = hasRulesToBreak(exercise)
+    ? ['watch or break it', verdict === 'holds' ? 'break it' : 'watch']
+    : ['watch it work', 'watch'];
   const watch = offersGoodRun(exercise, verdict === 'holds') && {
-    [watchKey(isInRoom)]: verdict === 'to do' ? 'watch it work' : 'watch',
+    [watchKey(isInRoom)]: verdict === 'to do' ? long : short,
   };
   // A narrow window cuts the run most, and drops the last keys.
   const whole = focus && isRed(focus) && { e: 'whole run' };

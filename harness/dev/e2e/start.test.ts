@@ -126,7 +126,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
   test('runs again after every save, until the exercise is green', async () => {
     const screen = started({ args: '01' });
     await screen.says("You haven't written step 1 yet");
-    await screen.says('w watch it work');
+    await screen.says('w watch or break it');
     await screen.says(KEYS);
     save(solution.replace('remote.time) + 1', 'remote.time)'));
     await screen.says('saved, run 2 starts');
