@@ -1,5 +1,6 @@
 // The run of `npm run trace 00 -- --good`: two people want one seat, and a server crashes.
 import { type Tour, violationOf } from '#harness';
+import { withFirstViews } from '../shared/formatters.ts';
 import { askingCall, Replica } from './checks/cluster.ts';
 import { votes } from './checks/formatter.ts';
 import { Coordinator, type Message } from './majority-quorum.ts';
@@ -12,7 +13,9 @@ export const tour: Tour<Coordinator | Replica, Message> = {
     processes: { r1: Replica, r2: Replica, r3: Replica, r4: Replica },
     clients: { anna: Coordinator, ben: Coordinator },
   },
-  formatter: votes,
+  formatter: withFirstViews(votes, (id) =>
+    replicas.includes(id) ? "hasn't said yes" : 'wants the seat',
+  ),
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const answerOf = (id: string) =>

@@ -1,5 +1,6 @@
 // The run of `npm run trace 02 -- --good`: a replica misses a write, and a read still finds that write.
 import { show, type Tour, violationOf } from '#harness';
+import { NO_VALUE, withFirstViews } from '../shared/formatters.ts';
 import { quorumReads } from './checks/formatter.ts';
 import { Client, type Message, type Operation, Replica, type Value } from './quorum-reads.ts';
 import { mainProperty } from './quorum-reads.test.ts';
@@ -25,7 +26,9 @@ export const tour: Tour<Client | Replica, Message> = {
     processes: { r1: Replica, r2: Replica, r3: Replica },
     clients: { alice: Client, bob: Client },
   },
-  formatter: quorumReads,
+  formatter: withFirstViews(quorumReads, (id) =>
+    quorum.replicas.includes(id) ? NO_VALUE : 'is idle',
+  ),
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const answerOf = (id: string, value: Value) =>

@@ -1,5 +1,6 @@
 // The run of `npm run trace 05 -- --good`: pizza is chosen, and a rival that wants sushi has to find that out.
 import { show, type Tour } from '#harness';
+import { withFirstViews } from '../shared/formatters.ts';
 import { request } from './checks/cluster.ts';
 import { formatter } from './checks/formatter.ts';
 import { reportIn } from './checks/state.ts';
@@ -16,7 +17,9 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
     processes: { a1: Acceptor, a2: Acceptor, a3: Acceptor },
     clients: { p1: Proposer, p2: Proposer },
   },
-  formatter,
+  formatter: withFirstViews(formatter, (id) =>
+    id.startsWith('a') ? 'promised nothing' : 'is idle',
+  ),
 
   script({ world, waitFor, check, seen, scene, crash }) {
     const prepares = (id: string) =>

@@ -1,11 +1,20 @@
 // The run of `npm run trace 09 -- --good`: Anna pauses while she holds the lease, and the ledger fences her off.
-import type { Tour } from '#harness';
+import type { Tour, Trace } from '#harness';
 import { leasesAndTokens } from './checks/formatter.ts';
 import { Store } from './checks/store.ts';
 import { leaseMs, Ledger, type Message, Worker } from './lease-fencing.ts';
 
 /** A task is over before its first renewal, so a paused worker wakes up to write, and not to renew. */
 const WORK_MS = 100;
+
+const adds = (id: string, amount: number) =>
+  [
+    id,
+    `wants to add ${amount}`,
+    (worker: unknown) => (worker as Worker).work(amount, WORK_MS),
+  ] as const;
+const annaAdds = adds('anna', 10);
+const benAdds = adds('ben', 20);
 
 export const tour: Tour<Store | Ledger | Worker, Message> = {
   world: { processes: { store: Store, ledger: Ledger }, clients: { anna: Worker, ben: Worker } },
@@ -14,10 +23,6 @@ export const tour: Tour<Store | Ledger | Worker, Message> = {
   shows: ({ kind }) => kind !== 'note',
 
   script({ world, waitFor, check, scene }) {
-    const adds = (id: string, amount: number) =>
-      world.call(id, `wants to add ${amount}`, (worker) =>
-        (worker as Worker).work(amount, WORK_MS),
-      );
     const sends = (id: string, type: Message['type']) =>
       waitFor(
         `${id} to send ${type}`,
@@ -40,7 +45,7 @@ export const tour: Tour<Store | Ledger | Worker, Message> = {
         ({ to, message }) => to === id && message.type === 'balance' && message.balance === balance,
       );
 
-    adds('anna', 10);
+    world.call(...annaAdds);
     const claim = sends('anna', 'PUT');
     scene(
       'calm',
@@ -61,7 +66,7 @@ export const tour: Tour<Store | Ledger | Worker, Message> = {
 
     reads('anna', 0);
     world.pause('anna');
-    adds('ben', 20);
+    world.call(...benAdds);
     waitFor(
       'the store to show ben the lock of anna',
       'send',
@@ -116,4 +121,32 @@ export const tour: Tour<Store | Ledger | Worker, Message> = {
       `Anna has started over with token ${lastToken}, read 20, and written 30. Her task is done, and both additions count.`,
     );
   },
+
+  takeOver: {
+    challenge: "Try to make one worker erase the other's money.",
+    crashes: ['ledger'],
+    calls: (trace) =>
+      [annaAdds, benAdds].filter(
+        ([id]) => !trace.all('step').some(({ process }) => process === id),
+      ),
+    findViolation: findLostUpdate,
+  },
 };
+
+/** Looks for a write that the ledger took although another worker had written since the read that it's based on. */
+function findLostUpdate(trace: Trace): string | undefined {
+  const writes = trace.all('send').filter(({ message }) => Object(message).type === 'written');
+  const reads = trace.all('deliver').filter(({ message }) => Object(message).type === 'balance');
+  for (const { to: worker, index, message } of writes) {
+    const read = reads.find(
+      (each) => each.to === worker && Object(each.message).token === Object(message).token,
+    );
+    const readAt = read?.cause ?? index;
+    const lost = writes.find(
+      (each) => each.to !== worker && readAt < each.index && each.index < index,
+    );
+    if (lost)
+      return `The ledger let ${worker} overwrite the balance, so the amount that ${lost.to} had added is gone.`;
+  }
+  return undefined;
+}

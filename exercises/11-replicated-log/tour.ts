@@ -1,5 +1,6 @@
 // The run of `npm run trace 11 -- --good`: a network partition leaves three different logs, and a new leader repairs them.
 import { type Tour, violationOf } from '#harness';
+import { withFirstViews } from '../shared/formatters.ts';
 import { Client } from './checks/client.ts';
 import { replicatedLog } from './checks/formatter.ts';
 import { type Entry, type Message, RaftServer } from './replicated-log.ts';
@@ -17,7 +18,7 @@ export const tour: Tour<RaftServer | Client, Message> = {
     // With this seed, s1 is elected first, as in the brief.
     seed: 41,
   },
-  formatter: replicatedLog,
+  formatter: withFirstViews(replicatedLog, () => 'is idle'),
   shows: ({ kind }) => kind !== 'timer-set' && kind !== 'timer-cancel',
 
   script({ world, waitFor, check, scene, skip, lose, partition, heal }) {

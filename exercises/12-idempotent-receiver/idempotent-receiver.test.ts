@@ -27,7 +27,7 @@ class SteadyLog extends Log {
 
 type HandledNote = Handled & { notedBy: string; text: string };
 
-const mainProperty = fuzzing(
+export const mainProperty = fuzzing(
   {
     // Who runs: each name gets an instance of its class. A `Server` is your `Account` with a disk.
     processes: { s1: Server, s2: Server },

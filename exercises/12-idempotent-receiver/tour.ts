@@ -1,12 +1,16 @@
 // The run of `npm run trace 12 -- --good`: Alice gets no receipt and pays again, and her payment counts once.
-import type { Tour } from '#harness';
+import { type Tour, violationOf } from '#harness';
+import { withFirstViews } from '../shared/formatters.ts';
 import { askingCall, cluster } from './checks/cluster.ts';
 import { sameLog } from './checks/formatter.ts';
 import type { Client, Log, Message, Server } from './checks/server.ts';
+import { mainProperty } from './idempotent-receiver.test.ts';
+
+const servers = ['s1', 's2'];
 
 export const tour: Tour<Server | Log | Client, Message> = {
-  world: cluster(['s1', 's2'], ['alice']),
-  formatter: sameLog,
+  world: cluster(servers, ['alice']),
+  formatter: withFirstViews(sameLog, (id) => (id === 'log' ? 'is empty' : 'is idle')),
 
   script({ world, waitFor, scene, crash, lose }) {
     const pay = (server: string, seq: number) =>
@@ -84,5 +88,22 @@ export const tour: Tour<Server | Log | Client, Message> = {
       'recovery',
       'Now Alice really wants to pay another 10. The amount is the same, but the number is new, so both servers count it.',
     );
+  },
+
+  takeOver: {
+    challenge: "Try to make a server miscount Alice's payments.",
+    crashes: servers,
+    calls(trace) {
+      const requests = trace.all('send').filter(({ from }) => from === 'alice');
+      const last = Math.max(0, ...requests.map(({ message }) => Object(message).seq));
+      const asks = (label: string, server: string, seq: number) =>
+        ['alice', label, askingCall(server, seq, 10)[1]] as const;
+      const repeats = servers.map((id) => asks(`repeats request ${last} at ${id}`, id, last));
+      return [
+        asks(last > 0 ? 'pays another 10' : 'pays 10', 's1', last + 1),
+        ...(last > 0 ? repeats : []),
+      ];
+    },
+    findViolation: violationOf(mainProperty),
   },
 };

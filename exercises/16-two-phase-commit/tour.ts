@@ -1,5 +1,6 @@
 // The run of `npm run trace 16 -- --good`: the agency crashes when only half of a trip is booked.
 import { type Tour, violationOf } from '#harness';
+import { withFirstViews } from '../shared/formatters.ts';
 import { agency, begins, cluster, type Server, setsRoom } from './checks/cluster.ts';
 import { twoPhaseCommit } from './checks/formatter.ts';
 import type { Message } from './two-phase-commit.ts';
@@ -11,7 +12,7 @@ const RECOVERY_MS = 60_000;
 
 export const tour: Tour<Server, Message> = {
   world: cluster(participants),
-  formatter: twoPhaseCommit,
+  formatter: withFirstViews(twoPhaseCommit, () => 'waits for nothing'),
 
   script({ world, waitFor, check, seen, scene, crash, lose }) {
     const prepares = (tx: string) => {

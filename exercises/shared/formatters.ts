@@ -1,14 +1,70 @@
-import type { Seen, ProcessView, Token } from '../../harness/engine/story/formatter.ts';
+import type { Formatter, Seen, ProcessView, Token } from '../../harness/engine/story/formatter.ts';
 import { show } from '../../harness/engine/simulator/show.ts';
+import { NETWORK } from '../../harness/engine/simulator/trace.ts';
 import { nameOf, type Version } from './versions.ts';
 
+export type { ProcessView, Seen, Token };
+
 // How the processes of several exercises look at a formatter.
+
+/**
+ * The fields of a process. While it's down, these are the `names` that its disk has, as keys or within one record. If
+ * the disk is laid out differently, we can't tell what was lost, so the fields stand until the restart.
+ */
+export function heldFields(
+  { fields, disk = new Map(), isDown }: Seen<unknown>,
+  names: readonly string[],
+): Seen<unknown>['fields'] {
+  if (!isDown) return fields;
+  const saved = [...disk].flatMap(([key, value]) =>
+    !names.includes(key) && value && typeof value === 'object'
+      ? Object.entries(value)
+      : [[key, value] as const],
+  );
+  return saved.every(([name]) => names.includes(name))
+    ? (Object.fromEntries(saved) as never)
+    : fields;
+}
+
+/** Whether a shown value occurs anywhere on the disk. If it doesn't, it can't survive a crash, whatever the layout is. */
+export function isOnDisk({ disk = new Map() }: Seen<unknown>, shown: string): boolean {
+  return JSON.stringify([...disk]).includes(/\w+/.exec(shown)?.[0] ?? '');
+}
+
+/** `has 2 votes`, for a field that's a Set or a Map. An attempt may have no such field, which gives ''. */
+export function tally(field: unknown, one: string, many = `${one}s`): string {
+  const { size } = Object(field);
+  return typeof size === 'number' ? `has ${size} ${size === 1 ? one : many}` : '';
+}
+
+/** For a game, in which a process needs a description before it has done anything. */
+export function withFirstViews<Message extends { readonly type: string }>(
+  formatter: Formatter<Message>,
+  describe: (process: string) => string,
+): Formatter<Message> {
+  return {
+    ...formatter,
+    stands(seen) {
+      const { process = NETWORK, before } = seen;
+      const isFirst = process !== NETWORK && before.has === undefined;
+      return formatter.stands?.(seen) ?? (isFirst ? { is: describe(process) } : undefined);
+    },
+  };
+}
 
 /** A Raft server, by the fields that every stub gives, or else by its messages. Undefined for any other process. */
 export function raftRole(seen: Seen<unknown>): ProcessView | undefined {
   const { state, currentTerm } = seen.fields;
   if (typeof state !== 'string' || currentTerm === undefined) return roleInMessages(seen);
   return { is: `${state} in term ${currentTerm}`, leads: state === 'leader' };
+}
+
+/** What a Raft server saves. A crash wipes the rest, including its role. */
+export const RAFT_SAVED = ['currentTerm', 'votedFor', 'log'];
+
+/** How many votes a candidate has collected, or '' for any other server. */
+export function raftTally({ fields, isDown }: Seen<unknown>): string {
+  return fields['state'] === 'candidate' && !isDown ? tally(fields['votes'], 'vote') : '';
 }
 
 type RaftMessage = Partial<{
@@ -43,10 +99,7 @@ function voterInMessages(seen: Seen<unknown>): ProcessView | undefined {
 }
 
 function hasVoterFields({ fields }: Seen<unknown>): boolean {
-  return (
-    typeof fields['state'] === 'string' &&
-    ['currentTerm', 'votedFor', 'log'].every((name) => name in fields)
-  );
+  return typeof fields['state'] === 'string' && RAFT_SAVED.every((name) => name in fields);
 }
 
 /** With a column for each term, in which it has its vote. */
@@ -60,12 +113,17 @@ export function raftVoter(seen: Seen<unknown>): ProcessView | undefined {
   return role && { ...role, also, has: votedFor ? [...votes, { place, value: votedFor }] : votes };
 }
 
-export const VOTES = 'its vote in each term';
+export const VOTES = 'Each server shows its vote in each term.';
 
 /** A Raft server with its vote of the current term: `voted for s1`. */
 export function raftCurrentVote(seen: Seen<unknown>): ProcessView | undefined {
   const voter = raftVoter(seen);
   if (voter === undefined) return undefined;
+  if (seen.isDown && hasVoterFields(seen)) {
+    const { currentTerm = 0, votedFor } = heldFields(seen, RAFT_SAVED);
+    const has = votedFor ? [{ value: `voted for ${votedFor}` }] : [];
+    return { ...voter, is: `in term ${currentTerm}`, leads: false, has };
+  }
   const termOf = ({ is }: ProcessView) => is.split(' ').at(-1);
   const vote = voter.has?.find(({ place }) => String(place) === termOf(voter));
   if (vote) return { ...voter, has: [{ value: `voted for ${vote.value}` }] };
@@ -85,7 +143,7 @@ export function raftLog<Entry extends { readonly term: number }>(
   });
 }
 
-export const ENTRIES = 'entries, with their terms. ✓ committed';
+export const ENTRIES = 'Each entry has its term, and ✓ means committed.';
 
 interface Stored {
   readonly type: string;
@@ -94,8 +152,24 @@ interface Stored {
   readonly version?: Version;
 }
 
+/** A replica's values. Its disk decides where it has a value under its key, and otherwise its messages do. */
+export function replicaOf(seen: Seen<Stored>): ProcessView | undefined {
+  const told = replicaInMessages(seen);
+  if (told === undefined && !seen.before.has?.length) return undefined;
+  const has = ((told ?? seen.before).has ?? []).flatMap((token) => {
+    const saved: Partial<Stored> = Object(seen.disk?.get(String(token.place)));
+    // When a `store` arrives, the handler has yet to write it.
+    if (saved.version?.counter && 'value' in saved && seen.got?.type !== 'store')
+      return { ...token, value: show(saved.value), small: nameOf(saved.version) };
+    return seen.isDown && !isOnDisk(seen, token.value) ? [] : token;
+  });
+  return { is: has.length === 0 ? NO_VALUE : '', has };
+}
+
+export const NO_VALUE = 'has no value';
+
 /** A replica, by the newest value of each key that it has got, or else by what it says it has. */
-export function replicaOf({ got, sent, before }: Seen<Stored>): ProcessView | undefined {
+function replicaInMessages({ got, sent, before }: Seen<Stored>): ProcessView | undefined {
   const {
     key: place,
     value,
@@ -111,4 +185,4 @@ export function replicaOf({ got, sent, before }: Seen<Stored>): ProcessView | un
   return { is: '', has: version.counter === 0 ? others : [...others, token] };
 }
 
-export const VERSIONS = 'the newest value that it got or reported, with its version';
+export const VERSIONS = "Each replica shows its value and that value's version.";

@@ -1,5 +1,26 @@
 import { mistakes } from '#harness';
 
+/** Anna takes the lease and reads the balance. Ben waits for her lease to expire, and sends his claim to the store. */
+const BEN_CLAIMS_THE_LEASE = [
+  'anna wants to add 10',
+  'anna → store GET',
+  'store → anna 404',
+  'anna → store PUT',
+  'store → anna 200',
+  'anna → ledger read',
+  'ledger → anna balance',
+  'ben wants to add 20',
+  'ben → store GET',
+  'store → ben 200',
+  'ben: get timeout',
+  'ben → store GET 2',
+  'store → ben 200 2',
+];
+const BEN_GETS_THE_LEASE = ['ben → store PUT', 'store → ben 200 3'];
+const BEN_READS = ['ben → ledger read', 'ledger → ben balance'];
+const BEN_WRITES = ['ben: work timeout', 'ben → ledger write'];
+const ANNA_WRITES = ['anna: work timeout', 'anna → ledger write'];
+
 export default mistakes({
   // ── The ledger ───────────────────────────────────────────────────────────────────────────────
   'lets everybody in': {
@@ -8,6 +29,20 @@ export default mistakes({
     bet: 'In step 1, let in lower tokens, too, because the lease keeps two workers apart. Which guarantee does that break?',
     lesson:
       "The old holder doesn't know that its lease is over. Only the ledger can stop it, because only the ledger knows that a newer one was there.",
+    switch: {
+      title: 'Refuse old tokens',
+      rank: 1,
+      step: 1,
+      flaw: 'The ledger serves a worker even if its token is out of date.',
+      rule: "The ledger refuses any token below the highest that it has seen, because a stalled worker can't know that its lease has expired.",
+      hint: 'A worker writes when its work timer fires. Keep Anna waiting until Ben has the lease and has written his sum.',
+      opening: {
+        position:
+          'Anna read the balance and then stalled, so her lease has expired, and Ben is claiming it.',
+        moves: BEN_CLAIMS_THE_LEASE,
+      },
+      win: [...BEN_GETS_THE_LEASE, ...BEN_READS, ...BEN_WRITES, ...ANNA_WRITES],
+    },
   },
   'lets two workers in with the same token': {
     edit: ['return worker === newest.by;', 'return true;'],
@@ -38,6 +73,20 @@ export default mistakes({
     ],
     breaks: 'survives-a-crash',
     lesson: 'Until the flush, a crash can lose the write. So flush before you answer.',
+    switch: {
+      title: 'Remember the token',
+      rank: 2,
+      step: 1,
+      flaw: 'The ledger forgets a new token if it crashes before the next write.',
+      rule: 'The ledger flushes a new token to its disk before it answers, so that an earlier lease stays locked out after a restart.',
+      hint: "Ben's read locks Anna out, unless the ledger forgets it. Then fire their work timers, and think about who has to write first.",
+      opening: {
+        position:
+          'Anna read the balance and then stalled. Ben has taken over the lease, and is about to read.',
+        moves: [...BEN_CLAIMS_THE_LEASE, ...BEN_GETS_THE_LEASE],
+      },
+      win: [...BEN_READS, 'ledger crashes', 'ledger restarts', ...ANNA_WRITES, ...BEN_WRITES],
+    },
   },
   'saves the token and its owner one after the other': {
     edit: [

@@ -302,7 +302,7 @@ export default mistakes({
       rule: 'An entry is only applied once a majority has it. Until then, a server without it can be elected.',
       hint: 'Give s1 a write that the others never hear of. Then they can elect a new leader, and the other client can write to that one.',
       opening: {
-        position: 's1 is the leader, and all logs are empty.',
+        position: 's1 is the leader, and all three logs are the same.',
         moves: ['s1: election timeout', 'Run 100 ms', 'Lose all messages'],
       },
       win: [

@@ -13,12 +13,29 @@ const EXPIRES = `for (const [request, done] of Object.entries(this.state.done)) 
       if (at - done.at > sessionMs) delete this.state.done[request];
     }`;
 
+const S1_TAKES_A_PAYMENT = [
+  'alice pays 10',
+  'alice → s1 request',
+  's1 → log append',
+  'log → s1 entry',
+];
+const S1_TAKES_THE_NEXT_REQUEST = ['alice → s1 request 2', 's1 → log append 2', 'log → s1 entry 2'];
+
 export default mistakes({
   'carries out whatever comes': {
     edit: ['if (before !== undefined) return before.reply;\n', ''],
     breaks: 'once',
     lesson:
       "A retry looks like a new request, unless you remember what you've done. Messages arrive at least once, so the receiver has to count.",
+    switch: {
+      title: 'Recognise a repeat',
+      rank: 1,
+      step: 1,
+      flaw: 'A server carries out a request again each time it arrives.',
+      rule: 'A server answers a repeated request with its saved reply and changes nothing, because a client that hears no reply has to ask again.',
+      hint: 'A server carries out a request once it comes back from the log. What would Alice do if she never got the reply?',
+      win: [...S1_TAKES_A_PAYMENT, 'alice repeats request 1 at s1', ...S1_TAKES_THE_NEXT_REQUEST],
+    },
   },
   'remembers the request, but not the reply': {
     classic: true,
@@ -72,6 +89,16 @@ export default mistakes({
     breaks: 'once',
     lesson:
       'Somebody may really want to pay 10 twice. Only the number tells a retry from a new request.',
+    switch: {
+      title: 'Tell payments apart',
+      rank: 2,
+      step: 1,
+      isPuzzle: true,
+      flaw: 'A server mistakes any payment of the same amount for a repeat.',
+      rule: 'Every new payment has to count, even if it looks just like an earlier one.',
+      hint: 'A balance can also be too low. What if Alice really wants to pay twice?',
+      win: [...S1_TAKES_A_PAYMENT, 'alice pays another 10', ...S1_TAKES_THE_NEXT_REQUEST],
+    },
   },
   'remembers one request of all clients': {
     edit: [
@@ -150,6 +177,21 @@ export default mistakes({
     bet: 'Keep the replies in a field of their own, next to `state`. All servers handle the same log, so they all have the same replies. Or do they?',
     lesson:
       "After a restart, the balance is back, but the replies aren't. So this server carries out a retry that all others recognise.",
+    switch: {
+      title: 'Save your replies',
+      rank: 3,
+      step: 1,
+      flaw: 'In a restart, a server forgets which requests it has carried out.',
+      rule: 'A server saves its replies together with the balance, so that it still recognises a repeat after a restart.',
+      hint: 'Let a server count a payment, and make it forget that before Alice repeats her request.',
+      win: [
+        ...S1_TAKES_A_PAYMENT,
+        's1 crashes',
+        's1 restarts',
+        'alice repeats request 1 at s1',
+        ...S1_TAKES_THE_NEXT_REQUEST,
+      ],
+    },
   },
   'keeps its replies in a file of their own': {
     edit: [

@@ -8,6 +8,7 @@ export const votes: Formatter<Message> = {
   // a `place` for each replica. Undefined means no change.
   stands({ sent, to, got, from = '', noted: { outcome }, before }) {
     if (sent?.type === 'answer' && sent.answer === 'yes') return { is: `said yes to ${to}` };
+    if (sent?.type === 'ask') return { ...before, is: 'waits for answers' };
     if (outcome !== undefined)
       return { ...before, is: String(outcome), leads: outcome === 'reached' };
     if (got?.type !== 'answer') return undefined;
@@ -16,5 +17,5 @@ export const votes: Formatter<Message> = {
     const value = earlier ? `${earlier.value}, ${got.answer}` : got.answer;
     return { ...before, has: [...has.filter((each) => each !== earlier), { place: from, value }] };
   },
-  legend: 'the answers that it has got',
+  legend: 'Whoever asked shows the answers that have arrived.',
 };

@@ -1,8 +1,14 @@
 // How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
-import { replicaOf, VERSIONS } from '../../shared/formatters.ts';
+import {
+  replicaOf,
+  tally,
+  VERSIONS,
+  type ProcessView,
+  type Seen,
+} from '../../shared/formatters.ts';
 import { nameOf } from '../../shared/versions.ts';
-import type { Message } from '../quorum-reads.ts';
+import type { Message, Operation } from '../quorum-reads.ts';
 
 /** `#3` marks the messages of a client's third operation. */
 export const quorumReads: Formatter<Message> = {
@@ -20,6 +26,23 @@ export const quorumReads: Formatter<Message> = {
     fetched: ({ request, key, value, version }) =>
       `#${request} ${key} is ${show(value)}, ${nameOf(version)}`,
   },
-  stands: replicaOf,
+  stands: (seen) => clientOf(seen) ?? replicaOf(seen),
   legend: VERSIONS,
 };
+
+/** A client's operation and what it waits for, or else how its last operation ended. */
+function clientOf({ fields, noted, sent, before }: Seen<Message>): ProcessView | undefined {
+  if ('gaveUp' in noted) return { is: `gives up: ${noted['outcome']}` };
+  if ('responded' in noted)
+    return { is: noted['value'] === undefined ? 'done' : `gets ${show(noted['value'])}` };
+  const operation = (noted['invoked'] ?? fields['operation']) as Operation | undefined;
+  if (operation === undefined) return undefined;
+  const { op, key, value } = operation;
+  const replies = tally(fields['replies'], 'reply', 'replies');
+  if (op === 'read') return { is: `reads ${key}`, also: replies };
+  const storing = `writes ${key} = ${show(value)}`;
+  // Without the stub's field, we only hear of a write when it begins, and can't follow its phases.
+  if (!fields['operation'] || sent?.type === 'store' || before.is === storing)
+    return { is: storing, also: tally(fields['acks'], 'confirmation') };
+  return { is: `needs a version for ${show(value)}`, also: replies };
+}

@@ -22,5 +22,5 @@ export const formatter: Formatter<Message> = {
     ];
     return { is: `promised ${promised}`, has: accepted || (before.has ?? []) };
   },
-  legend: 'accepted value, with its generation',
+  legend: "Each replica shows its value and that value's generation.",
 };

@@ -1,5 +1,12 @@
 import { show, type Formatter } from '#harness';
-import type { Message } from '../single-value-paxos.ts';
+import {
+  heldFields,
+  isOnDisk,
+  tally,
+  type ProcessView,
+  type Seen,
+} from '../../shared/formatters.ts';
+import type { Ballot, Message, Proposal } from '../single-value-paxos.ts';
 import { SLOW_DISK_TIMER } from './cluster.ts';
 import { ballotName } from './wording.ts';
 
@@ -13,22 +20,60 @@ export const formatter: Formatter<Message> = {
     accepted: ({ ballot, value }) => `accepted ${show(value)} in ${ballotName(ballot)}`,
   },
   timeouts: (timer) => (timer.startsWith(SLOW_DISK_TIMER) ? 'gets to the accept' : undefined),
-  // A process after an event: what it `is`, and the value that it `has`, with the ballot in `small` print. That's drawn
-  // from what it has sent and noted, because people choose their own fields.
-  stands({ sent, noted, fields, before }) {
-    const also = fields['wanted'] ? `its client wants ${show(fields['wanted'])}` : '';
-    if ('learned' in noted)
-      return {
-        ...before,
-        is: 'learned',
-        has: [{ ...before.has?.[0], value: show(noted['learned']), isSure: true }],
-      };
-    if (sent === undefined) return undefined;
-    const small = ballotName(sent.ballot);
-    if (sent.type === 'prepare') return { is: `prepares ${small}`, also };
-    const has = sent.type === 'promise' ? (before.has ?? []) : [{ value: show(sent.value), small }];
-    if (sent.type === 'accept') return { is: `proposes in ${small}`, also, has };
-    return { is: sent.type === 'promise' ? `promised ${small}` : before.is, has };
-  },
-  legend: 'the value that it proposed or accepted, with its ballot',
+  // A process after an event: what it `is`, and the value that it `has`, with the ballot in `small` print.
+  stands: (seen) => acceptorInFields(seen) ?? (seen.isDown ? afterCrash(seen) : withProgress(seen)),
+  legend: 'Each proposal or vote has its ballot: 1.p2 is round 1 of p2.',
 };
+
+/** An acceptor that keeps its promise and its vote as the solution does. Undefined for any other process. */
+function acceptorInFields(seen: Seen<Message>): ProcessView | undefined {
+  if (!('round' in Object(seen.fields['promised']) && 'accepted' in seen.fields)) return undefined;
+  const { promised, accepted } = heldFields(seen, ['promised', 'accepted']) as {
+    promised?: Ballot;
+    accepted?: Proposal;
+  };
+  if (accepted && !accepted.ballot) return undefined;
+  return {
+    is: `promised ${promised?.proposer ? ballotName(promised) : 'nothing'}`,
+    also: accepted ? '' : "hasn't voted",
+    has: accepted ? [{ value: show(accepted.value), small: ballotName(accepted.ballot) }] : [],
+  };
+}
+
+/** A proposer loses its client's request. An acceptor with fields of its own keeps at most what's on its disk. */
+function afterCrash(seen: Seen<Message>): ProcessView {
+  const { is, has = [] } = seen.before;
+  if (is !== '' && !is.startsWith('promised')) return { is: 'is idle' };
+  return {
+    is: is === '' || seen.disk?.size ? is : 'promised nothing',
+    has: has.filter(({ value }) => isOnDisk(seen, value)),
+  };
+}
+
+/** Adds what a busy proposer's client wants, and how many acceptors have answered in this phase. */
+function withProgress(seen: Seen<Message>): ProcessView | undefined {
+  const view = viewInMessages(seen);
+  const { is } = view ?? seen.before;
+  if (!/^(prepares|proposes)/.test(is)) return view;
+  const { wanted, voices } = seen.fields;
+  const remarks = [
+    wanted && `wants ${show(wanted)}`,
+    tally(voices, is.startsWith('proposes') ? 'vote' : 'promise'),
+  ];
+  return { ...(view ?? seen.before), also: remarks.filter(Boolean).join(', ') };
+}
+
+/** A process by what it has sent and noted, which works whatever fields people choose. */
+function viewInMessages({ sent, noted, before }: Seen<Message>): ProcessView | undefined {
+  if ('learned' in noted)
+    return {
+      is: 'learned',
+      has: [{ ...before.has?.[0], value: show(noted['learned']), isSure: true }],
+    };
+  if (sent === undefined) return undefined;
+  const small = ballotName(sent.ballot);
+  if (sent.type === 'prepare') return { is: `prepares ${small}` };
+  if (sent.type === 'promise') return { is: `promised ${small}`, has: before.has ?? [] };
+  const has = [{ value: show(sent.value), small }];
+  return { is: sent.type === 'accept' ? `proposes in ${small}` : before.is, has };
+}

@@ -16,5 +16,5 @@ export const register: Formatter<Message> = {
   },
   // A node stores each value that it tells the others, so its own card shows that value, too.
   stands: (seen) => replicaOf(seen.sent?.type === 'store' ? { ...seen, got: seen.sent } : seen),
-  legend: 'its value, with its version',
+  legend: "Each node shows its value and that value's version.",
 };

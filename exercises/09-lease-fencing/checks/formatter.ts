@@ -1,6 +1,7 @@
 // How diagrams show this exercise: the words on each arrow, and the state of workers, the ledger and the store.
 import type { Formatter } from '#harness';
-import type { Condition, Lock, Message } from '../lease-fencing.ts';
+import { heldFields, type ProcessView, type Seen } from '../../shared/formatters.ts';
+import type { Condition, Lock, Message, Worker } from '../lease-fencing.ts';
 
 // A free lock shows its `until` too, unless that's 0, because some attempts go by it.
 const showLock = ({ holder, token, until }: Lock) =>
@@ -39,28 +40,39 @@ export const leasesAndTokens: Formatter<Message> = {
     refused: ({ token }) => `refuse ${token}`,
   },
   // A process's state: `is` describes it, and `has` is its token. The fields tell the processes apart: a worker has a
-  // `token`, the ledger a `balance`, and the store `conflicts`.
-  stands({ fields, sent, before }) {
-    const { lock, balance, token } = fields as Partial<{
-      lock: Lock;
-      balance: number;
-      token: number;
-    }>;
-    if (token !== undefined) {
-      const has = token === 0 ? [] : [{ value: String(token) }];
-      return { is: token === 0 ? 'has no lease' : 'holds the lease', leads: token > 0, has };
-    }
-    if (balance !== undefined) {
-      const admits = sent?.type === 'balance' || sent?.type === 'written';
-      return {
-        is: `balance ${balance}`,
-        has: admits ? [{ value: String(sent.token) }] : (before.has ?? []),
-      };
-    }
-    if (!('conflicts' in fields)) return undefined;
+  // `task`, the ledger a `balance`, and the store `conflicts`.
+  stands(seen) {
+    if ('task' in seen.fields) return workerOf(seen);
+    if ('balance' in seen.fields) return ledgerOf(seen);
+    if (!('conflicts' in seen.fields)) return undefined;
+    const { lock } = heldFields(seen, ['lock']) as { lock?: Lock };
     if (lock === undefined) return { is: 'no lock' };
     const is = lock.holder === '' ? 'lock is free' : `${lock.holder} until ${lock.until}`;
     return { is, has: [{ value: String(lock.token) }] };
   },
-  legend: 'its token, or the last one that it let in',
+  legend: 'The numbers are fencing tokens. The ledger shows the one that it remembers.',
 };
+
+/** A worker saves neither its lease nor its task, so a crash takes both. */
+function workerOf({ fields, isDown }: Seen<Message>): ProcessView {
+  const { token = 0, task } = (isDown ? {} : fields) as Partial<Worker>;
+  const plan = task?.sum === undefined ? `wants to add ${task?.amount}` : `will write ${task.sum}`;
+  const also = task ? plan : '';
+  if (token === 0) return { is: 'has no lease', also, leads: false };
+  return { is: 'holds the lease', also, leads: true, has: [{ value: String(token) }] };
+}
+
+/** The ledger with its newest token. If an attempt has another field for that, it's the last one that was let in. */
+function ledgerOf(seen: Seen<Message>): ProcessView {
+  const { fields, sent, before, isDown, disk } = seen;
+  const { balance = 0, newest } = heldFields(seen, ['balance', 'newest']);
+  const is = `balance ${balance}`;
+  if ('token' in Object(fields['newest'])) {
+    const { token } = Object(newest);
+    return { is, has: token ? [{ value: String(token) }] : [] };
+  }
+  if (sent?.type === 'balance' || sent?.type === 'written')
+    return { is, has: [{ value: String(sent.token) }] };
+  const isForgotten = isDown && [...(disk?.keys() ?? [])].every((key) => key === 'balance');
+  return { is, has: isForgotten ? [] : (before.has ?? []) };
+}

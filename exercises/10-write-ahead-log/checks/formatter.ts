@@ -39,7 +39,7 @@ export const writeAheadLog: Formatter<Message> = {
     const has = log?.map((entry, i) => ({ place: i + 1, value: named(entry) }));
     return has && { is: isDamaged ? 'damaged' : '', has };
   },
-  legend: "the entries that count, or a file's lines",
+  legend: 'A store shows its valid entries, and a file its lines.',
 };
 
 function entries(count: number): string {

@@ -1,6 +1,13 @@
 // How diagrams word Raft's messages (`says`), and what they show of a server's state (`stands`).
 import type { Formatter } from '#harness';
-import { raftLog, raftRole } from '../../shared/formatters.ts';
+import {
+  heldFields,
+  RAFT_SAVED,
+  raftLog,
+  raftRole,
+  raftTally,
+  type Seen,
+} from '../../shared/formatters.ts';
 import type { Entry, Message } from '../replicated-log.ts';
 import { showCommand, showEntries } from './wording.ts';
 
@@ -24,20 +31,35 @@ export const replicatedLog: Formatter<Message> = {
     RequestVoteReply: ({ term, voteGranted }) => `${voteGranted ? 'yes' : 'no'}, in term ${term}`,
   },
   stands(seen) {
-    const role = raftRole(seen);
-    const { log = [], commitIndex = 0, lastApplied = commitIndex, votedFor } = seen.fields;
+    const { sent, got, to, isDown } = seen;
+    if (sent?.type === 'Write')
+      return { is: `waits for ${to} to write ${showCommand(sent.command)}` };
+    if (got?.type === 'WriteReply') return { is: `was told: ${got.outcome}` };
+    const fields = isDown ? savedFields(seen) : seen.fields;
+    const { log = [], commitIndex = 0, lastApplied = commitIndex, votedFor, currentTerm } = fields;
+    const role = isDown ? { is: `in term ${currentTerm}` } : raftRole(seen);
     // An entry reads `4x`, as in messages and tables, so its term needs no small print.
-    const has = raftLog(seen, (entry: Entry) => showEntries([entry])).map((token) => ({
-      ...token,
-      small: '',
-    }));
+    const has = raftLog({ ...seen, fields }, (entry: Entry) => showEntries([entry])).map(
+      (token) => ({
+        ...token,
+        small: '',
+      }),
+    );
     // The entries show what's committed, so the two indexes are only named where they differ from that.
     const remarks = [
-      votedFor && `voted for ${votedFor}`,
+      raftTally(seen) || (votedFor && `voted for ${votedFor}`),
       commitIndex > log.length && `${commitIndex} committed`,
       lastApplied !== commitIndex && `${lastApplied} applied`,
     ];
     return role && { ...role, also: remarks.filter(Boolean).join(', '), has };
   },
-  legend: 'entries. 4x is x of term 4. ✓ committed',
+  legend: '4x is the command x from term 4, and ✓ means committed.',
 };
+
+/** The term, the vote and the log of a crashed server. On its disk, each entry is a line such as `4 x`. */
+function savedFields(seen: Seen<Message>): Seen<Message>['fields'] {
+  const { currentTerm, votedFor } = heldFields(seen, RAFT_SAVED);
+  const lines = String(seen.disk?.get('log') ?? '').matchAll(/(\d+) (.*)\n/g);
+  const log = [...lines].map(([, term, command]) => ({ term: Number(term), command }));
+  return { currentTerm, votedFor, log } as never;
+}

@@ -1,6 +1,7 @@
 // How diagrams show this exercise: the words on each arrow, the log's entries, and each server's balance.
 import { type Formatter, show } from '#harness';
-import type { Message } from './server.ts';
+import type { ProcessView, Seen } from '../../shared/formatters.ts';
+import type { Message, Saved } from './server.ts';
 
 export const sameLog: Formatter<Message> = {
   says: {
@@ -17,18 +18,37 @@ export const sameLog: Formatter<Message> = {
     read: ({ after }) => `what's after ${after}?`,
     entry: ({ request: { client, seq, at } }) => `${client} ${seq}, at ${at}`,
   },
-  // A process's state is read from its messages and notes, because attendees choose their own fields.
-  stands({ sent, got, noted, before: { has = [] } }) {
-    if ('balance' in noted)
-      return {
-        is: `balance ${show(noted['balance'])}`,
-        also: 'n' in noted ? `after entry ${noted['n']}` : '',
-      };
+  stands(seen) {
+    const { sent, got, noted, disk } = seen;
+    const { has = [] } = seen.before;
+    if ('balance' in noted || disk?.has('saved')) return serverOf(seen);
     if (sent?.type === 'request') return { is: `waits for reply ${sent.seq}` };
     if (got?.type === 'reply') return { is: `was told: balance ${got.reply}` };
     if (got?.type !== 'append') return undefined;
     const place = Number(has.at(-1)?.place ?? 0) + 1;
     return { is: '', has: [...has, { place, value: `${got.client} #${got.seq}` }] };
   },
-  legend: "the log's entries. alice #1: her request 1",
+  legend: "In the log, alice #1 is Alice's first request.",
 };
+
+/** A server's balance, which the given code notes and saves after each entry, and how many requests it remembers. */
+function serverOf({ fields, noted, disk, isDown }: Seen<Message>): ProcessView {
+  const saved = disk?.get('saved') as Saved | undefined;
+  const { balance, n } =
+    'balance' in noted ? noted : { balance: saved?.state.balance, n: saved?.n };
+  const inMemory = countReplies(fields['state']) ?? countReplies(fields);
+  const count = isDown ? (countReplies(saved?.state) ?? 0) : inMemory;
+  const remarks = [
+    n && `after entry ${n}`,
+    inMemory !== undefined && `remembers ${count} ${count === 1 ? 'request' : 'requests'}`,
+  ];
+  return { is: `balance ${show(balance)}`, also: remarks.filter(Boolean).join(', ') };
+}
+
+/** Undefined unless the replies are in a record `done`, as in the solution. Attendees choose their own fields. */
+function countReplies(owner: unknown): number | undefined {
+  const { done } = Object(owner);
+  if (!done || 'size' in Object(done)) return undefined;
+  const records = Object.values(done);
+  return records.every((each) => 'reply' in Object(each)) ? records.length : undefined;
+}

@@ -27,5 +27,5 @@ export const storeFormatter: Formatter<Message> = {
     const place = Number(has.at(-1)?.place ?? 0) + 1;
     return { ...before, has: [...has, { place, value: show(sent.value), small: sent.timestamp }] };
   },
-  legend: 'committed values, with their timestamps',
+  legend: 'Each store shows its committed values with their timestamps.',
 };

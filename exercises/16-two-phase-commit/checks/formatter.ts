@@ -1,5 +1,6 @@
 // How diagrams show the messages, and where each server stands in each transaction.
 import type { Formatter } from '#harness';
+import { isOnDisk, tally, type Seen, type Token } from '../../shared/formatters.ts';
 import type { Message } from '../two-phase-commit.ts';
 
 export const twoPhaseCommit: Formatter<Message> = {
@@ -9,23 +10,33 @@ export const twoPhaseCommit: Formatter<Message> = {
     decision: ({ tx, outcome }) => `${outcome} ${tx}`,
     inquiry: ({ tx }) => `what about ${tx}?`,
   },
-  // A server's state comes from its messages and notes, because people choose their own fields. It `has` a token for each
-  // transaction, which `isSure` once the outcome is known.
-  stands({ sent, noted, before }) {
-    const tx = sent?.tx ?? (noted['finished'] as string | undefined);
-    if (tx === undefined || sent?.type === 'inquiry') return undefined;
-    const others = (before.has ?? []).filter(({ place }) => place !== tx);
-    const isOver = before.has?.some(({ place, isSure }) => place === tx && isSure);
-    const outcome = sent?.type === 'decision' ? sent.outcome : noted['outcome'];
-    if (isOver && outcome === undefined) return undefined;
-    const value = String(outcome ?? (sent?.type === 'vote' ? sent.vote : 'asks'));
-    const token = { value, small: tx, place: tx, isSure: outcome !== undefined };
-    const has = [...others, token];
+  // A server `has` a token for each transaction, which `isSure` once the outcome is known.
+  stands(seen) {
+    const { hasRoom, yeses } = seen.fields;
+    const has = transactionsOf(seen);
+    if (has.length === 0 && seen.before.is === '') return undefined;
     const having = (word: string) => has.flatMap((each) => (each.value === word ? each.place : []));
     const doubts = having('yes').join(', ');
     const open = having('asks').join(', ');
-    if (doubts !== '') return { is: `in doubt about ${doubts}`, has };
-    return { is: open === '' ? 'waits for nothing' : `waits for votes on ${open}`, has };
+    if (open !== '')
+      return { is: `waits for votes on ${open}`, also: tally(yeses?.[open], 'yes', 'yeses'), has };
+    const also = hasRoom === false && !seen.isDown ? 'is full' : '';
+    return { is: doubts === '' ? 'waits for nothing' : `in doubt about ${doubts}`, also, has };
   },
-  legend: 'what it has said about each transaction. ✓ final',
+  legend: 'T1 is the first transaction, and ✓ marks a final outcome.',
 };
+
+/** What a server has sent and noted, because people choose their own fields. A crash takes whatever its disk lacks. */
+function transactionsOf(seen: Seen<Message>): readonly Token[] {
+  const { sent, noted, isDown } = seen;
+  const { has = [] } = seen.before;
+  if (isDown) return has.filter(({ place }) => isOnDisk(seen, String(place)));
+  const tx = sent?.tx ?? (noted['finished'] as string | undefined);
+  if (tx === undefined || sent?.type === 'inquiry') return has;
+  const isOver = has.some(({ place, isSure }) => place === tx && isSure);
+  const outcome = sent?.type === 'decision' ? sent.outcome : noted['outcome'];
+  if (isOver && outcome === undefined) return has;
+  const value = String(outcome ?? (sent?.type === 'vote' ? sent.vote : 'asks'));
+  const token = { value, small: tx, place: tx, isSure: outcome !== undefined };
+  return [...has.filter(({ place }) => place !== tx), token];
+}

@@ -21,5 +21,5 @@ export const carts: Formatter<Message> = {
       })),
     };
   },
-  legend: 'the entries of its cart, by tag',
+  legend: 'Each item in a cart is shown with its tag.',
 };

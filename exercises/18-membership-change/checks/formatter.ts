@@ -43,5 +43,5 @@ export const changingCluster: Formatter<Message> = {
     title: 'The logs by then, as term:entry. {12} is short for {s1 s2}.',
     line: showServer,
   },
-  legend: 'entries, with their terms. {123} is short for {s1 s2 s3}. ✓ committed',
+  legend: 'Each entry has its term, and ✓ means committed. {123} is the cluster s1, s2, s3.',
 };

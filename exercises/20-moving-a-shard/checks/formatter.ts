@@ -42,5 +42,5 @@ export const formatter: Formatter<Message> = {
       })),
     };
   },
-  legend: 'its shards, with the values of their counters',
+  legend: 'Each server shows its shards with their counters.',
 };

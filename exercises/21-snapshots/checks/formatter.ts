@@ -53,5 +53,6 @@ export const formatter: Formatter<Message> = {
     return role && { ...role, also, has: offset > 0 ? [cut, ...kept] : kept };
   },
   overview: { title: 'The disks by then:', line: showDisk },
-  legend: 'entries, with their terms. –: no-op. cut: gone up to here. ✕a: delete a. ✓ applied',
+  legend:
+    'Each entry has its term, and ✓ means applied. ✕a deletes a, – does nothing, and a snapshot replaces all up to “cut”.',
 };

@@ -1,21 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ourCodeFor } from '../../apps/diff/our-code.ts';
 import { rowsOf } from '../../apps/diff/rows.ts';
 import { stepCodeOf } from '../../apps/diff/step-code.ts';
-import { loadTour } from '../../attempt/load-tour.ts';
+import { loadTour, type SwitchOnPage, type TourOnPage } from '../../attempt/load-tour.ts';
 import { exportsOf } from '../../attempt/load.ts';
+import { keysPage } from '../../cli/watching/keys.ts';
 import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
+import type { PlayedTour } from '../../engine/tour/play-tour.ts';
 import { findExercise, numberOf, tourFile } from '../../workspace/exercises/catalog.ts';
 import { playSwitch, recordTour, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { ruleLines } from '../../workspace/exercises/rule-lines.ts';
+import { ROOT } from '../../workspace/system/paths.js';
 import { askedExercises, isAsked } from './asked.ts';
 
 /** People give up on a longer puzzle. */
 const MAX_MOVES = 12;
 /** Their decks and the agendas count on switches. */
-const TAUGHT = /^(00|01|02|05|06|11|16)-/;
+const TAUGHT = /^(00|01|02|05|06|09|11|12|16)-/;
 
 describe.for(askedExercises)('the switches of $id', async (exercise) => {
   const flaws = (await knownMistakes(exercise)).flatMap((mistake) => mistake.switch?.flaw ?? []);
@@ -62,14 +67,51 @@ const ANSWERS: Readonly<Record<string, RegExp>> = {
   '02': /this\.counter|'pending'/,
   '05': /highest|this\.promised = ballot/,
   '06': /isFree/,
+  '09': /hasRunOut|newest\.by|by: worker/,
   '11': /isMine/,
+  '12': /\$\{seq\}|done\.at/,
   '16': /outcome === undefined/,
 };
+
+/** What the first process to crash in a win shows at that very moment. */
+const AT_THE_CRASH: Readonly<Record<string, readonly [withoutRule: string, withRule: string]>> = {
+  '02 Read two replicas': ['has no value', 'has no value'],
+  '02 Save, then confirm': ['has no value', "'old'"],
+  '05 Remember your vote': ["promised nothing, hasn't voted", "promised 1.p1, 'pizza'"],
+  '06 Remember your vote': ['in term 0', 'in term 1, voted for s1'],
+  '09 Remember the token': ['balance 0', 'balance 0, 2'],
+  "11 Commit what's safe": ['in term 6, voted for s1, 1a, 4x', 'in term 6, voted for s1, 1a, 4x'],
+  '12 Save your replies': [
+    'balance 10, after entry 1, remembers 0 requests',
+    'balance 10, after entry 1, remembers 1 request',
+  ],
+  '16 Save the decision': ['waits for nothing', 'waits for nothing, commit'],
+};
+
+/** All words in a process's view, after the entry with this index. */
+function viewOf({ trace }: PlayedTour, id: string, index = Infinity): string {
+  const {
+    is,
+    also,
+    has = [],
+  } = trace.entries.findLast((it) => it.process === id && it.index <= index && it.stands)?.stands ??
+  {};
+  return [is, also, ...has.map(({ value }) => value)].filter(Boolean).join(', ');
+}
+
+async function viewsAtTheCrash(tour: TourOnPage, rule: SwitchOnPage): Promise<readonly string[]> {
+  const runs = [await playSwitch(tour, rule), await playSwitch(tour, { ...rule, edit: undefined })];
+  return runs.map((run) => {
+    const crash = run.trace.entries.slice(run.detour?.start).find(({ kind }) => kind === 'crash')!;
+    return viewOf(run, crash.process, crash.index);
+  });
+}
 
 describe.for(askedExercises.filter(({ id }) => TAUGHT.test(id)))(
   'the game of $id',
   async (exercise) => {
-    const { script, solution = '', switches = [] } = await recordTour(exercise);
+    const tour = await recordTour(exercise);
+    const { script, solution = '', switches = [] } = tour;
     const answer = ANSWERS[numberOf(exercise)]!;
 
     test('has a challenge that fits in a heading', () => {
@@ -89,6 +131,26 @@ describe.for(askedExercises.filter(({ id }) => TAUGHT.test(id)))(
       expect(title).toMatch(/^\S+( \S+){1,3}$/);
       expect(title.length).toBeLessThanOrEqual(MAX_TITLE_LENGTH);
       expect(hint).toMatch(/[.?]$/);
+    });
+
+    test.for(switches)('$title begins with a description of each process', async (rule) => {
+      const run = await playSwitch(tour, rule, []);
+      expect(run.trace.processes.filter((id) => viewOf(run, id) === '')).toEqual([]);
+    });
+
+    test.for(switches.filter(({ win }) => win.some((move) => move.endsWith(' crashes'))))(
+      '$title shows at a crash just what survives it',
+      async (rule) => {
+        expect(await viewsAtTheCrash(tour, rule)).toEqual(
+          AT_THE_CRASH[`${numberOf(exercise)} ${rule.title}`],
+        );
+      },
+    );
+
+    test('is announced by the brief, after the tour, and by npm start', () => {
+      const brief = readFileSync(join(ROOT, exercise.folder, 'README.md'), 'utf8');
+      expect(brief).toMatch(/^Watch it work: .*\s+^Then break it: [^.`]*_Break it_/m);
+      expect(keysPage(exercise, false)).toContain('break it');
     });
 
     test.for(switches)('$title is written in step $step', ({ edit, step }) => {
@@ -111,11 +173,38 @@ describe.for(askedExercises.filter(({ id }) => TAUGHT.test(id)))(
   },
 );
 
+test.runIf(isAsked('03'))("npm start doesn't offer to break an exercise without rules", () => {
+  expect(keysPage(findExercise('03'), false)).not.toContain('break it');
+});
+
+/** Each turns the solution into an attempt with other fields or other keys on its disk. */
+const RENAMINGS = [
+  ['02', 'Save, then confirm', /(?<=disk\.\S+\()key/g, "'my ' + key", 'has no value', "'old'"],
+  ['05', 'Remember your vote', /promised/g, 'floor', 'promised nothing', "promised 1.p1, 'pizza'"],
+  ['09', 'Remember the token', /newest/g, 'fence', 'balance 0', 'balance 0, 2'],
+  ['16', 'Save the decision', /outcomes/g, 'log', 'waits for nothing', 'waits for nothing, commit'],
+] as const;
+
+test.for(RENAMINGS.filter(([number]) => isAsked(number)))(
+  'in %s, the crash of "%s" also shows what survives in code with other names',
+  async ([number, title, name, otherName, ...views]) => {
+    const tour = await recordTour(findExercise(number));
+    const rule = tour.switches!.find((each) => each.title === title)!;
+    const solution = tour.solution!.replaceAll(name, otherName);
+    const flawed = applyMistake(tour.solution!, { edit: rule.edit! }).replaceAll(name, otherName);
+    expect(solution).not.toBe(tour.solution);
+    expect(
+      await viewsAtTheCrash({ ...tour, solution }, { ...rule, edit: [solution, flawed] }),
+    ).toEqual(views);
+  },
+);
+
 const RESCUES = [
   ['00', 'Half of the servers', 'anna says “reached”'],
   ['02', 'trusts the first reply', 'bob says “gets null”'],
   ['02', 'one replica confirms', 'alice says “done”'],
   ['05', 'ignores the votes', "p2 sends “accept 'sushi'"],
+  ['09', 'out of date', 'ledger sends “written”'],
   ['11', 'applies a write at once', 's1 says “applies x”'],
 ] as const;
 

@@ -12,7 +12,7 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly timeouts?: (timer: string) => string | undefined;
   /** A process after one of its events. Undefined if that changed nothing. If it throws, that's the same. */
   readonly stands?: (seen: Seen<Message>) => ProcessView | undefined;
-  /** What tokens mean: `entries, with their terms. ✓ committed` */
+  /** What tokens mean: `Each entry has its term, and ✓ means committed.` */
   readonly legend?: string;
   /** Divides a counterexample into turns, unless it was played in turns. See `atRequestsAndFaults`. */
   readonly divides?: (trace: Trace, marks: readonly number[]) => NonNullable<Trace['turns']>;
@@ -40,6 +40,12 @@ export interface Seen<Message> {
   readonly to?: string | undefined;
   /** Where the message comes from that it gets. */
   readonly from?: string | undefined;
+  /** The name of the process. */
+  readonly process?: string;
+  /** True from a crash until the restart. `fields` still has what the crash wiped, so go by `disk`. */
+  readonly isDown?: boolean;
+  /** What the process has written to its disk, by key. At a crash, this is already just what survives. */
+  readonly disk?: ReadonlyMap<string, unknown>;
   readonly before: ProcessView;
 }
 
@@ -80,13 +86,21 @@ export function processViewsIn(trace: Trace): ReadonlyMap<number, ProcessView> {
   const changed = new Map<number, ProcessView>();
   const fields = new Map<string, Seen<never>['fields']>();
   const now = new Map<string, ProcessView>();
+  const disks = new Map<string, Map<string, unknown>>();
+  const down = new Set<string>();
   for (const event of stands === undefined ? [] : trace.events) {
     const { index, kind, process } = event;
     const after = STEPS.has(kind) ? trace.changes?.get(index)?.after : undefined;
     if (after !== undefined) fields.set(process, Object.fromEntries(after) as never);
+    if (kind === 'crash') down.add(process);
+    if (kind === 'restart') down.delete(process);
+    const disk = disks.get(process) ?? new Map<string, unknown>();
+    disks.set(process, disk);
+    updateDisk(disk, event, trace.events[index + 1]);
+    const state = { process, fields: fields.get(process) ?? {}, disk, isDown: down.has(process) };
     const before = now.get(process) ?? { is: '' };
     try {
-      const next = stands?.({ fields: fields.get(process) ?? {}, ...partsOf(event), before });
+      const next = stands?.({ ...state, ...partsOf(event), before });
       const view = next && { ...next, has: next.has?.slice(-MAX_TOKENS) ?? [] };
       const text = JSON.stringify(view ?? before);
       if (view === undefined || text === JSON.stringify(before) || /undefined/.test(text)) continue;
@@ -97,6 +111,15 @@ export function processViewsIn(trace: Trace): ReadonlyMap<number, ProcessView> {
     }
   }
   return changed;
+}
+
+/** Applies an event to its process's disk. What a crash loses is recorded in the `next` entry. */
+function updateDisk(disk: Map<string, unknown>, event: TraceEvent, next?: TraceEvent): void {
+  if (event.kind === 'write') disk.set(event.key, event.value);
+  if (event.kind === 'append') disk.set(event.key, `${disk.get(event.key) ?? ''}${event.text}`);
+  if (event.kind !== 'crash' || next?.kind !== 'forgot') return;
+  for (const key of next.keys) disk.delete(key);
+  for (const [key, value] of next.left) disk.set(key, value);
 }
 
 function partsOf(event: TraceEvent): Pick<Seen<never>, 'sent' | 'to' | 'from' | 'got' | 'noted'> {

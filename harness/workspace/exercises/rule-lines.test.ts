@@ -44,3 +44,12 @@ test('a wrong line is shown with its replacement, and the rest of the function s
 test("a field is shown without the stub's marks", () => {
   expect(shownFor(['= 0', '= 1'])).toEqual(['-votes = 1;', '+votes = 0;']);
 });
+
+test("a line isn't changed just because an edit has left its indentation behind", () => {
+  expect(shownFor(['this.votes += 1;\n', ''])).toEqual([
+    ' save(): void {',
+    '+  this.votes += 1;',
+    '   …',
+    ' }',
+  ]);
+});

@@ -5,15 +5,19 @@ import { bestPairing } from '../../attempt/pairing.ts';
 import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 
 /**
- * The diff that takes a mistake out of the solution again. For each function or field, it has the first group of
- * changed lines, since later ones usually just adapt to it.
+ * The diff that takes a mistake out of the solution again. For as many functions and fields as fit, it has the first
+ * group of changed lines, since later ones usually just adapt to it.
  */
 export function ruleLines(solution: string, edit: Mistake['edit']): readonly RuleLine[] {
   const flawed = linesByDeclaration(applyMistake(solution, { edit }));
   const whole = linesByDeclaration(applyMistake(solution, { edit: [] }));
-  return [...new Set([...whole.keys(), ...flawed.keys()])].flatMap((name) =>
-    firstChangeIn(diffOf(flawed.get(name) ?? [], whole.get(name) ?? [])),
-  );
+  const lines: RuleLine[] = [];
+  for (const name of new Set([...flawed.keys(), ...whole.keys()])) {
+    const change = firstChangeIn(diffOf(flawed.get(name) ?? [], whole.get(name) ?? []));
+    if (lines.length > 0 && lines.length + change.length > MAX_LINES) break;
+    lines.push(...change);
+  }
+  return lines;
 }
 
 /** The lines of each declaration, dedented, and without comments or empty lines. */
@@ -31,7 +35,9 @@ function linesByDeclaration(code: string): ReadonlyMap<string, readonly string[]
 }
 
 function diffOf(before: readonly string[], after: readonly string[]): readonly RuleLine[] {
-  const pairs = bestPairing(before, after, (one, other) => (one === other ? 1 : -1));
+  const pairs = bestPairing(before, after, (one, other) =>
+    one?.trim() === other?.trim() ? 1 : -1,
+  );
   return pairs.map(([old, text]): RuleLine => {
     if (text === undefined) return { change: 'removed', text: old ?? '' };
     return { change: old === undefined ? 'added' : 'none', text };
@@ -44,9 +50,10 @@ function firstChangeIn(diff: readonly RuleLine[]): readonly RuleLine[] {
   if (start < 0) return [];
   const unchanged = diff.findIndex(({ change }, i) => i > start && change === 'none');
   const end = unchanged < 0 ? diff.length : unchanged;
-  // A line that replaces nothing, such as a flush, only makes sense after the line before it.
+  // A replacement or a condition explains itself, but a line such as a flush needs the line before it.
   const isReplacement = diff[start]?.change !== diff[end - 1]?.change;
-  const first = isReplacement ? start : start - 1;
+  const isCondition = /^\s*if\b/.test(diff[start]?.text ?? '');
+  const first = isReplacement || isCondition ? start : start - 1;
   const isShown = (i: number) => i === 0 || i === diff.length - 1 || (i >= first && i < end);
   return diff.flatMap((line, i) => {
     if (isShown(i)) return line;
@@ -54,6 +61,8 @@ function firstChangeIn(diff: readonly RuleLine[]): readonly RuleLine[] {
   });
 }
 
+/** More lines don't fit beside the board. */
+const MAX_LINES = 9;
 const GAP: RuleLine = { change: 'none', text: '  …' };
 /** Strings are matched too, so that the slashes in one aren't taken for a comment. */
 const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1).)*\1|\/\/.*|\/\*[^]*?\*\//g;
