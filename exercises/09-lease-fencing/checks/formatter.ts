@@ -48,9 +48,9 @@ export const leasesAndTokens: Formatter<Message> = {
     const { lock } = heldFields(seen, ['lock']) as { lock?: Lock };
     if (lock === undefined) return { is: 'no lock' };
     const is = lock.holder === '' ? 'lock is free' : `${lock.holder} until ${lock.until}`;
-    return { is, has: [{ value: String(lock.token) }] };
+    return { is, has: [{ value: `token ${lock.token}` }] };
   },
-  legend: 'The numbers are fencing tokens. The ledger shows the one that it remembers.',
+  legend: 'The ledger shows the fencing token that it remembers.',
 };
 
 /** A worker saves neither its lease nor its task, so a crash takes both. */
@@ -59,7 +59,7 @@ function workerOf({ fields, isDown }: Seen<Message>): ProcessView {
   const plan = task?.sum === undefined ? `wants to add ${task?.amount}` : `will write ${task.sum}`;
   const also = task ? plan : '';
   if (token === 0) return { is: 'has no lease', also, leads: false };
-  return { is: 'holds the lease', also, leads: true, has: [{ value: String(token) }] };
+  return { is: 'holds the lease', also, leads: true, has: [{ value: `token ${token}` }] };
 }
 
 /** The ledger with its newest token. If an attempt has another field for that, it's the last one that was let in. */
@@ -69,10 +69,10 @@ function ledgerOf(seen: Seen<Message>): ProcessView {
   const is = `balance ${balance}`;
   if ('token' in Object(fields['newest'])) {
     const { token } = Object(newest);
-    return { is, has: token ? [{ value: String(token) }] : [] };
+    return { is, has: token ? [{ value: `token ${token}` }] : [] };
   }
   if (sent?.type === 'balance' || sent?.type === 'written')
-    return { is, has: [{ value: String(sent.token) }] };
+    return { is, has: [{ value: `token ${sent.token}` }] };
   const isForgotten = isDown && [...(disk?.keys() ?? [])].every((key) => key === 'balance');
   return { is, has: isForgotten ? [] : (before.has ?? []) };
 }

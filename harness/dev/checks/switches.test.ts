@@ -79,7 +79,7 @@ const AT_THE_CRASH: Readonly<Record<string, readonly [withoutRule: string, withR
   '02 Save, then confirm': ['has no value', "'old'"],
   '05 Remember your vote': ["promised nothing, hasn't voted", "promised 1.p1, 'pizza'"],
   '06 Remember your vote': ['in term 0', 'in term 1, voted for s1'],
-  '09 Remember the token': ['balance 0', 'balance 0, 2'],
+  '09 Remember the token': ['balance 0', 'balance 0, token 2'],
   "11 Commit what's safe": ['in term 6, voted for s1, 1a, 4x', 'in term 6, voted for s1, 1a, 4x'],
   '12 Save your replies': [
     'balance 10, after entry 1, remembers 0 requests',
@@ -181,7 +181,7 @@ test.runIf(isAsked('03'))("npm start doesn't offer to break an exercise without 
 const RENAMINGS = [
   ['02', 'Save, then confirm', /(?<=disk\.\S+\()key/g, "'my ' + key", 'has no value', "'old'"],
   ['05', 'Remember your vote', /promised/g, 'floor', 'promised nothing', "promised 1.p1, 'pizza'"],
-  ['09', 'Remember the token', /newest/g, 'fence', 'balance 0', 'balance 0, 2'],
+  ['09', 'Remember the token', /newest/g, 'fence', 'balance 0', 'balance 0, token 2'],
   ['16', 'Save the decision', /outcomes/g, 'log', 'waits for nothing', 'waits for nothing, commit'],
 ] as const;
 
