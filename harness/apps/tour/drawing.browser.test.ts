@@ -4,12 +4,10 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium.ts';
-import { bundleScript } from '../../workspace/build/page-script.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { recordTour } from '../../workspace/exercises/good-run.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tourPage } from './tour-page.ts';
-import { TRACE_SCRIPT } from './trace-page.ts';
 
 describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => {
   const folder = makeTemporaryFolder('kata drawing ');
@@ -22,28 +20,32 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
       reducedMotion: 'reduce',
       viewport: { width: 390, height: 750 },
     });
-    const scripts = { page: await bundleScript(TRACE_SCRIPT), thread: '' };
-    const attendee = { heading: '', path: '', own: '', isGreen: false };
-    for (const number of ['11', '13'])
+    const attempt = { path: '', code: '', isGreen: false };
+    for (const number of ['06', '11', '13']) {
+      const tour = await recordTour(findExercise(number));
       writeFileSync(
         fileOf(number),
-        tourPage(await recordTour(findExercise(number)), attendee, scripts),
+        await tourPage({ id: number, number, title: '', tour, attempt }),
       );
+    }
   });
   afterAll(() => browser.close());
 
   async function open(number: string, scene: number): Promise<void> {
     await page.goto(pathToFileURL(fileOf(number)).href);
+    await page.evaluate('document.fonts.ready');
     for (let i = 1; i < scene; i++) await page.keyboard.press('ArrowRight');
   }
   const texts = (selector: string) => page.locator(selector).allTextContents();
   const boxes = (selector: string): Promise<Record<'left' | 'right', number>[]> =>
     page
-      .locator(`#cluster ${selector}`)
+      .locator(`cluster-view ${selector}`)
       .evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
 
-  test('cards keep their size and place, while the sequence diagram grows', async () => {
+  test('processes keep their size and place, while the sequence diagram grows', async () => {
     await open('11', 1);
+    await page.locator('.tour details').evaluate((fold) => fold.setAttribute('open', ''));
+    await page.locator('#summary li').first().waitFor();
     const cards = await boxes('.card');
     expect(cards).toHaveLength(5);
     for (let scene = 2; scene <= 9; scene++) {
@@ -60,10 +62,22 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
     const [line] = await boxes('.partition');
     expect(line!.left).toBeGreaterThan(s1!.right);
     expect(line!.right).toBeLessThan(s2!.left);
-    expect(await texts('.cut-off h3')).toEqual(['s1']);
+    expect(await texts('.cut-off [role=heading]')).toEqual(['s1']);
     expect((await texts('.cut-off .lost')).join()).toMatch(/lost:.*to s2, s3/s);
     await page.keyboard.press('ArrowRight');
     expect(await boxes(':is(.partition, .cut-off)')).toEqual([]);
+  });
+
+  test('a timer is a ring, and a note that repeats the state is left out', async () => {
+    await open('06', 1);
+    expect(await boxes('.ring .left')).toHaveLength(3);
+    const states = [];
+    for (let scene = 2; scene <= 6; scene++) {
+      await page.keyboard.press('ArrowRight');
+      states.push(...(await texts('cluster-view .state')));
+    }
+    expect(states.join()).toContain('leader, term 1');
+    expect(states.join()).not.toContain('leads');
   });
 
   test('logs have a row for each server, and a column for each index', async () => {
@@ -74,8 +88,8 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
 
   test('both stores read their clocks, but only the one in the caption is highlighted', async () => {
     await open('13', 2);
-    expect(await texts('.acted h3')).toEqual(['paris', 'tokyo']);
-    expect(await texts('.changed h3')).toEqual(['paris']);
+    expect(await texts('.acted [role=heading]')).toEqual(['paris', 'tokyo']);
+    expect(await texts('.changed [role=heading]')).toEqual(['paris']);
   });
 
   test("a store's interval overlaps that of a write's arrival until it replies", async () => {

@@ -36,14 +36,16 @@ export function controlsOf(
           ${icon}<span>${face}</span>
         </button>`,
       );
+    const sentence = html`<span class="owner">${move.slice(0, -words.length)}</span
+      >${values.inText(words)}`;
     const [, timer, ending = ''] = /^(\S+) (timeout|runs out)$/.exec(words) ?? [];
     if (ownTimeouts.includes(move) && timer)
       add('timers', 'tool', ICONS.clock, html`${timer} <span class="ending">${ending}</span>`);
-    else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, move);
+    else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, sentence);
     else if (move === plainCrash) add('power', 'tool crash', ICONS.bolt, 'Crash', `crash ${id}`);
     else if (crashes.includes(move)) add('rare', 'tool crash', ICONS.bolt, words);
     else if (words === 'restarts') add('power', 'tool restart', ICONS.undo, 'Restart');
-    else add('requests', 'request', ICONS.next, values.inText(move));
+    else add('requests', 'request', ICONS.next, sentence);
   }
   const shown = firstTimer(process, [...process.timers.keys()]);
   const ringMove =

@@ -19,10 +19,11 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 .ring { --stroke: clamp(2.5px, var(--ring) * 0.04, 4.5px); --rim: max(4.5px, var(--ring) * 0.1);
   position: relative; display: grid; flex: none; height: var(--ring); padding: var(--rim); font-size: var(--name); line-height: 1.05;
   width: max(var(--ring), var(--letters) * 0.56em + 0.5em + 2 * var(--rim)); max-width: 100%; }
+.ring.short { --letters: 2; }
 .ring > svg { position: absolute; inset: calc(var(--stroke) / 2); width: calc(100% - var(--stroke)); height: calc(100% - var(--stroke)); overflow: visible; fill: none; stroke-width: var(--stroke); }
 .track { stroke: var(--line); }
 .left { stroke: var(--ink); stroke-linecap: round; }
-.disc { display: flex; flex-direction: column; align-items: center; justify-content: center; min-width: 0; min-height: 0; border-radius: var(--ring); background: var(--card); white-space: nowrap; }
+.disc { position: relative; display: flex; flex-direction: column; align-items: center; justify-content: center; min-width: 0; min-height: 0; border-radius: var(--ring); background: var(--card); white-space: nowrap; }
 .disc .icon { width: max(0.7em, 10px); height: max(0.7em, 10px); margin-top: -0.25em; }
 .leads .disc { background: var(--ink); color: var(--ground); }
 .ring:is(.down, .still) .disc { border: 1.5px dashed var(--edge); background: var(--panel); color: var(--quiet); }
@@ -40,16 +41,16 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 .trouble { color: var(--broken); font-weight: 560; }
 del { color: var(--broken); font-weight: 400; }
 
-.log { display: grid; grid-template-columns: repeat(auto-fill, var(--cell, 3.8em)); gap: 2px; text-align: center; }
+.log { --cell: calc(var(--longest) * 0.55em + 2.3em); display: grid; grid-template-columns: repeat(auto-fill, var(--cell)); gap: 2px; text-align: center; }
 .index { display: block; }
-.cell { display: block; min-height: calc(1.6em + 2px); border: 1px solid var(--line); border-radius: 4px; line-height: 1.6; overflow-wrap: anywhere; }
+.cell { position: relative; display: block; min-height: calc(1.6em + 2px); border: 1px solid var(--line); border-radius: 4px; line-height: 1.6; overflow-wrap: anywhere; }
 .cell sub { line-height: 0; }
-.cell del { font-size: 0.85em; }
+.entry del { position: absolute; top: -0.5em; left: -0.3em; padding-inline: 2px; border-radius: 3px; background: var(--broken-soft); font-size: 0.85em; line-height: 1.1; }
 .entry { border: 1px dashed var(--value); border-radius: var(--shape); color: var(--on); font-weight: 600; }
 .entry.sure { border-style: solid; background: var(--soft); }
 #logs { display: grid; grid-template-columns: auto minmax(0, auto); justify-content: center; align-items: end; gap: 3px 0.7em; }
 #logs > b { line-height: 1.75; }
-#logs .log { width: calc(var(--cells) * (var(--cell, 3.8em) + 2px)); max-width: 100%; }
+#logs .log { width: calc(var(--cells) * (var(--cell) + 2px)); max-width: 100%; }
 #logs .log ~ .log .index { height: 0; overflow: hidden; }
 #legend { color: var(--quiet); font-size: 12px; text-align: center; }
 

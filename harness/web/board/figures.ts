@@ -56,7 +56,7 @@ export class Figures {
       stroke-dasharray="${percent} 100"
     />`;
     return html`<div
-      class="ring ${process.life} ${leads ? 'leads' : ''} ${timer ? 'timed' : ''}"
+      class="ring ${process.life} ${leads ? 'leads' : ''} ${timer ? 'timed' : ''} ${id.length <= 2 ? 'short' : ''}"
       data-disc="${id}"
     >
       <svg aria-hidden="true">

@@ -6,7 +6,7 @@ import { ifSkipped, lacksChromium, launchChromium } from '../../dev/e2e/chromium
 import { winOutage, winRules, type WonGame } from '../../dev/e2e/winning-positions.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { pageStyle } from '../../workspace/build/page-style.ts';
-import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
 import type { Position } from '../game/position.ts';
 import type { GameBoard } from './game-board.ts';
@@ -47,16 +47,23 @@ describe.skipIf(lacksChromium)(`the board${ifSkipped}`, () => {
     );
   const lastMove = () => page.locator('game-board').getAttribute('data-move');
   const focused = () => page.locator('button:focus').getAttribute('value');
+  const played = new Map<string, Promise<readonly WonGame[]>>();
+  function gamesOf(exercise: Exercise) {
+    if (!played.has(exercise.id)) played.set(exercise.id, winRules(exercise));
+    return played.get(exercise.id)!;
+  }
   const positionsOf = async (number: string, flaw: string) =>
-    (await winRules(findExercise(number))).find(({ title }) => title.includes(flaw))!.positions;
+    (await gamesOf(findExercise(number))).find(({ title }) => title.includes(flaw))!.positions;
 
   async function expectTidy({ title, positions }: WonGame, screen: typeof LAPTOP): Promise<void> {
+    const discSizes = new Set<number>();
     let firstTops: readonly number[] | undefined;
     for (const [made, position] of positions.entries()) {
       await show(position, screen);
-      const { names, moves, flaws, tops } = await page.evaluate(inspectBoard);
+      const { names, moves, flaws, tops, discPx } = await page.evaluate(inspectBoard);
       const { trace, choices = [], faults = [], violation } = position;
       firstTops ??= tops;
+      if (!violation) discSizes.add(discPx);
       const jumps = violation
         ? []
         : tops.map((top, i) => Math.abs(top - firstTops![i]!)).filter((px) => px > MAX_SHIFT_PX);
@@ -69,11 +76,12 @@ describe.skipIf(lacksChromium)(`the board${ifSkipped}`, () => {
           jumps: [],
         });
     }
+    expect.soft([...discSizes], `${title}: the sizes of its discs`).toHaveLength(1);
   }
 
   test("has a button for each move and room for everything, on the way to each rule's win", async () => {
     for (const exercise of ourExercises)
-      for (const game of await winRules(exercise))
+      for (const game of await gamesOf(exercise))
         for (const screen of [LAPTOP, PHONE]) await expectTidy(game, screen);
   });
 
@@ -188,6 +196,7 @@ function inspectBoard() {
     moves: all('button[value]')
       .map((it) => it.getAttribute('value')!)
       .toSorted(),
+    discPx: all('.ring')[0]!.clientHeight,
     tops: all('.ring, .inbox').map((it) => it.getBoundingClientRect().top),
     flaws,
   };

@@ -137,7 +137,8 @@ export class GameBoard extends HTMLElement {
     // Logs can only be compared if they're below each other.
     const hasRows = !isOver && (isNarrow || columnPx < MIN_COLUMN_PX || owners.length > 0);
     const isRoomy = hasRows
-      ? isNarrow && (order.length <= MAX_ROOMY_ROWS || figures.letters > MAX_SHORT_NAME)
+      ? isNarrow &&
+        order.length <= MAX_ROOMY_ROWS[figures.hasViews || position.clients ? 'views' : 'fields']
       : columnPx >= MIN_ROOMY_COLUMN_PX;
     board.className = [
       isOver ? 'over' : hasRows ? 'rows' : 'columns',
@@ -199,8 +200,9 @@ interface Place {
 /** The height of a process's row, compared with a plain one. It goes by what is known from the start of a game. */
 function rowShare(id: string, { trace, clients }: Position, { logs, hasViews }: Figures): number {
   if (logs.owners.length > 0) return logs.owners.includes(id) ? 1.8 : 1;
-  // A client gets a reply from each server at once.
-  if (clients || hasViews) return clients?.includes(id) ? 1.12 : 1;
+  // A client gets a reply from each server at once, so it gets the room that the servers can spare.
+  if (clients?.includes(id)) return trace.processes.length === 4 ? 1.5 : 1.12;
+  if (clients || hasViews) return 1;
   return trace.entries.find(({ process }) => process === id)?.fields ? 1.6 : 1;
 }
 
@@ -220,9 +222,9 @@ const MIN_WIDE_PX = 600;
 const MIN_COLUMN_PX = 140;
 /** From this width on, a timer's button and Crash fit on the two sides of the disc. */
 const MIN_ROOMY_COLUMN_PX = 295;
-/** With more rows, a phone has no room for the state below the disc, so it goes beside it. */
-const MAX_ROOMY_ROWS = 4;
+/** With more rows, a phone has no room for the state below the disc, so it goes beside it. Raw fields need the width more. */
+const MAX_ROOMY_ROWS = { views: 3, fields: 4 };
 /** In letters. A longer name doesn't fit into a small circle. */
-const MAX_SHORT_NAME = 5;
+const MAX_SHORT_NAME = 6;
 
 customElements.define('game-board', GameBoard);

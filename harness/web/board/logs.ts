@@ -10,6 +10,8 @@ export class Logs {
   /** The processes that have an entry at some time of the run, and the servers whose log stays empty. */
   readonly owners: readonly string[];
   readonly #values: Values;
+  /** The number of characters that each cell has room for. */
+  readonly #longest: number;
   /** The last indexes that the run gets to. */
   readonly #places: readonly Token['place'][];
 
@@ -22,6 +24,10 @@ export class Logs {
       return tokens.length > 0 ? tokens.some(isLogEntry) : views.some((view) => 'leads' in view);
     });
     this.#values = values;
+    const lengths = changes
+      .flatMap(({ stands }) => stands?.has ?? [])
+      .map(({ value, small = '' }) => `${value}${small}`.length);
+    this.#longest = Math.min(MAX_CHARACTERS, Math.max(0, ...new Set(lengths)));
     const places = placesOf(changes.map(({ stands }) => stands));
     const spare = Array.from(
       { length: MIN_CELLS - places.length },
@@ -55,7 +61,11 @@ export class Logs {
       const words = html`${value}<sub>${small}</sub>${isSure ? '✓' : ''}`;
       return html`<li>${index}<span class="cell entry ${look}">${replaced}${words}</span></li>`;
     });
-    return html`<ol class="log" aria-label="Log of ${id}" style="--cells: ${cells.length}">
+    return html`<ol
+      class="log"
+      aria-label="Log of ${id}"
+      style="--cells: ${cells.length}; --longest: ${this.#longest}"
+    >
       ${cells}
     </ol>`;
   }
@@ -71,3 +81,5 @@ export class Logs {
 
 /** Empty cells make a short log look like a log. */
 const MIN_CELLS = 3;
+/** A longer entry takes a second line, because all cells are as wide as the widest. */
+const MAX_CHARACTERS = 10;

@@ -70,8 +70,8 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .columns.roomy .select { width: 34px; }
 .columns:has(.fields) .state.state { min-height: calc(var(--height) * 0.21); }
 .columns.roomy .state { padding-top: 12px; min-height: 90px; }
-.columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: center; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
-.columns.roomy .tool { pointer-events: auto; }
+.columns.roomy .tools { position: absolute; top: 0; display: grid; grid-template-columns: 1fr 1fr; gap: calc(var(--ring) + 4px); place-content: end stretch; align-items: end; width: calc(100% + 16px); height: var(--ring); pointer-events: none; }
+.columns.roomy .tool { min-height: 34px; pointer-events: auto; }
 .columns.roomy .timers { justify-content: end; }
 .columns.roomy .timers .tool { gap: 5px; max-width: min-content; }
 .columns.roomy .timers .tool:not(:hover) { background: none; box-shadow: none; color: var(--quiet); }
@@ -92,7 +92,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .narrow .fields { font-size: min(1em, 12px); }
 .rows .tools { grid-area: tools; }
 .rows .log { grid-area: log; }
-.rows .caption, .narrow kbd, .narrow #legend { display: none; }
+.rows .tray:has(li, button) .caption, .narrow .caption, .narrow .owner, .narrow kbd, .narrow #legend { display: none; }
 .rows.wide { --ring: clamp(44px, var(--height) / var(--count) * 0.8, 88px); padding: 6px 18px 8px 22px; }
 .rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 3px; }
 .rows.wide .process { grid-template: 'ring state log' 1fr 'ring tools tools' minmax(28px, auto) / minmax(var(--ring), auto) 160px minmax(0, 1fr); column-gap: 14px; padding-block: 3px; }
@@ -100,20 +100,22 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows.wide :is(.ring, .state, .log) { align-self: center; }
 .rows.wide .client .ring { --ring: 54px; justify-self: center; }
 .rows.wide .face { min-height: 32px; padding-block: 2px; }
-.rows.wide .log { --cell: 50px; }
+.rows.wide .caption { position: absolute; top: 14px; left: 12px; }
 .rows.wide .cell { min-height: 32px; line-height: 30px; }
 .rows .power { order: -1; }
 .rows .inbox { gap: 3px; }
-.rows.narrow { --cell: 41px; }
 .narrow .tool { gap: 2px; min-height: 24px; padding: 0 4px 0 3px; font-size: 12px; }
 .narrow .request { gap: 4px; min-height: 32px; padding: 2px 6px; }
 .narrow .face { gap: 5px; min-height: 38px; padding: 2px 0 2px 4px; line-height: 1.15; }
 .narrow .sender { min-width: 22px; padding: 0 3px; font-size: 11px; line-height: 20px; }
 .narrow .fates button { height: 32px; }
 .rows.narrow.dense { --ring: clamp(32px, var(--height) / var(--count) - 33px, 46px); }
-.rows.narrow.dense.tight { --ring: 32px; }
+.rows.narrow.dense:has(.log) { --ring: clamp(32px, var(--height) / var(--count) - 42px, 46px); }
+#board.rows.narrow.dense.tight { --ring: 32px; }
 .rows.narrow.dense .seat { padding-block: 2px 1px; }
-.rows.narrow.dense .process { grid-template: 'ring state' auto 'power state' 1fr 'power timers' auto 'log log' auto / 47px minmax(0, 1fr); }
+.rows.narrow.dense .process { grid-template: 'ring state' auto 'power state' 1fr 'power timers' auto 'log log' auto / minmax(47px, auto) minmax(0, 1fr); }
+.rows.narrow.dense .process:has(.power:empty) .ring { grid-row: 1 / 4; }
+.rows.narrow.dense .fates button { height: 28px; }
 .rows.narrow.dense .ring { --name: clamp(11px, 46px / var(--letters), 14px); justify-self: center; }
 .rows.narrow.dense :is(.state, .inbox, .log) { font-size: min(1em, 12px); }
 .rows.narrow.dense .face { min-height: 32px; }
@@ -125,7 +127,8 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows.narrow .log { margin-block: 1px 3px; }
 .rows.narrow .index { height: 0; overflow: hidden; }
 .rows.roomy { --ring: clamp(40px, var(--height) / var(--count) * 0.44, 64px); }
-.rows.roomy:is(.long-names, :has(.fields)) { --ring: 38px; }
+.rows.roomy:has(.fields) { --ring: 38px; }
+.rows.roomy.long-names { --ring: 38px; }
 .rows.roomy .seat { grid-template-columns: minmax(0, 1fr) 54%; padding-top: 5px; }
 .rows.roomy .process { grid-template: 'ring tools' auto 'state state' 1fr 'log log' auto / auto minmax(0, 1fr); }
 .rows.roomy .tools { flex-direction: column; align-items: start; }

@@ -15,8 +15,9 @@ export class Cluster extends HTMLElement {
   readonly #room = document.createElement('div');
   #scenes: Scenes | undefined;
   #drawn = '';
-  /** The width at which this run was fitted last. */
+  /** The size at which this run was fitted last. */
   #width = 0;
+  #height = 0;
   /** The markup of each scene that the cards have to fit. */
   #steady: readonly string[] = [];
 
@@ -25,10 +26,14 @@ export class Cluster extends HTMLElement {
     const root = this.attachShadow({ mode: 'open' });
     root.innerHTML = `<style>${CLUSTER_STYLE}</style>`;
     root.append(Object.assign(this.#room, { id: 'room' }));
-    new ResizeObserver(() => {
+    const refit = () => {
       this.#fit();
       this.#drawLines();
+    };
+    new ResizeObserver(() => {
+      if (this.#width !== this.offsetWidth || this.#height !== this.offsetHeight) refit();
     }).observe(this);
+    if (!document.fonts.check(TYPEFACE)) void document.fonts.load(TYPEFACE).then(refit, refit);
   }
 
   show(trace: TraceData, cursor: number, extras: Extras = {}): void {
@@ -74,6 +79,7 @@ export class Cluster extends HTMLElement {
     }
     if (height > this.clientHeight) this.style.minHeight = `${height}px`;
     this.#width = this.offsetWidth;
+    this.#height = this.offsetHeight;
   }
 
   /** The largest measure of such elements in any scene. Without scenes, it's that of the moment on the screen. */
@@ -155,6 +161,8 @@ function rimOf({ x, y, width, height }: Box, mail: Point): Point {
 }
 
 const [MIN_PX, MAX_PX] = [12, 19];
+/** Sizes that were measured before this font had loaded are wrong. */
+const TYPEFACE = '1em Inter';
 const MOTION = { duration: 400, easing: 'ease-in-out' };
 
 customElements.define('cluster-view', Cluster);
