@@ -15,6 +15,18 @@ export class Store {
     return this.#unsaved.size > 0;
   }
 
+  /** Whether the browser keeps what's stored. Unlike `hasUnsaved`, this knows before anything is lost. */
+  canSave(): boolean {
+    try {
+      // The key has no prefix, so that other tabs take no notice of it.
+      localStorage.setItem('storage-probe', '');
+      localStorage.removeItem('storage-probe');
+      return !this.hasUnsaved;
+    } catch {
+      return false;
+    }
+  }
+
   /** The names that the browser has saved, without the prefix. */
   names(): readonly string[] {
     try {
@@ -67,5 +79,8 @@ export class Store {
   }
 }
 
-/** The drafts and the progress of the playground, and the best runs of the game. */
-export const kataStore = new Store('kata:');
+/**
+ * The drafts and the progress of the playground, and the best runs of the game. A page's two scripts are bundled
+ * separately, but have to see the same unsaved values, so they share one instance.
+ */
+export const kataStore = ((globalThis as { kataStore?: Store }).kataStore ??= new Store('kata:'));

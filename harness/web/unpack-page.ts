@@ -1,10 +1,16 @@
-// The first script of a page that page-file.ts writes. It unzips the data, the worker and the page's own script into
-// `<script>` elements.
 import { element } from './dom.ts';
 import { unzipped } from './unzip.ts';
 
 /** The page's content security policy only runs a script that has the nonce. */
-async function unpack(nonce: string): Promise<void> {
+const nonce = document.currentScript?.nonce ?? '';
+
+/**
+ * Unzips the data, the worker and the main script of a page that page-file.ts has written into `<script>` elements,
+ * which runs the main script. They're at the end of the file, so this waits until all of it has arrived.
+ */
+export async function unpackPage(): Promise<void> {
+  if (document.readyState === 'loading')
+    await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
   const parts: Record<string, string> = await unzipped(element('packed').textContent).json();
   for (const [id, text] of Object.entries(parts)) {
     const part = Object.assign(document.createElement('script'), { id, nonce, textContent: text });
@@ -12,5 +18,3 @@ async function unpack(nonce: string): Promise<void> {
     document.body.append(part);
   }
 }
-
-void unpack(document.currentScript?.nonce ?? '');

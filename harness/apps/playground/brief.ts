@@ -4,23 +4,19 @@ import type { Token } from 'marked';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { markdownIn, type Site } from './markdown.ts';
-import type { Module } from '../../workspace/exercises/course.ts';
+import type { Exercise as OnPage } from './browser/exercise.ts';
+import { addressOf } from './address.ts';
 import { withPrivateNotice } from '../../workspace/exercises/private-notice.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 
-/** An exercise's README as HTML: all that people read first, and the hints for each guarantee. */
-export interface Brief {
-  readonly brief: string;
-  readonly hints: Readonly<Record<string, string>>;
-}
+/** An exercise's README as HTML, divided among the stages of the page. */
+export type Brief = Pick<OnPage, 'lesson' | 'task' | 'why' | 'hints'>;
 
 /** Renders an exercise's README for a page without a terminal. */
-export function briefOf(exercise: Exercise & Partial<Module>, site: Site, hasRun: boolean): Brief {
-  const { readme, folder, minutes, needs = [] } = exercise;
+export function briefOf(exercise: Exercise, site: Site, hasRun: boolean): Brief {
+  const { readme, folder } = exercise;
   const written = readFileSync(readme, 'utf8');
-  const builds = needs.length > 0 ? `, needs ${needs.join(' and ')}` : '';
   const text = (privatePartOf(exercise) ? withPrivateNotice(written) : written)
-    .replaceAll(WATCH_COMMAND, (command) => (hasRun ? WATCH_BUTTON : command))
     .replaceAll(TEST_FILE, (mention, name) =>
       name === basename(exercise.test) ? `[${mention}](${name})` : mention,
     )
@@ -37,19 +33,56 @@ export function briefOf(exercise: Exercise & Partial<Module>, site: Site, hasRun
     },
     hooks: { processAllTokens: withoutCommands },
   });
-  const html = (part: string) => String(marked.parse(`${part}\n\n${links}`));
-  const [head = '', ...parts] = text.split(/^## /m);
-  const about = head.split(/^# .*$/m).at(-1) ?? '';
-  const [, ...hints] = parts.find((part) => part.startsWith('Hints'))?.split(/^### /m) ?? [];
-  const folds = parts.flatMap((part) => {
-    const [name, its] = cut(part);
-    if (ELSEWHERE.has(name)) return [];
-    return `<details data-part="${name}"${OPEN.test(name) ? ' open' : ''}><summary><h2>${name}</h2></summary>${html(its)}</details>`;
-  });
-  return {
-    brief: `<header>${html(about)}<small>${minutes} minutes${builds}</small></header>${folds.join('')}`,
-    hints: Object.fromEntries(hints.map(cut).map(([id, its]) => [id, html(its)])),
+  const watchLink = `<a href="${addressOf(exercise.id, 'learn')}">Watch it work</a>`;
+  const html = (part: string) => {
+    const linked = hasRun ? part.replaceAll(WATCH_COMMAND, watchLink) : part;
+    return String(marked.parse(`${linked}\n\n${links}`));
   };
+  // Wide code and tables scroll on a phone, so the keyboard has to reach them.
+  const prose = (part: string) =>
+    `<div class="prose">${html(part).replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">')}</div>`;
+  const [head = '', ...rest] = text.split(/^## /m);
+  const parts = rest.map(cut);
+  const stages = byStage(parts);
+
+  // The page sets the title and the question in bold by itself.
+  const opening = (head.split(/^# .*$/m).at(-1) ?? '').replace(/^\s*\*\*[^*]+\*\*/, '');
+  const lesson = opening + joined(stages.learn);
+  const [beforeRun = '', ...afterRun] = hasRun ? lesson.split(WATCH_PARAGRAPH) : [lesson];
+  const [beforeBets = '', ...afterBets] = `\n${joined(stages.why)}`
+    .replace(/^\s*## Why it works$/m, '')
+    .split(/^(?=## Further reading)/m);
+  const folds = stages.build.map(
+    ([name, body]) =>
+      `<details data-part="${escape(name)}"${name === 'Your task' ? ' open' : ''}><summary><h2>${escape(name)}</h2></summary>${html(body)}</details>`,
+  );
+  const [, ...hints] = parts.find(([name]) => name.startsWith('Hints'))?.[1].split(/^### /m) ?? [];
+  return {
+    lesson: `${prose(beforeRun)}<div id="example-run" tabindex="-1"></div>${prose(afterRun.join(''))}`,
+    task: folds.join(''),
+    why: `${prose(beforeBets)}<div id="bets" class="prose"></div>${prose(afterBets.join(''))}`,
+    hints: Object.fromEntries(hints.map(cut).map(([id, body]) => [id, html(body)])),
+  };
+}
+
+type Part = readonly [heading: string, body: string];
+
+/** Instructors choose headings of their own, so a part that we don't know stays in the stage of the one before it. */
+function byStage(parts: readonly Part[]): Record<'learn' | 'build' | 'why', readonly Part[]> {
+  const stages: Record<'learn' | 'build' | 'why', Part[]> = { learn: [], build: [], why: [] };
+  let current = stages.learn;
+  for (const part of parts) {
+    const [heading] = part;
+    if (heading === 'Your task') current = stages.build;
+    else if (AFTER_TASK.has(heading)) current = stages.why;
+    // Hints are shown below the failure that they're about.
+    if (heading !== 'Hints') (heading === 'What is checked' ? stages.build : current).push(part);
+  }
+  return stages;
+}
+
+function joined(parts: readonly Part[]): string {
+  return parts.map(([heading, body]) => `## ${heading}${body}\n`).join('');
 }
 
 /** There's no terminal on the page. The sentence before a command goes with it. */
@@ -62,18 +95,16 @@ function withoutCommands(tokens: readonly Token[]): Token[] {
 }
 
 /** A part of a README: its heading, and what's below. */
-function cut(part: string): readonly [string, string] {
+function cut(part: string): Part {
   const end = part.indexOf('\n');
-  return [part.slice(0, end), part.slice(end)];
+  return [part.slice(0, end).trim(), part.slice(end)];
 }
 
 /** In a block of its own, or in a sentence. */
 const WATCH_COMMAND =
   /(?:Watch it work:\s+)?(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`\.?)/g;
-const WATCH_BUTTON = '<button type="button" data-watch>Watch it work</button>';
+/** Where that command begins a paragraph of the lesson, the run itself takes its place. */
+const WATCH_PARAGRAPH = new RegExp(`(?<=\\n\\r?\\n)${WATCH_COMMAND.source}`);
 /** The name of a test file, unless it's in a link already. */
 const TEST_FILE = /`([\w-]+\.test\.ts)`(?![^[\n]*\])/g;
-/** The headings of what people read first. Instructors' briefs may call the first two "Story" and "Pattern". */
-const OPEN = /^(The problem|How .+ works?|Story|Pattern|Your task)$/;
-/** The guarantees are on the board, and their hints next to a failure. */
-const ELSEWHERE = new Set(['What is checked', 'Hints']);
+const AFTER_TASK = new Set(['Why it works', 'Questions', 'Further reading', 'Hints']);

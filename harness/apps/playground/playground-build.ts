@@ -15,15 +15,18 @@ import { versionOf } from '../../workspace/progress/last-failure.ts';
 import { UserError } from '../../base/user-error.js';
 import { briefOf } from './brief.ts';
 import { guidesOf, type Site } from './markdown.ts';
+import { storyInParts } from './outage-story.ts';
+import { outlineOf } from './outline.ts';
 import { isRecorded } from '../../attempt/load-tour.ts';
 import { TRACE_SCRIPT } from '../trace/trace-page.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
+import { pageStyle } from '../../workspace/build/page-style.ts';
 import { goodRunOf, withoutSolution } from '../../workspace/exercises/good-run.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { repository } from '../../workspace/system/repository.ts';
 import { typesScript } from './types/types-script.ts';
 import { save } from '../../workspace/system/save.ts';
-import { writePages } from '../../workspace/build/page-file.ts';
+import { type PageContent, writePages } from '../../workspace/build/page-file.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import { course, type Module } from '../../workspace/exercises/course.ts';
 import { blankOf, needBlank } from '../../workspace/exercises/blank.ts';
@@ -46,15 +49,13 @@ export async function buildPlayground(
   const site = siteOf([...modules, ...best], handOut);
   for (const exercise of site.exercises) {
     try {
-      const { group, needs } = exercise as Partial<Module>;
+      const { group } = exercise as Partial<Module>;
       const whole = await onPage(exercise, site);
       const extras = handOut
         ? { bets: [], goodRun: whole.goodRun && (await withoutSolution(whole.goodRun)) }
         : { hasGame: hasGame(exercise) };
       all.push({
         ...whole,
-        group,
-        needs,
         isCore: group === CORE,
         isProject: isProject(exercise),
         ...extras,
@@ -71,20 +72,16 @@ export async function buildPlayground(
     game: join(folder, 'catch.html'),
   };
   await buildGame(files.game, handOut ? [] : modules.filter(hasGame), true);
-  await writePages(
-    'playground',
-    [
-      { file: files.playground, data: await dataOf(all, site) },
-      {
-        file: files.outages,
-        data: await dataOf(
-          all.filter(({ outage }) => outage !== undefined),
-          site,
-        ),
-      },
-    ],
-    true,
-  );
+  const onlyOutages = all.filter(({ outage }) => outage !== undefined);
+  const pages = [
+    { file: files.playground, ...(await contentOf(all, site)) },
+    {
+      file: files.outages,
+      hash: `#${onlyOutages[0]?.id ?? ''}`,
+      ...(await contentOf(onlyOutages, site)),
+    },
+  ];
+  await writePages('playground', pages, true);
   save(join(folder, TYPES_FILE), await typesScript());
   return files;
 }
@@ -92,9 +89,9 @@ export async function buildPlayground(
 /** Writes a page with one exercise, which opens with what's in a link. */
 export async function buildPageOf(exercise: Exercise, hash: string, file: string): Promise<void> {
   const site = siteOf([exercise]);
-  const data = await dataOf([await onPage(exercise, site)], site);
-  await writePages('playground', [{ file, data, hash }]);
-  if (data.typesFile) save(join(dirname(file), data.typesFile), await typesScript());
+  const content = await contentOf([await onPage(exercise, site)], site);
+  await writePages('playground', [{ file, hash, ...content }]);
+  if (!isOutage(exercise)) save(join(dirname(file), TYPES_FILE), await typesScript());
 }
 
 const TYPES_FILE = 'playground-types.js';
@@ -107,14 +104,17 @@ function onPage(exercise: Exercise, site: Site): Promise<OnPage> {
   return isOutage(exercise) ? outageOnPage(exercise) : exerciseOnPage(exercise, site);
 }
 
-async function dataOf(all: readonly OnPage[], site: Site): Promise<PageData> {
+async function contentOf(all: readonly OnPage[], site: Site): Promise<Omit<PageContent, 'file'>> {
   const hasOnlyOutages = all.every(({ outage }) => outage);
-  return {
+  const needsTracePage = all.some(({ goodRun }) => goodRun && !('script' in goodRun));
+  const data = {
     ...toColumns(all),
     typesFile: hasOnlyOutages ? undefined : TYPES_FILE,
     guides: hasOnlyOutages ? {} : guidesOf(site),
-    player: all.some(({ goodRun }) => goodRun) ? await bundleScript(TRACE_SCRIPT) : '',
+    player: needsTracePage ? { script: await bundleScript(TRACE_SCRIPT), style: pageStyle() } : undefined,
+    libraryAddress: site.repository && `${site.repository}/blob/HEAD/docs/library/README.md`,
   } as PageData;
+  return { data, startData: outlineOf(all, site, Object.keys(data.guides)) };
 }
 
 async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
@@ -140,11 +140,14 @@ async function outageOnPage(exercise: Exercise): Promise<OnPage> {
   const hint = `${marked.parse(lesson)}<details><summary>A right answer</summary>${html(right)}</details>`;
   const answers = `### Right\n${right}\n### Tempting, but wrong\n${wrong}`;
   const learned = html(`## ${exercise.pattern}\n${lesson}\n${answers}`);
-  // The label shares the story's first line, because a phone has no room for another above the board.
+  const parts = storyInParts(story);
   const label = kind === '' ? '' : `<span class="outage-kind">${kind}</span> `;
   return {
-    brief: String(marked.parse(label + story)),
+    lesson: '',
+    task: `<p>${label}${parts.incident}${parts.model}</p>`,
+    why: '',
     outage: {
+      ...parts,
       where,
       kind,
       difficulty,

@@ -7,33 +7,47 @@ import { pageStyle } from './page-style.ts';
 import { ROOT } from '../system/paths.js';
 import { refuseLeaks } from '../exercises/private-leaks.ts';
 
+export interface PageContent {
+  readonly file: string;
+  /** What `main.ts` finds in `#data`. */
+  readonly data: object;
+  /** What `start.ts` finds in `#start-data`. */
+  readonly startData?: object;
+  /** The page opens as if this were in its address, unless something else is. */
+  readonly hash?: string;
+}
+
 /**
- * Writes a page as one file that opens from the disk and from any web server. The application's `browser/` folder has its text, its
- * style, its script (`main.ts`), and the program of its thread (`worker.ts`). Several pages may differ in their
- * data. One with a `hash` opens as if that were in its address. With `isSite`, the exercises, outages and game are
- * in one folder, and link to each other.
+ * Writes a page as one file that opens from the disk and from any web server. The application's `browser/` folder has its
+ * text, its style and three scripts. `start.ts` comes first, and runs while the rest of the file is still arriving. The
+ * rest is zipped: the data, `main.ts` and the program of the page's thread (`worker.ts`). With `isSite`, the exercises,
+ * outages and game are in one folder, and link to each other.
  */
 export async function writePages(
   app: 'catch' | 'playground',
-  pages: readonly { readonly file: string; readonly data: object; readonly hash?: string }[],
+  pages: readonly PageContent[],
   isSite = false,
 ): Promise<void> {
   refuseLeaks();
   const read = (name: string) => readFileSync(join(ROOT, 'harness', name), 'utf8');
   const folder = `apps/${app}/browser`;
-  const [thread, page, unpack] = await Promise.all([
+  const [thread, page, start] = await Promise.all([
     bundleScript(`${folder}/worker.ts`),
     bundleScript(`${folder}/main.ts`),
-    bundleScript('web/unpack-page.ts'),
+    bundleScript(`${folder}/start.ts`),
   ]);
   const style = `<style>${pageStyle(`${folder}/style.css`)}</style>`;
-  for (const { file, data, hash = '' } of pages) {
+  for (const { file, data, startData = {}, hash = '' } of pages) {
     // The page's own script comes last, because it reads the others.
     const parts = JSON.stringify({ data: JSON.stringify(data), thread, page });
     // On a stick or by post, it's a third of the size.
     const packed = gzipSync(parts, { level: 9 }).toString('base64');
     const opens = hash && `if (!location.hash) history.replaceState(null, '', '${hash}');`;
-    const scripts = `<script type="text/plain" id="packed">${packed}</script><script nonce="${NONCE}">${opens}${unpack}</script>`;
+    const scripts = [
+      `<script type="application/json" id="start-data">${JSON.stringify(startData).replaceAll('<', '\\u003c')}</script>`,
+      `<script nonce="${NONCE}">${opens}${start.replaceAll('</script', '<\\/script')}</script>`,
+      `<script type="text/plain" id="packed">${packed}</script>`,
+    ].join('');
     const text = read(`${folder}/index.html`)
       .replace('</head>', () => `${ALONE}${style}</head>`)
       .replace('<body', isSite ? '<body data-site' : '<body')

@@ -2,7 +2,7 @@ import type { Case } from '../mutants.ts';
 import { element } from '../../../web/dom.ts';
 
 /** All games of this page. */
-export const cases = JSON.parse(element('data').textContent ?? '') as readonly Case[];
+const cases = JSON.parse(element('data').textContent ?? '') as readonly Case[];
 
 /** The one in the address: `catch.html?05`. */
 export const exercise =

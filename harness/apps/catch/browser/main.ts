@@ -1,12 +1,12 @@
 import { actionOf, asTest, columnsOf, drawn, moveIn } from '../../../engine/contracts/game.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
 import { closest, element, fill, render } from '../../../web/dom.ts';
-import { listenForLarge, siteLinks } from '../../../web/header.ts';
-import { html } from '../../../web/html.ts';
+import { listenForLarge } from '../../../web/header.ts';
 import { newRow } from '../fill-in.ts';
 import type { Bug } from '../mutants.ts';
+import { siteBar } from './bar.ts';
 import { list, shortestFor, wanted } from './bugs-view.ts';
-import { cases, exercise } from './case.ts';
+import { exercise } from './case.ts';
 import { showResult, showWaiting } from './page-view.ts';
 import { example, runOf, Session } from './session.ts';
 import { best } from './trophies.ts';
@@ -89,16 +89,8 @@ document.title = `Catch the bugs: ${exercise.title}`;
 element('legend').textContent = game.legend;
 element('file').textContent = exercise.test;
 element('record').textContent = String(exercise.best.records.at(-1)?.bugs ?? 0);
-const links = cases.map(({ number, title }) => {
-  const current = number === exercise.number ? html`aria-current="true"` : '';
-  return html`<a href="?${number}" ${current}>${number} <span>${title}</span></a>`;
-});
-render('others', links);
-siteLinks('game');
+render('site-bar', siteBar());
 listenForLarge();
-document
-  .querySelector('#others [aria-current]')
-  ?.scrollIntoView({ inline: 'center', block: 'nearest' });
 fill('wanted', list(wanted, []));
 window.addEventListener('hashchange', () => session.open());
 session.open();

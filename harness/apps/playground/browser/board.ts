@@ -19,7 +19,9 @@ export function showBoard(
   const mark = markFor(shown, text, [...outcomes.values()]);
   element('why').textContent = mark.why.join(' ');
   element('tally').textContent =
-    outage === undefined ? markText({ ...mark, of: 100 }) : `The goal: ${promises[0]?.promise}`;
+    outage === undefined
+      ? markText({ ...mark, of: 100 })
+      : `Your change has to guarantee: ${promises[0]?.promise}`;
   const verdicts = promises.map(({ id }) => outcomes.get(id)?.verdict ?? 'to do');
   fill('verdicts', countsOf(verdicts));
   element('verdicts').hidden = outage !== undefined;

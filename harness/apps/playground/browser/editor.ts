@@ -136,9 +136,8 @@ export class Editor {
     return found !== null;
   }
 
-  /** Replaces what's selected, as typing would. */
-  type(text: string): void {
-    this.#view.dispatch(this.#view.state.replaceSelection(text));
+  focus(): void {
+    this.#view.focus();
   }
 
   /** Shows the lines and values of calls, until the next change. */

@@ -10,8 +10,10 @@ import type { GoodRun } from '../../../engine/story/trace-data.ts';
 export type PageData = Columns & {
   /** Pages such as `docs/process.md`, as HTML. */
   readonly guides: Readonly<Record<string, string>>;
-  /** The script of the trace page. */
-  readonly player: string;
+  /** The script and the style of the trace page, if an exercise has a good run that isn't a tour. */
+  readonly player?: { readonly script: string; readonly style: string };
+  /** The web address of the library's manual, or ''. */
+  readonly libraryAddress: string;
   /** The script next to the page that has the language service. A page of outages has none. */
   readonly typesFile?: string;
 };
@@ -24,9 +26,6 @@ export interface Exercise {
   readonly name?: string;
   /** False for an instructor's exercise. */
   readonly isOurs?: boolean;
-  /** Its place in the course: its group, and the numbers of the exercises that it builds on. */
-  readonly group?: string | undefined;
-  readonly needs?: readonly string[] | undefined;
   /** Whether it's in the group that people begin with. */
   readonly isCore?: boolean;
   readonly isProject?: boolean;
@@ -38,8 +37,12 @@ export interface Exercise {
   readonly stub: string;
   /** The file without steps, if the exercise has one. In a course that asks for it, it's the stub as well. */
   readonly blank?: string | undefined;
-  /** The brief without its hints, as HTML. */
-  readonly brief: string;
+  /** The brief's part for Learn, as HTML. It has an empty `#example-run`. */
+  readonly lesson: string;
+  /** The brief's part for Build, as HTML. In an outage, it's the story. */
+  readonly task: string;
+  /** The brief's part for "Why it works", as HTML. It has an empty `#bets`. */
+  readonly why: string;
   /** The hints for each guarantee, as HTML. */
   readonly hints: Readonly<Record<string, string>>;
   /** `steps` are those that it needs, as in the brief's table. */
@@ -75,6 +78,12 @@ export interface Outage {
   readonly kind?: string;
   readonly difficulty: string;
   readonly pattern: string;
+  /** The story in three parts, as HTML: what really happened, how our model works, and what the player has to cause. */
+  readonly incident: string;
+  readonly model: string;
+  readonly task: string;
+  /** The model and the task as plain text, for the home page. */
+  readonly teaser: string;
   /** What prevents it, as HTML. It's for people whose code holds. */
   readonly lesson: string;
   /** The changes in the lesson: a line of the stub, and what replaces it. */
@@ -84,6 +93,10 @@ export interface Outage {
 /** Its name in an address and in a command: `05`, or `chatgpt`. */
 export function numberOf({ id, name }: Exercise): string {
   return name ?? /^\d\d(?=-)/.exec(id)?.[0] ?? id;
+}
+
+export function tourOf({ goodRun }: Exercise): TourOnPage | undefined {
+  return goodRun !== undefined && 'script' in goodRun ? goodRun : undefined;
 }
 
 export interface TodoStep {

@@ -3,6 +3,7 @@ import {
   isBroken,
   isStub,
   paneOf,
+  playOf,
   replyOf,
   shownAchievement,
   shownOutcome,
@@ -39,24 +40,21 @@ export function headlineOf(state: State): Headline {
   return [say, more.join(' '), look];
 }
 
-/** What people saw in the outage, or what the user's choices have broken. */
+/** What a run has broken, and in an outage what to do about it. */
 function headlineOfPlay(state: State): Headline {
-  const { exercise, play, isWhatIf, shortest } = state;
-  if (play?.sentence === undefined) return [isWhatIf ? NOTHING_YET : exercise.question, '', 'open'];
+  const play = playOf(state);
+  if (play?.sentence === undefined) return [NOTHING_YET, '', 'open'];
   const { sentence, difference } = play;
   if (play.isBeyond) return [sentence, BEYOND, 'bad'];
-  if (isWhatIf) return [sentence, '', 'bad'];
-  if (!isStub(state))
-    return [sentence, difference === undefined ? NOT_YET : `${OTHER_CASE} ${difference}`, 'bad'];
-  const isLonger = play.route.path.length > (shortest?.path.length ?? 0);
-  return [sentence, `${isLonger ? DONE_SLOWLY : DONE} ${NOW_FIX_IT}`, 'bad'];
+  if (state.exercise.outage && isStub(state)) return [sentence, NOW_FIX_IT, 'bad'];
+  if (play === state.play) return [sentence, '', 'bad'];
+  return [sentence, difference === undefined ? NOT_YET : `${OTHER_CASE} ${difference}`, 'bad'];
 }
 
 const NOT_ALL_TRIED = "Nothing we tried broke your code, though we can't try everything.";
 const NOTHING_YET = 'Nothing has broken so far.';
-const BEYOND = "The tests don't try that fault here, so your code needn't survive it.";
+export const BEYOND = "The tests don't try that fault here, so your code needn't survive it.";
 const NOT_YET = "Your change doesn't work yet. This is the shortest way to break it.";
 const OTHER_CASE = 'Your change works for the story, but not for this other case.';
-const DONE = "That's the outage.";
-const DONE_SLOWLY = "That's the outage, though there's a shorter way.";
-const NOW_FIX_IT = 'The shaded lines led to it. Change one line, or delete one, to prevent it.';
+const NOW_FIX_IT =
+  "That's the outage, and the shaded lines led to it. Change one line, or delete one, to prevent it.";

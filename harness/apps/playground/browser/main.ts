@@ -1,294 +1,89 @@
-// Connects the playground to the browser: it turns clicks, keys and the worker's reports into events for
-// `update`, and performs the effects that come back.
-import { likelyCause } from '../../../attempt/type-errors.ts';
-import { allCallsIn } from '../../../engine/story/recording/turn-calls.ts';
-import { callsAt } from '../../../web/calls-at.ts';
-import { closest, element, fill } from '../../../web/dom.ts';
-import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
-import { kataStore } from '../../../web/storage.ts';
-import { STAGE_STYLE, STILL_STYLE } from '../../../web/stage/style.ts';
-import { TURNS_STYLE } from '../../../web/turns.ts';
-import { encodeLink, type Link } from '../link.ts';
-import { openChooser } from './chooser.ts';
-import { fromColumns } from '../columns.ts';
-import { keepPoints, markDone } from './progress.ts';
-import { Draft } from './draft.ts';
-import { earlyKeys } from './early-keys.ts';
-import type { Editor } from './editor.ts';
-import { type Exercise, numberOf, type PageData } from './exercise.ts';
-import { watchGoodRun } from './good-run.ts';
+// The packed part of the page, which shows the stages of exercises and outages, and the guides. `start.ts` says which.
+import { closest, element } from '../../../web/dom.ts';
+import { mountGame } from '../../tour/browser/game.ts';
+import { decodeLink } from '../link.ts';
+import { type Exercise, tourOf } from './exercise.ts';
 import { showGuide } from './guide.ts';
-import { fromFile, fromLink, redirected } from './incoming.ts';
-import { closeLikeMenu } from '../../../web/menu.ts';
-import { askedOf, showNavigation } from './navigation.ts';
-import { Recordings } from './recordings.ts';
-import { cluster, isNarrow, run, showCluster, showSuspect } from './run-view.ts';
-import {
-  asksInField,
-  hasAnswerField,
-  hasCode,
-  hasVerdict,
-  initialState,
-  linkOf,
-  playOf,
-} from './state.ts';
-import { lineOfStep, stepPlaces } from './step-places.ts';
-import { Tests } from './tests.ts';
-import { chosenTurn, focusTurns, showCodeOfTurns } from './turns-view.ts';
-import { Types } from './types.ts';
-import { type Effect, type PageEvent, update } from './update.ts';
-import { hasKeyboard, show, showExercise, showStale, showTaskAt, showTypeError } from './view.ts';
+import { exercises, guides } from './page-data.ts';
+import { addressOf, type Place, type StagePlace, WHAT_IF } from '../address.ts';
+import type { Outline } from './site/outline.ts';
+import { showScreen } from './site/screen.ts';
+import { showCatchInvitation } from './stages/catch-invitation.ts';
+import { mountLearn } from './stages/learn.ts';
+import { mountOutageGame } from './stages/outage-game.ts';
+import { tourHost } from './stages/tour-host.ts';
+import { mountWhatIf } from './stages/what-if.ts';
+import { showWhy } from './stages/why.ts';
+import { loadEditor, showWorkbench } from './workbench.ts';
 
-// The worker loads the harness while this thread draws the page.
-const tests = new Tests((report) =>
-  dispatch({ kind: 'reported', report, word: editor?.word ?? '' }),
-);
-const recordings = new Recordings();
-const { typesFile, guides, player, ...columns } = JSON.parse(
-  element('data').textContent,
-) as PageData;
-const exercises = fromColumns(columns);
-const types = typesFile ? new Types(typesFile, (trouble) => fill('no-types', trouble)) : undefined;
-const answerField = element<HTMLInputElement>('answer');
-const fileField = element<HTMLInputElement>('files');
-
-let state = initialState(exercises[0] as Exercise, '');
-let draft = new Draft(state.exercise);
-/** It's half of the page's script, so it's loaded when the first picture can be seen. */
-let editor: Editor | undefined;
-let testTimer: number | undefined;
-let calmTimer: number | undefined;
-/** The hash that "Share" has set. The page doesn't load its own link. */
-let sharedHash = '';
-
-/** An effect may dispatch another event, so the state is replaced first. */
-function dispatch(event: PageEvent): void {
-  const [next, ...effects] = update(state, event);
-  state = next;
-  for (const effect of effects) perform(effect);
-  // The editor may be in the middle of the change that it reports.
-  recordings.follow(state, () => queueMicrotask(lightLines));
-  startTypes();
-}
-
-/** The language service is large, so it waits for the editor and the first verdict. */
-function startTypes(): void {
-  if (editor !== undefined && hasVerdict(state)) void types?.start();
-}
-
-/** Lets the editor follow the player. */
-function lightLines(): void {
-  const { current } = recordings;
-  const { picture, hidden } = run;
-  showSuspect(current?.suspects[0]);
-  showCodeOfTurns(current);
-  const turn = element('history').ariaPressed === 'true' ? undefined : chosenTurn();
-  if (current && turn) return editor?.light(allCallsIn(current, turn));
-  if (current === undefined || picture === undefined || hidden)
-    return editor?.light(current?.suspects ?? []);
-  editor?.light(callsAt(current, picture, playOf(state)?.spanAt(picture.cursor)));
-}
-
-function perform(effect: Effect): void {
-  switch (effect.kind) {
-    case 'show':
-      return show(state, exercises, editor?.line ?? 0);
-    case 'show stale':
-      return showStale(state);
-    case 'show type error':
-      return showTypeError(state);
-    case 'show task':
-      return showTaskAt(state, editor?.line ?? 0);
-    case 'show exercise':
-      return showExercise(state);
-    case 'open editor':
-      if (hasKeyboard() && asksInField(state)) answerField.focus();
-      return openEditor();
-    case 'edit':
-      return editor?.replace(effect.text);
-    case 'go to step':
-      return goToStep(effect.step);
-    case 'save':
-      element('linked').textContent = '';
-      return draft.write(effect.text);
-    case 'replace':
-      return draft.replace(effect.text);
-    case 'note':
-      return note(effect.sentence);
-    case 'warn of link':
-      return element('linked').append(` ${effect.sentence}`);
-    case 'judge':
-      clearTimeout(testTimer);
-      return tests.run(effect.job, effect.timeoutMs);
-    case 'stop judging':
-      return tests.stop();
-    case 'walk':
-      return tests.walk(effect.route);
-    case 'debounce':
-      clearTimeout(testTimer);
-      clearTimeout(calmTimer);
-      testTimer = window.setTimeout(() => dispatch({ kind: 'tests due' }), effect.testMs);
-      return endTypingIn(effect.calmMs);
-    case 'keep points':
-      return keepPoints(state.exercise.id, effect.points);
-    case 'mark done':
-      markDone(state.exercise.id);
-      return showNavigation(exercises, state.exercise);
-    case 'tell room':
-      // The room's page (harness/apps/room/browser/attendee.ts) is around this one, and decides what leaves
-      // the laptop. '/' means: only a page from the same server.
-      if (window.parent !== window) window.parent.postMessage(effect.attempt, '/');
-      return;
-    case 'refuse link':
-      draft.replace(effect.before);
-      openExercise();
-      element('linked').textContent = DOES_NOT_RUN;
-      return;
-    default:
-      return effect satisfies never;
+declare global {
+  interface Window {
+    /** Ends what the previous place was doing, and shows a stage or a guide. It's there once `main.ts` has run. */
+    showPlace?: (place: Place, outline: Outline) => Promise<void>;
   }
 }
 
-/** Choosing a completion is still typing: `this.se` is valid code, and would turn the page red. */
-function endTypingIn(ms: number): void {
-  calmTimer = window.setTimeout(
-    () => (editor?.isCompleting ? endTypingIn(ms) : dispatch({ kind: 'typing ended' })),
-    ms,
-  );
-}
+let current: Place | undefined;
+let unmount: (() => void) | void;
 
-// ── Exercises ────────────────────────────────────────────────────────────────────────────────────
+window.showPlace = async (place, outline) => {
+  current = place;
+  unmount?.();
+  unmount = undefined;
+  for (const id of ['article', 'game']) element(id).replaceChildren();
+  element<HTMLDialogElement>('reading').close();
+  if (place.kind === 'guide') showGuide(guides[place.path]);
+  if (place.kind !== 'stage') return;
+  if (await isRunOfOutage(place))
+    return location.replace(addressOf(place.entry.name, 'break', place.link));
+  if (place.stage === 'build') await loadEditor();
+  if (place === current) unmount = mountStage(place, outline);
+};
 
-/** Shows what the page's address names. */
-function navigate(isAnew: boolean): void {
-  const wasList = element('main').hidden;
-  const isOther = isAnew || (askedOf(exercises) ?? state.exercise) !== state.exercise;
-  if (isOther) openExercise();
-  showNavigation(exercises, state.exercise);
-  if (isOther || element('main').hidden !== wasList) window.scrollTo(0, 0);
-  showGuide(guides[location.hash.slice(1)]);
-  void takeFromLink();
-}
-
-function openExercise(): void {
-  const exercise = askedOf(exercises) ?? state.exercise;
-  draft = new Draft(exercise);
-  dispatch({ kind: 'opened', exercise, text: draft.text });
-}
-
-function openEditor(): void {
-  if (editor === undefined) return;
-  editor.open(state.exercise.file, state.text);
-  const takesKeys = hasKeyboard() && !asksInField(state);
-  editor.goToStep(undefined, takesKeys);
-  const keys = earlyKeys();
-  if (keys !== '' && takesKeys) editor.type(keys);
-}
-
-// ── Files and links: nothing that somebody wrote is ever lost ────────────────────────────────────
-
-/** Says something about the file, until the next change. */
-function note(sentence: string): void {
-  const { stub, blank = stub } = state.exercise;
-  element('reset').hidden = draft.text === stub;
-  element('blank').hidden = blank === stub || draft.text === blank;
-  element('back').hidden = !draft.hasCopies;
-  const said = kataStore.hasUnsaved ? `${NOT_KEPT} ${sentence}` : sentence;
-  if (element('note').textContent !== said) element('note').textContent = said;
-}
-
-/** Puts a link into the page's address and into the clipboard. Without `link`, it only names the exercise. */
-async function share(link?: Link): Promise<void> {
-  sharedHash = `#${numberOf(state.exercise)}${link ? `=${await encodeLink(link)}` : ''}`;
-  location.hash = sharedHash;
-  const { href } = location;
-  const about = `${link ? WITH_CODE : ''} ${href.startsWith('file:') ? ONLY_HERE : ''}`.trim();
-  try {
-    await navigator.clipboard.writeText(href);
-    note(`The link is copied. ${about}`);
-  } catch {
-    note(`Copy the address of this page. ${about}`);
+/** Shows a stage. If it starts a worker or listens to keys, it returns the function that stops that. */
+function mountStage(place: StagePlace, outline: Outline): (() => void) | void {
+  const { entry, stage, path } = place;
+  const exercise = exerciseAt(place);
+  switch (stage) {
+    case 'learn':
+      return mountLearn(emptyScreen('article'), exercise, entry, outline);
+    case 'break': {
+      if (exercise.outage)
+        return mountOutageGame(emptyScreen('game'), exercise, exercise.outage, path);
+      const tour = tourOf(exercise);
+      if (tour?.recording.challenge === undefined)
+        return showCatchInvitation(emptyScreen('article'), entry);
+      return mountGame(emptyScreen('game'), tourHost(exercise, tour), path);
+    }
+    case 'build': {
+      const [step = '', run = ''] = path.split('/');
+      if (step === WHAT_IF) return mountWhatIf(emptyScreen('game'), exercise, run);
+      showScreen('build');
+      return showWorkbench(exercise, step);
+    }
+    case 'why':
+      return showWhy(emptyScreen('article'), exercise, entry);
   }
 }
 
-/** Takes the code and the run out of the page's address. What was there before can be brought back. */
-async function takeFromLink(): Promise<void> {
-  const { hash } = location;
-  if (!hash.includes('=') || hash === sharedHash) return;
-  const elsewhere = await redirected(hash, state.exercise, exercises);
-  if (elsewhere !== undefined) return location.replace(elsewhere);
-  const before = state.text;
-  const came = await fromLink(hash, state.exercise, before);
-  history.replaceState(null, '', `#${numberOf(state.exercise)}`);
-  element('linked').textContent = typeof came === 'string' ? came : came.sentence;
-  if (typeof came === 'string') return;
-  if (came.code !== before) {
-    draft.replace(came.code);
-    dispatch({ kind: 'stored', text: draft.text });
-  }
-  note('');
-  dispatch({ kind: 'link arrived', link: came.link, before });
+/** Gives a stage an element of its own, so that its listeners and classes go away with it. */
+function emptyScreen(id: 'article' | 'game'): HTMLElement {
+  return showScreen(id).appendChild(document.createElement('div'));
 }
 
-async function openFiles(): Promise<void> {
-  const refused: string[] = [];
-  for (const file of fileField.files ?? []) {
-    const came = await fromFile(file, exercises, state.exercise);
-    if (typeof came === 'string') refused.push(came);
-    else openWith(came.exercise, came.code);
-  }
-  fileField.value = '';
-  note(refused.join(' '));
+function exerciseAt({ entry }: StagePlace): Exercise {
+  return exercises.find(({ id }) => id === entry.id) as Exercise;
 }
 
-/** Opens an exercise with another text. What was there before can be brought back. */
-function openWith(exercise: Exercise, text: string): void {
-  new Draft(exercise).replace(text);
-  location.hash = numberOf(exercise);
-  navigate(true);
+/** Whether a link brings only the moves of an outage's game, and no code for the editor. */
+async function isRunOfOutage(place: StagePlace): Promise<boolean> {
+  if (place.link === undefined || !place.entry.outage) return false;
+  const link = await decodeLink(place.link);
+  return typeof link !== 'string' && link.route !== undefined && link.code === undefined;
 }
 
-function startBlank(exercise: Exercise): void {
-  openWith(exercise, exercise.blank ?? exercise.stub);
-  note(draft.hasCopies ? KEPT : '');
-  if (isNarrow()) element('code').scrollIntoView();
-  else element('brief').querySelector('[data-part="Your task"]')?.scrollIntoView();
-}
-
-function download(): void {
-  const { exercise, text } = state;
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text]));
-  link.download = exercise.file;
-  link.click();
-  note(
-    `To continue on your laptop, put it into exercises/${exercise.outage ? 'outages/' : ''}${exercise.id} and run npm test ${numberOf(exercise)}.`,
-  );
-}
-
-const KEPT = 'Your earlier code is kept. To return to it, click "Bring back".';
-const NOT_KEPT = "This browser can't keep your code, so download it before you close the page.";
-const WITH_CODE = 'Your code and this run are in it, and no server gets to see that part.';
-const ONLY_HERE = 'This page is on your disk, so the link only works here.';
-const DOES_NOT_RUN = "The code in that link never ends or doesn't run, so we left it out.";
-
-// ── What people do ───────────────────────────────────────────────────────────────────────────────
-
-/** Listens to a button, or to all buttons inside an element. */
-function onClick(id: string, act: (button: HTMLButtonElement) => void): void {
-  element(id).addEventListener('click', (event) => {
-    const button = closest<HTMLButtonElement>(event, 'button');
-    if (button) act(button);
-  });
-}
-
-onClick('exercises', () => openChooser(exercises, state.exercise));
-onClick('read', (button) => {
-  dispatch({ kind: 'show brief', isWanted: button.getAttribute('aria-pressed') !== 'true' });
-});
 document.addEventListener('click', (event) => {
   closest(event, '.sheet > button, .sheet a[href^="#"]')?.closest('dialog')?.close();
-  if (closest(event, '[data-watch]')) void watchGoodRun(state, player);
   const link = closest<HTMLAnchorElement>(event, '[data-guide], [data-tests]');
   if (link === null) return;
   // The address goes on naming the open exercise.
@@ -297,125 +92,9 @@ document.addEventListener('click', (event) => {
   else showGuide(guides[link.hash.slice(1)], link.dataset['guide']);
 });
 
-/** It needs the editor's parser, which isn't loaded before the first picture. */
+/** The test file is coloured by the editor's parser, which a lesson doesn't load. */
 async function showTestFile(): Promise<void> {
   const { testFileHtml } = await import('./test-file.ts');
-  const { testFile } = state.exercise;
+  const testFile = current?.kind === 'stage' ? exerciseAt(current).testFile : undefined;
   showGuide(testFile && testFileHtml(testFile));
 }
-
-onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
-/** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */
-function goToStep(step: string | undefined): void {
-  if (editor === undefined || editor.goToStep(step)) return;
-  const line = lineOfStep(stepPlaces(state.text, state.exercise.steps), step);
-  if (line !== undefined) editor.goToLine(line, 1);
-}
-
-onClick('steps', ({ dataset }) => dispatch({ kind: 'write step', step: dataset['step'] }));
-onClick('next', ({ dataset: { step, line, column, link } }) => {
-  if (link !== undefined) void share();
-  else if (line === undefined) dispatch({ kind: 'write step', step });
-  else goToLine(Number(line), Number(column));
-});
-onClick('type-error', ({ value }) => goToLine(Number(value), 1));
-
-function goToLine(line: number, column: number): void {
-  if (!hasCode(state)) dispatch({ kind: 'toggle code' });
-  editor?.goToLine(line, column);
-}
-
-onClick('choices', ({ value: answer }) => {
-  if (!hasAnswerField(state)) return dispatch({ kind: 'answered in code', answer });
-  answerField.value = answer;
-  dispatch({ kind: 'answered', answer });
-});
-answerField.addEventListener('input', () =>
-  dispatch({ kind: 'answered', answer: answerField.value }),
-);
-element('ask').addEventListener('submit', (event) => event.preventDefault());
-
-cluster.addEventListener('step', (event) => {
-  run.pause();
-  dispatch({
-    kind: 'choose',
-    step: (event as CustomEvent).detail,
-    cursor: run.picture?.cursor ?? 0,
-  });
-});
-onClick('whatif', () => dispatch({ kind: 'what if' }));
-onClick('undo', () => dispatch({ kind: 'undo' }));
-onClick('system', () => dispatch({ kind: 'other system' }));
-onClick('shortest', () => dispatch({ kind: 'show shortest' }));
-onClick('to-code', () =>
-  isNarrow() ? element('file').scrollIntoView() : dispatch({ kind: 'toggle code' }),
-);
-onClick('suspect', (button) => {
-  if (!hasCode(state)) dispatch({ kind: 'toggle code' });
-  // The editor leaves out the calls' titles while it has the focus, and not every browser moves that to a button.
-  button.focus();
-  editor?.light(recordings.current?.suspects ?? []);
-  goToLine(Number(button.value), 1);
-  if (isNarrow()) element('file').scrollIntoView();
-});
-for (const id of ['history', 'verdicts'])
-  onClick(id, (button) => (button.ariaPressed = String(button.ariaPressed !== 'true')));
-onClick('about', (button) => {
-  const index = [...element('about').querySelectorAll('button')].indexOf(button);
-  dispatch({ kind: 'try answer', index });
-});
-element('turns').addEventListener('change', lightLines);
-onClick('history', lightLines);
-document.addEventListener('keydown', ({ key, target }) => {
-  if (target === document.body && key.startsWith('Arrow')) focusTurns();
-});
-run.addEventListener('moved', () => {
-  showCluster(state);
-  queueMicrotask(lightLines);
-});
-
-closeLikeMenu(element('menu'));
-onClick('reset', () => dispatch({ kind: 'start over' }));
-onClick('blank', () => startBlank(state.exercise));
-onClick('again', ({ value }) => startBlank(exercises.find(({ id }) => id === value) as Exercise));
-onClick('back', () => {
-  draft.bringBack();
-  dispatch({ kind: 'stored', text: draft.text });
-});
-onClick('find', () => editor?.openSearch());
-onClick('share', () => void share(linkOf(state)));
-onClick('download', download);
-onClick('open', () => fileField.click());
-fileField.addEventListener('change', () => void openFiles());
-kataStore.onOtherTab((name) => {
-  if (name !== state.exercise.id) return;
-  draft.follow();
-  dispatch({ kind: 'stored', text: draft.text });
-});
-
-window.addEventListener('hashchange', () => navigate(false));
-window.addEventListener('beforeunload', (event) => {
-  if (kataStore.hasUnsaved) event.preventDefault();
-});
-
-element('stage').textContent = STAGE_STYLE + STILL_STYLE + TURNS_STYLE + SCORECARD_STYLE;
-element('type-keys').hidden = types === undefined;
-navigate(true);
-requestAnimationFrame(() =>
-  setTimeout(async () => {
-    const { Editor } = await import('./editor.ts');
-    editor = new Editor(
-      {
-        changed: (text) => dispatch({ kind: 'edited', text }),
-        moved: () => dispatch({ kind: 'cursor moved', word: editor?.word ?? '' }),
-        asked: () => dispatch({ kind: 'tests due' }),
-        goesOn: () => dispatch({ kind: 'write next step', line: editor?.line ?? 0 }),
-        checked: (errors) => dispatch({ kind: 'types checked', typeError: likelyCause(errors) }),
-      },
-      types,
-    );
-    openEditor();
-    lightLines();
-    startTypes();
-  }),
-);

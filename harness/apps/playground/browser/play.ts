@@ -1,5 +1,12 @@
 import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
+import type { PastMove, Position } from '../../../web/game/position.ts';
+import type { Exercise } from './exercise.ts';
+
+/** Where a game begins. An outage's story is about its first system, and an exercise has most to see in its largest. */
+export function firstRoute({ outage }: Exercise): Route {
+  return { system: outage ? 0 : -1, path: [] };
+}
 
 /** The run of a small system: at each moment, somebody chooses what happens next. */
 export class Play {
@@ -38,9 +45,38 @@ export class Play {
     return this.run.sentence;
   }
 
-  /** The route that takes another turn after an entry. */
-  after(cursor: number, choice: string): Route {
-    return { ...this.route, path: [...this.run.path.slice(0, this.#turnAfter(cursor)), choice] };
+  /** The route that goes on with one more move. */
+  after(move: string): Route {
+    return { ...this.route, path: [...this.run.path, move] };
+  }
+
+  /** The route up to an entry. No move is possible once something has broken, so it stops short of that. */
+  upTo(cursor: number): Route {
+    const length = this.#turnAfter(cursor);
+    if (this.sentence !== undefined && length > this.#lastChoice()) return this.undone;
+    return { ...this.route, path: this.run.path.slice(0, length) };
+  }
+
+  /** The end of the run, with the moves that are possible there. */
+  get position(): Position {
+    const { trace, turns, path, sentence } = this.run;
+    const { choices, faults, timeouts } = turns[path.length] ?? {};
+    const since = turns[this.#lastChoice()]?.entry;
+    return {
+      trace,
+      cursor: trace.entries.length - 1,
+      since,
+      choices,
+      faults,
+      timeouts,
+      violation: sentence,
+    };
+  }
+
+  get moves(): readonly PastMove[] {
+    const { trace, turns, path } = this.run;
+    const startOf = (turn: number) => turns[turn]?.entry ?? trace.entries.length;
+    return path.map((name, i) => ({ name, first: startOf(i), last: startOf(i + 1) - 1 }));
   }
 
   /** Whether any step was chosen, and didn't happen by itself. */
@@ -58,22 +94,10 @@ export class Play {
     return { system: (this.run.system + 1) % this.run.systems, path: [] };
   }
 
-  /** What may happen after the step that an entry belongs to, and that step's last entry. */
-  turnAt(cursor: number) {
-    const turn = this.#turnAfter(cursor);
-    const { choices = [], faults = [], timeouts = [] } = this.run.turns[turn] ?? {};
-    return { choices, faults, timeouts, last: this.stops[turn] ?? cursor };
-  }
-
   /** The moments between steps: the last entry before each turn, and the last of all. */
   get stops(): readonly number[] {
     const { turns, trace } = this.run;
     return [...new Set([...turns.map(({ entry }) => entry - 1), trace.entries.length - 1])];
-  }
-
-  /** The last choice, and the steps that happened by themselves after it. */
-  get latest(): readonly string[] {
-    return this.run.path.slice(Math.max(0, this.#lastChoice()));
   }
 
   #lastChoice(): number {
@@ -90,6 +114,6 @@ export class Play {
   /** The first and the last entry of the step that an entry belongs to. */
   spanAt(cursor: number): readonly [number, number] {
     const first = this.run.turns.findLast(({ entry }) => entry <= cursor)?.entry ?? 0;
-    return [first, this.turnAt(cursor).last];
+    return [first, this.stops[this.#turnAfter(cursor)] ?? cursor];
   }
 }

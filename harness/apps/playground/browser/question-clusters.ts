@@ -41,14 +41,18 @@ export function quorum(asked = ''): Snapshot {
     3: { is: 'wait for r3', isWrong: true },
   }[asked];
   const heard = { 1: ['r3'], 2: ['r2', 'r3'], 3: ['r1', 'r2'] }[asked] ?? [];
-  const lower = { r1: holding(NEW), r2: holding(NEW), r3: asked === '3' ? CRASHED : holding(OLD) };
+  const unknown: Card = { is: 'new or old?' };
+  const lower = you
+    ? { r1: holding(NEW), r2: holding(NEW), r3: asked === '3' ? CRASHED : holding(OLD) }
+    : { r1: unknown, r2: unknown, r3: unknown };
   return {
     upper: {
-      alice: holding(NEW, 'wrote to r1 and r2'),
+      alice: holding(NEW, you ? 'wrote to r1 and r2' : 'wrote to two'),
       you: you ?? { is: 'ask how many?' },
     },
     lower,
     messages: replies(lower, heard, 'you'),
+    firstValues: [OLD, NEW],
   };
 }
 
@@ -67,6 +71,7 @@ export function score(count = ''): Snapshot {
     },
     lower,
     messages: bob ? replies(lower, ['r2', 'r3'], 'bob') : [],
+    firstValues: [OLD, NEW],
   };
 }
 

@@ -7,7 +7,7 @@ export interface Question {
   readonly more: string;
   /** The line to finish: `time = `. Without one, the first step of the exercise is the line. */
   readonly line?: string;
-  /** The answers to choose from where nobody can type. */
+  /** The answers to choose from. */
   readonly answers: readonly string[];
   /** What an answer leads to. */
   readonly reply: (answer?: string) => Reply;
@@ -42,22 +42,15 @@ export function question({
   return {
     ...about,
     answers,
-    reply(given = '') {
-      const answer = unitIn(given) ?? given;
+    reply(answer = '') {
       const said = sayTo(answer);
       if (said !== undefined) {
         const [look, say, more] = said;
         return { say, more, look, picture: draws(answer) };
       }
       const choice = `Type ${typeof says === 'function' ? 'a number' : answers.join(' or ')}.`;
-      const more = given === '' ? about.more : choice;
+      const more = answer === '' ? about.more : choice;
       return { say: about.asks, more, look: 'open', picture: draws(undefined) };
     },
   };
-}
-
-/** A duration, such as `5 seconds`, `a minute` or `30s`, counts as the answer that names its unit. */
-function unitIn(answer: string): string | undefined {
-  if (/[\d ](s|secs?|seconds?)$/.test(answer)) return 'seconds';
-  return /[\d ](m|mins?|minutes?)$/.test(answer) ? 'minutes' : undefined;
 }

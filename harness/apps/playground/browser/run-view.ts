@@ -1,4 +1,4 @@
-// Draws a run: the counterexample of a guarantee, or the run whose steps the user chooses.
+// Draws a run: the counterexample of a guarantee, or a run whose steps somebody chose.
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
@@ -12,8 +12,7 @@ import type { Run } from './run.ts';
 import './run.ts';
 import {
   exploredOutcome,
-  hasCode,
-  isDare,
+  isStub,
   type Pane,
   playOf,
   shownAchievement,
@@ -23,15 +22,14 @@ import {
 import { showTurns } from './turns-view.ts';
 
 export const run = element<Run>('run');
-export const cluster = element<Cluster>('cluster');
+const cluster = element<Cluster>('cluster');
 
 /** What's in the picture. Drawing takes time and moves the cursor, so it isn't done again. */
 let drawn: Outcome['picture'] | Play;
 
 export function showRun(state: State, pane: Pane): void {
-  const { play, actsFrom } = state;
   const { picture, chart, story = '' } = (pane === 'run' ? shownOutcome(state) : undefined) ?? {};
-  const shown = pane === 'play' ? play : picture;
+  const shown = pane === 'play' ? playOf(state) : picture;
   showAround(state, pane, shown !== undefined);
   element('words').hidden = picture === undefined && chart === undefined;
   const { scorecard } = shownAchievement(state) ?? {};
@@ -41,13 +39,9 @@ export function showRun(state: State, pane: Pane): void {
   if (element('story').textContent !== story) element('story').textContent = story;
   if (shown === undefined || shown === drawn) return;
   drawn = shown;
-  element('latest').textContent = '';
   const { stops } = playOf(state) ?? {};
   if (!(shown instanceof Play)) return run.tell(shown.trace, shown.sentence, { stops });
-  run.tell(shown.trace, shown.sentence ?? state.exercise.title, { stops, isWhole: true, actsFrom });
-  if (!state.isChoosing) return;
-  element('latest').textContent = shown.latest.join('. Then, by itself: ');
-  cluster.focus();
+  run.tell(shown.trace, shown.sentence ?? state.exercise.title, { stops, isWhole: true });
 }
 
 /** As an image, because the SVG has styles of its own. It's drawn for each width, or its labels would shrink. */
@@ -61,34 +55,29 @@ function showChart(chart: Outcome['chart']): void {
   image.alt = chart.title;
 }
 
-/** Shows the buttons around the picture. An outage has its story above the run, and its lesson once it's prevented. */
+/** Shows the buttons around the picture. An outage has its story below the run, and its lesson once it's prevented. */
 function showAround(state: State, pane: Pane, hasRun: boolean): void {
   const {
-    play,
-    exercise: { brief, outage },
-    isWhatIf,
+    exercise: { outage },
+    isCodeWanted,
   } = state;
-  const isPlaying = pane === 'play';
-  const { verdict } = exploredOutcome(state) ?? {};
-  const isAtHand = pane === 'green' || (pane === 'run' && hasRun);
-  const canAsk = isAtHand && (verdict === 'holds' || state.shortest !== undefined);
-  element('whatif').hidden = !canAsk && !(isWhatIf && isPlaying);
-  element('whatif').textContent = isWhatIf ? 'Back to the verdict' : WHAT_IF;
+  const isPlayable =
+    exploredOutcome(state)?.verdict === 'holds' || state.counterexample !== undefined;
+  const canTakeOver = hasRun && playOf(state) !== undefined;
+  element('whatif').hidden = !canTakeOver && !(isPlayable && (hasRun || pane === 'green'));
+  element('whatif').title =
+    `Choose the events yourself${canTakeOver ? ', from this moment on' : ''}`;
+  element('to-verdict').hidden =
+    state.play === undefined || (outage !== undefined && isStub(state));
   element('promises').hidden = outage !== undefined;
-  element('board').hidden = isWhatIf && isPlaying;
-  const about = (pane === 'green' ? outage?.lesson : isPlaying && isDare(state) ? brief : '') ?? '';
+  const about = pane === 'green' ? (outage?.lesson ?? '') : '';
   fill('about', new Html(about));
   element('about').hidden = about === '';
-  element('recap').hidden = outage === undefined || about !== '';
-  for (const id of ['run', 'cluster', 'dare', 'history', 'to-code']) element(id).hidden = !hasRun;
-  element('main').toggleAttribute('data-run', hasRun);
-  element('main').toggleAttribute('data-wide', (hasRun || isPlaying) && !hasCode(state));
-  element('to-code').textContent =
-    hasCode(state) && !isNarrow() ? 'Hide the code' : 'Go to the code';
-  element('shortest').hidden = !isPlaying || !isDare(state);
-  element<HTMLButtonElement>('shortest').disabled = state.shortest === undefined;
-  element('undo').hidden = !isPlaying || !play?.hasChoice;
-  element('system').hidden = !isPlaying || !isWhatIf || play?.systems === 1;
+  element('recap').hidden = outage === undefined || !hasRun;
+  for (const id of ['run', 'cluster', 'history', 'to-code']) element(id).hidden = !hasRun;
+  element('build').toggleAttribute('data-run', hasRun);
+  element('build').toggleAttribute('data-wide', hasRun && !isCodeWanted);
+  element('to-code').textContent = isCodeWanted && !isNarrow() ? 'Hide the code' : 'Go to the code';
 }
 
 /** Names the function that decided the failure, on a button that leads there. It may be out of the editor's view. */
@@ -104,30 +93,11 @@ export function isNarrow(): boolean {
   return matchMedia('(max-width: 900px)').matches;
 }
 
-/** Shows the cluster at the history's cursor, and what may happen next. */
+/** Shows the cluster at the history's cursor. */
 export function showCluster(state: State): void {
   if (run.picture === undefined || drawn === undefined) return;
   const [{ data, cursor }, { sentence }, play] = [run.picture, drawn, playOf(state)];
   // While somebody types, the state is ahead of the picture.
-  if (
-    play === undefined ||
-    drawn !== (drawn instanceof Play ? play : shownOutcome(state)?.picture)
-  ) {
-    element('dare').textContent = '';
-    return cluster.show(data, cursor, { sentence });
-  }
-  const { last, choices, faults, timeouts } = play.turnAt(cursor);
-  const beyond = timeouts.length > 0 ? ONLY_TIMERS : NOT_JUDGED;
-  const over = sentence !== undefined ? STEP_BACK : play.isBeyond ? beyond : ALL_WELL;
-  element('dare').textContent = choices.length > 0 ? CHOOSE : over;
-  element('dare').classList.toggle('over', choices.length === 0 && sentence !== undefined);
-  // No outage needs a fault beyond its story's, so at first they would only distract.
-  cluster.show(data, last, { sentence, choices, timeouts, faults: isDare(state) ? [] : faults });
+  const isDrawn = drawn === (drawn instanceof Play ? play : shownOutcome(state)?.picture);
+  cluster.show(data, play && isDrawn ? play.spanAt(cursor)[1] : cursor, { sentence });
 }
-
-const CHOOSE = 'Your move: tap what comes next.';
-const ALL_WELL = 'This time, all went well. Undo, and choose something else.';
-const NOT_JUDGED = "It ends here. The tests don't try that fault, so nobody judges this end.";
-const ONLY_TIMERS = 'All messages have arrived. Only a timer can change anything now.';
-const STEP_BACK = 'Step back with ◀, and take over.';
-const WHAT_IF = 'What if…?';

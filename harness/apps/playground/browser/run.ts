@@ -5,8 +5,6 @@ interface Telling {
   /** The entries at which the cursor stops, if not at each. */
   readonly stops?: readonly number[] | undefined;
   readonly isWhole?: boolean;
-  /** The number of the stop at which it opens, to go on by itself. */
-  readonly actsFrom?: number | undefined;
 }
 
 /** The history of a run, beside its cluster: the same keys, and the buttons on one line. */
@@ -16,7 +14,6 @@ export class Run extends SpaceTime {
   }
 
   #stops: readonly number[] = [];
-  #acting: number | undefined;
 
   override goBy(steps: number): void {
     const { picture } = this;
@@ -29,15 +26,6 @@ export class Run extends SpaceTime {
     if (stop !== undefined) this.picture?.goTo(this.picture.layout.shownFrom(stop, -1));
   }
 
-  /** Goes through the stops after this one, slowly enough to watch. */
-  #actAfter(nth: number): void {
-    if (nth + 1 >= this.#stops.length) return;
-    this.#acting = window.setTimeout(() => {
-      this.#goToStop(nth + 1);
-      this.#actAfter(nth + 1);
-    }, STEP_MS);
-  }
-
   /** A counterexample opens at its last mark, and the entries after that don't matter. */
   override play(): void {
     const { picture } = this;
@@ -46,24 +34,17 @@ export class Run extends SpaceTime {
     super.play();
   }
 
-  override pause(): void {
-    clearTimeout(this.#acting);
-    super.pause();
-  }
-
   /** While the diagram is hidden, it can't scroll to its cursor. */
   protected override resized(): void {
     this.picture?.goTo(this.picture.cursor);
     super.resized();
   }
 
-  /** Shows where a promise broke, and only what can have led there. A run that's being chosen is shown whole. */
-  tell(data: TraceData, label: string, { stops = [], isWhole = false, actsFrom }: Telling): void {
+  /** Shows where a promise broke, and only what can have led there. A run that somebody chose is shown whole. */
+  tell(data: TraceData, label: string, { stops = [], isWhole = false }: Telling): void {
     this.pause();
     this.#stops = stops;
-    const from = matchMedia('(prefers-reduced-motion: reduce)').matches ? undefined : actsFrom;
-    const cursor = stops[from ?? -1] ?? data.marks.at(-1) ?? data.entries.length - 1;
-    if (from !== undefined) this.#actAfter(from);
+    const cursor = data.marks.at(-1) ?? data.entries.length - 1;
     const nothing = new Set<string>();
     const filter = { hiddenProcesses: nothing, hiddenTypes: nothing, disk: false, timers: false };
     this.show(data, { filter, cursor, label, hasSummary: !isWhole });
@@ -71,8 +52,6 @@ export class Run extends SpaceTime {
     if (this.picture?.showsPast === !showsPast) this.togglePast();
   }
 }
-
-const STEP_MS = 800;
 
 // The element's own style comes first, so these are a little more exact.
 const STYLE = `

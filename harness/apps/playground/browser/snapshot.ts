@@ -10,6 +10,8 @@ export interface Snapshot {
   readonly lower: Readonly<Record<string, Card>>;
   /** The messages on their way. Beside a wrong card, more than two are only counted. */
   readonly messages?: readonly (readonly [from: string, to: string, label: string])[];
+  /** The values in the order in which the exercise's tour meets them, so that they get the same colours here. */
+  readonly firstValues?: readonly string[];
   /** Two groups that can't reach each other. */
   readonly partition?: readonly [readonly string[], readonly string[]] | undefined;
 }
@@ -26,7 +28,8 @@ export function asRun(snapshot: Snapshot): readonly [TraceData, cursor: number, 
   const cards = Object.entries({ ...upper, ...lower });
   const links = linksBetween(side, otherSide);
   // Values get their shapes in the order in which they occur. Sorted, they keep them from one answer to the next.
-  const values = cards.flatMap(([, { has = [] }]) => has.map(({ value }) => value)).toSorted();
+  const held = cards.flatMap(([, { has = [] }]) => has.map(({ value }) => value)).toSorted();
+  const values = [...(snapshot.firstValues ?? []), ...held];
   const entries = [
     {
       kind: 'step',

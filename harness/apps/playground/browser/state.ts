@@ -1,9 +1,8 @@
-// The playground's state, and what follows from it. `update.ts` changes it, and `view.ts` shows it.
+// The state of the stage Build, and what follows from it. `update.ts` changes it, and `view.ts` shows it.
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import { achievementsToShow, type Achievement } from '../../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { storable } from '../../../engine/guarantee/searching/stored-run.ts';
-import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Link } from '../link.ts';
 import { type Exercise, stepsIn } from './exercise.ts';
 import type { Play } from './play.ts';
@@ -33,25 +32,17 @@ export interface State {
   /** A broken guarantee that holds since the last change. */
   readonly repaired: string | undefined;
 
-  /** The answer to the question that opens the exercise. */
+  /** What the code answers to the question beside the editor. */
   readonly answer: string | undefined;
   readonly isBriefWanted: boolean;
   /** The user has begun with the next step, so they need the brief and not the question any more. */
   readonly isWriting: boolean;
 
-  /** The run whose steps the user chooses. */
+  /** A run of this code whose steps somebody chose. It came from a game or with a link. */
   readonly play: Play | undefined;
-  /** The user has just chosen a step of it. */
-  readonly isChoosing: boolean;
-  /** The number of the step from which on the run is acted out. Otherwise it opens at its end. */
-  readonly actsFrom: number | undefined;
-  /** Whether the code is beside the picture, if the user has said so or has typed. */
-  readonly isCodeWanted: boolean | undefined;
-  /** The user has asked "What if…?", or has taken over a counterexample. */
-  readonly isWhatIf: boolean;
+  /** Whether the code is beside the picture. Otherwise the picture has the whole window. */
+  readonly isCodeWanted: boolean;
   /** The model checker's shortest counterexample. */
-  readonly shortest: Route | undefined;
-  /** The same, with the other steps that were possible. */
   readonly counterexample: Play | undefined;
   /** What came with a link, until it's judged, and the text that was there before. */
   readonly arrived: (Link & { readonly before: string }) | undefined;
@@ -81,11 +72,7 @@ export function initialState(exercise: Exercise, text: string): State {
     isBriefWanted: false,
     isWriting: false,
     play: undefined,
-    isChoosing: false,
-    isWhatIf: false,
-    actsFrom: undefined,
-    isCodeWanted: undefined,
-    shortest: undefined,
+    isCodeWanted: true,
     counterexample: undefined,
     arrived: undefined,
   };
@@ -98,23 +85,20 @@ export function paneOf(state: State): Pane {
   const { exercise, trouble, isWriting } = state;
   if (state.isBriefWanted) return 'brief';
   if (trouble !== undefined && !trouble.isHalfTyped) return 'trouble';
-  if (state.isWhatIf && state.play !== undefined) return 'play';
+  if (state.play !== undefined) return 'play';
   if (isAllGreen(state)) return 'green';
   const outcome = shownOutcome(state);
-  const hasRun =
-    outcome === undefined || (outcome.verdict === 'violated' && state.shortest !== undefined);
-  if (exercise.outage !== undefined && hasRun) return 'play';
+  if (exercise.outage && outcome?.verdict === 'violated' && state.counterexample) return 'play';
   if (outcome !== undefined) {
     // The question of exercise 00 is about its first step, so its picture fits that step's mistakes.
     const isFirst =
       outcome.id === exercise.promises[0]?.id && state.chosen === undefined && !isWriting;
-    const isTold =
-      !hasAnswerField(state) && state.answer !== undefined && (isBroken(outcome) || isFirst);
+    const isTold = state.answer !== undefined && (isBroken(outcome) || isFirst);
     return isTold && (outcome.picture ?? outcome.chart) === undefined ? 'question' : 'run';
   }
   if (hasOwnStructure(exercise, state.text)) return 'brief';
   const written = stepsIn(exercise.stub).length - stepsIn(state.text).length;
-  const isOpen = !isWriting && written <= (hasAnswerField(state) ? 0 : 1);
+  const isOpen = !isWriting && written <= 1;
   return questionOf(state) !== undefined && isOpen ? 'question' : 'brief';
 }
 
@@ -162,50 +146,32 @@ export function isStub({ exercise, text }: State): boolean {
   return text === exercise.stub;
 }
 
-/** Whether the user has yet to cause the outage. */
-export function isDare(state: State): boolean {
-  const { exercise, isWhatIf, play } = state;
-  return (
-    exercise.outage !== undefined && !isWhatIf && isStub(state) && play?.sentence === undefined
-  );
-}
-
 /** The run in the picture, if people can choose its steps. */
 export function playOf(state: State): Play | undefined {
-  if (paneOf(state) === 'play') return state.play;
+  if (paneOf(state) === 'play') return state.play ?? state.counterexample;
   return shownOutcome(state)?.explored === undefined ? undefined : state.counterexample;
 }
 
 /** The run whose lines and values the editor shows. It's never one of older code. */
 export function runToRecord(state: State): Outcome | Play | undefined {
-  const { outcomes, stale, play, isTyping } = state;
+  const { outcomes, stale, isTyping } = state;
   const pane = paneOf(state);
   const shown = pane === 'play' ? exploredOutcome(state) : shownOutcome(state);
   if (isTyping || shown === undefined || stale.has(shown.id)) return undefined;
-  // At first, people read the code from its top.
-  if (pane === 'play') return play?.hasChoice || play?.sentence ? play : undefined;
+  if (pane === 'play') return playOf(state);
   const outcome = outcomes.get(shown.shownBy ?? shown.id);
   const isRed = outcome?.verdict === 'violated' || outcome?.verdict === 'error';
   return isRed && (pane === 'run' || pane === 'question') ? outcome : undefined;
 }
 
-/** While people choose steps, the picture has the whole window. The code comes when there's something to fix. */
-export function hasCode(state: State): boolean {
-  return state.isCodeWanted ?? !(paneOf(state) === 'play' && (state.isWhatIf || isDare(state)));
+export function warmUpOf({ id, isOurs }: Exercise): Question | undefined {
+  return isOurs === false ? undefined : questions[id.slice(0, 2)];
 }
 
+/** The warm-up question, if the exercise's first step answers it. Any other stands above the lesson. */
 export function questionOf({ exercise }: State): Question | undefined {
-  return exercise.isOurs === false ? undefined : questions[exercise.id.slice(0, 2)];
-}
-
-/** Whether the opening question is answered in a field of its own, and not in the editor. */
-export function hasAnswerField(state: State): boolean {
-  return questionOf(state)?.line !== undefined;
-}
-
-/** Whether the first keys belong to that field. A blank class opens with its brief instead of the question. */
-export function asksInField(state: State): boolean {
-  return hasAnswerField(state) && !hasOwnStructure(state.exercise, state.text);
+  const question = warmUpOf(exercise);
+  return question?.line === undefined ? question : undefined;
 }
 
 export function replyOf(state: State): Reply | undefined {

@@ -1,10 +1,10 @@
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element, type Thread } from '../../../web/dom.ts';
-import type { Job, Path, ThreadMessage } from './worker.ts';
+import type { Job, ThreadMessage } from './worker.ts';
 
 /** Judges attempts in a thread of its own, which can be ended whatever the attempt does. */
 export class Tests {
-  #thread: Thread<Job | Path | undefined, ThreadMessage>;
+  #thread: Thread<Job | undefined, ThreadMessage>;
   /** The number of the latest job. Reports about earlier ones are dropped. */
   #number = 0;
   /** The number of jobs that the worker hasn't finished. */
@@ -36,11 +36,6 @@ export class Tests {
     this.#give(job);
   }
 
-  /** Runs the last attempt along a route. */
-  walk(route: Path['route']): void {
-    this.#thread.postMessage({ number: this.#number, route });
-  }
-
   /** Abandons the latest job, because the user goes on writing. */
   stop(): void {
     this.#number++;
@@ -59,8 +54,8 @@ export class Tests {
     this.#thread.postMessage(job);
   }
 
-  #start(): Thread<Job | Path | undefined, ThreadMessage> {
-    const thread: Thread<Job | Path | undefined, ThreadMessage> = new Worker(WORKER_URL);
+  #start(): Thread<Job | undefined, ThreadMessage> {
+    const thread: Thread<Job | undefined, ThreadMessage> = new Worker(WORKER_URL);
     thread.onmessage = ({ data }) => {
       if (LAST.has(data.kind)) this.#open--;
       if (this.#open > 0) this.#waitFor(data.kind === 'judging' ? data.id : '');

@@ -1,23 +1,18 @@
-// How the playground's state changes. Nothing here touches the page, the storage, the worker or a timer:
-// `update` returns such effects as data, and `main.ts` performs them.
+// How the state of Build changes. Nothing here touches the page, the storage, the worker or a timer:
+// `update` returns such effects as data, and `workbench.ts` performs them.
 import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
-import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
 import type { Link } from '../link.ts';
 import { type Exercise, markFor, stepsIn } from './exercise.ts';
 import { Play } from './play.ts';
 import {
-  hasAnswerField,
-  hasCode,
   initialState,
   isAllGreen,
   isBroken,
   isStub,
   outcomesInOrder,
-  paneOf,
   PLACE,
-  playOf,
   questionOf,
   shownOutcome,
   type State,
@@ -39,15 +34,15 @@ export type PageEvent =
   | { readonly kind: 'tests due' | 'typing ended' }
   | { readonly kind: 'reported'; readonly report: ThreadMessage; readonly word: string }
   | { readonly kind: 'types checked'; readonly typeError: TypeErrorIn | undefined }
-  /** The opening question is answered in its field, or with a button that writes the first step. */
-  | { readonly kind: 'answered' | 'answered in code'; readonly answer: string }
+  /** The opening question is answered with a button that writes the first step. */
+  | { readonly kind: 'answered in code'; readonly answer: string }
   | { readonly kind: 'write step'; readonly step: string | undefined }
   | { readonly kind: 'write next step'; readonly line: number }
   | { readonly kind: 'show guarantee'; readonly id: string | undefined }
   | { readonly kind: 'show brief'; readonly isWanted: boolean }
-  /** The run goes on with `step`, after the entry at the picture's cursor. */
-  | { readonly kind: 'choose'; readonly step: string; readonly cursor: number }
-  | { readonly kind: 'what if' | 'undo' | 'other system' | 'show shortest' | 'toggle code' }
+  /** A game has handed over its run, or the user has put that run away. */
+  | { readonly kind: 'show play'; readonly play: Play | undefined }
+  | { readonly kind: 'toggle code' }
   /** "Try it", at one of the answers in an outage's lesson. */
   | { readonly kind: 'try answer'; readonly index: number }
   | { readonly kind: 'start over' };
@@ -69,7 +64,6 @@ export type Effect =
   | { readonly kind: 'warn of link'; readonly sentence: string }
   | { readonly kind: 'judge'; readonly job: Omit<Job, 'number'>; readonly timeoutMs: number }
   | { readonly kind: 'stop judging' }
-  | { readonly kind: 'walk'; readonly route: Route }
   /** Starts the timers for `tests due` and `typing ended` anew. */
   | { readonly kind: 'debounce'; readonly testMs: number; readonly calmMs: number }
   | { readonly kind: 'keep points'; readonly points: number }
@@ -82,11 +76,11 @@ export type Effect =
 export type Update = readonly [State, ...Effect[]];
 
 export function update(state: State, event: PageEvent): Update {
-  const { exercise, play } = state;
+  const { exercise } = state;
   switch (event.kind) {
     case 'opened': {
-      const { isTyping, isChoosing } = state;
-      const fresh = { ...initialState(event.exercise, event.text), isTyping, isChoosing };
+      const { isTyping } = state;
+      const fresh = { ...initialState(event.exercise, event.text), isTyping };
       const [next, ...judging] = judge(fresh);
       return [next, { kind: 'show exercise' }, NO_NOTE, ...judging, SHOW, { kind: 'open editor' }];
     }
@@ -107,9 +101,8 @@ export function update(state: State, event: PageEvent): Update {
         chosen,
         outcomes: new Map(),
         play: undefined,
-        isWhatIf: false,
         // Whoever follows a link to a counterexample has come to look.
-        isCodeWanted: chosen === undefined || exercise.outage ? undefined : false,
+        isCodeWanted: chosen === undefined || exercise.outage !== undefined,
       });
     }
     case 'cursor moved': {
@@ -127,13 +120,6 @@ export function update(state: State, event: PageEvent): Update {
       const next = { ...state, typeError: event.typeError };
       return state.isTyping ? [next] : [next, { kind: 'show type error' }];
     }
-    case 'answered': {
-      const typed = event.answer
-        .trim()
-        .toLowerCase()
-        .replaceAll(/['"`;]/g, '');
-      return [{ ...state, answer: typed === '' ? undefined : typed, chosen: undefined }, SHOW];
-    }
     case 'answered in code':
       return answerInCode(state, event.answer);
     case 'write step':
@@ -148,42 +134,19 @@ export function update(state: State, event: PageEvent): Update {
       return update(state, { kind: 'write step', step });
     }
     case 'show guarantee':
-      return [{ ...state, chosen: event.id, isBriefWanted: false, isWhatIf: false }, SHOW];
+      return [{ ...state, chosen: event.id, isBriefWanted: false, play: undefined }, SHOW];
     case 'show brief': {
       const { isWanted } = event;
       return [{ ...state, isBriefWanted: isWanted, isWriting: isWanted && state.isWriting }, SHOW];
     }
-    case 'choose': {
-      const route = playOf(state)?.after(event.cursor, event.step);
-      // Whoever takes over a counterexample finds the page as it was.
-      const next =
-        paneOf(state) === 'play'
-          ? state
-          : { ...state, isWhatIf: true, isCodeWanted: hasCode(state), play: undefined };
-      return walk({ ...next, isChoosing: true }, route, route?.path.length);
-    }
-    case 'what if': {
-      const next = {
-        ...state,
-        isWhatIf: !state.isWhatIf,
-        isChoosing: true,
-        isCodeWanted: undefined,
-      };
-      if (!next.isWhatIf) return [next, SHOW];
-      return walk(next, state.shortest ?? play?.route ?? (exercise.outage ? FIRST : LARGEST));
-    }
-    case 'undo':
-      return walk(state, play?.undone);
-    case 'other system':
-      return walk(state, play?.otherSystem);
-    case 'show shortest':
-      return walk({ ...state, isChoosing: false }, state.shortest, 0);
+    case 'show play':
+      return [{ ...state, play: event.play, isBriefWanted: false }, SHOW];
     case 'toggle code':
-      return [{ ...state, isCodeWanted: !hasCode(state) }, SHOW];
+      return [{ ...state, isCodeWanted: !state.isCodeWanted }, SHOW];
     case 'try answer': {
       const [from = '', to = ''] = exercise.outage?.answers[event.index] ?? [];
       const text = exercise.stub.replace(from, () => to);
-      return replace({ ...state, isWhatIf: false }, text);
+      return replace(state, text);
     }
     case 'start over': {
       // What's known is about other code.
@@ -208,8 +171,8 @@ function edit(state: State, text: string): Update {
       chosen: isBroken(outcomes.get(chosen ?? '')) ? chosen : undefined,
       stale: new Set(outcomes.keys()),
       repaired: undefined,
+      play: undefined,
       judging: '',
-      isChoosing: false,
       isCodeWanted: isNew || state.isCodeWanted,
       isTyping: true,
     },
@@ -250,7 +213,7 @@ function stepAfter({ text, exercise }: State, line: number): string | undefined 
 
 function judge(state: State): Update {
   const { exercise, text, arrived } = state;
-  const isAsked = questionOf(state) !== undefined && !hasAnswerField(state);
+  const isAsked = questionOf(state) !== undefined;
   const job = {
     tests: exercise.tests,
     attempt: { code: text, path: exercise.file },
@@ -265,15 +228,6 @@ function judge(state: State): Update {
     { ...state, judging: '' },
     { kind: 'judge', job, timeoutMs },
   ];
-}
-
-function walk(state: State, route: Route | undefined, actsFrom?: number): Update {
-  return route === undefined
-    ? [state]
-    : [
-        { ...state, actsFrom },
-        { kind: 'walk', route },
-      ];
 }
 
 function receive(state: State, report: ThreadMessage, word: string): Update {
@@ -312,15 +266,15 @@ function record(state: State, report: ThreadMessage): Update {
     case 'judging':
       return [{ ...state, judging: report.id, trouble: undefined }];
     case 'judged': {
-      const { outcome, shortest, run, note } = report;
+      const { outcome, run, note } = report;
       const counterexample = outcome.explored ? run && new Play(run) : state.counterexample;
-      const recorded = recordOutcome({ ...state, counterexample }, outcome, shortest);
+      const recorded = recordOutcome({ ...state, counterexample }, outcome);
       return note === undefined
         ? recorded
         : [...recorded, { kind: 'warn of link', sentence: note }];
     }
     case 'walked':
-      return [{ ...idle, play: new Play(report.run) }];
+      return [{ ...state, play: new Play(report.run) }];
     case 'unreadable':
       return [{ ...idle, trouble: troubleOf(report) }];
     case 'stuck': {
@@ -343,39 +297,21 @@ function troubleOf({ sentence, where }: { sentence: string; where: string }): Co
   return { sentence: `Line ${line} isn't valid yet.`, where, isHalfTyped: true };
 }
 
-function recordOutcome(state: State, outcome: Outcome, shortest: Route | undefined): Update {
+function recordOutcome(state: State, outcome: Outcome): Update {
   const { id, verdict } = outcome;
   const { outcomes, arrived } = state;
   // Somebody who reads the brief of a step wants to hear that it's done, too.
   const isNew = state.isWriting && outcomes.get(id)?.verdict !== 'holds';
   const isRepaired = verdict === 'holds' && (isNew || shownOutcome(state)?.id === id);
-  const [next, ...effects]: Update =
-    outcome.explored === undefined ? [state] : walkAgain({ ...state, shortest }, verdict);
   return [
     {
-      ...next,
+      ...state,
       outcomes: new Map(outcomes).set(id, outcome),
       stale: new Set([...state.stale].filter((each) => each !== id)),
       repaired: state.repaired ?? (isRepaired ? id : undefined),
       arrived: id === (arrived?.guarantee ?? id) ? undefined : arrived,
     },
-    ...effects,
   ];
-}
-
-/** Plays a run with the code that the model checker has just judged. */
-function walkAgain(state: State, verdict: Outcome['verdict']): Update {
-  const { exercise, arrived, play, shortest } = state;
-  if (verdict === 'to do' || verdict === 'error') return [{ ...state, isWhatIf: false }];
-  if (arrived?.route !== undefined) {
-    const isWhatIf = verdict === 'holds' || exercise.outage === undefined;
-    return walk({ ...state, isWhatIf }, arrived.route);
-  }
-  if (arrived?.guarantee !== undefined && shortest !== undefined) return walk(state, shortest);
-  if (state.isWhatIf) return walk(state, play?.route ?? LARGEST);
-  if (exercise.outage === undefined || shortest === undefined) return [state];
-  // Whoever hasn't changed anything yet finds out for themselves how it can happen.
-  return walk(state, isStub(state) ? (play?.route.system === 0 ? play.route : FIRST) : shortest);
 }
 
 function tellRoom(state: State): Effect {
@@ -397,6 +333,3 @@ const NO_STEP = "There's no todo left.";
 const [PAUSE_MS, CALM_MS, OUTAGE_CALM_MS] = [100, 300, 200];
 /** How long code may take that can't be counted. An outage takes a tenth of a second. */
 const [TIMEOUT_MS, OUTAGE_TIMEOUT_MS] = [60_000, 10_000];
-/** An outage's story is about its first system. An exercise has most to see in its largest. */
-const FIRST: Route = { system: 0, path: [] };
-const LARGEST: Route = { system: -1, path: [] };

@@ -1,18 +1,18 @@
-// Draws the state. The board, the navigation, the task and the run have files of their own.
+// Draws the state of Build. The verdicts, the task and the run have files of their own.
 import { collisionsIn } from './scans.ts';
 import type { Cluster } from '../../../web/cluster/cluster.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
-import { isDone } from './progress.ts';
+import { choice, finishesCore, nextAfter, onwardChoices } from './onward.ts';
+import { exercises } from './page-data.ts';
+import { addressOf } from '../address.ts';
 import { showBoard, showSteps } from './board.ts';
 import { type Exercise, numberOf, stepsIn } from './exercise.ts';
-import { hasGoodRun } from './good-run.ts';
 import { headlineOf } from './headline.ts';
-import { type LessonPlace, showLesson } from './lesson.ts';
+import { type ExcerptPlace, showExcerpt } from './excerpt.ts';
 import { isNarrow, showRun } from './run-view.ts';
 import { asRun, type Snapshot } from './snapshot.ts';
 import {
-  hasAnswerField,
   isAllGreen,
   isBroken,
   isStub,
@@ -27,23 +27,20 @@ import {
 } from './state.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { showTask, showTodo } from './task.ts';
-import { briefWithoutSteps, hasOwnStructure, namesStep } from './without-steps.ts';
+import { hasOwnStructure, taskWithoutSteps } from './without-steps.ts';
 
 /** Draws what stays the same as long as an exercise is open. */
 export function showExercise(state: State): void {
-  const { title, question, outage, brief, file, testFile, hasGame } = state.exercise;
-  document.title = outage ? question : `${title}: the kata`;
-  element('main').toggleAttribute('data-outage', outage !== undefined);
+  const { title, outage, task, file, testFile } = state.exercise;
+  element('build-title').textContent = `${title}: Build`;
+  element('step-row').hidden = outage !== undefined;
+  element('build').toggleAttribute('data-outage', outage !== undefined);
   element('linked').textContent = '';
-  element('recapped').innerHTML = outage ? brief : '';
+  element('recapped').innerHTML = outage ? task : '';
   element('brief').scrollTop = 0;
   element('name').textContent = file;
   element('tests').hidden = testFile === undefined;
-  const game = html`<a href="catch.html?${numberOf(state.exercise)}">catch the bugs</a>`;
-  render('game', hasGame ? html`Or change sides: ${game} in other programs.` : '');
-  const { line = '', answers = [] } = questionOf(state) ?? {};
-  element('line').textContent = line;
-  element<HTMLInputElement>('answer').value = '';
+  const { answers = [] } = questionOf(state) ?? {};
   const buttons = answers.map(
     (each) => html`<button type="button" value="${each}">${each}</button>`,
   );
@@ -51,16 +48,16 @@ export function showExercise(state: State): void {
 }
 
 /** Draws everything else. `line` is that of the editor's cursor, or 0 while the editor loads. */
-export function show(state: State, exercises: readonly Exercise[], line: number): void {
+export function show(state: State, line: number): void {
   const { exercise, trouble } = state;
   const [pane, outcome] = [paneOf(state), shownOutcome(state)];
   const isOwn = hasOwnStructure(exercise, state.text);
-  fill('brief', new Html(isOwn ? briefWithoutSteps(exercise) : exercise.brief));
-  showBets(state, isOwn);
-  fill('again', pane === 'green' ? offerOfBlank(exercise, exercises, isOwn) : '');
+  fill('brief', new Html(isOwn ? taskWithoutSteps(exercise) : exercise.task));
+  fill('onward', pane === 'green' && !exercise.outage ? waysOnward(exercise) : '');
+  fill('again', pane === 'green' ? offerOfBlank(exercise, isOwn) : '');
   showHeadline(state);
   showTypeError(state);
-  showNext(state, exercises, line);
+  showNext(state, line);
   fill(
     'collisions',
     collisionsIn(state.text).map((advice) => html`<p>${advice}</p>`),
@@ -73,20 +70,15 @@ export function show(state: State, exercises: readonly Exercise[], line: number)
   element('how').className = trouble?.isHalfTyped ? 'trouble' : '';
   showHints(state, pane, isOwn);
 
-  element('watch').hidden = !hasGoodRun(state);
-  element('next').hidden = pane === 'brief' || state.isWhatIf;
-  element('bets').hidden = pane !== 'green' || exercise.outage !== undefined;
-  element('ask').hidden = pane !== 'question' || (!hasAnswerField(state) && hasKeyboard());
-  element('answer').hidden = !hasAnswerField(state);
+  element('next').hidden = pane === 'brief' || pane === 'play';
+  element('choices').hidden = pane !== 'question' || hasKeyboard();
   showOpener(pane === 'question' ? replyOf(state)?.picture : undefined);
   showRun(state, pane);
 }
 
 function showOpener(picture: Snapshot | string | undefined): void {
-  element('scene').toggleAttribute('hidden', typeof picture !== 'string');
   element('opener').hidden = typeof picture !== 'object';
-  if (typeof picture === 'string') fill('scene', new Html(picture));
-  else if (picture) element<Cluster>('opener').show(...asRun(picture));
+  if (typeof picture === 'object') element<Cluster>('opener').show(...asRun(picture));
 }
 
 /** Marks the outcomes that are about older code. */
@@ -106,24 +98,24 @@ export function showTaskAt(state: State, line: number): void {
   const [todo] = stepsIn(text);
   const here = isOwn ? undefined : stepAt(stepPlaces(text, exercise.steps), line);
   if (isOwn) showTodo(todo, text === exercise.blank);
-  else showTask(!state.isWriting && isStub(state) ? undefined : here);
+  else showTask(paneOf(state) === 'question' && isStub(state) ? undefined : here);
 
   const step = isOwn ? undefined : (here ?? todo?.number);
-  const place = placeOfLesson(state, step);
-  showLesson(step, place);
+  const place = placeOfExcerpt(state, step);
+  showExcerpt(step, place);
   const isWholeBrief = paneOf(state) === 'brief' && place === 'hidden';
   element('read').ariaPressed = String(isWholeBrief);
   element('brief').hidden = !isWholeBrief;
 }
 
-function placeOfLesson(state: State, step = ''): LessonPlace {
+function placeOfExcerpt(state: State, step = ''): ExcerptPlace {
   if (state.exercise.outage !== undefined || state.isBriefWanted) return 'hidden';
   switch (paneOf(state)) {
     case 'question':
     case 'green':
       return 'hidden';
     case 'brief':
-      // The first step needs the story and the pattern. Above the editor, a swap would move the code that was tapped.
+      // The first step needs the task's opening lines. Above the editor, a swap would move the code that was tapped.
       return Number.parseInt(step) > 1 && !isNarrow() ? 'filling' : 'hidden';
     case 'trouble':
       return 'filling';
@@ -162,12 +154,10 @@ function showHeadline(state: State): void {
 }
 
 /** Offers one thing to do next, if it's clear which. */
-function showNext(state: State, exercises: readonly Exercise[], cursorLine: number): void {
+function showNext(state: State, cursorLine: number): void {
   const { exercise, trouble, outcomes } = state;
   const outcome = shownOutcome(state);
-  const after = exercises
-    .slice(exercises.indexOf(exercise) + 1)
-    .find(({ id, outage }) => !outage || !isDone(id));
+  const after = exercise.outage && nextAfter(exercise);
   const place = trouble === undefined ? (outcome?.story ?? '') : (trouble.where ?? '');
   const [, line, column = ''] = PLACE.exec(place) ?? [];
   const [step] = stepsIn(state.text);
@@ -184,9 +174,7 @@ function showNext(state: State, exercises: readonly Exercise[], cursorLine: numb
       </button>`,
     );
   } else if (isAllGreen(state) && after !== undefined) {
-    next.push(
-      html`<a href="#${numberOf(after)}">Next: ${after.outage ? after.question : after.title}</a>`,
-    );
+    next.push(html`<a href="#${numberOf(after)}">Next outage</a>`);
   } else if (!isBroken(outcome) && hasBegun && step !== undefined) {
     const name = /^\d/.test(step.number) ? `step ${step.number}` : step.number;
     next.push(html`<button type="button" data-step="${step.number}">Write ${name}</button>`);
@@ -196,7 +184,7 @@ function showNext(state: State, exercises: readonly Exercise[], cursorLine: numb
 }
 
 function showHints(state: State, pane: Pane, isOwn: boolean): void {
-  const isStuck = pane === 'run' || pane === 'question' || state.play?.sentence !== undefined;
+  const isStuck = pane === 'run' || pane === 'question' || pane === 'play';
   const outcome = isStuck ? shownOutcome(state) : undefined;
   const id = outcome?.ruleOf ?? outcome?.id ?? '';
   const hints = outcome?.verdict === 'holds' ? undefined : state.exercise.hints[id];
@@ -208,39 +196,33 @@ function showHints(state: State, pane: Pane, isOwn: boolean): void {
   help.dataset['for'] = id;
 }
 
-function showBets({ exercise, text }: State, isOwn: boolean): void {
-  const bets = exercise.bets.filter((bet) => !isOwn || !namesStep(bet, exercise, text));
-  const items = bets.map(
-    (bet) =>
-      html`<li>
-        ${bet.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}
-      </li>`,
+function waysOnward(exercise: Exercise): Html {
+  const why = choice(
+    addressOf(numberOf(exercise), 'why'),
+    'See why it works',
+    'Answer a few questions, and check your reasoning.',
   );
-  fill('bet', items);
-  element('guess').textContent = bets.length > 0 ? GUESS : OWN_GUESS;
+  return html`${finishesCore(exercise) ? html`<h3>You've finished the core.</h3>` : ''}
+    <ul class="choices">
+      ${why}${onwardChoices(exercise)}
+    </ul>`;
 }
 
 /** Offers a green exercise again from its blank class. Once the core is done, it offers all of the core's. */
-function offerOfBlank(open: Exercise, all: readonly Exercise[], isOwn: boolean): Html | '' {
-  const core = all.filter(({ isCore }) => isCore);
-  const isFinished = core.includes(open) && core.every(({ id }) => isDone(id));
-  const buttons = (isFinished ? core : [open])
+function offerOfBlank(open: Exercise, isOwn: boolean): Html | '' {
+  const buttons = (finishesCore(open) ? exercises.filter(({ isCore }) => isCore) : [open])
     .filter((each) => each.blank !== undefined && !(each === open && isOwn))
     .map(
       ({ id, title }) => html`<button type="button" value="${id}">Blank class: ${title}</button>`,
     );
   if (buttons.length === 0) return '';
-  return html`${isFinished ? html`<h3>You've finished the core.</h3>` : ''}
-    <p>
+  return html`<p>
       Try again with fields and methods that you choose. The tests are the same, and your code is
       kept.
     </p>
     ${buttons}`;
 }
 
-const GUESS = 'Make a guess, then change your code and see. Undo brings it back.';
-const OWN_GUESS =
-  'Delete one of your lines, and guess which guarantee breaks. Undo brings it back.';
 const OTHER_NAMES = html`<p>Hints use the names of the guided version. Yours may differ.</p>`;
 /** In characters: what fits into one line of large letters. */
 const MAX_LARGE_HEADLINE = 44;

@@ -11,13 +11,13 @@ export function hasOwnStructure({ steps, blank }: Exercise, text: string): boole
   return steps.length > 0 && !/\bTODO \d/.test(text) && !hasSteps(text, steps);
 }
 
-/** The brief as HTML, with the guarantees as its task. The steps are folded, because they also explain the protocol. */
-export function briefWithoutSteps({ brief, promises }: Exercise): string {
-  const task = html`<p>You choose the fields and the methods. The tests check this:</p>
+/** The task as HTML, with the guarantees first. The steps are folded, because they also explain the protocol. */
+export function taskWithoutSteps({ task, promises }: Exercise): string {
+  const guarantees = html`<p>You choose the fields and the methods. The tests check this:</p>
     <ul>
       ${promises.map(({ promise }) => html`<li>${promise}</li>`)}
     </ul>`;
-  return brief.replace(TASK, (_, heading: string, body: string) => {
+  return task.replace(TASK, (_, heading: string, body: string) => {
     const folded = body
       .replaceAll(/<ol\b.*?<\/ol>/gs, `<details><summary>${GUIDED}</summary>$&</details>`)
       .replaceAll(/<p>Write [\w ]*\bsteps?\b.*?<\/p>/gs, '')
@@ -25,7 +25,7 @@ export function briefWithoutSteps({ brief, promises }: Exercise): string {
         /<p>[\w ]*\bsteps? \d[\w ]*[.:]\s+(\w)/g,
         (_, first: string) => `<p>${first.toUpperCase()}`,
       );
-    return heading + task.text + folded;
+    return heading + guarantees.text + folded;
   });
 }
 

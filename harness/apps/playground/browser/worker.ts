@@ -32,18 +32,12 @@ export interface Job {
   readonly first: string | undefined;
   /** How to find that one's run again, if it came with a link. */
   readonly replay?: Link['replay'];
-  /** The steps that a link's author chose by hand. */
+  /** The steps that somebody chose by hand. They're played before anything is judged. */
   readonly chosen?: Link['route'];
   /** A function of the attempt to call before anything is judged, and its argument. */
   readonly ask: { readonly name: string; readonly with: number } | undefined;
-  /** For tests: judges only these guarantees, by their ids, and in this way. */
+  /** Judges only these guarantees, by their ids, and in this way. */
   readonly again?: Readonly<Record<string, JudgeOptions>>;
-}
-
-/** The steps of a run that somebody chose for the last attempt. */
-export interface Path {
-  readonly number: number;
-  readonly route: Route;
 }
 
 /** `number` is that of the job. */
@@ -58,7 +52,7 @@ export type ThreadMessage = { readonly number: number } & (
       readonly note?: Judged['note'];
       readonly run?: WalkThrough | undefined;
     }
-  | { readonly kind: 'walked'; readonly run: WalkThrough }
+  | { readonly kind: 'walked'; readonly run: WalkThrough; readonly guarantee: string }
   /** The attempt isn't valid code yet. `where` is `file.ts:12:7`. */
   | { readonly kind: 'unreadable'; readonly sentence: string; readonly where: string }
   | { readonly kind: 'stuck'; readonly id: string }
@@ -68,7 +62,7 @@ export type ThreadMessage = { readonly number: number } & (
 );
 
 const thread = globalThis as unknown as {
-  onmessage: (event: { readonly data: Job | Path | Replay | TourJob | undefined }) => void;
+  onmessage: (event: { readonly data: Job | Replay | TourJob | undefined }) => void;
   postMessage(report: ThreadMessage | Recording | PlayedTour | undefined): void;
 };
 
@@ -76,22 +70,12 @@ let latest: Job | undefined;
 /** The tests of the last job. They stay fast if they aren't loaded again. */
 let loaded: { readonly path: string; readonly test: ReturnType<typeof testsOf> } | undefined;
 
-/** The guarantee of the last attempt that has steps to choose. */
-let explored: Guarantee | undefined;
-
 thread.onmessage = async ({ data }) => {
   if (data !== undefined && 'script' in data)
     return thread.postMessage(await playTourJob(data, evaluate));
   if (data !== undefined && 'given' in data) {
     const recording = recordReplay(data, testOf(data.tests), telling);
     return thread.postMessage(await recording.catch(() => undefined));
-  }
-  if (data !== undefined && 'route' in data) {
-    if (explored !== undefined) {
-      const run = walkThrough(explored, data.route);
-      thread.postMessage({ number: data.number, kind: 'walked', run });
-    }
-    return;
   }
   latest = data;
   if (data !== undefined) void work(data);
@@ -120,11 +104,12 @@ async function work(job: Job): Promise<void> {
     unreadable ??= [`The tests can't be loaded. ${sentence}${where ? ` (${where})` : ''}`, ''];
     return [];
   });
-  explored = guarantees.find(({ check }) => check.kind === 'explored');
+  const explored = guarantees.find(({ check }) => check.kind === 'explored');
   if (unreadable !== undefined) {
     const [sentence, where] = flawed(attempt, unreadable[0]) ?? unreadable;
     return thread.postMessage({ number, kind: 'unreadable', sentence, where });
   }
+  if (explored && job.chosen) reportWalk(number, explored, job.chosen);
   const outcomes: Outcome[] = [];
   const firstOnes = guarantees.filter(({ id }) => id === first);
   for (const guarantee of new Set([...firstOnes, ...guarantees])) {
@@ -156,6 +141,15 @@ async function work(job: Job): Promise<void> {
     });
   }
   thread.postMessage({ number, kind: 'done' });
+}
+
+function reportWalk(number: number, guarantee: Guarantee, route: Route): void {
+  try {
+    const run = walkThrough(guarantee, route);
+    thread.postMessage({ number, kind: 'walked', run, guarantee: guarantee.id });
+  } catch {
+    // Code that fails while its processes start has no run to show. The guarantee's verdict says why.
+  }
 }
 
 /** What an editor or git did to code that can't be parsed, and where. */

@@ -4,10 +4,10 @@ import { Html } from '../../../web/html.ts';
 import { itemOfStep } from './task.ts';
 
 /** `filling` takes the room that no picture needs. `folded` is one click away, below a picture. */
-export type LessonPlace = 'filling' | 'folded' | 'hidden';
+export type ExcerptPlace = 'filling' | 'folded' | 'hidden';
 
 /** Shows a step's part of the brief. Without a step, or if the brief has no item for it, that's the whole task. */
-export function showLesson(step: string | undefined, place: LessonPlace): void {
+export function showExcerpt(step: string | undefined, place: ExcerptPlace): void {
   const [aids, lesson, text] = [
     element('aids'),
     element<HTMLDetailsElement>('lesson'),

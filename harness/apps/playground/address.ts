@@ -1,0 +1,55 @@
+// The part of the page's address after `#`, and the place that it leads to.
+import type { Entry, Outline, Stage } from './browser/site/outline.ts';
+
+export type Place =
+  /** `section` is the id of a part of the home page, or '' for its top. */
+  | { readonly kind: 'home'; readonly section: string }
+  | { readonly kind: 'guide'; readonly path: string }
+  | { readonly kind: 'unknown' }
+  | StagePlace;
+
+export interface StagePlace {
+  readonly kind: 'stage';
+  readonly entry: Entry;
+  readonly stage: Stage;
+  /** What follows the stage's name, such as a step or the moves of a game. */
+  readonly path: string;
+  /** What follows `=` in a link that brings code or a run (`link.ts`). */
+  readonly link?: string;
+}
+
+/** Such as `#06/build/2`. */
+export function addressOf(name: string, stage: Stage, path: string | number = ''): string {
+  return `#${name}/${stage}${path === '' ? '' : `/${path}`}`;
+}
+
+/** An address without a stage leads to Build if `hasAttempt` says that somebody has begun there, and else to the first stage. */
+export function placeOf(
+  hash: string,
+  { entries, guides }: Pick<Outline, 'entries' | 'guides'>,
+  hasAttempt: (id: string) => boolean,
+): Place {
+  const text = hash.slice(1);
+  if (HOME_SECTIONS.has(text)) return { kind: 'home', section: text };
+  if (guides.includes(text)) return { kind: 'guide', path: text };
+  const [route = '', link] = text.split('=');
+  const [name = '', stageName = '', ...path] = route.split('/');
+  // An exercise may have got another number since a link was made. The link's code then tells where it belongs.
+  const fallback = link && /^\d\d/.test(name) ? entries.find(({ outage }) => !outage) : undefined;
+  const entry = findEntry(name, entries) ?? fallback;
+  if (entry === undefined) return { kind: 'unknown' };
+  if (link !== undefined) return { kind: 'stage', entry, stage: 'build', path: '', link };
+  const wanted = stageName || (hasAttempt(entry.id) ? 'build' : entry.stages[0]);
+  const stage = entry.stages.find((each) => each === wanted);
+  return stage ? { kind: 'stage', entry, stage, path: path.join('/') } : { kind: 'unknown' };
+}
+
+function findEntry(name: string, entries: readonly Entry[]): Entry | undefined {
+  const fitting = entries.filter(({ id }) => name !== '' && id.startsWith(name));
+  // A link to an instructor's own exercise may have only its number, so a project gives way.
+  return fitting.find(({ id }) => id === name) ?? fitting.find((it) => !it.isProject) ?? fitting[0];
+}
+
+const HOME_SECTIONS = new Set(['', 'course', 'outages']);
+/** The path in Build that leads to the board with the visitor's own code. */
+export const WHAT_IF = 'what-if';

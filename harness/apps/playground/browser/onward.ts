@@ -1,0 +1,45 @@
+// Where to go after an exercise or an outage.
+import { type Html, html } from '../../../web/html.ts';
+import { ICONS } from '../../../web/icons.ts';
+import { type Exercise, numberOf } from './exercise.ts';
+import { exercises, libraryAddress } from './page-data.ts';
+import { isDone } from './site/progress.ts';
+
+/** The next exercise or outage of the page that isn't done yet. */
+export function nextAfter(exercise: Exercise): Exercise | undefined {
+  return exercises.slice(exercises.indexOf(exercise) + 1).find(({ id }) => !isDone(id));
+}
+
+export function finishesCore(exercise: Exercise): boolean {
+  return exercise.isCore === true && exercises.every(({ id, isCore }) => !isCore || isDone(id));
+}
+
+/** The items of a `.choices` list: the next exercise, and after the core also the library. */
+export function onwardChoices(exercise: Exercise): readonly Html[] {
+  const next = nextAfter(exercise);
+  const onward = next
+    ? choice(
+        `#${numberOf(next)}`,
+        `Next ${next.outage ? 'outage' : 'exercise'}: ${next.title}`,
+        next.question,
+      )
+    : choice('#', 'Back to the home page', 'It shows what you have done, and what is left.');
+  if (!finishesCore(exercise) || !libraryAddress) return [onward];
+  return [
+    onward,
+    choice(
+      libraryAddress,
+      'Test your own service',
+      'The simulator is also a library for your HTTP handlers and SQL.',
+    ),
+  ];
+}
+
+export function choice(address: string, title: string, detail: string): Html {
+  return html`<li>
+    <a href="${address}" ${address.startsWith('http') ? html`target="_blank"` : ''}
+      ><span><b>${title}</b> <span class="label">${detail}</span></span
+      >${ICONS.next}</a
+    >
+  </li>`;
+}

@@ -1,0 +1,102 @@
+// The parts of the home page that depend on the course and on the visitor's progress. The rest is in `index.html`.
+import { plural } from '../../../../engine/text/plural.ts';
+import { element, fill } from '../../../../web/dom.ts';
+import { type Html, html } from '../../../../web/html.ts';
+import { ICONS, progressMark } from '../../../../web/icons.ts';
+import { kataStore } from '../../../../web/storage.ts';
+import { addressOf } from '../../address.ts';
+import type { Entry, Outline } from './outline.ts';
+import { countBrokenRules, hasAttempt, hasBegun, isDone, pointsOf } from './progress.ts';
+
+export function showHome({ entries, groups, repository }: Outline): void {
+  const exercises = entries.filter(({ outage }) => !outage);
+  const open = exercises.filter(({ id }) => !isDone(id));
+  const current = open.find(hasBegun) ?? open[0];
+  fill('first-steps', firstSteps(exercises, current));
+  element('course').hidden = exercises.length === 0;
+  const saved = kataStore.canSave() ? ', saved in this browser' : NOT_SAVED;
+  fill(
+    'course-tally',
+    html`<b>${exercises.length - open.length} of ${exercises.length} done</b>${saved}`,
+  );
+  const parts = groups.map(
+    ({ name, blurb }, i) =>
+      html`<section class="course-part">
+        <header>
+          ${groups.length > 1 ? html`<p class="label">Part ${i + 1}</p>` : ''}
+          <h3>${name}</h3>
+          <p class="quiet">${blurb}</p>
+        </header>
+        <ol class="course-path">
+          ${exercises.filter(({ group }) => group === name).map((each) => pathItem(each, each === current))}
+        </ol>
+      </section>`,
+  );
+  fill('course-parts', parts);
+  showOutages(entries.flatMap(outageCard));
+  const clone = 'clone the repository';
+  fill('clone', repository ? html`<a href="${repository}" target="_blank">${clone}</a>` : clone);
+}
+
+function firstSteps(exercises: readonly Entry[], current: Entry | undefined): Html {
+  if (exercises.length === 0)
+    return html`<a class="button primary" href="#outages">Cause an outage ${ICONS.next}</a>
+      ${document.body.hasAttribute('data-site') ? html`<a class="button" href="playground.html">See the course</a>` : ''}`;
+  const verb = exercises.some((each) => hasBegun(each) || isDone(each.id)) ? 'Continue' : 'Start';
+  const start = current
+    ? html`<a class="button primary" href="#${current.name}"
+        >${verb} with ${current.title} ${ICONS.next}</a
+      >`
+    : '';
+  const all = exercises.length > 1 ? `all ${exercises.length} exercises` : 'the course';
+  return html`${start} <a class="button" href="#course">See ${all}</a>`;
+}
+
+function pathItem(entry: Entry, isCurrent: boolean): Html {
+  const { id, name, title, summary, minutes } = entry;
+  return html`<li ${isCurrent ? html`aria-current="step"` : ''}>
+    ${progressMark(isDone(id) ? 'done' : isCurrent ? 'now' : 'open')}
+    <a class="path-title" href="#${name}">${title} <span>${id.slice(0, 2)}</span></a>
+    <small class="path-progress">${attemptProgress(entry)} ${rulesProgress(entry)}</small>
+    <small>${minutes} min</small>
+    <p>${summary}</p>
+  </li>`;
+}
+
+function attemptProgress({ id }: Entry): Html | '' {
+  if (isDone(id) || !hasAttempt(id)) return '';
+  return html`<b>${pointsOf(id)} of 100 points</b>`;
+}
+
+function rulesProgress(entry: Entry): Html | '' {
+  if (entry.ruleCount === 0) return '';
+  const [broken, rules] = [countBrokenRules(entry), plural(entry.ruleCount, 'rule')];
+  const words = broken > 0 ? `${broken} of ${rules} broken` : `${rules} to break`;
+  return html`<a href="${addressOf(entry.name, 'break')}">${words}</a>`;
+}
+
+function showOutages(cards: readonly Html[]): void {
+  element('outages').hidden = cards.length === 0;
+  element('outage-fold').hidden = cards.length <= UNFOLDED_OUTAGES;
+  fill('first-outages', cards.slice(0, UNFOLDED_OUTAGES));
+  fill('other-outages', cards.slice(UNFOLDED_OUTAGES));
+  fill('outage-count', html`All ${cards.length} outages and bug reports ${ICONS.next}`);
+}
+
+/** An outage's pattern would give the answer away, so only the card of a fixed one shows it. */
+function outageCard({ id, name, title, summary, outage }: Entry): Html | [] {
+  if (outage === undefined) return [];
+  const fixed = isDone(id) ? html`<b>${ICONS.tick} Fixed: ${outage.pattern}</b>` : '';
+  return html`<li>
+    <a href="#${name}">
+      <p class="label">${outage.where}</p>
+      <h3>${title}</h3>
+      <p class="quiet">${summary}</p>
+      <p class="label">${[outage.kind, outage.difficulty].filter(Boolean).join(' · ')} ${fixed}</p>
+    </a>
+  </li>`;
+}
+
+/** Two rows of cards on a laptop. */
+const UNFOLDED_OUTAGES = 6;
+const NOT_SAVED = ". Your progress isn't saved, because this browser's storage is off or full.";

@@ -1,0 +1,56 @@
+// What a visitor has done so far, as this browser remembers it.
+import { kataStore } from '../../../../web/storage.ts';
+import { brokenRules } from '../../../tour/browser/wins.ts';
+import type { Entry, Stage } from './outline.ts';
+
+/** Somebody has gone on from a lesson, has caused an outage, or has had green code. */
+type Milestone = 'read' | 'caused' | 'done';
+
+export function markMilestone(id: string, milestone: Milestone): void {
+  kataStore.set(`${id}:${milestone}`, 'yes');
+  announceProgress();
+}
+
+function hasReached(id: string, milestone: Milestone): boolean {
+  return kataStore.get(`${id}:${milestone}`) !== undefined;
+}
+
+/** Whether an exercise has been green in this browser. */
+export function isDone(id: string): boolean {
+  return hasReached(id, 'done');
+}
+
+export function hasAttempt(id: string): boolean {
+  return kataStore.get(id) !== undefined;
+}
+
+export function countBrokenRules({ id, ruleCount }: Entry): number {
+  return Math.min(brokenRules(id).length, ruleCount);
+}
+
+export function isStageDone(entry: Entry, stage: Stage): boolean {
+  const { id, outage, ruleCount } = entry;
+  if (stage === 'learn') return hasReached(id, 'read');
+  if (stage !== 'break') return stage === 'build' && isDone(id);
+  return outage ? hasReached(id, 'caused') : ruleCount > 0 && countBrokenRules(entry) === ruleCount;
+}
+
+export function hasBegun(entry: Entry): boolean {
+  return hasAttempt(entry.id) || hasReached(entry.id, 'read') || countBrokenRules(entry) > 0;
+}
+
+/** The points of an exercise's draft, when it was last judged. */
+export function pointsOf(id: string): number {
+  return Number(kataStore.get(`${id}:points`)) || 0;
+}
+
+export function keepPoints(id: string, points: number): void {
+  if (points !== pointsOf(id)) kataStore.set(`${id}:points`, String(points));
+}
+
+/** Has the bar redraw its ticks. It belongs to the page's first script, which the stages can't import. */
+export function announceProgress(): void {
+  window.dispatchEvent(new Event(PROGRESS_EVENT));
+}
+
+export const PROGRESS_EVENT = 'kata-progress';

@@ -1,0 +1,28 @@
+import type { TourOnPage } from '../../../../attempt/load-tour.ts';
+import { element } from '../../../../web/dom.ts';
+import type { TourHost } from '../../../tour/browser/host.ts';
+import { type Exercise, numberOf } from '../exercise.ts';
+import { addressOf } from '../../address.ts';
+import { announceProgress } from '../site/progress.ts';
+import { attemptAt } from '../workbench.ts';
+
+/** Connects an exercise's tour and its games to this page. */
+export function tourHost(exercise: Exercise, tour: TourOnPage): TourHost {
+  const number = numberOf(exercise);
+  return {
+    id: exercise.id,
+    number,
+    title: exercise.title,
+    tour,
+    attempt: attemptAt(exercise),
+    workerSource: () => element('thread').textContent,
+    gameAddress: (path) => addressOf(number, 'break', path),
+    buildAddress: (step) => addressOf(number, 'build', step),
+    catchAddress: exercise.hasGame ? catchAddress(number) : undefined,
+    onWin: announceProgress,
+  };
+}
+
+export function catchAddress(number: string): string {
+  return `catch.html?${number}`;
+}

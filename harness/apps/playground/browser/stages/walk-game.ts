@@ -1,0 +1,145 @@
+// A game on one of the model checker's small systems, in which the player chooses the order of events. Outages and
+// "What if…?" are both played this way.
+import type { Route } from '../../../../engine/guarantee/searching/walk-through.ts';
+import { GameScreen } from '../../../../web/game/game-screen.ts';
+import type { GameAction, GameView } from '../../../../web/game/game-view.ts';
+import { html } from '../../../../web/html.ts';
+import { ICONS } from '../../../../web/icons.ts';
+import { decodeLink, encodeLink } from '../../link.ts';
+import { type Exercise, numberOf } from '../exercise.ts';
+import { firstRoute, Play } from '../play.ts';
+import { addressOf } from '../../address.ts';
+import { focusHeading } from '../site/screen.ts';
+import { Tests } from '../tests.ts';
+import type { ThreadMessage } from '../worker.ts';
+
+export interface WalkSetup {
+  readonly exercise: Exercise;
+  readonly code: string;
+  /** The moves so far as they stand in the address, or ''. */
+  readonly run: string;
+  /** Whether to let the model checker find the shortest counterexample before the game begins. */
+  readonly findsShortest: boolean;
+  address(run: string): string;
+  /** The words and buttons around the board. */
+  view(play: Play): Omit<GameView, 'moves'>;
+}
+
+export class WalkGame {
+  shortest: Route | undefined;
+  /** The id of the model-checked guarantee. */
+  guarantee: string | undefined;
+  /** How the position on the board came about. */
+  origin: 'address' | 'player' | 'demonstration' = 'address';
+  readonly #setup: WalkSetup;
+  readonly #container: HTMLElement;
+  readonly #screen: GameScreen;
+  readonly #thread = new Tests((report) => this.#receive(report));
+  /** Undefined while the worker plays, because a move would then refer to an outdated board. */
+  #shown: Play | undefined;
+  #walked: Play | undefined;
+  #warning: string | undefined;
+
+  constructor(container: HTMLElement, setup: WalkSetup) {
+    this.#setup = setup;
+    this.#container = container;
+    this.#screen = new GameScreen(container, (move) => this.follow(this.#shown?.after(move)));
+    void this.#begin();
+  }
+
+  close(): void {
+    this.#thread.close();
+  }
+
+  follow(route: Route | undefined, origin: WalkGame['origin'] = 'player'): void {
+    if (route === undefined) return;
+    this.origin = origin;
+    this.#warning = undefined;
+    this.#ask(route, false);
+  }
+
+  /** "Undo" and "Start over". */
+  waysBack({ hasChoice, undone, route }: Play): readonly GameAction[] {
+    return [
+      { label: 'Undo', icon: ICONS.undo, isDisabled: !hasChoice, run: () => this.follow(undone) },
+      {
+        label: 'Start over',
+        isDisabled: !hasChoice,
+        run: () => this.follow({ ...route, path: [] }),
+      },
+    ];
+  }
+
+  async #begin(): Promise<void> {
+    const { run, exercise, findsShortest } = this.#setup;
+    const link = run === '' ? {} : await decodeLink(run);
+    if (typeof link === 'string') this.#warning = UNREADABLE_RUN;
+    const route = typeof link === 'string' ? undefined : link.route;
+    if (this.#container.isConnected) this.#ask(route ?? firstRoute(exercise), findsShortest);
+  }
+
+  #ask(chosen: Route, judges: boolean): void {
+    const {
+      exercise: { tests, file },
+      code,
+    } = this.#setup;
+    this.#shown = undefined;
+    this.#walked = undefined;
+    this.#container.ariaBusy = 'true';
+    const job = { tests, attempt: { code, path: file }, first: undefined, ask: undefined, chosen };
+    this.#thread.run(judges ? job : { ...job, again: {} }, TIMEOUT_MS);
+  }
+
+  #receive(report: ThreadMessage): void {
+    if (report.kind === 'walked') {
+      this.#walked = new Play(report.run);
+      this.guarantee = report.guarantee;
+    } else if (report.kind === 'judged') {
+      this.shortest ??= report.shortest;
+      this.#warning ??= report.note;
+    } else if (report.kind !== 'judging') void this.#show(this.#walked);
+  }
+
+  async #show(play: Play | undefined): Promise<void> {
+    const { exercise } = this.#setup;
+    const run = await encodeLink({ tests: exercise.version, route: play?.route });
+    if (!this.#container.isConnected || play !== this.#walked) return;
+    this.#container.ariaBusy = 'false';
+    if (play === undefined) {
+      const build = addressOf(numberOf(exercise), 'build');
+      this.#container.innerHTML = html`<p class="page-notice" role="alert">
+        This code has no run whose events you could choose.
+        <a href="${build}">See what the tests say about it</a>.
+      </p>`.text;
+      return;
+    }
+    // With the moves in the address, the game survives a reload and the back button.
+    if (this.origin !== 'address') history.replaceState(null, '', this.#setup.address(run));
+    this.#shown = play;
+    const view = this.#setup.view(play);
+    this.#screen.show({
+      ...view,
+      moves: play.moves,
+      status: this.#warning ?? view.status ?? deadEndOf(play),
+    });
+    if (this.origin === 'address') focusHeading(this.#container);
+  }
+}
+
+/** The sentence for a run in which nothing has broken, and nothing is left to deliver. */
+function deadEndOf({
+  position: { choices, timeouts },
+  sentence,
+  isBeyond,
+}: Play): string | undefined {
+  if (choices?.length || sentence !== undefined) return undefined;
+  if (!isBeyond) return 'This time, all went well. Undo, and choose something else.';
+  return timeouts?.length
+    ? 'All messages have arrived. Only a timer can change anything now.'
+    : "The run ends here. The tests don't try that fault, so they don't judge this end.";
+}
+
+const UNREADABLE_RUN =
+  "That link's moves are cut off or from another version of this page, so the game starts afresh.";
+/** One run takes milliseconds, so this only stops code that never ends. */
+const TIMEOUT_MS = 10_000;

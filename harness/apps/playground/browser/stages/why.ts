@@ -1,0 +1,50 @@
+// The stage "Why it works": what the brief says after the task, with the bets among its questions.
+import { render } from '../../../../web/dom.ts';
+import { Html, html } from '../../../../web/html.ts';
+import { Draft } from '../draft.ts';
+import type { Exercise } from '../exercise.ts';
+import { finishesCore, onwardChoices } from '../onward.ts';
+import { addressOf } from '../../address.ts';
+import { labelOf } from '../site/bar.ts';
+import type { Entry } from '../site/outline.ts';
+import { isDone } from '../site/progress.ts';
+import { hasOwnStructure, namesStep } from '../without-steps.ts';
+import { withCode } from './with-code.ts';
+
+export function showWhy(screen: HTMLElement, exercise: Exercise, entry: Entry): void {
+  const build = addressOf(entry.name, 'build');
+  const warning = html`<p class="quiet">
+    This page gives some answers away, so you may want to
+    <a href="${build}">write the code</a> first.
+  </p>`;
+  screen.innerHTML = html`<header class="article-head">
+      <p class="label">${labelOf(entry)}</p>
+      <h1>Why it works</h1>
+      ${isDone(entry.id) ? '' : warning}
+    </header>
+    ${new Html(exercise.why)}
+    <div class="article-end">
+      <h2>${finishesCore(exercise) ? "You've finished the core" : 'Where to go from here'}</h2>
+      <ul class="choices">
+        ${onwardChoices(exercise)}
+      </ul>
+    </div>`.text;
+  render('bets', betsOn(exercise, build));
+}
+
+function betsOn(exercise: Exercise, buildAddress: string): Html {
+  const { text } = new Draft(exercise);
+  const isOwn = hasOwnStructure(exercise, text);
+  const bets = exercise.bets.filter((bet) => !isOwn || !namesStep(bet, exercise, text));
+  const items = (bets.length > 0 ? bets : [ANY_LINE]).map((bet) => html`<li>${withCode(bet)}</li>`);
+  return html`<h2>What breaks if one line changes?</h2>
+    <p>
+      Once your code is green, make a guess, and then
+      <a href="${buildAddress}">try the change in the editor</a>. Undo brings your code back.
+    </p>
+    <ul>
+      ${items}
+    </ul>`;
+}
+
+const ANY_LINE = 'Delete one of your lines. Which guarantee breaks?';

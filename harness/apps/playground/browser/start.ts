@@ -1,0 +1,69 @@
+// The page's first script. It follows the address, and draws the bar and the home page. Everything else is in
+// `main.ts`, which is only unpacked when somebody opens an exercise.
+import { element, fill } from '../../../web/dom.ts';
+import { listenForLarge } from '../../../web/header.ts';
+import { kataStore } from '../../../web/storage.ts';
+import { unpackPage } from '../../../web/unpack-page.ts';
+import { addressOf, type Place, placeOf } from '../address.ts';
+import { showBar } from './site/bar.ts';
+import { showHome } from './site/home.ts';
+import { type Outline, STAGES } from './site/outline.ts';
+import { hasAttempt, markMilestone, PROGRESS_EVENT } from './site/progress.ts';
+import { focusHeading, showScreen } from './site/screen.ts';
+import { startSeatGame } from './site/seat-game.ts';
+
+const SITE_TITLE = document.title;
+const UNKNOWN = "There's nothing at that address in this course, so here is its home page.";
+const DAMAGED =
+  "The exercises couldn't be loaded, perhaps because the download broke off. Reload the page.";
+
+const outline = JSON.parse(element('start-data').textContent) as Outline;
+let current: Place = { kind: 'home', section: '' };
+let unpacking: Promise<void> | undefined;
+
+async function navigate(): Promise<void> {
+  const scrollY: number | undefined = history.state?.scrollY;
+  const [previous, place] = [current, placeOf(location.hash, outline, hasAttempt)];
+  current = place;
+  if (place.kind === 'stage') {
+    const { entry, stage, path, link } = place;
+    // What `#06` means changes with the first edit, but the back button has to return to the same stage.
+    if (link === undefined)
+      history.replaceState(history.state, '', addressOf(entry.name, stage, path));
+    if (previous.kind === 'stage' && previous.entry === entry && previous.stage === 'learn')
+      markMilestone(entry.id, 'read');
+    document.title = `${entry.title}: ${STAGES[stage]} · ${SITE_TITLE}`;
+    if (window.showPlace === undefined) showScreen('loading');
+  } else {
+    document.title = SITE_TITLE;
+    showScreen('home');
+    fill('unknown', place.kind === 'unknown' ? UNKNOWN : '');
+  }
+  showProgress();
+  if (place.kind === 'stage' || place.kind === 'guide')
+    await (unpacking ??= unpackPage().catch(() => fill('loading', DAMAGED)));
+  if (place !== current) return;
+  window.scrollTo(0, 0);
+  await window.showPlace?.(place, outline);
+  if (place !== current || place.kind === 'guide') return;
+  const section = place.kind === 'home' && place.section ? element(place.section) : undefined;
+  focusHeading(section ?? element(document.body.dataset['screen'] ?? 'home'));
+  if (scrollY === undefined) section?.scrollIntoView();
+  else window.scrollTo(0, scrollY);
+}
+
+function showProgress(): void {
+  showBar(current, outline);
+  if (current.kind !== 'stage') showHome(outline);
+}
+
+// The browser would restore the scroll position before the screen that it belongs to is drawn.
+history.scrollRestoration = 'manual';
+for (const type of ['click', 'scrollend'])
+  document.addEventListener(type, () => history.replaceState({ scrollY: window.scrollY }, ''));
+window.addEventListener('hashchange', () => void navigate());
+window.addEventListener(PROGRESS_EVENT, showProgress);
+kataStore.onOtherTab(showProgress);
+listenForLarge();
+startSeatGame(outline);
+void navigate();

@@ -1,0 +1,385 @@
+// Connects the stage Build to the browser: it turns clicks, keys and the worker's reports into events for
+// `update`, and performs the effects that come back.
+import { likelyCause } from '../../../attempt/type-errors.ts';
+import { allCallsIn } from '../../../engine/story/recording/turn-calls.ts';
+import { callsAt } from '../../../web/calls-at.ts';
+import { copyLink } from '../../../web/copy-link.ts';
+import { closest, element, fill } from '../../../web/dom.ts';
+import { SCORECARD_STYLE } from '../../../web/scorecard-style.ts';
+import { kataStore } from '../../../web/storage.ts';
+import { TURNS_STYLE } from '../../../web/turns.ts';
+import { encodeLink, type Link } from '../link.ts';
+import { addressOf, WHAT_IF } from '../address.ts';
+import { keepPoints, markMilestone, pointsOf } from './site/progress.ts';
+import { Draft } from './draft.ts';
+import type { Editor } from './editor.ts';
+import { type Exercise, numberOf } from './exercise.ts';
+import { fromFile, fromLink, redirected } from './incoming.ts';
+import { closeLikeMenu } from '../../../web/menu.ts';
+import { exercises, typesFile } from './page-data.ts';
+import { firstRoute, type Play } from './play.ts';
+import { Recordings } from './recordings.ts';
+import { isNarrow, run, showCluster, showSuspect } from './run-view.ts';
+import { hasVerdict, initialState, isAllGreen, linkOf, playOf } from './state.ts';
+import { lineOfStep, stepPlaces } from './step-places.ts';
+import { Tests } from './tests.ts';
+import { chosenTurn, focusTurns, showCodeOfTurns } from './turns-view.ts';
+import { Types } from './types.ts';
+import { type Effect, type PageEvent, update } from './update.ts';
+import { hasKeyboard, show, showExercise, showStale, showTaskAt, showTypeError } from './view.ts';
+
+// The worker loads the harness while this thread draws the page.
+const tests = new Tests((report) =>
+  dispatch({ kind: 'reported', report, word: editor?.word ?? '' }),
+);
+const recordings = new Recordings();
+const types = typesFile ? new Types(typesFile, (trouble) => fill('no-types', trouble)) : undefined;
+const fileField = element<HTMLInputElement>('files');
+
+let state = initialState(exercises[0] as Exercise, '');
+let draft = new Draft(state.exercise);
+/** It's half of the page's script, so it's loaded when somebody first opens Build. */
+let editor: Editor | undefined;
+let testTimer: number | undefined;
+let calmTimer: number | undefined;
+/** Until an exercise is opened, `state` is only a placeholder. */
+let hasOpened = false;
+/** The run that a game has handed over, until Build is shown. */
+let handedOver: Play | undefined;
+
+/** An effect may dispatch another event, so the state is replaced first. */
+function dispatch(event: PageEvent): void {
+  const [next, ...effects] = update(state, event);
+  state = next;
+  for (const effect of effects) perform(effect);
+  // The editor may be in the middle of the change that it reports.
+  recordings.follow(state, () => queueMicrotask(lightLines));
+  startTypes();
+}
+
+/** The language service is large, so it waits for the editor and the first verdict. */
+function startTypes(): void {
+  if (editor !== undefined && hasVerdict(state)) void types?.start();
+}
+
+/** Lets the editor follow the player. */
+function lightLines(): void {
+  const { current } = recordings;
+  const { picture, hidden } = run;
+  showSuspect(current?.suspects[0]);
+  showCodeOfTurns(current);
+  const turn = element('history').ariaPressed === 'true' ? undefined : chosenTurn();
+  if (current && turn) return editor?.light(allCallsIn(current, turn));
+  if (current === undefined || picture === undefined || hidden)
+    return editor?.light(current?.suspects ?? []);
+  editor?.light(callsAt(current, picture, playOf(state)?.spanAt(picture.cursor)));
+}
+
+function perform(effect: Effect): void {
+  switch (effect.kind) {
+    case 'show':
+      return show(state, editor?.line ?? 0);
+    case 'show stale':
+      return showStale(state);
+    case 'show type error':
+      return showTypeError(state);
+    case 'show task':
+      return showTaskAt(state, editor?.line ?? 0);
+    case 'show exercise':
+      return showExercise(state);
+    case 'open editor':
+      return openEditor();
+    case 'edit':
+      return editor?.replace(effect.text);
+    case 'go to step':
+      return goToStep(effect.step);
+    case 'save':
+      element('linked').textContent = '';
+      // Without a clipboard, "Share" leaves its link in the address. A reload mustn't bring that older code back.
+      if (location.hash.includes('=')) dropLinkFromAddress();
+      return draft.write(effect.text);
+    case 'replace':
+      return draft.replace(effect.text);
+    case 'note':
+      return note(effect.sentence);
+    case 'warn of link':
+      return element('linked').append(` ${effect.sentence}`);
+    case 'judge':
+      clearTimeout(testTimer);
+      return tests.run(effect.job, effect.timeoutMs);
+    case 'stop judging':
+      return tests.stop();
+    case 'debounce':
+      clearTimeout(testTimer);
+      clearTimeout(calmTimer);
+      testTimer = window.setTimeout(() => dispatch({ kind: 'tests due' }), effect.testMs);
+      return endTypingIn(effect.calmMs);
+    case 'keep points':
+      return keepPoints(state.exercise.id, effect.points);
+    case 'mark done':
+      return markMilestone(state.exercise.id, 'done');
+    case 'tell room':
+      // The room's page (harness/apps/room/browser/attendee.ts) is around this one, and decides what leaves
+      // the laptop. '/' means: only a page from the same server.
+      if (window.parent !== window) window.parent.postMessage(effect.attempt, '/');
+      return;
+    case 'refuse link':
+      draft.replace(effect.before);
+      openExercise(state.exercise);
+      element('linked').textContent = DOES_NOT_RUN;
+      return;
+    default:
+      return effect satisfies never;
+  }
+}
+
+/** Choosing a completion is still typing: `this.se` is valid code, and would turn the page red. */
+function endTypingIn(ms: number): void {
+  calmTimer = window.setTimeout(
+    () => (editor?.isCompleting ? endTypingIn(ms) : dispatch({ kind: 'typing ended' })),
+    ms,
+  );
+}
+
+// ── Exercises ────────────────────────────────────────────────────────────────────────────────────
+
+/** Shows an exercise, at a step unless that's ''. Coming back from another stage, everything is as it was left. */
+export function showWorkbench(exercise: Exercise, step: string): void {
+  if (!isOpen(exercise)) openExercise(exercise);
+  else if (hasKeyboard()) editor?.focus();
+  dispatch({ kind: 'show play', play: handedOver });
+  handedOver = undefined;
+  if (/^\d+$/.test(step)) {
+    dispatch({ kind: 'write step', step });
+    // On a phone, the step's text is above the editor, whose own scrolling would leave it out of sight.
+    if (isNarrow()) requestAnimationFrame(() => element('code').scrollIntoView());
+  }
+  void takeFromLink();
+}
+
+/** Goes from a game to Build. The game's run comes along if the editor has the `code` that played it. */
+export function takeToWorkbench(exercise: Exercise, code: string, play: Play): void {
+  handedOver = new Draft(exercise).text === code ? play : undefined;
+  location.hash = addressOf(numberOf(exercise), 'build');
+}
+
+/** The visitor's file. Unless it's in the editor, its points at the last visit tell whether it's green. */
+export function attemptAt(exercise: Exercise): { path: string; code: string; isGreen: boolean } {
+  const isGreen = isOpen(exercise)
+    ? isAllGreen(state) && state.stale.size === 0
+    : pointsOf(exercise.id) === 100;
+  return { path: exercise.file, code: new Draft(exercise).text, isGreen };
+}
+
+function isOpen(exercise: Exercise): boolean {
+  return hasOpened && exercise === state.exercise;
+}
+
+function openExercise(exercise: Exercise): void {
+  hasOpened = true;
+  draft = new Draft(exercise);
+  dispatch({ kind: 'opened', exercise, text: draft.text });
+}
+
+function openEditor(): void {
+  if (editor === undefined) return;
+  editor.open(state.exercise.file, state.text);
+  editor.goToStep(undefined, hasKeyboard());
+}
+
+// ── Files and links: nothing that somebody wrote is ever lost ────────────────────────────────────
+
+/** Says something about the file, until the next change. */
+function note(sentence: string): void {
+  const { stub, blank = stub } = state.exercise;
+  element('reset').hidden = draft.text === stub;
+  element('blank').hidden = blank === stub || draft.text === blank;
+  element('back').hidden = !draft.hasCopies;
+  const said = kataStore.canSave() ? sentence : `${NOT_KEPT} ${sentence}`;
+  if (element('note').textContent !== said) element('note').textContent = said;
+}
+
+/** Copies a link to the exercise. With `link`, it also has the code and the run. */
+async function share(link?: Link): Promise<void> {
+  const hash = `#${numberOf(state.exercise)}${link ? `=${await encodeLink(link)}` : ''}`;
+  const sentence = await copyLink(hash);
+  if (link) note(`${sentence} ${WITH_CODE}`);
+  else element('linked').textContent = sentence;
+}
+
+/** Opens the board with the visitor's code, at the moment of the shown run if its steps can be chosen. */
+async function askWhatIf(): Promise<void> {
+  const { exercise } = state;
+  const shown = run.hidden ? undefined : playOf(state);
+  const route = shown?.upTo(run.picture?.cursor ?? 0) ?? firstRoute(exercise);
+  const moves = await encodeLink({ tests: exercise.version, route });
+  location.hash = addressOf(numberOf(exercise), 'build', `${WHAT_IF}/${moves}`);
+}
+
+/** Takes the code and the run out of the page's address. What was there before can be brought back. */
+async function takeFromLink(): Promise<void> {
+  const { hash } = location;
+  if (!hash.includes('=')) return;
+  const elsewhere = await redirected(hash, state.exercise, exercises);
+  if (elsewhere !== undefined) return location.replace(elsewhere);
+  const before = state.text;
+  const came = await fromLink(hash, state.exercise, before);
+  dropLinkFromAddress();
+  element('linked').textContent = typeof came === 'string' ? came : came.sentence;
+  if (typeof came === 'string') return;
+  if (came.code !== before) {
+    draft.replace(came.code);
+    dispatch({ kind: 'stored', text: draft.text });
+  }
+  note('');
+  dispatch({ kind: 'link arrived', link: came.link, before });
+}
+
+function dropLinkFromAddress(): void {
+  history.replaceState(null, '', addressOf(numberOf(state.exercise), 'build'));
+}
+
+async function openFiles(): Promise<void> {
+  const refused: string[] = [];
+  for (const file of fileField.files ?? []) {
+    const came = await fromFile(file, exercises, state.exercise);
+    if (typeof came === 'string') refused.push(came);
+    else openWith(came.exercise, came.code);
+  }
+  fileField.value = '';
+  note(refused.join(' '));
+}
+
+/** Opens an exercise with another text. What was there before can be brought back. */
+function openWith(exercise: Exercise, text: string): void {
+  new Draft(exercise).replace(text);
+  openExercise(exercise);
+  location.hash = addressOf(numberOf(exercise), 'build');
+}
+
+function startBlank(exercise: Exercise): void {
+  openWith(exercise, exercise.blank ?? exercise.stub);
+  note(draft.hasCopies ? KEPT : '');
+  if (isNarrow()) element('code').scrollIntoView();
+}
+
+function download(): void {
+  const { exercise, text } = state;
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text]));
+  link.download = exercise.file;
+  link.click();
+  note(
+    `To continue on your laptop, put it into exercises/${exercise.outage ? 'outages/' : ''}${exercise.id} and run npm test ${numberOf(exercise)}.`,
+  );
+}
+
+const KEPT = 'Your earlier code is kept. To return to it, click "Bring back".';
+const NOT_KEPT = "This browser can't keep your code, so download it before you close the page.";
+const WITH_CODE = 'Your code and this run are in it, and no server gets to see that part.';
+const DOES_NOT_RUN = "The code in that link never ends or doesn't run, so we left it out.";
+
+// ── What people do ───────────────────────────────────────────────────────────────────────────────
+
+/** Listens to a button, or to all buttons inside an element. */
+function onClick(id: string, act: (button: HTMLButtonElement) => void): void {
+  element(id).addEventListener('click', (event) => {
+    const button = closest<HTMLButtonElement>(event, 'button');
+    if (button) act(button);
+  });
+}
+
+onClick('read', (button) => {
+  dispatch({ kind: 'show brief', isWanted: button.getAttribute('aria-pressed') !== 'true' });
+});
+onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
+/** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */
+function goToStep(step: string | undefined): void {
+  if (editor === undefined || editor.goToStep(step)) return;
+  const line = lineOfStep(stepPlaces(state.text, state.exercise.steps), step);
+  if (line !== undefined) editor.goToLine(line, 1);
+}
+
+onClick('steps', ({ dataset }) => dispatch({ kind: 'write step', step: dataset['step'] }));
+onClick('next', ({ dataset: { step, line, column, link } }) => {
+  if (link !== undefined) void share();
+  else if (line === undefined) dispatch({ kind: 'write step', step });
+  else goToLine(Number(line), Number(column));
+});
+onClick('type-error', ({ value }) => goToLine(Number(value), 1));
+
+function goToLine(line: number, column: number): void {
+  if (!state.isCodeWanted) dispatch({ kind: 'toggle code' });
+  editor?.goToLine(line, column);
+}
+
+onClick('choices', ({ value: answer }) => dispatch({ kind: 'answered in code', answer }));
+onClick('whatif', () => void askWhatIf());
+onClick('to-verdict', () => dispatch({ kind: 'show play', play: undefined }));
+onClick('to-code', () =>
+  isNarrow() ? element('file').scrollIntoView() : dispatch({ kind: 'toggle code' }),
+);
+onClick('suspect', (button) => {
+  if (!state.isCodeWanted) dispatch({ kind: 'toggle code' });
+  // The editor leaves out the calls' titles while it has the focus, and not every browser moves that to a button.
+  button.focus();
+  editor?.light(recordings.current?.suspects ?? []);
+  goToLine(Number(button.value), 1);
+  if (isNarrow()) element('file').scrollIntoView();
+});
+for (const id of ['history', 'verdicts'])
+  onClick(id, (button) => (button.ariaPressed = String(button.ariaPressed !== 'true')));
+onClick('about', (button) => {
+  const index = [...element('about').querySelectorAll('button')].indexOf(button);
+  dispatch({ kind: 'try answer', index });
+});
+element('turns').addEventListener('change', lightLines);
+onClick('history', lightLines);
+document.addEventListener('keydown', ({ key, target }) => {
+  if (target === document.body && key.startsWith('Arrow')) focusTurns();
+});
+run.addEventListener('moved', () => {
+  showCluster(state);
+  queueMicrotask(lightLines);
+});
+
+closeLikeMenu(element('menu'));
+onClick('reset', () => dispatch({ kind: 'start over' }));
+onClick('blank', () => startBlank(state.exercise));
+onClick('again', ({ value }) => startBlank(exercises.find(({ id }) => id === value) as Exercise));
+onClick('back', () => {
+  draft.bringBack();
+  dispatch({ kind: 'stored', text: draft.text });
+});
+onClick('find', () => editor?.openSearch());
+onClick('share', () => void share(linkOf(state)));
+onClick('download', download);
+onClick('open', () => fileField.click());
+fileField.addEventListener('change', () => void openFiles());
+kataStore.onOtherTab((name) => {
+  if (!hasOpened || name !== state.exercise.id) return;
+  draft.follow();
+  dispatch({ kind: 'stored', text: draft.text });
+});
+
+window.addEventListener('beforeunload', (event) => {
+  if (kataStore.hasUnsaved && exercises.some((each) => !new Draft(each).isUntouched))
+    event.preventDefault();
+});
+
+element('story-style').textContent = TURNS_STYLE + SCORECARD_STYLE;
+element('type-keys').hidden = types === undefined;
+
+export async function loadEditor(): Promise<void> {
+  const { Editor } = await import('./editor.ts');
+  editor ??= new Editor(
+    {
+      changed: (text) => dispatch({ kind: 'edited', text }),
+      moved: () => dispatch({ kind: 'cursor moved', word: editor?.word ?? '' }),
+      asked: () => dispatch({ kind: 'tests due' }),
+      goesOn: () => dispatch({ kind: 'write next step', line: editor?.line ?? 0 }),
+      checked: (errors) => dispatch({ kind: 'types checked', typeError: likelyCause(errors) }),
+    },
+    types,
+  );
+}

@@ -1,0 +1,58 @@
+// Builds the small part of the page's data from which the home page and the bar are drawn.
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { TourOnPage } from '../../attempt/load-tour.ts';
+import type { Module } from '../../workspace/exercises/course.ts';
+import type { Exercise } from './browser/exercise.ts';
+import type { Entry, Outline, Stage } from './browser/site/outline.ts';
+import type { Site } from './markdown.ts';
+
+export function outlineOf(
+  all: readonly Exercise[],
+  site: Site,
+  guides: readonly string[],
+): Outline {
+  const entries = all.map((exercise) => entryOf(exercise, site));
+  const names = new Set(entries.filter(({ outage }) => !outage).map(({ group }) => group));
+  const groups = [...names].map((name) => ({ name, blurb: blurbOf(name, site) }));
+  return { entries, groups, guides, repository: site.repository };
+}
+
+function entryOf(exercise: Exercise, site: Site): Entry {
+  const { id, name = id, title, question, outage, goodRun, isProject = false } = exercise;
+  const tour = goodRun && 'script' in goodRun ? goodRun : undefined;
+  const module: Partial<Module> = site.exercises.find((each) => each.id === id) ?? {};
+  const { group = 'Exercises', needs = [], minutes = 0, summary } = module;
+  return {
+    id,
+    name,
+    title: outage ? question.replace(/\.$/, '') : title,
+    summary: outage ? outage.teaser : summary || question,
+    group,
+    needs,
+    minutes,
+    isProject,
+    stages: stagesOf(exercise, tour),
+    ruleCount: tour?.switches?.length ?? 0,
+    outage: outage && {
+      where: outage.where,
+      kind: outage.kind ?? '',
+      difficulty: outage.difficulty,
+      pattern: outage.pattern,
+    },
+  };
+}
+
+function stagesOf(exercise: Exercise, tour: TourOnPage | undefined): Entry['stages'] {
+  if (exercise.outage) return ['break', 'build'];
+  const hasGame = tour?.recording.challenge !== undefined || exercise.hasGame;
+  const game: readonly Stage[] = hasGame ? ['break'] : [];
+  return ['learn', ...game, 'build', 'why'];
+}
+
+/** The paragraph below a group's heading in `exercises/README.md`. An instructor's group has none. */
+function blurbOf(group: string, { root }: Site): string {
+  const file = join(root, 'exercises/README.md');
+  const blocks = existsSync(file) ? readFileSync(file, 'utf8').split(/(?:\r?\n){2,}/) : [];
+  return blocks.find((block, i) => blocks[i - 1] === `## ${group}` && /^\w/.test(block)) ?? '';
+}
