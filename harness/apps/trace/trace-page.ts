@@ -59,43 +59,29 @@ export function tracePage(
     story === ''
       ? ''
       : `<details id="story"><summary>The story as text</summary><pre tabindex="0">${escape(story)}</pre></details>`;
-  const above = `<header>
-<div class="site-bar"><span class="site-name">${SITE_NAME.text}</span><h1 class="where">${escape(title)}</h1></div>
-<p id="promise">${escape(promise)}</p>
-<p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
-<div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
-</header>
-${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}`;
   const style = data.turns ? TURNS_STYLE + BELOW_TURNS : '';
-  return runPage(data, { ...about, style, above, below: '', script }, sharedStyle);
-}
-
-type PageParts = Pick<About, 'title' | 'recording' | 'opensAtStart'> &
-  Readonly<Record<'style' | 'above' | 'below' | 'script', string>> & {
-    /** Whether the page may run an attempt in a worker. */
-    readonly runsCode?: boolean;
-  };
-
-/** The cluster and the diagram of a run, with some markup above and below them. */
-export function runPage(data: TraceData, parts: PageParts, sharedStyle = ''): string {
-  const { title, style, above, below, script } = parts;
-  const { suspects = [], steps = [] } = parts.recording ?? {};
+  const { suspects = [], steps = [] } = recording ?? {};
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'${parts.runsCode ? ` 'unsafe-eval'; worker-src blob:` : ''}; style-src 'unsafe-inline'; font-src data:">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:">
 <title>${escape(title)}</title>
 <style>${sharedStyle}${STYLE}${COLUMNS}${style}</style>
 </head>
-<body id="page"${parts.opensAtStart ? ' data-start' : ''}>
-${above}<main>
+<body id="page"${about.opensAtStart ? ' data-start' : ''}>
+<header>
+<div class="site-bar"><span class="site-name">${SITE_NAME.text}</span><h1 class="where">${escape(title)}</h1></div>
+<p id="promise">${escape(promise)}</p>
+<p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
+<div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
+</header>
+${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
 <h2 class="said">The run</h2>
 <cluster-view id="cluster"></cluster-view>
 <space-time id="run"></space-time>
-<div id="chart"></div>
 <div id="paper"></div>
 <aside id="moment" aria-label="At the cursor">
 <div id="entry" tabindex="0" aria-live="polite"></div>
@@ -103,7 +89,7 @@ ${above}<main>
 </aside>
 <pre id="ran" tabindex="0" role="group" aria-label="Your code, as it ran"${steps.length > 0 ? '' : ' hidden'}></pre>
 </main>
-${below}${dataScript('data', data)}${dataScript('recording', { suspects, steps })}<script>${script.replaceAll('</script', '<\\/script')}</script>
+${dataScript('data', data)}${dataScript('recording', { suspects, steps })}<script>${script.replaceAll('</script', '<\\/script')}</script>
 </body>
 </html>
 `;
@@ -135,7 +121,7 @@ export function dataScript(id: string, data: unknown): string {
   return `<script id="${id}" type="application/json">${json}</script>\n`;
 }
 
-export const FILTER =
+const FILTER =
   '<details id="filter"><summary>What is shown</summary><div id="filters"></div></details>';
 
 /** A chart is drawn a second time at this width, because its letters would be too small if a phone scaled it down. */
@@ -152,7 +138,6 @@ p { font-size: var(--text); text-wrap: pretty; }
 /** The cluster is beside the history, or above it on a phone. The whole run has a third column. */
 const COLUMNS = `
 #run { --board: none; }
-#chart { display: none; }
 #cluster { min-height: 0; margin: 10px var(--gutter); }
 #ran { height: 26dvh; margin: 0; padding: 6px 12px; border-top: 1px solid var(--line); background: var(--panel); }
 #ran b { display: block; }

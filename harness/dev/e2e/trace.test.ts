@@ -244,6 +244,13 @@ describe('the page', () => {
       expect(await findBarriersInEachView(page)).toEqual([]);
     });
 
+    test('a failure that is told in turns is accessible', async () => {
+      checkout.told('mistake', '22', 'does not save its vote');
+      const page = await openTrace('22', '--from', '.kata/mistake', '--only', 'any-order');
+      expect(await page.locator('.turn:visible').count()).toBe(1);
+      expect(await findBarriersInEachView(page)).toEqual([]);
+    });
+
     test.each([
       ['chart', '19 --only recovers', '.load-chart'],
       ['scorecard', '23', '.scorecard'],

@@ -166,6 +166,7 @@ body {
 header { min-width: 0; padding: 0 var(--gutter) 8px; border-bottom: 1px solid var(--line); }
 header .site-bar { margin: 0 calc(-1 * var(--gutter)) 12px; font-size: var(--ui); }
 .site-bar h1.where { display: block; font: inherit; white-space: normal; line-height: 1.25; }
+.framed .site-name, .framed .where::before { display: none; }
 #sentence { margin: 2px 0 6px; max-width: 150ch; }
 #promise { margin: 2px 0; font-size: var(--text); font-weight: 650; line-height: 1.25; }
 .large main { grid-template-columns: minmax(0, 1fr); }
@@ -177,7 +178,9 @@ header .site-bar { margin: 0 calc(-1 * var(--gutter)) 12px; font-size: var(--ui)
 summary { padding-block: 2px; cursor: pointer; }
 #extras summary { color: var(--quiet); font-weight: 550; }
 input { accent-color: var(--ink); }
-#story[open], #filter[open] { flex-basis: 100%; }
+#story[open], #filter[open] { flex-basis: 100%; min-width: 0; }
+/* An open fold pushes the picture down, because its panels would overlap if they were squeezed. */
+body:has(#extras [open]) { grid-template-rows: auto max(560px, 80dvh); height: auto; }
 #story pre { max-height: 40vh; }
 fieldset { border: 0; padding: 0; margin: 4px 0; display: flex; flex-wrap: wrap; gap: 2px 14px; max-height: 6em; overflow: auto; }
 legend { float: left; min-width: 6.5em; color: var(--quiet); padding: 0; }
@@ -186,7 +189,7 @@ label { white-space: nowrap; display: inline-flex; align-items: center; gap: 5px
 main { display: grid; grid-template-columns: minmax(0, 1fr) minmax(260px, 340px); min-height: 0; }
 main:has([data-summary]) { grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
 main:has([data-summary]) #moment { display: none; }
-#moment { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; padding: 10px 14px; background: var(--panel); border-left: 1px solid var(--line); overflow-wrap: anywhere; }
+#moment { display: grid; grid-template-rows: min(19em, 55%) minmax(0, 1fr); min-height: 0; padding: 10px 14px; background: var(--panel); border-left: 1px solid var(--line); overflow-wrap: anywhere; }
 h2 { font-size: 14px; margin: 0; }
 h3 { font-size: 13px; margin: 8px 0 2px; }
 .words { font-size: 15px; margin: 2px 0; }
@@ -194,7 +197,7 @@ h3 { font-size: 13px; margin: 8px 0 2px; }
 pre { font: 12px/1.4 var(--mono); white-space: pre-wrap; margin: 4px 0; overflow: auto; }
 #story pre { white-space: pre; }
 #now { overflow: auto; }
-#entry { height: 19em; overflow: auto; border-bottom: 1px solid var(--line); padding-bottom: 8px; }
+#entry { overflow: auto; border-bottom: 1px solid var(--line); padding-bottom: 8px; }
 ul { list-style: none; margin: 0; padding: 0; }
 dl { display: grid; grid-template-columns: fit-content(45%) 1fr; gap: 0 10px; margin: 0; font-size: 13px; }
 dt { color: var(--quiet); }
@@ -213,7 +216,7 @@ mark { background: var(--changed); color: inherit; border-radius: 2px; padding: 
 @media (max-width: 860px) {
   main { grid-template-columns: minmax(0, 1fr); grid-template-rows: minmax(0, 3fr) minmax(0, 2fr); }
   #moment { border-left: 0; border-top: 1px solid var(--line); grid-template: minmax(0, 1fr) / 1fr 1fr; gap: 12px; }
-  #entry { height: auto; border: 0; }
+  #entry { border: 0; }
 }
 /* In a low window, or with large letters, the page scrolls. */
 @media (max-height: 560px) {

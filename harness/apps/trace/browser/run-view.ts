@@ -8,13 +8,15 @@ import { Moments } from '../../../web/space-time/moments.ts';
 import { entryPanel, filterPanel, momentPanel } from '../../../web/space-time/panels.ts';
 import { entryOf, type Picture, typesIn } from '../../../web/space-time/picture.ts';
 import { SpaceTime } from '../../../web/space-time/space-time.ts';
-import type { Span } from '../../../web/space-time/summary.ts';
 import { callRows } from '../../../web/turns.ts';
 
 customElements.define('space-time', SpaceTime);
 export const run = element<SpaceTime>('run');
 /** Each call of `showRun` makes a new picture. */
 export const picture = (): Picture => run.picture as Picture;
+
+// The playground shows this page in a frame, below a bar that already has the kata's name.
+element('page').classList.toggle('framed', window.parent !== window);
 
 const recording = JSON.parse(element('recording').textContent ?? '');
 let moments: Moments;
@@ -48,33 +50,26 @@ function chosen(): Filter {
 }
 
 /** Shows the run for a projector, or for one reader again. */
-export function toggleLarge(): void {
+function toggleLarge(): void {
   isLarge = !isLarge;
   for (const id of ['page', 'run']) element(id).classList.toggle('large', isLarge);
   showRun(...shownLast);
 }
 
-/** Shows a run at one of its entries. With a `span`, the summary only tells those entries, below the `earlier` ones. */
-export function showRun(
-  data: TraceData,
-  cursor: number,
-  span?: Span,
-  earlier?: readonly Span[],
-): void {
+/** Shows a run at one of its entries. */
+export function showRun(data: TraceData, cursor: number): void {
   const { entries, marks } = data;
   if (data !== run.picture?.data) {
     moments = new Moments(data);
     element('filters').innerHTML = filterPanel(data.processes, typesIn(data));
   }
-  shownLast = [data, cursor, span, earlier];
+  shownLast = [data, cursor];
   run.show(data, {
     filter: chosen(),
     cursor,
     label: `${data.processes.length} processes, ${entries.length} entries`,
     scale: isLarge ? LARGE : 1,
-    span,
-    earlier,
-    hasSummary: span !== undefined || marks.length > 0 || document.getElementById('story') !== null,
+    hasSummary: marks.length > 0 || document.getElementById('story') !== null,
   });
 }
 
