@@ -38,7 +38,7 @@ export default mistakes({
       hint: 'A worker writes when its work timer fires. Keep Anna waiting until Ben has the lease and has written his sum.',
       opening: {
         position:
-          'Anna read the balance and then stalled, so her lease has expired, and Ben is claiming it.',
+          'Anna has read the balance, and will write when her work timer fires. Ben is claiming her expired lease.',
         moves: BEN_CLAIMS_THE_LEASE,
       },
       win: [...BEN_GETS_THE_LEASE, ...BEN_READS, ...BEN_WRITES, ...ANNA_WRITES],
@@ -82,7 +82,7 @@ export default mistakes({
       hint: "Ben's read locks Anna out, unless the ledger forgets it. Then fire their work timers, and think about who has to write first.",
       opening: {
         position:
-          'Anna read the balance and then stalled. Ben has taken over the lease, and is about to read.',
+          'Anna has read the balance, and will write when her work timer fires. Ben has taken over her lease.',
         moves: [...BEN_CLAIMS_THE_LEASE, ...BEN_GETS_THE_LEASE],
       },
       win: [...BEN_READS, 'ledger crashes', 'ledger restarts', ...ANNA_WRITES, ...BEN_WRITES],

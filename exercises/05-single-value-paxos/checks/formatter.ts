@@ -53,12 +53,12 @@ function afterCrash(seen: Seen<Message>): ProcessView {
 /** Adds what a busy proposer's client wants, and how many acceptors have answered in this phase. */
 function withProgress(seen: Seen<Message>): ProcessView | undefined {
   const view = viewInMessages(seen);
-  const { is } = view ?? seen.before;
+  const { is, has } = view ?? seen.before;
   if (!/^(prepares|proposes)/.test(is)) return view;
   const { wanted, voices } = seen.fields;
   const remarks = [
-    wanted && `wants ${show(wanted)}`,
     tally(voices, is.startsWith('proposes') ? 'vote' : 'promise'),
+    wanted && show(wanted) !== has?.[0]?.value && `wants ${show(wanted)}`,
   ];
   return { ...(view ?? seen.before), also: remarks.filter(Boolean).join(', ') };
 }

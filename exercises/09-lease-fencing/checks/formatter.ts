@@ -47,8 +47,9 @@ export const leasesAndTokens: Formatter<Message> = {
     if (!('conflicts' in seen.fields)) return undefined;
     const { lock } = heldFields(seen, ['lock']) as { lock?: Lock };
     if (lock === undefined) return { is: 'no lock' };
-    const is = lock.holder === '' ? 'lock is free' : `${lock.holder} until ${lock.until}`;
-    return { is, has: [{ value: `token ${lock.token}` }] };
+    const has = [{ value: `token ${lock.token}` }];
+    if (lock.holder === '') return { is: 'lock is free', has };
+    return { is: `locked by ${lock.holder}`, also: `until ${lock.until}`, has };
   },
   legend: 'The ledger shows the fencing token that it remembers.',
 };

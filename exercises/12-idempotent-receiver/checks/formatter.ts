@@ -36,13 +36,14 @@ function serverOf({ fields, noted, disk, isDown }: Seen<Message>): ProcessView {
   const saved = disk?.get('saved') as Saved | undefined;
   const { balance, n } =
     'balance' in noted ? noted : { balance: saved?.state.balance, n: saved?.n };
-  const inMemory = countReplies(fields['state']) ?? countReplies(fields);
-  const count = isDown ? (countReplies(saved?.state) ?? 0) : inMemory;
-  const remarks = [
-    n && `after entry ${n}`,
-    inMemory !== undefined && `remembers ${count} ${count === 1 ? 'request' : 'requests'}`,
-  ];
-  return { is: `balance ${show(balance)}`, also: remarks.filter(Boolean).join(', ') };
+  const count = isDown
+    ? countReplies(saved?.state)
+    : (countReplies(fields['state']) ?? countReplies(fields));
+  return {
+    is: `balance ${show(balance)}`,
+    also: n ? `after entry ${n}` : '',
+    has: count ? [{ value: `${count} known ${count === 1 ? 'request' : 'requests'}` }] : [],
+  };
 }
 
 /** Undefined unless the replies are in a record `done`, as in the solution. Attendees choose their own fields. */

@@ -82,8 +82,8 @@ const AT_THE_CRASH: Readonly<Record<string, readonly [withoutRule: string, withR
   '09 Remember the token': ['balance 0', 'balance 0, token 2'],
   "11 Commit what's safe": ['in term 6, voted for s1, 1a, 4x', 'in term 6, voted for s1, 1a, 4x'],
   '12 Save your replies': [
-    'balance 10, after entry 1, remembers 0 requests',
-    'balance 10, after entry 1, remembers 1 request',
+    'balance 10, after entry 1',
+    'balance 10, after entry 1, 1 known request',
   ],
   '16 Save the decision': ['waits for nothing', 'waits for nothing, commit'],
 };
