@@ -111,7 +111,9 @@ async function contentOf(all: readonly OnPage[], site: Site): Promise<Omit<PageC
     ...toColumns(all),
     typesFile: hasOnlyOutages ? undefined : TYPES_FILE,
     guides: hasOnlyOutages ? {} : guidesOf(site),
-    player: needsTracePage ? { script: await bundleScript(TRACE_SCRIPT), style: pageStyle() } : undefined,
+    player: needsTracePage
+      ? { script: await bundleScript(TRACE_SCRIPT), style: pageStyle() }
+      : undefined,
     libraryAddress: site.repository && `${site.repository}/blob/HEAD/docs/library/README.md`,
   } as PageData;
   return { data, startData: outlineOf(all, site, Object.keys(data.guides)) };

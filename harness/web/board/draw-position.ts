@@ -73,11 +73,9 @@ export function drawPosition(position: Position, figures: Figures): Html {
     </section>`;
   });
 
-  const legend =
-    logs.owners.length > 0 && trace.legend ? html`<p id="legend">${trace.legend}</p>` : '';
   if (!isOver)
     return html`<div id="seats">${seats}</div>
-      ${legend}`;
+      <p id="legend">${trace.legend ?? ''}</p>`;
   return html`<p id="violation">${violation}</p>
     <div id="seats">${seats}</div>
     ${fatalMessage(position, figures)}${logs.table(now, now)}`;

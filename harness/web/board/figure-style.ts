@@ -29,7 +29,7 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 .ring:is(.down, .still) .disc { border: 1.5px dashed var(--edge); background: var(--panel); color: var(--quiet); }
 .down .track { stroke: none; }
 
-.state { min-width: 0; max-width: 100%; color: var(--quiet); overflow-wrap: anywhere; }
+.state { min-width: 0; max-width: 100%; color: var(--quiet); overflow-wrap: anywhere; text-wrap: pretty; }
 .role, .fields, .says { color: var(--ink); }
 .role:has(.title)::first-letter { text-transform: uppercase; }
 .term { white-space: nowrap; }
@@ -48,7 +48,7 @@ del { color: var(--broken); font-weight: 400; }
 .entry del { position: absolute; top: -0.5em; left: -0.3em; padding-inline: 2px; border-radius: 3px; background: var(--broken-soft); font-size: 0.85em; line-height: 1.1; }
 .entry { border: 1px dashed var(--value); border-radius: var(--shape); color: var(--on); font-weight: 600; }
 .entry.sure { border-style: solid; background: var(--soft); }
-#logs { display: grid; grid-template-columns: auto minmax(0, auto); justify-content: center; align-items: end; gap: 3px 0.7em; }
+#logs { display: grid; grid-template-columns: auto minmax(0, auto); justify-content: center; align-items: end; gap: 3px 0.7em; margin-top: 0.5em; }
 #logs > b { line-height: 1.75; }
 #logs .log { width: calc(var(--cells) * (var(--cell) + 2px)); max-width: 100%; }
 #logs .log ~ .log .index { height: 0; overflow: hidden; }

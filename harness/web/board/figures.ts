@@ -28,7 +28,7 @@ export class Figures {
   readonly moments: Moments;
   readonly values: Values;
   readonly logs: Logs;
-  /** The length of the longest name. All discs are wide enough for it. */
+  /** The length of the longest name. The discs are sized for it. */
   readonly letters: number;
   /** A formatter says what matters, so raw fields are only for runs without one. */
   readonly hasViews: boolean;
@@ -78,24 +78,18 @@ export class Figures {
     const forgotten = tokensOf(crash?.stands).filter(
       ({ place }) => !held.some((it) => it.place === place),
     );
-    const lost =
-      forgotten.length > 0
-        ? forgotten.map((token) => this.values.split(token))
-        : (crash?.erased ?? []).map((key) => ['', key] as const);
-    const losses = lost.map(
-      ([lead, name], i) => html`${i > 0 ? ', ' : ''}${lead && `it ${lead}`}<del>${name}</del>`,
-    );
+    const loss = this.#loss(forgotten, crash?.erased ?? []);
     // While a process is down, it's neither a leader nor a follower, and a loss says more than what is left.
-    const isRoleGone = life === 'down' && (stands?.leads !== undefined || lost.length > 0);
+    const isRoleGone = life === 'down' && (stands?.leads !== undefined || loss !== undefined);
     const view = isRoleGone ? undefined : stands;
     const lines = {
       trouble: { up: '', down: 'crashed', still: 'paused' }[life],
       role: view?.is && this.#role(view.is),
       has: held.length > 0 && held.map((token) => this.#token(token)),
-      also: life !== 'down' && lost.length === 0 && view?.also && this.values.inText(view.also),
+      also: life !== 'down' && !loss && view?.also && this.values.inText(view.also),
       fields:
         !hasFormatter && !this.hasViews && process.fields.size > 0 && rawFields(process, before),
-      'trouble forgotten': losses.length > 0 && html`forgot ${losses}`,
+      'trouble forgotten': loss,
     };
     return html`${Object.entries(lines).flatMap(([look, line]) => (line ? html`<p class="${look}">${line}</p>` : []))}`;
   }
@@ -111,6 +105,17 @@ export class Figures {
   /** A line below the state, for something that a process has said or done. */
   remark(words: string): Html {
     return html`<p class="says">${this.values.inText(shorten(words, MAX_CHARACTERS))}</p>`;
+  }
+
+  /** Names the values that a crash has taken, or else the keys on the disk whose latest writes it has lost. */
+  #loss(forgotten: readonly Token[], keys: readonly string[]): Html | undefined {
+    if (forgotten.length === 0)
+      return keys.length > 0 ? html`lost writes to ${keys.join(', ')}` : undefined;
+    const names = forgotten.map((token, i) => {
+      const [lead, name] = this.values.split(token);
+      return html`${i > 0 ? ', ' : ''}${lead && `it ${lead}`}<del>${name}</del>`;
+    });
+    return html`forgot ${names}`;
   }
 
   #role(role: string): Html {

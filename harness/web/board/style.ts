@@ -7,6 +7,7 @@ export const BOARD_STYLE = `${FIGURE_STYLE}
 #board.narrow { font-size: 13px; line-height: 1.25; }
 #board.tight { font-size: 11.5px; line-height: 1.15; }
 #seats, .seat, .process { display: grid; min-width: 0; }
+#legend { flex: none; min-height: 20px; padding-top: 3px; }
 #seats { flex: 1; min-height: 0; }
 .ring { --name: clamp(11.5px, var(--ring) * 1.1 / var(--letters), 9px + var(--ring) * 0.135); }
 button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; touch-action: manipulation; }
@@ -33,7 +34,7 @@ button { padding: 0; border: 0; background: none; color: inherit; font: inherit;
 .inbox ul { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: inherit; }
 .wide .inbox ul { flex-grow: 1; padding: 4px; border-radius: 14px; background: color-mix(in srgb, var(--line) 30%, transparent); }
 .rows ul:not(:has(li)):has(+ .requests > *) { display: none; }
-.more { position: absolute; bottom: -3px; left: 50%; padding: 0 8px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
+.more { position: absolute; bottom: 0; left: 50%; padding: 0 8px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
 .tray:has(.selected) .more { display: none; }
 .tray:not(:has(.more:empty, .selected)) .inbox { mask: linear-gradient(to top, transparent, black 16px); }
 .message { position: relative; display: grid; grid-template-columns: minmax(0, 1fr) auto; border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
@@ -41,6 +42,7 @@ button { padding: 0; border: 0; background: none; color: inherit; font: inherit;
 .face { display: flex; align-items: center; gap: 7px; min-height: 44px; padding: 4px 0 4px 7px; border-radius: 9px; font-weight: 520; line-height: 1.25; overflow-wrap: anywhere; }
 .face:last-child { padding-right: 7px; }
 .sender { flex: none; min-width: 26px; padding: 0 4px; border: 1px solid var(--edge); border-radius: 13px; font-size: 12px; font-weight: 600; line-height: 24px; text-align: center; }
+.words { text-wrap: pretty; }
 .copies { font-weight: 620; white-space: nowrap; }
 .select { display: grid; place-items: center; width: 26px; border-radius: 9px; color: var(--quiet); }
 .fates { display: none; grid-column: 1 / -1; border-top: 1px solid var(--line); }
@@ -52,7 +54,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 #board:not(.over) .shaft { stroke-dasharray: 4 5; }
 
 /* Each process is a column, with its inbox below it. */
-.columns { --ring: clamp(52px, min(var(--column) * 0.5, var(--height) * 0.21), 124px); padding: 32px 12px 12px; }
+.columns { --ring: clamp(52px, min(var(--column) * 0.5, var(--height) * 0.21), 124px); padding: 32px 12px 4px; }
 .columns #seats { grid-template: auto minmax(110px, 1fr) / repeat(var(--count), minmax(0, 1fr)); }
 .columns .seat { grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding-inline: 1px; }
 .columns .process { position: relative; grid-template: auto auto 1fr / minmax(0, 1fr); justify-items: center; text-align: center; }
@@ -75,7 +77,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .columns.roomy .timers { justify-content: end; }
 .columns.roomy .timers .tool { gap: 5px; max-width: min-content; }
 .columns.roomy .timers .tool:not(:hover) { background: none; box-shadow: none; color: var(--quiet); }
-.columns.roomy .ending { white-space: nowrap; }
+.ending { white-space: nowrap; }
 .columns.roomy .power { grid-column: 2; }
 :is(.columns, .over) .beyond { margin-left: -2px; border-left: 2px dashed var(--broken); }
 
@@ -123,7 +125,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows.narrow.dense .timers { grid-area: timers; margin-bottom: 2px; }
 .rows.narrow.dense .power { grid-area: power; justify-self: center; }
 .rows.narrow.dense .crash { gap: 0; padding: 0; font-size: 11px; }
-.rows.narrow.dense :is(.restart, .timers:has(.tool + .tool)) .icon { display: none; }
+.rows.narrow.dense :is(.restart, .log + .tools .timers:has(.tool + .tool)) .icon { display: none; }
 .rows.narrow .log { margin-block: 1px 3px; }
 .rows.narrow .index { height: 0; overflow: hidden; }
 .rows.roomy { --ring: clamp(40px, var(--height) / var(--count) * 0.44, 64px); }
@@ -146,7 +148,6 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .over .process { grid-template-columns: minmax(0, 1fr); place-items: start center; align-content: start; gap: 0.6em; padding-inline: 3px; }
 .over.narrow .state { font-size: clamp(11px, var(--column) * 0.12, 13px); }
 .over.narrow .also { display: none; }
-.over #logs { margin-top: 4px; }
 #violation { align-self: center; max-width: 100%; padding-inline: 12px; color: var(--broken); font-size: 16px; font-weight: 620; text-wrap: balance; overflow-wrap: anywhere; }
 .narrow #violation { padding-inline: 8px; font-size: 14px; }
 .named .track { stroke: var(--broken); stroke-width: 2; }

@@ -75,7 +75,9 @@ export class Values {
 
   #rivalOf(token: Token): readonly [group: Token['place'], name: string] {
     const [, name] = this.split(token);
-    return isLogEntry(token) ? [token.place, `${name} ${token.small}`] : [undefined, name];
+    if (isLogEntry(token)) return [token.place, `${name} ${token.small}`];
+    // An answer that has arrived twice, as in `yes, yes`, is still the same value.
+    return [undefined, [...new Set(name.split(', '))].join()];
   }
 }
 

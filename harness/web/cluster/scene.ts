@@ -163,12 +163,13 @@ export class Scenes {
     const isUpper = shown.map(([id], i) =>
       clients.length > 0 ? clients.includes(id) : i < shown.length / 2,
     );
-    const rows = [true, false].map(
-      (upper) =>
-        html`<div class="row ${upper ? 'upper' : 'lower'}" style="--letters: ${figures.letters}">
-          ${seats.filter((_, i) => isUpper[i] === upper)}
-        </div>`,
-    );
+    const rows = ['upper', 'lower'].map((row) => {
+      const isInRow = (_: unknown, i: number) => isUpper[i] === (row === 'upper');
+      const letters = Math.max(1, ...shown.filter(isInRow).map(([id]) => id.length));
+      return html`<div class="row ${row}" style="--letters: ${letters}">
+        ${seats.filter(isInRow)}
+      </div>`;
+    });
     return html`${rows}${figures.logs.table(now, before)}${this.#intervals.at(now, nowMs)}
     ${legend ? html`<p id="legend">${legend}</p>` : ''}`;
   }
@@ -201,7 +202,9 @@ export class Scenes {
     if (all.length <= room) return all;
     return [
       ...all.slice(0, room),
-      html`<small class="rest">${room > 0 ? '+' : ''}${all.length - room} under way</small>`,
+      html`<small class="rest"
+        >${room > 0 ? '+' : ''}${plural(all.length - room, 'message')} under way</small
+      >`,
     ];
   }
 

@@ -4,7 +4,7 @@ import { FIGURE_STYLE } from '../board/figure-style.ts';
 export const CLUSTER_STYLE = `${FIGURE_STYLE}
 :host { display: grid; grid-template-columns: minmax(0, 1fr); overflow: hidden; color: var(--ink); }
 #room { position: relative; isolation: isolate; display: flex; flex-direction: column; padding: 0.3em 2px; font: var(--letter-size) / 1.3 var(--prose); overflow: clip; overflow-wrap: anywhere; }
-.row { flex: 1 0 auto; display: grid; grid-template-columns: repeat(auto-fit, minmax(max(var(--narrowest-card, 5.4em), var(--letters) * 0.6em + 2em), 1fr)); }
+.row { flex: 1 0 auto; display: grid; grid-template-columns: repeat(auto-fit, minmax(max(var(--narrowest-card, 4.8em), var(--letters) * 0.6em + 2em), 1fr)); }
 .row:not(:has(.seat)) { display: none; }
 .seat { display: grid; grid-row: span 2; grid-template: subgrid / minmax(0, 1fr); padding: 4px 0.25em; }
 .upper { grid-auto-rows: auto 1fr; }
@@ -30,7 +30,7 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .inbox { display: flex; flex-wrap: wrap; place-content: center; align-items: center; gap: 0.3em 0.6em; min-height: 1.5em; }
 .upper .inbox { padding-top: 20px; }
 .lower .inbox { padding-bottom: 20px; }
-.mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; }
+.mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; text-wrap: balance; }
 .inbox:has(.mail + .mail) .mail { flex: 1 1 6.5em; max-width: max-content; }
 .mail.earlier { border-style: dashed; color: var(--quiet); }
 .wire.earlier .shaft { stroke-dasharray: 1 5; }
@@ -48,7 +48,7 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .bar { position: relative; z-index: 1; display: flex; align-items: center; justify-content: center; height: 1.4em; margin-bottom: 0.1em; border: 1px dashed; border-inline: 3px solid; }
 .bar:first-of-type { border-style: solid; background: color-mix(in srgb, currentColor 10%, transparent); }
 .bar small { color: var(--ink); font-size: max(0.75em, 11.5px); }
-.bar :is(.from, .to) { position: absolute; margin: 0 5px; }
+.bar :is(.from, .to) { position: absolute; margin: 0 5px; background: var(--card); }
 .bar .name { overflow: hidden; text-overflow: ellipsis; }
 .from { right: 100%; }
 .to { left: 100%; }

@@ -54,9 +54,11 @@ export class SeatSale {
 
   hasSeat(customer: ProcessId): boolean {
     return this.#hasNoted(customer, 'has the seat');
-}
+  }
 
-#hasNoted(id: ProcessId, words: string): boolean {
-return this.#world.trace.all('note').some(({ process, text }) => process === id && text === words);
+  #hasNoted(id: ProcessId, words: string): boolean {
+    return this.#world.trace
+      .all('note')
+      .some(({ process, text }) => process === id && text === words);
   }
 }

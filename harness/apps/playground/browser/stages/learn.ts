@@ -31,8 +31,7 @@ export function mountLearn(
       <p class="article-question">${withCode(exercise.question)}</p>
     </header>
     <details id="warm-up" hidden></details>
-    ${new Html(exercise.lesson)}
-    ${invitation(entry, host)}`.text;
+    ${new Html(exercise.lesson)} ${invitation(entry, host)}`.text;
   showWarmUp(exercise);
   const [figure, skip] = [element('example-run'), element('skip-to-run')];
   figure.hidden = !hasGoodRun(exercise);
@@ -63,9 +62,11 @@ function invitation({ name, stages }: Entry, host: TourHost | undefined): Html {
   if (rules?.text) return rules;
   const challenge =
     host?.tour.recording.challenge ?? 'Find the events that expose a buggy program.';
-  return html`<div class="article-end"><h2>Now it's your turn</h2>
+  return html`<div class="article-end">
+    <h2>Now it's your turn</h2>
     <ul class="choices">
       ${stages.includes('break') ? choice(addressOf(name, 'break'), 'Try to break it', challenge) : ''}
       ${choice(addressOf(name, 'build'), 'Write the code', 'The tests run as you type, and show you a short run whenever one fails.')}
-    </ul></div>`;
+    </ul>
+  </div>`;
 }
