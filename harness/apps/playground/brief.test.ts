@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
@@ -8,27 +9,40 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { briefOf } from './brief.ts';
 
 const site = { exercises: [], root: ROOT, repository: '' };
-const openPartsOf = (html: string) => html.match(/(?<=data-part=")[^"]+(?=" open)/g);
+const headingsOf = (html: string) =>
+  html.replaceAll('&#39;', "'").match(/(?<=<h2>).*?(?=<\/h2>)/g) ?? [];
 
-test.for(exercises().filter(isOurs))('the lesson of $id is open up to its task', (exercise) => {
-  const { brief } = briefOf(exercise, site, true);
-  expect(openPartsOf(brief)).toEqual(['The problem', expect.stringMatching(/^How /), 'Your task']);
-  expect(brief).toContain('<details data-part="Why it works">');
-});
+test.for(exercises().filter(isOurs))(
+  'each part of the brief of $id is in one stage',
+  (exercise) => {
+    const { lesson, task, why } = briefOf(exercise, site, true);
+    expect(headingsOf(lesson)).toEqual(['The problem', expect.stringMatching(/^How /)]);
+    expect(lesson).not.toMatch(/Watch it work|--good/);
+    expect(task).toMatch(/^<details data-part="Your task" open>/);
+    expect(why).toMatch(/<p>.*<h2>Questions<.*id="bets".*<h2>Further reading</s);
+    const written = readFileSync(exercise.readme, 'utf8').match(/(?<=^## ).*/gm) ?? [];
+    expect([...headingsOf(lesson + task + why), 'Why it works', 'Hints'].toSorted()).toEqual(
+      written.toSorted(),
+    );
+  },
+);
 
 test("an instructor's brief may have a story, a pattern, and unanswered questions after its hints", () => {
   const readme = join(makeTemporaryFolder(), 'README.md');
   const parts = [
-    '# 50 · Mine\n\n**Who wins?**',
+    '# 50 · Mine\n\n**Who wins?** Guess.',
     '## Story\n\nOnce.',
     '## Pattern\n\nCount.',
     '## Your task\n\nWrite.',
+    '## Advice\n\nThink.',
     '## Hints\n\n### wins\n\nAdd one.',
     '## Questions\n\n1. Why?',
   ];
   save(readme, parts.join('\n\n'));
-  const { brief, hints } = briefOf({ ...findExercise('00'), readme }, site, false);
-  expect(openPartsOf(brief)).toEqual(['Story', 'Pattern', 'Your task']);
-  expect(brief).toContain('<li>Why?</li>');
+  const { lesson, task, why, hints } = briefOf({ ...findExercise('00'), readme }, site, false);
+  expect(headingsOf(lesson)).toEqual(['Story', 'Pattern']);
+  expect(lesson).toContain('Guess.');
+  expect(headingsOf(task)).toEqual(['Your task', 'Advice']);
+  expect(why).toContain('<li>Why?</li>');
   expect(hints).toEqual({ wins: '<p>Add one.</p>\n' });
 });

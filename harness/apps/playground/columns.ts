@@ -15,20 +15,40 @@ export function fromColumns(columns: Columns): readonly Exercise[] {
   });
 }
 
-/** The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a field. */
-function toRow({ goodRun, tests, testFile, promises, ...rest }: Exercise) {
+/**
+ * The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a
+ * field. So do the parts of the brief.
+ */
+function toRow({
+  goodRun,
+  tests,
+  testFile,
+  promises,
+  lesson,
+  task,
+  why,
+  hints,
+  ...rest
+}: Exercise) {
   const script = goodRun && 'script' in goodRun ? goodRun.script : undefined;
   return {
     ...rest,
     goodRun: goodRun && { ...goodRun, script: undefined },
+    brief: { lesson, task, why, hints },
     checks: { script, tests, testFile, promises },
   };
 }
 
 function fromRow({
   goodRun,
+  brief,
   checks: { script, ...checks },
   ...rest
 }: ReturnType<typeof toRow>): Exercise {
-  return { ...rest, ...checks, goodRun: script ? { ...goodRun, script } : goodRun } as Exercise;
+  return {
+    ...rest,
+    ...brief,
+    ...checks,
+    goodRun: script ? { ...goodRun, script } : goodRun,
+  } as Exercise;
 }

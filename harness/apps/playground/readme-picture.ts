@@ -5,14 +5,15 @@ import { UserError } from '../../base/user-error.js';
 import { findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { addressOf } from './address.ts';
 import { buildPageOf } from './playground-build.ts';
 
 /** From the root of the checkout. */
 export const README_PICTURE = 'docs/playground.png';
 
 /**
- * A screenshot of the page for the README, as a PNG. It shows the same mistake as the README's counterexample, so it
- * gives no further answer away.
+ * A screenshot of the page for the README, as a PNG. It shows a game of "Break it" before its decisive move, so it
+ * gives no answer away.
  *
  * @throws UserError if there's no Chromium
  */
@@ -23,24 +24,25 @@ export async function readmePicture(): Promise<Buffer> {
       'The picture needs Chromium, Chrome or Edge.',
       'install one, or put its path into KATA_CHROMIUM',
     );
-  const exercise = findExercise('00');
+  const exercise = findExercise('06');
   const file = join(makeTemporaryFolder(), 'page.html');
-  await buildPageOf(exercise, `#${numberOf(exercise)}`, file);
+  await buildPageOf(exercise, addressOf(numberOf(exercise), 'break', 'remember-your-vote'), file);
   const browser = await chromium.launch({ executablePath });
   try {
     const page = await browser.newPage({ viewport: VIEWPORT, reducedMotion: 'reduce' });
     await page.goto(pathToFileURL(file).href);
-    // The page opens with the first step selected.
-    await page.locator('.cm-content').focus();
-    await page.keyboard.insertText('Math.ceil(n / 2)');
-    // This button appears after the verdict, and leads to the lines that decided it.
-    await page.locator('#suspect').click();
-    await page.locator('.ran').first().waitFor();
+    for (const move of MOVES) {
+      await page.locator(`game-board button[value^="${move}"]`).first().click();
+      await page.locator('#game [aria-busy=false]').waitFor();
+    }
+    await page.getByRole('button', { name: 'More for s3 → s2' }).click();
     return await page.screenshot();
   } finally {
     await browser.close();
   }
 }
 
+/** The beginnings of the moves' names. After them s1 leads, and s3 campaigns in the same term. */
+const MOVES = ['s1: election', 's3: election', 's1 → s2', 's2 → s1'];
 /** In px. GitHub shows a README about 850 px wide, and the text has to stay legible there. */
-const VIEWPORT = { width: 1200, height: 720 };
+const VIEWPORT = { width: 1280, height: 680 };

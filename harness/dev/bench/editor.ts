@@ -20,7 +20,7 @@ export async function editorErrors(
       'install one, then npm run bench editor',
     );
   const file = join(makeTemporaryFolder(), 'page.html');
-  await buildPageOf(exercise, `#${exercise.id}`, file);
+  await buildPageOf(exercise, `#${exercise.id}/build`, file);
   const browser = await (await import('playwright-core')).chromium.launch({ executablePath });
   try {
     const page = await browser.newPage();

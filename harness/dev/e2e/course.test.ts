@@ -134,8 +134,10 @@ describe('the hand-out', () => {
       expect(decks).toContain('https://example.com/for-class');
       expect(await get('/slides.js', attendees)).toMatch(/^The decks only open on the instructor/);
       expect(await get('/catch.html', attendees)).toContain('This course has no game.');
-      const [, packed = ''] =
-        /id="packed">(.*?)</.exec(await get('/playground.html', attendees)) ?? [];
+      const playground = await get('/playground.html', attendees);
+      const [, outline = ''] = /id="start-data">(.*?)</.exec(playground) ?? [];
+      expect(JSON.parse(outline).groups).toEqual([{ name: 'Your course', blurb: '' }]);
+      const [, packed = ''] = /id="packed">(.*?)</.exec(playground) ?? [];
       const { id, bets, stub } = JSON.parse(
         JSON.parse(String(gunzipSync(Buffer.from(packed, 'base64')))).data,
       );

@@ -102,6 +102,8 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     expect(await findBarriersInEachView(ada)).toEqual([]);
     await button(ada, 'Join').click();
     const kata = ada.frameLocator('#kata');
+    await kata.getByRole('link', { name: 'Start with Majority quorum' }).click();
+    await kata.getByRole('link', { name: 'Build', exact: true }).click();
     await kata.getByRole('button', { name: 'return the smallest quorum' }).click();
     await ada.keyboard.insertText('Math.floor(n / 2) + 1');
     await kata.getByText('10 of 100 points').waitFor();
@@ -118,7 +120,7 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
     await ada.getByText('Your instructor has your code.').waitFor();
     expect(await findBarriersInEachView(ada)).toEqual([]);
     await ada.getByRole('link', { name: 'Now: 01' }).click();
-    await kata.getByText('lamport-clock.ts').waitFor();
+    await kata.getByRole('heading', { level: 1, name: 'Lamport clock' }).waitFor();
   });
 
   test('somebody joins in a terminal, and the projector has no names', async () => {

@@ -21,7 +21,7 @@ export function showBoard(
   element('tally').textContent =
     outage === undefined
       ? markText({ ...mark, of: 100 })
-      : `Your change has to guarantee: ${promises[0]?.promise}`;
+      : `The fix must guarantee: ${promises[0]?.promise}`;
   const verdicts = promises.map(({ id }) => outcomes.get(id)?.verdict ?? 'to do');
   fill('verdicts', countsOf(verdicts));
   element('verdicts').hidden = outage !== undefined;
@@ -58,17 +58,16 @@ function countsOf(verdicts: readonly Outcome['verdict'][]): string {
     .join(' · ');
 }
 
-/** Shows the steps of an exercise. While something is broken, nobody should go on to the next one. */
+/** Shows the steps of an exercise by their numbers, and the current one with its words. */
 export function showSteps(
   exercise: Pick<Exercise, 'stub' | 'steps'>,
   text: string,
-  goesOn: boolean,
+  current: string | undefined,
 ): void {
   const left = new Set(stepsIn(text).map(({ number }) => number));
-  const [next] = goesOn ? left : [];
   const places = stepPlaces(text, exercise.steps);
   const steps = stepsIn(exercise.stub).map(({ number, what }) => {
-    const now = number === next ? html`aria-current="step"` : '';
+    const now = number === current ? html`aria-current="step"` : '';
     const written = left.has(number) ? '' : html`<span class="said">, written</span>`;
     const gone = left.has(number) || lineOfStep(places, number) ? '' : html`disabled`;
     return html`<li>

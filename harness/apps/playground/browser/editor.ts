@@ -78,6 +78,7 @@ export class Editor {
       { key: 'Ctrl-.', run: () => (this.#listener.goesOn(), true) },
       { key: 'Escape', run: leaveWithTab },
     ];
+    this.#view.scrollDOM.scrollTop = 0;
     this.#view.setState(
       EditorState.create({
         doc: text,

@@ -47,12 +47,9 @@ test('the page has less than 1.25 MB when a server compresses it', () => {
   expect(gzipSync(readFileSync(built)).length).toBeLessThan(1_250_000);
 });
 
-test.each([
-  ['5 seconds', 'Only without retries.'],
-  ['30s', 'Only without retries.'],
-  ['a minute', 'Waiting makes it worse.'],
-])('the question of 19 understands %j', (answer, reply) => {
-  expect(replyTo('19', answer)).toBe(reply);
+test('the home page needs less than 130 kB of that', () => {
+  const [firstPart = ''] = readFileSync(built, 'utf8').split('id="packed"');
+  expect(gzipSync(firstPart).length).toBeLessThan(130_000);
 });
 
 describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
@@ -81,20 +78,18 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     return spareTab;
   }
 
+  const visit = (tab: Page, hash: string, path = file) =>
+    tab.goto(`${pathToFileURL(path).href}#${hash}`);
+
   async function load(tab: Page, number: string, path = file): Promise<void> {
-    await tab.goto(`${pathToFileURL(path).href}#${number}`);
-    await tab.locator('.cm-content').waitFor();
+    await visit(tab, `${number}/build`, path);
+    await tab.locator('#name', { hasText: findExercise(number).file }).waitFor();
   }
 
   /** Goes to an exercise without any code in it. */
   async function begin(number: string): Promise<void> {
-    const chooser = page.getByTitle('Choose an exercise');
-    await chooser.click();
-    await page
-      .getByRole('dialog')
-      .getByRole('link', { name: new RegExp(`^${number}`) })
-      .click();
-    await chooser.filter({ hasText: number }).waitFor();
+    await page.evaluate(`location.hash = '${number}/build'`);
+    await page.locator('#name', { hasText: findExercise(number).file }).waitFor();
     if ((await page.locator('#reset:not([hidden])').count()) > 0) await fromMenu('Start over');
   }
 
@@ -118,12 +113,42 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     }, code);
   }
 
-  /** The editor and the choices follow the player in the next animation frame. */
+  /** The editor follows the player in the next animation frame. */
   async function stepBack(tab = page): Promise<void> {
     await tab.getByRole('button', { name: 'Entry before' }).click();
     await tab.evaluate('new Promise(requestAnimationFrame)');
   }
 
+  /** The button of a game's move, by the beginning of the move's name. */
+  const move = (name: string, tab = page) =>
+    tab.locator(`#game [aria-busy=false] button[value^="${name}"]`).first();
+
+  async function fromGameMenu(name: string, tab = page): Promise<void> {
+    await tab.locator('#game [aria-busy=false] .game-more summary').click();
+    await tab.getByRole('button', { name }).click();
+  }
+
+  /** Takes over the shown run one move before its end, and loses a message that waits for a process. */
+  async function takeOverAndLose(receiver: string, tab: Page): Promise<void> {
+    await stepBack(tab);
+    await tab.getByRole('button', { name: 'What if…?' }).click();
+    await tab.locator(`game-board [data-to=${receiver}] button.face`).first().press('l');
+    await tab.locator('#game [aria-busy=false] h1', { hasText: 'What if…?' }).waitFor();
+  }
+
+  /** The link that `share` puts into the clipboard. */
+  async function copiedBy(share: () => Promise<void>, tab = page): Promise<string> {
+    await tab.evaluate(
+      'void (window.copied = new Promise((resolve) => (navigator.clipboard.writeText = resolve)))',
+    );
+    await share();
+    return tab.evaluate('window.copied');
+  }
+
+  const blamedIn = (cluster: string, tab: Page) =>
+    tab
+      .locator(`${cluster} .card.broken`)
+      .evaluateAll((cards) => cards.map(({ dataset }) => dataset['id']));
   const says = (text: string | RegExp, tab = page) =>
     tab.getByRole('heading', { level: 2, name: text }).waitFor();
   const states = (text: string | RegExp) =>
@@ -135,12 +160,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     afterAll(() => load(page, '00'));
 
     test('nobody needs a mouse', async () => {
-      await page.keyboard.type('5');
-      await says(replyTo('01', '5'));
-      await page.keyboard.press('Backspace');
-      await page.keyboard.type('8');
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('Enter');
       await page.keyboard.type('return { time: 1, process: this.process };');
       await says(/athens/i);
       await page.keyboard.press('Escape');
@@ -166,9 +185,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         await stepBack();
         await looks();
         await begin('06');
-        await button('no').click();
         await looks();
-        await button('Write step 1').click();
+        await page.locator('#steps [data-step="2"]').click();
         await looks();
         await page.goBack();
         await says(/athens/i);
@@ -215,15 +233,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     });
   });
 
-  test("one click shows the solution at work, and one's own code once it's green", async () => {
+  test("a lesson shows the solution at work, and one's own code once it's green", async () => {
     const tab = await emptyTab('no-preference');
+    await visit(tab, '01');
+    await tab.getByRole('button', { name: 'Run my code' }).waitFor();
+    await tab.getByRole('link', { name: 'Make the next move yourself' }).click();
+    await tab.locator('game-board button').first().waitFor();
     await load(tab, '01');
-    const player = tab.frameLocator('#player iframe');
-    await tab.locator('#watch').click();
-    await player.getByRole('heading', { name: 'our solution at work' }).waitFor();
-    await player.getByRole('button', { name: 'Take over' }).click();
-    await player.getByText('Your turn').waitFor();
-    await tab.getByRole('button', { name: 'Close' }).click();
     const own = readFileSync(clock.solution, 'utf8').replaceAll(
       /(?<=this\.)time\b|time(?= = 0)/g,
       'myTicks',
@@ -231,29 +247,32 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab
       .locator('#files')
       .setInputFiles({ name: clock.file, mimeType: 'text/plain', buffer: Buffer.from(own) });
-    await tab.locator('#bets').waitFor();
-    await tab.locator('#watch').click();
-    await player.getByRole('heading', { name: 'your code at work' }).waitFor();
-    await player.getByRole('button', { name: 'Details' }).click();
-    await player.locator('#moment').getByText('myTicks').first().waitFor();
+    await says('All green!', tab);
+    await visit(tab, '01/learn');
+    await tab.locator('.tour-caption', { hasText: 'with your code' }).waitFor();
+    await tab.locator('.tour').press('w');
+    await tab.locator('.tour-fields').getByText('myTicks').first().waitFor();
   });
 
-  test('briefs show their pictures and guides, and the button for their tour', async () => {
+  test('briefs show their pictures and guides, and their tour', async () => {
     const tab = await emptyTab();
     await load(tab, '01');
     let guides = 0;
     for (const number of ['00', '01', '02', '05', '19', '22']) {
+      await visit(tab, `${number}/learn`);
+      await tab.locator('#example-run .card').first().waitFor();
+      await tab.evaluate(
+        `Promise.all([...document.querySelectorAll('#article img')].map((it) => it.decode()))`,
+      );
       await load(tab, number);
-      await tab.getByTitle('Choose an exercise').filter({ hasText: number }).waitFor();
       await tab.evaluate(
         `Promise.all([...document.querySelectorAll('#brief img')].map((it) => it.decode()))`,
       );
-      expect(await tab.locator('#watch').isVisible(), number).toBe(true);
       for (const link of await tab.locator('#brief [href$="process.md"]').all()) {
         await link.dispatchEvent('click');
         await tab.getByRole('heading', { name: 'How your code runs' }).waitFor();
         await tab.getByRole('button', { name: 'Close' }).click();
-        expect(new URL(tab.url()).hash).toBe(`#${number}`);
+        expect(new URL(tab.url()).hash).toBe(`#${number}/build`);
         guides++;
       }
     }
@@ -262,8 +281,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('a link to a part of the system model opens that part', async () => {
     const tab = await emptyTab();
-    await load(tab, '05');
-    await tab.locator('#brief a', { hasText: 'The FLP result' }).dispatchEvent('click');
+    await visit(tab, '05/why');
+    await tab.locator('#article a', { hasText: 'The FLP result' }).dispatchEvent('click');
     const top = async (name: string) => (await tab.getByRole('heading', { name }).boundingBox())!.y;
     expect(await top('The system model')).toBeLessThan(0);
     expect(await top('The FLP result')).toBeGreaterThanOrEqual(0);
@@ -319,8 +338,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('a step that is right at once leads to the next one', async () => {
     await begin('12');
-    await page.locator('#answer').fill('10');
-    await button('Write step 1').click();
+    await page.locator('#steps [data-step="1"]').click();
     await page.keyboard.insertText(
       "const all = ((this.state as any).all ??= {}); return (all[client + ' ' + seq] ??= this.add(command));",
     );
@@ -426,7 +444,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
     async function expectNoBarrier(selector: string): Promise<void> {
       await tab.locator(selector).first().waitFor();
-      await tab.locator('#board[aria-busy=false]').waitFor();
+      await tab.locator('[aria-busy=true]:visible').waitFor({ state: 'detached' });
       expect(await findBarriers(tab), selector).toEqual([]);
     }
 
@@ -437,7 +455,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
           .locator('#files')
           .setInputFiles({ name: quorum.file, mimeType: '', buffer: Buffer.from(code) });
       await expectNoBarrier('#opener');
-      await click('Brief');
+      await click('Your task');
       await expectNoBarrier('#brief');
       await open(solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'));
       await tab.locator('#verdicts').click();
@@ -446,28 +464,25 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.locator('#menu summary').click();
       await expectNoBarrier('#suspect');
       await open(solutionOf(quorum));
-      await expectNoBarrier('#bets');
+      await expectNoBarrier('#onward a');
       await click('Tests');
       await expectNoBarrier('#guide pre');
       await click('Close');
     });
 
-    test('in a tour, also when somebody takes over', async () => {
-      await load(tab, '06');
-      await tab.locator('#watch').click();
-      const tour = (await (await tab.waitForSelector('#player iframe')).contentFrame())!;
-      await tour.getByRole('button', { name: 'Next →' }).click();
-      expect(await findBarriers(tour)).toEqual([]);
-      await tour.getByRole('button', { name: 'Take over' }).click();
-      await tour.locator('button.face').first().waitFor();
-      expect(await findBarriers(tour)).toEqual([]);
-      await click('Close');
+    test('on the home page of the whole course, and in "Catch the bugs"', async () => {
+      await visit(tab, 'outages');
+      await expectNoBarrier('.outage-cards a');
+      await visit(tab, '', join(dirname(file), 'catch.html'));
+      await expectNoBarrier('#score b');
     });
 
     test('in an outage, before and after it happens', async () => {
       await tab.goto(`${pathToFileURL(file).href}#chatgpt`);
       await expectNoBarrier('button.face');
       await click('Show me');
+      await expectNoBarrier('.game-ending .primary');
+      await click('Now prevent it');
       await expectNoBarrier('.ran');
     });
   });
@@ -486,8 +501,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ] as const) {
       await phone.getByRole('button', { name: choice, exact: true }).click();
       await says(replyTo('00', votes), phone);
-      const blamed = await phone.locator('#opener .broken h3').allTextContents();
-      expect(blamed).toEqual(votes === '2' ? ['✗ anna', '✗ ben'] : []);
+      const blamed = await blamedIn('#opener', phone);
+      expect(blamed).toEqual(votes === '2' ? ['anna', 'ben'] : []);
     }
     const { y = 0, height = Infinity } = (await phone.locator('#opener').boundingBox()) ?? {};
     expect(y + height).toBeLessThan(844);
@@ -507,14 +522,24 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test('somebody brings an outage about, prevents it, and sends the code to a colleague', async () => {
-    await page.getByRole('navigation').getByRole('link', { name: 'outages' }).click();
-    await page.getByRole('link', { name: "Some users saw strangers' chat titles." }).click();
-    for (const step of ['anna: open, to app', 'anna closes the page', 'anna: close, to app']) {
-      await button(step).click();
-    }
-    await button('Show me').click();
+    await visit(page, 'outages');
+    await page.getByRole('link', { name: "Some users saw strangers' chat titles" }).click();
+    for (const name of [
+      'anna → app: open',
+      'anna closes the page',
+      'anna → app: close',
+      'ben → app: open',
+      'app → redis',
+      'redis → app',
+      'app → ben',
+    ])
+      await move(name).click();
+    await page.locator('.game-screen.won', { hasText: 'You caused the outage' }).waitFor();
+    await page.getByText('there is no shorter way').waitFor();
+    await page.getByRole('link', { name: /Done: ?Break it/ }).waitFor();
+    await button('Now prevent it').click();
     await says("ben reads anna's chats.");
-    await states("That's the outage.");
+    await states("That's the outage");
     /** Types another end of a line. */
     const retype = async (line: string, end: string, text: string): Promise<void> => {
       await page.locator('.cm-line').getByText(line, { exact: true }).click();
@@ -531,25 +556,24 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await fromMenu('Start over');
     await retype(guard, '=== undefined) return;', '!== message.of) return;');
     await says("It can't happen any more.");
-    await fromMenu('Share');
-    await page.waitForURL(/#chatgpt=/);
     const other = await emptyTab();
-    await other.goto(page.url());
+    await other.goto(await copiedBy(() => fromMenu('Share')));
     await says("It can't happen any more.", other);
-    await other.getByRole('link', { name: 'Outages', exact: true }).click();
-    await other.getByRole('link', { name: /chat titles.*✓ Request Pipeline/ }).waitFor();
-    expect(await other.getByRole('link', { name: '✓' }).count()).toBe(1);
+    await other.locator('#site-name').click();
+    await other.getByRole('link', { name: /chat titles.*Fixed: Request Pipeline/ }).waitFor();
+    expect(await other.getByRole('link', { name: 'Fixed:' }).count()).toBe(1);
   });
 
   test('the list folds most outages, and stepping back leads from the alarm of one to its cause', async () => {
-    await page.getByRole('link', { name: 'Outages', exact: true }).click();
+    await visit(page, 'outages');
     const aws = page.getByRole('link', { name: /^AWS, .*2025 .* easy/ });
     await aws.waitFor();
-    expect(await page.locator('#symptoms').getByRole('link').count()).toBe(6);
+    expect(await page.locator('#outages').getByRole('link').count()).toBe(6);
     await aws.click();
     await button('Show me').click();
+    await button('Now prevent it').click();
     const marked = page.locator('.cm-line.ran');
-    await states("That's the outage.");
+    await states("That's the outage");
     const alarm = marked.getByText('has no addresses');
     await alarm.waitFor();
     const cause = marked.getByText('this.plan = message.plan;');
@@ -558,17 +582,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     for (let back = 0; back < 3 && !(await isAtCause()); back++) await stepBack();
     expect(await cause.count()).toBe(1);
     expect((await marked.allTextContents()).join()).not.toContain('has no addresses');
-  });
-
-  test('"Show me" takes no click until the model checker has a counterexample', async () => {
-    // The worker's answer can't arrive between two listeners of one event.
-    const whenOpened = page.evaluate(`new Promise((resolve) => {
-      addEventListener('hashchange', () => resolve(document.getElementById('shortest').disabled));
-      location.hash = 'gitlab';
-    })`);
-    expect(await whenOpened).toBe(true);
-    await button('Show me').click();
-    await states("That's the outage.");
   });
 
   describe('the page of the outages, on a telephone', () => {
@@ -585,21 +598,19 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const tells = (text: string) => phone.getByRole('status').filter({ hasText: text }).waitFor();
 
     test('opens with the best one, and its first choices are in sight', async () => {
-      await says(chatgpt.question, phone);
+      await phone.getByRole('heading', { level: 1, name: chatgpt.question.slice(0, -1) }).waitFor();
       const box = await phone.getByRole('button', { name: 'anna closes the page' }).boundingBox();
       expect(box?.y).toBeLessThan(800);
       expect(await phone.evaluate('document.documentElement.scrollWidth')).toBe(390);
     });
 
     test('a link has the run in it', async () => {
-      for (const step of ['ben: open, to app', 'anna closes the page']) {
-        await phone.getByRole('button', { name: step }).click();
-      }
-      await phone.getByRole('button', { name: 'anna: close, to app' }).waitFor();
-      await fromMenu('Share', phone);
-      await phone.waitForURL(/=2\./);
-      await phone.reload();
-      await phone.getByRole('button', { name: 'anna: close, to app' }).waitFor();
+      for (const name of ['ben → app: open', 'anna closes the page'])
+        await move(name, phone).click();
+      const link = await copiedBy(() => fromGameMenu('Copy a link', phone), phone);
+      await phone.goto('about:blank');
+      await phone.goto(link);
+      await move('anna → app: close', phone).waitFor();
       await phone.getByRole('button', { name: 'Undo' }).click();
       await phone.getByRole('button', { name: 'anna closes the page' }).waitFor();
     });
@@ -613,8 +624,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ])('a link that is %s gets a sentence, and the original', async (_, part, sentence) => {
       await follow(await part());
       await tells(sentence);
-      await says(chatgpt.question, phone);
-      await phone.getByRole('button', { name: 'Show me' }).waitFor();
+      await says("ben reads anna's chats.", phone);
+      await tells("That's the outage");
+    });
+
+    test('a game whose moves are cut off starts afresh, and says so', async () => {
+      await visit(phone, 'chatgpt/break/2.abc', outages);
+      await tells('starts afresh');
+      await move('anna closes the page', phone).waitFor();
     });
 
     test('a link of format 1 still brings its code', async () => {
@@ -635,14 +652,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const click = (name: string | RegExp) => tab.getByRole('button', { name }).first().click();
     await tab.goto(`${pathToFileURL(file).href}#00=${link}`);
     await says(/anna and ben each counted 2 of 4/, tab);
-    await stepBack(tab);
-    await click(/^lose r\d → ben/);
-    await says('Nothing has broken so far.', tab);
+    await takeOverAndLose('ben', tab);
     await click('crash r1');
-    await click('Go to the code');
-    await fromMenu('Share', tab);
-    await tab.waitForURL(/=2\./);
-    const { route } = (await decodeLink(tab.url().split('=')[1] ?? '')) as Link;
+    const shared = await copiedBy(() => fromGameMenu('Copy a link', tab), tab);
+    await tab.goto(shared);
+    await says('Nothing has broken so far.', tab);
+    const { route } = (await decodeLink(shared.split('=')[1] ?? '')) as Link;
     expect(route?.path.join()).toMatch(/lose r\d → ben.*r1 crashes/);
   });
 
@@ -651,12 +666,13 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const link = await encodeLink({ tests: versionOf(raft), code: solutionOf(raft) });
     const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#06=${link}`);
-    const steps = [/^What if/, /^s1: election/, /^s2: election/, /^s1: .*to s3$/, /^s2: .*to s4$/];
-    for (const name of steps) await tab.getByRole('button', { name }).click();
-    const card = (id: string) => tab.locator(`#cluster .card[data-id=${id}]`);
+    await tab.getByRole('button', { name: 'What if…?' }).click();
+    for (const name of ['s1: election', 's2: election', 's1 → s3', 's2 → s4'])
+      await move(name, tab).click();
+    const card = (id: string) => tab.locator(`game-board [data-seat=${id}] .state`);
     await card('s4').getByText('s2').waitFor();
     expect(await card('s3').innerText()).toContain('s1');
-    expect(await tab.locator('#cluster .card', { hasText: 'candidate' }).count()).toBe(2);
+    expect(await tab.locator('game-board .state', { hasText: 'candidate' }).count()).toBe(2);
   });
 
   test('every red guarantee plays on the cluster or in turns, and the exhaustive one can be taken over', async () => {
@@ -673,9 +689,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       // A steered run is told in turns.
       await tab.locator('#cluster .card.broken:visible, #turns:visible').first().waitFor();
     }
-    await stepBack(tab);
-    await tab.getByRole('button', { name: /^lose s1 → s2/ }).click();
-    await says('Nothing has broken so far.', tab);
+    await takeOverAndLose('s2', tab);
   });
 
   describe('the code as it ran', () => {
@@ -695,25 +709,22 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     test('the editor follows the player, also in a run that somebody takes over', async () => {
       const tab = await opened(ceil);
       await tab.locator('.call', { hasText: 'ran onReply' }).waitFor();
-      await stepBack(tab);
-      await tab
-        .getByRole('button', { name: /^lose r\d → ben/ })
-        .first()
-        .click();
+      await takeOverAndLose('ben', tab);
+      await tab.getByRole('button', { name: 'Start over' }).click();
+      for (const name of ['anna → r1', 'r1 → anna']) await move(name, tab).click();
+      await fromGameMenu('Show this run in the editor', tab);
       await says('Nothing has broken so far.', tab);
-      await tab.getByRole('slider').press('Home');
       const call = tab.locator('.call', { hasText: 'ran onReply' });
-      await call.waitFor({ state: 'detached' });
-      await tab.getByRole('button', { name: /^anna: .*to r1$/ }).click();
-      await tab.getByRole('button', { name: /^r1: .*to anna$/ }).click();
       const box = await call.filter({ hasText: /^anna.*'r1'/ }).boundingBox();
       expect(box?.y).toBeLessThan(600);
+      await tab.getByRole('slider').press('Home');
+      await call.waitFor({ state: 'detached' });
     });
 
     test('one process is red, and a button leads to its function from anywhere in the file', async () => {
       const tab = await opened(ceil);
       await tab.locator('#cluster .card.broken').first().waitFor();
-      expect(await tab.locator('#cluster .card.broken h3').allTextContents()).toEqual(['✗ ben']);
+      expect(await blamedIn('#cluster', tab)).toEqual(['ben']);
       await tab.locator('.cm-content').press('ControlOrMeta+End');
       await paste('\n'.repeat(200), tab);
       await tab.getByRole('button', { name: /^Go to line \d+: (onReply|majority)$/ }).click();
@@ -819,7 +830,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}#19=${link}`);
     await says('All green!', tab);
-    expect(tab.url()).toMatch(/#01$/);
+    expect(tab.url()).toMatch(/#01\/build$/);
   });
 
   test('a file comes from the repository, and goes back there', async () => {
@@ -843,10 +854,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(download.suggestedFilename()).toBe(clock.file);
     expect(readFileSync(await download.path(), 'utf8')).toBe(solution);
     await states(`put it into exercises/${clock.id}`);
-    await page.getByRole('link', { name: 'catch the bugs', exact: true }).click();
+  });
+
+  test('"Catch the bugs" opens at its exercise, and leads back to its stages', async () => {
+    await page.goto(new URL('catch.html?01', pathToFileURL(file)).href);
     await states(/^\d+ of \d+ caught/);
     expect(await page.title()).toBe(`Catch the bugs: ${clock.title}`);
-    await page.goBack();
+    await page.getByRole('link', { name: 'Build' }).click();
+    await page.locator('#name', { hasText: clock.file }).waitFor();
   });
 
   test('a failure under load and the recovery are charts, on the first screen of a laptop and of a telephone', async () => {
@@ -884,20 +899,22 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   test('exercises are chosen by name with the keyboard, and show their points', async () => {
     const tab = await emptyTab();
     const code = solutionOf(findExercise('00')).replace('Math.floor(n / 2) + 1', 'n');
-    await load(tab, `00=${await encodeLink({ tests: versionOf(findExercise('00')), code })}`);
+    await visit(tab, `00=${await encodeLink({ tests: versionOf(findExercise('00')), code })}`);
     await tab.waitForFunction("localStorage['kata:00-majority-quorum:points']");
-    await tab.getByTitle('Choose an exercise').press('Enter');
-    await tab.getByRole('heading', { name: 'The core 0 of 5 done' }).waitFor();
-    await tab.getByRole('link', { name: /^00 Majority quorum \d+ of 100/ }).waitFor();
-    await tab.keyboard.press('ArrowDown');
-    await tab.keyboard.press('Enter');
-    await says(replyTo('01'), tab);
-    await tab.keyboard.type('5');
-    await says(replyTo('01', '5'), tab);
+    await tab.locator('#site-name').press('Enter');
+    await tab.getByText(/^0 of \d+ done$/).waitFor();
+    await tab.getByText('These five take you from counting votes').waitFor();
+    expect(await tab.locator('.course-path [aria-current]').innerText()).toMatch(
+      /Majority quorum.*[1-9]\d* of 100 points/s,
+    );
+    await tab.getByRole('link', { name: 'Lamport clock 01' }).press('Enter');
+    await tab.locator('summary', { hasText: replyTo('01') }).press('Enter');
+    for (const key of ['Tab', 'Enter']) await tab.keyboard.press(key);
+    await tab.getByText(replyTo('01', '4')).waitFor();
   });
 
   test.each(['02', '05', '06'])(
-    'the end of the core offers %s from a blank class, which has no steps and keeps the draft',
+    'the end of the core offers 12, and %s from a blank class, which has no steps and keeps the draft',
     async (number) => {
       const { id, title } = findExercise(number);
       const tab = await emptyTab();
@@ -908,7 +925,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       const buffer = Buffer.from(solutionOf(clock));
       await tab.locator('#files').setInputFiles({ name: clock.file, mimeType: '', buffer });
       await tab.getByText("You've finished the core.").waitFor();
+      await tab.getByRole('link', { name: 'Next exercise: Idempotent receiver' }).waitFor();
       await tab.getByRole('button', { name: `Blank class: ${title}` }).click();
+      await tab.waitForURL(new RegExp(`#${number}/build`));
       await tab.reload();
       await tab.locator('#task').getByText('Begin with').waitFor();
       await tab.locator('#board[aria-busy=false]').waitFor();

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { command } from '../../../dev/e2e/command.ts';
 import { watched } from '../../../dev/e2e/watched-page.ts';
 import { bundleScript } from '../../../workspace/build/page-script.ts';
+import { pageStyle } from '../../../workspace/build/page-style.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { record } from '../../../workspace/runner/record.ts';
 import { run } from '../../../workspace/runner/run.ts';
@@ -43,7 +44,7 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
       reducedMotion: 'reduce',
     });
     const { problems } = watched(page);
-    await page.goto(`${pathToFileURL(file).href}#22`);
+    await page.goto(`${pathToFileURL(file).href}#22/build`);
     await prepare?.(page);
     await page.getByText('ran receive(').first().waitFor({ state: 'attached' });
     await page.getByRole('radio').first().focus();
@@ -79,7 +80,10 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
     expect(recording?.suspects).toEqual([]);
     const { trace, sentence } = outcome.picture!;
     const about = { ...outcome, title: store.title, sentence, recording };
-    save(join(pages, 'trace.html'), tracePage(trace, about, await bundleScript(TRACE_SCRIPT)));
+    save(
+      join(pages, 'trace.html'),
+      tracePage(trace, about, await bundleScript(TRACE_SCRIPT), pageStyle()),
+    );
     await stepThrough(join(pages, 'trace.html'));
   });
 

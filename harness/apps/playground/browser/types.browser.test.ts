@@ -16,7 +16,7 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
-    await buildPageOf(findExercise('06'), '#06', file);
+    await buildPageOf(findExercise('06'), '#06/build', file);
     browser = await launchChromium();
     page = await browser.newPage({ reducedMotion: 'reduce' });
   });
@@ -147,7 +147,7 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
 
   test('a page of outages has no service, and asks for none', async () => {
     const outage = join(makeTemporaryFolder(), 'page.html');
-    await buildPageOf(findExercise('chatgpt'), '#chatgpt', outage);
+    await buildPageOf(findExercise('chatgpt'), '#chatgpt/build', outage);
     expect(readdirSync(dirname(outage))).toEqual(['page.html']);
     await page.goto(pathToFileURL(outage).href);
     await page.getByRole('button', { name: 'Show me' }).click();

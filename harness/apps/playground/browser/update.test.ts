@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
-import type { Route } from '../../../engine/guarantee/searching/walk-through.ts';
+import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Exercise } from './exercise.ts';
 import { headlineOf } from './headline.ts';
-import { initialState, linkOf, paneOf, shownOutcome, type State } from './state.ts';
+import { Play } from './play.ts';
+import { initialState, linkOf, paneOf, playOf, shownOutcome, type State } from './state.ts';
 import { type Effect, type PageEvent, update } from './update.ts';
 import type { ThreadMessage } from './worker.ts';
 
@@ -17,7 +18,9 @@ const clock: Exercise = {
   question: 'What time is it?',
   file: 'clock.ts',
   stub,
-  brief: '',
+  lesson: '',
+  task: '',
+  why: '',
   hints: {},
   steps: [],
   promises: ['ticks', 'merges'].map((id) => ({ id, promise: `It ${id}.` })),
@@ -32,7 +35,17 @@ const outage: Exercise = {
   id: 'chatgpt',
   stub: 'send(user);',
   promises: [{ id: 'private', promise: 'Chats are private.' }],
-  outage: { where: '', difficulty: 'easy', pattern: '', lesson: '', answers: [['user', 'owner']] },
+  outage: {
+    where: '',
+    incident: '',
+    model: '',
+    task: '',
+    teaser: '',
+    difficulty: 'easy',
+    pattern: '',
+    lesson: '',
+    answers: [['user', 'owner']],
+  },
 };
 
 /** Opens an exercise and applies the events. Returns the state after all of them, and the effects of the last. */
@@ -40,8 +53,7 @@ function after(exercise: Exercise, ...events: readonly PageEvent[]) {
   let state: State = initialState(exercise, exercise.stub);
   let effects: Effect[] = [];
   for (const event of events) [state, ...effects] = update(state, event);
-  const walks = effects.flatMap((each) => (each.kind === 'walk' ? [each.route] : []));
-  return { state, effects, kinds: effects.map(({ kind }) => kind), walks };
+  return { state, effects, kinds: effects.map(({ kind }) => kind) };
 }
 
 type Unnumbered<Message> = Message extends unknown ? Omit<Message, 'number'> : never;
@@ -72,12 +84,12 @@ function checked(verdict: Outcome['verdict'], shortest?: Route): PageEvent {
   return reported({
     kind: 'judged',
     outcome: { ...outcome('private', verdict), explored },
-    shortest,
+    run: shortest && runOf(shortest.path, 'Leak.'),
   });
 }
 
 /** A run in which each step was one of two choices. */
-function walked(path: readonly string[], sentence?: string): PageEvent {
+function runOf(path: readonly string[], sentence?: string): WalkThrough {
   const turns = [...path, 'next'].map((step, entry) => ({
     entry,
     choices: [step, 'other'],
@@ -85,7 +97,7 @@ function walked(path: readonly string[], sentence?: string): PageEvent {
     timeouts: [],
   }));
   const trace = { processes: [], entries: [], marks: [] };
-  const run = {
+  return {
     system: 0,
     systems: 2,
     path,
@@ -95,8 +107,10 @@ function walked(path: readonly string[], sentence?: string): PageEvent {
     isBeyond: false,
     about: undefined,
   };
-  return reported({ kind: 'walked', run });
 }
+
+const walked = (path: readonly string[]) =>
+  reported({ kind: 'walked', run: runOf(path), guarantee: 'private' });
 
 describe('typing', () => {
   test('a change is saved, stops the tests, and makes each outcome stale until it is judged again', () => {
@@ -116,7 +130,7 @@ describe('typing', () => {
 
   test('half a line is no failure, but other code that does not load is', () => {
     const unreadable = (sentence: string) =>
-      after(clock, reported({ kind: 'unreadable', sentence, where: 'clock.ts:7:3' })).state;
+      after(quorum, reported({ kind: 'unreadable', sentence, where: 'clock.ts:7:3' })).state;
     const half = unreadable('It cannot be read.');
     expect([paneOf(half), half.trouble?.sentence]).toEqual(['question', "Line 7 isn't valid yet."]);
     expect(headlineOf(unreadable('No imports.'))).toEqual(['No imports.', '', 'bad']);
@@ -148,14 +162,9 @@ describe('typing', () => {
 });
 
 describe('the opening question', () => {
-  test('quotes and a semicolon do not belong to an answer', () => {
-    const { state } = after(clock, { kind: 'answered', answer: " '8'; " });
-    expect(headlineOf(state)[0]).toBe('Now it makes sense.');
-  });
-
   test('the brief takes its place when the user begins to write', () => {
-    expect(paneOf(after(clock).state)).toBe('question');
-    expect(paneOf(after(clock, { kind: 'write step', step: '1' }).state)).toBe('brief');
+    expect(paneOf(after(quorum).state)).toBe('question');
+    expect(paneOf(after(quorum, { kind: 'write step', step: '1' }).state)).toBe('brief');
   });
 
   test("a choice keeps a copy of the user's own code, but not of another choice", () => {
@@ -214,12 +223,7 @@ describe('outcomes', () => {
 
   test('another exercise begins without what was known about this one', () => {
     const opened: PageEvent = { kind: 'opened', exercise: quorum, text: 'stored' };
-    const { state, effects } = after(
-      clock,
-      { kind: 'answered', answer: '8' },
-      judged('ticks', 'violated'),
-      opened,
-    );
+    const { state, effects } = after(clock, judged('ticks', 'violated'), opened);
     expect(state).toEqual({ ...initialState(quorum, 'stored'), judging: '' });
     expect(effects.find(({ kind }) => kind === 'judge')).toMatchObject({
       job: { attempt: { code: 'stored' }, ask: { name: 'majority' } },
@@ -238,29 +242,23 @@ describe('an outage', () => {
   const shortest = { system: 0, path: ['open', 'close'] };
   const broken = checked('violated', shortest);
 
-  test('with the stub, the user looks for the counterexample; after a change, it is shown', () => {
-    expect(after(outage, broken).walks).toEqual([{ system: 0, path: [] }]);
-    expect(after(outage, edited('new'), broken).walks).toEqual([shortest]);
+  test("shows the run from its game until the code changes, and then the model checker's", () => {
+    const won: PageEvent = { kind: 'show play', play: new Play(runOf(['a', 'b', 'c'], 'Leak.')) };
+    expect(playOf(after(outage, won, broken).state)?.route.path).toEqual(['a', 'b', 'c']);
+    expect(playOf(after(outage, won, edited('new'), broken).state)?.route).toEqual(shortest);
   });
 
-  test('a choice replaces the steps after the cursor, and Undo the last choice', () => {
-    const run = walked(['a', 'b', 'c']);
-    const choice: PageEvent = { kind: 'choose', step: 'other', cursor: 0 };
-    expect(after(outage, run, choice).walks).toEqual([{ system: 0, path: ['a', 'other'] }]);
-    expect(after(outage, run, { kind: 'undo' }).walks).toEqual([{ system: 0, path: ['a', 'b'] }]);
+  test('is taken over at the cursor, but before the choice that breaks it', () => {
+    const play = new Play(runOf(['a', 'b', 'c'], 'Leak.'));
+    expect([play.upTo(0).path, play.upTo(2).path]).toEqual([['a'], ['a', 'b']]);
   });
 
-  test('the headline says if there is a shorter way to cause it', () => {
-    const more = (...path: string[]) =>
-      headlineOf(after(outage, broken, walked(path, 'Leak.')).state)[1];
-    expect(more('a', 'b')).toMatch(/^That's the outage\. /);
-    expect(more('a', 'b', 'c')).toMatch(/there's a shorter way/);
-  });
-
-  test('"what if" leads from the verdict to a run, and back', () => {
-    const events = [checked('holds'), { kind: 'what if' } as const, walked([])];
+  test('a chosen run takes the place of the verdict until it is put away', () => {
+    const events = [checked('holds'), walked([])];
     expect(paneOf(after(outage, ...events).state)).toBe('play');
-    expect(paneOf(after(outage, ...events, { kind: 'what if' }).state)).toBe('green');
+    expect(paneOf(after(outage, ...events, { kind: 'show play', play: undefined }).state)).toBe(
+      'green',
+    );
   });
 
   test("an answer of the lesson changes the stub, whatever the user's code is", () => {
@@ -288,8 +286,10 @@ describe('a link', () => {
   });
 
   test('plays its run once, when its code is judged', () => {
-    expect(after(outage, arrived, checked('violated')).walks).toEqual([route]);
-    expect(after(outage, arrived, checked('violated'), checked('violated')).walks).toEqual([]);
+    expect(after(outage, arrived).effects).toMatchObject([{ job: { chosen: route } }]);
+    expect(
+      after(outage, arrived, checked('violated'), { kind: 'tests due' }).effects,
+    ).toMatchObject([{ job: { chosen: undefined } }]);
   });
 
   test('to an outage is refused if its code does not run, unless the user has changed that code', () => {

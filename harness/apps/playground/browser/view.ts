@@ -62,7 +62,6 @@ export function show(state: State, line: number): void {
     'collisions',
     collisionsIn(state.text).map((advice) => html`<p>${advice}</p>`),
   );
-  showSteps(isOwn ? { stub: '', steps: [] } : exercise, state.text, !isBroken(outcome));
   showBoard(exercise, state.text, state.outcomes, state.judging, outcome?.id);
   showStale(state);
   showTaskAt(state, line);
@@ -101,6 +100,7 @@ export function showTaskAt(state: State, line: number): void {
   else showTask(paneOf(state) === 'question' && isStub(state) ? undefined : here);
 
   const step = isOwn ? undefined : (here ?? todo?.number);
+  showSteps(isOwn ? { stub: '', steps: [] } : exercise, text, step);
   const place = placeOfExcerpt(state, step);
   showExcerpt(step, place);
   const isWholeBrief = paneOf(state) === 'brief' && place === 'hidden';
