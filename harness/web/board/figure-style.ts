@@ -14,7 +14,8 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 .first { --value: var(--first); --on: var(--first-text); --soft: var(--first-soft); --shape: 1em; }
 .second { --value: var(--second); --on: var(--second-text); --soft: var(--second-soft); --shape: 3px; }
 .third { --value: var(--third); --on: var(--third-text); --soft: var(--third-soft); --shape: 0.8em 2px; }
-.value { display: inline-block; max-width: 100%; padding: 0 0.45em; border-radius: var(--shape); background: var(--soft); color: var(--on); font-weight: 600; }
+.token .value { display: inline-block; max-width: 100%; }
+.value { padding: 0 0.45em; border-radius: var(--shape); background: var(--soft); color: var(--on); font-weight: 600; }
 
 .ring { --stroke: clamp(2.5px, var(--ring) * 0.04, 4.5px); --rim: max(4.5px, var(--ring) * 0.1);
   position: relative; display: grid; flex: none; height: var(--ring); padding: var(--rim); font-size: var(--name); line-height: 1.05;
@@ -43,7 +44,8 @@ del { color: var(--broken); font-weight: 400; }
 
 .log { --cell: calc(var(--longest) * 0.55em + 2.3em); display: grid; grid-template-columns: repeat(auto-fill, var(--cell)); gap: 2px; text-align: center; }
 .index { display: block; }
-.cell { position: relative; display: block; min-height: calc(1.6em + 2px); border: 1px solid var(--line); border-radius: 4px; line-height: 1.6; overflow-wrap: anywhere; }
+.cell { position: relative; display: block; border: 1px solid var(--line); border-radius: 4px; line-height: 1.6; overflow-wrap: anywhere; }
+.cell:empty::before { content: '\\a0'; }
 .cell sub { line-height: 0; }
 .entry del { position: absolute; top: -0.5em; left: -0.3em; padding-inline: 2px; border-radius: 3px; background: var(--broken-soft); font-size: 0.85em; line-height: 1.1; }
 .entry { border: 1px dashed var(--value); border-radius: var(--shape); color: var(--on); font-weight: 600; }

@@ -3,7 +3,7 @@ import type { TraceData } from '../../engine/story/trace-data.ts';
 import { type Html, html } from '../html.ts';
 import type { Moment } from '../space-time/moments.ts';
 import { placesOf } from '../space-time/state-table.ts';
-import { isLogEntry, type Values } from './values.ts';
+import type { Values } from './values.ts';
 
 /** Draws replicated logs as the Raft paper does: a row of cells for each server, and a column for each index. */
 export class Logs {
@@ -47,7 +47,7 @@ export class Logs {
   row(id: string, now: Moment, before: Moment): Html {
     if (!this.owners.includes(id)) return html``;
     const [log = [], oldLog = []] = [now, before].map((it) => it.processes.get(id)?.stands?.has);
-    const cells = this.#placesAt(now).map((place = '') => {
+    const cells = this.#placesAt(now, before).map((place = '') => {
       const [entry, old] = [log, oldLog].map((it) => it.find((token) => token.place === place));
       const index = html`<small class="index">${place}</small>`;
       if (entry === undefined) {
@@ -71,12 +71,19 @@ export class Logs {
   }
 
   /** Short logs have all their columns from the start. Of long ones, each log's end is in sight. */
-  #placesAt({ processes }: Moment): readonly Token['place'][] {
+  #placesAt({ processes }: Moment, before: Moment): readonly Token['place'][] {
     if (this.#places.length < MAX_TOKENS) return this.#places;
     const views = this.owners.map((id) => processes.get(id)?.stands);
+    const olds = this.owners.map((id) => before.processes.get(id)?.stands);
     const ends = views.flatMap((view) => view?.has?.at(-1)?.place ?? []);
-    return [...new Set([...ends, ...placesOf(views)])].toSorted((a, b) => Number(a) - Number(b));
+    return [...new Set([...ends, ...placesOf([...views, ...olds])])].toSorted(
+      (a, b) => Number(a) - Number(b),
+    );
   }
+}
+
+function isLogEntry({ place, isSure }: Token): boolean {
+  return typeof place === 'number' && isSure !== undefined;
 }
 
 /** Empty cells make a short log look like a log. */

@@ -62,6 +62,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .wide .state p + p { margin-top: 3px; }
 .wide:not(.rows, .tight) .role { font-size: 15px; }
 .columns .tools { justify-content: center; align-items: start; min-height: 28px; margin-top: 6px; }
+.columns .request { width: 100%; }
 .columns .timers { justify-content: center; }
 .columns.dense .message { font-size: 13px; }
 .columns.dense .face { gap: 5px; padding-left: 5px; }
@@ -102,7 +103,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .rows.wide :is(.ring, .state, .log) { align-self: center; }
 .rows.wide .client .ring { --ring: 54px; justify-self: center; }
 .rows.wide .face { min-height: 32px; padding-block: 2px; }
-.rows.wide .caption { position: absolute; top: 14px; left: 12px; }
+.rows.wide .caption { position: absolute; z-index: 1; top: 14px; left: 12px; }
 .rows.wide .cell { min-height: 32px; line-height: 30px; }
 .rows .power { order: -1; }
 .rows .inbox { gap: 3px; }

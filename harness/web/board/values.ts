@@ -75,14 +75,12 @@ export class Values {
 
   #rivalOf(token: Token): readonly [group: Token['place'], name: string] {
     const [, name] = this.split(token);
-    if (isLogEntry(token)) return [token.place, `${name} ${token.small}`];
+    const { place, small, isSure } = token;
+    if (typeof place === 'number' && (small ?? isSure) !== undefined)
+      return [place, `${name} ${small}`];
     // An answer that has arrived twice, as in `yes, yes`, is still the same value.
     return [undefined, [...new Set(name.split(', '))].join()];
   }
-}
-
-export function isLogEntry({ place, isSure }: Token): boolean {
-  return typeof place === 'number' && isSure !== undefined;
 }
 
 const LOOKS = ['first', 'second', 'third'];

@@ -77,7 +77,8 @@ export class Cluster extends HTMLElement {
       if (height > this.clientHeight) continue;
       if (this.#largest('.card, #logs', (it) => it.scrollWidth - it.clientWidth) === 0) break;
     }
-    if (height > this.clientHeight) this.style.minHeight = `${height}px`;
+    // The height was rounded, and without the extra pixel the fullest scene could shift the lower row.
+    if (height > this.clientHeight) this.style.minHeight = `${height + 1}px`;
     this.#width = this.offsetWidth;
     this.#height = this.offsetHeight;
   }

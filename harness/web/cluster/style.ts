@@ -29,9 +29,11 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 
 .inbox { display: flex; flex-wrap: wrap; place-content: center; align-items: center; gap: 0.3em 0.6em; min-height: 1.5em; }
 .upper .inbox { padding-top: 20px; }
+/* The word on a partition's line stands here. */
+.upper .seat:not([data-cuts='[]']) .inbox { padding-bottom: 1.2em; }
 .lower .inbox { padding-bottom: 20px; }
-.mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; text-wrap: balance; }
-.inbox:has(.mail + .mail) .mail { flex: 1 1 6.5em; max-width: max-content; }
+.mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; text-wrap: pretty; }
+.inbox:has(.mail + .mail) .mail { flex: 1 1 8em; max-width: max-content; }
 .mail.earlier { border-style: dashed; color: var(--quiet); }
 .wire.earlier .shaft { stroke-dasharray: 1 5; }
 .mail.broken { border: 2px solid var(--broken); }

@@ -13,7 +13,7 @@ import type { Summary } from './summary.ts';
  */
 export function drawSummary(
   summary: Summary,
-  board: StateTable,
+  table: StateTable,
   most: number,
   earlier: readonly Summary[] = [],
 ): string {
@@ -33,7 +33,7 @@ export function drawSummary(
       return `<li class="fold${age}"><div>${lives}${line(0, folded(part))}</div></li>`;
     const isMarked = summary.isMarked(part);
     const time = `<time>${isMarked ? '<b aria-label="marked">✗</b> ' : ''}${Math.round(part.at)}<span class="heard"> ms:</span></time>`;
-    const lines = [...action(part, x), ...results(part, summary, board, x)];
+    const lines = [...action(part, x), ...results(part, summary, table, x)];
     return `<li class="group${age}${isMarked ? ' marked' : ''}" data-entry="${Math.max(...part.entries)}" data-entries="${part.entries.join(' ')}">${time}<div>${lives}${lines.join('')}</div></li>`;
   });
   const names = columns
@@ -91,14 +91,14 @@ function action(
 function results(
   { steps, times }: EventGroup,
   summary: Summary,
-  board: StateTable,
+  table: StateTable,
   x: Where,
 ): readonly string[] {
   const who = new Map<string, Set<string>>();
   const isTold = (step: HandlerRun, i: number) =>
     times === 1 || i === steps.length - 1 || summary.watched.has(step.first.index);
   for (const step of steps.filter(isTold).slice(-MAX_STEPS)) {
-    const change = board.change(step.before, step.after).trim();
+    const change = table.change(step.before, step.after).trim();
     // A note that only repeats its call or the new state adds nothing.
     const repeated = summary.isPart ? [step.first.words, step.after?.is] : [];
     const spoken = step.effects.filter(

@@ -42,7 +42,7 @@ for (let i = 0; i < 100; i++) tell({ type: 'ping' }, 's2', 's3');
 tell({ type: 'keep', log: ['a', 'x'] }, 's2');
 const last = world.trace.length - 1;
 const data = traceData(Object.assign(world.trace, formatter), [last]);
-const board = new StateTable(data);
+const table = new StateTable(data);
 
 function text(html: string): string {
   const marked = html
@@ -60,7 +60,7 @@ describe('the summary of a run', () => {
   const summary = new Summary(data, new Causes(data.entries, data.processes));
 
   test('has what changed long ago, and says how often something else was repeated', () => {
-    const told = text(drawSummary(summary, board, 2)).split('\n');
+    const told = text(drawSummary(summary, table, 2)).split('\n');
     expect(told).toEqual([
       expect.stringMatching(/s1 to s2, s3: keep a &#60;b&#62; s2, s3 \+ a \+ &#60;b&#62;$/),
       '⋯ 200 events: ping ×200',
@@ -75,19 +75,19 @@ describe('the summary of a run', () => {
   });
 });
 
-describe('the board', () => {
+describe('the state table', () => {
   test('marks only what the step at the cursor has changed', () => {
-    expect(text(board.at(last)).split('\n').slice(1)).toEqual([
+    expect(text(table.at(last)).split('\n').slice(1)).toEqual([
       's1 up',
       's2 up a - &#60;b&#62; + x',
       's3 up a &#60;b&#62;',
     ]);
-    expect(board.at(last - 3)).not.toMatch(/<ins>|<del>/);
+    expect(table.at(last - 3)).not.toMatch(/<ins>|<del>/);
   });
 
   test('gives rivals at one place different shapes', () => {
     expect(
-      board
+      table
         .at(last)
         .match(/token \w+/g)
         ?.slice(0, 3),
