@@ -17,7 +17,7 @@ export function fromColumns(columns: Columns): readonly Exercise[] {
 
 /**
  * The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a
- * field. So do the parts of the brief.
+ * field.
  */
 function toRow({
   goodRun,
@@ -34,14 +34,12 @@ function toRow({
   return {
     ...rest,
     goodRun: goodRun && { ...goodRun, script: undefined },
-    brief: { lesson, task, why, hints },
     checks: { script, tests, testFile, promises },
   };
 }
 
 function fromRow({
   goodRun,
-  brief,
   checks: { script, ...checks },
   ...rest
 }: ReturnType<typeof toRow>): Exercise {

@@ -121,8 +121,10 @@ async function contentOf(all: readonly OnPage[], site: Site): Promise<Omit<PageC
 
 async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
   const goodRun = await goodRunOf(exercise);
+  const hasRecordedRun = goodRun !== undefined && isRecorded(goodRun);
   return {
-    ...briefOf(exercise, site, goodRun !== undefined && isRecorded(goodRun)),
+    ...briefOf(exercise, site, hasRecordedRun),
+    hasRecordedRun,
     goodRun,
     promises: guaranteeTable(exercise).map(({ id, promise, steps }) => ({ id, promise, steps })),
     testFile: { name: basename(exercise.test), source: readFileSync(exercise.test, 'utf8') },

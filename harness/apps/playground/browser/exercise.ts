@@ -57,6 +57,8 @@ export interface Exercise {
   /** Whether `catch.html`, next to the page, has a game for it. */
   readonly hasGame?: boolean;
   readonly goodRun?: TourOnPage | GoodRun | undefined;
+  /** Whether the good run can be watched before the attempt is green. */
+  readonly hasRecordedRun?: boolean;
   readonly tests: CompiledTests;
   /** The tests as they're written, for reading. An outage has none. */
   readonly testFile?: TestFile | undefined;

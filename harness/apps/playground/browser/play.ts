@@ -100,6 +100,11 @@ export class Play {
     return [...new Set([...turns.map(({ entry }) => entry - 1), trace.entries.length - 1])];
   }
 
+  /** The number of steps since the last choice, which happened by themselves. */
+  get forcedSteps(): number {
+    return this.run.path.length - this.#lastChoice() - 1;
+  }
+
   #lastChoice(): number {
     const { path, turns } = this.run;
     return path.findLastIndex((step, i) => turns[i]?.choices.join() !== step);

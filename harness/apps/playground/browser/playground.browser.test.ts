@@ -43,8 +43,8 @@ beforeAll(async () => {
   save(eraser, '<script>localStorage.clear()</script>');
 });
 
-test('the page has less than 1.25 MB when a server compresses it', () => {
-  expect(gzipSync(readFileSync(built)).length).toBeLessThan(1_250_000);
+test('the page has less than 1.35 MB when a server compresses it', () => {
+  expect(gzipSync(readFileSync(built)).length).toBeLessThan(1_350_000);
 });
 
 test('the home page needs less than 130 kB of that', () => {
@@ -711,7 +711,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.locator('.call', { hasText: 'ran onReply' }).waitFor();
       await takeOverAndLose('ben', tab);
       await tab.getByRole('button', { name: 'Start over' }).click();
-      for (const name of ['anna → r1', 'r1 → anna']) await move(name, tab).click();
+      for (const name of ['anna asks', 'anna → r1', 'r1 → anna']) await move(name, tab).click();
       await fromGameMenu('Show this run in the editor', tab);
       await says('Nothing has broken so far.', tab);
       const call = tab.locator('.call', { hasText: 'ran onReply' });
@@ -857,7 +857,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test('"Catch the bugs" opens at its exercise, and leads back to its stages', async () => {
-    await page.goto(new URL('catch.html?01', pathToFileURL(file)).href);
+    await visit(page, '01/why');
+    await page.getByRole('link', { name: 'Catch the bugs' }).click();
     await states(/^\d+ of \d+ caught/);
     expect(await page.title()).toBe(`Catch the bugs: ${clock.title}`);
     await page.getByRole('link', { name: 'Build' }).click();
@@ -876,6 +877,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       [390, 844],
     ] as const) {
       await tab.setViewportSize({ width, height });
+      await tab.waitForFunction('chart.complete && chart.naturalWidth > 0');
       const box = (await tab.getByRole('img', { name: /^Successes, retries/ }).boundingBox())!;
       expect(box.height).toBeGreaterThan(150);
       expect(box.x + box.width).toBeLessThanOrEqual(width);

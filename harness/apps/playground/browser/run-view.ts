@@ -74,7 +74,8 @@ function showAround(state: State, pane: Pane, hasRun: boolean): void {
   fill('about', new Html(about));
   element('about').hidden = about === '';
   element('recap').hidden = outage === undefined || !hasRun;
-  for (const id of ['run', 'cluster', 'history', 'to-code']) element(id).hidden = !hasRun;
+  for (const id of ['run', 'cluster', 'history']) element(id).hidden = !hasRun;
+  element('to-code').hidden = !hasRun && !(pane === 'brief' && isNarrow());
   element('build').toggleAttribute('data-run', hasRun);
   element('build').toggleAttribute('data-wide', hasRun && !isCodeWanted);
   element('to-code').textContent = isCodeWanted && !isNarrow() ? 'Hide the code' : 'Go to the code';

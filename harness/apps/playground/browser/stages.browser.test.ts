@@ -139,7 +139,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('a good run that is no tour plays in a frame inside the lesson', async () => {
     const other = join(folder, 'built', 'no-tour.html');
-    await buildPageOf({ ...findExercise('02'), watch: 'fresh-reads' }, '#02', other);
+    await buildPageOf({ ...findExercise('05'), watch: 'one-proposer' }, '#05', other);
     await newPage();
     const { problems } = watched(page);
     await visit('', other);

@@ -150,8 +150,7 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
     await buildPageOf(findExercise('chatgpt'), '#chatgpt/build', outage);
     expect(readdirSync(dirname(outage))).toEqual(['page.html']);
     await page.goto(pathToFileURL(outage).href);
-    await page.getByRole('button', { name: 'Show me' }).click();
-    await page.locator('.cm-content').waitFor();
+    await page.locator('.cm-line.ran').first().waitFor();
     expect(await page.locator('script[src]').count()).toBe(0);
   });
 });

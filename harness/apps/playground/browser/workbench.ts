@@ -291,6 +291,7 @@ function onClick(id: string, act: (button: HTMLButtonElement) => void): void {
 
 onClick('read', (button) => {
   dispatch({ kind: 'show brief', isWanted: button.getAttribute('aria-pressed') !== 'true' });
+  if (isNarrow()) element('outcome').scrollIntoView();
 });
 onClick('promises', ({ dataset }) => dispatch({ kind: 'show guarantee', id: dataset['id'] }));
 /** Selects a step's `todo`. If the step is written, the cursor goes to where it begins. */

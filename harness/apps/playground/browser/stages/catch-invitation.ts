@@ -1,4 +1,4 @@
-import { html } from '../../../../web/html.ts';
+import { type Html, html } from '../../../../web/html.ts';
 import { choice } from '../onward.ts';
 import { addressOf } from '../../address.ts';
 import { labelOf } from '../site/bar.ts';
@@ -16,7 +16,15 @@ export function showCatchInvitation(screen: HTMLElement, entry: Entry): void {
       </p>
     </header>
     <ul class="choices">
-      ${choice(catchAddress(entry.name), 'Catch the bugs', 'Put a run together in which a buggy program acts differently from the right one.')}
+      ${catchChoice(entry)}
       ${choice(addressOf(entry.name, 'build'), 'Go straight to the code', 'You can come back to the game at any time.')}
     </ul>`.text;
+}
+
+export function catchChoice(entry: Entry): Html {
+  return choice(
+    catchAddress(entry.name),
+    'Catch the bugs',
+    'Put a run together in which a buggy program acts differently from the right one.',
+  );
 }

@@ -1,5 +1,4 @@
 // The example run of an exercise without a tour: the page of `npm run trace -- --good`, in a frame.
-import { isRecorded } from '../../../../attempt/load-tour.ts';
 import type { TraceData } from '../../../../engine/story/trace-data.ts';
 import { element } from '../../../../web/dom.ts';
 import { goodRunPage } from '../../../trace/trace-page.ts';
@@ -9,11 +8,11 @@ import { Tests } from '../tests.ts';
 import { attemptAt } from '../workbench.ts';
 
 export function hasGoodRun(exercise: Exercise): boolean {
-  const { goodRun } = exercise;
-  return goodRun !== undefined && (isRecorded(goodRun) || attemptAt(exercise).isGreen);
+  const { goodRun, hasRecordedRun } = exercise;
+  return goodRun !== undefined && (hasRecordedRun || attemptAt(exercise).isGreen);
 }
 
-/** Shows the attempt at work if it's green, or else the solution. */
+/** Shows the attempt at work if it's green, or else the solution. A project has no recorded run of our solution. */
 export async function showGoodRun(figure: HTMLElement, exercise: Exercise): Promise<void> {
   const { goodRun, title: heading } = exercise;
   if (player === undefined || goodRun === undefined || 'script' in goodRun) return;

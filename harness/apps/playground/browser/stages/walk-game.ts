@@ -3,7 +3,8 @@
 import type { Route } from '../../../../engine/guarantee/searching/walk-through.ts';
 import { GameScreen } from '../../../../web/game/game-screen.ts';
 import type { GameAction, GameView } from '../../../../web/game/game-view.ts';
-import { html } from '../../../../web/html.ts';
+import { narrate } from '../../../../web/game/narration.ts';
+import { type Html, html } from '../../../../web/html.ts';
 import { ICONS } from '../../../../web/icons.ts';
 import { decodeLink, encodeLink } from '../../link.ts';
 import { type Exercise, numberOf } from '../exercise.ts';
@@ -22,7 +23,7 @@ export interface WalkSetup {
   readonly findsShortest: boolean;
   address(run: string): string;
   /** The words and buttons around the board. */
-  view(play: Play): Omit<GameView, 'moves'>;
+  view(play: Play): Omit<GameView, 'moves' | 'status'>;
 }
 
 export class WalkGame {
@@ -120,7 +121,7 @@ export class WalkGame {
     this.#screen.show({
       ...view,
       moves: play.moves,
-      status: this.#warning ?? view.status ?? deadEndOf(play),
+      status: this.#warning ?? deadEndOf(play) ?? forcedMovesOf(play),
     });
     if (this.origin === 'address') focusHeading(this.#container);
   }
@@ -137,6 +138,15 @@ function deadEndOf({
   return timeouts?.length
     ? 'All messages have arrived. Only a timer can change anything now.'
     : "The run ends here. The tests don't try that fault, so they don't judge this end.";
+}
+
+/** Tells the player's own move, if the board has gone on from there by itself. */
+function forcedMovesOf({ trace, moves, forcedSteps }: Play): Html | undefined {
+  const own = moves.at(-1 - forcedSteps);
+  if (own === undefined || forcedSteps === 0) return undefined;
+  const others = forcedSteps === 1 ? 'One more move' : `${forcedSteps} more moves`;
+  return html`<b>Move ${moves.length - forcedSteps}.</b> ${narrate(trace, own)} ${others} followed,
+    because there was no choice.`;
 }
 
 const UNREADABLE_RUN =

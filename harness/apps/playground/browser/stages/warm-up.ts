@@ -21,7 +21,10 @@ export function showWarmUp(exercise: Exercise): void {
   );
   render(
     'warm-up',
-    html`<summary><span class="label">Guess before you read</span> <b>${question.asks}</b></summary>
+    html`<summary>
+        <span class="label">Guess before you read</span>
+        <h2>${question.asks}</h2>
+      </summary>
       <p>${question.more}</p>
       <p id="warm-up-answers"><code>${question.line}</code>${buttons}</p>
       <p id="warm-up-reply" role="status"></p>

@@ -9,6 +9,7 @@ import { labelOf } from '../site/bar.ts';
 import type { Entry } from '../site/outline.ts';
 import { isDone } from '../site/progress.ts';
 import { hasOwnStructure, namesStep } from '../without-steps.ts';
+import { catchChoice } from './catch-invitation.ts';
 import { withCode } from './with-code.ts';
 
 export function showWhy(screen: HTMLElement, exercise: Exercise, entry: Entry): void {
@@ -26,7 +27,7 @@ export function showWhy(screen: HTMLElement, exercise: Exercise, entry: Entry): 
     <div class="article-end">
       <h2>${finishesCore(exercise) ? "You've finished the core" : 'Where to go from here'}</h2>
       <ul class="choices">
-        ${onwardChoices(exercise)}
+        ${onwardChoices(exercise)} ${exercise.hasGame ? catchChoice(entry) : ''}
       </ul>
     </div>`.text;
   render('bets', betsOn(exercise, build));
