@@ -127,8 +127,9 @@ test('a function that is higher than the room keeps its end, and says so', () =>
 });
 
 test.each([
-  ['n === 5', 'true only in pass 1 of 3: n 5'],
-  ['n < 7', 'true 2 of 3 times, in pass 2: n 6'],
+  ['n === 5', 'true in pass 1 of 3: n 5 (false in pass 3: n 7)'],
+  ['n < 7', 'true 2 of 3 times, in pass 2: n 6 (false in pass 3: n 7)'],
+  ['n > 6', 'true in pass 3 of 3: n 7 (false in pass 2: n 6)'],
   ['n > 0', 'true 3 of 3 times, in pass 3: n 7'],
   ['n < 0', 'false 3 of 3 times, in pass 3: n 7'],
 ])('in a loop, the answer to %s covers all passes', (condition, said) => {
@@ -165,4 +166,27 @@ test('a function is shown once for each branch that ran', () => {
       .match(/const \w+/g)
       ?.toSorted(),
   ).toEqual(['const accepted', 'const promised']);
+});
+
+test('a line with several statements is shown with all of them, and with their values', () => {
+  const { shown } = ran('\nlet a = 1 + 1; if (a > 1) a *= 3; a += 1;\n');
+  expect(shown()).toMatch(
+    /let a = 1 \+ 1; if \(a > 1\) a \*= 3; a \+= 1;\s+\/\/ a = 2; .*a = 6; a = 7/,
+  );
+});
+
+test.each([
+  ['is not listed if the stub has it', "todo('1', 'run');", ['run']],
+  [
+    'is listed if the stub is only the attempt itself, as without git',
+    'added();',
+    ['run', 'added'],
+  ],
+])('a function that a step calls %s', (_, stubBody, names) => {
+  const fileWith = (body: string) =>
+    `function added() { return 1; }\nexport function run() { ${body} }`;
+  const attempt = { code: fileWith('added();'), path: 'attempt.ts' };
+  const { copy, record } = probed(attempt, { stub: fileWith(stubBody), steps: ['run'] });
+  const play = exportsOf(copy, evaluate).run as () => undefined;
+  expect(record({ marks: [], play })?.suspects.map(({ name }) => name)).toEqual(names);
 });

@@ -116,12 +116,16 @@ function failUnlearned(id: ProcessId, { world, withinMs, why }: StableRun): neve
   const interruption = interruptionOf(id, history);
   if (interruption.length === 0) hangs(world, id, `${sentence} ${why}`);
   const marks = interruption.map(({ index }) => world.trace.at(index));
-  breaksRule('livelock', `${sentence} ${INTERRUPTED} ${why}`, world.trace, ...marks);
+  const refusal = interruption.find(({ type }) => type === 'timeout');
+  const example = refusal
+    ? ` So a1 refuses ${id}'s accept at ${Math.round(refusal.at)} ms, after the rival's prepare.`
+    : '';
+  breaksRule('livelock', `${sentence} ${INTERRUPTED} ${why}${example}`, world.trace, ...marks);
 }
 
 /**
- * The three events that show a livelock, if rivals compete to the end: a1 gets a proposer's first value, then a rival's
- * prepare, and the proposer begins anew.
+ * The events that show a livelock, if rivals compete to the end. a1 gets a proposer's first accept, and then a rival's
+ * prepare. When its slow disk lets it handle the accept, it has to refuse, so the proposer begins anew.
  */
 function interruptionOf(id: ProcessId, history: PaxosHistory) {
   const rivalAfter = (fact: { index: number } | undefined) =>
@@ -132,7 +136,11 @@ function interruptionOf(id: ProcessId, history: PaxosHistory) {
   const [request] = history.all('got accept', { by: 'a1', peer: id });
   const rival = request && rivalAfter(attemptsOf(id, history).at(-2)) && rivalAfter(request);
   const [retry] = history.since(rival).all('prepare', { by: id });
-  return request && rival && retry ? [request, rival, retry] : [];
+  if (!request || !rival || !retry) return [];
+  const wait = history.last('timer-set', { cause: request.index });
+  const isRefused = wait && !history.last('accepted', { by: 'a1', ballot: request.ballot });
+  const refusal = isRefused ? history.since(rival).all('timeout', { cause: wait.index }) : [];
+  return [request, rival, ...refusal, retry];
 }
 
 // ── Two proposers that interrupt each other ────────────────────────────────────────────

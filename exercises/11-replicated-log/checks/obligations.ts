@@ -156,13 +156,17 @@ const leaderCommits: RaftRule = (fact, history, state) => {
   const index =
     log.findIndex((entry, i) => i >= appliedCount && entry.term === term && entry.command) + 1;
   if (!index) return;
-  const have = history.members.filter((peer) => {
+  const confirmations = history.members.flatMap((peer) => {
     const last = history.last('got AppendEntriesReply', { by, peer, term });
-    return last?.success && last.matchIndex >= index && !isCopyOrOvertaken(last, history);
+    return last?.success && last.matchIndex >= index && !isCopyOrOvertaken(last, history)
+      ? [last]
+      : [];
   });
+  const have = confirmations.map(({ peer }) => peer);
   if (!isMajority([by, ...have], state)) return;
   return [
     `${by} leads term ${term}, but hasn't applied ${showEntryAt(appliedCount + 1, log)}, although ${list(have)} confirmed entry ${index}, which is from that term. With itself, that's ${have.length + 1} of ${history.members.length}.`,
+    ...confirmations,
   ];
 };
 

@@ -137,3 +137,66 @@ test('with one receive for all messages, each window leads to the branch that lo
   expect(shown(27, 100)).toContain('this.accepted = { ballot, value };');
   expect(shown(21, 80)).toContain('this.accepted = { ballot, value };');
 });
+
+/** The window for a guarantee that fails after some edits of the solution. */
+async function screenAfter(number: string, breaks: string, ...edit: [string, string][]) {
+  const exercise = findExercise(number);
+  const [known] = await knownMistakes(exercise);
+  return (await shownOf(exercise, { ...known!, breaks, edit })).screen;
+}
+
+test.each([
+  ['promise', 'accept'],
+  ['accepted', 'learned'],
+])(
+  "a proposer that waits for one '%s' too many is shown with its majority",
+  async (reply, phase) => {
+    const rest = ` majority(this.everyone.length)) return;\n    this.enter('${phase}')`;
+    const screen = await screenAfter('05', 'one-proposer', [`<${rest}`, `<=${rest}`]);
+    expect(screen.match(new RegExp(`^  ✗.*${reply}`, 'gm'))).toHaveLength(2);
+    expect(screen).toContain('true: voices.size 2');
+  },
+);
+
+test('a message that was never sent points to the function that chose not to send it', async () => {
+  const screen = await screenAfter('02', 'read-repair', [
+    'isNewer(version, reply.version)',
+    'isNewer(reply.version, version)',
+  ]);
+  expect(/ ms ran (\w+)/.exec(screen)?.[1]).toBe('readRepair');
+  expect(screen).toContain('isNewer(reply.version, version)');
+});
+
+test.each<[string, [string, string][]]>([
+  ['was cancelled', []],
+  [
+    'ran out',
+    [
+      ["this.cancelTimer('election');", "this.setTimer('election', 150);"],
+      [
+        "this.state = 'candidate';",
+        "if (this.state === 'leader') return;\nthis.state = 'candidate';",
+      ],
+    ],
+  ],
+])(
+  "if a leader's election timer %s, the function that steps down has to set it",
+  async (how, edits) => {
+    const restart = "if (this.state === 'leader') this.resetElectionTimer();";
+    const screen = await screenAfter(
+      '06',
+      'steps-down',
+      [restart, `this.state = 'follower';\n${restart}`],
+      ...edits,
+    );
+    expect(/ ms ran (\w+)/.exec(screen)?.[1]).toBe('seeTerm');
+    expect(screen).toContain(`The timer 'election' ${how} at`);
+  },
+);
+
+test("a duel shows that the acceptor gets to the accept after the rival's prepare", async () => {
+  const exercise = findExercise('05');
+  const mistake = await findMistake(exercise, 'tries again after a fixed time');
+  const { screen } = await shownOf(exercise, mistake);
+  expect(screen).toMatch(/✗.*accept 'x'[^]*✗.*prepare 1\.p2[^]*✗.*gets to the accept/);
+});

@@ -52,7 +52,11 @@ export interface JudgeOptions extends SearchOptions {
 }
 
 /** A counterexample's trace, with the entries that show the violation (`marks`). */
-export interface FailingRun extends Pick<Finding, 'trace' | 'marks'>, Pick<Outcome, 'line'> {
+export interface FailingRun
+  extends
+    Pick<Finding, 'trace' | 'marks'>,
+    Partial<Pick<Finding, 'how' | 'sentence'>>,
+    Pick<Outcome, 'line'> {
   /** Plays it once more, and each handler once. Returns the new trace. */
   readonly play: () => Trace | undefined;
 }

@@ -142,14 +142,22 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   settle(): this {
     this.#catchUp();
     this.#rules.onSettle?.();
-    for (const fact of this.#unsettled.splice(0)) {
+    const facts = this.#unsettled.splice(0);
+    for (const fact of facts) {
       for (const obligation of this.#rules.obligations) {
         if (!objectionOf(obligation, fact, this.history, this.history.state)) continue;
-        const owed = () => objectionOf(obligation, fact, this.history, this.history.state);
+        const owed = (reason = fact) =>
+          objectionOf(obligation, reason, this.history, this.history.state);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
         if (this.until(() => hasCrashed() || !owed())) continue;
         const [sentence = '', ...shownBy] = owed() ?? [];
-        const at = [...shownBy, fact].map(({ index }) => this.trace.at(index));
+        // Several facts may lead to one obligation, as the replies of a majority do. Waiting is right after the first
+        // of them, so the story has to go on to the last.
+        const reasons = [...facts, ...this.#unsettled].filter(
+          (other) =>
+            other.by === fact.by && other.type === fact.type && owed(other)?.[0] === sentence,
+        );
+        const at = [...shownBy, ...reasons].map(({ index }) => this.trace.at(index));
         owes(obligation.name, sentence, this.trace, ...at);
       }
     }

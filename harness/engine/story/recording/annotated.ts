@@ -5,7 +5,7 @@ import type { Call, Site, Statement } from './recorder.ts';
 /** A line of the attempt that ran. */
 export interface AnnotatedLine {
   readonly line: number;
-  /** Its statement in one line, indented as in its function. */
+  /** Its statements in one line, indented as in its function. */
   readonly code: string;
   /** `false: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
   readonly values: string;
@@ -22,14 +22,12 @@ export function annotated({ statements, site: owner }: Call): readonly Annotated
   const margin = Math.min(...sites.map(({ indent }) => indent));
   const lines = [...new Set(sites.map(({ line }) => line))].toSorted((a, b) => a - b);
   const all = lines.map((line) => {
-    const here = sites.filter((site) => site.line === line);
-    const [whole] = here.toSorted((a, b) => b.text.length - a.text.length) as [Site];
-    // In `if (…) count++`, the second part may have run only in an earlier pass.
-    const from = here.indexOf(whole);
-    const column = ({ text }: Site) => (whole.text + text).indexOf(text);
-    const parts = here
-      .filter(({ text }, i) => i >= from || whole.text.includes(text))
-      .toSorted((a, b) => column(a) - column(b));
+    const parts = sites.filter((site) => site.line === line).toSorted((a, b) => a.start - b.start);
+    // `a(); b();` are two statements side by side, but the text of `if (…) b();` includes its second one.
+    const outermost = parts.filter(({ start }, i) =>
+      parts.slice(0, i).every(({ end }) => end <= start),
+    );
+    const code = outermost.map(({ text }) => text.replaceAll(/\s\/\/ .*/g, '')).join(' ');
     let timesTold = 1;
     const said = parts.flatMap((site) => {
       const statement = statements.get(site)!;
@@ -41,7 +39,7 @@ export function annotated({ statements, site: owner }: Call): readonly Annotated
     });
     return {
       line,
-      code: ' '.repeat(whole.indent - margin) + oneLine(whole.text.replaceAll(/\s\/\/ .*/g, '')),
+      code: ' '.repeat(parts[0]!.indent - margin) + oneLine(code),
       values: joined(said.map((it) => it.all)),
       deciding: joined(said.map((it) => it.deciding)),
     };
@@ -62,11 +60,7 @@ const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?
 function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>) {
   const statement = latest.held?.last ?? latest;
   if (statement.isAfterCrash) return { all: NOT_REACHED, deciding: NOT_REACHED };
-  const all = [...statement.values].map(([probe, value]) => {
-    // `undefined` and `Infinity` are names, too.
-    const last = statement.repeated.has(probe) && probe.text !== value ? 'last ' : '';
-    return { role: probe.role, value, name: last + nameOf(probe.text, owner) };
-  });
+  const all = namedValuesOf(statement, owner);
   const isTest = isCondition(statement);
   const results = all.flatMap(({ role, name, value }) => {
     if (role === 'tests') return answerOf(latest);
@@ -87,9 +81,31 @@ function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>
   const isOneOfMany = (latest.held ?? latest).times > 1;
   const colon = isOneOfMany ? `, in pass ${statement.times}: ` : ': ';
   const warnings = all.filter(({ role }) => role === 'compares').map(({ value }) => value);
-  const said = parts.filter(Boolean).join(isTest ? colon : ' ← ');
+  const said = parts.filter(Boolean).join(isTest ? colon : ' ← ') + falsePassOf(latest, owner);
   const warned = (text: string) => joined([text, ...new Set(warnings)]);
   return { all: warned(said), deciding: warned(isTest ? said : results.join(', ')) };
+}
+
+function namedValuesOf({ values, repeated }: Statement, owner: Site) {
+  return [...values].map(([probe, value]) => {
+    // `undefined` and `Infinity` are names, too.
+    const last = repeated.has(probe) && probe.text !== value ? 'last ' : '';
+    return { role: probe.role, value, name: last + nameOf(probe.text, owner) };
+  });
+}
+
+/** If a condition held in only some passes of a loop, the values that differed in the last pass in which it didn't. */
+function falsePassOf({ held, lastFalse }: Statement, owner: Site): string {
+  if (held === undefined || lastFalse === undefined) return '';
+  const readsOf = (pass: Statement) =>
+    namedValuesOf(pass, owner)
+      .filter(({ role, name, value }) => role === 'reads' && ![name, OPAQUE].includes(value))
+      .map(({ name, value }) => `${name} ${value}`);
+  const whenTrue = readsOf(held.last);
+  const differences = [...new Set(readsOf(lastFalse))]
+    .filter((it) => !whenTrue.includes(it))
+    .join(', ');
+  return ` (false in pass ${lastFalse.times}${differences && `: ${differences}`})`;
 }
 
 function joined(parts: readonly string[]): string {
@@ -104,7 +120,7 @@ function isCondition({ values }: Statement): boolean {
 function answerOf({ times, held }: Statement): string {
   if (times === 1) return held ? 'true' : 'false';
   if (held === undefined) return `false ${times} of ${times} times`;
-  if (held.times === 1) return `true only in pass ${held.last.times} of ${times}`;
+  if (held.times === 1) return `true in pass ${held.last.times} of ${times}`;
   return `true ${held.times} of ${times} times`;
 }
 

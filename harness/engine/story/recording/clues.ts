@@ -1,6 +1,7 @@
 // The call that decided a failure is often right: it acted on what another call had set, saved or left undone.
 // Each clue is one way in which a call can be that other one.
 import type { TraceEvent } from '../../simulator/trace.ts';
+import type { Finding } from '../report.ts';
 import {
   branches,
   chainOf,
@@ -22,6 +23,10 @@ export interface Evidence {
   readonly marked: readonly Call[];
   readonly marks: readonly number[];
   readonly events: readonly TraceEvent[];
+  /** The kind of failure. */
+  readonly how?: Finding['how'] | undefined;
+  /** What the story says went wrong. */
+  readonly sentence?: string | undefined;
 }
 
 /**
@@ -29,6 +34,7 @@ export interface Evidence {
  * `npm run bench suspects` shows the effect of a change.
  */
 const WEIGHTS = {
+  'had the last chance to send what is missing': 35,
   'is a function': 27,
   'ran in the same process': 23,
   'sent before it wrote': 22,
@@ -68,6 +74,7 @@ function callsByClue({
   marked,
   marks,
   events,
+  how,
 }: Evidence): Record<Clue, readonly Call[]> {
   const handler = handlerOf(main);
   const local = calls.filter(({ process, from }) => process === main.process && from <= handler.to);
@@ -97,6 +104,10 @@ function callsByClue({
     return send >= 0 && (made.slice(send).some(isWrite) || isCutShort(call));
   };
   return {
+    'had the last chance to send what is missing':
+      how === 'stuck'
+        ? local.filter((call) => handlerOf(call) === handler && choosesToSend(call)).slice(0, 1)
+        : [],
     'is a function': calls.filter(({ site }) => site.params),
     'is more than a dispatcher': calls.filter((call) => call.caller || works(call)),
     'only computed a value for main': local.filter(
@@ -124,6 +135,11 @@ function callsByClue({
     'left a change unsaved': unsaved,
     'left the last change unsaved': unsaved.slice(0, 1),
   };
+}
+
+/** Whether a call ran a condition, and its function has a statement that sends, which may not have run. */
+function choosesToSend(call: Call): boolean {
+  return branches(call) && /\.(send|broadcast)\(/.test(call.site.text);
 }
 
 function isCutShort({ statements }: Call): boolean {

@@ -1,4 +1,5 @@
-// Two mistakes leave no trace in the function that fails: a tally that's never reset, and a timer without a handler.
+// Three mistakes leave no trace in the function that fails: a timer without a handler, a timer that's never set again,
+// and a tally that's never reset.
 import { fieldsOf, handlerOf, makersOf, works } from './calls.ts';
 import type { Evidence } from './clues.ts';
 import type { Call } from './recorder.ts';
@@ -10,7 +11,7 @@ export interface Omission {
 }
 
 export function omissionIn(evidence: Evidence): Omission | undefined {
-  return unhandledTimer(evidence) ?? staleTally(evidence);
+  return unhandledTimer(evidence) ?? stoppedTimer(evidence) ?? staleTally(evidence);
 }
 
 /** The call that set a timer, if that ran out, and no timer of its name ever had an effect or reached a handler. */
@@ -32,6 +33,35 @@ function unhandledTimer({ calls, events, marks }: Evidence): Omission | undefine
     return { call, remark };
   }
   return undefined;
+}
+
+/**
+ * The call that should have set a timer again, if the failure names a timer that an earlier event had stopped. A process
+ * stops a timer because of its state, as a leader stops waiting for a leader. So it's the call that left that state.
+ */
+function stoppedTimer({ calls, main, events, sentence }: Evidence): Omission | undefined {
+  const handler = handlerOf(main);
+  const stop = events
+    .slice(0, handler.to)
+    .filter(({ process }) => process === main.process)
+    .findLast(
+      (event) =>
+        event.kind === 'restart' || ('timer' in event && sentence?.includes(`'${event.timer}'`)),
+    );
+  if (stop?.kind !== 'timer-cancel' && stop?.kind !== 'timeout') return undefined;
+  if (stop.index >= handler.from - 1) return undefined;
+  const isCancelled = stop.kind === 'timer-cancel';
+  const state = isCancelled
+    ? makersOf(stop.index, calls).flatMap((call) => fieldsOf(call, 'sets'))
+    : calls
+        .filter((call) => handlerOf(call).from === stop.index + 1)
+        .flatMap((call) => fieldsOf(call, 'reads'));
+  const call = calls.findLast(
+    (each) =>
+      handlerOf(each) === handler && fieldsOf(each, 'sets').some((field) => state.includes(field)),
+  );
+  const remark = `The timer '${stop.timer}' ${isCancelled ? 'was cancelled' : 'ran out'} at ${Math.round(stop.at)} ms, and this didn't set it again.`;
+  return call && { call, remark };
 }
 
 /** The call that began the last round, if a tally was counted afterwards that still had the replies of an earlier round. */

@@ -21,6 +21,9 @@ export interface Site {
   readonly line: number;
   /** The blanks at the start of that line. */
   readonly indent: number;
+  /** Where its text begins and ends, in characters from the start of the file. */
+  readonly start: number;
+  readonly end: number;
   readonly text: string;
   /** Of a function, such as `Acceptor.onPrepare`. */
   readonly name?: string;
@@ -50,6 +53,8 @@ export interface Statement {
   readonly times: number;
   /** Of an `if`: how often its condition held, and the last pass in which it did. */
   held?: { readonly times: number; readonly last: Statement } | undefined;
+  /** Of an `if`: the last pass in which its condition didn't hold. */
+  lastFalse?: Statement | undefined;
   /** After a crash, the rest of a handler still runs, but has no effect. */
   readonly isAfterCrash: boolean;
 }
@@ -142,13 +147,14 @@ export class Recorder {
     if (frame === undefined) return;
     const { statements } = frame.call;
     const site = this.sites[index] as Site;
-    const { times = 0, held } = statements.get(site) ?? {};
+    const { times = 0, held, lastFalse } = statements.get(site) ?? {};
     const isAfterCrash = running.handler !== '' && (running.host as Host).hasCrashed;
     frame.statement = {
       values: new Map(),
       repeated: new Set(),
       times: times + 1,
       held,
+      lastFalse,
       isAfterCrash,
     };
     statements.delete(site);
@@ -160,8 +166,9 @@ export class Recorder {
     const site = this.sites[index] as Site;
     if (statement?.values.has(site)) statement.repeated.add(site);
     statement?.values.set(site, preview(value));
-    if (statement && site.role === 'tests' && value)
-      statement.held = { times: (statement.held?.times ?? 0) + 1, last: statement };
+    if (statement === undefined || site.role !== 'tests') return value;
+    if (value) statement.held = { times: (statement.held?.times ?? 0) + 1, last: statement };
+    else statement.lastFalse = statement;
     return value;
   }
 

@@ -1,11 +1,11 @@
 import type { Trace, TraceEvent } from '../../simulator/trace.ts';
 import { culpritOf } from '../culprit.ts';
 import { chainOf, decides, handlerOf, makersOf, workOf, works } from './calls.ts';
-import { rankByClues } from './clues.ts';
+import { type Evidence, rankByClues } from './clues.ts';
 import { omissionIn } from './omissions.ts';
 import type { Call, Site } from './recorder.ts';
 
-export interface Run {
+export interface Run extends Pick<Evidence, 'how' | 'sentence'> {
   readonly trace?: Trace | undefined;
   readonly marks: readonly number[];
   /** The line of the attempt that threw, if any. */
@@ -24,7 +24,7 @@ export interface Suspect {
  */
 export function suspectsAmong(
   calls: readonly Call[],
-  { trace, marks, line }: Run,
+  { trace, marks, line, how, sentence }: Run,
   own: ReadonlySet<Site>,
 ): readonly Suspect[] {
   const culprit = trace && culpritOf(trace, marks);
@@ -36,7 +36,7 @@ export function suspectsAmong(
   if (main === undefined) return [];
 
   const marked = marks.toReversed().flatMap((mark) => deciderOf(trace?.at(mark), mine) ?? []);
-  const evidence = { calls: mine, main, marked, marks, events: trace?.events ?? [] };
+  const evidence = { calls: mine, main, marked, marks, how, sentence, events: trace?.events ?? [] };
   // An exception has its line, and a check without a run has only its last call.
   const isCertain = trace === undefined || culprit?.kind === 'throw';
   const omission = isCertain ? undefined : omissionIn(evidence);
