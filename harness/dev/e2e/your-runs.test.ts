@@ -33,7 +33,7 @@ test('pasted runs hold for the solution, fail for a bug that they catch, and pas
   paste(RUN + RUN);
   expect(checkout.told('test', '05', 'your-runs', '--from', 'solutions').exitCode).toBe(0);
   const caught = checkout.told('mistake', '05', 'insists on its own value', '--only', 'your-runs');
-  expect(caught.said).toMatch(/✗ your-runs This run breaks the rule of p2c: .* p2 proposed 'y'/);
+  expect(caught.said).toMatch(/✗ your-runs This run breaks another rule: .* p2 proposed 'y'/);
   const missed = checkout.told('mistake', '05', 'compares rounds as text', '--only', 'your-runs');
   expect(missed.said).toContain("your-runs doesn't catch the mistake 'compares rounds as text'.");
 });

@@ -1,6 +1,7 @@
 // Chooses the heading of a counterexample. Most runs are checked against all rules of an exercise, so a test of
 // liveness may find two leaders. Its own sentence would then mislead, and the heading quotes the guarantee that's about
-// the broken rule: "This run breaks the rule of election-safety: …".
+// the broken rule: "This run breaks another rule: …". It leaves that guarantee's id out, because two ids in a heading
+// make people wonder which test has failed.
 
 /** What a guarantee (a named, tested property) says, and which rules it's about. */
 export interface GuaranteeStatement {
@@ -34,7 +35,5 @@ export function headingOf(
   guarantee: GuaranteeStatement,
   ruleOwner: GuaranteeStatement | undefined,
 ): string {
-  return ruleOwner
-    ? `This run breaks the rule of ${ruleOwner.id}: ${ruleOwner.promise}`
-    : guarantee.promise;
+  return ruleOwner ? `This run breaks another rule: ${ruleOwner.promise}` : guarantee.promise;
 }

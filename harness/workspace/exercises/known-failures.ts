@@ -18,7 +18,12 @@ export interface Told {
 export function toldOf(exercise: Exercise): Readonly<Record<string, Told>> {
   const path = knownFailuresFile(exercise);
   if (!existsSync(path)) return {};
-  const stored = Object.entries<Told | string>(JSON.parse(readFileSync(path, 'utf8')));
+  // An instructor's file from an older release has a second guarantee's id in some headings, and has to stay valid.
+  const text = readFileSync(path, 'utf8').replaceAll(
+    /(?<=This run breaks )the rule of [^:]+/g,
+    'another rule',
+  );
+  const stored = Object.entries<Told | string>(JSON.parse(text));
   return Object.fromEntries(
     stored.map(([title, told]) => [title, typeof told === 'string' ? { sentence: told } : told]),
   );
