@@ -6,7 +6,7 @@ import type { Trace } from '../engine/simulator/trace.ts';
 import { changed } from '../engine/story/changed.ts';
 import { diagram } from '../engine/story/diagram.ts';
 import { excerptLines } from '../engine/story/excerpt.ts';
-import { joined } from '../engine/story/label.ts';
+import { asFieldValue } from '../engine/story/field-names.ts';
 import { notANumber } from '../engine/story/not-a-number.ts';
 import { scheduleLines, type ScheduleList, wholeSentence } from '../engine/story/report.ts';
 import { turnLines, turnsIn } from '../engine/story/turn-list.ts';
@@ -90,7 +90,7 @@ function renderRun(trace: Trace, failure: RunFailure, height: number): Lines {
 }
 
 function renderEndState({ fieldsRead = new Map() }: Trace): Lines {
-  const fields = [...fieldsRead].map(([name, value]) => `${name} is ${joined(value)}`);
+  const fields = [...fieldsRead].map(([name, value]) => `${name} is ${asFieldValue(value)}`);
   return fields.length === 0 ? [] : wrapInto(`In the end, ${fields.join(', ')}.`, TEXT_WIDTH, 3);
 }
 

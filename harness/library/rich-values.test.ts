@@ -156,5 +156,5 @@ describe.each(KINDS)('a difference inside $text', ({ make, change }) => {
 });
 
 test('an arrow has only the start of a UUID', () => {
-  expect(label({ type: 'job', id: '3b241101-e2bb-4255-8caf-4136c566a962' })).toBe('job 3b24…');
+  expect(label({ type: 'job', id: '3b241101-e2bb-4255-8caf-4136c566a962' })).toBe('job id=3b24…');
 });

@@ -1,6 +1,6 @@
 import { changedFields } from '../engine/simulator/changes.ts';
 import type { Sentences, Trace } from '../engine/simulator/trace.ts';
-import { withFieldNames } from '../engine/story/field-names.ts';
+import { asFieldValue, withFieldNames } from '../engine/story/field-names.ts';
 import { label } from '../engine/story/label.ts';
 import { shorten } from '../engine/text/wrap.ts';
 import { findOrigins } from './timeline/origins.ts';
@@ -32,7 +32,7 @@ function formatMessage(message: Readonly<Record<string, unknown>>): string {
   const { type, body, $headers, $request, $response } = message;
   const id = $request ?? $response;
   if (id === undefined) return withFieldNames(message);
-  const argument = body === undefined ? [] : [withFieldNames([body]).slice(1, -1)];
+  const argument = body === undefined ? [] : [asFieldValue(body)];
   const headers = $headers === undefined ? [] : [withFieldNames($headers)];
   return [label(type), ...argument, ...headers, id].join(' ');
 }

@@ -21,6 +21,7 @@ test('it finds a new-old inversion in a green answer, and shows the sentence and
   expect(said).toMatch(
     /bob read 'new', and then null.*Counterexample.*writes x.*gets 'new'.*×.*gets null/,
   );
+  expect(said).toMatch(/fetched request=1 key=x.*version=0\.nobody.*value=null/);
   expect(said).not.toContain('left out');
   expect(exitCode).toBe(1);
 });

@@ -199,8 +199,9 @@ class Drawing {
       (on.room >= ENOUGH || on.room >= after.room ? on : after);
     const whole = shorten(said, place.room * MAX_LINES - remarks.length - ROUGH) + remarks;
     const parts = wrapInto(whole, Math.max(1, place.room), MAX_LINES);
-    // Then it takes the whole width, below its arrow.
-    if (this.#whole.has(event) && parts.join(' ') !== said + remarks)
+    // A label that would be cut takes the whole width below its arrow, if it's decisive or if one line is enough.
+    const staysWhole = this.#whole.has(event) || text.length <= this.#lifelines.width;
+    if (staysWhole && parts.join(' ') !== said + remarks)
       return [arrow.join(''), ...wrapInto(said + remarks, this.#lifelines.width, MAX_LINES)];
     return parts.map((part, i) => {
       const line = i === 0 ? arrow : this.#lifelines.line();

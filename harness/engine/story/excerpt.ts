@@ -46,7 +46,7 @@ export function linesOfRows(excerpt: Excerpt, count: number): readonly string[] 
     followsGap[i] ? first[0] + GAP + first.slice(2) : first,
     ...more,
   ]);
-  const where = followsGap.includes(true) ? ` (above ${GAP})` : '';
+  const where = followsGap.includes(true) ? ` before the rows with ${GAP}` : '';
   const leftOut = events - rows.length;
   const counts = [leftOut > 0 ? `${plural(leftOut, 'event')} left out${where}` : [], omissions];
   const said = counts.flat().join(', ');

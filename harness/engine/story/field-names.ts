@@ -1,6 +1,7 @@
 import { isRich } from '../simulator/plain-data.ts';
+import { show } from '../simulator/show.ts';
 import type { Sentences } from '../simulator/trace.ts';
-import { joined } from './label.ts';
+import { oneLine } from '../text/wrap.ts';
 
 /** Words for those parts of a value that an exercise knows, such as a client's request. */
 type Special = (part: object) => string | undefined;
@@ -20,7 +21,7 @@ export function byFieldNames(special?: Special): Record<string, (message: unknow
  */
 export function withFieldNames(value: unknown, special?: Special): string {
   const formatPart = (part: unknown): string => {
-    if (typeof part !== 'object' || part === null || isRich(part)) return joined(part);
+    if (typeof part !== 'object' || part === null || isRich(part)) return shortText(part);
     if (Array.isArray(part)) return `[${part.map(formatPart).join(',')}]`;
     const words = special?.(part);
     if (words !== undefined) return words;
@@ -33,3 +34,16 @@ export function withFieldNames(value: unknown, special?: Special): string {
   };
   return formatPart(value);
 }
+
+/** A value as `withFieldNames` writes it inside a message, where an object has braces: `{amount=7}`. */
+export function asFieldValue(value: unknown): string {
+  return withFieldNames([value]).slice(1, -1);
+}
+
+/** A value without fields, such as a string or a date, in one line. Of a UUID, only the first digits stay. */
+export function shortText(value: unknown): string {
+  const text = typeof value === 'object' ? show(value) : String(value);
+  return oneLine(text).replaceAll(UUID, '$1…') || "''";
+}
+
+const UUID = /([\da-f]{4})[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;

@@ -67,7 +67,7 @@ export function eventsLeftOut(story: Story): number {
 
 /** The layout for text that scrolls: every part, but only so many events that the story without its code fits a page. */
 function scrollingLayout(story: Story, columns: number, suspects: readonly RecordedCall[]): Layout {
-  const { run, turns, details, isUnmarked } = story;
+  const { run, turns, details, isUnmarked, isOwnTest } = story;
   const withoutRun = { turnHeight: Infinity, details, events: 0, codeHeight: 0, isSpacious: true };
   // One line is for the blank line above the run.
   const freeLines = PAGE_HEIGHT - render(story, [], withoutRun, columns).length - 1;
@@ -77,7 +77,7 @@ function scrollingLayout(story: Story, columns: number, suspects: readonly Recor
     ...withoutRun,
     // A listing has the fields' values beside the code, so a paragraph of changed fields would repeat them.
     details: details.filter(({ kind }) => kind !== 'changes' || suspects.length === 0),
-    events: showsRun ? rowsWithin(run, runHeight) : 0,
+    events: showsRun ? Math.max(rowsWithin(run, runHeight), isOwnTest ? OWN_TEST_EVENTS : 0) : 0,
     codeHeight: suspectSizes(suspects, columns).likely,
   };
 }
@@ -152,6 +152,8 @@ class LayoutBuilder {
 const FEWEST_EVENTS = 3;
 /** With fewer events, a diagram rarely shows a cause. */
 const ENOUGH_EVENTS = 8;
+/** An own test usually has no formatter, so its messages take several lines. That mustn't cost it events. */
+const OWN_TEST_EVENTS = 24;
 
 // Heights are in lines.
 /** The code gets no more than this until the run has `ENOUGH_EVENTS`. */

@@ -1,25 +1,37 @@
 import { isRich } from '../simulator/plain-data.ts';
-import { show } from '../simulator/show.ts';
 import type { Sentences } from '../simulator/trace.ts';
 import { oneLine } from '../text/wrap.ts';
+import { asFieldValue, withFieldNames } from './field-names.ts';
 
 /**
- * A message as a sentence, if there's one for its type. Otherwise its type, then its values: `prepare 1.p1`. Nested
- * values are joined by dots, as papers write ballots and timestamps.
+ * A message as a sentence, if there's one for its type. Otherwise its type, and then its fields with their names.
  *
  * ```ts
- * label({ type: 'prepare', ballot: { round: 1, process: 'p1' } }); // → 'prepare 1.p1'
+ * label({ type: 'vote', term: 4, granted: true }); // → 'vote term=4 granted=true'
  * ```
  */
 export function label(message: unknown, says: Sentences = {}): string {
-  if (typeof message !== 'object' || message === null || isRich(message)) return joined(message);
-  if (Array.isArray(message)) return message.map(joined).join(' ');
+  if (typeof message !== 'object' || message === null || isRich(message))
+    return withFieldNames(message);
+  if (Array.isArray(message)) return message.map(asFieldValue).join(' ');
   const { type, ...rest } = message as Record<string, unknown>;
   const said = sentenceFor(message, says[String(type)]);
   if (said !== undefined) return oneLine(said);
-  const words = Object.values(rest).map(joined);
-  return (type === undefined ? words : [joined(type), ...words]).join(' ');
+  // An undefined field stays in sight, because it may be the mistake.
+  const fields = Object.entries(rest).map(([name, value]) => [name, value ?? String(value)]);
+  return oneLine(withFieldNames({ type, ...Object.fromEntries(fields) }, shortTimestamp));
 }
+
+/** A version, a ballot or a Lamport timestamp as the briefs and the code listings write it: `2.bob`. */
+function shortTimestamp(part: object): string | undefined {
+  const [count, owner] = Object.values(part);
+  const isTimestamp = TIMESTAMP_FIELDS.has(Object.keys(part).join());
+  return isTimestamp && typeof count === 'number' && typeof owner === 'string' && owner !== ''
+    ? `${count}.${owner}`
+    : undefined;
+}
+
+const TIMESTAMP_FIELDS = new Set(['counter,writer', 'round,proposer', 'time,process']);
 
 /** Undefined if there's none, or if the attempt left out a field that it's about. */
 export function sentenceFor(
@@ -35,18 +47,3 @@ export function sentenceFor(
     return undefined;
   }
 }
-
-/** A value in few letters, without the names of its fields. */
-export function joined(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return text(value);
-  if (Array.isArray(value)) return `[${value.map(joined).join(',')}]`;
-  if (isRich(value)) return text(show(value));
-  const values = Object.values(value);
-  return values.length === 0 ? '{}' : values.map(joined).join('.');
-}
-
-function text(value: unknown): string {
-  return oneLine(String(value)).replaceAll(UUID, '$1…') || "''";
-}
-
-const UUID = /([\da-f]{4})[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;

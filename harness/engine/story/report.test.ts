@@ -59,8 +59,8 @@ test('the promise, what happened, the shortest schedule, and the picture', () =>
 
           ms  p1                      p2                      a1
            0  ● proposes x            │                       │
-           0  ├─prepare 1────────────×│                       │
-          10  ├─prepare 1────────────────────────────────────▶│
+           0  ├─prepare ballot=1─────×│                       │
+          10  ├─prepare ballot=1─────────────────────────────▶│
           31  ● learns                │                       │
       ✗   31  ● learned x             │                       │
           42  │                       ● learns                │

@@ -17,6 +17,8 @@ export interface Story {
   readonly wideRun?: Excerpt | undefined;
   /** Whether the run has no marked event, so that its start may matter as much as its end. */
   readonly isUnmarked?: boolean | undefined;
+  /** Whether the attendee wrote the test. Where text scrolls, its run may then be longer than a page. */
+  readonly isOwnTest?: boolean;
 }
 
 export interface Detail {

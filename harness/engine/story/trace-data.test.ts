@@ -52,7 +52,7 @@ test('each entry has the fields that it changed', () => {
       to: 'b',
       nth: 2,
       type: 'big',
-      label: 'big 1180591620717411303424',
+      label: 'big n=1180591620717411303424',
       text: "{ type: 'big', n: 1180591620717411303424n }",
     },
     { kind: 'timer-set', timer: 'nap', ms: 20 },

@@ -4,7 +4,8 @@ import { changedFields, type FieldChange, type Fields } from '../../engine/simul
 import { show } from '../../engine/simulator/show.ts';
 import { STEPS, type Trace, type TraceEvent } from '../../engine/simulator/trace.ts';
 import { differences } from '../../engine/story/changed.ts';
-import { joined, label } from '../../engine/story/label.ts';
+import { shortText } from '../../engine/story/field-names.ts';
+import { label } from '../../engine/story/label.ts';
 import { words } from '../../engine/story/words.ts';
 import { envelopeOf, type Exchanges } from './exchanges.ts';
 import { findOrigins } from './origins.ts';
@@ -90,11 +91,11 @@ export function rowsOf(
     const origin = step.kind === 'timeout' ? origins.get(step.index) : undefined;
     const why =
       origin?.kind === 'deliver' ? ` (for ${origin.from}'s ${envelopeOf(origin).$request})` : '';
-    return differences(change, (value) => joined(show(value)), MAX_VALUE_LETTERS)
+    return differences(change, (value) => shortText(show(value)), MAX_VALUE_LETTERS)
       .slice(0, MAX_DIFFERENCES)
       .map((text) => ({
         kind: isReadByCheck && !isCall ? 'state' : 'detail',
-        text: verb + joined(text) + why,
+        text: verb + shortText(text) + why,
       }));
   }
 
@@ -144,7 +145,7 @@ export function rowsOf(
         },
       ];
     if (EVENTS_WITHOUT_ROW.has(event.kind)) return [];
-    const text = joined(words(event, trace));
+    const text = shortText(words(event, trace));
     if (event.kind !== 'step') return [{ kind: ROW_KIND_BY_EVENT[event.kind] ?? 'fault', text }];
     // An event of the kind 'step' is a call, or the transport's notice about a request, such as a connection reset.
     const [request] = exchanges.eventsOfRequest(event);

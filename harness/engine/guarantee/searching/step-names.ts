@@ -12,11 +12,12 @@ export function transitionName(
   transition: Transition,
   model: Steps,
   formatter: AnyFormatter | undefined,
+  labelOf = label,
 ): string {
   const process = model.ids[transition.process] as string;
   const arrival = (envelope: number) => {
     const { from, message } = model.envelopes[envelope] as Envelope;
-    return `${model.ids[from]} → ${process}: ${label(message, formatter?.says)}`;
+    return `${model.ids[from]} → ${process}: ${labelOf(message, formatter?.says)}`;
   };
   const timeout = (timer: string) => {
     const action = formatter?.timeouts?.(timer);

@@ -8,6 +8,7 @@ import { type Thrown, Walk } from '../../model-checker/walk.ts';
 import { type TraceData, traceData } from '../../story/trace-data.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import type { Guarantee } from '../guarantee.ts';
+import { formerLabel } from './former-label.ts';
 import { transitionName, crashVariants } from './step-names.ts';
 import { Broken } from '../verdict.ts';
 
@@ -111,7 +112,7 @@ export function followRoute({ check, formatter }: Guarantee, route: Route) {
     ]);
     const transition =
       possible.find((each) => nameOf(each) === name) ??
-      possible.find((each) => transitionName(each, steps, former) === name);
+      possible.find((each) => transitionName(each, steps, former, formerLabel) === name);
     if (transition === undefined) break;
     path.push(nameOf(transition));
     try {
