@@ -8,7 +8,7 @@ import { type Thrown, Walk } from '../../model-checker/walk.ts';
 import { type TraceData, traceData } from '../../story/trace-data.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import type { Guarantee } from '../guarantee.ts';
-import { formerLabel } from './former-label.ts';
+import { formerLabel } from '../../story/former-label.ts';
 import { transitionName, crashVariants } from './step-names.ts';
 import { Broken } from '../verdict.ts';
 

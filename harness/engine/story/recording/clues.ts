@@ -1,7 +1,6 @@
 // The call that decided a failure is often right: it acted on what another call had set, saved or left undone.
 // Each clue is one way in which a call can be that other one.
 import type { TraceEvent } from '../../simulator/trace.ts';
-import type { Finding } from '../report.ts';
 import {
   branches,
   chainOf,
@@ -23,8 +22,8 @@ export interface Evidence {
   readonly marked: readonly Call[];
   readonly marks: readonly number[];
   readonly events: readonly TraceEvent[];
-  /** The kind of failure. */
-  readonly how?: Finding['how'] | undefined;
+  /** Whether the failure is that something never happened. */
+  readonly isStuck?: boolean | undefined;
   /** What the story says went wrong. */
   readonly sentence?: string | undefined;
 }
@@ -74,7 +73,7 @@ function callsByClue({
   marked,
   marks,
   events,
-  how,
+  isStuck,
 }: Evidence): Record<Clue, readonly Call[]> {
   const handler = handlerOf(main);
   const local = calls.filter(({ process, from }) => process === main.process && from <= handler.to);
@@ -104,10 +103,9 @@ function callsByClue({
     return send >= 0 && (made.slice(send).some(isWrite) || isCutShort(call));
   };
   return {
-    'had the last chance to send what is missing':
-      how === 'stuck'
-        ? local.filter((call) => handlerOf(call) === handler && choosesToSend(call)).slice(0, 1)
-        : [],
+    'had the last chance to send what is missing': isStuck
+      ? local.filter((call) => handlerOf(call) === handler && choosesToSend(call)).slice(0, 1)
+      : [],
     'is a function': calls.filter(({ site }) => site.params),
     'is more than a dispatcher': calls.filter((call) => call.caller || works(call)),
     'only computed a value for main': local.filter(

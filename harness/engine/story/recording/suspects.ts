@@ -5,7 +5,7 @@ import { type Evidence, rankByClues } from './clues.ts';
 import { omissionIn } from './omissions.ts';
 import type { Call, Site } from './recorder.ts';
 
-export interface Run extends Pick<Evidence, 'how' | 'sentence'> {
+export interface Run extends Pick<Evidence, 'isStuck' | 'sentence'> {
   readonly trace?: Trace | undefined;
   readonly marks: readonly number[];
   /** The line of the attempt that threw, if any. */
@@ -24,7 +24,7 @@ export interface Suspect {
  */
 export function suspectsAmong(
   calls: readonly Call[],
-  { trace, marks, line, how, sentence }: Run,
+  { trace, marks, line, isStuck, sentence }: Run,
   own: ReadonlySet<Site>,
 ): readonly Suspect[] {
   const culprit = trace && culpritOf(trace, marks);
@@ -36,7 +36,15 @@ export function suspectsAmong(
   if (main === undefined) return [];
 
   const marked = marks.toReversed().flatMap((mark) => deciderOf(trace?.at(mark), mine) ?? []);
-  const evidence = { calls: mine, main, marked, marks, how, sentence, events: trace?.events ?? [] };
+  const evidence = {
+    calls: mine,
+    main,
+    marked,
+    marks,
+    isStuck,
+    sentence,
+    events: trace?.events ?? [],
+  };
   // An exception has its line, and a check without a run has only its last call.
   const isCertain = trace === undefined || culprit?.kind === 'throw';
   const omission = isCertain ? undefined : omissionIn(evidence);

@@ -1,9 +1,9 @@
 // Stored links and tokens name their steps by the labels that messages had when they were stored. No screen shows these.
-import { isRich } from '../../simulator/plain-data.ts';
-import type { Sentences } from '../../simulator/trace.ts';
-import { shortText } from '../../story/field-names.ts';
-import { sentenceFor } from '../../story/label.ts';
-import { oneLine } from '../../text/wrap.ts';
+import { isRich } from '../simulator/plain-data.ts';
+import type { Sentences } from '../simulator/trace.ts';
+import { shortText } from './field-names.ts';
+import { sentenceFor } from './label.ts';
+import { oneLine } from '../text/wrap.ts';
 
 /** A message's `label` as older releases wrote it. Without a sentence, it has values but no names: `prepare 1.p1`. */
 export function formerLabel(message: unknown, says: Sentences = {}): string {
