@@ -31,8 +31,12 @@ export function partitionLine(elements: readonly HTMLElement[]): string {
   const path = edges.map(
     ({ x, y, width, height }) => `M${x} ${y}${width > height ? `h${width}` : `v${height}`}`,
   );
-  return `<path class="partition" d="${path.join('')}"/><text x="${widest.x + widest.width / 2}" y="${widest.y}" dy="-0.4em">partition</text>`;
+  const line = `<path class="partition" d="${path.join('')}"/>`;
+  if (widest.y < WORD_HEIGHT_PX) return line;
+  return `${line}<text x="${widest.x + widest.width / 2}" y="${widest.y}" dy="-0.4em">partition</text>`;
 }
 
 /** Offsets are whole numbers, so neighbours may seem this far apart. */
 const ROUNDING_PX = 2;
+/** A line that begins at the top of the picture has no room for a word above it. */
+const WORD_HEIGHT_PX = 20;

@@ -156,7 +156,7 @@ export class Scenes {
           </div>
         </section>
         <div class="inbox">
-          ${fatal}${this.#inbox(inbox, room, since ?? 0)}${losses(missed, 'from')}${losses(stopped, 'to')}
+          ${fatal}${this.#inbox(inbox, room, recent[0]?.index ?? 0)}${losses(missed, 'from')}${losses(stopped, 'to')}
         </div>
       </div>`;
     });
