@@ -15,21 +15,8 @@ export function fromColumns(columns: Columns): readonly Exercise[] {
   });
 }
 
-/**
- * The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a
- * field.
- */
-function toRow({
-  goodRun,
-  tests,
-  testFile,
-  promises,
-  lesson,
-  task,
-  why,
-  hints,
-  ...rest
-}: Exercise) {
+/** The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a field. */
+function toRow({ goodRun, tests, testFile, promises, ...rest }: Exercise) {
   const script = goodRun && 'script' in goodRun ? goodRun.script : undefined;
   return {
     ...rest,
@@ -43,10 +30,5 @@ function fromRow({
   checks: { script, ...checks },
   ...rest
 }: ReturnType<typeof toRow>): Exercise {
-  return {
-    ...rest,
-    ...brief,
-    ...checks,
-    goodRun: script ? { ...goodRun, script } : goodRun,
-  } as Exercise;
+  return { ...rest, ...checks, goodRun: script ? { ...goodRun, script } : goodRun } as Exercise;
 }
