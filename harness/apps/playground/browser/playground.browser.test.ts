@@ -877,7 +877,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       [390, 844],
     ] as const) {
       await tab.setViewportSize({ width, height });
-      await tab.waitForFunction('chart.complete && chart.naturalWidth > 0');
       const box = (await tab.getByRole('img', { name: /^Successes, retries/ }).boundingBox())!;
       expect(box.height).toBeGreaterThan(150);
       expect(box.x + box.width).toBeLessThanOrEqual(width);

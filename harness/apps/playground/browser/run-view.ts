@@ -44,15 +44,13 @@ export function showRun(state: State, pane: Pane): void {
   run.tell(shown.trace, shown.sentence ?? state.exercise.title, { stops, isWhole: true });
 }
 
-/** As an image, because the SVG has styles of its own. It's drawn for each width, or its labels would shrink. */
+/** A chart is drawn anew for each width, because scaling it would shrink its labels. */
 function showChart(chart: Outcome['chart']): void {
-  const image = element<HTMLImageElement>('chart');
-  image.hidden = chart === undefined;
+  const frame = element('chart');
+  frame.hidden = chart === undefined;
   window.onresize = chart ? () => showChart(chart) : null;
-  if (chart === undefined) return;
-  const source = `data:image/svg+xml,${encodeURIComponent(chartSvg(chart, image.clientWidth))}`;
-  if (image.src !== source) image.src = source;
-  image.alt = chart.title;
+  // While another stage is shown, the frame has no width.
+  if (chart && frame.clientWidth > 0) fill('chart', new Html(chartSvg(chart, frame.clientWidth)));
 }
 
 /** Shows the buttons around the picture. An outage has its story below the run, and its lesson once it's prevented. */
