@@ -194,11 +194,11 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       's1-election-timeout': /^s1 .*, and .*“/,
       'a-copy-of-s1-s2-requestvote': /^s2 gets a duplicate of “.+” from s1, and answers “yes/,
       'lose-s1-s2-requestvote': /^s2 never gets “.+” from s1/,
-      's2-s1-requestvotereply': /^s1 gets “yes.*” from s2, and reports “leads term 1”\.$/,
+      's2-s1-requestvotereply': /^s1 gets “yes.*” from s2, and leads term 1\.$/,
       's1-s3-requestvote': /^s3 gets “/,
       's3-s1-requestvotereply': /^s1 ignores “yes.*” from s3\.$/,
       'lose-all-messages': /^2 messages are lost\.$/,
-      'run-100-ms': /^\d+ messages arrive/,
+      'run-100-ms': /^As time passes, \d+ messages arrive/,
     };
     await follow(`${FORGETS}/${Object.keys(moves).join('.')}`);
     expect(await page.locator('.game-diagram .said').allTextContents()).toEqual(

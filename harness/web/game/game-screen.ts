@@ -46,7 +46,7 @@ export class GameScreen {
       lead: view.lead,
       switcher: view.switcher ?? '',
       story: ending?.isWin ? storyOf(view) : '',
-      diagram: moveDiagram(position.trace, moves),
+      diagram: moveDiagram(position, moves),
       status: view.status ?? latestMoveOf(view),
       ending: ending?.panel ?? '',
       actions: view.actions.map(buttonOf),

@@ -44,7 +44,7 @@ export function narrate(trace: TraceData, move: PastMove): string {
   const [all, event] = [entriesOf(trace, move), soleEventOf(trace, move)];
   const note = all.findLast(({ kind }) => kind === 'note');
   if (event === undefined)
-    return `${summaryOf(trace, move)}${note ? `, and ${note.process} reports “${note.words}”` : ''}.`;
+    return `${hasEntry(trace, move, 'deliver') ? 'As time passes, ' : ''}${summaryOf(trace, move)}${note ? `, and ${note.process} ${deedIn(note)}` : ''}.`;
   const { kind, process, words } = event;
   const message = messageOf(trace, event);
   if (kind === 'heal') return 'The network partition is over.';
@@ -54,9 +54,10 @@ export function narrate(trace: TraceData, move: PastMove): string {
     return `${process} crashes${restarts}${loss ? `, and ${loss.words}` : ''}.`;
   }
   const sent = all.find((entry): entry is Send => entry.kind === 'send');
-  const reaction = note
-    ? `reports “${note.words}”`
-    : sent && `${sent.to === message?.process ? 'answers' : 'sends'} “${sent.label}”`;
+  const sending = sent && `${sent.to === message?.process ? 'answers' : 'sends'} “${sent.label}”`;
+  // The note of a request only repeats the request's own words.
+  const isNoteNews = note !== undefined && kind !== 'step' && VERB_PHRASE.test(note.words);
+  const reaction = isNoteNews ? note.words : (sending ?? (note && deedIn(note)));
   if (message === undefined) {
     const deed = words.replace(/^timer (.+) runs out$/, 'fires its $1 timer');
     return `${process} ${deed}${reaction ? `, and ${reaction}` : ''}.`;
@@ -70,9 +71,14 @@ export function narrate(trace: TraceData, move: PastMove): string {
   return `${process} gets ${what}, and ${reaction ?? 'sends nothing'}.`;
 }
 
+/** A note as the rest of a sentence about its process. */
+function deedIn({ words }: EntryData): string {
+  return VERB_PHRASE.test(words) ? words : `reports “${words}”`;
+}
+
 /**
  * The indexes of the few moves that explain how a game ended, in their order: the last move, the `known` ones, and then
- * the latest faults and the latest moves in which a process reported something.
+ * the latest faults. A violation is often the second of two like events, such as two wins, so the first comes next.
  */
 export function decisiveMoves(
   trace: TraceData,
@@ -80,19 +86,26 @@ export function decisiveMoves(
   known: readonly number[] = [],
 ): readonly number[] {
   const latestFirst = [...moves.keys()].toReversed();
-  const telling = TELLING.flatMap((kind) =>
-    latestFirst.filter((i) => hasEntry(trace, moves[i] as PastMove, kind)),
-  );
+  const having = (kind: EntryData['kind']) =>
+    latestFirst.filter((i) => hasEntry(trace, moves[i] as PastMove, kind));
+  const types = moves.map((move) => {
+    const event = soleEventOf(trace, move);
+    return event && event.index < move.last ? messageOf(trace, event)?.type : undefined;
+  });
+  const alike = latestFirst.filter((i) => types[i] !== undefined && types[i] === types.at(-1));
+  const telling = [...FAULTS.flatMap(having), ...alike, ...having('note')];
   return [...new Set([moves.length - 1, ...known, ...telling, ...latestFirst])]
     .filter((i) => i in moves)
     .slice(0, MAX_DECISIVE)
     .toSorted((a, b) => a - b);
 }
 
+/** A note such as `leads term 1` or `learned 'pizza'`. */
+const VERB_PHRASE = /^[a-z]+(s|ed) /;
 /** What happens to one process, which then reacts. */
 const INPUTS = new Set<EntryData['kind']>(['deliver', 'lose', 'timeout', 'step']);
 /** These are the point of their move, whatever else follows from them. */
 const CHANGES = new Set<EntryData['kind']>(['crash', 'restart', 'pause', 'resume', 'heal']);
-const TELLING = ['forgot', 'duplicate', 'crash', 'pause', 'note'] as const;
+const FAULTS = ['forgot', 'duplicate', 'crash', 'pause'] as const;
 /** As many as fit side by side below the board. */
 const MAX_DECISIVE = 3;
