@@ -30,7 +30,7 @@ export const tour: Tour<Client | Replica, Message> = {
     quorum.replicas.includes(id) ? NO_VALUE : 'is idle',
   ),
 
-  script({ world, waitFor, check, seen, scene, crash }) {
+  script({ world, waitFor, check, seen, scene, crash, outline }) {
     const answerOf = (id: string, value: Value) =>
       waitFor(
         `${id} to answer with ${show(value)}`,
@@ -86,6 +86,8 @@ export const tour: Tour<Client | Replica, Message> = {
     world.hold(undefined, 'bob');
     answerOf('r2', 'new');
     answerOf('r3', 'old');
+    outline("Alice's write", ['r1', 'r2']);
+    outline("Bob's read", ['r2', 'r3']);
     scene(
       'recovery',
       "Bob reads. r3 alone would give him 'old'. But R + W > N: any two replicas include one that has Alice's write.",

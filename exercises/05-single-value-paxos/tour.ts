@@ -21,7 +21,7 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
     id.startsWith('a') ? 'promised nothing' : 'is idle',
   ),
 
-  script({ world, waitFor, check, seen, scene, crash }) {
+  script({ world, waitFor, check, seen, scene, crash, outline }) {
     const prepares = (id: string) =>
       ballotName(
         waitFor(
@@ -106,6 +106,8 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
 
     promises('a2', 'pizza');
     promises('a3');
+    outline('voted for pizza', ['a1', 'a2']);
+    outline('promised p2', ['a2', 'a3']);
     scene(
       'recovery',
       'p2 needs promises from a majority, and any two majorities share an acceptor. Here it is a2, which reports pizza.',

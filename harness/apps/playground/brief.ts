@@ -47,7 +47,7 @@ export function briefOf(exercise: Exercise, site: Site, hasRun: boolean): Brief 
 
   // The page sets the title and the question in bold by itself.
   const opening = (head.split(/^# .*$/m).at(-1) ?? '').replace(/^\s*\*\*[^*]+\*\*/, '');
-  const lesson = opening + joined(stages.learn);
+  const lesson = opening + joined(stages.learn).replace(GAME_PARAGRAPH, '');
   const [beforeRun = '', ...afterRun] = hasRun ? lesson.split(WATCH_PARAGRAPH) : [lesson];
   const [beforeBets = '', ...afterBets] = `\n${joined(stages.why)}`
     .replace(/^\s*## Why it works$/m, '')
@@ -105,6 +105,8 @@ const WATCH_COMMAND =
   /(?:Watch it work:\s+)?(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`\.?)/g;
 /** Where that command begins a paragraph of the lesson, the run itself takes its place. */
 const WATCH_PARAGRAPH = new RegExp(`(?<=\\n\\r?\\n)${WATCH_COMMAND.source}`);
+/** The page ends a lesson with the list of its games, so it needs no sentence that points to them. */
+const GAME_PARAGRAPH = /^Then break it:(.+\r?\n)+/m;
 /** The name of a test file, unless it's in a link already. */
 const TEST_FILE = /`([\w-]+\.test\.ts)`(?![^[\n]*\])/g;
 const AFTER_TASK = new Set(['Why it works', 'Questions', 'Further reading', 'Hints']);

@@ -80,6 +80,21 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
     expect(states.join()).not.toContain('leads');
   });
 
+  test("the frames of Paxos's two majorities share one acceptor, in that scene only", async () => {
+    await open('05', 7);
+    const discs = await boxes('.lower .disc');
+    const members = (await boxes('.quorum rect')).map((frame) =>
+      discs
+        .flatMap(({ left, right }, i) =>
+          frame.left < left && right < frame.right ? `a${i + 1}` : [],
+        )
+        .join(),
+    );
+    expect(members).toEqual(['a1,a2', 'a2,a3']);
+    await page.keyboard.press('ArrowRight');
+    expect(await boxes('.quorum')).toEqual([]);
+  });
+
   test('logs have a row for each server, and a column for each index', async () => {
     await open('11', 4);
     const commands = (await texts('#logs .cell')).map((cell) => /[a-z]/.exec(cell)?.[0] ?? '-');

@@ -77,7 +77,7 @@ describe('npm run trace', () => {
     const stub = checkout.read('exercises', clock);
     onTestFinished(() => writeFileSync(join(checkout.root, 'exercises', clock), stub));
     expect(checkout.told('trace', '01', '--good').stdout).toContain('our solution at work');
-    expect(readFileSync(page, 'utf8')).toContain('{"suspects":[],"steps":[]}');
+    expect(readFileSync(page, 'utf8')).toContain('"isGreen":false');
     const own = checkout
       .read('solutions', clock)
       .replaceAll(/(?<=this\.)time\b|time(?= = 0)/g, 'myTicks');

@@ -15,6 +15,13 @@ export interface Scene {
   readonly endMs: number;
   /** Shown instead of the scene's messages, if there are too many to follow. */
   readonly chart?: Chart | undefined;
+  readonly quorums?: readonly OutlinedQuorum[] | undefined;
+}
+
+/** Some servers that sit side by side, and what they have in common: `voted for pizza`. */
+export interface OutlinedQuorum {
+  readonly label: string;
+  readonly members: readonly ProcessId[];
 }
 
 /** An event with the exercise's type of message, and a note with its data as an object. */
@@ -38,6 +45,7 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
   #sceneStart = 0;
   /** The events that `waitFor` has returned in this scene. */
   readonly #awaited = new Set<TraceEvent>();
+  readonly #quorums: OutlinedQuorum[] = [];
   readonly #cuts: (readonly [links: Links, text: string])[] = [];
 
   constructor(world: Simulation<P>, onScene: (scene: Scene) => void) {
@@ -80,7 +88,13 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
       throw new Error(`The scene "${caption}" is tied to no event. Call waitFor before it.`);
     const [first, last] = [this.#sceneStart, this.world.trace.length - 1];
     this.skip();
-    this.#onScene({ part, caption, first, last, endMs: this.world.nowMs, chart });
+    const quorums = this.#quorums.length > 0 ? this.#quorums.splice(0) : undefined;
+    this.#onScene({ part, caption, first, last, endMs: this.world.nowMs, chart, quorums });
+  };
+
+  /** Draws a frame around a quorum in this scene. Call it twice, from left to right, to show how two quorums overlap. */
+  outline = (label: string, members: readonly ProcessId[]): void => {
+    this.#quorums.push({ label, members });
   };
 
   /** Leaves what has happened since the last scene out of the next one, such as an election before the first write. */

@@ -12,8 +12,8 @@ small { color: var(--quiet); font-size: max(0.88em, 11px); font-weight: 400; }
 .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 
 .first { --value: var(--first); --on: var(--first-text); --soft: var(--first-soft); --shape: 1em; }
-.second { --value: var(--second); --on: var(--second-text); --soft: var(--second-soft); --shape: 3px; }
-.third { --value: var(--third); --on: var(--third-text); --soft: var(--third-soft); --shape: 0.8em 2px; }
+.second { --value: var(--second); --on: var(--second-text); --soft: var(--second-soft); --shape: 0.8em 2px; }
+.third { --value: var(--third); --on: var(--third-text); --soft: var(--third-soft); --shape: 3px; }
 .token .value { display: inline-block; max-width: 100%; }
 .value { padding: 0 0.45em; border-radius: var(--shape); background: var(--soft); color: var(--on); font-weight: 600; }
 

@@ -34,9 +34,9 @@ button { padding: 0; border: 0; background: none; color: inherit; font: inherit;
 .inbox ul { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: inherit; }
 .wide .inbox ul { flex-grow: 1; padding: 4px; border-radius: 14px; background: color-mix(in srgb, var(--line) 30%, transparent); }
 .rows ul:not(:has(li)):has(+ .requests > *) { display: none; }
-.more { position: absolute; bottom: 0; left: 50%; padding: 0 8px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
+.more { position: absolute; bottom: 0; left: 50%; padding: 0 8px; line-height: 14px; border-radius: 1em; background: var(--ink); color: var(--ground); font-weight: 560; translate: -50%; cursor: pointer; }
 .tray:has(.selected) .more { display: none; }
-.tray:not(:has(.more:empty, .selected)) .inbox { mask: linear-gradient(to top, transparent, black 16px); }
+.tray:not(:has(.more:empty, .selected)) .inbox { mask: linear-gradient(to top, transparent 13px, black 20px); }
 .message { position: relative; display: grid; grid-template-columns: minmax(0, 1fr) auto; border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
 .held { border: 1px dashed var(--edge); background: none; color: var(--quiet); }
 .face { display: flex; align-items: center; gap: 7px; min-height: 44px; padding: 4px 0 4px 7px; border-radius: 9px; font-weight: 520; line-height: 1.25; overflow-wrap: anywhere; }
@@ -95,7 +95,8 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .narrow .fields { font-size: min(1em, 12px); }
 .rows .tools { grid-area: tools; }
 .rows .log { grid-area: log; }
-.rows .tray:has(li, button) .caption, .narrow .caption, .narrow .owner, .narrow kbd, .narrow #legend { display: none; }
+.rows .tray:has(li, button) .caption, .narrow .caption, .narrow .owner, .narrow kbd, .narrow:not(:has(.log)) #legend { display: none; }
+.narrow #legend { min-height: 0; padding: 0 0 2px; }
 .rows.wide { --ring: clamp(44px, var(--height) / var(--count) * 0.8, 88px); padding: 6px 18px 8px 22px; }
 .rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 3px; }
 .rows.wide .process { grid-template: 'ring state log' 1fr 'ring tools tools' minmax(28px, auto) / minmax(var(--ring), auto) 160px minmax(0, 1fr); column-gap: 14px; padding-block: 3px; }

@@ -1,6 +1,9 @@
 import type { TraceData } from '../../engine/story/trace-data.ts';
+import type { OutlinedQuorum } from '../../engine/tour/director.ts';
 import { arrow, type Box, boxOf, type Point, towards } from '../board/wires.ts';
+import { mayAnimate } from '../dom.ts';
 import { partitionLine } from './partition-line.ts';
+import { quorumOutlines } from './quorum-outlines.ts';
 import { type Extras, Scenes } from './scene.ts';
 import { CLUSTER_STYLE } from './style.ts';
 
@@ -20,6 +23,7 @@ export class Cluster extends HTMLElement {
   #height = 0;
   /** The markup of each scene that the cards have to fit. */
   #steady: readonly string[] = [];
+  #quorums: readonly OutlinedQuorum[] = [];
 
   constructor() {
     super();
@@ -48,14 +52,16 @@ export class Cluster extends HTMLElement {
         scenes.at(last, { ...extras, since: first, caption, nowMs: undefined }).text,
     );
     const hasSameScenes = steady.join() === this.#steady.join();
-    if (text === this.#drawn && hasSameScenes) return;
+    this.#quorums = extras.scenes?.find(({ last }) => last === cursor)?.quorums ?? [];
+    this.#room.classList.toggle('has-quorums', extras.scenes?.some((it) => it.quorums) === true);
+    if (text === this.#drawn && hasSameScenes) return this.#drawLines();
     const before = this.#parts();
     this.#drawn = text;
     this.#steady = steady;
     this.#room.innerHTML = `${text}<svg id="wires" aria-hidden="true"></svg>`;
     if (steady.length === 0 || !hasSameScenes) this.#fit();
     this.#drawLines();
-    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.#move(before);
+    if (mayAnimate()) this.#move(before);
   }
 
   /** Takes the largest letters with which everything is in sight, in each scene. */
@@ -97,7 +103,7 @@ export class Cluster extends HTMLElement {
     return Math.max(0, ...sizes);
   }
 
-  /** Draws each message's way, and the line of a network partition. */
+  /** Draws each message's way, the frames of quorums, and the line of a network partition. */
   #drawLines(): void {
     const wires = this.#room.querySelector('#wires');
     if (wires === null) return;
@@ -109,7 +115,9 @@ export class Cluster extends HTMLElement {
       return arrow([...start, mail, rimOf(to, mail)], mail.element.dataset['look']);
     });
     wires.innerHTML =
-      paths.join('') + partitionLine([...this.#room.querySelectorAll<HTMLElement>('.seat')]);
+      quorumOutlines(this.#room, this.#quorums) +
+      paths.join('') +
+      partitionLine([...this.#room.querySelectorAll<HTMLElement>('.seat')]);
   }
 
   /** New envelopes come from their senders, and those that are gone fly to their receivers. */

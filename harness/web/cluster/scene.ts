@@ -4,6 +4,7 @@ import { isIgnoredMessage } from '../../engine/story/effects.ts';
 import { processesIn } from '../../engine/story/naming.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
+import type { Scene } from '../../engine/tour/director.ts';
 import { Figures } from '../board/figures.ts';
 import { type Html, html } from '../html.ts';
 import { isNews } from '../space-time/state-table.ts';
@@ -29,11 +30,7 @@ export interface Extras {
   /** Only the processes that it names are highlighted. If none of them has acted, those are whose state has changed. */
   readonly caption?: string;
   /** All scenes of the run. Each process keeps one place in all of them. */
-  readonly scenes?: readonly {
-    readonly first: number;
-    readonly last: number;
-    readonly caption: string;
-  }[];
+  readonly scenes?: readonly Scene[];
 }
 
 type Send = EntryData & { readonly kind: 'send' };

@@ -41,6 +41,10 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .lost b { color: var(--broken); }
 .partition { stroke: var(--broken); stroke-width: 2; stroke-dasharray: 6 7; }
 #wires text { fill: var(--broken); font-size: max(0.8em, 12px); font-weight: 600; text-anchor: middle; }
+.has-quorums .lower { margin-bottom: 1.6em; }
+.quorum rect { fill: none; stroke: var(--quiet); stroke-width: 1.2; }
+.quorum + .quorum rect { stroke-dasharray: 5 5; }
+#wires .quorum text { fill: var(--ink); }
 .cut-off { background: color-mix(in srgb, var(--line) 25%, transparent); }
 #legend { margin-top: 0.4em; }
 

@@ -100,11 +100,22 @@ function storyOf({ position: { trace }, moves, ending }: GameView): readonly Htm
   );
 }
 
-function tipFor({ position: { choices, timeouts = [] }, ending }: GameView): Html {
+/** Says how to make the kinds of move that are possible now. */
+function tipFor({ position: { choices, faults = [], timeouts = [] }, ending }: GameView): Html {
   if (ending !== undefined || choices === undefined) return html``;
+  const isDelivery = (move: string) => move.includes(' → ');
+  const isRequest = (move: string) => !isDelivery(move) && !timeouts.includes(move);
+  const ways = [
+    choices.some(isDelivery)
+      ? 'a message to deliver it'
+      : choices.some(isRequest) && 'a button on the board',
+    timeouts.length > 0
+      ? 'a ring to fire its timer'
+      : faults.some(isDelivery) && 'its ⋮ to lose or duplicate it',
+  ].filter(Boolean);
+  if (ways.length === 0) return html``;
   const verb = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
-  const other = timeouts.length > 0 ? 'a ring to fire its timer' : 'its ⋮ for more';
-  return html`${verb} a message to deliver it, or ${other}.
+  return html`${verb} ${ways.join(', or ')}.
     <span>Or use <kbd>Tab</kbd> and <kbd>Enter</kbd></span>`;
 }
 

@@ -66,7 +66,8 @@ export function brokenView(
   return {
     heading: isOwnWin ? 'You broke it!' : 'This run breaks it',
     lead: isOwnWin
-      ? `That took ${plural(count, 'move')}${par}. You've broken ${tally}.`
+      ? html`That took ${plural(count, 'move')}${par}.
+          <span class="rule-tally">You've broken ${tally}.</span>`
       : `${rule.flaw} It takes ${plural(count, 'move')} here to show why that's wrong.`,
     position: { ...position, violation: broken.scenes[count]?.caption },
     moves,
@@ -139,7 +140,9 @@ function flawOf({ flaw }: BreakableRule): Html {
 
 /** Only words that can't be names lose their capital letter. */
 function afterColon(sentence: string): string {
-  return sentence.replace(/^(An?|The|Each|Every|Only|Half)\b/, (word) => word.toLowerCase());
+  return sentence.replace(/^(An?|The|Each|Every|Only|Half|In|After)\b/, (word) =>
+    word.toLowerCase(),
+  );
 }
 
 const HOW_TO_PLAY =
