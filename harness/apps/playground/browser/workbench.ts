@@ -146,7 +146,8 @@ function endTypingIn(ms: number): void {
 /** Shows an exercise, at a step unless that's ''. Coming back from another stage, everything is as it was left. */
 export function showWorkbench(exercise: Exercise, step: string): void {
   if (!isOpen(exercise)) openExercise(exercise);
-  else if (hasKeyboard()) editor?.focus();
+  // While the editor has the focus, it leaves out the titles of a run's calls.
+  else if (hasKeyboard() && handedOver === undefined) editor?.focus();
   dispatch({ kind: 'show play', play: handedOver });
   handedOver = undefined;
   if (/^\d+$/.test(step)) {
