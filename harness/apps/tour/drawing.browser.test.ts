@@ -21,7 +21,7 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
       viewport: { width: 390, height: 750 },
     });
     const attempt = { path: '', code: '', isGreen: false };
-    for (const number of ['06', '11', '13']) {
+    for (const number of ['05', '06', '11', '13']) {
       const tour = await recordTour(findExercise(number));
       writeFileSync(
         fileOf(number),

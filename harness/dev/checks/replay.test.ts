@@ -20,7 +20,7 @@ async function generated(exercise: Exercise): Promise<Guarantee | undefined> {
 const HASHES: Readonly<Record<string, string>> = {
   '01-lamport-clock': 'c0e77863a2eb0054',
   '04-generation-clock': 'f45aff3f894a9154',
-  '06-raft-leader-election': 'f9ff4e0d5543c1ab',
+  '06-raft-leader-election': '232e76897c4265ba',
 };
 
 test.for(askedExercises.filter(({ id }) => id in HASHES))(

@@ -1,7 +1,7 @@
 import { actionOf, asTest, columnsOf, drawn, moveIn } from '../../../engine/contracts/game.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
 import { closest, element, fill, render } from '../../../web/dom.ts';
-import { listenForLarge } from '../../../web/header.ts';
+import { listenForLarge } from '../../../web/large.ts';
 import { newRow } from '../fill-in.ts';
 import type { Bug } from '../mutants.ts';
 import { siteBar } from './bar.ts';

@@ -1,6 +1,6 @@
 // Where to go after an exercise or an outage.
-import { type Html, html } from '../../../web/html.ts';
-import { ICONS } from '../../../web/icons.ts';
+import type { Html } from '../../../web/html.ts';
+import { choice } from '../../../web/choice.ts';
 import { type Exercise, numberOf } from './exercise.ts';
 import { exercises, libraryAddress } from './page-data.ts';
 import { isDone } from './site/progress.ts';
@@ -33,13 +33,4 @@ export function onwardChoices(exercise: Exercise): readonly Html[] {
       'The simulator is also a library for your HTTP handlers and SQL.',
     ),
   ];
-}
-
-export function choice(address: string, title: string, detail: string): Html {
-  return html`<li>
-    <a href="${address}" ${address.startsWith('http') ? html`target="_blank"` : ''}
-      ><span><b>${title}</b> <span class="label">${detail}</span></span
-      >${ICONS.next}</a
-    >
-  </li>`;
 }

@@ -138,6 +138,7 @@ export function partition(answer = ''): Snapshot {
     new: { ...holding(NEW, "can't get"), isWrong: true },
   }[answer];
   return {
+    firstValues: [OLD, NEW],
     upper: { alice: holding(NEW, 'wrote'), you: you ?? { is: 'get what?' } },
     lower: { n1: holding(NEW), n2: holding(OLD), n3: holding(OLD) },
     partition: [

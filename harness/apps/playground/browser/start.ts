@@ -1,7 +1,7 @@
 // The page's first script. It follows the address, and draws the bar and the home page. Everything else is in
 // `main.ts`, which is only unpacked when somebody opens an exercise.
 import { element, fill } from '../../../web/dom.ts';
-import { listenForLarge } from '../../../web/header.ts';
+import { listenForLarge } from '../../../web/large.ts';
 import { kataStore } from '../../../web/storage.ts';
 import { unpackPage } from '../../../web/unpack-page.ts';
 import { addressOf, type Place, placeOf } from '../address.ts';

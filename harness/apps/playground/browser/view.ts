@@ -6,7 +6,7 @@ import { Html, html } from '../../../web/html.ts';
 import { choice, finishesCore, nextAfter, onwardChoices } from './onward.ts';
 import { exercises } from './page-data.ts';
 import { addressOf } from '../address.ts';
-import { showBoard, showSteps } from './board.ts';
+import { showVerdicts, showSteps } from './verdicts.ts';
 import { type Exercise, numberOf, stepsIn } from './exercise.ts';
 import { headlineOf } from './headline.ts';
 import { type ExcerptPlace, showExcerpt } from './excerpt.ts';
@@ -62,7 +62,7 @@ export function show(state: State, line: number): void {
     'collisions',
     collisionsIn(state.text).map((advice) => html`<p>${advice}</p>`),
   );
-  showBoard(exercise, state.text, state.outcomes, state.judging, outcome?.id);
+  showVerdicts(exercise, state.text, state.outcomes, state.judging, outcome?.id);
   showStale(state);
   showTaskAt(state, line);
   element('how').textContent = trouble?.isHalfTyped ? trouble.sentence : AS_YOU_TYPE;

@@ -1,7 +1,7 @@
 // The panel beside the board, after a rule has been broken and after it has been put back.
 import type { RuleLine } from '../../../attempt/load-tour.ts';
 import { type Html, html } from '../../../web/html.ts';
-import { ICONS } from '../../../web/icons.ts';
+import { choice } from '../../../web/choice.ts';
 import type { TourHost } from './host.ts';
 import { type BreakableRule, unbrokenRules } from './rules.ts';
 
@@ -47,22 +47,15 @@ function waysOn(host: TourHost, { slug, step }: BreakableRule): Html {
   const task = step === undefined ? '' : ` It's step ${step} of the exercise.`;
   const where = build ? 'Open the editor.' : `Run “npm start ${host.number}” in your terminal.`;
   const ways = [
-    next ? way('Break the next rule', next.flaw, host.gameAddress(next.slug)) : '',
-    way('Write this rule yourself', where + task, build),
+    next ? choice(host.gameAddress(next.slug), 'Break the next rule', next.flaw) : '',
+    choice(build, 'Write this rule yourself', where + task),
     !next && host.catchAddress
-      ? way('One more round: catch the bugs', CATCH, host.catchAddress)
+      ? choice(host.catchAddress, 'One more round: catch the bugs', CATCH)
       : '',
   ];
   return html`<ul class="choices">
     ${ways}
   </ul>`;
-}
-
-function way(title: string, detail: string, address: string | undefined): Html {
-  const words = html`<span><b>${title}</b> <span class="label">${detail}</span></span>`;
-  return html`<li>
-    ${address ? html`<a href="${address}">${words}${ICONS.next}</a>` : html`<p>${words}</p>`}
-  </li>`;
 }
 
 const CATCH = "Find the runs that expose faulty programs, without knowing what's wrong with them.";

@@ -1,6 +1,6 @@
 // The script of the page that tour-page.ts writes. `#learn` shows the tour, and `#break/…` a game.
 import { element, render } from '../../../web/dom.ts';
-import { listenForLarge } from '../../../web/header.ts';
+import { listenForLarge } from '../../../web/large.ts';
 import { html } from '../../../web/html.ts';
 import { mountGame } from './game.ts';
 import type { TourData, TourHost } from './host.ts';

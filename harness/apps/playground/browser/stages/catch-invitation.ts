@@ -1,5 +1,5 @@
 import { type Html, html } from '../../../../web/html.ts';
-import { choice } from '../onward.ts';
+import { choice } from '../../../../web/choice.ts';
 import { addressOf } from '../../address.ts';
 import { labelOf } from '../site/bar.ts';
 import type { Entry } from '../site/outline.ts';

@@ -5,7 +5,7 @@ import type { TourHost } from '../../../tour/browser/host.ts';
 import { rulesInvitation } from '../../../tour/browser/rules.ts';
 import { mountTour } from '../../../tour/browser/tour-player.ts';
 import { type Exercise, tourOf } from '../exercise.ts';
-import { choice } from '../onward.ts';
+import { choice } from '../../../../web/choice.ts';
 import { addressOf } from '../../address.ts';
 import type { Entry, Outline } from '../site/outline.ts';
 import { hasGoodRun, showGoodRun } from './good-run.ts';

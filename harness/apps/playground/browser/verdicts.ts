@@ -8,7 +8,7 @@ import { markText } from '../../../engine/guarantee/marking/mark.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 
 /** Shows the verdict of each guarantee. Buttons are changed in place, so that the focus stays where it is. */
-export function showBoard(
+export function showVerdicts(
   shown: Exercise,
   text: string,
   outcomes: ReadonlyMap<string, Outcome>,
