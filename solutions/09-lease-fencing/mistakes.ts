@@ -1,7 +1,7 @@
 import { mistakes } from '#harness';
 
-/** Anna takes the lease and reads the balance. Ben waits for her lease to expire, and sends his claim to the store. */
-const BEN_CLAIMS_THE_LEASE = [
+/** Anna takes the lease and reads the balance. Ben waits for her lease to expire, and takes it over. */
+const BEN_TAKES_THE_LEASE = [
   'anna wants to add 10',
   'anna → store GET',
   'store → anna 404',
@@ -15,8 +15,14 @@ const BEN_CLAIMS_THE_LEASE = [
   'ben: get timeout',
   'ben → store GET 2',
   'store → ben 200 2',
+  'ben → store PUT',
+  'store → ben 200 3',
 ];
-const BEN_GETS_THE_LEASE = ['ben → store PUT', 'store → ben 200 3'];
+const TWO_HOLDERS = {
+  position:
+    "Ben has taken over Anna's expired lease. She hasn't noticed, and will write when her work timer fires.",
+  moves: BEN_TAKES_THE_LEASE,
+};
 const BEN_READS = ['ben → ledger read', 'ledger → ben balance'];
 const BEN_WRITES = ['ben: work timeout', 'ben → ledger write'];
 const ANNA_WRITES = ['anna: work timeout', 'anna → ledger write'];
@@ -35,13 +41,9 @@ export default mistakes({
       step: 1,
       flaw: 'The ledger serves a worker even if its token is out of date.',
       rule: "The ledger refuses any token below the highest that it has seen, because a stalled worker can't know that its lease has expired.",
-      hint: 'A worker writes when its work timer fires. Keep Anna waiting until Ben has the lease and has written his sum.',
-      opening: {
-        position:
-          'Anna has read the balance, and will write when her work timer fires. Ben is claiming her expired lease.',
-        moves: BEN_CLAIMS_THE_LEASE,
-      },
-      win: [...BEN_GETS_THE_LEASE, ...BEN_READS, ...BEN_WRITES, ...ANNA_WRITES],
+      hint: 'A worker writes when its work timer fires. Keep Anna waiting until Ben has written his sum.',
+      opening: TWO_HOLDERS,
+      win: [...BEN_READS, ...BEN_WRITES, ...ANNA_WRITES],
     },
   },
   'lets two workers in with the same token': {
@@ -80,11 +82,7 @@ export default mistakes({
       flaw: 'The ledger forgets a new token if it crashes before the next write.',
       rule: 'The ledger flushes a new token to its disk before it answers, so that an earlier lease stays locked out after a restart.',
       hint: "Ben's read locks Anna out, unless the ledger forgets it. Then fire their work timers, and think about who has to write first.",
-      opening: {
-        position:
-          'Anna has read the balance, and will write when her work timer fires. Ben has taken over her lease.',
-        moves: [...BEN_CLAIMS_THE_LEASE, ...BEN_GETS_THE_LEASE],
-      },
+      opening: TWO_HOLDERS,
       win: [...BEN_READS, 'ledger crashes', 'ledger restarts', ...ANNA_WRITES, ...BEN_WRITES],
     },
   },

@@ -51,13 +51,13 @@ export const leasesAndTokens: Formatter<Message> = {
     if (lock.holder === '') return { is: 'lock is free', has };
     return { is: `locked by ${lock.holder}`, also: `until ${lock.until}`, has };
   },
-  legend: 'The ledger shows the fencing token that it remembers.',
+  legend: 'The store keeps the lease, and the ledger the money.',
 };
 
 /** A worker saves neither its lease nor its task, so a crash takes both. */
 function workerOf({ fields, isDown }: Seen<Message>): ProcessView {
   const { token = 0, task } = (isDown ? {} : fields) as Partial<Worker>;
-  const plan = task?.sum === undefined ? `wants to add ${task?.amount}` : `will write ${task.sum}`;
+  const plan = task?.sum === undefined ? `wants to add ${task?.amount}` : `its sum is ${task.sum}`;
   const also = task ? plan : '';
   if (token === 0) return { is: 'has no lease', also, leads: false };
   return { is: 'holds the lease', also, leads: true, has: [{ value: `token ${token}` }] };

@@ -28,7 +28,7 @@ export const sameLog: Formatter<Message> = {
     const place = Number(has.at(-1)?.place ?? 0) + 1;
     return { is: '', has: [...has, { place, value: `${got.client} #${got.seq}` }] };
   },
-  legend: "In the log, alice #1 is Alice's first request.",
+  legend: "alice #1 is Alice's first request, and “at” its time in the log.",
 };
 
 /** A server's balance, which the given code notes and saves after each entry, and how many requests it remembers. */

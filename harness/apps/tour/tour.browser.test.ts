@@ -188,6 +188,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await page.locator('.game-diagram li').count()).toBe(moves);
   });
 
+  test("the story of a win tells the flaw's effect, even if it came while time passed", async () => {
+    await open('');
+    await follow('#break/vote-only-once/s1-election-timeout.s2-election-timeout.run-100-ms');
+    expect(await text('.game-story')).toMatch(/Move 3\s+Without the rule, s\d sends “yes/);
+  });
+
   test('each kind of move is told in a sentence', async () => {
     await open('');
     const moves = {

@@ -95,7 +95,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .narrow .fields { font-size: min(1em, 12px); }
 .rows .tools { grid-area: tools; }
 .rows .log { grid-area: log; }
-.rows .tray:has(li, button) .caption, .narrow .caption, .narrow .owner, .narrow kbd, .narrow:not(:has(.log)) #legend { display: none; }
+.rows .tray:has(li, button) .caption, .narrow .caption, .narrow .owner, .narrow kbd { display: none; }
 .narrow #legend { min-height: 0; padding: 0 0 2px; }
 .rows.wide { --ring: clamp(44px, var(--height) / var(--count) * 0.8, 88px); padding: 6px 18px 8px 22px; }
 .rows.wide .seat { grid-template-columns: minmax(0, 1fr) 44%; gap: 12px; padding-block: 3px; }

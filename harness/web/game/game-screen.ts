@@ -6,7 +6,7 @@ import { ICONS } from '../icons.ts';
 import { closeLikeMenu } from '../menu.ts';
 import type { GameAction, GameView } from './game-view.ts';
 import { moveDiagram } from './move-diagram.ts';
-import { decisiveMoves, narrate } from './narration.ts';
+import { decisiveMoves, narrate, soleEventOf } from './narration.ts';
 import type { PastMove } from './position.ts';
 
 /**
@@ -92,12 +92,13 @@ function latestMoveOf({ position: { trace }, moves }: GameView): Html {
 }
 
 function storyOf({ position: { trace }, moves, ending }: GameView): readonly Html[] {
-  return decisiveMoves(trace, moves, ending?.decisive).map(
-    (i) =>
-      html`<li>
-        <span class="label">Move ${i + 1}</span> ${narrate(trace, moves[i] as PastMove)}
-      </li>`,
-  );
+  const turn = ending?.turningPoint;
+  return decisiveMoves(trace, moves, turn && [turn.move]).map((i) => {
+    const move = moves[i] as PastMove;
+    // A move that lets time pass is only summed up, which would hide the one event that matters.
+    const cause = i === turn?.move && !soleEventOf(trace, move) ? turn.sentence : '';
+    return html`<li><span class="label">Move ${i + 1}</span> ${cause} ${narrate(trace, move)}</li>`;
+  });
 }
 
 /** Says how to make the kinds of move that are possible now. */
@@ -137,7 +138,7 @@ const FRAME = html`<div class="game-layout">
     <div class="game-words">
       <p class="game-context label"></p>
       <h1 class="game-heading" tabindex="-1" aria-live="polite"></h1>
-      <div class="game-lead"></div>
+      <div class="game-lead">The game is loading…</div>
     </div>
     <div class="game-switcher"></div>
   </div>

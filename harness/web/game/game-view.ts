@@ -26,8 +26,8 @@ export interface GameEnding {
   /** Stands beside the board. A `<button name="x">` in it runs `handlers.x`. */
   readonly panel: Html;
   readonly handlers?: Readonly<Record<string, () => unknown>>;
-  /** The indexes of moves that are known to have decided the game. Faults and the last move are always told. */
-  readonly decisive?: readonly number[];
+  /** The index of the move in which the flaw took effect, if that's known, and a sentence about that moment. */
+  readonly turningPoint?: { readonly move: number; readonly sentence: string };
 }
 
 export interface GameAction {

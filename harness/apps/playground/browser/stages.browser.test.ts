@@ -87,6 +87,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await pressByKeyboard(link('Write this rule yourself'));
     await page.locator('.cm-focused').waitFor();
     expect(await page.evaluate('String(getSelection())')).toContain("todo('3'");
+    expect(await page.innerText('#step-notes')).toMatch(
+      /rule that you broke.*its only vote.*Go to step 1/s,
+    );
     await page.keyboard.press('Escape');
     await pressByKeyboard(stage('Why it works'), 'Shift+Tab');
     await arrivesAt('Why it works');

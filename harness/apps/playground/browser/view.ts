@@ -3,7 +3,8 @@ import { collisionsIn } from './scans.ts';
 import type { Cluster } from '../../../web/cluster/cluster.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
-import { choice, finishesCore, nextAfter, onwardChoices } from './onward.ts';
+import { choice } from '../../../web/choice.ts';
+import { finishesCore, nextAfter, onwardChoices } from './onward.ts';
 import { exercises } from './page-data.ts';
 import { addressOf } from '../address.ts';
 import { showVerdicts, showSteps } from './verdicts.ts';
@@ -25,6 +26,7 @@ import {
   shownOutcome,
   type State,
 } from './state.ts';
+import { showStepNotes } from './step-notes.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { showTask, showTodo } from './task.ts';
 import { hasOwnStructure, taskWithoutSteps } from './without-steps.ts';
@@ -98,6 +100,7 @@ export function showTaskAt(state: State, line: number): void {
   const here = isOwn ? undefined : stepAt(stepPlaces(text, exercise.steps), line);
   if (isOwn) showTodo(todo, text === exercise.blank);
   else showTask(paneOf(state) === 'question' && isStub(state) ? undefined : here);
+  showStepNotes(state, here);
 
   const step = isOwn ? undefined : (here ?? todo?.number);
   showSteps(isOwn ? { stub: '', steps: [] } : exercise, text, step);

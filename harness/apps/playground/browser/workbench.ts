@@ -302,7 +302,8 @@ function goToStep(step: string | undefined): void {
   if (line !== undefined) editor.goToLine(line, 1);
 }
 
-onClick('steps', ({ dataset }) => dispatch({ kind: 'write step', step: dataset['step'] }));
+for (const id of ['steps', 'step-notes'])
+  onClick(id, ({ dataset }) => dispatch({ kind: 'write step', step: dataset['step'] }));
 onClick('next', ({ dataset: { step, line, column, link } }) => {
   if (link !== undefined) void share();
   else if (line === undefined) dispatch({ kind: 'write step', step });

@@ -17,9 +17,12 @@ export function brokenPanel(host: TourHost, rule: BreakableRule): Html {
     ${waysOn(host, rule)}`;
 }
 
-/** `difference` says what a process does with the rule, and what it did without. */
-export function savedPanel(host: TourHost, rule: BreakableRule, difference: string): Html {
-  const sentences = difference.split(/(?<=\.) (?=With it, |So move )/);
+/** The `sentences` say what a process does with the rule, and what it did without. */
+export function savedPanel(
+  host: TourHost,
+  rule: BreakableRule,
+  sentences: readonly string[],
+): Html {
   return html`<h2>What the rule changes</h2>
     ${sentences.map((sentence) => html`<p class="rule-words">${sentence}</p>`)}
     ${waysOn(host, rule)}`;

@@ -3,6 +3,7 @@ import type { TourResult } from '../../../attempt/load-tour.ts';
 import { plural } from '../../../engine/text/plural.ts';
 import type { FollowedDetour } from '../../../engine/tour/detour.ts';
 import type { Scene } from '../../../engine/tour/director.ts';
+import { LET_TIME_PASS } from '../../../engine/tour/moves.ts';
 import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
 import type { Replays } from '../../../engine/tour/replays.ts';
 import type { GameView } from '../../../web/game/game-view.ts';
@@ -32,7 +33,8 @@ export function playingView(
     heading: violation ? 'This run breaks the code' : taskOf(host),
     lead: violation ?? (rule ? flawOf(rule) : whose),
     position: {
-      trace,
+      // A short run has no legend yet, but that's when people need it most.
+      trace: { ...trace, legend: host.tour.recording.trace.legend ?? '' },
       clients,
       violation,
       nowMs,
@@ -61,7 +63,7 @@ export function brokenView(
   const count = broken.scenes.length - 1;
   const { position, moves } = afterMoves(broken, count);
   const [all, left] = [rulesOf(host).length, unbrokenRules(host).length];
-  const par = count > rule.win.length ? `, and it can be done in ${rule.win.length}` : '';
+  const par = isAbovePar(rule, count) ? `, and it can be done in ${rule.win.length}` : '';
   const tally = left === 0 ? 'every rule of this exercise' : `${all - left} of the ${all} rules`;
   return {
     heading: isOwnWin ? 'You broke it!' : 'This run breaks it',
@@ -76,7 +78,7 @@ export function brokenView(
       panel: brokenPanel(host, rule),
       handlers: { restore },
       // The first scene is the position before any move, and the last one is where the rule would have mattered.
-      decisive: [saved.scenes.length - 2],
+      turningPoint: { move: saved.scenes.length - 2, sentence: differencesIn(saved)[0] ?? '' },
     },
   };
 }
@@ -107,14 +109,25 @@ export function savedView(
   count: number,
 ): GameContent {
   const isAtEnd = count === saved.scenes.length - 1;
-  const difference = saved.scenes[count]?.caption ?? '';
   return {
     heading: isAtEnd ? `The rule stops this run in move ${count}` : 'The same moves, with the rule',
-    lead: html`<b class="rule-back">The rule is back:</b> ${afterColon(rule.rule)}`,
+    lead: html`<b class="rule-back">The rule is back:</b> ${midSentence(rule.rule)}`,
     status: count > 0 ? undefined : 'This is where the game began.',
-    ending: isAtEnd ? { isWin: false, panel: savedPanel(host, rule, difference) } : undefined,
+    ending: isAtEnd
+      ? { isWin: false, panel: savedPanel(host, rule, differencesIn(saved)) }
+      : undefined,
     ...afterMoves(saved, count),
   };
+}
+
+/** What a process did without the rule, what it does with it, and which move that prevents, if any. */
+function differencesIn({ scenes }: Replays['saved']): readonly string[] {
+  return scenes.at(-1)?.caption.split(/(?<=\.) (?=With it, |So move )/) ?? [];
+}
+
+/** Letting the clock run saves moves without taking any skill, so only a win that's played by hand sets a par. */
+export function isAbovePar({ win }: BreakableRule, moveCount: number): boolean {
+  return !win.includes(LET_TIME_PASS) && moveCount > win.length;
 }
 
 function afterMoves(
@@ -135,11 +148,11 @@ export function taskOf({ tour }: TourHost): string {
 }
 
 function flawOf({ flaw }: BreakableRule): Html {
-  return html`<b class="rule-missing">One rule is missing:</b> ${afterColon(flaw)}`;
+  return html`<b class="rule-missing">One rule is missing,</b> so ${midSentence(flaw)}`;
 }
 
 /** Only words that can't be names lose their capital letter. */
-function afterColon(sentence: string): string {
+function midSentence(sentence: string): string {
   return sentence.replace(/^(An?|The|Each|Every|Only|Half|In|After)\b/, (word) =>
     word.toLowerCase(),
   );

@@ -19,6 +19,7 @@ import {
   brokenView,
   demonstrationView,
   type GameContent,
+  isAbovePar,
   playingView,
   savedView,
   taskOf,
@@ -187,7 +188,7 @@ class Game {
     if (rule.recorded) this.#keepWin();
     const isAtAddress = replays === this.#played?.replays;
     const isOwn = isAtAddress && isOwnWin(host.id, this.#path);
-    const canBeShorter = this.#moves.length > rule.win.length;
+    const canBeShorter = isAbovePar(rule, this.#moves.length);
     const again = !isOwn ? 'Try it yourself' : canBeShorter ? 'Try for fewer moves' : 'Play again';
     const share = () => copyLink(host.gameAddress(this.#path));
     const restore = () =>

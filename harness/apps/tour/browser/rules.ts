@@ -12,7 +12,7 @@ export interface BreakableRule extends SwitchOnPage {
   readonly slug: string;
 }
 
-export function rulesOf({ tour }: TourHost): readonly BreakableRule[] {
+export function rulesOf({ tour }: Pick<TourHost, 'tour'>): readonly BreakableRule[] {
   return (tour.switches ?? []).map((rule, i) => {
     const { title = `Rule ${i + 1}` } = rule;
     return { ...rule, title, slug: slugOf(title) };
