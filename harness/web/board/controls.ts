@@ -44,7 +44,8 @@ export function controlsOf(
     else if (ownTimeouts.includes(move)) add('requests', 'request', ICONS.clock, sentence);
     else if (move === plainCrash) add('power', 'tool crash', ICONS.bolt, 'Crash', `crash ${id}`);
     else if (crashes.includes(move)) add('rare', 'tool crash', ICONS.bolt, words);
-    else if (words === 'restarts') add('power', 'tool restart', ICONS.undo, 'Restart');
+    else if (words === 'restarts')
+      add('power', 'tool restart', ICONS.undo, 'Restart', `Restart: ${move}`);
     else add('requests', 'request', ICONS.next, sentence);
   }
   const shown = firstTimer(process, [...process.timers.keys()]);

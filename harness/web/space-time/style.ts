@@ -40,9 +40,10 @@ svg .event.marked text { font-weight: 600; }
 svg .marked text, svg .current text { stroke-width: 0; }
 svg .across { stroke: var(--fault); stroke-dasharray: 8 4; }
 svg .cut text, svg .heal text { fill: var(--fault); font-weight: 600; }
-svg .aside { opacity: 0.28; }
-svg .future { opacity: 0.3; }
-svg .aside.future { opacity: 0.16; }
+svg :is(.aside, .future) > * { opacity: 0.3; }
+svg .aside.future > * { opacity: 0.16; }
+/* Words fade less than lines, so that they can still be read. */
+svg g:is(.aside, .future, .aside.future) > text { fill: var(--ink); opacity: 0.64; }
 svg .thread .line { stroke-width: 3; }
 svg .thread .dot, svg .thread circle { stroke: var(--ink); stroke-width: 3; stroke-opacity: 0.55; }
 svg .event.current .dot { stroke: var(--ink); stroke-width: 3; }
