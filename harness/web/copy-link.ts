@@ -7,6 +7,11 @@ export async function copyLink(hash: string): Promise<string> {
     return `The link is copied.${limit}`;
   } catch {
     // Browsers withhold the clipboard from pages without HTTPS.
+    if (window.parent !== window) {
+      // In the room's frame, the address bar shows the room's address instead of ours.
+      prompt('Copy this link:', href);
+      return '';
+    }
     history.replaceState(history.state, '', href);
     return `Copy the address of this page.${limit}`;
   }

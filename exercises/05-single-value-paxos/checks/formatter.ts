@@ -22,7 +22,7 @@ export const formatter: Formatter<Message> = {
   timeouts: (timer) => (timer.startsWith(SLOW_DISK_TIMER) ? 'gets to the accept' : undefined),
   // A process after an event: what it `is`, and the value that it `has`, with the ballot in `small` print.
   stands: (seen) => acceptorInFields(seen) ?? (seen.isDown ? afterCrash(seen) : withProgress(seen)),
-  legend: 'p is a proposer, a an acceptor, and 1.p2 is round 1 of p2.',
+  legend: 'Proposers (p) ask acceptors (a). Ballot 1.p2 is round 1 of p2.',
 };
 
 /** An acceptor that keeps its promise and its vote as the solution does. Undefined for any other process. */

@@ -24,6 +24,7 @@ export async function caseOf(exercise: Exercise): Promise<Case> {
   }
   const [solution, ...others] = await rightAnswers(exercise);
   const { records, shortest } = knownRuns(exercise);
+  const formatter = join(dirname(exercise.test), 'checks/formatter.ts');
   return {
     number: numberOf(exercise),
     title: exercise.title,
@@ -31,6 +32,7 @@ export async function caseOf(exercise: Exercise): Promise<Case> {
     game,
     drawingFile: relative(dirname(exercise.test), drawingFile(exercise)).replaceAll('\\', '/'),
     figures: await testsOnPage(exercise, drawingFile(exercise)),
+    formatter: existsSync(formatter) ? await testsOnPage(exercise, formatter) : undefined,
     solution: solution?.code ?? '',
     alsoRight: others.map(({ title, edit, code }) => (edit ? { title, edit } : { title, code })),
     bugs: (await knownMistakes(exercise)).map((each) => ({

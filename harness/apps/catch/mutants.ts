@@ -5,6 +5,7 @@ import { BadSchedule, type Schedule } from '../../engine/scripted/schedule.ts';
 import { RunStopped } from '../../engine/simulator/event-loop.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { OffScript } from '../../engine/simulator/simulation.ts';
+import type { Sentences } from '../../engine/simulator/trace.ts';
 import type { BestRuns } from './best-runs.ts';
 import { drawn, type Game } from '../../engine/contracts/game.ts';
 
@@ -20,6 +21,8 @@ export interface Case {
   readonly drawingFile: string;
   /** `drawingFile`, compiled. */
   readonly figures: CompiledTests;
+  /** `checks/formatter.ts`, compiled, if the exercise has that file. */
+  readonly formatter: CompiledTests | undefined;
   readonly solution: string;
   /** Other right answers, as edits of the solution or as whole files. */
   readonly alsoRight: readonly ({ readonly title: string } & (Edited | Whole))[];
@@ -44,6 +47,8 @@ export interface Mutants {
   /** The solution comes first. */
   readonly right: readonly Suspect[];
   readonly wrong: readonly Suspect[];
+  /** The exercise's words for its messages. */
+  readonly says: Sentences | undefined;
 }
 
 /** A right answer, or a mutant with a known mistake. */
@@ -74,7 +79,22 @@ export function loadMutants(data: Case, evaluate: Evaluate): Mutants {
     };
   };
   const right = [{ title: SOLUTION, edit: [] }, ...data.alsoRight];
-  return { game: data.game, right: right.map(suspect), wrong: data.bugs.map(suspect) };
+  return {
+    game: data.game,
+    right: right.map(suspect),
+    wrong: data.bugs.map(suspect),
+    says: sentencesOf(data, evaluate),
+  };
+}
+
+/** Each exercise exports its formatter under another name, so we look for the export that has sentences. */
+function sentencesOf({ formatter, solution }: Case, evaluate: Evaluate): Sentences | undefined {
+  if (formatter === undefined) return undefined;
+  const exported = moduleOf(
+    formatter,
+    evaluate,
+  )(exportsOf({ code: solution, path: PROGRAM }, evaluate));
+  return Object.values(exported as object).find((each) => each?.says)?.says;
 }
 
 /** Where a program deviated from a schedule. */

@@ -14,5 +14,5 @@ export function traceOf({ columns, rows }: Schedule, mutants: Mutants): TraceDat
     runCheckOnce('catch', () => mutants.right[0]?.drawing(text)),
   );
   const [longest] = traces.toSorted((a, b) => b.length - a.length);
-  return longest && traceData(longest, []);
+  return longest && traceData(Object.assign(longest, { says: longest.says ?? mutants.says }), []);
 }

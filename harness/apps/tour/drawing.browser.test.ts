@@ -95,6 +95,13 @@ describe.skipIf(lacksChromium)(`a tour's picture on a phone${ifSkipped}`, () => 
     expect(await boxes('.quorum')).toEqual([]);
   });
 
+  test("the sequence diagram doesn't repeat a new state as a note", async () => {
+    await open('06', 5);
+    expect((await texts('#summary li')).join().match(/leader in term 1|leads term 1/g)).toEqual([
+      'leader in term 1',
+    ]);
+  });
+
   test('logs have a row for each server, and a column for each index', async () => {
     await open('11', 4);
     const commands = (await texts('#logs .cell')).map((cell) => /[a-z]/.exec(cell)?.[0] ?? '-');

@@ -1,11 +1,11 @@
 // A position as markup. It's the same for every size of the board, because only the style sheet arranges it.
-import { processesIn } from '../../engine/story/naming.ts';
+import { isSaidIn, processesIn } from '../../engine/story/naming.ts';
 import type { Position } from '../game/position.ts';
 import { type Html, html } from '../html.ts';
 import { stepOf } from '../space-time/layout.ts';
 import type { Moment, ProcessNow } from '../space-time/moments.ts';
 import { controlsOf } from './controls.ts';
-import { type Figures, isSaidIn } from './figures.ts';
+import type { Figures } from './figures.ts';
 import { drawMessage, waitingMessages } from './inbox.ts';
 
 export function drawPosition(position: Position, figures: Figures): Html {

@@ -1,5 +1,5 @@
 import type { ProcessView, Token } from '../../engine/story/formatter.ts';
-import { wordsOf } from '../../engine/story/naming.ts';
+import { isSaidIn } from '../../engine/story/naming.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 import { type Html, html } from '../html.ts';
@@ -140,14 +140,6 @@ export class Figures {
 export function firstTimer({ timers }: ProcessNow, names: readonly string[]): string | undefined {
   const running = [...timers].filter(([name]) => names.includes(name));
   return running.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)[0]?.[0];
-}
-
-/** Whether a text has each word of a phrase, apart from the words' endings. */
-export function isSaidIn(text: string, phrase: string): boolean {
-  const stemsOf = (it: string) =>
-    wordsOf(it).map((word) => word.replace(/^([a-z]{4})[a-z]+$/, '$1'));
-  const stems = stemsOf(text);
-  return stemsOf(phrase).every((stem) => stems.includes(stem));
 }
 
 function rawFields({ fields }: ProcessNow, before: ProcessNow): readonly Html[] {

@@ -45,7 +45,7 @@ export class GameScreen {
       heading: view.heading,
       lead: view.lead,
       switcher: view.switcher ?? '',
-      story: ending?.isWin ? storyOf(view) : '',
+      story: ending && position.violation ? storyOf(view) : '',
       diagram: moveDiagram(position, moves),
       status: view.status ?? latestMoveOf(view),
       ending: ending?.panel ?? '',

@@ -32,7 +32,13 @@ function drawMove(trace: TraceData, move: PastMove): Html {
   const message = messageOf(trace, event);
   if (message === undefined) {
     const words = event.words.replace(/^timer (.+) runs out$/, '$1 timer');
-    return labelAt(laneOf(event.process), event.kind === 'crash' ? 'deed mishap' : 'deed', words);
+    // A request's label may cover several lanes, so it has to say whose it is.
+    const subject = event.kind === 'step' ? `${event.process} ` : '';
+    return labelAt(
+      laneOf(event.process),
+      event.kind === 'crash' ? 'deed mishap' : 'deed',
+      subject + words,
+    );
   }
   const [from, to] = [laneOf(message.process), laneOf(message.to)];
   const fate =

@@ -54,7 +54,8 @@ export function narrate(trace: TraceData, move: PastMove): string {
     return `${process} crashes${restarts}${loss ? `, and ${loss.words}` : ''}.`;
   }
   const sent = all.find((entry): entry is Send => entry.kind === 'send');
-  const sending = sent && `${sent.to === message?.process ? 'answers' : 'sends'} “${sent.label}”`;
+  const sending =
+    sent && `${sent.to === message?.process ? 'answers' : 'sends'} ${quoted(sent.label)}`;
   // The note of a request only repeats the request's own words.
   const isNoteNews = note !== undefined && kind !== 'step' && VERB_PHRASE.test(note.words);
   const reaction = isNoteNews ? note.words : (sending ?? (note && deedIn(note)));
@@ -63,17 +64,23 @@ export function narrate(trace: TraceData, move: PastMove): string {
     return `${process} ${deed}${reaction ? `, and ${reaction}` : ''}.`;
   }
   const copy = hasEntry(trace, move, 'duplicate') ? 'a duplicate of ' : '';
-  const what = `${copy}“${message.label}” from ${message.process}`;
+  const what = `${copy}${quoted(message.label)} from ${message.process}`;
   if (kind === 'lose')
     return `${message.to} never gets ${what}: ${words.split(' is lost: ').at(-1)}.`;
-  if (isIgnoredMessage(trace.entries, event.index, event.fields !== undefined))
+  // A client without any fields only looks at what it gets, which isn't the same as ignoring it.
+  const hasState = trace.entries.some((entry) => entry.process === process && entry.fields);
+  if (hasState && isIgnoredMessage(trace.entries, event.index, event.fields !== undefined))
     return `${process} ignores ${what}.`;
   return `${process} gets ${what}, and ${reaction ?? 'sends nothing'}.`;
 }
 
 /** A note as the rest of a sentence about its process. */
 function deedIn({ words }: EntryData): string {
-  return VERB_PHRASE.test(words) ? words : `reports “${words}”`;
+  return VERB_PHRASE.test(words) ? words : `reports ${quoted(words)}`;
+}
+
+function quoted(text: string): string {
+  return `“${text.replaceAll('"', "'")}”`;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isSaidIn } from '../../engine/story/naming.ts';
 import { escape } from '../../engine/text/escape.ts';
 import { plural } from '../../engine/text/plural.ts';
 import type { EntryData } from '../../engine/story/trace-data.ts';
@@ -101,8 +102,13 @@ function results(
     const change = table.change(step.before, step.after).trim();
     // A note that only repeats its call or the new state adds nothing.
     const repeated = summary.isPart ? [step.first.words, step.after?.is] : [];
+    const { is = '', has = [] } = step.after?.is === step.before?.is ? {} : (step.after ?? {});
+    const newState = [is, ...has.map(({ value }) => value)].join(' ');
     const spoken = step.effects.filter(
-      ({ kind, words }) => SPOKEN.has(kind) && !repeated.includes(words),
+      ({ kind, words }) =>
+        SPOKEN.has(kind) &&
+        !repeated.includes(words) &&
+        !(kind === 'note' && is && isSaidIn(newState, words)),
     );
     // A whole batch may be applied in one step.
     const said = spoken

@@ -22,12 +22,11 @@ export async function fromLink(
   if (link === 'other version' || !exercise.id.startsWith(name)) return OTHER_LINK;
   const { code = exercise.stub, tests = exercise.version } = link;
   if (missingIn(code, exercise) !== undefined) return OTHER_LINK;
-  if (tests !== exercise.version) {
-    const replay = link.replay && { ...link.replay, isOfOtherTests: true };
-    return { code, link: { ...link, replay }, sentence: CHANGED };
-  }
-  const kept = own === exercise.stub ? '' : ' For yours, click "Bring back".';
-  return { code, link, sentence: code === own ? '' : `This code came with the link.${kept}` };
+  const kept = own === exercise.stub ? '' : ' Yours is kept: click "Bring back" above the editor.';
+  const sentence = code === own ? '' : `This code came with the link.${kept}`;
+  if (tests === exercise.version) return { code, link, sentence };
+  const replay = link.replay && { ...link.replay, isOfOtherTests: true };
+  return { code, link: { ...link, replay }, sentence: `${sentence} ${CHANGED}`.trim() };
 }
 
 /**

@@ -79,7 +79,8 @@ function exerciseAt({ entry }: StagePlace): Exercise {
 async function isRunOfOutage(place: StagePlace): Promise<boolean> {
   if (place.link === undefined || !place.entry.outage) return false;
   const link = await decodeLink(place.link);
-  return typeof link !== 'string' && link.route !== undefined && link.code === undefined;
+  // Build would show the solved run, so a link that can't be read goes to the game, which says what's wrong with it.
+  return typeof link === 'string' || (link.route !== undefined && link.code === undefined);
 }
 
 document.addEventListener('click', (event) => {

@@ -76,7 +76,7 @@ export class Play {
   get moves(): readonly PastMove[] {
     const { trace, turns, path } = this.run;
     const startOf = (turn: number) => turns[turn]?.entry ?? trace.entries.length;
-    return path.map((name, i) => ({ name, first: startOf(i), last: startOf(i + 1) - 1 }));
+    return path.map((_, i) => ({ first: startOf(i), last: startOf(i + 1) - 1 }));
   }
 
   /** Whether any step was chosen, and didn't happen by itself. */

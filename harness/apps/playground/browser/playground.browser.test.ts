@@ -473,7 +473,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     test('on the home page of the whole course, and in "Catch the bugs"', async () => {
       await visit(tab, 'outages');
       await expectNoBarrier('.outage-cards a');
-      await visit(tab, '', join(dirname(file), 'catch.html'));
+      await visit(tab, '03/break');
+      await expectNoBarrier('#article .choices');
+      await tab.getByRole('link', { name: 'Catch the bugs' }).click();
+      await tab.waitForURL(/catch\.html\?03$/);
       await expectNoBarrier('#score b');
     });
 
@@ -562,6 +565,25 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await other.locator('#site-name').click();
     await other.getByRole('link', { name: /chat titles.*Fixed: Request Pipeline/ }).waitFor();
     expect(await other.getByRole('link', { name: 'Fixed:' }).count()).toBe(1);
+  });
+
+  test('"Show me" plays an outage move by move, and earns no tick', async () => {
+    const tab = await browser.newPage();
+    onTestFinished(() => tab.close());
+    await tab.clock.install({ time: 0 });
+    await visit(tab, 'aws-dns', outages);
+    await tab.getByRole('button', { name: 'Show me' }).waitFor();
+    await tab.clock.pauseAt(3_600_000);
+    await tab.getByRole('button', { name: 'Show me' }).dispatchEvent('click');
+    const moveCounts: number[] = [];
+    do {
+      await tab.locator('#game [aria-busy=false]').waitFor();
+      moveCounts.push(await tab.locator('.game-diagram li').count());
+      await tab.clock.fastForward(2_000);
+    } while (moveCounts.at(-1) !== moveCounts.at(-2));
+    expect(moveCounts.slice(0, 3)).toEqual([0, 1, 2]);
+    expect(await tab.innerText('.game-heading')).toBe("That's the outage");
+    expect(await tab.getByRole('img', { name: 'Done:' }).count()).toBe(0);
   });
 
   test('the list folds most outages, and stepping back leads from the alarm of one to its cause', async () => {
@@ -786,7 +808,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const link = storedBy('811bf451', 'link');
     const tab = await emptyTab();
     await tab.goto(`${pathToFileURL(file).href}${link}`);
-    await tab.getByText('another version of the tests').waitFor();
+    await tab.getByText(/This code came with the link.*another version of the tests/).waitFor();
     await says(/but only .* was safe/, tab);
   });
 

@@ -15,10 +15,14 @@ export function showStepNotes({ exercise, text }: State, step: string | undefine
     .at(-1);
   const skipped = stepsIn(text).find((todo) => Number.parseInt(todo.number) < number)?.number;
   fill('step-notes', [
-    broken ? html`<p><b>The rule that you broke belongs here.</b> ${broken.rule}</p>` : '',
+    broken
+      ? html`<p>
+          <b>In the end, this step has to keep the rule that you broke.</b> ${broken.rule}
+        </p>`
+      : '',
     skipped
       ? html`<p>
-          The tests may not get this far until the earlier steps are written.
+          Write the earlier steps first, or the tests may not get this far.
           <button type="button" data-step="${skipped}">Go to step ${skipped}</button>
         </p>`
       : '',

@@ -67,7 +67,9 @@ export function show(state: State, line: number): void {
   showVerdicts(exercise, state.text, state.outcomes, state.judging, outcome?.id);
   showStale(state);
   showTaskAt(state, line);
-  element('how').textContent = trouble?.isHalfTyped ? trouble.sentence : AS_YOU_TYPE;
+  const isFirstRun = state.judging !== undefined && state.outcomes.size < exercise.promises.length;
+  const activity = isFirstRun ? 'The tests are running…' : AS_YOU_TYPE;
+  element('how').textContent = trouble?.isHalfTyped ? trouble.sentence : activity;
   element('how').className = trouble?.isHalfTyped ? 'trouble' : '';
   showHints(state, pane, isOwn);
 

@@ -35,10 +35,7 @@ export function mountOutageGame(
       <strong>${new Html(outage.task)}</strong>`,
     // No outage needs a fault beyond those of its story, so they would only distract.
     position: { ...play.position, faults: [] },
-    actions: [
-      ...game.waysBack(play),
-      { label: 'Show me', run: () => game.follow(game.shortest, 'demonstration') },
-    ],
+    actions: [...game.waysBack(play), { label: 'Show me', run: () => game.demonstrate() }],
     moreActions: [share],
   });
 

@@ -1,6 +1,7 @@
 // A game on one of the model checker's small systems, in which the player chooses the order of events. Outages and
 // "What if…?" are both played this way.
 import type { Route } from '../../../../engine/guarantee/searching/walk-through.ts';
+import { mayAnimate } from '../../../../web/dom.ts';
 import { GameScreen } from '../../../../web/game/game-screen.ts';
 import type { GameAction, GameView } from '../../../../web/game/game-view.ts';
 import { narrate } from '../../../../web/game/narration.ts';
@@ -40,6 +41,7 @@ export class WalkGame {
   #shown: Play | undefined;
   #walked: Play | undefined;
   #warning: string | undefined;
+  #nextMove: ReturnType<typeof setTimeout> | undefined;
 
   constructor(container: HTMLElement, setup: WalkSetup) {
     this.#setup = setup;
@@ -49,14 +51,27 @@ export class WalkGame {
   }
 
   close(): void {
+    clearTimeout(this.#nextMove);
     this.#thread.close();
   }
 
   follow(route: Route | undefined, origin: WalkGame['origin'] = 'player'): void {
     if (route === undefined) return;
+    clearTimeout(this.#nextMove);
     this.origin = origin;
     this.#warning = undefined;
     this.#ask(route, false);
+  }
+
+  /** Plays the shortest counterexample move by move, until the player steps in. With reduced motion, it shows the end. */
+  demonstrate(moveCount = 0): void {
+    if (this.shortest === undefined) return;
+    const { system, path } = this.shortest;
+    const isAtEnd = moveCount >= path.length || !mayAnimate();
+    this.follow(
+      isAtEnd ? this.shortest : { system, path: path.slice(0, moveCount) },
+      'demonstration',
+    );
   }
 
   /** "Undo" and "Start over". */
@@ -124,6 +139,8 @@ export class WalkGame {
       status: this.#warning ?? deadEndOf(play) ?? forcedMovesOf(play),
     });
     if (this.origin === 'address') focusHeading(this.#container);
+    if (this.origin === 'demonstration' && play.sentence === undefined)
+      this.#nextMove = setTimeout(() => this.demonstrate(play.moves.length + 1), MOVE_MS);
   }
 }
 
@@ -151,5 +168,7 @@ function forcedMovesOf({ trace, moves, forcedSteps }: Play): Html | undefined {
 
 const UNREADABLE_RUN =
   "That link's moves are cut off or from another version of this page, so the game starts afresh.";
+/** Long enough to read the sentence about a move. */
+const MOVE_MS = 1_800;
 /** One run takes milliseconds, so this only stops code that never ends. */
 const TIMEOUT_MS = 10_000;
