@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readSchedule } from '../../engine/scripted/schedule.ts';
+import { runIn } from '../../engine/contracts/game.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { caseOf } from './case.ts';
@@ -8,6 +8,6 @@ import { traceOf } from './picture.ts';
 
 test("a run's messages read as they do in the exercise's counterexamples", async () => {
   const mutants = loadMutants(await caseOf(findExercise('06')), evaluate);
-  const { entries } = traceOf(readSchedule(mutants.game.begin), mutants)!;
+  const { entries } = traceOf(runIn(mutants.game.begin, mutants.game)!, mutants)!;
   expect(entries.map((entry) => entry.kind === 'send' && entry.label)).toContain('yes, term 4');
 });

@@ -10,9 +10,11 @@ import { type Mutants } from './mutants.ts';
 export function traceOf({ columns, rows }: Schedule, mutants: Mutants): TraceData | undefined {
   const text = drawn({ columns, rows: [...rows, { deed: 'the end', answers: new Map() }] });
   const traces: Trace[] = [];
-  withSettings({ traces, remembers: true }, () =>
-    runCheckOnce('catch', () => mutants.right[0]?.drawing(text)),
-  );
+  // This loads the program, which can't be done from inside a check.
+  const drawing = mutants.right[0]?.drawing;
+  withSettings({ traces, remembers: true }, () => runCheckOnce('catch', () => drawing?.(text)));
   const [longest] = traces.toSorted((a, b) => b.length - a.length);
-  return longest && traceData(Object.assign(longest, { says: longest.says ?? mutants.says }), []);
+  return (
+    longest && traceData(Object.assign(longest, { says: { ...mutants.says, ...longest.says } }), [])
+  );
 }

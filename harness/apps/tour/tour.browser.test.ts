@@ -188,9 +188,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await page.locator('.game-diagram li').count()).toBe(moves);
   });
 
-  test("the story of a win tells the flaw's effect, even if it came while time passed", async () => {
+  test("the clock stops at a win, whose story tells the flaw's effect", async () => {
     await open('');
     await follow('#break/vote-only-once/s1-election-timeout.s2-election-timeout.run-100-ms');
+    for (const id of ['s1', 's2']) expect(await stateOf(id)).toMatch(/leader/i);
     expect(await text('.game-story')).toMatch(/Move 3\s+Without the rule, s\d sends “yes/);
   });
 

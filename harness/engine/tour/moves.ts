@@ -15,7 +15,8 @@ export interface Move {
 }
 
 /** All moves that are possible now. */
-export function possibleMoves(director: Director, { calls, crashes }: TakeOver): readonly Move[] {
+export function possibleMoves(director: Director, takeOver: TakeOver): readonly Move[] {
+  const { calls, crashes } = takeOver;
   const { world } = director;
   const { trace } = world;
   const moves: Move[] = [];
@@ -42,12 +43,19 @@ export function possibleMoves(director: Director, { calls, crashes }: TakeOver):
   }
   for (const [id, words, act] of calls?.(trace) ?? [])
     if (world.machine(id).up) offer('choice', `${id} ${words}`, () => world.call(id, words, act));
-  offer('world', LET_TIME_PASS, () => world.runFor(RUN_MS));
+  offer('world', LET_TIME_PASS, () => letTimePass(director, takeOver));
   offer('world', 'Lose all messages', () => {
     for (const { id, make } of moves) if (id.startsWith('lose ')) make();
   });
   if (director.isPartitioned) offer('world', 'Heal the network', director.heal);
   return moves;
+}
+
+/** Stops as soon as the challenge is met, because later events could hide that, as when two leaders depose each other. */
+function letTimePass({ world }: Director, takeOver: TakeOver): void {
+  const untilMs = world.nowMs + RUN_MS;
+  while (world.step(untilMs)) if (takeOver.findViolation(world.trace) !== undefined) return;
+  world.runFor(untilMs - world.nowMs);
 }
 
 /** A message by its link and type, such as `s1 → s2 RequestVote`. The second of these ends in ` 2`. */

@@ -150,7 +150,8 @@ export class GameBoard extends HTMLElement {
     const height = isOver && isNarrow ? 0 : this.clientHeight;
     board.style.cssText = `--count: ${order.length}; --letters: ${figures.letters}; --column: ${columnPx}px; --height: ${height}px; --rows: ${rows}`;
     this.#drawWires();
-    if (board.scrollHeight > board.clientHeight) {
+    const boxes = [board, ...(hasRows ? this.#all('#seats') : [])];
+    if (boxes.some((box) => box.scrollHeight > box.clientHeight)) {
       board.classList.add('tight');
       this.#drawWires();
     }

@@ -9,6 +9,7 @@ export const BOARD_STYLE = `${FIGURE_STYLE}
 #seats, .seat, .process { display: grid; min-width: 0; }
 #legend { flex: none; min-height: 20px; padding-top: 3px; }
 #seats { flex: 1; min-height: 0; }
+.rows.tight #seats { overflow: hidden auto; }
 .ring { --name: clamp(11.5px, var(--ring) * 1.1 / var(--letters), 9px + var(--ring) * 0.135); }
 button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; touch-action: manipulation; }
 :focus-visible { outline: 2px solid var(--ink); outline-offset: -1px; }
