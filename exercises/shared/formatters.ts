@@ -113,7 +113,7 @@ export function raftVoter(seen: Seen<unknown>): ProcessView | undefined {
   return role && { ...role, also, has: votedFor ? [...votes, { place, value: votedFor }] : votes };
 }
 
-export const VOTES = 'Each server shows its vote in each term.';
+export const VOTES = 'its vote in each term';
 
 /** A Raft server with its vote of the current term: `voted for s1`. */
 export function raftCurrentVote(seen: Seen<unknown>): ProcessView | undefined {
@@ -143,7 +143,7 @@ export function raftLog<Entry extends { readonly term: number }>(
   });
 }
 
-export const ENTRIES = 'Each entry has its term, and ✓ means committed.';
+export const ENTRIES = 'entries, with their terms. ✓ committed';
 
 interface Stored {
   readonly type: string;
@@ -185,4 +185,6 @@ function replicaInMessages({ got, sent, before }: Seen<Stored>): ProcessView | u
   return { is: '', has: version.counter === 0 ? others : [...others, token] };
 }
 
-export const VERSIONS = "Each replica shows its value and that value's version.";
+export const REPLICA_LEGEND: string = "Each replica shows its value and that value's version.";
+/** @deprecated Use `REPLICA_LEGEND`. People's own exercises import this name, whose text is also its released type. */
+export const VERSIONS = 'the newest value that it got or reported, with its version';

@@ -3,7 +3,7 @@ import { show, type Formatter } from '#harness';
 import {
   replicaOf,
   tally,
-  VERSIONS,
+  REPLICA_LEGEND,
   type ProcessView,
   type Seen,
 } from '../../shared/formatters.ts';
@@ -27,7 +27,7 @@ export const quorumReads: Formatter<Message> = {
       `#${request} ${key} is ${show(value)}, ${nameOf(version)}`,
   },
   stands: (seen) => clientOf(seen) ?? replicaOf(seen),
-  legend: VERSIONS,
+  legend: REPLICA_LEGEND,
 };
 
 /** A client's operation and what it waits for, or else how its last operation ended. */

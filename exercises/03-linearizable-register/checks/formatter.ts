@@ -1,6 +1,6 @@
 // How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
-import { replicaOf, VERSIONS } from '../../shared/formatters.ts';
+import { replicaOf, REPLICA_LEGEND } from '../../shared/formatters.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message } from '../linearizable-register.ts';
 
@@ -13,5 +13,5 @@ export const oneRegister: Formatter<Message> = {
     stored: ({ request }) => `#${request} stored`,
   },
   stands: replicaOf,
-  legend: VERSIONS,
+  legend: REPLICA_LEGEND,
 };

@@ -1,6 +1,6 @@
 // How diagrams word messages (`says`) and timers (`timeouts`), and what they show of a server's state (`stands`).
 import { show, type Formatter } from '#harness';
-import { ENTRIES, raftLog, raftRole } from '../../shared/formatters.ts';
+import { raftLog, raftRole } from '../../shared/formatters.ts';
 import type { AnyMessage, Logged } from './messages.ts';
 import { TIMERS } from './server.ts';
 
@@ -40,5 +40,5 @@ export const formatter: Formatter<AnyMessage> = {
     const has = raftLog(seen, (entry: Logged) => entry.value ?? 'empty');
     return role && { ...role, also: `value ${show(value)}, ${lastApplied} applied`, has };
   },
-  legend: ENTRIES,
+  legend: 'Each entry has its term, and ✓ means committed.',
 };
