@@ -180,7 +180,10 @@ export class Picture {
     canvas.setAttribute('width', String(sight.width * scale));
     canvas.setAttribute('height', String(height * scale));
     canvas.innerHTML = draw(sight, top, top + height);
-    box.setAttribute('aria-activedescendant', `e${rows[rowOf[this.#cursor] as number]}`);
+    // Only the rows in sight are drawn, and an empty run has none.
+    const active = canvas.querySelector(`#e${rows[rowOf[this.#cursor] as number]}`);
+    if (active) box.setAttribute('aria-activedescendant', active.id);
+    else box.removeAttribute('aria-activedescendant');
     if (this.#isMoved) this.#moved();
     this.#isMoved = false;
   }

@@ -639,10 +639,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
     const loop = stub.replace('this.queue.push(from);', 'for (;;);');
     test.each([
-      ['cut off', async () => (await encodeLink({ tests, code: loop })).slice(0, -9), 'is missing'],
       ['for other classes', () => encodeLink({ tests, code: 'class Gone {}' }), 'another version'],
       ['an infinite loop', () => encodeLink({ tests, code: loop }), 'never ends'],
-      ['in a later format', async () => '3.abc', 'another version'],
     ])('a link that is %s gets a sentence, and the original', async (_, part, sentence) => {
       await follow(await part());
       await tells(sentence);
@@ -650,11 +648,22 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tells("That's the outage");
     });
 
-    test('a game whose moves are cut off starts afresh, and says so', async () => {
-      await visit(phone, 'chatgpt/break/2.abc', outages);
-      await tells('starts afresh');
-      await move('anna closes the page', phone).waitFor();
-    });
+    test.each([
+      ['whose moves are cut off', async () => '/break/2.abc'],
+      [
+        'whose code is cut off',
+        async () => `=${(await encodeLink({ tests, code: loop })).slice(0, -9)}`,
+      ],
+      ['in a later format', async () => '=3.abc'],
+    ])(
+      'a link %s says so, and starts the game instead of showing its solution',
+      async (_, rest) => {
+        await phone.goto('about:blank');
+        await visit(phone, `chatgpt${await rest()}`, outages);
+        await tells('starts afresh');
+        await move('anna closes the page', phone).waitFor();
+      },
+    );
 
     test('a link of format 1 still brings its code', async () => {
       await follow(deflateRawSync(solutionOf(chatgpt)).toString('base64url'));

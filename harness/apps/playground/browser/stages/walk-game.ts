@@ -167,7 +167,7 @@ function forcedMovesOf({ trace, moves, forcedSteps }: Play): Html | undefined {
 }
 
 const UNREADABLE_RUN =
-  "That link's moves are cut off or from another version of this page, so the game starts afresh.";
+  'That link is cut off or from another version of this page, so the game starts afresh.';
 /** Long enough to read the sentence about a move. */
 const MOVE_MS = 1_800;
 /** One run takes milliseconds, so this only stops code that never ends. */
