@@ -3,7 +3,7 @@ import { escape } from '../../engine/text/escape.ts';
 import { SITE_NAME } from '../../web/icons.ts';
 import { bundleScript } from '../../workspace/build/page-script.ts';
 import { pageStyle } from '../../workspace/build/page-style.ts';
-import { dataScript } from '../trace/trace-page.ts';
+import { codeScript, dataScript } from '../../web/script-elements.ts';
 import type { TourData } from './browser/host.ts';
 
 let scripts: Promise<readonly [page: string, worker: string]> | undefined;
@@ -32,7 +32,7 @@ export async function tourPage(data: TourData): Promise<string> {
 <nav aria-label="Stages"><button id="learn">Learn</button><button id="break" title="b">Break it</button></nav>
 </header>
 <main id="stage"></main>
-${dataScript('data', data)}${dataScript('worker', worker)}<script>${script.replaceAll('</script', '<\\/script')}</script>
+${dataScript('data', data)}${dataScript('worker', worker)}${codeScript(script)}
 </body>
 </html>
 `;

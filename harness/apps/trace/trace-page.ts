@@ -6,6 +6,7 @@ import type { TraceData } from '../../engine/story/trace-data.ts';
 import { scorecardHtml } from '../../engine/story/scorecard.ts';
 import { SITE_NAME } from '../../web/icons.ts';
 import { SCORECARD_STYLE } from '../../web/scorecard-style.ts';
+import { codeScript, dataScript } from '../../web/script-elements.ts';
 import { SITE_BAR } from '../../web/site-bar.ts';
 import { STYLE } from '../../web/space-time/style.ts';
 import { TURNS_STYLE, turnsHtml } from '../../web/turns.ts';
@@ -89,7 +90,7 @@ ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
 </aside>
 <pre id="ran" tabindex="0" role="group" aria-label="Your code, as it ran"${steps.length > 0 ? '' : ' hidden'}></pre>
 </main>
-${dataScript('data', data)}${dataScript('recording', { suspects, steps })}<script>${script.replaceAll('</script', '<\\/script')}</script>
+${dataScript('data', data)}${dataScript('recording', { suspects, steps })}${codeScript(script)}
 </body>
 </html>
 `;
@@ -114,11 +115,6 @@ export function goodRunPage(
 
 export function whoseWork(isOwn: boolean): string {
   return `${isOwn ? 'your code' : 'our solution'} at work`;
-}
-
-export function dataScript(id: string, data: unknown): string {
-  const json = JSON.stringify(data).replaceAll('<', '\\u003c');
-  return `<script id="${id}" type="application/json">${json}</script>\n`;
 }
 
 const FILTER =

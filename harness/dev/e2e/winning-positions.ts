@@ -3,7 +3,7 @@ import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { type Route, routeOf, walkThrough } from '../../engine/guarantee/searching/walk-through.ts';
 import type { PlayedTour } from '../../engine/tour/play-tour.ts';
-import type { Position } from '../../web/game/position.ts';
+import { movesOnBoard, type Position } from '../../web/game/position.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { playSwitch, recordTour } from '../../workspace/exercises/good-run.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
@@ -53,16 +53,12 @@ export async function winOutage(outage: Exercise): Promise<WonGame> {
 }
 
 function positionAfter({ trace, clients, detour }: PlayedTour): Position {
-  const namesOf = (...kinds: readonly string[]) =>
-    detour?.moves.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
   return {
     trace,
     clients,
     cursor: trace.entries.length - 1,
     since: detour?.made.at(-1)?.first,
-    choices: namesOf('choice', 'timeout'),
-    faults: namesOf('fault'),
-    timeouts: namesOf('timeout'),
+    ...movesOnBoard(detour?.moves ?? []),
     violation: detour?.violation,
   };
 }

@@ -1,4 +1,5 @@
 import type { TraceData } from '../../engine/story/trace-data.ts';
+import type { FollowedDetour } from '../../engine/tour/detour.ts';
 
 /** One moment of a game, and the moves that are possible in it. Moves go by their names (`step-names.ts`). */
 export interface Position {
@@ -19,6 +20,20 @@ export interface Position {
   readonly timeouts?: readonly string[] | undefined;
   /** The sentence that says what is broken at this moment, if anything. It ends the game. */
   readonly violation?: string | undefined;
+}
+
+/** Sorts the possible moves of a tour's game into the lists of a position. */
+export function movesOnBoard(
+  moves: FollowedDetour['moves'],
+): Pick<Position, 'choices' | 'faults' | 'timeouts'> {
+  const named = (...kinds: readonly string[]) => [
+    ...new Set(moves.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
+  ];
+  return {
+    choices: named('choice', 'timeout'),
+    faults: named('fault'),
+    timeouts: named('timeout'),
+  };
 }
 
 /** A move that has been made, as the indexes of its first and its last entry in the trace. */

@@ -5,7 +5,7 @@ import { COLOURS } from './draw.ts';
 const SENDERS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'edge', 'ink'];
 
 /** The style of a run's picture. It inherits the tokens of `colours.css` from the page, also in a shadow tree. */
-export const PICTURE_STYLE = `
+const PICTURE_STYLE = `
 svg text { fill: var(--ink); paint-order: stroke; stroke: var(--ground); stroke-width: 4px; stroke-linejoin: round; }
 svg .head rect { fill: var(--ground); }
 svg .name { font-weight: 600; font-size: 13px; }
@@ -67,7 +67,7 @@ input[type='range'] { accent-color: var(--ink); min-width: 60px; }
 `;
 
 /** Values, and what's new about them. */
-export const TOKEN_STYLE = `
+const TOKEN_STYLE = `
 ins { padding: 0.1em 0.2em; border-radius: 0.3em; background: var(--changed); text-decoration: none; box-decoration-break: clone; }
 ins:has(.token) { padding: 0; background: none; }
 ins .token { position: relative; box-shadow: 0 0 0 1px var(--tone), 0 0 0 0.22em var(--changed); }
@@ -147,7 +147,7 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
 #picture:focus-visible { outline-offset: -3px; }
 #sheet { position: relative; min-height: 100%; }
 #canvas { position: sticky; top: 0; display: block; font-size: 12px; }
-#controls { flex: none; display: var(--controls, flex); flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--line); background: var(--panel); }
+#controls { flex: none; display: flex; flex-wrap: wrap; align-items: center; gap: 6px; padding: 8px 16px; border-top: 1px solid var(--line); background: var(--panel); }
 /* For a projector: the keys do the same as the controls. */
 #board#board { display: var(--board, block); }
 :host(.large) { --scale: 1.35; }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { codeScript, dataScript } from '../../web/script-elements.ts';
 import { save } from '../system/save.ts';
 import { bundleScript } from './page-script.ts';
 import { pageStyle } from './page-style.ts';
@@ -44,8 +45,8 @@ export async function writePages(
     const packed = gzipSync(parts, { level: 9 }).toString('base64');
     const opens = hash && `if (!location.hash) history.replaceState(null, '', '${hash}');`;
     const scripts = [
-      `<script type="application/json" id="start-data">${JSON.stringify(startData).replaceAll('<', '\\u003c')}</script>`,
-      `<script nonce="${NONCE}">${opens}${start.replaceAll('</script', '<\\/script')}</script>`,
+      dataScript('start-data', startData),
+      codeScript(opens + start, NONCE),
       `<script type="text/plain" id="packed">${packed}</script>`,
     ].join('');
     const text = read(`${folder}/index.html`)

@@ -7,6 +7,7 @@ import { LET_TIME_PASS } from '../../../engine/tour/moves.ts';
 import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
 import type { Replays } from '../../../engine/tour/replays.ts';
 import type { GameView } from '../../../web/game/game-view.ts';
+import { movesOnBoard } from '../../../web/game/position.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { brokenPanel, savedPanel } from './endings.ts';
 import type { TourHost } from './host.ts';
@@ -23,9 +24,6 @@ export function playingView(
   rule: BreakableRule | undefined,
   isOwnCode: boolean,
 ): GameContent {
-  const named = (...kinds: readonly string[]) => [
-    ...new Set(moves.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
-  ];
   const whose = isOwnCode
     ? html`<b>This is your code.</b> If it's right, you won't manage, so see what stops you.`
     : html`<b>No rule is missing,</b> so you won't manage. See what stops you.`;
@@ -40,9 +38,7 @@ export function playingView(
       nowMs,
       cursor: trace.entries.length - 1,
       since: made.at(-1)?.first ?? start,
-      choices: named('choice', 'timeout'),
-      faults: named('fault'),
-      timeouts: named('timeout'),
+      ...movesOnBoard(moves),
     },
     moves: made,
     status:
