@@ -135,7 +135,7 @@ describe('the hand-out', () => {
       expect(await get('/slides.js', attendees)).toMatch(/^The decks only open on the instructor/);
       expect(await get('/catch.html', attendees)).toContain('This course has no game.');
       const playground = await get('/playground.html', attendees);
-      const [, outline = ''] = /id="start-data">(.*?)</.exec(playground) ?? [];
+      const [, outline = ''] = /id="start-data"[^>]*>(.*?)</.exec(playground) ?? [];
       expect(JSON.parse(outline).groups).toEqual([{ name: 'Your course', blurb: '' }]);
       const [, packed = ''] = /id="packed">(.*?)</.exec(playground) ?? [];
       const { id, bets, stub } = JSON.parse(
