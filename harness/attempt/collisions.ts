@@ -1,4 +1,4 @@
-import { type Part, split } from './outline.ts';
+import { type DeclarationWords, split } from './outline.ts';
 import { wordsIn } from './scanner.ts';
 import { isTooOdd } from './steps.ts';
 
@@ -64,7 +64,7 @@ function adviceFor(member: Member, family: readonly Member[]): string | undefine
 }
 
 /** None for what can't hide anything, such as a static member or a signature without a body. */
-function memberOf(part: Part): readonly Member[] {
+function memberOf(part: DeclarationWords): readonly Member[] {
   const { owner, words } = part;
   if (owner === undefined) return [];
   const name = part.name.slice(owner.length + 1);
@@ -80,7 +80,7 @@ function memberOf(part: Part): readonly Member[] {
 }
 
 /** The fields of `constructor(readonly timeout: number)`. */
-function parameterFieldsOf(owner: string, { words }: Part): readonly Member[] {
+function parameterFieldsOf(owner: string, { words }: DeclarationWords): readonly Member[] {
   return words.flatMap(({ text, line, within }, i) => {
     const isField =
       within === '(' &&
@@ -92,7 +92,7 @@ function parameterFieldsOf(owner: string, { words }: Part): readonly Member[] {
   });
 }
 
-function textOf({ words }: Part): string {
+function textOf({ words }: DeclarationWords): string {
   return words.map(({ text }) => text).join(' ');
 }
 

@@ -1,7 +1,7 @@
 import { NAME, type Word, wordsIn } from './scanner.ts';
 
 /** A word, a string or a sign. */
-export interface Token {
+export interface CodeToken {
   readonly text: string;
   /** From 1. */
   readonly line: number;
@@ -16,10 +16,10 @@ export interface Declaration {
   readonly firstLine: number;
   readonly lastLine: number;
   /** Without comments, semicolons, commas and modifiers. All strings have the same quotes. */
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly CodeToken[];
 }
 
-export interface Outline {
+export interface CodeOutline {
   readonly declarations: readonly Declaration[];
   /** If not, the declarations run into each other. */
   readonly isBalanced: boolean;
@@ -29,7 +29,7 @@ export interface Outline {
 export const FILE = '(file)';
 
 /** The declarations of some code, in order. */
-export function outlineOf(code: string): Outline {
+export function outlineOf(code: string): CodeOutline {
   const { parts, isBalanced } = split(wordsIn(code));
   const names = new Set(parts.map(({ name }) => name));
   const keys = new Set(parts.flatMap(({ words }) => words.filter(isKey).map(({ text }) => text)));
@@ -52,7 +52,7 @@ export function outlineOf(code: string): Outline {
       if (words[i - 2]?.text === 'this') return names.has(`${owner}.${text}`) ? owner : undefined;
       return keys.has(text) ? KEYS : undefined;
     };
-    const tokens = words.flatMap((word, i): readonly Token[] => {
+    const tokens = words.flatMap((word, i): readonly CodeToken[] => {
       const { text, line } = word;
       if (NOISE.has(text)) return [];
       const token = (scope?: string) => ({ text, line, ...(scope !== undefined && { scope }) });
@@ -67,7 +67,7 @@ export function outlineOf(code: string): Outline {
 }
 
 /** A declaration with all its words. */
-export interface Part {
+export interface DeclarationWords {
   readonly name: string;
   /** The class of a member. */
   readonly owner: string | undefined;
@@ -75,7 +75,10 @@ export interface Part {
 }
 
 /** A declaration begins with a name at the top of the file or of a class, where the one before has ended. */
-export function split(all: readonly Word[]): { parts: readonly Part[]; isBalanced: boolean } {
+export function split(all: readonly Word[]): {
+  parts: readonly DeclarationWords[];
+  isBalanced: boolean;
+} {
   const parts: { owner: string | undefined; words: Word[] }[] = [];
   let owner: string | undefined;
   for (const [i, word] of all.entries()) {

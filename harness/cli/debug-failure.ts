@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { type Command, Option } from 'commander';
 import { UserError } from '../base/user-error.js';
 import type { Exercise } from '../workspace/exercises/catalog.ts';
-import type { Failure } from '../workspace/progress/last-failure.ts';
+import type { StoredFailure } from '../workspace/progress/last-failure.ts';
 import { listen } from '../workspace/system/localhost.ts';
 import { run } from '../workspace/runner/run.ts';
 import { portNumber } from './options.ts';
@@ -31,7 +31,7 @@ export function takesDebugger(command: Command): Command {
  */
 export async function debugFailure(
   exercise: Exercise,
-  failure: Failure | undefined,
+  failure: StoredFailure | undefined,
   port = USUAL_PORT,
 ): Promise<void> {
   // An editor that's already looking there has to try again.

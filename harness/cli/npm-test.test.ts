@@ -6,7 +6,7 @@ import { exercises } from '../workspace/exercises/catalog.ts';
 import { command } from '../dev/e2e/command.ts';
 import { ROOT } from '../workspace/system/paths.js';
 import { copy } from '../base/platform/files.js';
-import { clock, edited, folder, json, type Report } from '../dev/e2e/clock-attempts.ts';
+import { clock, edited, folder, json, type JsonReport } from '../dev/e2e/clock-attempts.ts';
 
 describe('npm test', () => {
   test('gives the solutions in a whole checkout full points, and exits with 0', () => {
@@ -35,7 +35,7 @@ describe('npm test', () => {
       expect(askedExercise(query).id).toBe(clock);
     const standing = join(ROOT, 'exercises', clock);
     const { stdout } = command(['test', '--json', '--only', 'own-events'], { standing });
-    expect((JSON.parse(stdout) as Report).exercises[0]?.id).toBe(clock);
+    expect((JSON.parse(stdout) as JsonReport).exercises[0]?.id).toBe(clock);
   });
 
   test('runs one guarantee with --only', () => {

@@ -5,7 +5,7 @@ import { whySearchAgain } from '../engine/guarantee/searching/stored-run.ts';
 import type { Exercise } from '../workspace/exercises/catalog.ts';
 import { isProject } from '../workspace/exercises/curriculum.ts';
 import {
-  type Failure,
+  type StoredFailure,
   keepUnplayable,
   lastFailureOf,
   versionOf,
@@ -66,7 +66,7 @@ export async function soakedWhileIdle(
 export async function rechecked(
   green: ExerciseResult,
   options: Options,
-  failure: Failure | undefined = lastFailureOf(green.exercise, options.from),
+  failure: StoredFailure | undefined = lastFailureOf(green.exercise, options.from),
   onUnplayable?: (sentence: string) => void,
 ): Promise<ExerciseResult | undefined> {
   if (green.verdict !== 'holds' || failure === undefined) return undefined;

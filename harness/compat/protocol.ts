@@ -23,7 +23,7 @@ export interface Definition<
   Name extends string,
   S = unknown,
 > extends ProtocolDefinition<M, Name, S> {
-  readonly cluster: (size: number, rows: readonly Row[]) => current.Cluster;
+  readonly cluster: (size: number, rows: readonly Row[]) => current.ClusterOptions;
   readonly verbs: Verbs<M, S>;
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Values } from '../engine/guarantee/searching/random-search.ts';
+import type { GeneratedLists } from '../engine/guarantee/searching/random-search.ts';
 import { StormRuns } from '../engine/guarantee/system/storm-runs.ts';
 import { failureOf, failureText } from './failure-of.ts';
 import { fuzz, modelCheck, Process, Service, type System } from './index.ts';
@@ -72,9 +72,9 @@ describe('aimed storms', () => {
     };
     const storms = new StormRuns(system as never, { durationMs: 200, maxFaultMs: 20 }, () => false);
     storms.aim();
-    const eventsOf = (values: Values) =>
+    const eventsOf = (values: GeneratedLists) =>
       [...storms.events(values)][0]?.world.trace.events.map((each) => JSON.stringify(each)) ?? [];
-    const repeats = (values: Values) => {
+    const repeats = (values: GeneratedLists) => {
       const first = eventsOf(values);
       expect(eventsOf(values).slice(0, first.length)).toEqual(first);
     };

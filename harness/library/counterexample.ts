@@ -3,7 +3,7 @@ import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
 import { describesAllowableError } from '../engine/guarantee/system/bugs.ts';
 import { pictureOf } from '../engine/guarantee/marking/judge.ts';
 import { randomRuns } from '../engine/guarantee/system/random-runs.ts';
-import type { Found } from '../engine/guarantee/searching/random-search.ts';
+import type { FoundFailure } from '../engine/guarantee/searching/random-search.ts';
 import { scheduleOf } from '../engine/guarantee/searching/search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
@@ -21,7 +21,7 @@ import { installFormatters } from './wording.ts';
  */
 export function reportCounterexample(
   system: AnySystem,
-  found: Found,
+  found: FoundFailure,
   run: KeptRun,
   origin: string,
 ): Error {
@@ -58,7 +58,7 @@ export function reportCounterexample(
   return Object.assign(new Error(`${report}\n${footer && `\n${footer}`}`), { run });
 }
 
-function adviceFor({ failure, values }: Found, run: KeptRun): readonly string[] {
+function adviceFor({ failure, values }: FoundFailure, run: KeptRun): readonly string[] {
   const advice: string[] = [];
   if (failure.how === 'error' && describesAllowableError(failure.sentence) && run.calls.length > 0)
     advice.push('If a call may fail like this, allow it with mayReject.');

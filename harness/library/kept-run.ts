@@ -10,7 +10,7 @@ import {
   namedIn,
 } from '../engine/faults/plan.ts';
 import type { Tactic } from '../engine/fuzzing/tactics.ts';
-import type { Values } from '../engine/guarantee/searching/random-search.ts';
+import type { GeneratedLists } from '../engine/guarantee/searching/random-search.ts';
 import {
   type AnySystem,
   faultKindsOf,
@@ -36,7 +36,7 @@ type KeptFault = Fault & { readonly hits?: string };
 export function serializeRun(
   runSettings: Omit<KeptRun, 'isStorm' | 'calls' | 'faults'>,
   tactic: Tactic,
-  values: Values,
+  values: GeneratedLists,
   world: Simulation | undefined,
 ): KeptRun {
   if (tactic === 'steered run') {
@@ -99,7 +99,7 @@ function serializeCall({ argument: given, ...call }: MethodCall): KeptCall {
  * Returns a saved run's calls and faults, or its turns.
  * @throws RuleBroken if the run is malformed, or names a call, process or kind of fault that the system lacks
  */
-export function parseRun(run: KeptRun, system: AnySystem): Values {
+export function parseRun(run: KeptRun, system: AnySystem): GeneratedLists {
   const isList = (list: unknown) =>
     Array.isArray(list) && list.every((each) => each === Object(each));
   if (

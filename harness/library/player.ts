@@ -1,7 +1,7 @@
 import type { RandomRuns } from '../engine/guarantee/system/random-runs.ts';
-import type { Values } from '../engine/guarantee/searching/random-search.ts';
+import type { GeneratedLists } from '../engine/guarantee/searching/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
-import type { Run } from '../engine/guarantee/system/system-run.ts';
+import type { RunSoFar } from '../engine/guarantee/system/system-run.ts';
 import { type RunFailure, classifyFailure } from '../engine/guarantee/failure.ts';
 import { settings, withAllSettings } from '../engine/simulator/run-settings.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
@@ -10,7 +10,7 @@ import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
 import type { SimulationFeatures } from './kept-run.ts';
-import { Sessions } from './postgres/sessions.ts';
+import { DatabaseSessions } from './postgres/sessions.ts';
 import { turnEventLoop } from './stand-ins/process.ts';
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
@@ -20,7 +20,7 @@ export class Player {
   /** The simulation of the latest run. It's undefined if that run failed before its first event. */
   world: Simulation | undefined;
   /** The latest run that has passed. */
-  run!: Run;
+  run!: RunSoFar;
   onTimer: typeof settings.onTimer;
   readonly #failedWorlds = new WeakMap<RunFailure, Simulation | undefined>();
   readonly #awaits = new Awaits();
@@ -36,7 +36,10 @@ export class Player {
   /** What a replay of the latest run has to know. */
   get usedFeatures(): SimulationFeatures {
     const { splitsResponses } = this.#features;
-    return { splitsResponses, ...(Sessions.current?.usesPreciseSql && { preciseSql: true }) };
+    return {
+      splitsResponses,
+      ...(DatabaseSessions.current?.usesPreciseSql && { preciseSql: true }),
+    };
   }
 
   worldOf(failure: RunFailure): Simulation | undefined {
@@ -48,7 +51,7 @@ export class Player {
     const stops = [this.#awaits.watch(), guardRealNetwork()];
     return () => {
       Connections.current = undefined;
-      Sessions.current = undefined;
+      DatabaseSessions.current = undefined;
       for (const stop of stops) stop();
     };
   }
@@ -59,7 +62,7 @@ export class Player {
    */
   async play(
     runs: Pick<RandomRuns, 'events'>,
-    values: Values,
+    values: GeneratedLists,
     seed: number,
     remembersFrom?: number,
   ): Promise<RunFailure | undefined> {
@@ -76,10 +79,10 @@ export class Player {
     const awaits = this.#awaits;
     const connections = new Connections(this.#features.splitsResponses);
     Connections.current = connections;
-    const sessions = new Sessions(this.#features.preciseSql);
-    Sessions.current = sessions;
-    let events: Iterator<Run> | undefined;
-    let run: Run | undefined;
+    const sessions = new DatabaseSessions(this.#features.preciseSql);
+    DatabaseSessions.current = sessions;
+    let events: Iterator<RunSoFar> | undefined;
+    let run: RunSoFar | undefined;
     let eventStart = 0;
     /**
      * Completes the previous event, and plays more until a process makes or settles a promise. The simulator is
@@ -105,7 +108,7 @@ export class Player {
     try {
       while (withAllSettings(runSettings, playUntilAwait))
         await awaits.drain(run?.world, eventStart);
-      this.run = run as Run;
+      this.run = run as RunSoFar;
       return undefined;
     } catch (error) {
       const failure = classifyFailure(error);

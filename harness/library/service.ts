@@ -45,7 +45,12 @@ type ArgumentsFor<Method> = Method extends (argument: infer A, from: never) => u
     ? [argument?: A, options?: RequestOptions]
     : [argument: A, options?: RequestOptions]
   : never;
-export type Envelope = { type: string; body?: unknown; $request?: string; $response?: string };
+export type ServiceMessage = {
+  type: string;
+  body?: unknown;
+  $request?: string;
+  $response?: string;
+};
 
 /** The requests and responses of a service, until it crashes. */
 class Endpoint {
@@ -91,7 +96,7 @@ class Endpoint {
   }
 
   receive(message: unknown, from: ProcessId): unknown {
-    const { type, body, $request, $response } = (message ?? {}) as Envelope;
+    const { type, body, $request, $response } = (message ?? {}) as ServiceMessage;
     if ($request !== undefined) return this.#answer(from, type, thawed(body), $request);
     if ($response === undefined) return this.#service.receive(message, from);
     return this.#pending.get($response)?.(type.endsWith(' throws'), thawed(body));
@@ -110,7 +115,7 @@ class Endpoint {
     }
   }
 
-  #send(to: ProcessId, type: string, body: unknown, id: Partial<Envelope>): void {
+  #send(to: ProcessId, type: string, body: unknown, id: Partial<ServiceMessage>): void {
     this.#host.send(to, body === undefined ? { type, ...id } : { type, body, ...id });
   }
 }

@@ -2,7 +2,7 @@ import type { Machine } from '../engine/simulator/machine.ts';
 import type { ProcessId } from '../engine/simulator/process.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { CODES } from '../engine/simulator/trace.ts';
-import type { Envelope } from './service.ts';
+import type { ServiceMessage } from './service.ts';
 
 /** One end learns of a broken connection in the time that a message takes. */
 export const NOTICE_MS = 10;
@@ -17,8 +17,13 @@ export abstract class Transport<Request extends { readonly id: string }> {
   /** The number of entries in the trace that `observe` has seen. */
   #observed = 0;
 
-  protected abstract received(request: Request, message: Envelope): void;
-  protected abstract lost(request: Request, message: Envelope, why: unknown, sentMs: number): void;
+  protected abstract received(request: Request, message: ServiceMessage): void;
+  protected abstract lost(
+    request: Request,
+    message: ServiceMessage,
+    why: unknown,
+    sentMs: number,
+  ): void;
   protected abstract crashed(index: number): void;
 
   /** Called between events. Breaks the connections that the latest faults have hit. */
@@ -29,7 +34,7 @@ export abstract class Transport<Request extends { readonly id: string }> {
       if (trace.codeAt(at) === CODES.crash) this.crashed(trace.whereAt(at));
       if (trace.codeAt(at) !== CODES.lose) continue;
       const sent = trace.causeAt(at);
-      const message = trace.dataAt(sent) as Envelope;
+      const message = trace.dataAt(sent) as ServiceMessage;
       const request = this.#requestOf(
         message,
         ids[trace.whereAt(sent)]!,
@@ -48,14 +53,14 @@ export abstract class Transport<Request extends { readonly id: string }> {
       const next = machine.intercept;
       machine.intercept = (message, from) => {
         const found = this.#requestOf(message, from, machine.id);
-        if (found) this.received(found, message as Envelope);
+        if (found) this.received(found, message as ServiceMessage);
         return found !== undefined || (next?.(message, from) ?? false);
       };
     }
   }
 
   #requestOf(message: unknown, from: ProcessId, to: ProcessId): Request | undefined {
-    const { $request, $response } = (message ?? {}) as Envelope;
+    const { $request, $response } = (message ?? {}) as ServiceMessage;
     return this.requests.get($request === undefined ? to + $response : from + $request);
   }
 }

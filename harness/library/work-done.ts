@@ -1,4 +1,4 @@
-import type { Run } from '../engine/guarantee/system/system-run.ts';
+import type { RunSoFar } from '../engine/guarantee/system/system-run.ts';
 import { type AnySystem, refuse } from '../engine/guarantee/system.ts';
 import { count } from '../engine/simulator/show.ts';
 import { CODES, type Trace } from '../engine/simulator/trace.ts';
@@ -35,7 +35,7 @@ export class WorkDone {
   readonly #methods = new Map<string, Method>();
   readonly #servers = new Map<string, Server>();
 
-  add(run: Run, phase: string, hasFaults: boolean): void {
+  add(run: RunSoFar, phase: string, hasFaults: boolean): void {
     this.#addCalls(run, [ANY_RUN, phase, ...(hasFaults ? [] : ['any run without faults'])]);
     this.#addAnswers(run.world.trace);
   }
@@ -74,7 +74,7 @@ export class WorkDone {
     }
   }
 
-  #addCalls({ world, history }: Run, kinds: readonly string[]): void {
+  #addCalls({ world, history }: RunSoFar, kinds: readonly string[]): void {
     for (const { client, op, respondedAt } of history) {
       const name = `${client}.${op}`;
       const method: Method = this.#methods.get(name) ?? { op, counts: new Map() };

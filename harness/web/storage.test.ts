@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { Store } from './storage.ts';
+import { PrefixedStorage } from './storage.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -15,7 +15,7 @@ function stubStorage(entries: Record<string, string>): Record<string, string> {
 
 test('a store has only the keys with its prefix', () => {
   const entries = stubStorage({ 'room:/a': '1' });
-  const store = new Store('kata:');
+  const store = new PrefixedStorage('kata:');
   store.setJson('best', [2]);
   expect({ ...entries }).toEqual({ 'room:/a': '1', 'kata:best': '[2]' });
   expect([store.names(), store.getJson('best')]).toEqual([['best'], [2]]);
@@ -23,12 +23,12 @@ test('a store has only the keys with its prefix', () => {
 
 test('what is missing, null or cut off has no value', () => {
   stubStorage({ left: 'null', torn: '{"bugs' });
-  const values = ['missing', 'left', 'torn'].map((name) => new Store('').getJson(name));
+  const values = ['missing', 'left', 'torn'].map((name) => new PrefixedStorage('').getJson(name));
   expect(values).toEqual([undefined, undefined, undefined]);
 });
 
 test('what the browser refuses stays in memory, and is unsaved until it is written again', () => {
-  const store = new Store('kata:');
+  const store = new PrefixedStorage('kata:');
   vi.stubGlobal('localStorage', undefined);
   store.set('01', 'draft');
   expect([store.get('01'), store.get('02'), store.hasUnsaved]).toEqual(['draft', undefined, true]);

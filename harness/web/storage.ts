@@ -2,7 +2,7 @@
  * The part of `localStorage` whose keys begin with a prefix. If the browser is full or refuses, as in some private
  * windows, the values stay in memory until the page is closed.
  */
-export class Store {
+export class PrefixedStorage {
   readonly #prefix: string;
   readonly #unsaved = new Map<string, string>();
 
@@ -83,4 +83,5 @@ export class Store {
  * The drafts and the progress of the playground, and the best runs of the game. A page's two scripts are bundled
  * separately, but have to see the same unsaved values, so they share one instance.
  */
-export const kataStore = ((globalThis as { kataStore?: Store }).kataStore ??= new Store('kata:'));
+export const kataStore = ((globalThis as { kataStore?: PrefixedStorage }).kataStore ??=
+  new PrefixedStorage('kata:'));

@@ -1,7 +1,7 @@
 import { simulate } from '../../harness/engine/faults/simulate.ts';
 import * as solution from '../../solutions/06-raft-leader-election/raft-leader-election.ts';
 import type { Scene } from './scene.ts';
-import type { Turn } from '../../harness/web/stage/storyboard.ts';
+import type { StoryboardTurn } from '../../harness/web/stage/storyboard.ts';
 import { asksForVotes, election, leads, noLeader, outcome, votes } from './raft.ts';
 
 type Code = typeof solution;
@@ -82,7 +82,7 @@ export const raftSplitVote: Scene<Code> = {
 };
 
 /** The term of the latest campaign. An attendee's code may not have sent a request. */
-function termOf(turns: readonly Turn[]): string {
+function termOf(turns: readonly StoryboardTurn[]): string {
   const last = turns.at(-1);
   return last === undefined ? 'a new term' : `term ${last.name}`;
 }

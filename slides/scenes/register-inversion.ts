@@ -4,7 +4,7 @@ import type { Process } from '../../harness/engine/simulator/process.ts';
 import * as solution from '../../solutions/03-linearizable-register/linearizable-register.ts';
 import { about, isStore, register, shortVersions } from './register.ts';
 import type { Scene, WorldSetting } from './scene.ts';
-import type { Now, Order } from '../../harness/web/stage/storyboard.ts';
+import type { Now, OrderArrow } from '../../harness/web/stage/storyboard.ts';
 
 type Code = typeof solution;
 type Client = InstanceType<Code['AbdRegister']>;
@@ -99,7 +99,7 @@ export const registerInversion: Scene<Code> = {
   },
 };
 
-function order(now: Now): Order {
+function order(now: Now): OrderArrow {
   if (now['carol']?.has === undefined) return { word: 'then' };
   return isBackwards(now) ? { word: '✗ older', look: 'bad' } : { word: '✓ same', look: 'good' };
 }

@@ -1,7 +1,7 @@
 // The two protocols of a replicated register. In an example, a row is a whole operation. In the game, it's one phase.
 import { checkClearest } from '../../../harness/engine/scripted/clearest.ts';
 import type {
-  Cluster,
+  ClusterOptions,
   ProtocolDefinition,
 } from '../../../harness/engine/scripted/protocol/definition.ts';
 import type { Typed } from '../../../harness/engine/scripted/protocol/history.ts';
@@ -25,7 +25,7 @@ export interface RegisterDefinition<M extends Typed>
       'sizes' | 'messages' | 'observes' | 'invariants' | 'showDisk'
     > {
   /** The processes for a table with these columns. The client `dora` has to be an `Author`. */
-  readonly cluster: (columns: readonly ProcessId[]) => Cluster;
+  readonly cluster: (columns: readonly ProcessId[]) => ClusterOptions;
   /** The key of all operations, until a row says `use key …`. */
   readonly key?: string;
 }

@@ -6,7 +6,7 @@ import {
   type Deviation,
   deviationOf,
   SOLUTION,
-  type Suspect,
+  type GameAnswer,
 } from './mutants.ts';
 
 /** The row in which a right answer does something else than the schedule says. So the schedule is wrong. */
@@ -59,7 +59,7 @@ export function rightRow(
   const { columns } = schedule;
   const row = schedule.rows[at] as Row;
   const isRight = (other: Row) =>
-    deviationOf(right[0] as Suspect, endingWith(schedule, at, other)) === undefined;
+    deviationOf(right[0] as GameAnswer, endingWith(schedule, at, other)) === undefined;
   const { parts = [] } = moveIn(row.deed, columns, game) ?? {};
   /** All that a cell may say, beginning with what it does. */
   const optionsIn = (id: string) => {

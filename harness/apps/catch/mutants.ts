@@ -45,14 +45,14 @@ export interface Bug extends Mistake {
 export interface Mutants {
   readonly game: Game;
   /** The solution comes first. */
-  readonly right: readonly Suspect[];
-  readonly wrong: readonly Suspect[];
+  readonly right: readonly GameAnswer[];
+  readonly wrong: readonly GameAnswer[];
   /** The exercise's words for its messages. */
   readonly says: Sentences | undefined;
 }
 
 /** A right answer, or a mutant with a known mistake. */
-export interface Suspect {
+export interface GameAnswer {
   readonly title: string;
   /** Throws if the program doesn't do what the schedule says, or breaks an invariant. */
   readonly drawing: (text: string) => void;
@@ -65,10 +65,10 @@ const PROGRAM = 'program.ts';
 /** Each program is loaded when it plays for the first time. */
 export function loadMutants(data: Case, evaluate: Evaluate): Mutants {
   const checks = moduleOf(data.figures, evaluate);
-  const suspect = (each: Case['alsoRight'][number]): Suspect => {
+  const suspect = (each: Case['alsoRight'][number]): GameAnswer => {
     const load = () => {
       const code = 'code' in each ? each.code : applyMistake(data.solution, each);
-      return checks(exportsOf({ code, path: PROGRAM }, evaluate)) as Pick<Suspect, 'drawing'>;
+      return checks(exportsOf({ code, path: PROGRAM }, evaluate)) as Pick<GameAnswer, 'drawing'>;
     };
     let loaded: ReturnType<typeof load> | undefined;
     return {
@@ -109,7 +109,7 @@ export interface Deviation {
 
 /** Plays a schedule on a program. Returns nothing if that program gets to its end. */
 export function deviationOf(
-  { title, drawing }: Suspect,
+  { title, drawing }: GameAnswer,
   schedule: Schedule,
 ): Deviation | undefined {
   let thrown: unknown;
@@ -135,7 +135,7 @@ export function deviationOf(
 }
 
 /** How a schedule kills a mutant. It only counts if there's a sentence about what it did. */
-export function confessionOf(suspect: Suspect, schedule: Schedule): Deviation | undefined {
+export function confessionOf(suspect: GameAnswer, schedule: Schedule): Deviation | undefined {
   const deviation = schedule.rows.length === 0 ? undefined : deviationOf(suspect, schedule);
   return deviation?.how === 'differs' ? deviation : undefined;
 }
@@ -143,7 +143,7 @@ export function confessionOf(suspect: Suspect, schedule: Schedule): Deviation | 
 /** The first right answer that deviates from a schedule. If there's one, the schedule is wrong. */
 export function firstToObject(
   schedule: Schedule,
-  right: readonly Suspect[],
+  right: readonly GameAnswer[],
 ): Deviation | undefined {
   for (const suspect of schedule.rows.length === 0 ? [] : right) {
     const deviation = deviationOf(suspect, schedule);

@@ -1,17 +1,21 @@
-import type { Line, Row } from './rows.ts';
-import { type Layout, sideBySide } from './side-by-side.ts';
+import type { CodeLine, DiffRow } from './rows.ts';
+import { type SideBySideLayout, sideBySide } from './side-by-side.ts';
 
 /** The most telling stretch of each side, within so many lines. It has no gaps but comments: a gap would look like the bug. */
-export function excerpt(rows: readonly Row[], layout: Layout, height: number): string {
+export function excerpt(
+  rows: readonly DiffRow[],
+  layout: SideBySideLayout,
+  height: number,
+): string {
   const fits = (text: string) => text.split('\n').length <= height;
   const whole = sideBySide(rows, layout);
   if (fits(whole)) return whole;
   const all = rows.flatMap(({ theirs, ours }) => [theirs, ours]).filter(Boolean).length;
-  const textOf = (lines: readonly Line[]) =>
+  const textOf = (lines: readonly CodeLine[]) =>
     `${sideBySide(rows, { ...layout, only: new Set(lines) })}\n   … ${all - lines.length} of ${all} lines left out`;
-  const stretchOf = (side: Side, beside: readonly Line[], most = Infinity) => {
+  const stretchOf = (side: Side, beside: readonly CodeLine[], most = Infinity) => {
     const code = rows.filter((row) => row[side]?.tokens.length).slice(0, MAX_ROWS);
-    let best = { worth: 0, lines: [] as Line[] };
+    let best = { worth: 0, lines: [] as CodeLine[] };
     for (let from = 0, to = 1; to <= code.length;) {
       const stretch = code.slice(from, to);
       const lines = stretch.flatMap((row) => row[side] ?? []);
@@ -31,7 +35,7 @@ export function excerpt(rows: readonly Row[], layout: Layout, height: number): s
 type Side = 'theirs' | 'ours';
 
 /** The line of a known mistake counts most, and then conditions and results. */
-function worthOf(row: Row, side: Side, { pointed }: Layout): number {
+function worthOf(row: DiffRow, side: Side, { pointed }: SideBySideLayout): number {
   if (side === 'ours' && pointed?.includes(row.ours?.number ?? 0)) return 100;
   if (!row.differs) return 1;
   return row[side]?.tokens.some(({ text }) => /^(if|return|=>)$/.test(text)) ? 20 : 5;

@@ -3,7 +3,7 @@ import { markText } from '../../engine/guarantee/marking/mark.ts';
 import { passes } from '../../engine/guarantee/marking/marking.ts';
 import { type ExerciseGrade, sumOf } from '../grade/grade-checkout.ts';
 import type { Mend } from './mend.ts';
-import type { Check } from './suspects.ts';
+import type { JudgedGuarantee } from './suspects.ts';
 
 /** The reasons for a mark, what private guarantees gave, and the mark itself. */
 export function gradeLines(grade: ExerciseGrade, mend?: Mend): readonly string[] {
@@ -20,6 +20,6 @@ export function gradeLines(grade: ExerciseGrade, mend?: Mend): readonly string[]
 }
 
 /** A counterexample's sentence, with the line that threw if one did. */
-export function failureText({ sentence, line }: Check): string {
+export function failureText({ sentence, line }: JudgedGuarantee): string {
   return line === undefined ? sentence : `${sentence} (line ${line})`;
 }

@@ -3,9 +3,9 @@ import { record } from '../../workspace/runner/record.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { ourCodeFor } from './our-code.ts';
 import { failureText, gradeLines } from './grade-text.ts';
-import type { View } from './review-text.ts';
+import type { ReviewLayout } from './review-text.ts';
 import type { Review } from './review.ts';
-import { inFileOrder, type Row, rowsOf } from './rows.ts';
+import { inFileOrder, type DiffRow, rowsOf } from './rows.ts';
 import { sideBySide } from './side-by-side.ts';
 import { stepCodeOf } from './step-code.ts';
 import { likeliestOf, precedentsOf, suspectsAmong } from './suspects.ts';
@@ -18,7 +18,7 @@ export async function ownStructureText(
   review: Review,
   code: string,
   from: string | undefined,
-  view: View,
+  view: ReviewLayout,
 ): Promise<string> {
   const { result, grade, checks } = review;
   const focus = focusOf(result.guarantees.filter(isRed));
@@ -44,7 +44,7 @@ async function pairedRows(
   { result: { exercise }, checks }: Review,
   code: string,
   name: string | undefined,
-): Promise<readonly Row[]> {
+): Promise<readonly DiffRow[]> {
   const { solution, stub } = ourCodeFor(exercise, code);
   if (name === undefined) return rowsOf(...stepCodeOf([code, solution], stub, [])).flat();
   const [theirs, ours] = stepCodeOf([code, solution], stub, exercise.steps);

@@ -3,7 +3,7 @@ import { UserError } from '../../base/user-error.js';
 import { attemptIn, attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { pasted, workingDirectory } from '../../workspace/exercises/typed-path.ts';
-import { checkoutsIn, type Found } from '../grade/checkouts.ts';
+import { checkoutsIn, type FoundCheckouts } from '../grade/checkouts.ts';
 
 /**
  * Those whose code is in a file, a checkout, a collected folder or an archive. With a name, only that person.
@@ -14,7 +14,7 @@ export function peopleIn(
   typed: string,
   exercise: Exercise,
   name: string | undefined,
-): Pick<Found, 'checkouts' | 'leftOut'> {
+): Pick<FoundCheckouts, 'checkouts' | 'leftOut'> {
   const folder = name === undefined ? folderWith(exercise, typed) : undefined;
   if (folder !== undefined)
     return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: [] };

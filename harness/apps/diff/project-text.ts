@@ -5,10 +5,10 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { scorecardText } from '../../workspace/terminal/scorecard-text.ts';
 import { failureText, gradeLines } from './grade-text.ts';
 import type { Review } from './review.ts';
-import type { Layout } from './side-by-side.ts';
+import type { SideBySideLayout } from './side-by-side.ts';
 
 /** The review of a project, whose lines can't be paired with ours: its scorecard, or the level at which it fails. */
-export function projectText(review: Review, layout: Layout): string {
+export function projectText(review: Review, layout: SideBySideLayout): string {
   const { result, grade, checks } = review;
   const privateFailure = result.verdict === 'holds' && checks.find(isRed);
   return [
@@ -21,7 +21,10 @@ export function projectText(review: Review, layout: Layout): string {
   ].join('\n\n');
 }
 
-function scorecards({ guarantees }: ExerciseResult, { name, columns }: Layout): readonly string[] {
+function scorecards(
+  { guarantees }: ExerciseResult,
+  { name, columns }: SideBySideLayout,
+): readonly string[] {
   return achievementsToShow(guarantees).map(({ sentence, scorecard }) => {
     const named = scorecard && { ...scorecard, designs: [name, ...scorecard.designs.slice(1)] };
     return [paragraph(sentence), ...(named ? scorecardText(named, columns) : [])].join('\n');

@@ -6,10 +6,10 @@ import { failureText, gradeLines } from './grade-text.ts';
 import type { Mend } from './mend.ts';
 import type { Review } from './review.ts';
 import { inFileOrder } from './rows.ts';
-import { type Layout, sideBySide } from './side-by-side.ts';
-import { neverRan, type Step } from './suspects.ts';
+import { type SideBySideLayout, sideBySide } from './side-by-side.ts';
+import { neverRan, type ReviewedStep } from './suspects.ts';
 
-export interface View extends Layout {
+export interface ReviewLayout extends SideBySideLayout {
   /** Whether all steps are unfolded. */
   readonly all: boolean;
 }
@@ -17,7 +17,7 @@ export interface View extends Layout {
 /** The step to look at first, its counterexample, and a line for each step. Only evidence earns a step a `✗`. */
 export function reviewText(
   { result, grade, checks, steps }: Review,
-  view: View,
+  view: ReviewLayout,
   mend?: Mend,
 ): string {
   const colour = paint();
@@ -36,9 +36,9 @@ export function reviewText(
       mend?.steps.length === 1 || mend?.faults?.has(step.number) || isConvicted(step, shown),
   );
   // With two bugs, the first red guarantee that needs a step may be the other step's fault.
-  const brokenBy = (step: Step) => mend?.faults?.get(step.number) ?? step.red[0]?.id;
+  const brokenBy = (step: ReviewedStep) => mend?.faults?.get(step.number) ?? step.red[0]?.id;
   const first = wrong[0] ?? suspects[0];
-  const verdictOn = (step: Step): readonly [mark: string, remark: string] => {
+  const verdictOn = (step: ReviewedStep): readonly [mark: string, remark: string] => {
     if (step === first) return [wrong.includes(step) ? '✗' : '?', 'look here first'];
     if (wrong.includes(step)) return ['✗', `red for ${brokenBy(step)}`];
     if (step.state === 'same') return ['✓', "has the solution's code"];
@@ -48,7 +48,7 @@ export function reviewText(
     const holding = step.own.find(({ verdict }) => verdict === 'holds');
     return holding ? ['✓', `passes ${holding.id}`] : ['?', "can't be judged yet"];
   };
-  const titleOf = (step: Step) => {
+  const titleOf = (step: ReviewedStep) => {
     const names = result.exercise.steps[step.number - 1]?.join(', ');
     return `${verdictOn(step)[0]} ${names ? `Step ${step.number}, ${names}` : 'Outside the steps'}`;
   };
@@ -63,7 +63,7 @@ export function reviewText(
     ...result.troubles.map((trouble) => say(trouble)),
     [...lines, ...gradeLines(grade, mend).map((line) => say(line))].join('\n'),
   ].join('\n\n');
-  const unfolded = (step: Step) => {
+  const unfolded = (step: ReviewedStep) => {
     const named = suspects.includes(step) ? step.alike.slice(0, view.all ? MAX_NAMED : 1) : [];
     const titles = named.map(({ title }) => title).join('; ');
     const head = [
@@ -81,7 +81,7 @@ export function reviewText(
 }
 
 /** Whether a red guarantee threw in this step, or needs no other step that differs from the solution. */
-function isConvicted(step: Step, all: readonly Step[]): boolean {
+function isConvicted(step: ReviewedStep, all: readonly ReviewedStep[]): boolean {
   return step.red.some(
     (check) =>
       step.rows.some(({ theirs }) => theirs && theirs.number === check.line) ||

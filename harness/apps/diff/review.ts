@@ -11,7 +11,12 @@ import { type ExerciseGrade, gradeOf, withCourseCap } from '../grade/grade-check
 import { ourCodeFor } from './our-code.ts';
 import { rowsOf } from './rows.ts';
 import { stepCodeOf } from './step-code.ts';
-import { type Check, precedentsOf, type Step, suspectsAmong } from './suspects.ts';
+import {
+  type JudgedGuarantee,
+  precedentsOf,
+  type ReviewedStep,
+  suspectsAmong,
+} from './suspects.ts';
 
 /** Somebody's code, judged and compared with the solution. */
 export interface Review {
@@ -20,9 +25,9 @@ export interface Review {
   /** The mark that `grade` gives, with private guarantees and the course's cap. */
   readonly grade: ExerciseGrade;
   /** The public guarantees, and then the private ones, which need all steps. */
-  readonly checks: readonly Check[];
+  readonly checks: readonly JudgedGuarantee[];
   /** None in a project, if the code has a structure of its own, or if a missing bracket hides where a step ends. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ReviewedStep[];
 }
 
 /** `from` is the folder of attempts that has `code` in it, or undefined for this checkout. */
@@ -43,7 +48,7 @@ export async function reviewJudged(
   guarantees: readonly Pick<Outcome, 'id' | 'verdict' | 'story'>[],
 ): Promise<Pick<Review, 'checks' | 'steps'>> {
   const table = guaranteeTable(exercise);
-  const checks = guarantees.map(({ id, verdict, story }): Check => {
+  const checks = guarantees.map(({ id, verdict, story }): JudgedGuarantee => {
     const needs = stepsNamed(table.find((row) => row.id === id)?.steps, exercise.steps.length);
     const [, line] = new RegExp(`^ +at .*${exercise.file}:(\\d+)`, 'm').exec(story) ?? [];
     const sentence = sentenceIn(story);

@@ -1,19 +1,19 @@
-import type { Token } from '../../attempt/outline.ts';
+import type { CodeToken } from '../../attempt/outline.ts';
 import { bestPairing } from '../../attempt/pairing.ts';
 import type { StepCode } from './step-code.ts';
 
-export interface Line {
+export interface CodeLine {
   readonly number: number;
   readonly text: string;
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly CodeToken[];
   /** Whether a declaration begins with it. */
   readonly isFirst: boolean;
 }
 
 /** A line of theirs next to one of the solution. Either may be missing. */
-export interface Row {
-  readonly theirs?: Line | undefined;
-  readonly ours?: Line | undefined;
+export interface DiffRow {
+  readonly theirs?: CodeLine | undefined;
+  readonly ours?: CodeLine | undefined;
   /** Whether they differ in more than names and comments. */
   readonly differs: boolean;
 }
@@ -22,21 +22,22 @@ export interface Row {
  * The rows of each step. Names don't count as long as each of theirs stands for one of ours throughout, so swapped
  * arguments and the wrong field are differences.
  */
-export function rowsOf(theirs: StepCode, solution: StepCode): readonly (readonly Row[])[] {
+export function rowsOf(theirs: StepCode, solution: StepCode): readonly (readonly DiffRow[])[] {
   const steps = theirs.steps.map((_, i) => paired(blocksOf(theirs, i), blocksOf(solution, i)));
   const given = theirs.given.flatMap(({ tokens }) => tokens.map(nameOf));
   const renamed = renaming(
     steps.flat().filter(({ differs }) => !differs),
     given,
   );
-  const isRenamed = (row: Row) => namesIn(row).every(([one, other]) => renamed.get(one) === other);
+  const isRenamed = (row: DiffRow) =>
+    namesIn(row).every(([one, other]) => renamed.get(one) === other);
   return steps.map((rows) =>
     rows.map((row) => ({ ...row, differs: row.differs || !isRenamed(row) })),
   );
 }
 
 /** The same lines, with each side in the order of its file. Where the two orders cross, the fewest pairs are parted. */
-export function inFileOrder(rows: readonly Row[]): readonly Row[] {
+export function inFileOrder(rows: readonly DiffRow[]): readonly DiffRow[] {
   const sortedBy = (side: 'theirs' | 'ours') =>
     rows.filter((row) => row[side]).toSorted((a, b) => a[side]!.number - b[side]!.number);
   const [left, right] = [sortedBy('theirs'), sortedBy('ours')];
@@ -51,7 +52,7 @@ export function inFileOrder(rows: readonly Row[]): readonly Row[] {
 }
 
 /** The lines to mark as different. A bare bracket only follows from another line, unless a moved bracket is the whole difference. */
-export function markedLines(rows: readonly Row[]): ReadonlySet<Line> {
+export function markedLines(rows: readonly DiffRow[]): ReadonlySet<CodeLine> {
   const code = rows
     .flatMap(({ theirs, ours, differs }) => (differs ? [theirs, ours] : []))
     .flatMap((line) => (line?.tokens.length ? line : []));
@@ -62,13 +63,13 @@ export function markedLines(rows: readonly Row[]): ReadonlySet<Line> {
 /** The lines of a declaration. */
 interface Block {
   readonly name: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly CodeLine[];
 }
 
 /** Functions come before fields. */
 function blocksOf({ lines, steps }: StepCode, step: number): readonly Block[] {
   const blocks = (steps[step] ?? []).map(({ name, firstLine, lastLine, tokens }) => {
-    const byLine = new Map<number, Token[]>(tokens.map(({ line }) => [line, []]));
+    const byLine = new Map<number, CodeToken[]>(tokens.map(({ line }) => [line, []]));
     for (const token of tokens) byLine.get(token.line)?.push(token);
     const all = lines.slice(firstLine - 1, lastLine).map((text, i) => {
       const number = firstLine + i;
@@ -80,7 +81,7 @@ function blocksOf({ lines, steps }: StepCode, step: number): readonly Block[] {
 }
 
 /** Puts each declaration next to the one with its name, or else with its shape. The others share the rows that remain. */
-function paired(theirs: readonly Block[], ours: readonly Block[]): readonly Row[] {
+function paired(theirs: readonly Block[], ours: readonly Block[]): readonly DiffRow[] {
   const free = new Set(ours.filter((each) => !theirs.some(({ name }) => name === each.name)));
   const shape = ({ lines }: Block) => lines.map(shapeOf).join('\n').trim();
   const isRenamed = (one: Block, other: Block) => {
@@ -102,12 +103,12 @@ function paired(theirs: readonly Block[], ours: readonly Block[]): readonly Row[
 }
 
 /** Where both sides have lines without a partner, those stand next to each other. */
-function compact(rows: readonly Row[]): readonly Row[] {
-  const result: Row[] = [];
-  let [left, right]: [Line[], Line[]] = [[], []];
+function compact(rows: readonly DiffRow[]): readonly DiffRow[] {
+  const result: DiffRow[] = [];
+  let [left, right]: [CodeLine[], CodeLine[]] = [[], []];
   for (const row of [...rows, undefined]) {
     if (row?.differs && !(row.theirs && row.ours)) {
-      (row.theirs ? left : right).push((row.theirs ?? row.ours) as Line);
+      (row.theirs ? left : right).push((row.theirs ?? row.ours) as CodeLine);
       continue;
     }
     for (let i = 0; i < Math.max(left.length, right.length); i++)
@@ -118,7 +119,7 @@ function compact(rows: readonly Row[]): readonly Row[] {
   return result;
 }
 
-function aligned(theirs: readonly Line[], ours: readonly Line[]): readonly Row[] {
+function aligned(theirs: readonly CodeLine[], ours: readonly CodeLine[]): readonly DiffRow[] {
   return bestPairing(theirs.map(profileOf), ours.map(profileOf), likeness).map(([one, other]) => ({
     theirs: one?.line,
     ours: other?.line,
@@ -126,7 +127,7 @@ function aligned(theirs: readonly Line[], ours: readonly Line[]): readonly Row[]
   }));
 }
 
-function profileOf(line: Line) {
+function profileOf(line: CodeLine) {
   const words = new Set(line.tokens.map(({ text }) => text));
   return { line, shape: shapeOf(line), words, isFirst: line.isFirst };
 }
@@ -146,23 +147,23 @@ export function shareInCommon(one: ReadonlySet<string>, other: ReadonlySet<strin
   return (2 * [...one].filter((each) => other.has(each)).length) / (one.size + other.size || 1);
 }
 
-function shapeOf(line: Line | undefined): string {
+function shapeOf(line: CodeLine | undefined): string {
   return (line?.tokens ?? []).map(({ text, scope }) => (scope ? '@' : text)).join(' ');
 }
 
 /** For a row whose lines have one shape: each name of theirs, with ours in the same place. */
-function namesIn({ theirs, ours }: Row): readonly (readonly [string, string])[] {
+function namesIn({ theirs, ours }: DiffRow): readonly (readonly [string, string])[] {
   return (theirs?.tokens ?? []).flatMap((token, i) =>
     token.scope === undefined ? [] : [[nameOf(token), nameOf(ours?.tokens[i])] as const],
   );
 }
 
-function nameOf(token: Token | undefined): string {
+function nameOf(token: CodeToken | undefined): string {
   return `${token?.scope} ${token?.text}`;
 }
 
 /** One name of ours for each of theirs. Those that the stub has given stay, and then the commonest pairs win. */
-function renaming(rows: readonly Row[], given: readonly string[]): ReadonlyMap<string, string> {
+function renaming(rows: readonly DiffRow[], given: readonly string[]): ReadonlyMap<string, string> {
   const votes = new Map<string, { pair: readonly [string, string]; count: number }>();
   for (const pair of rows.flatMap(namesIn)) {
     const key = pair.join('\n');

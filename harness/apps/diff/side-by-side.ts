@@ -1,19 +1,22 @@
 import { paint } from '../../workspace/terminal/paint.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { type Line, markedLines, type Row } from './rows.ts';
+import { type CodeLine, markedLines, type DiffRow } from './rows.ts';
 
-export interface Layout {
+export interface SideBySideLayout {
   /** `theirs` or `yours` */
   readonly name: string;
   readonly columns: number;
   /** Lines of the solution that get an arrow. */
   readonly pointed?: readonly number[] | undefined;
   /** The lines to show. Default: all. */
-  readonly only?: ReadonlySet<Line>;
+  readonly only?: ReadonlySet<CodeLine>;
 }
 
 /** Rows in two columns, or in a narrow terminal one side after the other. Long lines are broken, and never cut off. */
-export function sideBySide(rows: readonly Row[], { name, columns, pointed, only }: Layout): string {
+export function sideBySide(
+  rows: readonly DiffRow[],
+  { name, columns, pointed, only }: SideBySideLayout,
+): string {
   const colour = paint();
   const marked = markedLines(rows);
   const isWide = columns >= SIDE_BY_SIDE_FROM;
@@ -49,7 +52,7 @@ export function sideBySide(rows: readonly Row[], { name, columns, pointed, only 
     .join('\n');
 }
 
-function spaced({ text }: Line): string {
+function spaced({ text }: CodeLine): string {
   return visible(text.replaceAll('\t', '  ').trimEnd());
 }
 

@@ -5,10 +5,10 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { asGivenTo } from '../../attempt/former-given.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { type Row, shareInCommon } from './rows.ts';
+import { type DiffRow, shareInCommon } from './rows.ts';
 
 /** A guarantee, as it was judged for their code. */
-export interface Check {
+export interface JudgedGuarantee {
   readonly id: string;
   readonly verdict: Verdict;
   readonly sentence: string;
@@ -26,16 +26,16 @@ export interface Precedent {
   readonly lines: readonly number[];
 }
 
-export interface Step {
+export interface ReviewedStep {
   /** From 1. The one after the last is the code outside the steps. */
   readonly number: number;
-  readonly rows: readonly Row[];
+  readonly rows: readonly DiffRow[];
   /** `same` is the solution's code but for its names. A `suspect` may have the bug. */
   readonly state: 'same' | 'passes' | 'suspect' | 'to do';
   /** The guarantees that need it, and fail. */
-  readonly red: readonly Check[];
+  readonly red: readonly JudgedGuarantee[];
   /** Those that need it and the fewest other steps. */
-  readonly own: readonly Check[];
+  readonly own: readonly JudgedGuarantee[];
   /** How much speaks for a bug in it. 0 is nothing. */
   readonly weight: number;
   /** The known mistakes in it that fail like their code, the most similar first. */
@@ -64,15 +64,15 @@ export async function precedentsOf(exercise: Exercise, solution: string): Promis
  * is cleared if its own guarantees hold, unless a known mistake in it fails much like their code does.
  */
 export function suspectsAmong(
-  steps: readonly (readonly Row[])[],
+  steps: readonly (readonly DiffRow[])[],
   written: readonly boolean[],
-  checks: readonly Check[],
+  checks: readonly JudgedGuarantee[],
   precedents: readonly Precedent[],
-): readonly Step[] {
+): readonly ReviewedStep[] {
   const failed = (neverRan(checks) ? [] : checks).filter(
     ({ verdict }) => verdict === 'violated' || verdict === 'error',
   );
-  const all = steps.map((rows, i): Step => {
+  const all = steps.map((rows, i): ReviewedStep => {
     const number = i + 1;
     const needing = checks.filter(({ needs }) => i === written.length || needs.includes(number));
     const fewest = Math.min(...needing.map(({ needs }) => needs.length));
@@ -95,20 +95,20 @@ export function suspectsAmong(
 }
 
 /** Whether one error stops everything, as when the code doesn't load. That says nothing about any step. */
-export function neverRan(checks: readonly Check[]): boolean {
+export function neverRan(checks: readonly JudgedGuarantee[]): boolean {
   return checks.every(
     ({ verdict, sentence }) => verdict === 'error' && sentence === checks[0]?.sentence,
   );
 }
 
 /** Whether their step returns something. Even a constant is an answer that can be wrong. */
-function answers(rows: readonly Row[]): boolean {
+function answers(rows: readonly DiffRow[]): boolean {
   const words = rows.flatMap(({ theirs }) => theirs?.tokens ?? []).map(({ text }) => text);
   return !words.includes('todo') && /\breturn [^}]/.test(words.join(' '));
 }
 
 /** The step to look at first, unless another one is as likely. */
-export function likeliestOf(steps: readonly Step[]): Step | undefined {
+export function likeliestOf(steps: readonly ReviewedStep[]): ReviewedStep | undefined {
   const suspects = steps.filter(({ state, rows }) => state === 'suspect' && rows.length > 0);
   const [first, second] = suspects.toSorted((a, b) => b.weight - a.weight);
   return first?.weight === second?.weight ? undefined : first;
@@ -117,11 +117,11 @@ export function likeliestOf(steps: readonly Step[]): Step | undefined {
 /** Each known mistake in the step adds to its weight: more if its sentence is like theirs, less if it's in other steps, too. */
 function evidence(
   step: number,
-  steps: readonly (readonly Row[])[],
-  red: readonly Check[],
-  failed: readonly Check[],
+  steps: readonly (readonly DiffRow[])[],
+  red: readonly JudgedGuarantee[],
+  failed: readonly JudgedGuarantee[],
   precedents: readonly Precedent[],
-): Pick<Step, 'weight' | 'alike'> {
+): Pick<ReviewedStep, 'weight' | 'alike'> {
   const found = precedents.flatMap((precedent) => {
     const check = red.find(({ id }) => id === precedent.breaks);
     if (check === undefined || !mayHave(steps[step] ?? [], precedent)) return [];
@@ -139,7 +139,7 @@ function evidence(
 }
 
 /** A mistake can't be in a line that they have, too, unless they've added one next to it. */
-function mayHave(rows: readonly Row[], { lines }: Precedent): boolean {
+function mayHave(rows: readonly DiffRow[], { lines }: Precedent): boolean {
   return rows.some(
     ({ ours, differs }, i) =>
       lines.includes(ours?.number ?? 0) &&

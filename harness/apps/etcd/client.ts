@@ -1,17 +1,17 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { framed, Frames } from './frames.ts';
-import { type Answer, methods, type Name, pathOf, type Question } from './messages.ts';
+import { type GrpcResponse, methods, type Name, pathOf, type GrpcRequest } from './messages.ts';
 import { decode, encode } from './protobuf.ts';
 import { GrpcError } from './grpc-error.ts';
 
 /** A bidirectional streaming call. The answers end when the call does, or the server. */
 export interface Talk<N extends Name> {
-  say(question: Question<N>): void;
-  readonly answers: AsyncGenerator<Answer<N>, void>;
+  say(question: GrpcRequest<N>): void;
+  readonly answers: AsyncGenerator<GrpcResponse<N>, void>;
 }
 
 /** A client of etcd. It works with the real one, too. It connects once: after its server died, make a new one. */
-export class Client {
+export class EtcdClient {
   readonly #session: ClientHttp2Session;
 
   constructor(address: string) {
@@ -20,14 +20,14 @@ export class Client {
   }
 
   /** A unary call. If it fails, the result is the error's message. */
-  async ask<N extends Name>(name: N, question: Question<N>): Promise<Answer<N> | string> {
+  async ask<N extends Name>(name: N, question: GrpcRequest<N>): Promise<GrpcResponse<N> | string> {
     const answer = await this.call(name, question);
     return answer instanceof GrpcError ? answer.message : answer;
   }
 
   /** Like `ask`, but returns the whole error. */
-  call<N extends Name>(name: N, question: Question<N>, path = pathOf(name)) {
-    return new Promise<Answer<N> | GrpcError>((resolve) => {
+  call<N extends Name>(name: N, question: GrpcRequest<N>, path = pathOf(name)) {
+    return new Promise<GrpcResponse<N> | GrpcError>((resolve) => {
       const stream = this.#open(path);
       if (stream === undefined) return resolve(new GrpcError(GONE));
       const frames = new Frames();
@@ -50,7 +50,7 @@ export class Client {
   }
 
   /** Hears of changes until somebody stops listening, or the server is gone. */
-  async *watch(question: Question<'Watch'>): AsyncGenerator<Answer<'Watch'>, void> {
+  async *watch(question: GrpcRequest<'Watch'>): AsyncGenerator<GrpcResponse<'Watch'>, void> {
     const talk = this.talk('Watch');
     talk.say(question);
     yield* talk.answers;
@@ -87,9 +87,9 @@ async function* answersOn<N extends Name>(name: N, stream?: ClientHttp2Stream) {
   }
 }
 
-function answerIn<N extends Name>(name: N, frames: Frames): Answer<N> | undefined {
+function answerIn<N extends Name>(name: N, frames: Frames): GrpcResponse<N> | undefined {
   const message = frames.take();
-  return message && (decode(methods[name][1], message) as Answer<N>);
+  return message && (decode(methods[name][1], message) as GrpcResponse<N>);
 }
 
 function ignore(): void {}

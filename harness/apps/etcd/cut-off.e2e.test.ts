@@ -4,7 +4,7 @@ import { connect } from 'node:http2';
 import { createServer } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
 import { listen, urlOf } from '../../workspace/system/localhost.ts';
-import { Client } from './client.ts';
+import { EtcdClient } from './client.ts';
 import { framed } from './frames.ts';
 import { methods, pathOf } from './messages.ts';
 import { OwnEtcd } from './own-etcd.ts';
@@ -16,7 +16,7 @@ etcd.members = ['s1', 's2', 's3'].map((name) => ({ name, address: '' }));
 etcd.answered({ id: 0, outcome: 'done', leaderId: 's1' });
 const server = createServer((socket) => etcd.connect(socket));
 const address = urlOf(await listen(server));
-const [client, session] = [new Client(address), connect(address)];
+const [client, session] = [new EtcdClient(address), connect(address)];
 afterAll(() => {
   client.close();
   session.destroy();

@@ -1,4 +1,4 @@
-import type { Keys, Name, Operation, Put, Range, Txn } from './messages.ts';
+import type { KeyRange, Name, TxnOperation, Put, Range, Txn } from './messages.ts';
 import { GrpcError } from './grpc-error.ts';
 import { NO_LEASE } from './store.ts';
 
@@ -20,7 +20,7 @@ export function checkForm(name: Name, question: object, bytes: number): void {
   if (bytes > MAX_BYTES) throw new GrpcError('too large');
 }
 
-function checkKey({ key = '' }: Keys): void {
+function checkKey({ key = '' }: KeyRange): void {
   if (key === '') throw new GrpcError('no key');
 }
 
@@ -55,16 +55,17 @@ function checkTxn({ compare = [], success = [], failure = [] }: Txn, most: numbe
 
 interface Changed {
   readonly written: ReadonlySet<string>;
-  readonly deleted: readonly Keys[];
+  readonly deleted: readonly KeyRange[];
 }
 
 /** The keys that a branch may change. It's refused if it writes one twice, or writes one that it deletes. */
-function changedBy(operations: readonly Operation[] = []): Changed {
+function changedBy(operations: readonly TxnOperation[] = []): Changed {
   const written = new Set<string>();
   const deleted = operations.flatMap(({ deleteRange }) => deleteRange ?? []);
   const write = (each: string) => {
     // Here etcd takes the end `\0` literally, so that range is empty.
-    const isDeleted = ({ key = '', rangeEnd = `${key}\0` }: Keys) => key <= each && each < rangeEnd;
+    const isDeleted = ({ key = '', rangeEnd = `${key}\0` }: KeyRange) =>
+      key <= each && each < rangeEnd;
     if (written.has(each) || deleted.some(isDeleted)) throw new GrpcError('same key twice');
     written.add(each);
   };

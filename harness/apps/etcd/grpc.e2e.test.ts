@@ -4,7 +4,7 @@ import { type AddressInfo, connect as dial, createServer, type Socket } from 'no
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { afterAll, expect, test, vi } from 'vitest';
-import { Client } from './client.ts';
+import { EtcdClient } from './client.ts';
 import { framed, Frames } from './frames.ts';
 import { grpcServer } from './grpc.ts';
 
@@ -107,7 +107,7 @@ test('takes the other questions once the client reads', async () => {
 });
 
 test('a client whose server dies gets refusals, and its watch ends', async () => {
-  const client = new Client(`http://127.0.0.1:${port}`);
+  const client = new EtcdClient(`http://127.0.0.1:${port}`);
   const [socket] = (await once(server, 'connection')) as [Socket];
   const watch = client.watch({});
   await watch.next();
@@ -154,7 +154,7 @@ async function hangUp(sent: Buffer, isRude: boolean): Promise<void> {
 
 test('lets go of a client that sends garbage in the middle of a call, and keeps one that is only quiet', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const quiet = new Client(`http://127.0.0.1:${port}`);
+  const quiet = new EtcdClient(`http://127.0.0.1:${port}`);
   await quiet.ask('Put', {});
   const opened = once(grpc, 'stream');
   const gone = hangUp(Buffer.concat([calling(WATCH, nothing), Buffer.alloc(99, 'garbage')]), false);

@@ -5,27 +5,27 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2';
 import { framed, Frames } from './frames.ts';
-import { type Answer, methods, type Name, pathOf, type Question } from './messages.ts';
+import { type GrpcResponse, methods, type Name, pathOf, type GrpcRequest } from './messages.ts';
 import { decode, encode } from './protobuf.ts';
 import { GrpcError } from './grpc-error.ts';
 
 /** One gRPC call. Most are unary, and a streaming one may go on for hours. */
-export interface Call {
-  answer(answer: Answer<Name>): void;
+export interface GrpcCall {
+  answer(answer: GrpcResponse<Name>): void;
   /** The client doesn't read fast enough. More answers would pile up in memory. */
   isFull(): boolean;
 }
 
-export interface Listener {
+export interface GrpcHandler {
   /** If it throws or rejects, the call ends with that error. `bytes` is the size of the request. */
-  asked(question: Question<Name>, bytes: number): Promise<void> | void;
+  asked(question: GrpcRequest<Name>, bytes: number): Promise<void> | void;
   /** The client has read everything. */
   drained?(): void;
   /** The client has gone. */
   left?(): void;
 }
 
-type Open = (name: Name, call: Call) => Listener;
+type Open = (name: Name, call: GrpcCall) => GrpcHandler;
 
 /** Gets each call with the header `hasleader`, and may refuse it at any time. Returns what to do when the call is over. */
 type NeedsLeader = (refuse: (error: GrpcError) => void) => () => void;
@@ -64,10 +64,10 @@ function dropIfSilent(session: Http2Session): void {
 }
 
 /** Backpressure: reads requests only as fast as they are answered, and as the client reads the answers. */
-class OpenCall implements Call {
+class OpenCall implements GrpcCall {
   readonly #stream: ServerHttp2Stream;
   readonly #name: Name;
-  readonly #listener: Listener;
+  readonly #listener: GrpcHandler;
   readonly #frames = new Frames(MAX_BYTES);
   /** Whether it's a streaming call. */
   readonly #isLong: boolean;
@@ -98,7 +98,7 @@ class OpenCall implements Call {
     });
   }
 
-  answer(answer: Answer<Name>): void {
+  answer(answer: GrpcResponse<Name>): void {
     if (!this.#stream.writable) return;
     const frame = framed(encode(methods[this.#name][1], answer));
     if (this.#isLong) this.#stream.write(frame);

@@ -1,6 +1,6 @@
 import {
   bytes,
-  type Fields,
+  type ProtobufFields,
   flag,
   id,
   int,
@@ -32,7 +32,7 @@ export type KeyValue = Message<typeof keyValue>;
 
 /** Without an end, it's one key. With the end `\0`, it's every key from there on. */
 const keys = { key: bytes(1), rangeEnd: bytes(2) };
-export type Keys = Message<typeof keys>;
+export type KeyRange = Message<typeof keys>;
 
 const range = {
   ...keys,
@@ -67,13 +67,13 @@ const operation = {
   range: message(1, range),
   put: message(2, put),
   deleteRange: message(3, deleteRange),
-  txn: recursive<Txn>(4, (): Fields => txn),
+  txn: recursive<Txn>(4, (): ProtobufFields => txn),
 };
 const operationAnswer = {
   range: message(1, rangeAnswer),
   put: message(2, putAnswer),
   deleteRange: message(3, deleteRangeAnswer),
-  txn: recursive<TxnAnswer>(4, (): Fields => txnAnswer),
+  txn: recursive<TxnAnswer>(4, (): ProtobufFields => txnAnswer),
 };
 
 const compare = {
@@ -154,12 +154,12 @@ export const methods = {
   MemberList: [{}, { header, members: list(message(2, member)) }],
   Status: [{}, status],
   Alarm: [{ action: int(1) }, { header }],
-} as const satisfies Readonly<Record<string, readonly [Fields, Fields]>>;
+} as const satisfies Readonly<Record<string, readonly [ProtobufFields, ProtobufFields]>>;
 
 type Methods = typeof methods;
 export type Name = keyof Methods;
-export type Question<N extends Name> = Message<Methods[N][0]>;
-export type Answer<N extends Name> = Message<Methods[N][1]>;
+export type GrpcRequest<N extends Name> = Message<Methods[N][0]>;
+export type GrpcResponse<N extends Name> = Message<Methods[N][1]>;
 
 /** Where a call goes, such as `/etcdserverpb.KV/Put`. */
 export function pathOf(name: Name): string {
@@ -177,14 +177,14 @@ const SERVICES: Readonly<Partial<Record<Name, string>>> = {
 export type Range = Message<typeof range>;
 export type Put = Message<typeof put>;
 export type DeleteRange = Message<typeof deleteRange>;
-export type Operation = Message<typeof operation>;
-export type OperationAnswer = Message<typeof operationAnswer>;
+export type TxnOperation = Message<typeof operation>;
+export type TxnOperationResponse = Message<typeof operationAnswer>;
 export interface Txn {
   readonly compare?: readonly Compare[] | undefined;
-  readonly success?: readonly Operation[] | undefined;
-  readonly failure?: readonly Operation[] | undefined;
+  readonly success?: readonly TxnOperation[] | undefined;
+  readonly failure?: readonly TxnOperation[] | undefined;
 }
 interface TxnAnswer extends Message<{ header: typeof header }> {
   readonly succeeded?: boolean | undefined;
-  readonly responses?: readonly OperationAnswer[] | undefined;
+  readonly responses?: readonly TxnOperationResponse[] | undefined;
 }

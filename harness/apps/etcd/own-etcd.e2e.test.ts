@@ -4,15 +4,15 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Reaper } from '../live/reaper.ts';
 import { etcdVersion } from '../live/real/etcd.ts';
-import { type Line, startEtcd } from '../live/real/etcd-server.ts';
+import { type EtcdLogLine, startEtcd } from '../live/real/etcd-server.ts';
 import { urlOf } from '../../workspace/system/localhost.ts';
-import { Client, type Talk } from './client.ts';
-import type { Answer, Name, Question } from './messages.ts';
+import { EtcdClient, type Talk } from './client.ts';
+import type { GrpcResponse, Name, GrpcRequest } from './messages.ts';
 import { OwnEtcd } from './own-etcd.ts';
 import { GrpcError } from './grpc-error.ts';
 
 /** etcd on a log of one server. `times` says how often an entry gets in when it's proposed. */
-async function started(times: (proposed: number) => number): Promise<Client> {
+async function started(times: (proposed: number) => number): Promise<EtcdClient> {
   let [proposed, index] = [0, 0];
   const etcd: OwnEtcd = new OwnEtcd('s1', 1, (id, command) => {
     for (let left = times(++proposed); left > 0; left--) {
@@ -24,7 +24,7 @@ async function started(times: (proposed: number) => number): Promise<Client> {
   });
   const server = createServer((socket) => etcd.connect(socket)).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const client = new Client(urlOf((server.address() as AddressInfo).port));
+  const client = new EtcdClient(urlOf((server.address() as AddressInfo).port));
   afterAll(() => {
     client.close();
     etcd.close();
@@ -38,22 +38,22 @@ const own = await started((proposed) => proposed % 3);
 const ours = await started(() => 1);
 
 test('names the leader, even in the first answer', async () => {
-  const { header, leader } = (await ours.ask('Status', {})) as Answer<'Status'>;
+  const { header, leader } = (await ours.ask('Status', {})) as GrpcResponse<'Status'>;
   expect(leader).toBe(header?.memberId);
 });
 
 test('keeps every version of a key, until somebody compacts them', async () => {
   await own.ask('Put', { key: 'sky', value: 'blue' });
-  const { header } = (await own.ask('Put', { key: 'sky', value: 'grey' })) as Answer<'Put'>;
+  const { header } = (await own.ask('Put', { key: 'sky', value: 'grey' })) as GrpcResponse<'Put'>;
   const revision = (header?.revision ?? 0) - 1;
-  const before = (await own.ask('Range', { key: 'sky', revision })) as Answer<'Range'>;
+  const before = (await own.ask('Range', { key: 'sky', revision })) as GrpcResponse<'Range'>;
   expect(before.kvs).toMatchObject([{ value: 'blue', version: 1 }]);
   await own.ask('Compact', { revision: revision + 1 });
   expect(await own.ask('Range', { key: 'sky', revision })).toMatch(/has been compacted/);
 });
 
 test('tells a watcher what happened, in order, and what happens now', async () => {
-  const { header } = (await own.ask('Put', { key: 'w1', value: 'a' })) as Answer<'Put'>;
+  const { header } = (await own.ask('Put', { key: 'w1', value: 'a' })) as GrpcResponse<'Put'>;
   const create = { key: 'w', rangeEnd: 'x', startRevision: header?.revision };
   const heard: string[] = [];
   for await (const { created, events = [] } of own.watch({ create })) {
@@ -93,14 +93,14 @@ const told = hasEtcd ? '' : ': skipped, because etcd is not installed';
 
 describe.skipIf(!hasEtcd)(`answers like etcd${told}`, () => {
   let reaper: Reaper;
-  let real: Client;
+  let real: EtcdClient;
   beforeAll(async () => {
     reaper = new Reaper();
     const port = await new Promise<number>((resolve) => {
-      const hear = ({ serves }: Line) => serves?.whom === 'client' && resolve(serves.port);
+      const hear = ({ serves }: EtcdLogLine) => serves?.whom === 'client' && resolve(serves.port);
       reaper.watch(startEtcd(reaper.folder, {}, hear));
     });
-    real = new Client(urlOf(port));
+    real = new EtcdClient(urlOf(port));
   });
   afterAll(async () => {
     real.close();
@@ -125,7 +125,8 @@ describe.skipIf(!hasEtcd)(`answers like etcd${told}`, () => {
       const watching = (act: (side: Watching) => Promise<void>) => Promise.all(sides.map(act));
       let revision = (await onBothSides('Range', { key: prefix })).header?.revision ?? 0;
       for (const [name, question] of [...FIRST, ...requests, ...LAST]) {
-        const placed = place(question, prefix, revision) as Question<'Watch'> & Question<'Compact'>;
+        const placed = place(question, prefix, revision) as GrpcRequest<'Watch'> &
+          GrpcRequest<'Compact'>;
         // etcd tells watchers a little later. What they hear would depend on who is faster.
         if (name === 'Compact' || placed.cancel) await watching((side) => side.settle());
         // At exactly that revision, etcd 3.4 loses a deletion. The own one doesn't.
@@ -182,23 +183,23 @@ const LENGTH = { maxLength: 60, size: 'max' } as const;
 class Watching {
   readonly heard = new Map<number, unknown[]>();
   events = 0;
-  readonly #client: Client;
+  readonly #client: EtcdClient;
   readonly #talk: Talk<'Watch'>;
   readonly #open = new Set<number>();
   #wantsThePast = false;
 
-  private constructor(client: Client) {
+  private constructor(client: EtcdClient) {
     this.#client = client;
     this.#talk = client.talk('Watch');
   }
 
-  static async at(client: Client): Promise<Watching> {
+  static async at(client: EtcdClient): Promise<Watching> {
     const watching = new Watching(client);
     await watching.#say({ create: { key: 'mark', watchId: MARK } }, ({ created }) => created);
     return watching;
   }
 
-  async ask(question: Question<'Watch'>): Promise<void> {
+  async ask(question: GrpcRequest<'Watch'>): Promise<void> {
     this.#wantsThePast ||= question.create?.startRevision !== undefined;
     if (question.create !== undefined) {
       const { watchId = 0 } = await this.#say(question, ({ created }) => created);
@@ -226,17 +227,17 @@ class Watching {
   }
 
   async #mark(): Promise<number | undefined> {
-    const { header } = (await this.#client.ask('Put', { key: 'mark' })) as Answer<'Put'>;
+    const { header } = (await this.#client.ask('Put', { key: 'mark' })) as GrpcResponse<'Put'>;
     await this.#until(({ watchId, events }) => watchId === MARK && events);
     return header?.revision;
   }
 
-  #say(question: Question<'Watch'>, isLast: (answer: Answer<'Watch'>) => unknown) {
+  #say(question: GrpcRequest<'Watch'>, isLast: (answer: GrpcResponse<'Watch'>) => unknown) {
     this.#talk.say(question);
     return this.#until(isLast);
   }
 
-  async #until(isLast: (answer: Answer<'Watch'>) => unknown): Promise<Answer<'Watch'>> {
+  async #until(isLast: (answer: GrpcResponse<'Watch'>) => unknown): Promise<GrpcResponse<'Watch'>> {
     for (;;) {
       const { value: answer } = await this.#talk.answers.next();
       if (answer === undefined) throw new Error('The watch has ended.');
@@ -273,7 +274,7 @@ function place(value: unknown, prefix: string, revision: number, name = ''): unk
 }
 
 /** Without what differs between any two servers. */
-function comparable(answer: Answer<Name> | GrpcError = {}): unknown {
+function comparable(answer: GrpcResponse<Name> | GrpcError = {}): unknown {
   if (answer instanceof GrpcError) return `${answer.code} ${answer.message}`;
   const header = { revision: answer.header?.revision };
   if ('leases' in answer) return { header, leases: answer.leases?.map(({ id }) => id).toSorted() };

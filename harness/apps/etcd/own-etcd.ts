@@ -2,19 +2,19 @@ import { randomInt } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { Applied, DoorAnswer } from '../../engine/contracts/live.ts';
 import { checkForm } from './form.ts';
-import { type Call, grpcServer, type Listener } from './grpc.ts';
+import { type GrpcCall, grpcServer, type GrpcHandler } from './grpc.ts';
 import { Isolation } from './isolation.ts';
-import type { Answer, Name, Question } from './messages.ts';
+import type { GrpcResponse, Name, GrpcRequest } from './messages.ts';
 import { Proposals, type Propose } from './proposals.ts';
 import { GrpcError } from './grpc-error.ts';
-import { NO_LEASE, type SavedStore, Store } from './store.ts';
+import { NO_LEASE, type SavedStore, MvccStore } from './store.ts';
 import { Watches } from './watches.ts';
 
 /** The name of a call, and what was asked. */
 type Asked = readonly [name: Name, question: object];
 
 /** The state machine's state, as plain data. */
-export interface Snapshot {
+export interface EtcdSnapshot {
   readonly store: SavedStore;
   readonly last: ReturnType<Proposals<Asked>['save']>;
   /** The last entry. Its index counts those of all earlier logs. */
@@ -27,7 +27,7 @@ export interface Snapshot {
  */
 export class OwnEtcd {
   readonly #name: string;
-  readonly #store = new Store();
+  readonly #store = new MvccStore();
   readonly #proposals: Proposals<Asked>;
   readonly #isolation = new Isolation();
   readonly #server = grpcServer(
@@ -89,12 +89,12 @@ export class OwnEtcd {
     return entries >= MAX_ENTRIES || size >= Math.max(LOG_SIZE, before / 4);
   }
 
-  save(): Snapshot {
+  save(): EtcdSnapshot {
     return { store: this.#store.save(), last: this.#proposals.save(), applied: this.#applied };
   }
 
   /** Goes on after a snapshot, with an empty log. It may be its own, or one from further ahead. */
-  resume({ store, last, applied }: Snapshot): void {
+  resume({ store, last, applied }: EtcdSnapshot): void {
     const before = store.versions.reduce(
       (sum, { key, value }) => sum + key.length + value.length + VERSION_SIZE,
       0,
@@ -124,14 +124,14 @@ export class OwnEtcd {
     await this.#ask('Put', { key, value: Buffer.from(text).toString('latin1') });
   }
 
-  #open(name: Name, call: Call): Listener {
-    const answer = (given: Answer<Name>) =>
+  #open(name: Name, call: GrpcCall): GrpcHandler {
+    const answer = (given: GrpcResponse<Name>) =>
       call.answer({ ...given, header: { ...this.#header, ...given.header } });
     if (name === 'Watch') {
       const watches = new Watches(this.#store, { answer, isFull: () => call.isFull() });
       this.#watches.add(watches);
       return {
-        asked: (question) => watches.asked(question as Question<'Watch'>),
+        asked: (question) => watches.asked(question as GrpcRequest<'Watch'>),
         drained: () => watches.tell(),
         left: () => void this.#watches.delete(watches),
       };
@@ -144,17 +144,17 @@ export class OwnEtcd {
     };
   }
 
-  async #ask<N extends Name>(name: N, question: Question<N>): Promise<Answer<N>> {
+  async #ask<N extends Name>(name: N, question: GrpcRequest<N>): Promise<GrpcResponse<N>> {
     if (CHANGES.has(name)) {
       // Applying has to be deterministic, so a lease without an id gets one before.
       const id = name === 'LeaseGrant' && { id: String(randomInt(1, 2 ** 47)) };
-      return (await this.#proposals.ask([name, { ...id, ...question }])) as Answer<N>;
+      return (await this.#proposals.ask([name, { ...id, ...question }])) as GrpcResponse<N>;
     }
-    if (name === 'Status') return (await this.#status()) as Answer<N>;
+    if (name === 'Status') return (await this.#status()) as GrpcResponse<N>;
     // The members never change, and `endpoint status --cluster` asks for them first.
-    const isLocal = name === 'MemberList' || (question as Question<'Range'>).serializable;
+    const isLocal = name === 'MemberList' || (question as GrpcRequest<'Range'>).serializable;
     if (!isLocal) await this.#proposals.ask();
-    return this.#do([name, question]) as Answer<N>;
+    return this.#do([name, question]) as GrpcResponse<N>;
   }
 
   /** Carries out a request. Those that change something do the same on every server. */
@@ -192,7 +192,7 @@ export class OwnEtcd {
       case 'MemberList':
         return { members: this.#members };
       case 'Alarm':
-        if ((question as Question<'Alarm'>).action) throw new GrpcError('not supported');
+        if ((question as GrpcRequest<'Alarm'>).action) throw new GrpcError('not supported');
         return {};
       default:
         return {};
@@ -215,7 +215,7 @@ export class OwnEtcd {
   }
 
   /** It comes from memory. Only the answer to a proposal says who leads now, so it waits a little for one. */
-  async #status(): Promise<Answer<'Status'>> {
+  async #status(): Promise<GrpcResponse<'Status'>> {
     const isLed =
       !this.#isolation.isCutOff &&
       (await new Promise<boolean>((resolve) => {
@@ -269,7 +269,10 @@ export class OwnEtcd {
     return answer;
   }
 
-  #timeToLive({ id = NO_LEASE, keys }: Question<'LeaseTimeToLive'>): Answer<'LeaseTimeToLive'> {
+  #timeToLive({
+    id = NO_LEASE,
+    keys,
+  }: GrpcRequest<'LeaseTimeToLive'>): GrpcResponse<'LeaseTimeToLive'> {
     const lease = this.#store.leases.get(id);
     if (lease === undefined) return { id, ttl: -1 };
     const leftMs = (this.#expiries.get(id)?.atMs ?? 0) - performance.now();

@@ -10,9 +10,9 @@ import { GrpcError } from './grpc-error.ts';
  *
  * A field that has its default is left out, on the wire and in a message: 0, false or an empty text.
  */
-export type Fields = Readonly<Record<string, Field<unknown>>>;
+export type ProtobufFields = Readonly<Record<string, Field<unknown>>>;
 
-export type Message<F extends Fields> = {
+export type Message<F extends ProtobufFields> = {
   readonly [Name in keyof F]?: (F[Name] extends Field<infer Value> ? Value : never) | undefined;
 };
 
@@ -63,34 +63,34 @@ export const bytes = (number: number): Field<string> => ({
   read: (reader) => reader.text(),
 });
 
-export const message = <F extends Fields>(number: number, fields: F): Field<Message<F>> =>
+export const message = <F extends ProtobufFields>(number: number, fields: F): Field<Message<F>> =>
   recursive(number, () => fields);
 
 /** A message that contains its own kind. TypeScript can't infer that type, so the caller names it. */
-export const recursive = <Value>(number: number, fields: () => Fields): Field<Value> => ({
+export const recursive = <Value>(number: number, fields: () => ProtobufFields): Field<Value> => ({
   number,
   isNumber: false,
   isList: false,
   nothing: undefined,
-  write: (writer, value: Message<Fields>) => write(writer, fields(), value),
+  write: (writer, value: Message<ProtobufFields>) => write(writer, fields(), value),
   read: (reader) => read(reader, fields()) as Value,
 });
 
 export const list = <Value>(field: Field<Value>): Field<readonly Value[]> =>
   ({ ...field, isList: true }) as unknown as Field<readonly Value[]>;
 
-export function encode<F extends Fields>(fields: F, sent: Message<F>): Buffer {
+export function encode<F extends ProtobufFields>(fields: F, sent: Message<F>): Buffer {
   const writer = new Writer();
   write(writer, fields, sent);
   return writer.written;
 }
 
 /** @throws GrpcError if these bytes are no such message */
-export function decode<F extends Fields>(fields: F, sent: Buffer): Message<F> {
+export function decode<F extends ProtobufFields>(fields: F, sent: Buffer): Message<F> {
   return read(new Reader(sent), fields) as Message<F>;
 }
 
-function write(writer: Writer, fields: Fields, sent: Message<Fields>): void {
+function write(writer: Writer, fields: ProtobufFields, sent: Message<ProtobufFields>): void {
   for (const { name, field } of tableOf(fields).lastFirst) {
     const value = sent[name];
     if (value === undefined || value === field.nothing) continue;
@@ -106,7 +106,7 @@ function writeOne(writer: Writer, field: Field<unknown>, value: unknown): void {
   writer.varint((field.number << 3) | (field.isNumber ? NUMBER : SIZED));
 }
 
-function read(reader: Reader, fields: Fields): Message<Fields> {
+function read(reader: Reader, fields: ProtobufFields): Message<ProtobufFields> {
   const { byNumber } = tableOf(fields);
   const found: Record<string, unknown> = {};
   while (!reader.isAtEnd) {
@@ -142,9 +142,9 @@ interface Table {
   readonly byNumber: ReadonlyMap<number, Named>;
 }
 
-const tables = new Map<Fields, Table>();
+const tables = new Map<ProtobufFields, Table>();
 
-function tableOf(fields: Fields): Table {
+function tableOf(fields: ProtobufFields): Table {
   const known = tables.get(fields);
   if (known !== undefined) return known;
   const all = Object.entries(fields).map(([name, field]) => ({ name, field }));

@@ -1,13 +1,13 @@
 import type {
-  Answer,
+  GrpcResponse,
   Compare,
   DeleteRange,
-  Keys,
+  KeyRange,
   KeyValue,
-  Operation,
-  OperationAnswer,
+  TxnOperation,
+  TxnOperationResponse,
   Put,
-  Question,
+  GrpcRequest,
   Range,
   Txn,
 } from './messages.ts';
@@ -25,7 +25,7 @@ interface Lease {
 /** The operations that a transaction has chosen. */
 interface Branch {
   readonly succeeded: boolean;
-  readonly steps: readonly (Operation | Branch)[];
+  readonly steps: readonly (TxnOperation | Branch)[];
 }
 
 /** A whole store as plain data. It survives JSON. */
@@ -41,7 +41,7 @@ export interface SavedStore {
  * The state machine: a multi-version (MVCC) key-value store. Every change makes a new revision, and old ones stay
  * readable. It's deterministic, so the same log gives the same store on every server. Requests have passed `checkForm`.
  */
-export class Store {
+export class MvccStore {
   revision = 1;
   /** Older revisions are gone. */
   compacted = -1;
@@ -77,24 +77,24 @@ export class Store {
 
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────
 
-  range(range: Range): Answer<'Range'> {
+  range(range: Range): GrpcResponse<'Range'> {
     this.#checkRange(range);
     return this.#read(range);
   }
 
-  put(put: Put): Answer<'Put'> {
+  put(put: Put): GrpcResponse<'Put'> {
     // Here etcd looks at the lease first, and in a transaction at the key.
     this.#checkLease(put);
     this.#checkPut(put);
     return this.#write(put, this.revision + 1);
   }
 
-  deleteRange(deleteRange: DeleteRange): Answer<'DeleteRange'> {
+  deleteRange(deleteRange: DeleteRange): GrpcResponse<'DeleteRange'> {
     return this.#delete(deleteRange, this.revision + 1);
   }
 
   /** Carries out all operations of a branch, or none. What they change becomes one revision. */
-  txn(txn: Txn): Answer<'Txn'> {
+  txn(txn: Txn): GrpcResponse<'Txn'> {
     const branch = this.#choose(txn);
     const operations = operationsIn(branch);
     for (const { put } of operations) if (put !== undefined) this.#checkPut(put);
@@ -104,7 +104,7 @@ export class Store {
   }
 
   /** Forgets what was overwritten or deleted before a revision. */
-  compact({ revision = 0 }: Question<'Compact'>): Answer<'Compact'> {
+  compact({ revision = 0 }: GrpcRequest<'Compact'>): GrpcResponse<'Compact'> {
     if (revision <= this.compacted) throw new GrpcError('compacted');
     if (revision > this.revision) throw new GrpcError('in the future');
     this.#forgetBefore(revision);
@@ -123,7 +123,7 @@ export class Store {
   }
 
   /** Everything that happened from a revision on: to some keys, or to all. */
-  *changesFrom(revision: number, keys?: Keys): Generator<Version, void> {
+  *changesFrom(revision: number, keys?: KeyRange): Generator<Version, void> {
     const isOne = keys !== undefined && !keys.rangeEnd;
     const changes = isOne ? (this.#versions.get(keys.key ?? '') ?? []) : this.#changes;
     for (let i = placeOfRevision(changes, revision); i < changes.length; i++) {
@@ -146,8 +146,8 @@ export class Store {
     return { succeeded, steps };
   }
 
-  #carryOut({ succeeded, steps }: Branch, next: number): Answer<'Txn'> {
-    const responses = steps.map((step): OperationAnswer => {
+  #carryOut({ succeeded, steps }: Branch, next: number): GrpcResponse<'Txn'> {
+    const responses = steps.map((step): TxnOperationResponse => {
       if ('steps' in step) return { txn: this.#carryOut(step, next) };
       if (step.range !== undefined) return { range: this.#read(step.range) };
       if (step.put !== undefined) return { put: this.#write(step.put, next) };
@@ -171,7 +171,7 @@ export class Store {
     if (revision > 0 && revision < this.compacted) throw new GrpcError('compacted');
   }
 
-  #read(range: Range): NonNullable<OperationAnswer['range']> {
+  #read(range: Range): NonNullable<TxnOperationResponse['range']> {
     const { limit = 0, revision = 0, keysOnly, countOnly, sortOrder = 0, sortTarget = 0 } = range;
     const all = this.#live(range, revision > 0 ? revision : this.revision);
     const answer = { header: { revision: this.revision }, count: all.length };
@@ -196,7 +196,7 @@ export class Store {
     return { ...answer, kvs, more: found.length < wanted.length };
   }
 
-  #write(put: Put, next: number): NonNullable<OperationAnswer['put']> {
+  #write(put: Put, next: number): NonNullable<TxnOperationResponse['put']> {
     const { key = '', value = '', lease = NO_LEASE, ignoreValue, ignoreLease } = put;
     const before = this.#at(key);
     this.#change({
@@ -210,7 +210,7 @@ export class Store {
     return { header: { revision: next }, prevKv: put.prevKv ? before : undefined };
   }
 
-  #delete(range: DeleteRange, next: number): NonNullable<OperationAnswer['deleteRange']> {
+  #delete(range: DeleteRange, next: number): NonNullable<TxnOperationResponse['deleteRange']> {
     const gone = this.#live(range);
     for (const { key } of gone) this.#change({ ...DELETED, key, modRevision: next });
     const header = { revision: this.revision };
@@ -232,7 +232,7 @@ export class Store {
   }
 
   /** The keys that existed at a revision. */
-  #live({ key = '', rangeEnd = '' }: Keys, revision = this.revision): Version[] {
+  #live({ key = '', rangeEnd = '' }: KeyRange, revision = this.revision): Version[] {
     const end = rangeEnd === '\0' ? this.#keys.length : this.#placeOf(rangeEnd);
     const keys = rangeEnd === '' ? [key] : this.#keys.slice(this.#placeOf(key), end);
     return keys.map((each) => this.#at(each, revision)).filter((each) => each !== undefined);
@@ -265,7 +265,7 @@ export class Store {
 
   // ── Leases ─────────────────────────────────────────────────────────────────────────────────────
 
-  grant({ id = NO_LEASE, ttl = 0 }: Question<'LeaseGrant'>) {
+  grant({ id = NO_LEASE, ttl = 0 }: GrpcRequest<'LeaseGrant'>) {
     if (ttl > LONGEST_TTL) throw new GrpcError('too long a lease');
     if (this.leases.has(id)) throw new GrpcError('lease exists');
     this.leases.set(id, { ttl: Math.max(ttl, SHORTEST_TTL), renewals: 0 });
@@ -284,7 +284,7 @@ export class Store {
     return { header: { revision: this.revision } };
   }
 
-  keepAlive({ id = NO_LEASE }: Question<'LeaseKeepAlive'>) {
+  keepAlive({ id = NO_LEASE }: GrpcRequest<'LeaseKeepAlive'>) {
     const lease = this.leases.get(id);
     if (lease !== undefined) this.leases.set(id, { ...lease, renewals: lease.renewals + 1 });
     return { header: { revision: this.revision }, id, ttl: lease?.ttl };
@@ -295,7 +295,7 @@ export class Store {
   }
 }
 
-function operationsIn({ steps }: Branch): readonly Operation[] {
+function operationsIn({ steps }: Branch): readonly TxnOperation[] {
   return steps.flatMap((step) => ('steps' in step ? operationsIn(step) : step));
 }
 
@@ -315,7 +315,7 @@ function countWhile<Item>(items: readonly Item[], isEarly: (item: Item) => boole
   return from;
 }
 
-export function isIn({ key = '', rangeEnd = '' }: Keys, each: string): boolean {
+export function isIn({ key = '', rangeEnd = '' }: KeyRange, each: string): boolean {
   if (rangeEnd === '') return each === key;
   return each >= key && (rangeEnd === '\0' || each < rangeEnd);
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Answer } from './messages.ts';
-import { Store } from './store.ts';
+import type { GrpcResponse } from './messages.ts';
+import { MvccStore } from './store.ts';
 import { Watches } from './watches.ts';
 
 /** A store, and a client that reads only as many answers as it's told to. */
 function watched() {
-  const store = new Store();
-  const answers: Answer<'Watch'>[] = [];
+  const store = new MvccStore();
+  const answers: GrpcResponse<'Watch'>[] = [];
   let room = Infinity;
   const watches = new Watches(store, {
     answer: (answer) => void answers.push(answer),
@@ -25,7 +25,7 @@ function watched() {
 
 const ALL = { key: '\0', rangeEnd: '\0' };
 const KEYS = Array.from({ length: 10_000 }, (_, i) => `key ${i}`);
-const keysIn = (answers: readonly Answer<'Watch'>[]) =>
+const keysIn = (answers: readonly GrpcResponse<'Watch'>[]) =>
   answers.flatMap(({ events = [] }) => events.map(({ kv }) => kv?.key));
 
 test('keeps nothing for a client that does not read, and catches up in small answers', () => {
@@ -71,7 +71,7 @@ test.each([
   (revision, told) => {
     const { store, watches, read } = watched();
     watches.asked({ create: { key: 'a' } });
-    const other = new Store();
+    const other = new MvccStore();
     other.put({ key: 'a' });
     other.deleteRange({ key: 'a' });
     other.put({ key: 'b' });

@@ -1,13 +1,13 @@
-import type { Call } from './grpc.ts';
-import type { Answer, Keys, Question } from './messages.ts';
-import { isIn, type Store } from './store.ts';
+import type { GrpcCall } from './grpc.ts';
+import type { GrpcResponse, KeyRange, GrpcRequest } from './messages.ts';
+import { isIn, type MvccStore } from './store.ts';
 
-type Asked = Question<'Watch'>;
-type Event = NonNullable<Answer<'Watch'>['events']>[number];
+type Asked = GrpcRequest<'Watch'>;
+type Event = NonNullable<GrpcResponse<'Watch'>['events']>[number];
 
 interface Watcher {
   readonly watchId: number;
-  readonly keys: Keys & { readonly key: string };
+  readonly keys: KeyRange & { readonly key: string };
   readonly wantsPrevious: boolean;
   readonly wantsProgress: boolean;
   readonly ignored: readonly number[];
@@ -20,8 +20,8 @@ interface Watcher {
  * doesn't read: its watchers remember a revision, and catch up from the store.
  */
 export class Watches {
-  readonly #store: Store;
-  readonly #call: Call;
+  readonly #store: MvccStore;
+  readonly #call: GrpcCall;
   readonly #watchers = new Map<number, Watcher>();
   /** The same watchers by their key, so that a change doesn't have to ask them all. */
   readonly #byKey = new Map<string, Set<Watcher>>();
@@ -32,7 +32,7 @@ export class Watches {
   #named = 0;
   #isProgressAsked = false;
 
-  constructor(store: Store, call: Call) {
+  constructor(store: MvccStore, call: GrpcCall) {
     this.#store = store;
     this.#call = call;
     this.#unseen = store.revision + 1;

@@ -16,16 +16,16 @@ export interface MarkRow extends SheetRow {
 }
 
 /** The letter that the instructor has chosen, as an index from 0, and the text behind it in that row. */
-export interface Answer {
+export interface ChosenCandidate {
   readonly index: number;
   readonly candidate: string;
 }
 
 /** By a question's key. */
-export type Answers = ReadonlyMap<string, Answer>;
+export type ChosenCandidates = ReadonlyMap<string, ChosenCandidate>;
 
 /** What the key of a row in a questions file stands for. */
-export interface Asked {
+export interface QuestionSubject {
   /** Undefined if the question is whose a hand-in is. */
   readonly exercise?: Exercise;
   readonly people: readonly { readonly checkout: string }[];
@@ -55,7 +55,7 @@ export function letterAt(index: number): string {
 }
 
 /** The candidate that a row's mark chooses. Undefined unless the row has a key, and the mark is the letter of one in it. */
-export function chosenIn({ key, cells }: MarkRow, mark: string): Answer | undefined {
+export function chosenIn({ key, cells }: MarkRow, mark: string): ChosenCandidate | undefined {
   if (key === undefined || !/^[a-z]$/i.test(mark)) return undefined;
   const letter = mark.toUpperCase();
   const [, candidate] = new RegExp(`^${letter}: (.*)`, 'm').exec(cells.join('\n')) ?? [];

@@ -7,9 +7,9 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { UserError } from '../../base/user-error.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import type { Answers } from './answers.ts';
+import type { ChosenCandidates } from './answers.ts';
 import { ARCHIVE, isArchive } from './archive.ts';
-import { enrolled, type Enrolment, NEXT, NOT_HANDED_IN, type Row } from './enrolled.ts';
+import { enrolled, type Enrolment, NEXT, NOT_HANDED_IN, type EnrolledRow } from './enrolled.ts';
 import { returnAddressOf } from './feedback/return-address.ts';
 import { METADATA } from './gradescope-export.ts';
 import { itemAt, itemsIn } from './item.ts';
@@ -18,7 +18,7 @@ import {
   LeftOut,
   type OtherFile,
   pathOf,
-  type Question,
+  type GradingQuestion,
   TOO_LONG,
   UNREADABLE,
   type UnusedFile,
@@ -57,12 +57,12 @@ export interface Checkout extends Enrolment {
 
 interface Options {
   /** They say whose a doubtful hand-in is. */
-  readonly answers?: Answers;
+  readonly answers?: ChosenCandidates;
   /** Whether a folder is one student's upload, whatever is in it. */
   readonly isOneUpload?: boolean;
 }
 
-export interface Found {
+export interface FoundCheckouts {
   readonly checkouts: Checkout[];
   /** A sentence for each file, folder or archive that may be somebody's work, and isn't graded. */
   readonly leftOut: string[];
@@ -71,7 +71,7 @@ export interface Found {
 }
 
 /** The people in a folder or an archive, however they're nested. Or else the one checkout that it is itself. */
-export function checkoutsIn(typed: string): Found {
+export function checkoutsIn(typed: string): FoundCheckouts {
   return checkoutsAmong([typed]);
 }
 
@@ -80,7 +80,7 @@ export function checkoutsAmong(
   typed: readonly string[],
   roster?: Roster,
   { answers = new Map(), isOneUpload = false }: Options = {},
-): Found {
+): FoundCheckouts {
   const leftOut = new LeftOut();
   const works = typed.flatMap(
     (each) => (isOneUpload && uploadIn(each, leftOut)) || rowsIn(each, typed.length > 1, leftOut),
@@ -105,10 +105,10 @@ export function checkoutsAmong(
     question,
     owners: question.ways.flatMap((way) => rowsAt(way, rows, accounts, index)),
   }));
-  const unused = new Map(rows.map((row): [Row, UnusedFile[]] => [row, []]));
+  const unused = new Map(rows.map((row): [EnrolledRow, UnusedFile[]] => [row, []]));
   for (const file of leftOut.unused)
     for (const row of rowsAt(file.way, rows, accounts, index)) unused.get(row)?.push(file);
-  const checkouts = rows.map((row: Row, nth): Checkout => {
+  const checkouts = rows.map((row: EnrolledRow, nth): Checkout => {
     const own = asked.filter(({ owners }) => owners.includes(row));
     const ways = [row, ...row.attempts].map(({ way }) => way);
     const unusedFor = (id: string) => mayHoldMissing(row, unused.get(row) ?? [], id);
@@ -156,13 +156,16 @@ export function checkoutsAmong(
 }
 
 /** The open questions that are in nobody's row. */
-export function unownedQuestions({ checkouts, ownerQuestions }: Found): readonly Question[] {
+export function unownedQuestions({
+  checkouts,
+  ownerQuestions,
+}: FoundCheckouts): readonly GradingQuestion[] {
   const inRows = new Set(checkouts.flatMap(({ questions = [] }) => questions.map((it) => it.text)));
   return ownerQuestions.filter(({ isOpen, text }) => isOpen && !inRows.has(text));
 }
 
 /** Without a class list, a row has the id that its platform gives it. Blackboard gives none. */
-function withPlatformId(work: Work): Row {
+function withPlatformId(work: Work): EnrolledRow {
   const { upload, submitter } = work;
   return { ...work, id: upload?.platform === 'Blackboard' ? undefined : (upload ?? submitter)?.id };
 }
@@ -170,10 +173,10 @@ function withPlatformId(work: Work): Row {
 /** The rows that a file or a folder belongs to: by its place, by the platform's account, or by the class list. */
 function rowsAt(
   way: Way,
-  rows: readonly Row[],
+  rows: readonly EnrolledRow[],
   accounts: ReadonlySet<string>,
   index: RosterIndex | undefined,
-): readonly Row[] {
+): readonly EnrolledRow[] {
   const named = uploadOn(way);
   const upload = named && accounts.has(accountOf(named)) ? named : undefined;
   const isAt = (work: Work) => isWithin(work.way, way) || isWithin(way, work.way);
@@ -190,12 +193,12 @@ function rowsAt(
 
 /** A question for each exercise that's missing while a file of the same person went unused. */
 function questionsOnMissing(
-  row: Row,
+  row: EnrolledRow,
   unusedFor: (exercise: string) => readonly UnusedFile[],
-): readonly Question[] {
+): readonly GradingQuestion[] {
   // A hand-in without any attempt is a question already.
   if (row.attempts.length === 0 && row.trouble?.message !== NOT_HANDED_IN) return [];
-  return exercises().flatMap(({ id }): Question[] => {
+  return exercises().flatMap(({ id }): GradingQuestion[] => {
     const files = unusedFor(id);
     if (files.length === 0) return [];
     const paths = files.slice(0, MAX_PATHS).map(({ way }) => pathOf(way));
@@ -208,7 +211,7 @@ function questionsOnMissing(
 }
 
 /** The unused files that may hold somebody's attempt at an exercise. None if there is an attempt. */
-function mayHoldMissing(row: Row, unused: readonly UnusedFile[], id: string) {
+function mayHoldMissing(row: EnrolledRow, unused: readonly UnusedFile[], id: string) {
   const isAtIt = ({ exercise }: Work['attempts'][number]) => exercise.id === id;
   const files = unused.filter(
     ({ exercise = id, isTestFile }) =>
@@ -220,7 +223,7 @@ function mayHoldMissing(row: Row, unused: readonly UnusedFile[], id: string) {
 }
 
 /** One row with all attempts in a folder, as for a submission in Gradescope's export. Undefined for anything else. */
-function uploadIn(typed: string, leftOut: LeftOut): readonly Row[] | undefined {
+function uploadIn(typed: string, leftOut: LeftOut): readonly EnrolledRow[] | undefined {
   const path = typedPath(typed, workingDirectory());
   const item = path === undefined ? undefined : itemAt(path);
   if (!item?.list || placeOf(path as string)?.isOurs) return undefined;
@@ -229,7 +232,7 @@ function uploadIn(typed: string, leftOut: LeftOut): readonly Row[] | undefined {
   return [together(way, new Search(leftOut, true).look(item, way, false))];
 }
 
-function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly Row[] {
+function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly EnrolledRow[] {
   const path = typedPath(typed, workingDirectory());
   if (path === undefined) return [alone(typed)];
   const isUpload = isOneOfMany && uploadNamed(basename(path)) !== undefined;
@@ -259,7 +262,7 @@ function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly
 }
 
 /** It also knows a single file, and the folder of one exercise. */
-function alone(typed: string): Row {
+function alone(typed: string): EnrolledRow {
   try {
     return { way: [typed], attempts: [], folder: attemptsFolder(typed, workingDirectory()) };
   } catch (error) {
@@ -269,7 +272,11 @@ function alone(typed: string): Row {
 }
 
 /** Adds what rooms know. Anybody can hand in a `room.json`, so one that's next to other people's work isn't believed. */
-function withRooms(works: readonly Work[], rooms: Search['rooms'], leftOut: LeftOut): Row[] {
+function withRooms(
+  works: readonly Work[],
+  rooms: Search['rooms'],
+  leftOut: LeftOut,
+): EnrolledRow[] {
   const typed = rooms.filter(({ way }) => way.length === 1);
   const hasAll = works.every(
     ({ way, attempts }) =>
@@ -281,7 +288,7 @@ function withRooms(works: readonly Work[], rooms: Search['rooms'], leftOut: Left
   const believed = typed.length > 0 || !hasAll ? typed : rooms.filter((it) => !uploadOn(it.way));
   for (const { way } of rooms.filter((each) => !believed.includes(each)))
     leftOut.note([...way, 'room.json'], "a room's list counts if you grade its folder by itself");
-  const known = works.map((work): Row => {
+  const known = works.map((work): EnrolledRow => {
     const room = believed.find(({ way }) => isWithin(way, work.way));
     const person = room?.collection.people.find((it) => it.folder === work.way[room.way.length]);
     return { ...work, name: person?.name ?? work.name, taught: room?.collection.taught };
@@ -296,15 +303,15 @@ function isCollected({ way, collection }: Search['rooms'][number], inner: Way): 
 /** Rows for those who were in a room, and have no work in its folder. */
 function missedBy(
   { way, collection }: { readonly way: Way; readonly collection: Collection },
-  rows: readonly Row[],
+  rows: readonly EnrolledRow[],
   leftOut: LeftOut,
-): readonly Row[] {
+): readonly EnrolledRow[] {
   const { people, absent, taught } = collection;
   for (const { folder, tooLong = [] } of people)
     for (const file of tooLong) leftOut.fail([...way, folder, file], TOO_LONG);
   const empty = people.filter(({ folder }) => !rows.some((it) => it.way[way.length] === folder));
   const trouble = new UserError(NOT_HANDED_IN, NEXT);
-  return [...empty, ...absent].map(({ name }, nth): Row => {
+  return [...empty, ...absent].map(({ name }, nth): EnrolledRow => {
     return { way: [...way, `absent-${nth + 1}`], attempts: [], name, taught, trouble };
   });
 }
@@ -323,7 +330,7 @@ function assembled(work: Work, attempts: Work['attempts'], leftOut: LeftOut): st
 }
 
 /** Two people with one name get their id or their path as well. */
-function namerOf(rows: readonly Row[]): (row: Row) => string {
+function namerOf(rows: readonly EnrolledRow[]): (row: EnrolledRow) => string {
   // Blackboard's names begin with the assignment's, and both may have underscores.
   const users = rows.map(({ upload }) => upload).filter((it) => it?.platform === 'Blackboard');
   let title = users[0]?.name.replace(/[^_]*$/, '') ?? '';

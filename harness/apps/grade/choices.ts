@@ -7,7 +7,7 @@ import { foreignAttempt, MAX_BYTES } from '../../workspace/runner/load-result.ts
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tried } from '../../workspace/system/tried.ts';
-import { type Answers, type Asked, questionKey } from './answers.ts';
+import { type ChosenCandidates, type QuestionSubject, questionKey } from './answers.ts';
 import type { Checkout } from './checkouts.ts';
 import { NOT_HANDED_IN } from './enrolled.ts';
 import { type ExerciseGrade, gradeCheckouts, withCourseCap } from './grade-checkout.ts';
@@ -20,7 +20,7 @@ export interface Candidate {
   read(): Buffer | undefined;
 }
 
-export interface Choice {
+export interface CandidateChoice {
   /** The name of the person who has these files. */
   readonly name: string;
   readonly exercise: Exercise;
@@ -36,7 +36,7 @@ export interface Choice {
 export function choicesOf(
   { name, folder, filesFor }: Checkout,
   exercises: readonly Exercise[],
-): readonly Choice[] {
+): readonly CandidateChoice[] {
   const contents = new Map<OtherFile['item'], Buffer | undefined>();
   const contentOf = (item: OtherFile['item']) => {
     if (item && item.size <= MAX_COPIED_BYTES && !contents.has(item))
@@ -61,7 +61,7 @@ export function choicesOf(
 }
 
 /** The key of the question which file counts. It takes reading and hashing all of them. */
-export function choiceKey({ name, exercise, counted, others }: Choice): string {
+export function choiceKey({ name, exercise, counted, others }: CandidateChoice): string {
   const all = [...(counted ? [counted] : []), ...others];
   // Without the folder that was typed, which may be spelled differently next time.
   const parts = all.flatMap(({ way, read }) => [way.slice(1).join('/') || name, read() ?? '']);
@@ -69,7 +69,7 @@ export function choiceKey({ name, exercise, counted, others }: Choice): string {
 }
 
 /** The files that only a person can read, such as a PDF. */
-export function documentsOf({ others, rivals }: Choice): readonly Candidate[] {
+export function documentsOf({ others, rivals }: CandidateChoice): readonly Candidate[] {
   return others.filter((each) => !rivals.includes(each));
 }
 
@@ -80,9 +80,12 @@ export function documentsOf({ others, rivals }: Choice): readonly Candidate[] {
 export function applyAnswers(
   handIns: readonly Checkout[],
   exercises: readonly Exercise[],
-  answers: Answers,
-): { readonly checkouts: readonly Checkout[]; readonly asked: ReadonlyMap<string, Asked> } {
-  const asked = new Map<string, Asked>();
+  answers: ChosenCandidates,
+): {
+  readonly checkouts: readonly Checkout[];
+  readonly asked: ReadonlyMap<string, QuestionSubject>;
+} {
+  const asked = new Map<string, QuestionSubject>();
   const checkouts = handIns.map((person) => {
     const choices = new Map(choicesOf(person, exercises).map((it) => [choiceKey(it), it]));
     for (const [key, { exercise, counted }] of choices) {
@@ -97,8 +100,8 @@ export function applyAnswers(
 /** `choices` are by their keys. In the result, `settled` has the exercises with a letter. */
 function withChosenFiles(
   checkout: Checkout,
-  choices: ReadonlyMap<string, Choice>,
-  answers: Answers,
+  choices: ReadonlyMap<string, CandidateChoice>,
+  answers: ChosenCandidates,
 ): Checkout {
   const settled = [...choices].flatMap(([key, { exercise }]) =>
     answers.has(key) ? exercise.id : [],
@@ -118,12 +121,12 @@ function withChosenFiles(
 
 /** The grades of these choices' rivals, under the course's cap. A text that several people have is judged once. */
 export async function gradeRivals(
-  choices: readonly Choice[],
+  choices: readonly CandidateChoice[],
   cap: number | undefined,
 ): Promise<ReadonlyMap<Candidate, ExerciseGrade>> {
   const grades = new Map<Candidate, ExerciseGrade>();
   for (const sameExercise of groupedBy(choices, ({ exercise }) => exercise.id).values()) {
-    const { exercise } = sameExercise[0] as Choice;
+    const { exercise } = sameExercise[0] as CandidateChoice;
     const rivals = sameExercise.flatMap((choice) => choice.rivals);
     const folders = rivals.map(({ read }) => {
       const folder = makeTemporaryFolder();

@@ -7,7 +7,7 @@ import { dictatedSteps, digestsOf } from './digest.ts';
 import type { Graded } from './grade-checkout.ts';
 
 /** Those who have the same code for some exercises. */
-export interface Copy {
+export interface CopiedCode {
   /** `01` */
   readonly numbers: readonly string[];
   readonly isSolution: boolean;
@@ -15,8 +15,8 @@ export interface Copy {
 }
 
 /** Attempts that are the solution, or that several people have. */
-export function copiesIn(grades: readonly Graded[]): readonly Copy[] {
-  const groups = new Map<string, Copy>();
+export function copiesIn(grades: readonly Graded[]): readonly CopiedCode[] {
+  const groups = new Map<string, CopiedCode>();
   for (const copy of exercises().flatMap((each) => copiesOf(each, grades))) {
     const key = JSON.stringify([copy.isSolution, ...copy.people.map(({ checkout }) => checkout)]);
     groups.set(key, { ...copy, numbers: [...(groups.get(key)?.numbers ?? []), ...copy.numbers] });
@@ -24,7 +24,7 @@ export function copiesIn(grades: readonly Graded[]): readonly Copy[] {
   return [...groups.values()];
 }
 
-function copiesOf(exercise: Exercise, grades: readonly Graded[]): readonly Copy[] {
+function copiesOf(exercise: Exercise, grades: readonly Graded[]): readonly CopiedCode[] {
   const { id } = exercise;
   const same = new Map<string, Graded[]>();
   for (const person of grades) {
@@ -48,7 +48,10 @@ function copiesOf(exercise: Exercise, grades: readonly Graded[]): readonly Copy[
 }
 
 /** `01 02: the solution`, `05: the same as Bob`, `06: 6 of 7 longer steps have the solution's code` */
-export function remarksOn(person: Graded, copies: readonly Copy[] | undefined): readonly string[] {
+export function remarksOn(
+  person: Graded,
+  copies: readonly CopiedCode[] | undefined,
+): readonly string[] {
   if (copies === undefined) return [];
   const whole = copies
     .filter(({ people }) => people.includes(person))
@@ -63,7 +66,7 @@ export function remarksOn(person: Graded, copies: readonly Copy[] | undefined): 
 }
 
 /** `06: 6 of 7 longer steps`, for each exercise that has some of the solution's code, but isn't the solution. Steps that the brief dictates don't count. */
-export function copiedSteps(person: Graded, copies: readonly Copy[]): readonly string[] {
+export function copiedSteps(person: Graded, copies: readonly CopiedCode[]): readonly string[] {
   const whole = copies.filter(({ isSolution, people }) => isSolution && people.includes(person));
   return person.exercises.flatMap(({ id, likeSolution = [] }) => {
     const number = numberOf({ id });

@@ -2,7 +2,7 @@ import type { MarkRow } from './answers.ts';
 import { GENERATED } from './question-sheet.ts';
 
 /** Where a file of corrections has what. */
-export interface Columns {
+export interface CorrectionColumns {
   /** The rows below the header. */
   readonly rows: readonly MarkRow[];
   /** Of the person, the exercise, the mark and the comment. -1 if there's no such column. */
@@ -28,7 +28,7 @@ export function columnsOf(
   all: readonly MarkRow[],
   known: Known,
   wrong: (line: number, why: string) => Error,
-): Columns {
+): CorrectionColumns {
   const header = headerIn(all, known);
   if (!header) return { rows: all, places: [...ROLES.keys()], width: ROLES.length, notices: [] };
   const { line, cells: titles } = header;

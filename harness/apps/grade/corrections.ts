@@ -2,7 +2,7 @@ import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { type Asked, chosenIn, type MarkRow, type MarkSheet } from './answers.ts';
+import { type QuestionSubject, chosenIn, type MarkRow, type MarkSheet } from './answers.ts';
 import { columnsOf } from './corrections-columns.ts';
 import {
   type ExerciseGrade,
@@ -38,7 +38,7 @@ export function readCorrections(
   counted: readonly Exercise[],
   say: (sentence: string) => void = () => {},
   privatePoints: ReadonlyMap<string, number> = new Map(),
-  asked: ReadonlyMap<string, Asked> = new Map(),
+  asked: ReadonlyMap<string, QuestionSubject> = new Map(),
 ): readonly Correction[] {
   const wrongAt = (line: number, why: string) =>
     new UserError(visible(`${file}, line ${line}: ${why}.`), NEXT);
@@ -54,7 +54,7 @@ export function readCorrections(
   const outdated: string[] = [];
 
   /** Whom and what a row without a key names. */
-  function subjectOf(name: string, named: string, wrong: (why: string) => Error): Asked {
+  function subjectOf(name: string, named: string, wrong: (why: string) => Error): QuestionSubject {
     const [person, namesake] = peopleCalled(name, people);
     const [exercise, another] = exercisesCalled(named);
     if (!person && name.includes('?'))

@@ -2,9 +2,9 @@
 import { resolve } from 'node:path';
 import { UserError } from '../../base/user-error.js';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
-import type { Answers } from './answers.ts';
+import type { ChosenCandidates } from './answers.ts';
 import type { ReturnAddress } from './feedback/return-address.ts';
-import { type LeftOut, pathOf, type Question } from './left-out.ts';
+import { type LeftOut, pathOf, type GradingQuestion } from './left-out.ts';
 import { likelyOwners, type OwnerQuestion, ownerQuestion } from './owners.ts';
 import type { Roster, Student } from './roster.ts';
 import { isSameName, RosterIndex } from './roster-index.ts';
@@ -17,13 +17,13 @@ export interface Enrolment {
   /** The group that handed the work in. */
   readonly group?: string | undefined;
   readonly returnTo?: ReturnAddress | undefined;
-  readonly questions?: readonly Question[] | undefined;
+  readonly questions?: readonly GradingQuestion[] | undefined;
   /** The ids of the exercises for which the instructor has chosen a candidate. */
   readonly settled?: readonly string[] | undefined;
 }
 
 /** A row of the table of grades, before its attempts are gathered. */
-export interface Row extends Work, Enrolment {
+export interface EnrolledRow extends Work, Enrolment {
   readonly taught?: readonly string[] | undefined;
   readonly trouble?: UserError;
   readonly student?: Student;
@@ -36,22 +36,28 @@ export const NOT_HANDED_IN = 'not handed in';
 
 /** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */
 export function enrolled(
-  all: readonly Row[],
+  all: readonly EnrolledRow[],
   roster: Roster,
   leftOut: LeftOut,
-  answers: Answers,
-): { readonly rows: readonly Row[]; readonly ownerQuestions: readonly OwnerQuestion[] } {
+  answers: ChosenCandidates,
+): { readonly rows: readonly EnrolledRow[]; readonly ownerQuestions: readonly OwnerQuestion[] } {
   const index = new RosterIndex(roster);
-  const own = new Map(roster.students.map((student): [Student, Row[]] => [student, []]));
-  const asked = new Map(roster.students.map((student): [Student, Question[]] => [student, []]));
-  const others: Row[] = [];
+  const own = new Map(roster.students.map((student): [Student, EnrolledRow[]] => [student, []]));
+  const asked = new Map(
+    roster.students.map((student): [Student, GradingQuestion[]] => [student, []]),
+  );
+  const others: EnrolledRow[] = [];
   const ownerQuestions: OwnerQuestion[] = [];
-  const ask = (question: Question, rows: readonly Row[], students: readonly Student[]) => {
+  const ask = (
+    question: GradingQuestion,
+    rows: readonly EnrolledRow[],
+    students: readonly Student[],
+  ) => {
     leftOut.sentences.push(question.text);
     others.push(...rows.map((row) => ({ ...row, questions: [question] })));
     for (const student of students) asked.get(student)?.push(question);
   };
-  const isList = ({ way }: Row) =>
+  const isList = ({ way }: EnrolledRow) =>
     resolve(workingDirectory(), pathOf(way)) === resolve(workingDirectory(), roster.file);
   const handIns = all
     .filter((row) => !isList(row))
@@ -99,7 +105,7 @@ export function enrolled(
     if (isCalled(student, question.answer)) rows.push(...shared.map((row) => ({ ...row, group })));
     else if (question.isOpen) ask({ text, isOfOwner: true }, [], [student]);
   }
-  const listed = [...own].map(([student, rows]): Row => {
+  const listed = [...own].map(([student, rows]): EnrolledRow => {
     const { name, id, isLate, line } = student;
     const questions = asked.get(student);
     const group = rows.find((row) => row.group)?.group;

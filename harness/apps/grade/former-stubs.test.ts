@@ -5,7 +5,7 @@ import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { type Attempt, hasOnlyStubCode } from './work.ts';
+import { type HandedInAttempt, hasOnlyStubCode } from './work.ts';
 
 test.for([
   ['06', 'raft-leader-election.ts'],
@@ -23,7 +23,7 @@ test.for([
     const isUntouched = (code: string) => {
       const path = join(makeTemporaryFolder(), exercise.file);
       save(path, code);
-      return hasOnlyStubCode({ exercise, path } as Attempt);
+      return hasOnlyStubCode({ exercise, path } as HandedInAttempt);
     };
     expect(isUntouched(stub)).toBe(true);
     expect(isUntouched(stub.replace(/todo\(.*/, 'return;'))).toBe(false);

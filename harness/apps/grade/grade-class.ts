@@ -2,17 +2,17 @@
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ownTestsLeftOut } from '../../workspace/exercises/own-test-files.ts';
 import { sandbox } from '../../workspace/runner/sandbox.ts';
-import type { Asked } from './answers.ts';
+import type { QuestionSubject } from './answers.ts';
 import { type Checkout, unownedQuestions } from './checkouts.ts';
 import { applyAnswers, choicesOf } from './choices.ts';
-import { copiesIn, type Copy, remarksOn } from './copies.ts';
+import { copiesIn, type CopiedCode, remarksOn } from './copies.ts';
 import { type Correction, corrected, readCorrections, uncapped } from './corrections.ts';
 import type { Enrolment } from './enrolled.ts';
 import { gradeCheckouts, type Graded } from './grade-checkout.ts';
 import { checkTotal, isBystander } from './gradebook.ts';
 import { type HandIns, isStrangers } from './hand-ins.ts';
-import type { Job } from './job.ts';
-import { pathOf, type Question } from './left-out.ts';
+import type { GradingJob } from './job.ts';
+import { pathOf, type GradingQuestion } from './left-out.ts';
 import { reserveOutputs } from './outputs.ts';
 import { partOf, type Results } from './parts.ts';
 import { checkedPrivatePoints } from './private-grades.ts';
@@ -31,9 +31,9 @@ export interface ClassGrades {
   /** The files that were judged. None for this checkout, or for saved results. */
   readonly checkouts: readonly Checkout[];
   /** Undefined if it's one's own checkout. */
-  readonly copies: readonly Copy[] | undefined;
+  readonly copies: readonly CopiedCode[] | undefined;
   /** The open questions that are in nobody's row. */
-  readonly unowned: readonly Question[];
+  readonly unowned: readonly GradingQuestion[];
   /** For the file of `--questions`. None without that option. */
   readonly rows: readonly QuestionRow[];
   /** The sentences about what was left out, except those that a question repeats. */
@@ -43,7 +43,7 @@ export interface ClassGrades {
 }
 
 /** @throws UserError if a sheet is wrong, or an output can't be written. That's before any hand-in is judged */
-export async function gradeClass(job: Job, handIns: HandIns): Promise<ClassGrades> {
+export async function gradeClass(job: GradingJob, handIns: HandIns): Promise<ClassGrades> {
   const { options, gradebook, say } = job;
   const { found, earlier } = handIns;
   const { counted, weights, cap } = syllabusFor(job, handIns);
@@ -85,13 +85,13 @@ export async function gradeClass(job: Job, handIns: HandIns): Promise<ClassGrade
 }
 
 /** Whether the run is about this person. A regrade of some students leaves the others alone. */
-export function isConcerned({ roster, options }: Job, person: Graded): boolean {
+export function isConcerned({ roster, options }: GradingJob, person: Graded): boolean {
   return !(roster && isBystander(person, roster, options));
 }
 
 /** The hand-ins with the files that the instructor has chosen, and the instructor's own marks. */
 async function applySheets(
-  { sheets, say }: Job,
+  { sheets, say }: GradingJob,
   handIns: HandIns,
   counted: readonly Exercise[],
 ): Promise<{
@@ -104,7 +104,7 @@ async function applySheets(
     ? applyAnswers(handIns.checkouts, counted, answersIn(sheets))
     : { checkouts: handIns.checkouts, asked: [] };
   const aboutOwners = handIns.found.ownerQuestions.map(({ key }) => [key, { people: [] }] as const);
-  const asked = new Map<string, Asked>([...aboutOwners, ...aboutChoices]);
+  const asked = new Map<string, QuestionSubject>([...aboutOwners, ...aboutChoices]);
   const people = handIns.earlier?.checkouts ?? (checkouts.length === 0 ? [HERE] : checkouts);
   const privatePoints = await checkedPrivatePoints(counted);
   const corrections = sheets.flatMap((sheet) =>
@@ -114,7 +114,7 @@ async function applySheets(
 }
 
 async function judge(
-  { options: { part }, say }: Job,
+  { options: { part }, say }: GradingJob,
   all: readonly Checkout[],
   counted: readonly Exercise[],
 ): Promise<readonly Graded[]> {
@@ -145,7 +145,7 @@ async function judge(
 
 /** Saved results without `questions` only say that somebody has one. */
 function withOpenQuestions(
-  { options: { gradebook, roster, csv, questions: file } }: Job,
+  { options: { gradebook, roster, csv, questions: file } }: GradingJob,
   person: Graded,
   earlier: Results | undefined,
   handIn: Checkout | undefined,
@@ -168,7 +168,7 @@ function withOpenQuestions(
   return { ...person, questions: openQuestions({ ...person, questions: all }) };
 }
 
-function isTeamwork({ isSolution, people }: Copy): boolean {
+function isTeamwork({ isSolution, people }: CopiedCode): boolean {
   return !isSolution && people.every(({ group }) => group && group === people[0]?.group);
 }
 

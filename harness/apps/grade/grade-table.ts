@@ -3,7 +3,7 @@ import { displayWidth } from '../../workspace/terminal/display-width.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { NOT_HANDED_IN } from './enrolled.ts';
-import { copiedSteps, type Copy, remarksOn } from './copies.ts';
+import { copiedSteps, type CopiedCode, remarksOn } from './copies.ts';
 import {
   errorIn,
   errorRemark,
@@ -16,7 +16,10 @@ import {
 import { numberOf } from '../../workspace/exercises/catalog.ts';
 
 /** For the screen: a row for each checkout, what its marks mean, and with `copies`, who has the same code. */
-export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | undefined): string {
+export function gradeTable(
+  grades: readonly Graded[],
+  copies: readonly CopiedCode[] | undefined,
+): string {
   const marks = grades
     .flatMap((each) => (isAbsent(each) ? [] : each.exercises.map(markCell)))
     .join('');
@@ -58,7 +61,7 @@ export function gradeTable(grades: readonly Graded[], copies: readonly Copy[] | 
 /** For a spreadsheet. An exercise that isn't in a checkout has an empty cell, as has a total with an open question. What was left out has a row. */
 export function gradeSheet(
   grades: readonly Graded[],
-  copies: readonly Copy[] | undefined,
+  copies: readonly CopiedCode[] | undefined,
   leftOut: readonly string[],
   separator?: string,
 ): string {
@@ -149,7 +152,7 @@ function totalCell({ points, of, questions = [] }: Graded): string {
   return questions.length > 0 ? 'withheld' : `${points}/${of}`;
 }
 
-function sameCode({ numbers, isSolution, people }: Copy): string {
+function sameCode({ numbers, isSolution, people }: CopiedCode): string {
   const names = [...(isSolution ? ['the solution'] : []), ...people.map(nameOf)];
   return `${numbers.join(' ')}: ${names.join(' = ')}`;
 }

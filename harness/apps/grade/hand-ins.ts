@@ -2,23 +2,23 @@
 import { UserError } from '../../base/user-error.js';
 import { pasted } from '../../workspace/exercises/typed-path.ts';
 import { isForeign } from '../../workspace/runner/sandbox.ts';
-import { type Checkout, checkoutsAmong, type Found } from './checkouts.ts';
+import { type Checkout, checkoutsAmong, type FoundCheckouts } from './checkouts.ts';
 import { formatsIn } from './formats.ts';
-import { areResults, type Job } from './job.ts';
+import { areResults, type GradingJob } from './job.ts';
 import { joined, type Results } from './parts.ts';
 import { answersIn } from './question-sheet.ts';
 
 export interface HandIns {
   /** Those to judge. None for this checkout, or for saved results. */
   readonly checkouts: readonly Checkout[];
-  readonly found: Found;
+  readonly found: FoundCheckouts;
   readonly earlier: Results | undefined;
   /** Whether the folder is one student's upload to Gradescope. */
   readonly isOneUpload: boolean;
 }
 
 /** @throws UserError if the only folder isn't there, or a report for one person would have several */
-export function findHandIns({ typed, options, roster, sheets, list }: Job): HandIns {
+export function findHandIns({ typed, options, roster, sheets, list }: GradingJob): HandIns {
   const earlier = areResults(typed) ? joined(typed) : undefined;
   const isOneUpload = options.gradescope !== undefined && typed.length === 1 && !earlier && !roster;
   const found = earlier

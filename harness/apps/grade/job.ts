@@ -1,11 +1,11 @@
 import type { MarkSheet } from './answers.ts';
 import type { FormatOptions } from './formats.ts';
 import type { Gradebook, GradebookOptions } from './gradebook.ts';
-import type { Part } from './parts.ts';
+import type { ClassPart } from './parts.ts';
 import type { Roster } from './roster.ts';
 
 /** What one run of `npm run grade` was asked for, with the files that its options name. */
-export interface Job {
+export interface GradingJob {
   /** The hand-ins or the saved results, as they were typed. Without any, this checkout is graded. */
   readonly typed: readonly string[];
   readonly options: GradeOptions;
@@ -31,7 +31,7 @@ export interface GradeOptions extends GradebookOptions, FormatOptions {
   readonly questions?: string;
   readonly cap?: number;
   readonly json?: boolean;
-  readonly part?: Part;
+  readonly part?: ClassPart;
 }
 
 /** Whether these are the results of `--json`, and not hand-ins. */

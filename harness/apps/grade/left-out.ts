@@ -14,7 +14,7 @@ export function isWithin(outer: Way, way: Way): boolean {
 }
 
 /** Something that the instructor has to settle before a mark can be trusted. */
-export interface Question {
+export interface GradingQuestion {
   /** What's unclear. */
   readonly text: string;
   /** The id of the only exercise whose mark depends on it. Default: all of them. */
@@ -28,7 +28,7 @@ export interface Question {
 }
 
 /** A question about files, before it's known whose they are. */
-export interface FileQuestion extends Question {
+export interface FileQuestion extends GradingQuestion {
   readonly ways: readonly Way[];
   /** The file that might count instead. */
   readonly file?: OtherFile | undefined;
@@ -74,7 +74,12 @@ export class LeftOut {
   }
 
   /** For another version of an attempt. Whether that's a question depends on their marks. */
-  compare(counted: Way, file: OtherFile, { id }: Exercise, onlyIf: Question['onlyIf']): void {
+  compare(
+    counted: Way,
+    file: OtherFile,
+    { id }: Exercise,
+    onlyIf: GradingQuestion['onlyIf'],
+  ): void {
     const text = `Which counts, ${pathOf(counted)} or ${pathOf(file.way)}?`;
     this.questions.push({ text, ways: [counted, file.way], exercise: id, file, onlyIf });
   }

@@ -1,6 +1,6 @@
 // Whose a hand-in is, if the class list doesn't settle that.
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { type Answers, questionKey } from './answers.ts';
+import { type ChosenCandidates, questionKey } from './answers.ts';
 import { pathOf } from './left-out.ts';
 import type { Student } from './roster.ts';
 import type { Work } from './work.ts';
@@ -21,7 +21,7 @@ export function ownerQuestion(
   { way, attempts, name = '' }: Work,
   text: string,
   students: readonly string[],
-  answers: Answers,
+  answers: ChosenCandidates,
 ): OwnerQuestion {
   const codes = attempts.map(({ path }) => JSON.stringify(foreignAttempt(path)));
   const key = questionKey([way.slice(1).join('/') || way[0], name, ...codes]);

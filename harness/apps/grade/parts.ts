@@ -8,7 +8,7 @@ import type { Graded } from './grade-checkout.ts';
 
 // Sharding: several machines each grade a part of a class, and one puts their results together.
 
-export interface Part {
+export interface ClassPart {
   readonly nth: number;
   readonly of: number;
 }
@@ -19,16 +19,16 @@ export interface Results {
   readonly leftOut?: readonly string[];
   /** Whether something couldn't be read, or `leftOut` has a question. */
   readonly isIncomplete?: boolean;
-  readonly part?: Part | undefined;
+  readonly part?: ClassPart | undefined;
 }
 
-export function readPart(typed: string): Part {
+export function readPart(typed: string): ClassPart {
   const [nth = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(typed)?.slice(1).map(Number) ?? [];
   if (nth >= 1 && nth <= of) return { nth, of };
   throw new InvalidArgumentError('For the third of twenty parts, it has to be 3/20.');
 }
 
-export function partOf<Item>(all: readonly Item[], part: Part | undefined): readonly Item[] {
+export function partOf<Item>(all: readonly Item[], part: ClassPart | undefined): readonly Item[] {
   return all.filter((_, i) => part === undefined || i % part.of === part.nth - 1);
 }
 

@@ -3,9 +3,9 @@
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { letterAt } from './answers.ts';
 import type { Checkout } from './checkouts.ts';
-import { type Choice, choiceKey, choicesOf, documentsOf, gradeRivals } from './choices.ts';
+import { type CandidateChoice, choiceKey, choicesOf, documentsOf, gradeRivals } from './choices.ts';
 import { couldNotRun, type ExerciseGrade, type Graded } from './grade-checkout.ts';
-import { pathOf, type Question } from './left-out.ts';
+import { pathOf, type GradingQuestion } from './left-out.ts';
 import type { OwnerQuestion } from './owners.ts';
 import type { QuestionRow } from './question-sheet.ts';
 import { isSettled } from './questions.ts';
@@ -14,8 +14,8 @@ import { groupedBy } from './work.ts';
 /** One exercise of one person, with the questions that may change its mark. */
 export interface OpenChoice {
   readonly person: Graded;
-  readonly choice: Choice;
-  readonly questions: readonly Question[];
+  readonly choice: CandidateChoice;
+  readonly questions: readonly GradingQuestion[];
   /** Of each candidate, from A on. */
   readonly grades: readonly ExerciseGrade[];
 }
@@ -41,7 +41,7 @@ export async function weighQuestions(
     doubts.map(({ choice }) => choice),
     cap,
   );
-  const closed = new Set<Question>();
+  const closed = new Set<GradingQuestion>();
   const open = doubts.flatMap(({ person, choice }): OpenChoice[] => {
     const grade = gradeIn(person, choice.exercise) as ExerciseGrade;
     const rivals = choice.rivals.map((rival) => rivalGrades.get(rival) as ExerciseGrade);
@@ -77,7 +77,7 @@ export function questionRows(
 }
 
 /** Somebody's questions about which file counts for an exercise. None if its mark is settled. */
-function questionsAbout(person: Graded, { id }: Exercise): readonly Question[] {
+function questionsAbout(person: Graded, { id }: Exercise): readonly GradingQuestion[] {
   const { questions = [] } = person;
   const grade = gradeIn(person, { id });
   if (grade === undefined || isSettled(person, grade)) return [];

@@ -5,7 +5,13 @@ import { UserError } from '../../base/user-error.js';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { save } from '../../workspace/system/save.ts';
-import { type Answers, chosenIn, type MarkRow, type MarkSheet, readMarkSheet } from './answers.ts';
+import {
+  type ChosenCandidates,
+  chosenIn,
+  type MarkRow,
+  type MarkSheet,
+  readMarkSheet,
+} from './answers.ts';
 import type { Candidate } from './choices.ts';
 
 export interface QuestionRow {
@@ -22,7 +28,7 @@ export interface QuestionRow {
 }
 
 /** The letters in these sheets. Only `readCorrections` complains of a wrong one, when the questions are known. */
-export function answersIn(sheets: readonly MarkSheet[]): Answers {
+export function answersIn(sheets: readonly MarkSheet[]): ChosenCandidates {
   return new Map(
     sheets.flatMap((sheet) => {
       const { titles = [], rows } = tableOf(sheet);

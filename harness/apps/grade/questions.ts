@@ -7,11 +7,11 @@ import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { NOT_HANDED_IN } from './enrolled.ts';
 import { couldNotRun, type ExerciseGrade, type Graded, hasMark } from './grade-checkout.ts';
-import type { Question } from './left-out.ts';
+import type { GradingQuestion } from './left-out.ts';
 import { groupedBy } from './work.ts';
 
 /** The questions whose answers could change somebody's marks. */
-export function openQuestions(person: Graded): readonly Question[] {
+export function openQuestions(person: Graded): readonly GradingQuestion[] {
   const { exercises, trouble, questions = [] } = person;
   const unsettled = exercises.filter((grade) => !isSettled(person, grade));
   const open = questions.filter(({ exercise }) =>
@@ -38,7 +38,7 @@ export function isSettled({ settled = [] }: Graded, { id, changed }: ExerciseGra
 export function uploadQuestions(
   { checkout, exercises }: Graded,
   pathOf: (exercise: string) => string | undefined = () => undefined,
-): readonly Question[] {
+): readonly GradingQuestion[] {
   return exercises
     .filter((grade) => couldNotRun(grade) && grade.weight !== 0)
     .map(({ id, guarantees: [{ story = '' } = {}] }) => {
@@ -52,7 +52,7 @@ export function uploadQuestions(
 /** The end of the output: each question once, below the people that it's about. No path is wrapped, so that it can be copied. */
 export function questionList(
   people: readonly Graded[],
-  unowned: readonly Question[],
+  unowned: readonly GradingQuestion[],
   file?: string,
 ): string {
   const asked = [...people, { name: 'Owner unknown', questions: unowned }].flatMap(

@@ -1,9 +1,9 @@
 /** What a column of a class list says about a student. */
-export type Role = keyof typeof TITLES;
+export type ColumnRole = keyof typeof TITLES;
 
 /** Undefined for a title that isn't known. */
-export function roleOf(title: string): Role | undefined {
-  return (Object.keys(TITLES) as Role[]).find((role) => TITLES[role].test(bare(title)));
+export function roleOf(title: string): ColumnRole | undefined {
+  return (Object.keys(TITLES) as ColumnRole[]).find((role) => TITLES[role].test(bare(title)));
 }
 
 /** Where a title is, whatever its capitals, accents, spaces and punctuation. -1 if it's missing. */

@@ -1,6 +1,6 @@
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../../workspace/terminal/visible.ts';
-import { indexOfTitle, type Role, roleOf } from './roster-columns.ts';
+import { indexOfTitle, type ColumnRole, roleOf } from './roster-columns.ts';
 import { rowsIn, type SheetRow } from './sheet.ts';
 import { plural } from '../../engine/text/plural.ts';
 
@@ -149,7 +149,7 @@ function studentIn(
   titles: readonly string[],
   platform: Roster['platform'],
 ): Student {
-  const under = (...roles: readonly Role[]) =>
+  const under = (...roles: readonly ColumnRole[]) =>
     roles.flatMap((role) => row.cells.filter((it, i) => it && roleOf(titles[i] ?? '') === role));
   const ids =
     platform === 'GitHub' ? under('GitHub login') : under('id', 'identifier', 'number or login');
@@ -170,5 +170,5 @@ function studentIn(
   };
 }
 
-const NAMING = new Set<Role | undefined>(['name', 'last name', 'identifier', 'GitHub login']);
+const NAMING = new Set<ColumnRole | undefined>(['name', 'last name', 'identifier', 'GitHub login']);
 const NEXT = 'mend that list (name, id, group), and run this again';

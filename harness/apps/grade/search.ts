@@ -22,7 +22,7 @@ import {
 } from './left-out.ts';
 import { feedbackPagesAmong, isHandedOut, isKataFile, isOurs, withoutKata } from './our-files.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
-import { type Attempt, joinedByName, together, type Work } from './work.ts';
+import { type HandedInAttempt, joinedByName, together, type Work } from './work.ts';
 import { tried } from '../../workspace/system/tried.ts';
 
 /** Walks through folders and archives. Everything in a class's folder is a hand-in, with or without attempts. */
@@ -193,7 +193,7 @@ export class Search {
   }
 
   /** In an exercise's folder, its own file counts. Without that one, a file with nearly its name does, or else one with its exports. */
-  #attemptsIn(folder: Item, way: Way): readonly Attempt[] {
+  #attemptsIn(folder: Item, way: Way): readonly HandedInAttempt[] {
     const exercise = this.#exerciseOf(folder) as Exercise;
     const all = tried(() => itemsIn(folder));
     if (all === undefined) this.#leftOut.fail(way, UNREADABLE);
@@ -220,7 +220,7 @@ export class Search {
   }
 
   /** None if it can't be read. */
-  #attempt(item: Item, attempt: Omit<Attempt, 'path'>): readonly Attempt[] {
+  #attempt(item: Item, attempt: Omit<HandedInAttempt, 'path'>): readonly HandedInAttempt[] {
     try {
       if (item.size > MAX_BYTES) refuse(TOO_LONG);
       const name = attempt.exercise.file;

@@ -12,7 +12,7 @@ import {
 import { type Course, course } from '../../workspace/exercises/course.ts';
 import type { Checkout } from './checkouts.ts';
 import { type HandIns, isStrangers } from './hand-ins.ts';
-import { type GradeOptions, isAutograder, type Job } from './job.ts';
+import { type GradeOptions, isAutograder, type GradingJob } from './job.ts';
 
 export interface Syllabus {
   readonly counted: readonly Exercise[];
@@ -23,7 +23,10 @@ export interface Syllabus {
 }
 
 /** @throws UserError if `--only` names no exercise with points */
-export function syllabusFor({ options, say }: Job, { checkouts, earlier }: HandIns): Syllabus {
+export function syllabusFor(
+  { options, say }: GradingJob,
+  { checkouts, earlier }: HandIns,
+): Syllabus {
   const { modules, cap } = courseFor(checkouts, options);
   const counted = earlier
     ? exercises().filter(({ id }) => earlier.checkouts[0]?.exercises.some((each) => each.id === id))
@@ -47,7 +50,7 @@ function courseFor(
 }
 
 /** What the rooms of all these people have taught. Undefined if somebody wasn't in one, or no clock ran. */
-function taughtTo(all: readonly Checkout[], say: Job['say']): readonly string[] | undefined {
+function taughtTo(all: readonly Checkout[], say: GradingJob['say']): readonly string[] | undefined {
   if (all.some(({ folder, taught = [] }) => typeof folder === 'string' && taught.length === 0))
     return undefined;
   const taught = exercises().filter(({ id }) => all.some((each) => each.taught?.includes(id)));
@@ -60,7 +63,7 @@ function taughtTo(all: readonly Checkout[], say: Job['say']): readonly string[] 
 function countedBy(
   only: readonly string[] | undefined,
   modules: readonly Exercise[],
-  say: Job['say'],
+  say: GradingJob['say'],
 ): readonly Exercise[] {
   if (only === undefined && modules.length > 0) return modules;
   const names = only?.flatMap((each) => each.split(',')).filter((name) => name !== '');

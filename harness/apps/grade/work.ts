@@ -15,7 +15,7 @@ import { folded } from '../../workspace/exercises/typed-path.ts';
 /** Files that belong to one person. */
 export interface Work {
   readonly way: Way;
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly HandedInAttempt[];
   /** A folder of `NN-name/` folders that has exactly these attempts. */
   readonly folder?: string | undefined;
   /** What they're called, if their way doesn't say so. */
@@ -27,7 +27,7 @@ export interface Work {
   readonly group?: string | undefined;
 }
 
-export interface Attempt {
+export interface HandedInAttempt {
   readonly exercise: Exercise;
   readonly path: string;
   readonly way: Way;
@@ -94,7 +94,7 @@ export function joinedByName(
 /** Whether a word such as `05`, `ex05` or `paxos` names the one exercise that was worked on. */
 function isOnlyAbout(work: Work, word: string): boolean {
   const bare = word.replace(/^(?:ex|exercise)(?=\d)/, '');
-  const has = ({ exercise }: Attempt) => exercise.id.split('-').includes(bare);
+  const has = ({ exercise }: HandedInAttempt) => exercise.id.split('-').includes(bare);
   return work.attempts.some(has) && written(work).every(has);
 }
 
@@ -149,13 +149,13 @@ function isOnePerson(works: readonly Work[], { name, id, time }: Upload, all: re
 }
 
 /** One attempt for each exercise. The others are named, unless they have the same code or are untouched stubs. */
-export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[] {
+export function counted({ attempts }: Work, leftOut: LeftOut): readonly HandedInAttempt[] {
   return [...groupedBy(attempts, ({ exercise }) => exercise.id).values()].flatMap((rivals) => {
     if (rivals.length === 1) return rivals;
     const [best, ...rest] = rivals.toSorted((a, b) => later(b, a) || aptness(b) - aptness(a)) as [
-      Attempt,
+      HandedInAttempt,
     ];
-    const others: readonly Attempt[] = rest.filter(
+    const others: readonly HandedInAttempt[] = rest.filter(
       (each) => codeOf(each) !== codeOf(best) && !isUntouched(each),
     );
     const path = pathOf(best.way);
@@ -176,7 +176,7 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly Attempt[
 }
 
 /** Above 0 if `a` is known to be the later one. A checkout has stubs that nobody meant to hand in. */
-function later(a: Attempt, b: Attempt): number {
+function later(a: HandedInAttempt, b: HandedInAttempt): number {
   const [one, other] = [uploadOn(a.way), uploadOn(b.way)];
   const byStub = Number(isUntouched(b)) - Number(isUntouched(a));
   if (byStub !== 0 || !one || !other || accountOf(one) !== accountOf(other)) return byStub;
@@ -187,7 +187,7 @@ function later(a: Attempt, b: Attempt): number {
 }
 
 /** The right name in the right folder is best. */
-function aptness({ exercise, way, isLoose }: Attempt): number {
+function aptness({ exercise, way, isLoose }: HandedInAttempt): number {
   const name = way.at(-1) as string;
   return (uploadNamed(name)?.file ?? name) === exercise.file ? (isLoose ? 1 : 2) : 0;
 }
@@ -204,16 +204,16 @@ function overlap(works: readonly Work[]): boolean {
 }
 
 /** The attempts that aren't untouched stubs. */
-function written({ attempts }: Work): readonly Attempt[] {
+function written({ attempts }: Work): readonly HandedInAttempt[] {
   return attempts.filter((each) => !isUntouched(each));
 }
 
 /** A stub that somebody has sent by itself was meant to be handed in. */
-function isUntouched(attempt: Attempt): boolean {
+function isUntouched(attempt: HandedInAttempt): boolean {
   return !attempt.isLoose && hasOnlyStubCode(attempt);
 }
 
-export function hasOnlyStubCode(attempt: Attempt): boolean {
+export function hasOnlyStubCode(attempt: HandedInAttempt): boolean {
   const { exercise } = attempt;
   if (!stubs.has(exercise.id))
     stubs.set(
@@ -231,7 +231,7 @@ function withoutLayout(code: string): string {
   return code.replaceAll(/\/\*\*.*?\*\/|[\s;,'"]/gs, '');
 }
 
-function codeOf(attempt: Attempt): string {
+function codeOf(attempt: HandedInAttempt): string {
   if (!texts.has(attempt)) {
     const read = foreignAttempt(attempt.path);
     texts.set(attempt, 'value' in read ? read.value.trim() : '');
@@ -254,4 +254,4 @@ export function groupedBy<Item>(
 }
 
 const stubs = new Map<string, readonly string[]>();
-const texts = new WeakMap<Attempt, string>();
+const texts = new WeakMap<HandedInAttempt, string>();

@@ -10,9 +10,13 @@ import type { Graded } from './grade-checkout.ts';
 import { type ClassGrades, isConcerned } from './grade-class.ts';
 import { gradeSheet } from './grade-table.ts';
 import type { HandIns } from './hand-ins.ts';
-import { type Job, separatorFor } from './job.ts';
+import { type GradingJob, separatorFor } from './job.ts';
 
-export async function writeGrades(job: Job, handIns: HandIns, graded: ClassGrades): Promise<void> {
+export async function writeGrades(
+  job: GradingJob,
+  handIns: HandIns,
+  graded: ClassGrades,
+): Promise<void> {
   const { options, say } = job;
   const { grades, copies } = graded;
   if (options.csv !== undefined)
@@ -25,7 +29,10 @@ export async function writeGrades(job: Job, handIns: HandIns, graded: ClassGrade
   await writePages(job, graded);
 }
 
-function writeGradebook({ gradebook, options, roster, say }: Job, grades: readonly Graded[]): void {
+function writeGradebook(
+  { gradebook, options, roster, say }: GradingJob,
+  grades: readonly Graded[],
+): void {
   if (!gradebook || !options.gradebook) return;
   const { text, sentences } = gradebook(grades);
   write(options.gradebook, text);
@@ -38,7 +45,7 @@ function writeGradebook({ gradebook, options, roster, say }: Job, grades: readon
   for (const sentence of sentences) say(sentence);
 }
 
-async function writePages(job: Job, graded: ClassGrades): Promise<void> {
+async function writePages(job: GradingJob, graded: ClassGrades): Promise<void> {
   const { typed, options, say } = job;
   if (!options.feedback) return;
   const sources = graded.checkouts.flatMap(({ checkout, folder }) =>

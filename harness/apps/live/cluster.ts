@@ -5,7 +5,7 @@ import type { Reaper } from './reaper.ts';
 import { HAS_SIGSTOP } from '../../base/platform/signals.js';
 
 /** Gets every event of a cluster, in the order in which it's reported. */
-export interface Listener {
+export interface ClusterListener {
   happened(event: NodeEvent): void;
   /** A process ended because of the code under test. */
   stopped(id: ProcessId, sentence: string): void;
@@ -18,7 +18,7 @@ export abstract class LiveCluster {
   readonly canPause: boolean = HAS_SIGSTOP;
   /** Where their files are. */
   protected readonly folder: string;
-  protected readonly listener: Listener;
+  protected readonly listener: ClusterListener;
   protected readonly children = new Map<ProcessId, ChildProcess>();
   protected cutOff: readonly ProcessId[] = [];
   /** The processes that a partition doesn't affect. */
@@ -28,7 +28,7 @@ export abstract class LiveCluster {
   readonly #killedMs = new Map<ProcessId, number>();
   readonly #reaper: Reaper;
 
-  constructor(ids: readonly ProcessId[], reaper: Reaper, listener: Listener) {
+  constructor(ids: readonly ProcessId[], reaper: Reaper, listener: ClusterListener) {
     this.ids = ids;
     this.folder = reaper.folder;
     this.#reaper = reaper;

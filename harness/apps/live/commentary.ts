@@ -10,7 +10,7 @@ export type Tone = 'good' | 'bad' | 'quiet' | 'plain';
 export type Say = (atMs: number, text: string, tone?: Tone) => void;
 
 /** One participant at this moment, in a few words. */
-export interface Row {
+export interface ParticipantStatus {
   readonly id: ProcessId;
   readonly words: string;
   readonly tone: Tone;
@@ -317,8 +317,8 @@ export class Commentary {
 
   // ── The scoreboard ─────────────────────────────────────────────────────────────────────────────
 
-  rows(): readonly Row[] {
-    return [...this.#all].map(([id, { state, leads, done }]): Row => {
+  rows(): readonly ParticipantStatus[] {
+    return [...this.#all].map(([id, { state, leads, done }]): ParticipantStatus => {
       if (state !== 'up') return { id, words: state, tone: state === 'starting' ? 'quiet' : 'bad' };
       if (done > 0) return { id, words: `${done.toLocaleString('en')} done`, tone: 'plain' };
       if (leads === undefined) return { id, words: 'up', tone: 'plain' };

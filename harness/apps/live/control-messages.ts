@@ -6,7 +6,7 @@ import type { NodeEvent } from './node-event.ts';
 // The IPC messages between the command and its participants.
 
 /** A participant's configuration. */
-export interface Role {
+export interface ParticipantConfig {
   readonly id: ProcessId;
   /** How often it was started before. */
   readonly life: number;

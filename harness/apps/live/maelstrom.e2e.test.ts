@@ -9,7 +9,7 @@ import { linearizable } from '../../engine/linearizability/linearizability.ts';
 import { register } from '../../engine/linearizability/models.ts';
 import { outsideOfVitest } from '../../dev/e2e/command.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import type { Body, Envelope } from './maelstrom.ts';
+import type { MaelstromBody, MaelstromEnvelope } from './maelstrom.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -31,7 +31,7 @@ test('a wrong majority is caught', async () => {
 
 test('every answer has exactly the fields that Maelstrom expects', async () => {
   const maelstrom = new StandIn(`console.log('not a message');\n${patient}`);
-  const answer = async (node: string, body: Body) => {
+  const answer = async (node: string, body: MaelstromBody) => {
     const { in_reply_to: _, text: __, ...answer } = await maelstrom.ask('c0', node, body);
     return answer;
   };
@@ -82,7 +82,7 @@ async function played(attempt: string) {
 class StandIn {
   cutOff = '';
   readonly #nodes: Map<string, ChildProcess>;
-  readonly #waiting = new Map<unknown, (answer: Body) => void>();
+  readonly #waiting = new Map<unknown, (answer: MaelstromBody) => void>();
   #sent = 0;
   #asked = 0;
 
@@ -98,7 +98,7 @@ class StandIn {
       env: outsideOfVitest(),
     });
     createInterface({ input: child.stdout }).on('line', (line) =>
-      this.#carry(JSON.parse(line) as Envelope),
+      this.#carry(JSON.parse(line) as MaelstromEnvelope),
     );
     return child;
   }
@@ -109,7 +109,7 @@ class StandIn {
     for (const { type } of await Promise.all(NODES.map(init))) expect(type).toBe('init_ok');
   }
 
-  ask(src: string, dest: string, body: Body): Promise<Body> {
+  ask(src: string, dest: string, body: MaelstromBody): Promise<MaelstromBody> {
     const msg_id = ++this.#asked;
     return new Promise((resolve) => {
       this.#waiting.set(msg_id, resolve);
@@ -117,7 +117,7 @@ class StandIn {
     });
   }
 
-  #carry(envelope: Envelope): void {
+  #carry(envelope: MaelstromEnvelope): void {
     const { src, dest, body } = envelope;
     const node = this.#nodes.get(dest);
     if (node === undefined) return this.#waiting.get(body.in_reply_to)?.(body);

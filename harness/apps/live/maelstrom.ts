@@ -13,13 +13,13 @@ import { loadAttempt } from '../../workspace/exercises/load-attempt.ts';
 import { troubleOf } from '../../workspace/runner/trouble.ts';
 
 /** A line on stdin or stdout. */
-export interface Envelope {
+export interface MaelstromEnvelope {
   readonly src: string;
   readonly dest: string;
-  readonly body: Body;
+  readonly body: MaelstromBody;
 }
 
-export interface Body {
+export interface MaelstromBody {
   readonly type: string;
   readonly msg_id?: number | undefined;
   readonly in_reply_to?: number | undefined;
@@ -44,7 +44,7 @@ export async function playNode(path = findExercise('03').stub): Promise<void> {
   const exported = await attempted(async () => loaded, names, basename(path));
   const node = new MaelstromNode(exported as unknown as Attempt);
   createInterface({ input: process.stdin })
-    .on('line', (line) => node.receive(JSON.parse(line) as Envelope))
+    .on('line', (line) => node.receive(JSON.parse(line) as MaelstromEnvelope))
     .on('close', () => process.exit());
 }
 
@@ -62,9 +62,9 @@ class MaelstromNode {
     this.#attempt = attempt;
   }
 
-  receive({ src, body }: Envelope): void {
+  receive({ src, body }: MaelstromEnvelope): void {
     const { type, key, msg_id: in_reply_to } = body;
-    const reply = (answer: Body) => this.#send(src, { ...answer, in_reply_to });
+    const reply = (answer: MaelstromBody) => this.#send(src, { ...answer, in_reply_to });
     switch (type) {
       case 'init':
         this.#id = body['node_id'] as string;
@@ -96,7 +96,7 @@ class MaelstromNode {
     return actor;
   }
 
-  #send(dest: string, body: Body): void {
+  #send(dest: string, body: MaelstromBody): void {
     process.stdout.write(`${JSON.stringify({ src: this.#id, dest, body })}\n`);
   }
 }
@@ -130,7 +130,7 @@ class Actor implements World {
   }
 
   /** Begins a read or a write for a client of Maelstrom's. */
-  ask({ type, value }: Body, reply: (answer: Body) => void): void {
+  ask({ type, value }: MaelstromBody, reply: (answer: MaelstromBody) => void): void {
     if (this.#end !== undefined) return reply(failed(UNAVAILABLE, 'the last operation goes on'));
     this.#end = (ending) => reply(answerTo(type, ending));
     this.act((host) =>
@@ -203,13 +203,13 @@ function nodeOf(id: ProcessId): string {
   return id.slice(id.indexOf('@') + 1);
 }
 
-function answerTo(type: string, { how, value }: Ending): Body {
+function answerTo(type: string, { how, value }: Ending): MaelstromBody {
   if (how !== 'responded') return failed(TIMEOUT, 'gave up');
   if (type === 'write') return { type: 'write_ok' };
   return value === null ? failed(NO_SUCH_KEY, 'nobody has written it') : { type: 'read_ok', value };
 }
 
-function failed(code: number, text: string): Body {
+function failed(code: number, text: string): MaelstromBody {
   return { type: 'error', code, text };
 }
 

@@ -2,13 +2,13 @@ import { randomInt } from 'node:crypto';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { list } from '../../engine/scripted/wording.ts';
 import { isTerminal, readKeys } from '../../workspace/terminal/keyboard.ts';
-import type { LiveCluster, Listener } from './cluster.ts';
+import type { LiveCluster, ClusterListener } from './cluster.ts';
 import { Commentary } from './commentary.ts';
 import { LiveScreen } from './live-screen.ts';
 import { machineMs, type NodeEvent } from './node-event.ts';
 
 /** A cluster, and what to call it if there are two. */
-export interface Side {
+export interface NamedCluster {
   readonly name: string;
   readonly ids: readonly ProcessId[];
   /** The processes that "kill all" hits. */
@@ -17,7 +17,7 @@ export interface Side {
   readonly needed: readonly ProcessId[];
   /** Whether a script waits for the first leader. */
   readonly hasLeader?: boolean;
-  readonly cluster: (listener: Listener) => LiveCluster;
+  readonly cluster: (listener: ClusterListener) => LiveCluster;
   /** Keeps an event for the verdict, as long as there's room. */
   readonly recorded?: (event: NodeEvent) => boolean;
   /** Says in words whether anything broke so far. */
@@ -27,9 +27,9 @@ export interface Side {
 }
 
 /** Injects faults into real clusters, by key or by script. Every fault hits all of them. */
-export class Nemesis {
+export class LiveNemesis {
   readonly #sides: readonly {
-    readonly side: Side;
+    readonly side: NamedCluster;
     readonly cluster: LiveCluster;
     readonly commentary: Commentary;
   }[];
@@ -40,7 +40,7 @@ export class Nemesis {
   hasGivenUp = false;
 
   /** A `script` replaces the keyboard. */
-  constructor(sides: readonly Side[], script: Script | undefined) {
+  constructor(sides: readonly NamedCluster[], script: Script | undefined) {
     this.#script = script;
     const keys = isTerminal() ? KEYS.map(([key, does]) => `${key} ${does}`).join('  ') : '';
     this.#screen = new LiveScreen(

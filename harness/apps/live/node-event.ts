@@ -14,7 +14,7 @@ export interface NodeEvent {
   /** For a message: where it goes. */
   readonly to?: ProcessId;
   /** For an arrival: the message. Its sender may have died before it could report that. */
-  readonly sent?: Sent;
+  readonly sent?: LiveMessage;
   /** For a timer: its time in ms. */
   readonly ms?: number;
   /** For a start: the gateway's port. */
@@ -26,7 +26,7 @@ export interface NodeEvent {
 }
 
 /** A message in flight. */
-export interface Sent {
+export interface LiveMessage {
   readonly key: string;
   readonly from: ProcessId;
   /** The server that forwards it for an external client. */

@@ -3,15 +3,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { NODE_OPTIONS_FOR_ATTEMPTS, takePreforked } from '../../workspace/runner/prefork.ts';
-import { LiveCluster, type Listener } from './cluster.ts';
-import type { ControlMessage, FromParticipant, Role } from './control-messages.ts';
+import { LiveCluster, type ClusterListener } from './cluster.ts';
+import type { ControlMessage, FromParticipant, ParticipantConfig } from './control-messages.ts';
 import { endsJudging } from './node-event.ts';
 import type { Reaper } from './reaper.ts';
 import { PROGRAMS } from '../../workspace/build/programs.js';
 import { removeFile } from '../../base/platform/files.js';
 
 /** What all participants run: a program of ours, which loads the exercise's `live.ts` and the attempt. */
-export type Code = Pick<Role, 'live' | 'attempt' | 'erased' | 'isAlone'> & {
+export type Code = Pick<ParticipantConfig, 'live' | 'attempt' | 'erased' | 'isAlone'> & {
   readonly program: string;
 };
 
@@ -29,7 +29,7 @@ export class OwnCluster extends LiveCluster {
     ids: readonly ProcessId[],
     code: Code,
     reaper: Reaper,
-    listener: Listener,
+    listener: ClusterListener,
     gateways: Readonly<Record<ProcessId, number>>,
   ) {
     super(ids, reaper, listener);
@@ -96,7 +96,7 @@ export class OwnCluster extends LiveCluster {
   }
 }
 
-function tell(child: ChildProcess, what: Role | ControlMessage): void {
+function tell(child: ChildProcess, what: ParticipantConfig | ControlMessage): void {
   // It may have ended just now. Without a callback, that would be an error that nobody catches.
   if (child.connected) child.send(what, () => {});
 }

@@ -7,25 +7,25 @@ import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { erasedFile } from '../../workspace/exercises/load-attempt.ts';
 import { isPlain, width } from '../../workspace/terminal/plain.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
-import type { Side } from './nemesis.ts';
-import type { Listener } from './cluster.ts';
+import type { NamedCluster } from './nemesis.ts';
+import type { ClusterListener } from './cluster.ts';
 import type { Commentary } from './commentary.ts';
 import { loadLive } from './load-live.ts';
 import { type Code, OwnCluster } from './own-cluster.ts';
-import { Recording } from './recording.ts';
+import { LiveRecording } from './recording.ts';
 import type { NodeEvent } from './node-event.ts';
 import type { Reaper } from './reaper.ts';
 import { programFile } from '../../workspace/build/programs.js';
 
 /** An attendee's code as a real cluster, with its recording and verdict. */
-export class OwnRun implements Side {
+export class OwnRun implements NamedCluster {
   readonly name = 'yours';
   readonly ids: readonly ProcessId[];
   readonly servers: readonly ProcessId[];
   readonly needed: readonly ProcessId[];
   readonly #live: Live;
-  readonly #recording: Recording;
-  readonly cluster: (listener: Listener) => OwnCluster;
+  readonly #recording: LiveRecording;
+  readonly cluster: (listener: ClusterListener) => OwnCluster;
 
   private constructor(
     live: Live,
@@ -39,7 +39,7 @@ export class OwnRun implements Side {
     this.ids = [...this.servers, ...clients];
     this.needed = clients.length === 0 ? this.servers : clients;
     this.#live = live;
-    this.#recording = new Recording(this.ids);
+    this.#recording = new LiveRecording(this.ids);
     this.cluster = (listener) => new OwnCluster(this.ids, code, reaper, listener, gateways);
   }
 
@@ -99,7 +99,7 @@ export class OwnRun implements Side {
         covers: {},
         check: { kind: 'once', scripts: [run] },
       },
-      { trace: wantsPicture, telling: { plain: isPlain(), width: width() } },
+      { trace: wantsPicture, reportFormat: { plain: isPlain(), width: width() } },
     );
   }
 }

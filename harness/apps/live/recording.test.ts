@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { Recording } from './recording.ts';
+import { LiveRecording } from './recording.ts';
 import type { NodeEvent } from './node-event.ts';
 
 function recorded(...events: readonly NodeEvent[]) {
-  const recording = new Recording(['a', 'b']);
+  const recording = new LiveRecording(['a', 'b']);
   for (const event of events) recording.add(event);
   return recording.trace(Infinity);
 }
@@ -69,7 +69,7 @@ test('a crash comes after the last step, even if the signal was sent before', ()
 });
 
 test("ends before a message until its sender's reports are read, however late", () => {
-  const recording = new Recording(['a', 'b']);
+  const recording = new LiveRecording(['a', 'b']);
   const sent = { key: 'a 1', from: 'a', at: 110, message: 'hello' };
   recording.add({ process: 'b', at: 130, kind: 'deliver', cause: 'a 1', sent });
   recording.add({ process: 'b', at: 9_000, kind: 'flush' });

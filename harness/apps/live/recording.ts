@@ -5,7 +5,7 @@ import type { ProcessId } from '../../engine/simulator/process.ts';
 import { endsJudging, ON_THEIR_WAY_MS, type NodeEvent } from './node-event.ts';
 
 /** Merges the events of real processes into a trace, for the same invariants as a simulated run. */
-export class Recording {
+export class LiveRecording {
   readonly #processes: ProcessId[];
   readonly #events: NodeEvent[] = [];
   #hasEnded = false;

@@ -3,16 +3,16 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { serialize } from 'node:v8';
 import { afterAll, expect, test } from 'vitest';
-import type { Sent } from './node-event.ts';
-import { Transport } from './transport.ts';
+import type { LiveMessage } from './node-event.ts';
+import { UdpTransport } from './transport.ts';
 
-const [own, other] = [await Transport.open(0), await Transport.open(0)];
+const [own, other] = [await UdpTransport.open(0), await UdpTransport.open(0)];
 afterAll(() => {
   own.close();
   other.close();
 });
 
-const messageOf = (length: number): Sent => ({
+const messageOf = (length: number): LiveMessage => ({
   key: 's1 0 1',
   from: 's1',
   at: 1,
@@ -20,7 +20,7 @@ const messageOf = (length: number): Sent => ({
 });
 
 /** The next message that arrives. */
-const heard = () => new Promise<Sent>((resolve) => other.leadsTo(resolve));
+const heard = () => new Promise<LiveMessage>((resolve) => other.leadsTo(resolve));
 
 test.each([10, 100_000, 5_000_000])('brings a message of %i characters', async (length) => {
   const next = heard();
@@ -43,7 +43,7 @@ test('takes another port if its own is taken, even if only for UDP', async () =>
   const socket = createSocket('udp4').bind(0, '127.0.0.1');
   await once(socket, 'listening');
   const { port } = socket.address();
-  const transport = await Transport.open(port);
+  const transport = await UdpTransport.open(port);
   expect(transport.port).not.toBe(port);
   transport.close();
   socket.close();

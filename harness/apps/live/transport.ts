@@ -4,10 +4,10 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import { HERE, listen } from '../../workspace/system/localhost.ts';
-import type { Sent } from './node-event.ts';
+import type { LiveMessage } from './node-event.ts';
 
 /** Brings messages to other processes as UDP datagrams. Those that are too large for one go over TCP, to the same port. */
-export class Transport {
+export class UdpTransport {
   readonly #small = createSocket('udp4', (bytes) => this.#take(bytes));
   readonly #large = createServer((socket) => {
     buffer(socket).then(
@@ -17,7 +17,7 @@ export class Transport {
   });
   /** For each port: the large messages that it hasn't taken yet. */
   readonly #waiting = new Map<number, number>();
-  #hear: (sent: Sent) => void = () => {};
+  #hear: (sent: LiveMessage) => void = () => {};
 
   private constructor() {}
 
@@ -27,15 +27,15 @@ export class Transport {
    *
    * @throws what the system says, if it gets none of them
    */
-  static async open(port: number, tries = MAX_TRIES): Promise<Transport> {
-    const transport = new Transport();
+  static async open(port: number, tries = MAX_TRIES): Promise<UdpTransport> {
+    const transport = new UdpTransport();
     try {
       await listen(transport.#large, port);
       await once(transport.#small.bind(transport.port, HERE), 'listening');
     } catch (error) {
       transport.close();
       if (tries === 1) throw error;
-      return Transport.open(0, tries - 1);
+      return UdpTransport.open(0, tries - 1);
     }
     // A message that can't leave is lost, like any other.
     transport.#small.on('error', () => {});
@@ -47,11 +47,11 @@ export class Transport {
   }
 
   /** Sets the receiver. Until then, messages are lost. */
-  leadsTo(hear: (sent: Sent) => void): void {
+  leadsTo(hear: (sent: LiveMessage) => void): void {
     this.#hear = hear;
   }
 
-  send(sent: Sent, port: number): void {
+  send(sent: LiveMessage, port: number): void {
     const bytes = serialize(sent);
     if (bytes.length <= LARGEST) return this.#small.send(bytes, port, HERE);
     const waiting = this.#waiting.get(port) ?? 0;
@@ -66,9 +66,9 @@ export class Transport {
   }
 
   #take(bytes: Buffer): void {
-    let sent: Sent;
+    let sent: LiveMessage;
     try {
-      sent = deserialize(bytes) as Sent;
+      sent = deserialize(bytes) as LiveMessage;
     } catch {
       // Its sender was killed halfway.
       return;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { placeOf } from './address.ts';
-import type { Entry } from './browser/site/outline.ts';
+import type { OutlineEntry } from './browser/site/outline.ts';
 
 const entries = [
   { id: '06-raft', stages: ['learn', 'break', 'build', 'why'] },
   { id: '22-store', stages: ['learn', 'build', 'why'], isProject: true },
   { id: '22-mine', stages: ['learn', 'build', 'why'] },
   { id: 'aws-dns', stages: ['break', 'build'] },
-] satisfies Partial<Entry>[] as unknown as Entry[];
+] satisfies Partial<OutlineEntry>[] as unknown as OutlineEntry[];
 
 function destinationOf(hash: string, hasAttempt = false): string {
   const place = placeOf(hash, { entries, guides: ['docs/process.md'] }, () => hasAttempt);

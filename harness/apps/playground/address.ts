@@ -1,7 +1,7 @@
 // The part of the page's address after `#`, and the place that it leads to.
-import type { Entry, Outline, Stage } from './browser/site/outline.ts';
+import type { OutlineEntry, SiteOutline, ExerciseStage } from './browser/site/outline.ts';
 
-export type Place =
+export type PageLocation =
   /** `section` is the id of a part of the home page, or '' for its top. */
   | { readonly kind: 'home'; readonly section: string }
   | { readonly kind: 'guide'; readonly path: string }
@@ -10,8 +10,8 @@ export type Place =
 
 export interface StagePlace {
   readonly kind: 'stage';
-  readonly entry: Entry;
-  readonly stage: Stage;
+  readonly entry: OutlineEntry;
+  readonly stage: ExerciseStage;
   /** What follows the stage's name, such as a step or the moves of a game. */
   readonly path: string;
   /** What follows `=` in a link that brings code or a run (`link.ts`). */
@@ -19,16 +19,16 @@ export interface StagePlace {
 }
 
 /** Such as `#06/build/2`. */
-export function addressOf(name: string, stage: Stage, path: string | number = ''): string {
+export function addressOf(name: string, stage: ExerciseStage, path: string | number = ''): string {
   return `#${name}/${stage}${path === '' ? '' : `/${path}`}`;
 }
 
 /** An address without a stage leads to Build if `hasAttempt` says that somebody has begun there, and else to the first stage. */
 export function placeOf(
   hash: string,
-  { entries, guides }: Pick<Outline, 'entries' | 'guides'>,
+  { entries, guides }: Pick<SiteOutline, 'entries' | 'guides'>,
   hasAttempt: (id: string) => boolean,
-): Place {
+): PageLocation {
   const text = hash.slice(1);
   if (HOME_SECTIONS.has(text)) return { kind: 'home', section: text };
   if (guides.includes(text)) return { kind: 'guide', path: text };
@@ -44,7 +44,7 @@ export function placeOf(
   return stage ? { kind: 'stage', entry, stage, path: path.join('/') } : { kind: 'unknown' };
 }
 
-function findEntry(name: string, entries: readonly Entry[]): Entry | undefined {
+function findEntry(name: string, entries: readonly OutlineEntry[]): OutlineEntry | undefined {
   const fitting = entries.filter(({ id }) => name !== '' && id.startsWith(name));
   // A link to an instructor's own exercise may have only its number, so a project gives way.
   return fitting.find(({ id }) => id === name) ?? fitting.find((it) => !it.isProject) ?? fitting[0];

@@ -3,8 +3,8 @@ import { basename } from 'node:path';
 import type { Token } from 'marked';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { markdownIn, type Site } from './markdown.ts';
-import type { Exercise as OnPage } from './browser/exercise.ts';
+import { markdownIn, type LinkTargets } from './markdown.ts';
+import type { PageExercise as OnPage } from './browser/exercise.ts';
 import { addressOf } from './address.ts';
 import { withPrivateNotice } from '../../workspace/exercises/private-notice.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
@@ -13,7 +13,7 @@ import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 export type Brief = Pick<OnPage, 'lesson' | 'task' | 'why' | 'hints'>;
 
 /** Renders an exercise's README for a page without a terminal. */
-export function briefOf(exercise: Exercise, site: Site, hasRun: boolean): Brief {
+export function briefOf(exercise: Exercise, site: LinkTargets, hasRun: boolean): Brief {
   const { readme, folder } = exercise;
   const written = readFileSync(readme, 'utf8');
   const text = (privatePartOf(exercise) ? withPrivateNotice(written) : written)

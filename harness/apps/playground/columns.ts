@@ -1,13 +1,13 @@
 // The order of the exercises' data in the page. gzip only finds a repetition within 32 kB, so the order decides the size.
-import type { Columns, Exercise } from './browser/exercise.ts';
+import type { ExerciseColumns, PageExercise } from './browser/exercise.ts';
 
-export function toColumns(exercises: readonly Exercise[]): Columns {
+export function toColumns(exercises: readonly PageExercise[]): ExerciseColumns {
   const rows: Record<string, unknown>[] = exercises.map(toRow);
   const fields = [...new Set(rows.flatMap(Object.keys))];
   return Object.fromEntries(fields.map((field) => [field, rows.map((row) => row[field])]));
 }
 
-export function fromColumns(columns: Columns): readonly Exercise[] {
+export function fromColumns(columns: ExerciseColumns): readonly PageExercise[] {
   return (columns['id'] ?? []).map((_, i) => {
     // In a list, JSON has made null of a missing field.
     const fields = Object.entries(columns).map(([field, all]) => [field, all[i] ?? undefined]);
@@ -16,7 +16,7 @@ export function fromColumns(columns: Columns): readonly Exercise[] {
 }
 
 /** The tour's script, the compiled tests, their source and the guarantees repeat each other, so they share a field. */
-function toRow({ goodRun, tests, testFile, promises, ...rest }: Exercise) {
+function toRow({ goodRun, tests, testFile, promises, ...rest }: PageExercise) {
   const script = goodRun && 'script' in goodRun ? goodRun.script : undefined;
   return {
     ...rest,
@@ -29,6 +29,6 @@ function fromRow({
   goodRun,
   checks: { script, ...checks },
   ...rest
-}: ReturnType<typeof toRow>): Exercise {
-  return { ...rest, ...checks, goodRun: script ? { ...goodRun, script } : goodRun } as Exercise;
+}: ReturnType<typeof toRow>): PageExercise {
+  return { ...rest, ...checks, goodRun: script ? { ...goodRun, script } : goodRun } as PageExercise;
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { encodeLink } from './link.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
-import type { Failure } from '../../workspace/progress/last-failure.ts';
+import type { StoredFailure } from '../../workspace/progress/last-failure.ts';
 import { attemptText } from '../../workspace/exercises/attempt-file.ts';
 import { UserError } from '../../base/user-error.js';
 import { STATE_DIR } from '../../workspace/system/paths.js';
@@ -16,7 +16,7 @@ import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
  */
 export async function linkTo(
   exercise: Exercise,
-  { tests, guarantee, seed, runs, failing, from }: Failure,
+  { tests, guarantee, seed, runs, failing, from }: StoredFailure,
   page: string | undefined,
 ): Promise<string> {
   const code = attemptText(attemptIn(from, exercise));

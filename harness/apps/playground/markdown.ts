@@ -7,7 +7,7 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 /** What the links of a page can lead to. */
-export interface Site {
+export interface LinkTargets {
   /** The exercises and outages on the page. */
   readonly exercises: readonly Exercise[];
   /** The checkout or hand-out that the page is for. */
@@ -17,7 +17,7 @@ export interface Site {
 }
 
 /** Renders the Markdown of a folder with its pictures inside. A link that would lead nowhere becomes its words. */
-export function markdownIn(folder: string, site: Site): Marked {
+export function markdownIn(folder: string, site: LinkTargets): Marked {
   return new Marked({
     renderer: {
       image({ href, text }) {
@@ -37,7 +37,7 @@ export function markdownIn(folder: string, site: Site): Marked {
 }
 
 /** The guides as HTML, by their paths. People's links to the page may have a guide's older path, so that works, too. */
-export function guidesOf(site: Site): Readonly<Record<string, string>> {
+export function guidesOf(site: LinkTargets): Readonly<Record<string, string>> {
   const markdown = markdownIn('docs', site);
   const html = (path: string) => String(markdown.parse(readFileSync(join(ROOT, path), 'utf8')));
   const paths = [...guides(), ...MOVED_PAGES.keys()].filter((path) =>
@@ -57,7 +57,7 @@ function guides(): readonly string[] {
 function targetOf(
   href: string,
   folder: string,
-  { exercises, root, repository }: Site,
+  { exercises, root, repository }: LinkTargets,
 ): string | undefined {
   const outside = (address: string) => `href="${escape(address)}" target="_blank"`;
   if (/^(https?|mailto):/.test(href)) return outside(href);

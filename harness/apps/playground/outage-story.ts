@@ -1,5 +1,5 @@
 import { marked } from 'marked';
-import type { Outage } from './browser/exercise.ts';
+import type { PageOutage } from './browser/exercise.ts';
 
 /**
  * Divides an outage's story, which is one paragraph of Markdown. It tells the real incident up to the link to its source,
@@ -7,7 +7,7 @@ import type { Outage } from './browser/exercise.ts';
  */
 export function storyInParts(
   story: string,
-): Pick<Outage, 'incident' | 'model' | 'task' | 'teaser'> {
+): Pick<PageOutage, 'incident' | 'model' | 'task' | 'teaser'> {
   const text = story.trim().replaceAll(/\s+/g, ' ');
   const [incident = ''] = /^.*\)\)\. /.exec(text) ?? [];
   const rest = text.slice(incident.length);

@@ -3,22 +3,22 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TourOnPage } from '../../attempt/load-tour.ts';
 import type { Module } from '../../workspace/exercises/course.ts';
-import type { Exercise } from './browser/exercise.ts';
-import type { Entry, Outline, Stage } from './browser/site/outline.ts';
-import type { Site } from './markdown.ts';
+import type { PageExercise } from './browser/exercise.ts';
+import type { OutlineEntry, SiteOutline, ExerciseStage } from './browser/site/outline.ts';
+import type { LinkTargets } from './markdown.ts';
 
 export function outlineOf(
-  all: readonly Exercise[],
-  site: Site,
+  all: readonly PageExercise[],
+  site: LinkTargets,
   guides: readonly string[],
-): Outline {
+): SiteOutline {
   const entries = all.map((exercise) => entryOf(exercise, site));
   const names = new Set(entries.filter(({ outage }) => !outage).map(({ group }) => group));
   const groups = [...names].map((name) => ({ name, blurb: blurbOf(name, site) }));
   return { entries, groups, guides, repository: site.repository };
 }
 
-function entryOf(exercise: Exercise, site: Site): Entry {
+function entryOf(exercise: PageExercise, site: LinkTargets): OutlineEntry {
   const { id, name = id, title, question, outage, goodRun, isProject = false } = exercise;
   const tour = goodRun && 'script' in goodRun ? goodRun : undefined;
   const module: Partial<Module> = site.exercises.find((each) => each.id === id) ?? {};
@@ -43,15 +43,15 @@ function entryOf(exercise: Exercise, site: Site): Entry {
   };
 }
 
-function stagesOf(exercise: Exercise, tour: TourOnPage | undefined): Entry['stages'] {
+function stagesOf(exercise: PageExercise, tour: TourOnPage | undefined): OutlineEntry['stages'] {
   if (exercise.outage) return ['break', 'build'];
   const hasGame = tour?.recording.challenge !== undefined || exercise.hasGame;
-  const game: readonly Stage[] = hasGame ? ['break'] : [];
+  const game: readonly ExerciseStage[] = hasGame ? ['break'] : [];
   return ['learn', ...game, 'build', 'why'];
 }
 
 /** The paragraph below a group's heading in `exercises/README.md`. An instructor's group has none. */
-function blurbOf(group: string, { root }: Site): string {
+function blurbOf(group: string, { root }: LinkTargets): string {
   const file = join(root, 'exercises/README.md');
   const blocks = existsSync(file) ? readFileSync(file, 'utf8').split(/(?:\r?\n){2,}/) : [];
   return blocks.find((block, i) => blocks[i - 1] === `## ${group}` && /^\w/.test(block)) ?? '';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { marked } from 'marked';
 import { toColumns } from './columns.ts';
-import type { Exercise as OnPage, PageData } from './browser/exercise.ts';
+import type { PageExercise as OnPage, PageData } from './browser/exercise.ts';
 import { buildGame } from '../catch/game-page.ts';
 import { betsOf } from '../../workspace/progress/bets.ts';
 import { type Exercise, isOutage, numberOf, outages } from '../../workspace/exercises/catalog.ts';
@@ -14,7 +14,7 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { versionOf } from '../../workspace/progress/last-failure.ts';
 import { UserError } from '../../base/user-error.js';
 import { briefOf } from './brief.ts';
-import { guidesOf, type Site } from './markdown.ts';
+import { guidesOf, type LinkTargets } from './markdown.ts';
 import { storyInParts } from './outage-story.ts';
 import { outlineOf } from './outline.ts';
 import { isRecorded } from '../../attempt/load-tour.ts';
@@ -96,15 +96,18 @@ export async function buildPageOf(exercise: Exercise, hash: string, file: string
 
 const TYPES_FILE = 'playground-types.js';
 
-function siteOf(exercises: readonly Exercise[], root = ROOT): Site {
+function siteOf(exercises: readonly Exercise[], root = ROOT): LinkTargets {
   return { exercises, root, repository: repository(root) };
 }
 
-function onPage(exercise: Exercise, site: Site): Promise<OnPage> {
+function onPage(exercise: Exercise, site: LinkTargets): Promise<OnPage> {
   return isOutage(exercise) ? outageOnPage(exercise) : exerciseOnPage(exercise, site);
 }
 
-async function contentOf(all: readonly OnPage[], site: Site): Promise<Omit<PageContent, 'file'>> {
+async function contentOf(
+  all: readonly OnPage[],
+  site: LinkTargets,
+): Promise<Omit<PageContent, 'file'>> {
   const hasOnlyOutages = all.every(({ outage }) => outage);
   const needsTracePage = all.some(({ goodRun }) => goodRun && !('script' in goodRun));
   const data = {
@@ -119,7 +122,7 @@ async function contentOf(all: readonly OnPage[], site: Site): Promise<Omit<PageC
   return { data, startData: outlineOf(all, site, Object.keys(data.guides)) };
 }
 
-async function exerciseOnPage(exercise: Exercise, site: Site): Promise<OnPage> {
+async function exerciseOnPage(exercise: Exercise, site: LinkTargets): Promise<OnPage> {
   const goodRun = await goodRunOf(exercise);
   const hasRecordedRun = goodRun !== undefined && isRecorded(goodRun);
   return {

@@ -7,10 +7,10 @@ export interface Agenda {
   readonly title: string;
   /** What's typed after `--agenda`. */
   readonly name: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly AgendaRow[];
 }
 
-export interface Row {
+export interface AgendaRow {
   /** The time since the start, such as `1:05`. */
   readonly from: string;
   readonly minutes: number;
@@ -43,19 +43,19 @@ export function nameOf(title: string): string {
 }
 
 /** Gives each row its start. */
-export function addedUp(rows: readonly Row[]): readonly Row[] {
+export function addedUp(rows: readonly AgendaRow[]): readonly AgendaRow[] {
   return rows.map((row, i) => {
     const now = minutesOf(rows.slice(0, i));
     return { ...row, from: `${Math.floor(now / 60)}:${String(now % 60).padStart(2, '0')}` };
   });
 }
 
-export function minutesOf(rows: readonly Row[]): number {
+export function minutesOf(rows: readonly AgendaRow[]): number {
   return rows.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
 /** The minutes are the first column that has only whole numbers, whatever it's called. What happens is in the next. */
-function rowsIn({ rows: cells }: Tokens.Table): readonly Row[] {
+function rowsIn({ rows: cells }: Tokens.Table): readonly AgendaRow[] {
   const table = cells.map((row) => row.map(({ text }) => text));
   const isMinutes = (at: number) =>
     table.some((row) => row[at]) && table.every((row) => MINUTES.test(row[at] ?? ''));

@@ -9,7 +9,7 @@ import { bodyOf, TooLong } from '../../workspace/system/request-body.ts';
 import { listen } from '../../workspace/system/localhost.ts';
 
 /** What a request gets. */
-export interface Reply {
+export interface HttpReply {
   readonly status?: number;
   readonly type: string;
   /** A text, or the path of a file if it's long. */
@@ -22,20 +22,20 @@ export interface Reply {
 }
 
 /** A page, a script or a style. It's the same for everybody, so it's zipped only once. */
-export function asset(type: string, body: string, isStrict = false): Reply {
+export function asset(type: string, body: string, isStrict = false): HttpReply {
   return { type, body, zipped: gzipSync(body), isStrict };
 }
 
-export function json(value: object): Reply {
+export function json(value: object): HttpReply {
   return { type: 'application/json', body: JSON.stringify(value) };
 }
 
-export function text(status: number, body: string): Reply {
+export function text(status: number, body: string): HttpReply {
   return { status, type: 'text/plain', body: `${body}\n` };
 }
 
 /** A page, if it was asked for by its exact path. Its script and its drafts depend on that, so others are sent there. */
-export function page(reply: Reply, typed: string, asked: string): Reply {
+export function page(reply: HttpReply, typed: string, asked: string): HttpReply {
   return typed === asked ? reply : { ...text(302, ''), location: asked.replace('GET ', '') };
 }
 
@@ -54,7 +54,10 @@ export interface Listening {
 export async function serve(
   address: string,
   ports: readonly number[],
-  answer: (asked: string, body: (most: number) => Promise<string>) => Promise<Reply | undefined>,
+  answer: (
+    asked: string,
+    body: (most: number) => Promise<string>,
+  ) => Promise<HttpReply | undefined>,
 ): Promise<Listening> {
   const server = createServer({ requestTimeout: TIMEOUT_MS }, (request, response) => {
     const [path] = (request.url ?? '').split('?');
@@ -93,14 +96,14 @@ async function listenAtAny(
   }
 }
 
-function refusal(error: unknown): Reply {
+function refusal(error: unknown): HttpReply {
   if (error instanceof TooLong) return text(413, 'That is too long.');
   // Such as a full disk.
   if (error instanceof UserError) return text(500, error.message);
   return text(400, 'Not understood.');
 }
 
-function write(request: IncomingMessage, response: ServerResponse, reply: Reply): void {
+function write(request: IncomingMessage, response: ServerResponse, reply: HttpReply): void {
   const { status = 200, type, body, zipped, isStrict = false, location } = reply;
   if (location) response.setHeader('location', location + (/\?.*/.exec(request.url ?? '') ?? ''));
   response.setHeader('content-type', `${type}; charset=utf-8`);

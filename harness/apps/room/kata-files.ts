@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { commitNamed, distrustOf, gitKnows } from '../../base/git.js';
 import { git } from '../../workspace/exercises/git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { json, type Reply } from './http.ts';
+import { json, type HttpReply } from './http.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { hasPrivateHistory } from '../../base/private-file.js';
 import { UserError } from '../../base/user-error.js';
 
 /** Answers a request of git or npm, and no other. */
-export type KataFiles = (asked: string, host: string) => Reply | undefined;
+export type KataFiles = (asked: string, host: string) => HttpReply | undefined;
 
 /**
  * Everything that a laptop needs to install the kata, for a room without internet: `/kata.git` has the commits of this
@@ -114,7 +114,7 @@ function placeOf(integrity: string): readonly string[] {
   return [algorithm, hex.slice(0, 2), hex.slice(2, 4), hex.slice(4)];
 }
 
-function fileAt(path: string): Reply | undefined {
+function fileAt(path: string): HttpReply | undefined {
   return existsSync(path) ? { type: 'application/octet-stream', body: { path } } : undefined;
 }
 

@@ -1,7 +1,7 @@
 import { sentenceIn } from '../../engine/story/report.ts';
 import {
-  type Answer,
-  type Attempt,
+  type RoomAnswer,
+  type LatestRun,
   bytesIn,
   fingerprint,
   type HandedIn,
@@ -22,9 +22,9 @@ export interface Joined {
 /** An attendee's client, in the browser or in `npm start`. It sends the room their reports. */
 export class Member {
   readonly #joined: Joined;
-  readonly #heard: (answer: Answer | undefined) => void;
+  readonly #heard: (answer: RoomAnswer | undefined) => void;
   readonly #ended = new AbortController();
-  #attempt: Attempt | undefined;
+  #attempt: LatestRun | undefined;
   #wishes = { needsHelp: false, showsCode: false };
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
@@ -32,7 +32,7 @@ export class Member {
   #hasNews = false;
 
   /** `heard` gets every answer, and undefined if there was none. */
-  constructor(joined: Joined, heard: (answer: Answer | undefined) => void) {
+  constructor(joined: Joined, heard: (answer: RoomAnswer | undefined) => void) {
     [this.#joined, this.#heard] = [joined, heard];
   }
 
@@ -45,7 +45,7 @@ export class Member {
   }
 
   /** Says how far somebody is. Before the first time, the room hears nothing of them. */
-  tell(attempt: Attempt): void {
+  tell(attempt: LatestRun): void {
     this.#attempt = attempt;
     this.#changed();
   }
@@ -104,15 +104,15 @@ export class Member {
     const answer = await post(this.#joined.address, this.#report(), signal, NO_PLACE);
     this.#isSending = false;
     if (signal.aborted) return;
-    if ((answer as Answer | undefined)?.isHelped && this.#wishes.needsHelp)
+    if ((answer as RoomAnswer | undefined)?.isHelped && this.#wishes.needsHelp)
       this.toggle('needsHelp');
-    this.#heard(answer as Answer | undefined);
+    this.#heard(answer as RoomAnswer | undefined);
     this.#sendIn(this.#hasNews ? SOON_MS : BEAT_MS);
   }
 
   /** Only what somebody agreed to leaves their laptop. */
   #report(): RoomReport {
-    const { exercise, verdicts, points, story, code } = this.#attempt as Attempt;
+    const { exercise, verdicts, points, story, code } = this.#attempt as LatestRun;
     const { name, key } = this.#joined;
     const { needsHelp, showsCode } = this.#wishes;
     // The room would refuse the whole report.
@@ -151,7 +151,7 @@ export async function post(
   }
 }
 
-const NO_PLACE: Answer = { collects: false, isFull: true };
+const NO_PLACE: RoomAnswer = { collects: false, isFull: true };
 /** The heartbeat: how often a laptop reports, and hears what the room does. */
 const BEAT_MS = 10_000;
 const SOON_MS = 500;

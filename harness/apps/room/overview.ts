@@ -13,7 +13,7 @@ export interface Overview {
   readonly here: number;
   readonly done: number;
   readonly elsewhere: number;
-  readonly guarantees: readonly Tally[];
+  readonly guarantees: readonly GuaranteeTally[];
   /** While the room catches the bugs of that exercise. */
   readonly contest?: ContestScore | undefined;
 }
@@ -30,7 +30,7 @@ export interface ContestScore {
   readonly best?: { readonly bugs: number; readonly rows: number; readonly run?: string };
 }
 
-export interface Tally {
+export interface GuaranteeTally {
   readonly id: string;
   readonly promise: string;
   /** For how many people it holds. */

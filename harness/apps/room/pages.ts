@@ -5,7 +5,7 @@ import { extname, join } from 'node:path';
 import { FRUGAL } from '../../workspace/build/compiled.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import type { Pages } from './build-pages.ts';
-import { asset, type Reply, text } from './http.ts';
+import { asset, type HttpReply, text } from './http.ts';
 import { programFile } from '../../workspace/build/programs.js';
 import { pageStyle } from '../../workspace/build/page-style.ts';
 import { SITE_BAR } from '../../web/site-bar.ts';
@@ -81,7 +81,7 @@ const FILES: Readonly<Record<Pages, readonly string[]>> = {
 export function buildAssets(
   ended: AbortSignal,
   handOut: string | undefined,
-): ReadonlyMap<string, Promise<Reply>> {
+): ReadonlyMap<string, Promise<HttpReply>> {
   const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
   const style = pageStyle('apps/room/browser/style.css');
   const assets = new Map([['GET /style.css', Promise.resolve(asset('text/css', style))]]);

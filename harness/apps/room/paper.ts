@@ -7,7 +7,7 @@ import type { Slide } from '../slides/deck.ts';
 import { Html, html } from '../../web/html.ts';
 import { outageIn } from '../../workspace/exercises/outage.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import type { Agenda, Row } from './agenda.ts';
+import type { Agenda, AgendaRow } from './agenda.ts';
 import { deckOf, writingIn } from './writing-time.ts';
 
 // What an instructor sends and prints before the day. `address` is the repository's, or '' if it has none.
@@ -126,7 +126,7 @@ export function notes({ title, rows }: Agenda, workshop: string): string {
 }
 
 /** The notes of a deck, with today's plan among them. If nobody writes its exercise today, only those of its live scenes. */
-function moduleOf(id: string, rows: readonly Row[]): Html | '' {
+function moduleOf(id: string, rows: readonly AgendaRow[]): Html | '' {
   const deck = deckOf(id);
   if (deck === undefined) return '';
   const written = rows.find(({ exercise }) => exercise === id)?.exercise;
@@ -164,7 +164,7 @@ function sectionsOf(document: string, isWanted: (anchor: string) => boolean): re
 }
 
 /** The time of day is filled in with a pen. */
-function rowOf(row: Row): Html {
+function rowOf(row: AgendaRow): Html {
   return html`<tr>
     <td></td>
     <td>${row.from}</td>

@@ -4,7 +4,7 @@ import type { Decided } from './day.ts';
 import { forget, remember, rememberedJson } from '../../workspace/progress/state-dir.ts';
 
 /** The secret paths and the ports of a room's two servers. */
-export interface Place {
+export interface RoomAddress {
   /** Stands at the end of the room's address, so that only people who see the projector get in. */
   readonly word: string;
   /** The same for the instructor's page. */
@@ -17,11 +17,11 @@ export interface Place {
  * The place for the next room. If the last one crashed, as when a battery is empty, it's the same, and everybody comes
  * back by themselves.
  */
-export function nextPlace(): Place {
-  return { word: newWord(), secret: newKey(), ports: [0, 0], ...rememberedJson<Place>(FILE) };
+export function nextPlace(): RoomAddress {
+  return { word: newWord(), secret: newKey(), ports: [0, 0], ...rememberedJson<RoomAddress>(FILE) };
 }
 
-export function rememberPlace(place: Place): void {
+export function rememberPlace(place: RoomAddress): void {
   remember(FILE, JSON.stringify(place));
 }
 
@@ -37,7 +37,7 @@ export function rememberDecided(decided: Decided): void {
 
 /** The next room has other words, but the same ports: browsers keep drafts for an address with its port. */
 export function forgetWords(): void {
-  remember(FILE, JSON.stringify({ ports: rememberedJson<Place>(FILE)?.ports }));
+  remember(FILE, JSON.stringify({ ports: rememberedJson<RoomAddress>(FILE)?.ports }));
   forget(DAY);
 }
 

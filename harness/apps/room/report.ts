@@ -22,13 +22,13 @@ export interface RoomReport {
 }
 
 /** What a laptop knows after each run. The story and the code stay there, unless somebody shows them. */
-export interface Attempt extends Pick<RoomReport, 'exercise' | 'verdicts' | 'points'> {
+export interface LatestRun extends Pick<RoomReport, 'exercise' | 'verdicts' | 'points'> {
   readonly story: string;
   readonly code: string;
 }
 
 /** What the room answers. */
-export interface Answer {
+export interface RoomAnswer {
   /** The exercise that everybody does now, or whose bugs they catch, and how many seconds are left. */
   readonly task?:
     | { readonly exercise: string; readonly seconds: number; readonly isGame?: boolean }

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { savedText } from '../../attempt/saved-text.ts';
 import { isBlocked, roomAddress } from './address.ts';
 import { type Joined, Member } from './member.ts';
-import { type Answer, FULL, gamePath, nameIn, newKey, tooLongToHandIn } from './report.ts';
+import { type RoomAnswer, FULL, gamePath, nameIn, newKey, tooLongToHandIn } from './report.ts';
 import { UserError } from '../../base/user-error.js';
 import { type Exercise, exercises, isOutage } from '../../workspace/exercises/catalog.ts';
 import { remember, rememberedJson } from '../../workspace/progress/state-dir.ts';
@@ -62,7 +62,7 @@ export class RoomLink {
   readonly #member: Member;
   readonly #say: Say;
   #hasTold = false;
-  #answer: Answer | undefined = { collects: false };
+  #answer: RoomAnswer | undefined = { collects: false };
 
   constructor(joined: Joined, say: Say) {
     this.#say = say;
@@ -108,7 +108,7 @@ export class RoomLink {
   }
 
   /** Says only what's new. */
-  #heard(answer: Answer | undefined): void {
+  #heard(answer: RoomAnswer | undefined): void {
     const before = this.#answer;
     this.#answer = answer;
     if (answer === undefined && before !== undefined) this.#say(NO_ANSWER(this.#address));

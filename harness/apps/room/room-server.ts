@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import type { Desk } from './overview.ts';
-import { type Answer, MAX_FILES } from './report.ts';
+import { type RoomAnswer, MAX_FILES } from './report.ts';
 import { UserError } from '../../base/user-error.js';
 import { exercises, hasSolutions } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
@@ -13,10 +13,10 @@ import { asRouted } from './address.ts';
 import { Attempts } from './collection.ts';
 import { Contest, refused } from './contest.ts';
 import { Day } from './day.ts';
-import { json, page, type Reply, serve, text } from './http.ts';
+import { json, page, type HttpReply, serve, text } from './http.ts';
 import type { KataFiles } from './kata-files.ts';
 import { buildAssets, isForDecks, PAGES } from './pages.ts';
-import type { Place } from './place.ts';
+import type { RoomAddress } from './place.ts';
 import { readHandedIn, readKey, readReport } from './read-report.ts';
 import { type CheckedExercise, Room } from './room.ts';
 import { stuckTogether } from './stuck-together.ts';
@@ -30,13 +30,13 @@ export interface RoomServer {
   readonly screen: string;
   /** The instructor's page. Only this machine can reach it. */
   readonly desk: string;
-  readonly ports: Place['ports'];
+  readonly ports: RoomAddress['ports'];
   /** Builds the pages, unless a request has started that. Browsers wait until their page is built. */
   buildPages(): Promise<unknown>;
   close(): void;
 }
 
-export interface RoomOptions extends Place {
+export interface RoomOptions extends RoomAddress {
   /** The address of this machine that people can reach. */
   readonly address: string;
   /** A port that the room has to have. */
@@ -113,7 +113,7 @@ export async function serveRoom({
   let building: ReturnType<typeof buildAssets> | undefined;
   const assets = () => (building ??= buildAssets(ended.signal, handOut));
 
-  function report(sent: string): Reply {
+  function report(sent: string): HttpReply {
     const read = readReport(sent, room.tasks);
     if (read === undefined) return text(400, "That isn't a report of this version of the kata.");
     if (!room.take(read)) return text(503, 'The room is full.');
@@ -122,11 +122,11 @@ export async function serveRoom({
     const task = timer && { exercise: timer.id, seconds: timer.seconds, isGame: timer.isGame };
     const collects = attempts?.has(read.key) === false;
     const { isHelped } = room.person(read.key) ?? {};
-    return json({ task, restSeconds, collects, isHelped } satisfies Answer);
+    return json({ task, restSeconds, collects, isHelped } satisfies RoomAnswer);
   }
 
   /** Only while the instructor collects, and only from people in the room. */
-  function handIn(sent: string): Reply {
+  function handIn(sent: string): HttpReply {
     const read = readHandedIn(sent, room.tasks);
     const person = room.person(read?.key ?? '');
     if (read === undefined || person === undefined || attempts === undefined) {

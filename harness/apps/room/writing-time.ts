@@ -1,6 +1,6 @@
 import { type Deck, deck, spanOf } from '../slides/deck.ts';
 import { deckNameOf, deckText } from '../slides/deck-files.ts';
-import type { Row } from './agenda.ts';
+import type { AgendaRow } from './agenda.ts';
 
 /** The deck of an exercise, by its id. A kata without solutions has none. */
 export function deckOf(id: string): Deck | undefined {
@@ -15,7 +15,7 @@ export function writingMinutes(id: string): number | undefined {
 }
 
 /** How many minutes of a row of an agenda are for writing. If the row is longer than the deck, people get the rest. */
-export function writingIn({ exercise, minutes, what }: Row): number {
+export function writingIn({ exercise, minutes, what }: AgendaRow): number {
   if (exercise === undefined) return /^Finish \d/i.test(what) ? minutes : 0;
   const discussion = discussionOf(exercise);
   const planned = discussion ? discussion.from - minutesBefore({ id: exercise }) : minutes;

@@ -10,7 +10,7 @@ import {
   areResults,
   type GradeOptions,
   isAutograder,
-  type Job,
+  type GradingJob,
   separatorFor,
 } from '../../apps/grade/job.ts';
 import { checkOutputs } from '../../apps/grade/outputs.ts';
@@ -82,7 +82,7 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
 }
 
 /** Reads the files that the options name. @throws UserError if one is wrong, or the options don't go together */
-function jobOf(typed: readonly string[], options: GradeOptions): Job {
+function jobOf(typed: readonly string[], options: GradeOptions): GradingJob {
   checkArguments(typed, options);
   const roster = options.roster === undefined ? undefined : readRoster(options.roster);
   if (roster) say(describeRoster(roster));

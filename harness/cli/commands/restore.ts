@@ -5,7 +5,7 @@ import { exercisesAndOutages, findExercise, numberOf } from '../../workspace/exe
 import {
   bringsBack,
   copies,
-  type Kept,
+  type KeptAttempt,
   keptAttempts,
   offer,
 } from '../../workspace/progress/kept-attempts.ts';
@@ -23,7 +23,7 @@ export const command = new Command()
     query === undefined ? list() : restore(askedCopy(query, number)),
   );
 
-function restore(copy: Kept): void {
+function restore(copy: KeptAttempt): void {
   const { exercise, number } = copy;
   const whose = whoseCode(copy);
   const what = whose === 'your code' ? `your copy ${number}` : `${whose} (copy ${number})`;
@@ -36,7 +36,7 @@ function restore(copy: Kept): void {
 }
 
 /** @throws UserError if there's no such copy */
-function askedCopy(query: string, number: string | undefined): Kept {
+function askedCopy(query: string, number: string | undefined): KeptAttempt {
   // Otherwise copy 002 would be taken for exercise 02.
   if (/^\d{3}$/.test(query) && number === undefined) {
     const meant = allAttempts().find((each) => each.number === query);
@@ -62,11 +62,11 @@ function askedCopy(query: string, number: string | undefined): Kept {
   throw new UserError(`There's no copy '${number}' of ${exercise.id}.`, LIST);
 }
 
-function isOwn(copy: Kept): boolean {
+function isOwn(copy: KeptAttempt): boolean {
   return whoseCode(copy) === 'your code';
 }
 
-function bytesOf({ path }: Kept): Buffer {
+function bytesOf({ path }: KeptAttempt): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
@@ -100,7 +100,7 @@ function list(): void {
   process.stdout.write(`\n${lines.join('\n')}\n`);
 }
 
-function allAttempts(): readonly Kept[] {
+function allAttempts(): readonly KeptAttempt[] {
   return keptAttempts(exercisesAndOutages());
 }
 

@@ -12,7 +12,7 @@ import { UserError } from '../../base/user-error.js';
 import { fixCommand } from '../../dev/verify/fix-command.ts';
 import { checkGenerated } from '../../dev/verify/fresh.ts';
 import { begin, missing } from '../../dev/verify/missing.ts';
-import { type Check, runTests, type TestOptions } from '../../dev/verify/tests.ts';
+import { type CheckResult, runTests, type TestOptions } from '../../dev/verify/tests.ts';
 import { formatFiles, runTools } from '../../dev/verify/tools.ts';
 import { findChanges } from '../../dev/verify/changed-files.ts';
 import {
@@ -87,7 +87,7 @@ async function verify(
   only: Exercise | undefined,
   options: TestOptions,
   slowest: number,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const asked = only === undefined ? folders() : [only];
   const lacks = asked.map((each) =>
     check(`${each.id} needs more`, missing(each), fixCommand(each)),
@@ -142,7 +142,7 @@ async function printRuns(only: Exercise | undefined): Promise<void> {
 }
 
 /** Prints the warnings, and the checks that failed. */
-function tell(checks: readonly Check[]): readonly Check[] {
+function tell(checks: readonly CheckResult[]): readonly CheckResult[] {
   for (const warning of new Set(checks.flatMap(({ warnings = [] }) => warnings)))
     console.log(`${wrap(`Warning: ${warning}`, 78).join('\n  ')}\n`);
   for (const { name, why = '' } of checks.filter(({ state }) => state === 'failed')) {
@@ -159,15 +159,15 @@ function tell(checks: readonly Check[]): readonly Check[] {
 }
 
 /** The last line. */
-function count(checks: readonly Check[]): void {
-  const those = (wanted: Check['state']) => checks.filter(({ state }) => state === wanted);
+function count(checks: readonly CheckResult[]): void {
+  const those = (wanted: CheckResult['state']) => checks.filter(({ state }) => state === wanted);
   const [passed, failed, skipped] = [those('passed'), those('failed'), those('skipped')];
   const skips = skipped.length === 0 ? '' : `, ${skipped.length} skipped`;
   console.log(`${passed.length} passed, ${failed.length} failed${skips}`);
   process.exitCode = failed.length === 0 ? 0 : 1;
 }
 
-function check(name: string, faults: readonly string[], next: string): Check {
+function check(name: string, faults: readonly string[], next: string): CheckResult {
   const why = [...faults.map((fault) => `· ${fault}`), `Next: ${next}`].join('\n');
   return { name, state: faults.length === 0 ? 'passed' : 'failed', why };
 }

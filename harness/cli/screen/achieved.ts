@@ -2,7 +2,7 @@ import { achievementsToShow } from '../../engine/guarantee/achievement.ts';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Chart } from '../../engine/story/charts/chart.ts';
 import { chartLines, chartSentences } from '../../engine/story/charts/text.ts';
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 import { wrap } from '../../engine/text/wrap.ts';
 import { isPlain } from '../../workspace/terminal/plain.ts';
 import { scorecardText } from '../../workspace/terminal/scorecard-text.ts';
@@ -10,7 +10,7 @@ import { scorecardText } from '../../workspace/terminal/scorecard-text.ts';
 /** What a green exercise achieved. In a small window, a command takes the place of charts, and then of scorecards. */
 export function achievedLines(
   outcomes: readonly Outcome[],
-  { columns, rows }: Room,
+  { columns, rows }: WindowSize,
 ): readonly string[] {
   const paragraph = (text: string) => wrap(text, columns - 2).map((line) => ` ${line}`);
   const all = achievementsToShow(outcomes);

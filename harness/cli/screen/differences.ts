@@ -7,7 +7,7 @@ import { paint } from '../../workspace/terminal/paint.ts';
 import { spelled, visible } from '../../workspace/terminal/visible.ts';
 
 /** One of two texts that are compared. */
-export interface Side {
+export interface ComparedText {
   readonly name: string;
   readonly text: string;
 }
@@ -18,7 +18,7 @@ export interface Side {
  *
  * @throws UserError if there's no git, or it can't compare them
  */
-export function differences(before: Side, after: Side, next: string): string {
+export function differences(before: ComparedText, after: ComparedText, next: string): string {
   const folder = makeTemporaryFolder();
   const paths = comparable(before.text, after.text).map((text, i) => {
     const path = join(folder, String(i));

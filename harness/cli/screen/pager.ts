@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 
 /** A text that may be longer than the window, and how far somebody has scrolled in it. */
 export class Pager {
@@ -17,7 +17,7 @@ export class Pager {
   }
 
   /** The lines that are in view, and a row of keys. */
-  draw({ rows, columns }: Room): readonly string[] {
+  draw({ rows, columns }: WindowSize): readonly string[] {
     const all = this.#lines.flatMap((line) => folded(line, columns));
     this.#rows = Math.max(1, rows - 2);
     this.#top = Math.max(0, Math.min(this.#top, all.length - this.#rows));

@@ -1,10 +1,10 @@
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 import { fitting, listing } from '../../engine/story/recording/listing.ts';
 import type { RecordedCall, Recording } from '../../engine/story/recording/recording.ts';
 import { turnPages, type TurnView } from './turn-pages.ts';
 
 /** Where somebody is in a recording. If that has turns, a step is a turn, and a call is one of its pages. */
-export interface Position {
+export interface RecordingPosition {
   readonly step: number;
   readonly call: number;
   /** Of a turn. Default: its summary. */
@@ -16,10 +16,10 @@ export const ARROWS = ['up', 'down', 'left', 'right'];
 /** Up and down go from event to event, left and right from call to call. Beyond both ends is the failure itself. */
 export function moved(
   recording: Recording,
-  from: Position | undefined,
+  from: RecordingPosition | undefined,
   arrow: string,
-  room: Room,
-): Position | undefined {
+  room: WindowSize,
+): RecordingPosition | undefined {
   const { steps, turns } = recording;
   const view = from?.view;
   const parts = turns?.map((_, nth) => turnPages(recording, nth, room, view)) ?? steps.map(shownOf);
@@ -36,8 +36,8 @@ export function moved(
 /** A page of a turn, or the code that one event ran: the chosen call, and the later ones that fit whole. */
 export function stepLines(
   recording: Recording,
-  { step, call, view }: Position,
-  room: Room,
+  { step, call, view }: RecordingPosition,
+  room: WindowSize,
 ): readonly string[] {
   const { steps, turns } = recording;
   if (turns)
@@ -58,7 +58,7 @@ export function stepLines(
 /** The part of the diagram around that event, with a pointer. */
 export function diagramAround(
   { steps, head, rows }: Recording,
-  { step }: Position,
+  { step }: RecordingPosition,
   height: number,
 ): readonly string[] {
   const [from = 0, until = Infinity] = [step, step + 1].map((nth) => steps[nth]?.[0]?.entry);

@@ -1,4 +1,4 @@
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 import { listing } from '../../engine/story/recording/listing.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import { callsOfTurn } from '../../engine/story/recording/turn-calls.ts';
@@ -17,7 +17,7 @@ export const TURN_KEYS: Readonly<Record<string, TurnView>> = { c: 'code', v: 'va
 export function turnPages(
   recording: Recording,
   nth: number,
-  room: Room,
+  room: WindowSize,
   view?: TurnView,
 ): readonly Block[] {
   const { turns = [] } = recording;
@@ -42,7 +42,7 @@ export function turnPages(
 }
 
 /** The longest parts give up rows until all fit on `SUMMARY_PAGES`. */
-function summaryOf(all: readonly TurnPart[], { columns, rows }: Room): readonly Block[] {
+function summaryOf(all: readonly TurnPart[], { columns, rows }: WindowSize): readonly Block[] {
   const parts = all.filter(({ isDetail }) => !isDetail).map((part) => blocksOf(part, columns));
   for (let most = Math.max(MIN_PART_ROWS, SUMMARY_PAGES * rows); ; most--) {
     const blocks = parts.flatMap((part) => abridged(part, most, columns));

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
@@ -9,12 +9,12 @@ import { dashboard, roomForTurns } from './dashboard.ts';
 import { explanation, type Source, typeErrorLines } from './explanation.ts';
 import { Pager } from './pager.ts';
 import { screen } from './screen.ts';
-import { moved, type Position, stepLines } from './stepping.ts';
+import { moved, type RecordingPosition, stepLines } from './stepping.ts';
 import type { TurnView } from './turn-pages.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 
 /** A finished run, and the failure in it that somebody looks at. */
-export interface Judged extends Source {
+export interface ShownResult extends Source {
   readonly result: ExerciseResult;
   readonly focus: Outcome | undefined;
   readonly bet: string | undefined;
@@ -26,7 +26,7 @@ type News = 'once' | 'lasting' | 'soak';
 export class WatchView {
   readonly #window = windowSize() && new Window();
   #exercise: Exercise | undefined;
-  #shown: Partial<Judged> & { readonly position?: Position | undefined } = {};
+  #shown: Partial<ShownResult> & { readonly position?: RecordingPosition | undefined } = {};
   /** The text that covers the result, if any. */
   #pager: Pager | undefined;
   #footer: readonly string[] = [];
@@ -63,7 +63,7 @@ export class WatchView {
     if (this.#window?.isOpen) this.#draw();
   }
 
-  show(judged: Judged, footer: readonly string[]): void {
+  show(judged: ShownResult, footer: readonly string[]): void {
     // The results of other levels and of people's own tests come later, and mustn't interrupt stepping.
     const position =
       judged.focus?.story === this.#shown.focus?.story ? this.#shown.position : undefined;
@@ -97,7 +97,7 @@ export class WatchView {
     return true;
   }
 
-  #goTo(recording: Recording, position: Position | undefined): void {
+  #goTo(recording: Recording, position: RecordingPosition | undefined): void {
     this.#shown = { ...this.#shown, position };
     if (this.hasWindow) return this.#draw();
     const lines = position && stepLines(recording, position, roomNow());
@@ -171,11 +171,11 @@ export class WatchView {
   }
 }
 
-function roomNow(): Room {
+function roomNow(): WindowSize {
   return windowSize() ?? { rows: Infinity, columns: width() };
 }
 
-function turnKeys({ view }: Partial<Position> = {}): string {
+function turnKeys({ view }: Partial<RecordingPosition> = {}): string {
   const c = view === 'code' ? 'summary' : 'your code';
   const v = view === 'values' ? 'summary' : 'all values';
   return `Keys: ↑↓ turn, ←→ page, c ${c}, v ${v}, Enter back`;

@@ -11,7 +11,7 @@ import { keyList } from '../../workspace/terminal/keyboard.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { ARROWS } from '../screen/stepping.ts';
 import { TURN_KEYS } from '../screen/turn-pages.ts';
-import type { Judged } from '../screen/watch-view.ts';
+import type { ShownResult } from '../screen/watch-view.ts';
 import { course } from '../../workspace/exercises/course.ts';
 
 /** All keys that do something while an exercise is watched. */
@@ -109,7 +109,7 @@ function keyRow(keys: Readonly<Record<string, string>>): string {
 
 /** What to do next, and the keys. */
 export function footerOf(
-  { result, focus, recording }: Judged,
+  { result, focus, recording }: ShownResult,
   isFirst: boolean,
   isInRoom: boolean,
 ): readonly string[] {

@@ -13,7 +13,7 @@ import { board } from '../screen/board.ts';
 import type { WatchView } from '../screen/watch-view.ts';
 
 /** What lasts from one exercise of `npm start` to the next. */
-export interface Session {
+export interface WatchSession {
   readonly view: WatchView;
   /** The room that this checkout has joined, if any. */
   readonly room: RoomLink | undefined;
@@ -24,7 +24,7 @@ export interface Session {
 /** Runs the tests, and remembers whether they're green. */
 export async function test(
   exercise: Exercise,
-  { green, room }: Session,
+  { green, room }: WatchSession,
   options: RunOptions = {},
 ): Promise<ExerciseResult> {
   const first = shownLast(exercise);

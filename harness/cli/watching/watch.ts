@@ -10,7 +10,11 @@ import {
 import { indexedSharedFiles } from '../../workspace/exercises/test-imports.ts';
 import { typeErrorIn } from '../../workspace/exercises/type-error.ts';
 import { nextBet } from '../../workspace/progress/bets.ts';
-import { type Failure, failureIn, rememberFailure } from '../../workspace/progress/last-failure.ts';
+import {
+  type StoredFailure,
+  failureIn,
+  rememberFailure,
+} from '../../workspace/progress/last-failure.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { record } from '../../workspace/runner/record.ts';
 import { recordingOnce } from '../../workspace/runner/record-once.ts';
@@ -22,10 +26,10 @@ import { codeIn } from '../screen/explanation.ts';
 import { shareCommand } from '../screen/screen.ts';
 import { ARROWS } from '../screen/stepping.ts';
 import { TURN_KEYS } from '../screen/turn-pages.ts';
-import type { Judged } from '../screen/watch-view.ts';
+import type { ShownResult } from '../screen/watch-view.ts';
 import { idleSoakOf, rechecked, soakedWhileIdle } from '../soaking.ts';
 import { commandsFor, footerOf, keysFor, keysPage } from './keys.ts';
-import { boardAt, launch, type Session, test } from './session.ts';
+import { boardAt, launch, type WatchSession, test } from './session.ts';
 
 /** Why the watching of an exercise ends. If it's another exercise, that one was saved. */
 type End = 'green' | 'next' | 'update' | 'restart' | 'quit' | Exercise;
@@ -34,18 +38,19 @@ type End = 'green' | 'next' | 'update' | 'restart' | 'quit' | Exercise;
  * Tests an exercise, and again after every save, until somebody wants another one or none. What's green from
  * the start is only shown, unless somebody asked for it.
  */
-export function watch(exercise: Exercise, isAsked: boolean, session: Session): Promise<End> {
+export function watch(exercise: Exercise, isAsked: boolean, session: WatchSession): Promise<End> {
   const { view, room } = session;
   const isInRoom = room !== undefined;
   return new Promise((resolve, reject) => {
     let runs = 0;
-    let judged: Judged | undefined;
+    let judged: ShownResult | undefined;
     let running = new AbortController();
     let judgedWidth = width();
     /** The soak's last counterexample. It's kept here, because a red save replaces the remembered failure. */
-    let soaked: Failure | undefined;
-    const show = (now: Judged) => view.show((judged = now), footerOf(now, runs === 1, isInRoom));
-    const showRecorded = async (now: Judged, recordFailure = record) => {
+    let soaked: StoredFailure | undefined;
+    const show = (now: ShownResult) =>
+      view.show((judged = now), footerOf(now, runs === 1, isInRoom));
+    const showRecorded = async (now: ShownResult, recordFailure = record) => {
       const { signal } = running;
       judged = now;
       const recording = await recordFailure(exercise, now.focus, { signal });
@@ -83,7 +88,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       // Only now, so that no verdict waits for the compiler.
       const typeError = await typeErrorIn(exercise.stub);
       if (signal.aborted || judged === undefined) return;
-      judged = { ...(judged as Judged), typeError };
+      judged = { ...(judged as ShownResult), typeError };
       view.typeError(typeError);
       const whole = await withOwnTests(result, { signal });
       if (signal.aborted) return;
@@ -103,7 +108,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       }
     };
     /** A counterexample that somebody is reading stays on the screen. */
-    const showOwnTests = async (result: ExerciseResult, before: Judged) => {
+    const showOwnTests = async (result: ExerciseResult, before: ShownResult) => {
       const focus = before.focus && isRed(before.focus) ? before.focus : focusOf(result.guarantees);
       rememberFailure([result], {}, focus);
       await (focus === before.focus ? show : showRecorded)({ ...before, result, focus });
@@ -119,7 +124,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       soaked = failureIn(result, {});
       rememberFailure([result], {});
       await showRecorded({
-        ...(judged as Judged),
+        ...(judged as ShownResult),
         result,
         focus: focusOf(result.guarantees),
         bet: undefined,
@@ -162,7 +167,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: Session): P
       else if (key === 'f') {
         view.goBack();
         showRecorded(withNextFailure(judged)).catch(reject);
-      } else if (key === 'k') view.aside(() => printToken(judged as Judged));
+      } else if (key === 'k') view.aside(() => printToken(judged as ShownResult));
     };
     const keys = readKeys(keysFor(exercise, isInRoom), pressed);
     rerun('again');
@@ -196,14 +201,14 @@ function failuresIn({ guarantees }: ExerciseResult): readonly Outcome[] {
 }
 
 /** Hints, replays and tokens are about that one from now on. */
-function withNextFailure(judged: Judged): Judged {
+function withNextFailure(judged: ShownResult): ShownResult {
   const all = failuresIn(judged.result);
   const focus = all[(all.indexOf(judged.focus as Outcome) + 1) % all.length];
   rememberFailure([judged.result], {}, focus);
   return { ...judged, focus };
 }
 
-function printToken({ result, focus }: Judged): void {
+function printToken({ result, focus }: ShownResult): void {
   process.stdout.write(`\n${shareCommand(failureIn(result, {}, focus)) || ` ${NO_TOKEN}`}\n`);
 }
 

@@ -1,7 +1,7 @@
 import type { Operation } from '../../engine/linearizability/history.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 
-export interface Workload {
+export interface HistoryShape {
   readonly operations: number;
   readonly keys: number;
   readonly clients?: number;
@@ -15,7 +15,7 @@ export interface Workload {
  * for the answer, and sends the next one. Half of them are writes, and no value is written twice. A request takes
  * effect when it arrives, so the history is linearizable, unless you ask for a stale read.
  */
-export function registerHistory(workload: Workload): readonly Operation[] {
+export function registerHistory(workload: HistoryShape): readonly Operation[] {
   const requests = requestsOf(workload);
   const values = new Map<string, unknown[]>();
   let writes = 0;
@@ -47,7 +47,12 @@ interface Request {
   value: unknown;
 }
 
-function requestsOf({ operations, keys, clients = 10, seed = 1 }: Workload): readonly Request[] {
+function requestsOf({
+  operations,
+  keys,
+  clients = 10,
+  seed = 1,
+}: HistoryShape): readonly Request[] {
   const random = new RandomStream(seed, 'requests');
   const names = Array.from({ length: clients }, (_, i) => `c${i + 1}`);
   const keyNames = Array.from({ length: keys }, (_, i) => `k${i + 1}`);

@@ -3,7 +3,7 @@ import { linearizable } from '../../engine/linearizability/linearizability.ts';
 import { register } from '../../engine/linearizability/models.ts';
 import { type Bench, NODE, row } from './bench.ts';
 import { cpuNs } from './cpu-time.ts';
-import { registerHistory, type Workload } from './histories.ts';
+import { registerHistory, type HistoryShape } from './histories.ts';
 
 /** The time that it takes to judge histories of registers. */
 export const linearizability: Bench = (print, effort) => {
@@ -29,13 +29,13 @@ export const linearizability: Bench = (print, effort) => {
   for (const note of NOTES) print(note);
 };
 
-interface Case extends Workload {
+interface Case extends HistoryShape {
   readonly history: readonly Operation[];
   /** The best time so far, because some runs include compilation or garbage collection. */
   ms: number;
 }
 
-function caseOf(workload: Workload): Case {
+function caseOf(workload: HistoryShape): Case {
   return {
     clients: 10,
     stale: false,

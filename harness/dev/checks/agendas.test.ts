@@ -4,7 +4,7 @@ import { CORE, CURRICULUM, isOurs, isProject } from '../../workspace/exercises/c
 import { curriculum } from '../../workspace/exercises/course.ts';
 import { readCourse } from '../../workspace/exercises/course-file.ts';
 import { ourAgendas } from '../verify/agendas.ts';
-import { FOUR_DAYS_PAGE, minutesOf, type Row } from '../../apps/room/agenda.ts';
+import { FOUR_DAYS_PAGE, minutesOf, type AgendaRow } from '../../apps/room/agenda.ts';
 import { minutesBefore, writingIn, writingMinutes } from '../../apps/room/writing-time.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { taughtExercises } from './asked.ts';
@@ -198,11 +198,11 @@ describe.each(taughtExercises)('$id', (exercise) => {
 });
 
 /** Of all days, if it has several. */
-function rowsOf(agenda: string): readonly Row[] {
+function rowsOf(agenda: string): readonly AgendaRow[] {
   return agendas.filter(({ name }) => name.startsWith(agenda)).flatMap(({ rows }) => rows);
 }
 
-function numbersIn(rows: readonly Row[]): readonly string[] {
+function numbersIn(rows: readonly AgendaRow[]): readonly string[] {
   return rows.flatMap(({ exercise }) => exercise?.slice(0, 2) ?? []);
 }
 

@@ -24,7 +24,7 @@ import {
   confessionOf,
   firstToObject,
   loadMutants,
-  type Suspect,
+  type GameAnswer,
 } from '../../apps/catch/mutants.ts';
 import { findMismatch, rightRow } from '../../apps/catch/mismatch.ts';
 import { traceOf } from '../../apps/catch/picture.ts';
@@ -102,7 +102,7 @@ describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async 
 
   test('whatever people click together, a refusal has a reason or the right row', () => {
     const random = new RandomStream(1, exercise.id);
-    const solution = mutants.right[0] as Suspect;
+    const solution = mutants.right[0] as GameAnswer;
     /** The first figure for each sentence. */
     const unexplained = new Map<string, string>();
     for (let i = 0; i < RANDOM_RUNS; i++) {

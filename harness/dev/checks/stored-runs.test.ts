@@ -6,7 +6,7 @@ import { storable } from '../../engine/guarantee/searching/stored-run.ts';
 import { followRoute, type Route } from '../../engine/guarantee/searching/walk-through.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { type Failure, failureFrom, tokenOf } from '../../workspace/progress/last-failure.ts';
+import { type StoredFailure, failureFrom, tokenOf } from '../../workspace/progress/last-failure.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { read } from '../verify/files.ts';
 import { judge } from '../../engine/guarantee/marking/judge.ts';
@@ -23,7 +23,7 @@ const RELEASED = JSON.parse(read('harness/dev/e2e/fixtures/project-runs.json')) 
 test.each(RELEASED)(
   'the run in which a project $mistake keeps its events, in a token, too',
   async (released) => {
-    const stored = failureFrom(tokenOf(JSON.parse(released.stored) as Failure)!);
+    const stored = failureFrom(tokenOf(JSON.parse(released.stored) as StoredFailure)!);
     expect(stored.failing).toBeDefined();
     const exercise = findExercise(stored.exercise);
     const mistake = (await knownMistakes(exercise)).find(

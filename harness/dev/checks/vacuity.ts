@@ -11,7 +11,7 @@ import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { byNames, type Grain } from '../verify/grain.ts';
 import { idleOptions, unjudged, whereItFails } from '../verify/guarantee-slips.ts';
-import { EXCUSE, PROBE, type Site, withProbes } from '../verify/probes.ts';
+import { EXCUSE, PROBE, type CheckSite, withProbes } from '../verify/probes.ts';
 import { SiteUsage } from '../verify/site-usage.ts';
 import {
   type PlacedSlip,
@@ -26,7 +26,7 @@ import { Usage } from '../../engine/slips/usage.ts';
 import { loaderOf, withoutFirstChecks } from './guarantees-of.ts';
 
 /** The code whose verdicts are known. */
-export interface Answers {
+export interface KnownAnswers {
   readonly right: string;
   /** Each with the guarantee that's meant to catch it. */
   readonly wrong: readonly {
@@ -37,7 +37,7 @@ export interface Answers {
 }
 
 /** An exercise's solution and its known mistakes. */
-export async function answersTo(exercise: Exercise): Promise<Answers> {
+export async function answersTo(exercise: Exercise): Promise<KnownAnswers> {
   const wrong = (await knownMistakes(exercise)).flatMap((mistake) => {
     try {
       const violatesOpening = isOurs(exercise) && mistake.classic && !mistake.sparesOpening;
@@ -56,7 +56,7 @@ export async function answersTo(exercise: Exercise): Promise<Answers> {
  */
 export async function vacuityOf(
   exercise: Exercise,
-  answers: Answers,
+  answers: KnownAnswers,
   grain: Grain,
 ): Promise<readonly PlacedSlip[]> {
   const { sites, load } = await probed(exercise);
@@ -161,7 +161,7 @@ function undone(exercise: Exercise, usage: Usage, withRules = true): readonly Pl
 
 /** Also has the sites of files that the test file doesn't import. */
 async function probed(exercise: Exercise) {
-  const sites: Site[] = [];
+  const sites: CheckSite[] = [];
   const imported = (await filesOfTests(exercise)).filter((file) =>
     file.startsWith(dirname(exercise.test) + sep),
   );

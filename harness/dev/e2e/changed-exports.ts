@@ -18,7 +18,7 @@ export interface PublicModule {
   readonly index?: string;
 }
 
-export interface Comparison {
+export interface ExportComparison {
   /** The folder of today's declarations. */
   readonly folder: string;
   readonly today: readonly PublicModule[];
@@ -41,7 +41,7 @@ const OPTIONS: ts.CompilerOptions = {
 };
 
 /** The breaks since each release. A declaration is compiled once for all releases, and not at all if it's today's. */
-export function findChangedExports(comparison: Comparison): readonly Breaks[] {
+export function findChangedExports(comparison: ExportComparison): readonly Breaks[] {
   const { folder, today, releases, onlyWritten } = comparison;
   const written = new Map<string, string>();
   const host = createHost(written);
@@ -116,7 +116,10 @@ function exportsOf(
 }
 
 /** Their files may move, so they're found by name. */
-function opaqueTypesOf(program: ts.Program, { folder, opaque }: Comparison): readonly Export[] {
+function opaqueTypesOf(
+  program: ts.Program,
+  { folder, opaque }: ExportComparison,
+): readonly Export[] {
   return program
     .getSourceFiles()
     .filter((it) => it.fileName.startsWith(`${folder}/`) && ts.isExternalModule(it))

@@ -26,7 +26,7 @@ export function edited(name: string, from: string, to: string): string {
   );
 }
 
-export interface Report {
+export interface JsonReport {
   readonly exercises: readonly {
     readonly id: string;
     readonly verdict: string;
@@ -39,7 +39,7 @@ export interface Report {
 export function json(
   args: readonly string[],
   env = {},
-): { exitCode: number | null; report: Report } {
+): { exitCode: number | null; report: JsonReport } {
   const { exitCode, stdout } = command([...args, '--json'], { env });
-  return { exitCode, report: JSON.parse(stdout) as Report };
+  return { exitCode, report: JSON.parse(stdout) as JsonReport };
 }

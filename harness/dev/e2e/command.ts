@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ROOT } from '../../workspace/system/paths.js';
 
 /** For tests: what a command printed. */
-export interface Ran {
+export interface CommandResult {
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -17,7 +17,7 @@ export function command(
     standing = root,
     env = {},
   }: { root?: string; standing?: string; env?: Record<string, string> } = {},
-): Ran {
+): CommandResult {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [join(root, 'harness/cli/launch.js'), ...args],

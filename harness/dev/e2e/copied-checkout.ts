@@ -13,7 +13,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compiledFolder, ensureCompiled } from '../../workspace/build/compiled.js';
 import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
-import { command, outsideOfVitest, type Ran } from './command.ts';
+import { command, outsideOfVitest, type CommandResult } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { git } from '../../base/git.js';
@@ -21,7 +21,7 @@ import { COURSE_FILE } from '../../base/hand-out.js';
 
 const COMPILED = fileURLToPath(new URL('..', await ensureCompiled()));
 
-export interface Told extends Ran {
+export interface CheckoutResult extends CommandResult {
   readonly said: string;
 }
 
@@ -29,11 +29,11 @@ export interface Told extends Ran {
 export interface CopiedCheckout {
   readonly root: string;
   /** Runs a command. `said` is all that it printed, in one line. */
-  told(...args: readonly string[]): Told;
+  told(...args: readonly string[]): CheckoutResult;
   /** The same with other environment variables. */
-  ran(args: readonly string[], env: Record<string, string>): Told;
+  ran(args: readonly string[], env: Record<string, string>): CheckoutResult;
   /** The same as if the disk were full. Not on Windows. */
-  toldOnFullDisk(...args: readonly string[]): Told;
+  toldOnFullDisk(...args: readonly string[]): CheckoutResult;
   /** A solution comes as people get to see it. */
   read(...path: readonly string[]): string;
   remove(): void;
@@ -56,7 +56,7 @@ export function copyCheckout({
     spawnSync('git', ['init', '-q'], { cwd: root });
     commit(root, 'exercises');
   }
-  const ran = (args: readonly string[], more: Record<string, string>): Told => {
+  const ran = (args: readonly string[], more: Record<string, string>): CheckoutResult => {
     // Keeps git from finding a repository in a folder above.
     const env = { GIT_CEILING_DIRECTORIES: tmpdir(), ...more };
     const answer = command(args, { root, standing: root, env });

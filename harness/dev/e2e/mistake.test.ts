@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { command } from './command.ts';
-import { copyCheckout, type Told } from './copied-checkout.ts';
+import { copyCheckout, type CheckoutResult } from './copied-checkout.ts';
 import { findMistake, knownMistakes, typeable } from '../../workspace/exercises/known-mistakes.ts';
 
 const checkout = copyCheckout();
@@ -45,7 +45,7 @@ describe('npm run mistake NN', () => {
 
 describe('npm run mistake NN words', () => {
   const remembered = { 'last-failure.json': '{}\n', hints: '01-lamport-clock own-events 2\n' };
-  let shown: Told;
+  let shown: CheckoutResult;
   let left: readonly string[];
   beforeAll(() => {
     mkdirSync(join(kata, 'mistake', '05-single-value-paxos'), { recursive: true });

@@ -2,7 +2,7 @@
 
 /** A connection. It resolves with the rows of the last statement, or with the error's code. */
 type Connection = (sql: string, ...parameters: unknown[]) => Promise<unknown>;
-export type Sessions = (a: Connection, b: Connection) => Promise<unknown>;
+export type TwoSessionScript = (a: Connection, b: Connection) => Promise<unknown>;
 
 export const MIGRATION = `
   create extension "uuid-ossp";
@@ -19,7 +19,7 @@ export const ONE_JOB = 'delete from jobs; insert into jobs values (1)';
 
 /** Plays sessions on two connections of a pool of `pg`, and ends the pool. */
 // oxlint-disable-next-line typescript/no-explicit-any -- The kata doesn't install pg, so it doesn't have its types.
-export async function play(sessions: Sessions, pool: any): Promise<unknown> {
+export async function play(sessions: TwoSessionScript, pool: any): Promise<unknown> {
   const clients = [await pool.connect(), await pool.connect()];
   const connection =
     (nth: number): Connection =>
@@ -36,7 +36,7 @@ export async function play(sessions: Sessions, pool: any): Promise<unknown> {
 
 /** One connection sends these statements, each with its parameters. */
 const inOrder =
-  (...statements: (string | Parameters<Connection>)[]): Sessions =>
+  (...statements: (string | Parameters<Connection>)[]): TwoSessionScript =>
   async (a) => {
     const results = [];
     for (const each of statements)
@@ -50,7 +50,7 @@ async function untilOtherWaits(holder: Connection): Promise<void> {
   while (rowsOf(await holder('select from pg_locks where not granted')).length === 0);
 }
 
-export const ALIKE: Record<string, Sessions> = {
+export const ALIKE: Record<string, TwoSessionScript> = {
   "a project's own now()": inOrder('select (app.now() - now())::text'),
   'the names and types of the clock': inOrder(
     `select json_object_keys(to_json(t)), pg_typeof(t.localtimestamp), t.now = t.current_timestamp as same
@@ -115,7 +115,7 @@ export const ALIKE: Record<string, Sessions> = {
 };
 
 /** By the words of the warning that names the difference. */
-export const DIFFERENT: Record<string, Sessions> = {
+export const DIFFERENT: Record<string, TwoSessionScript> = {
   "'now' as a time": inOrder("update jobs set until = 'now' returning until <= now()"),
   "'now()' as a time": inOrder(['select $1 <= now()', 'now()']),
   'current_timestamp in EXECUTE': inOrder(

@@ -13,7 +13,14 @@ import { findPrograms, startServer, type Undo } from '../../library/postgres/rea
 import { ROOT } from '../../workspace/system/paths.js';
 import { NAME, projectWithScripts } from './packed-library.ts';
 import { testGuards } from './postgres-guards.ts';
-import { ALIKE, DIFFERENT, MIGRATION, ONE_JOB, play, type Sessions } from './postgres-sessions.ts';
+import {
+  ALIKE,
+  DIFFERENT,
+  MIGRATION,
+  ONE_JOB,
+  play,
+  type TwoSessionScript,
+} from './postgres-sessions.ts';
 import { type Sql, transaction } from './postgres-transaction.ts';
 import type { Folder } from './small-kata.ts';
 
@@ -175,8 +182,9 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
       Migrated = await library.postgres({ schema, seed: ONE_JOB, url });
       return Migrated.stop;
     });
-    const simulated = (sessions: Sessions) => resultOf((pool) => play(sessions, pool), Migrated);
-    const real = (sessions: Sessions) =>
+    const simulated = (sessions: TwoSessionScript) =>
+      resultOf((pool) => play(sessions, pool), Migrated);
+    const real = (sessions: TwoSessionScript) =>
       onServer(ONE_JOB, plain()).then(() =>
         play(sessions, makePool({ connectionString: plain() })),
       );
@@ -197,7 +205,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     });
 
     test("an extension's UUIDs are seeded, and those of uuidv7() rise", async () => {
-      const draw: Sessions = (a) =>
+      const draw: TwoSessionScript = (a) =>
         a('select uuidv7(), public.uuid_generate_v4() from generate_series(1, 9)');
       const rows: any[] = await simulated(draw);
       expect(await simulated(draw)).toEqual(

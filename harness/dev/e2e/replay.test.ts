@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { decodeLink } from '../../apps/playground/link.ts';
 import { failureFrom } from '../../workspace/progress/last-failure.ts';
-import { copyCheckout, type Told } from './copied-checkout.ts';
+import { copyCheckout, type CheckoutResult } from './copied-checkout.ts';
 
 const checkout = copyCheckout();
 const memory = join(checkout.root, '.kata', 'last-failure.json');
@@ -24,7 +24,7 @@ describe('npm run replay', () => {
   let failed = '';
   let remembered = '';
   let token = '';
-  let replayed: Told;
+  let replayed: CheckoutResult;
   beforeAll(() => {
     writeFileSync(stub, wrong);
     failed = checkout.told('test', '01', '--only', 'clock-condition').stdout;

@@ -3,7 +3,7 @@ import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { type Route, routeOf, walkThrough } from '../../engine/guarantee/searching/walk-through.ts';
 import type { PlayedTour } from '../../engine/tour/play-tour.ts';
-import { movesOnBoard, type Position } from '../../web/game/position.ts';
+import { movesOnBoard, type GamePosition } from '../../web/game/position.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { playSwitch, recordTour } from '../../workspace/exercises/good-run.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
@@ -12,7 +12,7 @@ import { guaranteesOf } from '../checks/guarantees-of.ts';
 export interface WonGame {
   readonly title: string;
   /** The position before each move, followed by the one that ends the game. */
-  readonly positions: readonly Position[];
+  readonly positions: readonly GamePosition[];
 }
 
 /** Plays the winning moves of each rule that can be taken out of an exercise. */
@@ -21,7 +21,7 @@ export async function winRules(exercise: Exercise): Promise<readonly WonGame[]> 
   const tour = await recordTour(exercise);
   const games: WonGame[] = [];
   for (const rule of tour.switches ?? []) {
-    const positions: Position[] = [];
+    const positions: GamePosition[] = [];
     for (let made = 0; made <= rule.win.length; made++)
       positions.push(positionAfter(await playSwitch(tour, rule, rule.win.slice(0, made))));
     games.push({ title: `${exercise.id}: ${rule.flaw}`, positions });
@@ -52,7 +52,7 @@ export async function winOutage(outage: Exercise): Promise<WonGame> {
   return { title: outage.id, positions: [...positions, end] };
 }
 
-function positionAfter({ trace, clients, detour }: PlayedTour): Position {
+function positionAfter({ trace, clients, detour }: PlayedTour): GamePosition {
   return {
     trace,
     clients,

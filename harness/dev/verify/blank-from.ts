@@ -7,7 +7,7 @@ import { formatted, stubOf } from './stub-of.ts';
  * What a blank class keeps of each class of the solution, by its name. It's the default export of `outline.ts` next to
  * the solution, because marks in the solution would show in each diff with the stub.
  */
-export type Outline = Readonly<Record<string, ClassOutline>>;
+export type BlankOutline = Readonly<Record<string, ClassOutline>>;
 
 interface ClassOutline {
   /** The lines of a comment that says what the tests observe. */
@@ -26,7 +26,7 @@ interface ClassOutline {
  *
  * @throws Error if the outline names something that the solution lacks
  */
-export async function blankFrom(solution: string, outline: Outline): Promise<string> {
+export async function blankFrom(solution: string, outline: BlankOutline): Promise<string> {
   // With everything in step 1, that step lists the function of each `todo`, from top to bottom.
   const marked = outlined(solution, outline).replaceAll(/\/\/ Step \d+:/g, '// Step 1:');
   const { code, steps } = await stubOf(marked);
@@ -37,7 +37,7 @@ export async function blankFrom(solution: string, outline: Outline): Promise<str
   return formatted(`${HEAD}\n${blank}`);
 }
 
-function outlined(solution: string, outline: Outline): string {
+function outlined(solution: string, outline: BlankOutline): string {
   const { program, comments } = parseSync('solution.ts', solution);
   const declared = (program.body as unknown as readonly Node[]).map(
     (node) => (node['declaration'] ?? node) as Node,

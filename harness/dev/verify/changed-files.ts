@@ -3,7 +3,7 @@ import { commitNamed, git, gitKnows } from '../../base/git.js';
 import { UserError } from '../../base/user-error.js';
 
 /** Paths start at the root of the checkout, and have forward slashes. */
-export interface Changes {
+export interface ChangedFiles {
   /** The short id of the commit that they're compared with. */
   readonly since: string;
   /** The files that were edited, added or deleted, whether that's committed or not. */
@@ -18,7 +18,7 @@ export interface Changes {
  * @returns undefined if git is missing, or has no history of this checkout
  * @throws UserError if there's no such commit
  */
-export function findChanges(root: string, commit?: string): Changes | undefined {
+export function findChanges(root: string, commit?: string): ChangedFiles | undefined {
   if (!hasHistory(root)) return undefined;
   const other = commitNamed(root, commit ?? '@{upstream}');
   if (commit !== undefined && other === undefined)

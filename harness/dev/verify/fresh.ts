@@ -4,7 +4,7 @@ import { type Exercise } from '../../workspace/exercises/catalog.ts';
 import { offer } from '../../workspace/progress/kept-attempts.ts';
 import { replaceAttempts } from '../../workspace/progress/replace-attempts.ts';
 import { filesOf, read } from './files.ts';
-import { type Part, partsOf, WORKSHOP_PARTS } from './generated.ts';
+import { type GeneratedPart, partsOf, WORKSHOP_PARTS } from './generated.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 export interface Freshness {
@@ -34,7 +34,7 @@ export async function checkGenerated(
       process.stdout.write(offer(kept)),
     );
   };
-  const check = async ({ file, what, from, write }: Part) => {
+  const check = async ({ file, what, from, write }: GeneratedPart) => {
     const now = read(file);
     const due = await write(now);
     if (withoutPadding(due) === withoutPadding(now)) return;

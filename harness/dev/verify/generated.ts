@@ -10,7 +10,7 @@ import { declaredGuarantees } from '../../workspace/exercises/declared-guarantee
 import { outageIn } from '../../workspace/exercises/outage.ts';
 import { briefLink } from '../../apps/room/agenda.ts';
 import { AGENDA_PAGES, withSums } from './agendas.ts';
-import { blankFrom, type Outline } from './blank-from.ts';
+import { blankFrom, type BlankOutline } from './blank-from.ts';
 import { withAnswers } from './closing-questions.ts';
 import { blankFile } from '../../workspace/exercises/blank.ts';
 import { loadData } from '../../workspace/exercises/data-in.ts';
@@ -25,7 +25,7 @@ import { curriculum, type Module } from '../../workspace/exercises/course.ts';
 import { CORE, CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.ts';
 
 /** A part of a file that follows from a fact somewhere else. */
-export interface Part {
+export interface GeneratedPart {
   readonly file: string;
   readonly what: string;
   /** Where the fact lives. */
@@ -35,12 +35,12 @@ export interface Part {
 }
 
 /** What follows from the brief, the solution and the test file of an exercise. */
-export function partsOf(exercise: Exercise): readonly Part[] {
+export function partsOf(exercise: Exercise): readonly GeneratedPart[] {
   if (isOutage(exercise)) return [];
   const { title, question } = exercise;
   const number = digitsOf(exercise);
   const { brief, stub, test, solution, notes, deck, designs, figures } = filesOf(exercise);
-  const copy = (file: string, what: string, place: string, text: string): Part => ({
+  const copy = (file: string, what: string, place: string, text: string): GeneratedPart => ({
     file,
     what,
     from: `the top of ${brief}`,
@@ -63,7 +63,10 @@ export function partsOf(exercise: Exercise): readonly Part[] {
       what: 'the blank class',
       from: solution,
       write: async (text) => {
-        const outline = await loadData<Outline>(exercise, join(ROOT, filesOf(exercise).outline));
+        const outline = await loadData<BlankOutline>(
+          exercise,
+          join(ROOT, filesOf(exercise).outline),
+        );
         return outline === undefined ? text : blankFrom(read(solution), outline);
       },
     },
@@ -107,7 +110,7 @@ const AFTER_THE_CORE = 'After the core';
 const LATER_GROUPS = Object.keys(CURRICULUM).filter((group) => group !== CORE);
 
 /** What follows from all exercises together. They're read again, because a new one only counts once it has a stub. */
-export const WORKSHOP_PARTS: readonly Part[] = [
+export const WORKSHOP_PARTS: readonly GeneratedPart[] = [
   {
     file: 'README.md',
     what: 'the table of the core',

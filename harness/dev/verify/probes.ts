@@ -3,7 +3,7 @@ import { parseSync } from 'rolldown/utils';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
 
 /** A place in a check that some run has to use. */
-export interface Site {
+export interface CheckSite {
   readonly kind:
     | 'objection' // a call such as `violated(…)`, or a sentence that's returned
     | 'dropped' // a sentence that nobody gets
@@ -26,7 +26,7 @@ export interface Site {
 export const PROBE = '$kataProbe';
 
 /** Adds the sites of a file to `sites`, and returns its code with a probe at each. Every line keeps its number. */
-export function withProbes(file: string, code: string, sites: Site[]): string {
+export function withProbes(file: string, code: string, sites: CheckSite[]): string {
   const text = new MagicString(code);
   const lines = code.split('\n');
   const starts = [0, ...[...code.matchAll(/\n/g)].map(({ index }) => index + 1)];
@@ -36,14 +36,14 @@ export function withProbes(file: string, code: string, sites: Site[]): string {
   /** The text of each `holds || 'why not'`, and the statement or function that gets it. */
   const fallbacks = new Map<unknown, Node>();
 
-  const walk = (node: Node, parent: Node, outer: Site['within']): void => {
+  const walk = (node: Node, parent: Node, outer: CheckSite['within']): void => {
     if (isOwnTest(node)) return;
     if (node !== parent && EXCUSE.test(lines[lineOf(node) - 2] ?? '')) return;
     const name = nameOf(node.id ?? parent.id ?? parent.key);
     const within = node.type.includes('Function')
       ? [...outer, { line: lineOf(node), name }]
       : outer;
-    const begin = (kind: Site['kind'], at = node) => {
+    const begin = (kind: CheckSite['kind'], at = node) => {
       const source = code.slice(at.start, at.end).replaceAll(/\s+/g, ' ');
       const site = { kind, file, line: lineOf(at), text: source, words: textsIn(at), within };
       return `${PROBE}(${sites.push(site) - 1}, `;
@@ -97,7 +97,11 @@ const OBJECTS =
   /^(violated|violates|stuck|owes|breaksRule|fails|hangs|neverReplied|failsWithChart)$/;
 const SEARCHES = /^(all|last|causeOf|includes|startsWith|endsWith|has|holds)$/;
 
-function kindOf(node: Node, parent: Node, within: Site['within']): Site['kind'] | undefined {
+function kindOf(
+  node: Node,
+  parent: Node,
+  within: CheckSite['within'],
+): CheckSite['kind'] | undefined {
   if (node.operator === '===' || node.operator === '!==') {
     const sides = [node.left, node.right] as Node[];
     const isSearch = sides.some(isText) && !sides.some(({ operator }) => operator === 'typeof');
@@ -131,12 +135,12 @@ function kindOf(node: Node, parent: Node, within: Site['within']): Site['kind'] 
   return isSearch ? 'search' : undefined;
 }
 
-function isInInvariant(within: Site['within']): boolean {
+function isInInvariant(within: CheckSite['within']): boolean {
   return /^(invariant|eventually)$/.test(within.at(-1)?.name ?? '');
 }
 
 /** Whether this is a result like `a <= b || 'too many'`, and no default like `name || 'nobody'`. */
-function isTrueOrSentence(node: Node, parent: Node, within: Site['within']): boolean {
+function isTrueOrSentence(node: Node, parent: Node, within: CheckSite['within']): boolean {
   if (node.operator !== '||' || !isText(node.right) || !isResult(node, parent)) return false;
   const isWholeResult = !/^(Conditional|Logical)/.test(parent.type);
   return isBoolean(node.left as Node) || (isWholeResult && isInInvariant(within));

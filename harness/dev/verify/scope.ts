@@ -1,7 +1,7 @@
 // Decides which tests a `npm run verify` runs, and says what that leaves out.
 import { plural } from '../../engine/text/plural.ts';
 import { type Affected, findAffected } from './affected-tests.ts';
-import type { Changes } from './changed-files.ts';
+import type { ChangedFiles } from './changed-files.ts';
 import { findDependents } from './dependents.ts';
 import { SLOW_TIERS, type SlowTier } from './tiers.ts';
 
@@ -25,7 +25,7 @@ export const QUICK_WITH_RECORDS: Scope = {
 };
 
 /** The tests that depend on some changes. Where that's unknown, it's all of them. */
-export function scopeOfChanges(changes: Changes | undefined): Scope {
+export function scopeOfChanges(changes: ChangedFiles | undefined): Scope {
   if (changes === undefined)
     return {
       ...ALL,

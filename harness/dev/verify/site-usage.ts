@@ -1,10 +1,10 @@
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 import type { Usage } from '../../engine/slips/usage.ts';
-import type { Site } from './probes.ts';
+import type { CheckSite } from './probes.ts';
 
 /** What the runs so far have done at one site. */
 export interface Visits {
-  readonly site: Site;
+  readonly site: CheckSite;
   /** The guarantees whose runs came by. */
   readonly guarantees: Set<string>;
   /** It did its job: it objected in a run that failed, found something, or was played. A condition was true, and a `catch` hid a violation. */
@@ -17,7 +17,7 @@ export interface Visits {
 export class SiteUsage {
   readonly visits: readonly Visits[];
   /** The last objection of the guarantee that was judged last. */
-  lastObjection: Site | undefined;
+  lastObjection: CheckSite | undefined;
   readonly #reached = new Set<Visits>();
   /** Sites that only count once the verdict is known. */
   readonly #pending = new Set<Visits>();
@@ -25,7 +25,7 @@ export class SiteUsage {
 
   readonly #usage: Usage;
 
-  constructor(sites: readonly Site[], usage: Usage) {
+  constructor(sites: readonly CheckSite[], usage: Usage) {
     this.#usage = usage;
     this.visits = sites.map((site) => ({
       site,

@@ -11,7 +11,7 @@ import type { FileTime } from './times.ts';
 import { watchdog } from './watchdog.ts';
 
 /** One of the things that `npm run verify` counts. */
-export interface Check {
+export interface CheckResult {
   readonly name: string;
   readonly state: 'passed' | 'failed' | 'skipped';
   /** What's wrong, if it failed. */
@@ -29,7 +29,7 @@ export interface TestOptions {
 }
 
 export interface TestRun {
-  readonly checks: readonly Check[];
+  readonly checks: readonly CheckResult[];
   readonly times: readonly FileTime[];
   /** A line for each part of the tests that's outside of the scope. */
   readonly leftOut: readonly string[];
@@ -128,7 +128,7 @@ interface TestError {
 }
 
 /** A check's message says what to write. Those who change the harness also want the line of the test. */
-function checksIn(module: TestModule, isAll: boolean): readonly Check[] {
+function checksIn(module: TestModule, isAll: boolean): readonly CheckResult[] {
   const file = relative(ROOT, module.moduleId);
   const suites = [module, ...module.children.allSuites()];
   return [
@@ -137,7 +137,7 @@ function checksIn(module: TestModule, isAll: boolean): readonly Check[] {
       suites.flatMap((suite) => suite.errors()),
       isAll,
     ),
-    ...[...module.children.allTests()].flatMap((test): readonly Check[] => {
+    ...[...module.children.allTests()].flatMap((test): readonly CheckResult[] => {
       const result = test.result();
       const { state, errors = [] } = result;
       if (state === 'skipped' && !isAll) return [];
@@ -152,7 +152,11 @@ function checksIn(module: TestModule, isAll: boolean): readonly Check[] {
   ];
 }
 
-function failure(name: string, errors: readonly TestError[], isAll: boolean): readonly Check[] {
+function failure(
+  name: string,
+  errors: readonly TestError[],
+  isAll: boolean,
+): readonly CheckResult[] {
   const lines = errors.flatMap(({ message, diff, stack = '' }) => {
     const places = stack.split('\n').filter((line) => /^ +at (?!.*node_modules)/.test(line));
     return [message ?? [], diff ?? [], isAll ? places.slice(0, 3) : []].flat();

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { type Exercise, folders } from '../../workspace/exercises/catalog.ts';
 import { AGENDA_PAGES } from './agendas.ts';
 import { filesOf } from './files.ts';
-import type { Check } from './tests.ts';
+import type { CheckResult } from './tests.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 const TSC = 'typescript/bin/tsc';
 const OXFMT = 'oxfmt/bin/oxfmt';
 
 /** Checks types, lint and format. */
-export async function runTools(only: Exercise | undefined): Promise<readonly Check[]> {
+export async function runTools(only: Exercise | undefined): Promise<readonly CheckResult[]> {
   const types = [
     await checkTypes('types', 'harness', 'types'),
     await checkTypes('types in the browser', 'harness/web', 'browser-types'),
@@ -29,7 +29,7 @@ export async function runTools(only: Exercise | undefined): Promise<readonly Che
 }
 
 /** Several checkers repeat each other's work, and the tests need the other cores. */
-function checkTypes(name: string, project: string, cache: string): Promise<Check> {
+function checkTypes(name: string, project: string, cache: string): Promise<CheckResult> {
   const incremental = ['--incremental', '--tsBuildInfoFile', `.kata/${cache}.json`];
   return run(name, TSC, ['-p', project, '--checkers', '1', ...incremental]);
 }
@@ -39,7 +39,7 @@ export async function formatFiles(only: Exercise | undefined): Promise<void> {
 }
 
 /** A type error in another exercise's folder, as in a half-written attempt, is only a warning for this exercise. */
-function withoutOtherExercises(check: Check, only: Exercise): Check {
+function withoutOtherExercises(check: CheckResult, only: Exercise): CheckResult {
   // The further lines of an error are indented.
   const errors = check.why?.split(/\n(?=\S)/) ?? [];
   const others = folders().filter(({ id }) => id !== only.id);
@@ -65,7 +65,7 @@ function pathsOf(only: Exercise | undefined): readonly string[] {
   return [...own, ...common].filter((path) => existsSync(join(ROOT, path)));
 }
 
-function run(name: string, script: string, args: readonly string[]): Promise<Check> {
+function run(name: string, script: string, args: readonly string[]): Promise<CheckResult> {
   const all = [join(ROOT, 'node_modules', script), ...args];
   return new Promise((resolve) => {
     execFile(process.execPath, all, { cwd: ROOT }, (error, stdout, stderr) => {

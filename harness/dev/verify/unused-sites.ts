@@ -1,5 +1,5 @@
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import type { Site } from './probes.ts';
+import type { CheckSite } from './probes.ts';
 import type { Visits } from './site-usage.ts';
 import { type PlacedSlip, placesWith, placeText } from './slip-places.ts';
 
@@ -56,7 +56,7 @@ function slipAt(
 }
 
 /** Why no run gets to a site: the conditions before it that always go the same way, or that its function never runs. */
-function guardsOf(exercise: Exercise, site: Site, all: readonly Visits[]): string {
+function guardsOf(exercise: Exercise, site: CheckSite, all: readonly Visits[]): string {
   const guards = all.filter(
     (each) =>
       each.site.kind === 'condition' && each.site.line <= site.line && isBeside(site, each.site),
@@ -75,20 +75,20 @@ function guardsOf(exercise: Exercise, site: Site, all: readonly Visits[]): strin
 }
 
 /** Whether `other` is in the function of `site`, or in one inside that. */
-function isBeside(site: Site, other: Site): boolean {
+function isBeside(site: CheckSite, other: CheckSite): boolean {
   const { line } = site.within.at(-1) ?? {};
   return other.file === site.file && other.within.some((each) => each.line === line);
 }
 
 /** A check only sees the kinds and types that some lists have. */
-function adviceFor(exercise: Exercise, { text }: Site): string {
+function adviceFor(exercise: Exercise, { text }: CheckSite): string {
   const lists = /\b(type|kind|history)\b/.test(text)
     ? placesWith(exercise, /\b(observes|kinds|messages):/)
     : [];
   return `Is it misspelt${lists.length > 0 ? `, or left out in ${lists.slice(0, MAX_PLACES).join(' or ')}` : ''}? If not, add a mistake that leads there.`;
 }
 
-function quoted({ text }: Site): string {
+function quoted({ text }: CheckSite): string {
   return `\`${text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text}\``;
 }
 

@@ -38,7 +38,7 @@ export interface GameMove {
 }
 
 /** A piece of a row's action. Fixed words have one option. */
-export interface Part {
+export interface ActionPart {
   readonly words: string;
   readonly options: readonly string[];
   readonly isPrediction: boolean;
@@ -79,7 +79,7 @@ export function isAnswering(id: string, columns: readonly string[]): boolean {
 export function partsOf(
   { deed }: Pick<GameMove, 'deed'>,
   columns: readonly string[],
-): readonly Part[] {
+): readonly ActionPart[] {
   return (deed.match(/\{.*?\}|\[.*?\]|[^{[]+/g) ?? []).map((piece) => {
     const isPrediction = piece.startsWith('[');
     const listed = isPrediction || piece.startsWith('{') ? piece.slice(1, -1).split('|') : [piece];
@@ -88,7 +88,7 @@ export function partsOf(
   });
 }
 
-export function actionOf(parts: readonly Part[]): string {
+export function actionOf(parts: readonly ActionPart[]): string {
   return parts.map(({ words }) => words).join('');
 }
 
@@ -97,7 +97,7 @@ export function moveIn(
   action: string,
   columns: readonly string[],
   { moves }: Game,
-): { readonly move: GameMove; readonly parts: readonly Part[] } | undefined {
+): { readonly move: GameMove; readonly parts: readonly ActionPart[] } | undefined {
   for (const move of moves) {
     const parts = fitted(action, partsOf(move, columns));
     if (parts !== undefined) return { move, parts };
@@ -105,7 +105,10 @@ export function moveIn(
   return undefined;
 }
 
-function fitted(text: string, [part, ...others]: readonly Part[]): readonly Part[] | undefined {
+function fitted(
+  text: string,
+  [part, ...others]: readonly ActionPart[],
+): readonly ActionPart[] | undefined {
   if (part === undefined) return text === '' ? [] : undefined;
   for (const words of [...part.options, ...(part.isPrediction ? [OPEN] : [])]) {
     const rest = text.startsWith(words) ? fitted(text.slice(words.length), others) : undefined;
@@ -115,7 +118,10 @@ function fitted(text: string, [part, ...others]: readonly Part[]): readonly Part
 }
 
 /** Each way to fill in these parts. Those that `varies` refuses stay as they are. */
-export function spellings(parts: readonly Part[], varies = (_: Part) => true): readonly string[] {
+export function spellings(
+  parts: readonly ActionPart[],
+  varies = (_: ActionPart) => true,
+): readonly string[] {
   return parts.reduce<readonly string[]>(
     (all, part) =>
       all.flatMap((before) => (varies(part) ? part.options : [part.words]).map((w) => before + w)),

@@ -54,7 +54,7 @@ export interface AttemptError {
 export type Report = readonly Section[];
 
 /** A part of a report, for the screen and the picture. Use only ASCII, so that every terminal can show it. */
-export type Section = Table | Bars | Strips | Remark;
+export type Section = Table | Bars | Strips | RemarkSection;
 
 export interface Table {
   readonly kind: 'table';
@@ -96,7 +96,7 @@ export interface Strips {
   }[];
 }
 
-export interface Remark {
+export interface RemarkSection {
   readonly kind: 'remark';
   readonly text: string;
 }
@@ -121,7 +121,7 @@ export function strips(
   return { kind: 'strips', title, marks, step, groups };
 }
 
-export function remark(text: string): Remark {
+export function remark(text: string): RemarkSection {
   return { kind: 'remark', text };
 }
 

@@ -3,7 +3,7 @@ import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { type Limits, USUAL_TIMER_MS } from './limits.ts';
 import type { Draw } from './lists.ts';
-import type { Strike, Tactic, Target } from './nemesis.ts';
+import type { Strike, FaultStrategy, Target } from './nemesis.ts';
 import type { FaultKind } from './plan.ts';
 
 interface BareMajorityOptions extends Limits {
@@ -17,7 +17,7 @@ interface BareMajorityOptions extends Limits {
  * A replicated system hides one replica's mistake as long as the others hear everything, so a few scattered faults rarely
  * show it. Bare majorities often share just one replica, and then all depends on what that replica knows.
  */
-export class BareMajorities implements Tactic {
+export class BareMajorities implements FaultStrategy {
   readonly #world: Simulation;
   readonly #options: BareMajorityOptions;
   /** Whether a sender tends to keep its majority, as in a network partition. Otherwise each broadcast gets a new one. */

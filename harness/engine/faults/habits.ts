@@ -1,7 +1,7 @@
 import type { Simulation } from '../simulator/simulation.ts';
 import { drawLength, type Limits, USUAL_TIMER_MS } from './limits.ts';
 import type { Draw } from './lists.ts';
-import { KINDS, type Strike, type Tactic, type Target } from './nemesis.ts';
+import { KINDS, type Strike, type FaultStrategy, type Target } from './nemesis.ts';
 import type { DrawnKind } from './plan.ts';
 import { mixed, shapeOf, shapeOfEntries } from './shape.ts';
 
@@ -29,7 +29,7 @@ interface Habit {
  * a habit, such as "whoever does this crashes for two timeouts". So a rare step is as likely a target as a heartbeat,
  * and the same bad luck strikes again.
  */
-export class Habits implements Tactic {
+export class Habits implements FaultStrategy {
   readonly #world: Simulation;
   readonly #options: HabitOptions;
   /** The kinds of faults for each kind of target. A run has only some (swarm testing). */

@@ -20,7 +20,7 @@ export interface Strike {
 }
 
 /** Decides when a nemesis strikes. `first` is the first entry of a step or a target in the trace. */
-export interface Tactic {
+export interface FaultStrategy {
   /** Whether the run needn't wait for more faults. */
   readonly isOver: boolean;
   onTimer(ms: number): void;
@@ -35,12 +35,12 @@ interface NemesisOptions extends Limits {
 
 /** Makes up faults while a run goes on: where its tactic says, and within the test's limits. */
 export class Nemesis {
-  readonly tactic: Tactic;
+  readonly tactic: FaultStrategy;
   readonly #world: Simulation;
   readonly #options: NemesisOptions;
   #outageFromMs: number | undefined;
 
-  constructor(world: Simulation, options: NemesisOptions, tactic: Tactic) {
+  constructor(world: Simulation, options: NemesisOptions, tactic: FaultStrategy) {
     this.tactic = tactic;
     this.#world = world;
     this.#options = options;

@@ -1,11 +1,11 @@
 // The first run of a search has no faults, and lasts until each timer has run out. Other runs end after a number of
 // steps, so a poller would keep them from ever getting to an hourly job.
 import { Storm } from '../faults/storm.ts';
-import type { Values } from '../guarantee/searching/random-search.ts';
+import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormPacer } from '../guarantee/system/storm-pacer.ts';
 import { stormWorld } from '../guarantee/system/storm-runs.ts';
 import type { AnySystem } from '../guarantee/system.ts';
-import { play, type Run, type TimedCall } from '../guarantee/system/system-run.ts';
+import { play, type RunSoFar, type TimedCall } from '../guarantee/system/system-run.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { runningTimers } from './long-timers.ts';
 import { shrinkPart, type Trial } from './trial.ts';
@@ -27,9 +27,9 @@ export function faultFreeTrial(
 export function faultFreeEvents(
   system: AnySystem,
   durationMs: number,
-  values: Values,
+  values: GeneratedLists,
   unseen?: Set<string>,
-): Iterable<Run> {
+): Iterable<RunSoFar> {
   const calls = values[0] as readonly TimedCall[];
   const world = stormWorld(system, durationMs);
   const storm = new Storm(world, []);

@@ -2,7 +2,7 @@
 import { takeEmptyResults } from '../guarantee/system/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
 import { randomRuns } from '../guarantee/system/random-runs.ts';
-import type { Values } from '../guarantee/searching/random-search.ts';
+import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import {
   type AnySystem,
   checkKnown,
@@ -15,13 +15,13 @@ import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-fau
 import { withSettings } from '../simulator/run-settings.ts';
 import { TurnLists } from '../turns/turn-runs.ts';
 import { checkCounts } from './check-counts.ts';
-import { Plan } from './plan.ts';
+import { SearchPlan } from './plan.ts';
 import { replayerOf } from './replay.ts';
 import {
   COUNTED,
   type RunLimits,
   runLimitsFor,
-  type SearchOptions,
+  type FuzzingOptions,
   type Tactic,
 } from './tactics.ts';
 
@@ -33,7 +33,7 @@ import {
  */
 export function fuzzing<P extends Makers, C extends Makers = {}>(
   typedSystem: System<P, C>,
-  options: SearchOptions = {},
+  options: FuzzingOptions = {},
 ): Check {
   const system = typedSystem as unknown as AnySystem;
   const plainRuns = randomRuns(system, options);
@@ -46,13 +46,13 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
   checkCounts({ budget: options.budget }, { budget: 1 });
   for (const name of CONNECTION_FAULTS)
     if (system.faults?.includes(name)) refuse(explainNeedsFuzz(name));
-  const ownRuns = new Plan(system, { ...options, seed: 0 }).budget;
+  const ownRuns = new SearchPlan(system, { ...options, seed: 0 }).budget;
   const turnLists = [new TurnLists(namesOf(system))];
 
   // Each search needs a check of its own, because a plan adapts to its earlier runs.
   return inSequence(() => {
     const unseen = new Set(Object.keys(system.sometimes ?? {}));
-    let plan: Plan | undefined;
+    let plan: SearchPlan | undefined;
     let hasBudget = false;
     const check: GivenCheck = {
       kind: 'given',
@@ -96,10 +96,10 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
 /** `askedRuns` replaces the budget and any exact counts. A tactic that the options turn off stays off. */
 function planFor(
   system: AnySystem,
-  options: SearchOptions,
+  options: FuzzingOptions,
   seed: number,
   askedRuns?: number,
-): Plan {
+): SearchPlan {
   const limits = Object.entries(runLimitsFor(system, options)).map(([tactic, runs]) => [
     tactic,
     askedRuns && runs > 0 ? Infinity : runs,
@@ -107,7 +107,7 @@ function planFor(
   const budget = askedRuns ?? options.budget;
   // A stored run is played again after the code is mended, and `eventually` may then count on each call.
   const keepsAllCalls = system.eventually !== undefined;
-  return new Plan(
+  return new SearchPlan(
     system,
     { ...options, budget, seed, keepsAllCalls },
     Object.fromEntries(limits) as RunLimits,
@@ -127,11 +127,11 @@ const STORED_LENGTHS: Readonly<Record<Tactic, number>> = {
 /** The stored runs of a guarantee's later checks begin after so many lists. */
 const STORED_LISTS = 8;
 
-function toStored(tactic: Tactic, values: Values): Values {
+function toStored(tactic: Tactic, values: GeneratedLists): GeneratedLists {
   return [...Array.from({ length: STORED_LENGTHS[tactic] - values.length }, () => []), ...values];
 }
 
-function tacticOf({ length }: Values): Tactic {
+function tacticOf({ length }: GeneratedLists): Tactic {
   return (
     (Object.keys(STORED_LENGTHS) as Tactic[]).find((each) => STORED_LENGTHS[each] === length) ??
     'storm'

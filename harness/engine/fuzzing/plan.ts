@@ -2,10 +2,10 @@
 // turn. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
 // chooses runs: its caller plays them, with or without `await`.
 import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
-import type { ChosenRuns, Values } from '../guarantee/searching/random-search.ts';
+import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
 import { type AnySystem, replicasOf } from '../guarantee/system.ts';
-import type { Run } from '../guarantee/system/system-run.ts';
+import type { RunSoFar } from '../guarantee/system/system-run.ts';
 import { CODES, type Trace } from '../simulator/trace.ts';
 import { faultFreeTrial } from './fault-free-run.ts';
 import { LongTimers } from './long-timers.ts';
@@ -18,13 +18,13 @@ import {
   type Replication,
   type RunLimits,
   runLimitsFor,
-  type SearchOptions,
+  type FuzzingOptions,
   SHARES,
   type Tactic,
 } from './tactics.ts';
 import { drawTrials, type Trial } from './trial.ts';
 
-type PlanOptions = SearchOptions & {
+type PlanOptions = FuzzingOptions & {
   /** The default budget, if runs are too costly for the usual one. */
   readonly usualBudget?: number | undefined;
 } & Pick<SingleFaultOptions, 'seed' | 'keepsAllCalls' | 'seedForLostBodies'>;
@@ -37,7 +37,7 @@ interface Stream {
   hasDoneAnything: boolean;
 }
 
-export class Plan {
+export class SearchPlan {
   /** The number of runs that have begun, without those of shrinking. */
   played = 0;
   /** The latest run. After a failure, it stays the one that's being shrunk. */
@@ -49,7 +49,7 @@ export class Plan {
   readonly #limits: RunLimits;
   /** What the runs so far have shown. */
   #replication: Replication = 'none';
-  #passedRun: Run | undefined;
+  #passedRun: RunSoFar | undefined;
   #needsAllCalls = false;
 
   constructor(system: AnySystem, options: PlanOptions, limits = runLimitsFor(system, options)) {
@@ -107,7 +107,7 @@ export class Plan {
   }
 
   /** Plays the current run, or a smaller version of it. */
-  *events(values: Values, unseen?: Set<string>): Iterable<Run> {
+  *events(values: GeneratedLists, unseen?: Set<string>): Iterable<RunSoFar> {
     let run;
     for (run of this.current.events(values, unseen)) yield run;
     this.#passedRun = run;
@@ -154,7 +154,7 @@ export class Plan {
     return next;
   }
 
-  #learnFrom({ world }: Run, stream: Stream): void {
+  #learnFrom({ world }: RunSoFar, stream: Stream): void {
     stream.played++;
     stream.hasDoneAnything ||= hasActivity(world.trace);
     if (stream.tactic !== 'steered run') this.longTimers.add(world);

@@ -1,5 +1,5 @@
 // Plays a stored run, without the tactic that made it.
-import { DURATION_MS, randomRuns, type RunOptions } from '../guarantee/system/random-runs.ts';
+import { DURATION_MS, randomRuns, type RandomRunOptions } from '../guarantee/system/random-runs.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
 import type { AnySystem } from '../guarantee/system.ts';
 import { faultFreeEvents } from './fault-free-run.ts';
@@ -10,7 +10,7 @@ import type { Trial } from './trial.ts';
 export function replayerOf(
   tactic: Tactic,
   system: AnySystem,
-  options: RunOptions,
+  options: RandomRunOptions,
 ): Trial['events'] {
   const { durationMs = DURATION_MS } = options;
   if (tactic === 'plain run') return randomRuns(system, options).events;

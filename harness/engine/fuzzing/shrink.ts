@@ -1,6 +1,6 @@
 // Shrinks a failing trial: first as its tactic does, and then by removing the calls and faults that are still needless.
 import type { Fault } from '../faults/plan.ts';
-import type { ChosenRuns, Values } from '../guarantee/searching/random-search.ts';
+import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
 import type { Trial } from './trial.ts';
 
 export function* shrinkTrial(trial: Trial, needsAllCalls: boolean): ChosenRuns {
@@ -22,7 +22,10 @@ export function* shrinkTrial(trial: Trial, needsAllCalls: boolean): ChosenRuns {
   }
 }
 
-function* withOneItemLess([calls = [], plan]: Values, needsAllCalls: boolean): Iterable<Values> {
+function* withOneItemLess(
+  [calls = [], plan]: GeneratedLists,
+  needsAllCalls: boolean,
+): Iterable<GeneratedLists> {
   // A steered run has only its turns.
   if (plan === undefined) return;
   const faults = plan as readonly Fault[];

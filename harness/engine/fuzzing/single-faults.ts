@@ -3,7 +3,7 @@ import type { FaultPlan } from '../faults/plan.ts';
 import { allowsRejection } from '../guarantee/system/rejections.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
 import type { AnySystem } from '../guarantee/system.ts';
-import type { Run } from '../guarantee/system/system-run.ts';
+import type { RunSoFar } from '../guarantee/system/system-run.ts';
 import { count, countOf, messageOf } from '../simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
 import { shrinkPart, type Trial } from './trial.ts';
@@ -45,7 +45,7 @@ export class SingleFaults {
   readonly #workloads = new Set<string>();
   #baselines = 0;
   #isAllPlanned = false;
-  #latestRun!: Run;
+  #latestRun!: RunSoFar;
   #tried = 0;
   /** The message of a rejection that has ended the latest run without failing it. */
   #excusedRejection: string | undefined;
@@ -160,7 +160,7 @@ export class SingleFaults {
     };
   }
 
-  *#watch(events: Iterable<Run>): Iterable<Run> {
+  *#watch(events: Iterable<RunSoFar>): Iterable<RunSoFar> {
     this.#excusedRejection = undefined;
     for (const run of events) {
       this.#latestRun = run;
@@ -175,7 +175,7 @@ function spaceCalls(calls: Calls, gapMs: number): Calls {
 }
 
 /** The longest time that a call of this run took to return. */
-function longestCallMs({ world: { trace }, history }: Run): number {
+function longestCallMs({ world: { trace }, history }: RunSoFar): number {
   const times = history.map(
     ({ invokedAt, respondedAt = invokedAt }) => trace.timeAt(respondedAt) - trace.timeAt(invokedAt),
   );

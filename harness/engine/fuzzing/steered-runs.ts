@@ -2,10 +2,10 @@
 // that need several changes of leader, which faults at random times seldom arrange.
 import fc from 'fast-check';
 import { LONG_FAULT_MS } from '../faults/limits.ts';
-import { type RunOptions, workloads } from '../guarantee/system/random-runs.ts';
-import type { Values } from '../guarantee/searching/random-search.ts';
+import { type RandomRunOptions, workloads } from '../guarantee/system/random-runs.ts';
+import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import type { AnySystem, MethodCall } from '../guarantee/system.ts';
-import { play, type Run } from '../guarantee/system/system-run.ts';
+import { play, type RunSoFar } from '../guarantee/system/system-run.ts';
 import { Adversary } from '../turns/adversary.ts';
 import { shrinkTurns } from '../turns/shrink.ts';
 import type { Turn } from '../turns/turn.ts';
@@ -17,7 +17,7 @@ import { byMethod } from './workload.ts';
 
 export function* steeredTrials(
   system: AnySystem,
-  options: RunOptions,
+  options: RandomRunOptions,
   seed: number,
 ): Generator<Trial> {
   const seeds = drawFrom(Math.imul(seed, 2 ** 20 + 1));
@@ -54,11 +54,11 @@ export function* steeredTrials(
 /** Plays the turns in `values`, or those of a `source`. The faults never end, so `eventually` isn't judged. */
 export function* steeredEvents(
   { eventually: _, ...system }: AnySystem,
-  { maxFaultMs = LONG_FAULT_MS }: RunOptions,
-  [turns]: Values,
+  { maxFaultMs = LONG_FAULT_MS }: RandomRunOptions,
+  [turns]: GeneratedLists,
   unseen?: Set<string>,
   source?: (stage: SystemStage) => Iterable<Turn>,
-): Iterable<Run> {
+): Iterable<RunSoFar> {
   const stage = new SystemStage(system, maxFaultMs);
   // The lines are written on demand: most failing runs are only steps of shrinking, and a failure behind an `await`
   // doesn't pass through here.

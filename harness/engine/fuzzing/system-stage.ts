@@ -10,12 +10,12 @@ import type { ProcessId } from '../simulator/process.ts';
 import type { Timer } from '../simulator/timers.ts';
 import type { TraceEvent } from '../simulator/trace.ts';
 import { describeNews } from '../turns/news.ts';
-import { type SentMessage, Stage, type Steps } from '../turns/stage.ts';
+import { type SentMessage, TurnExecutor, type PausableRun } from '../turns/turn-executor.ts';
 import { Steered } from '../turns/steered.ts';
 import { makesRequests, type Turn } from '../turns/turn.ts';
 import { describeChanges } from './turn-changes.ts';
 
-export class SystemStage extends Stage {
+export class SystemStage extends TurnExecutor {
   readonly seesAnswers = false;
   readonly #mayPause: boolean;
   readonly #mayDuplicate: boolean;
@@ -92,7 +92,7 @@ export class SystemStage extends Stage {
     return [news, describeChanges(this.world.trace, events)].filter(Boolean).join('; ');
   }
 
-  protected *request({ calls }: Turn, nth: number): Steps {
+  protected *request({ calls }: Turn, nth: number): PausableRun {
     const call = calls?.[nth];
     if (call === undefined) return;
     yield* this.#catchUp(this.world.machine(call.id), this.world.nowMs);
@@ -101,12 +101,12 @@ export class SystemStage extends Stage {
   }
 
   /** Only a client itself knows how to repeat a request, which it does when a timer runs out. */
-  protected *retry(): Steps {
+  protected *retry(): PausableRun {
     const timer = this.#firstTimer(this.#outsiders.map((id) => this.world.machine(id)));
     if (timer) yield* this.fire(timer);
   }
 
-  protected *runFreely(turn: Turn): Steps {
+  protected *runFreely(turn: Turn): PausableRun {
     const { who, others, times = 1 } = turn;
     const group = [who, ...others, ...this.#outsiders].map((id) => this.world.machine(id));
     for (let nth = 0; nth < times; nth++) {
@@ -120,7 +120,7 @@ export class SystemStage extends Stage {
     }
   }
 
-  protected *deliver(message: SentMessage): Steps {
+  protected *deliver(message: SentMessage): PausableRun {
     const { world } = this;
     if (message.hasArrived && !this.#mayDuplicate) return;
     yield* this.#catchUp(world.machine(message.to), world.arrivalMs(message.index));
@@ -129,7 +129,7 @@ export class SystemStage extends Stage {
     yield* this.settle();
   }
 
-  protected *fire(timer: Timer): Steps {
+  protected *fire(timer: Timer): PausableRun {
     const { world } = this;
     const { setBy } = timer;
     const machine = world.machines[world.trace.whereAt(setBy)] as Machine;
@@ -139,12 +139,12 @@ export class SystemStage extends Stage {
     yield* this.settle();
   }
 
-  protected *crash(server: ProcessId): Steps {
+  protected *crash(server: ProcessId): PausableRun {
     this.world.crash(server);
     yield* this.settle();
   }
 
-  protected *settle(): Steps {
+  protected *settle(): PausableRun {
     do yield;
     while (this.world.step(this.world.nowMs));
   }
@@ -156,7 +156,7 @@ export class SystemStage extends Stage {
   }
 
   /** Plays what has to happen before a machine does something at this time, or now if that's later. */
-  *#catchUp(machine: Machine, atMs: number): Steps {
+  *#catchUp(machine: Machine, atMs: number): PausableRun {
     const { world } = this;
     const untilMs = Math.max(world.nowMs, atMs);
     this.#isOver = untilMs > this.#endMs;

@@ -1,5 +1,5 @@
 // The tactics of a search, and how many runs each gets. SEARCHES.md says what each is for.
-import type { RunOptions } from '../guarantee/system/random-runs.ts';
+import type { RandomRunOptions } from '../guarantee/system/random-runs.ts';
 import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system.ts';
 import { SINGLE_FAULTS } from './fault-points.ts';
 
@@ -34,7 +34,7 @@ export const COUNTED = {
   singleFaults: 'single fault',
 } as const;
 
-export type SearchOptions = RunOptions & {
+export type FuzzingOptions = RandomRunOptions & {
   readonly [Option in 'budget' | keyof typeof COUNTED]?: number | undefined;
 };
 
@@ -42,7 +42,7 @@ export type SearchOptions = RunOptions & {
 export type RunLimits = Readonly<Record<Tactic, number>>;
 
 /** @throws RuleBroken if the options ask for a tactic that doesn't fit the system */
-export function runLimitsFor(system: AnySystem, options: SearchOptions): RunLimits {
+export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLimits {
   const { faults = [] } = system;
   const hasReplicas = replicasOf(system).length > 0;
   const hasCallsAndFaults = methodsOf(system).length > 0 && faults.length > 0;
@@ -84,7 +84,7 @@ export function runLimitsFor(system: AnySystem, options: SearchOptions): RunLimi
 }
 
 /** Whether the options count the runs of each tactic, in place of a budget. */
-export function hasExactCounts(options: SearchOptions): boolean {
+export function hasExactCounts(options: FuzzingOptions): boolean {
   const names = Object.keys(COUNTED) as (keyof typeof COUNTED)[];
   return options.budget === undefined && names.some((name) => options[name] !== undefined);
 }

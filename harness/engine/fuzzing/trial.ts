@@ -2,16 +2,16 @@
 import fc from 'fast-check';
 import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import type { RandomRuns } from '../guarantee/system/random-runs.ts';
-import { RUN_SEEDS, type Values } from '../guarantee/searching/random-search.ts';
+import { RUN_SEEDS, type GeneratedLists } from '../guarantee/searching/random-search.ts';
 
 /** Yields smaller runs, and is told of each whether it still fails. */
-export type Shrinking<Run = Values> = Generator<Run, unknown, boolean>;
+export type Shrinking<Run = GeneratedLists> = Generator<Run, unknown, boolean>;
 
 /** Shrinks a part of a run, and returns the smallest whole run that fails, if there's a smaller one. */
 export function* shrinkPart<Part>(
   smaller: Shrinking<Part>,
-  toRun: (part: Part) => Values,
-): Generator<Values, Values | undefined, boolean> {
+  toRun: (part: Part) => GeneratedLists,
+): Generator<GeneratedLists, GeneratedLists | undefined, boolean> {
   let smallest;
   for (let next = smaller.next(); !next.done;) {
     const run = toRun(next.value);
@@ -25,7 +25,7 @@ export function* shrinkPart<Part>(
 /** One run of a search. A tactic's next trial may depend on how this one went. */
 export interface Trial {
   /** Its calls and its faults, or in a steered run only its turns. Some tactics fill them while the run is first played. */
-  readonly values: Values;
+  readonly values: GeneratedLists;
   readonly runSeed: number;
   /** Plays these values, or smaller ones. */
   readonly events: RandomRuns['events'];
@@ -34,7 +34,7 @@ export interface Trial {
 
 /** The endless trials of a tactic that an arbitrary draws and shrinks. */
 export function* drawTrials(
-  arbitrary: fc.Arbitrary<Values>,
+  arbitrary: fc.Arbitrary<GeneratedLists>,
   events: Trial['events'],
   seed: number,
 ): Generator<Trial> {

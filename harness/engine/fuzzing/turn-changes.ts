@@ -1,5 +1,5 @@
 // Most people's code writes no notes. So a turn's line also says how the fields changed that the failed invariant reads.
-import { changedFields, type Changes } from '../simulator/changes.ts';
+import { changedFields, type StepChanges } from '../simulator/changes.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { differences } from '../story/changed.ts';
 
@@ -8,7 +8,7 @@ export function describeChanges(
   { changes, fieldsRead }: Trace,
   events: readonly TraceEvent[],
 ): string {
-  const byProcess = new Map<string, Changes>();
+  const byProcess = new Map<string, StepChanges>();
   for (const { index, process } of events) {
     const step = changes?.get(index);
     // A restart has no earlier fields.

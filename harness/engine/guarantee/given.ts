@@ -3,7 +3,7 @@ import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
-import type { ChosenRuns, Values } from './searching/random-search.ts';
+import type { ChosenRuns, GeneratedLists } from './searching/random-search.ts';
 import type { AnySystem } from './system.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
@@ -17,9 +17,9 @@ export type Check =
       /** Chooses and shrinks its runs, in place of `values`. `askedRuns` replaces its own number. */
       readonly chooseRuns?: (seed: number, askedRuns: number | undefined) => ChosenRuns;
       /** If its runs differ in their lists: those of one run. */
-      readonly listsOf?: (values: Values) => readonly Lists<object>[];
+      readonly listsOf?: (values: GeneratedLists) => readonly Lists<object>[];
       /** Whether the percentages of `covers` are about a run. Default: they're about all. */
-      readonly countsForCoverage?: (values: Values) => boolean;
+      readonly countsForCoverage?: (values: GeneratedLists) => boolean;
       /** What a search that has passed may have left untested. */
       readonly warnings?: () => readonly Slip[];
       /** Values that are tried before the generated ones. */

@@ -6,7 +6,7 @@ import { isReadOnly, type Model, same } from './models.ts';
  * A linearization in progress: some operations of a history, one after the other, each with the result that the model
  * gives. Operations are numbers here: their indexes in the history.
  */
-export class Order {
+export class PartialLinearization {
   readonly calls: readonly number[];
   /** Infinity for a pending operation. */
   readonly returns: readonly number[];

@@ -1,8 +1,8 @@
 import type { Operation } from './history.ts';
 import type { Model } from './models.ts';
-import { Order } from './order.ts';
+import { PartialLinearization } from './order.ts';
 
-export type Found =
+export type OrderSearchResult =
   | { readonly verdict: 'yes' }
   | { readonly verdict: 'no' | 'not decided'; readonly blocked: Operation };
 
@@ -13,8 +13,12 @@ export type Found =
  * `history` is in order of invocation. The search gives up after `patience` steps that didn't get it
  * past another response. `blocked` is the operation whose response it couldn't get past.
  */
-export function search(history: readonly Operation[], model: Model, patience: number): Found {
-  const order = new Order(history, model);
+export function search(
+  history: readonly Operation[],
+  model: Model,
+  patience: number,
+): OrderSearchResult {
+  const order = new PartialLinearization(history, model);
   const { calls, returns, readOnly, next, end } = order;
   /** By the length of the order. */
   const deadEnds = new Map<number, Set<string>>();

@@ -8,7 +8,7 @@ import { doubled } from '../simulator/event-queue.ts';
  * A *cell* is a process in a local state, together with its inbox. Cells are interned. So a global state is a row with
  * one number for each process, however many messages there are, and a cell's transitions are looked up only once.
  */
-export class Cells {
+export class InternedCells {
   /** The transitions of each cell, as pairs: a place in the pool, and the cell after it. Then comes END. */
   next = new Int32Array(FIRST_CAPACITY);
   readonly #transitions: Transitions;

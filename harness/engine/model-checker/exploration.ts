@@ -81,11 +81,14 @@ export interface StateMonitor<Seen, Kind extends UntimedEvent['kind'] = UntimedE
    */
   readonly end?: (seen: Seen) => void;
   /** Throws if the processes must not be like this. It's slower than `next`, and depends on how they're written. */
-  readonly state?: (processes: Readonly<Record<ProcessId, Process>>, moment: Moment) => void;
+  readonly state?: (
+    processes: Readonly<Record<ProcessId, Process>>,
+    moment: MonitoredMoment,
+  ) => void;
 }
 
 /**
  * A monitor with an `end` is also asked about states without a running timer: `last` if nothing can follow, and `goal`
  * to find a livelock, in which no run gets to a state that may be the last.
  */
-export type Moment = 'any' | 'last' | 'goal';
+export type MonitoredMoment = 'any' | 'last' | 'goal';

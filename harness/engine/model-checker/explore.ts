@@ -3,9 +3,15 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { checkOptions, limitsOf } from './budgets.ts';
-import { Cells, END } from './cells.ts';
+import { InternedCells, END } from './cells.ts';
 import { Endless } from './endless.ts';
-import type { Budgets, Exploration, Moment, UntimedEvent, StateMonitor } from './exploration.ts';
+import type {
+  Budgets,
+  Exploration,
+  MonitoredMoment,
+  UntimedEvent,
+  StateMonitor,
+} from './exploration.ts';
 import { DroppedTooEarly, Ignored } from './ignored.ts';
 import { Inboxes } from './inboxes.ts';
 import {
@@ -28,8 +34,8 @@ import {
 import { checkPurity } from './purity.ts';
 import { BROKEN, MonitorStates } from './monitor-states.ts';
 import { StateStore } from './state-store.ts';
-import { Steps } from './steps.ts';
-import { type Thrown, Walk } from './walk.ts';
+import { StepRunner } from './steps.ts';
+import { type Thrown, PathReplay } from './path-replay.ts';
 
 export interface ExploreOptions {
   /**
@@ -38,7 +44,7 @@ export interface ExploreOptions {
    */
   readonly keepsIgnored?: boolean;
   /** Gets a function that replays only the counterexample. */
-  readonly found?: (play: () => Pick<Walk, 'trace'>) => void;
+  readonly found?: (play: () => Pick<PathReplay, 'trace'>) => void;
   /** Gets the name of each timer that was set, and whether it could ever run out. Only if nothing was violated. */
   readonly onTimer?: (name: string, hasFired: boolean) => void;
 }
@@ -58,7 +64,7 @@ export interface Covered {
 }
 
 /** The guarantee was violated. */
-export interface Violation extends Covered, Thrown {
+export interface ViolatedExploration extends Covered, Thrown {
   readonly verdict: 'violated';
   readonly steps: number;
   /** The shortest counterexample. */
@@ -74,7 +80,7 @@ export type Explored =
       readonly steps: number;
       readonly field: string | undefined;
     } & Covered)
-  | Violation;
+  | ViolatedExploration;
 
 /**
  * An explicit-state model checker: tries every order of a small system's messages, calls, timers and faults, under a
@@ -116,7 +122,7 @@ export function explore<P extends Process<never>, Seen, Kind extends UntimedEven
 
 class ModelChecker {
   readonly #exploration: Exploration<never>;
-  readonly #steps: Steps;
+  readonly #steps: StepRunner;
   readonly #transitions: Transitions;
   readonly #inboxes: Inboxes;
   #ignored: Ignored | undefined;
@@ -150,7 +156,7 @@ class ModelChecker {
     this.#keepsIgnored = keepsIgnored;
     this.#limits = limitsOf(exploration);
     const { watch } = exploration as { watch?: StateMonitor<unknown> };
-    this.#steps = new Steps(
+    this.#steps = new StepRunner(
       exploration,
       (kind) => watch !== undefined && (watch.kinds?.includes(kind) ?? true),
     );
@@ -205,7 +211,7 @@ class ModelChecker {
 
   #search(): Explored {
     const store = this.#store;
-    const cells = new Cells(this.#transitions, this.#inboxes, this.#ignored);
+    const cells = new InternedCells(this.#transitions, this.#inboxes, this.#ignored);
     const endless = this.#exploration.watch?.end && new Endless();
     const current = this.#current.fill(0);
     if (!this.#begin(cells, current)) return this.#violated([]);
@@ -235,7 +241,11 @@ class ModelChecker {
    * tried. That doesn't go for two steps that the monitor sees, or for a message and its delivery. And liveness
    * checking needs every step.
    */
-  #expand(state: number, cells: Cells, endless: Endless | undefined): Violation | undefined {
+  #expand(
+    state: number,
+    cells: InternedCells,
+    endless: Endless | undefined,
+  ): ViolatedExploration | undefined {
     const store = this.#store;
     const transitions = this.#transitions;
     const seen = this.#seen;
@@ -303,13 +313,13 @@ class ModelChecker {
   }
 
   /** Whether a run may end in the current state. */
-  #mayEnd(cells: Cells, moment: Moment): boolean {
+  #mayEnd(cells: InternedCells, moment: MonitoredMoment): boolean {
     const seen = this.#current[this.#seenAt] as number;
     return (this.#seen?.mayEnd(seen) ?? true) && this.#allows(cells, moment);
   }
 
   /** Whether the monitor has nothing against the processes of the current state. */
-  #allows(cells: Cells, moment: Moment): boolean {
+  #allows(cells: InternedCells, moment: MonitoredMoment): boolean {
     const { watch } = this.#exploration;
     if (watch?.state === undefined) return true;
     const locals = this.#steps.ids.map((_, i) => cells.localOf(this.#current[i] as number));
@@ -337,7 +347,7 @@ class ModelChecker {
   }
 
   /** Starts every process and writes the first state. Returns false if that breaks the guarantee. */
-  #begin(cells: Cells, row: Int32Array): boolean {
+  #begin(cells: InternedCells, row: Int32Array): boolean {
     const rans = this.#steps.ids.map((_, process) => this.#steps.boot(process));
     rans.forEach(({ local }, process) => {
       row[process] = cells.of(local, 0);
@@ -373,7 +383,7 @@ class ModelChecker {
     return path.toReversed();
   }
 
-  #violated(path: readonly number[], isEnd = false): Violation {
+  #violated(path: readonly number[], isEnd = false): ViolatedExploration {
     const covered = this.#covered();
     checkPurity(this.#steps);
     const walk = this.#retell(path);
@@ -389,9 +399,9 @@ class ModelChecker {
     throw this.#transitions.errors.get(path.at(-1) as number);
   }
 
-  #retell(path: readonly number[]): Walk {
+  #retell(path: readonly number[]): PathReplay {
     const play = () => {
-      const walk = new Walk(this.#steps);
+      const walk = new PathReplay(this.#steps);
       for (const transition of path) walk.apply(this.#transitions.all[transition] as Transition);
       return walk;
     };

@@ -19,7 +19,7 @@ export function copyFields<T>(value: T, name: string): T {
  * with methods in fields (`answer = () => …`). We copy its other fields, and restore them into the same
  * object.
  */
-export class Kept {
+export class UncopiedObject {
   readonly host: object;
   readonly fields: Readonly<Record<string, unknown>>;
 
@@ -166,7 +166,7 @@ class Copier {
       if (Object.prototype.toString.call(value) !== '[object Object]') {
         throw this.#refuse(`is a ${value.constructor?.name || 'thing of its own kind'}`);
       }
-      if (value instanceof Kept) return this.#copyKept(value);
+      if (value instanceof UncopiedObject) return this.#copyKept(value);
       if (hasHidden(value)) throw new RuleBroken(`${this.#where()} ${HIDDEN}`, 'nowhere');
       if (value instanceof Process || Object.values(value).some(isFunction))
         return this.#keep(value);
@@ -177,9 +177,9 @@ class Copier {
     return copy;
   }
 
-  #keep(host: object): Kept {
+  #keep(host: object): UncopiedObject {
     const fields: Record<string, unknown> = {};
-    const kept = new Kept(host, fields);
+    const kept = new UncopiedObject(host, fields);
     this.know(host, kept);
     for (const [key, value] of Object.entries(host)) {
       if (!isMethod(host, key, value)) fields[key] = this.step(key, value);
@@ -187,10 +187,10 @@ class Copier {
     return kept;
   }
 
-  #copyKept(kept: Kept): object {
+  #copyKept(kept: UncopiedObject): object {
     if (this.#putsBack) return this.putBack(kept.host, kept.fields, kept);
     const fields: Record<string, unknown> = {};
-    const copy = new Kept(kept.host, fields);
+    const copy = new UncopiedObject(kept.host, fields);
     this.know(kept, copy);
     for (const key in kept.fields) fields[key] = this.copy(kept.fields[key]);
     return copy;

@@ -1,6 +1,6 @@
 import { doubled } from '../simulator/event-queue.ts';
 import { detailsOf, isLiteral } from '../simulator/show.ts';
-import { isFixed, isMethod, isPlain, Kept } from './fields.ts';
+import { isFixed, isMethod, isPlain, UncopiedObject } from './fields.ts';
 import { InternedLists } from './lists.ts';
 
 /**
@@ -116,11 +116,13 @@ export class Identities {
       for (const item of value) this.#push(this.#part(item));
     } else {
       this.#push(OF_A_CLASS);
-      this.#push(this.#primitive((value instanceof Kept ? value.host : value).constructor?.name));
+      this.#push(
+        this.#primitive((value instanceof UncopiedObject ? value.host : value).constructor?.name),
+      );
       if (ArrayBuffer.isView(value)) this.#push(this.#primitive((value as Uint8Array).join()));
       else if (value instanceof Date) this.#push(this.#primitive(value.getTime()));
       else if (value instanceof Error) this.#items([value.name, value.message, detailsOf(value)]);
-      else this.#fields(value instanceof Kept ? value.fields : value);
+      else this.#fields(value instanceof UncopiedObject ? value.fields : value);
     }
   }
 

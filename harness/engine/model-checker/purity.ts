@@ -3,7 +3,7 @@ import { forgetBroken } from '../simulator/running.ts';
 import { Runaway } from '../simulator/runaway.ts';
 import { messageOf, show } from '../simulator/show.ts';
 import type { UntimedEvent } from './exploration.ts';
-import type { Ran, Remembered, Steps } from './steps.ts';
+import type { StepResult, Remembered, StepRunner } from './steps.ts';
 
 /**
  * Checks that handlers are deterministic, by running some steps again. One that differs depends on hidden state, such
@@ -11,9 +11,9 @@ import type { Ran, Remembered, Steps } from './steps.ts';
  *
  * @throws RuleBroken naming the process, the difference, and the line
  */
-export function checkPurity(steps: Steps): void {
+export function checkPurity(steps: StepRunner): void {
   for (const remembered of steps.remembered) {
-    let again: Ran | undefined;
+    let again: StepResult | undefined;
     try {
       again = steps.runAgain(remembered.local, remembered.stimulus);
     } catch (error) {
@@ -25,12 +25,12 @@ export function checkPurity(steps: Steps): void {
   }
 }
 
-function isSame({ identities }: Steps, a: Ran, b: Ran): boolean {
+function isSame({ identities }: StepRunner, a: StepResult, b: StepResult): boolean {
   return a.local === b.local && identities.of(a.happened) === identities.of(b.happened);
 }
 
 /** Explains the difference, and names the line behind it. */
-function impure(steps: Steps, { local, stimulus, ran }: Remembered): RuleBroken {
+function impure(steps: StepRunner, { local, stimulus, ran }: Remembered): RuleBroken {
   const id = steps.ids[steps.processOf(local)] as string;
   let now;
   try {

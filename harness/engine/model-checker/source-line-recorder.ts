@@ -1,5 +1,5 @@
 import { here } from '../simulator/stack.ts';
-import type { Observer } from './sandbox.ts';
+import type { Observer } from './step-world.ts';
 
 /** Records which line of the code under test does what, while a step runs again. */
 export class SourceLineRecorder implements Observer {

@@ -5,10 +5,16 @@ import { RuleBroken } from '../simulator/rule-broken.ts';
 import { Runaway } from '../simulator/runaway.ts';
 import { count, show } from '../simulator/show.ts';
 import { SourceLineRecorder } from './source-line-recorder.ts';
-import type { Call, Exploration, Moment, UntimedEvent, StateMonitor } from './exploration.ts';
+import type {
+  Call,
+  Exploration,
+  MonitoredMoment,
+  UntimedEvent,
+  StateMonitor,
+} from './exploration.ts';
 import { saveFields, TooLarge } from './fields.ts';
 import { Identities } from './identities.ts';
-import { type Local, type Observer, Sandbox, type SetTimer } from './sandbox.ts';
+import { type Local, type Observer, StepWorld, type SetTimer } from './step-world.ts';
 import { Interned } from './interned.ts';
 
 /** The cause of a step. */
@@ -25,14 +31,14 @@ export interface MidCrash {
 }
 
 /** A message in flight. */
-export interface Envelope {
+export interface MessageInFlight {
   readonly from: number;
   readonly to: number;
   readonly message: unknown;
 }
 
 /** The outcome of a step: local states and messages by their numbers. */
-export interface Ran {
+export interface StepResult {
   readonly local: number;
   readonly sends: readonly number[];
   readonly happened: readonly UntimedEvent[];
@@ -46,17 +52,17 @@ export interface Ran {
 export interface Remembered {
   readonly local: number;
   readonly stimulus: Stimulus;
-  readonly ran: Ran;
+  readonly ran: StepResult;
 }
 
 /**
  * Runs single steps of a process, from any local state that it was ever in. Local states, messages and
  * events are *interned*: equal ones get the same number, so that the search only compares numbers.
  */
-export class Steps {
+export class StepRunner {
   readonly ids: readonly ProcessId[];
   readonly calls: readonly (readonly Call<never>[])[];
-  readonly #envelopes = new Interned<Envelope>();
+  readonly #envelopes = new Interned<MessageInFlight>();
   readonly #watched = new Interned<readonly UntimedEvent[]>();
   readonly #locals = new Interned<Local>();
   readonly envelopes = this.#envelopes.all;
@@ -70,7 +76,7 @@ export class Steps {
   runs = 0;
   /** A sample of them, for `checkPurity`. */
   remembered: Remembered[] = [];
-  readonly #sandboxes: readonly Sandbox[];
+  readonly #sandboxes: readonly StepWorld[];
   /** Most steps leave the disk as it was. */
   readonly #disks = new WeakMap<SavedDisk, number>();
   readonly #watches: (event: UntimedEvent) => boolean;
@@ -92,26 +98,26 @@ export class Steps {
         'nowhere',
       );
     }
-    this.#sandboxes = makers.map(([, maker], i) => new Sandbox(i, this.ids, everyone, maker));
+    this.#sandboxes = makers.map(([, maker], i) => new StepWorld(i, this.ids, everyone, maker));
   }
 
   /** Starts a process for the first time. */
-  boot(process: number, observer?: Observer): Ran {
-    const sandbox = this.#sandboxes[process] as Sandbox;
+  boot(process: number, observer?: Observer): StepResult {
+    const sandbox = this.#sandboxes[process] as StepWorld;
     sandbox.begin(undefined, observer);
     sandbox.start();
     return this.#ran(sandbox, 0);
   }
 
   /** Runs a step from a local state. @throws what the handler throws */
-  run(local: number, stimulus: Stimulus, observer?: Observer): Ran {
+  run(local: number, stimulus: Stimulus, observer?: Observer): StepResult {
     const ran = this.runAgain(local, stimulus, observer);
     if (++this.runs % this.#stride === 0) this.#remember({ local, stimulus, ran });
     return ran;
   }
 
   /** Runs a step a second time. @throws what the handler throws */
-  runAgain(local: number, stimulus: Stimulus, observer?: Observer): Ran {
+  runAgain(local: number, stimulus: Stimulus, observer?: Observer): StepResult {
     const { sandbox, calls } = this.#do(local, stimulus, observer);
     if (sandbox.readsClock) this.readsClock = true;
     try {
@@ -138,15 +144,15 @@ export class Steps {
     local: number,
     stimulus: Stimulus,
     observer: Observer | undefined,
-  ): { readonly sandbox: Sandbox; readonly calls: number } {
+  ): { readonly sandbox: StepWorld; readonly calls: number } {
     const before = this.locals[local] as Local;
-    const sandbox = this.#sandboxes[before.process] as Sandbox;
+    const sandbox = this.#sandboxes[before.process] as StepWorld;
     const crash = stimulus.kind === 'crash' ? undefined : stimulus.crash;
     sandbox.begin(before, observer, crash?.after);
     let { calls } = before;
     switch (stimulus.kind) {
       case 'deliver': {
-        const { from, message } = this.envelopes[stimulus.envelope] as Envelope;
+        const { from, message } = this.envelopes[stimulus.envelope] as MessageInFlight;
         sandbox.deliver(message, this.ids[from] as ProcessId);
         break;
       }
@@ -171,7 +177,7 @@ export class Steps {
   showTo(
     watch: StateMonitor<unknown> | undefined,
     locals: readonly number[],
-    moment: Moment,
+    moment: MonitoredMoment,
   ): void {
     if (watch?.state === undefined) return;
     const all = locals.map((local) => this.locals[local] as Local);
@@ -242,7 +248,7 @@ export class Steps {
       : this.#watched.numberOf(this.identities.of(watched), () => watched);
   }
 
-  #ran(sandbox: Sandbox, calls: number, maxParts?: number): Ran {
+  #ran(sandbox: StepWorld, calls: number, maxParts?: number): StepResult {
     const { index, sent, happened, effects } = sandbox;
     const sends = sent.map(({ to, message }) => this.envelope(index, to, message));
     const local = this.#intern(sandbox.local(calls), maxParts);

@@ -3,7 +3,7 @@ import { forgetBroken } from '../simulator/running.ts';
 import { checkMemory } from '../simulator/runaway.ts';
 import type { Budgets, Exploration, UntimedEvent } from './exploration.ts';
 import { PairMap } from './pair-map.ts';
-import type { Envelope, Ran, Steps, Stimulus } from './steps.ts';
+import type { MessageInFlight, StepResult, StepRunner, Stimulus } from './steps.ts';
 import { doubled } from '../simulator/event-queue.ts';
 import { LOST } from '../simulator/network.ts';
 import { NETWORK } from '../simulator/trace.ts';
@@ -18,7 +18,7 @@ type WithoutProcess =
   | { readonly kind: 'repeat'; readonly envelope: number };
 
 /** The outcome of a transition: local state, messages and watched events by their numbers, or an error. */
-type Outcome = Pick<Ran, 'local' | 'sends' | 'watched'> & { readonly error?: unknown };
+type Outcome = Pick<StepResult, 'local' | 'sends' | 'watched'> & { readonly error?: unknown };
 
 export const USUAL_LOSSES: readonly DiskLoss[] = ['nothing', 'unflushed'];
 export const BUDGETS = ['loses', 'copies', 'crashes', 'timeouts'] as const;
@@ -32,7 +32,7 @@ export class Transitions {
   /** The errors that transitions threw, by the number of the transition. */
   readonly errors = new Map<number, unknown>();
   pool = new Int32Array(FIRST_CAPACITY);
-  readonly #steps: Steps;
+  readonly #steps: StepRunner;
   readonly #limits: Required<Budgets>;
   readonly #losses: readonly DiskLoss[];
   /** Then a message that changes nothing still matters: it's gone, although it might have helped later. */
@@ -44,7 +44,7 @@ export class Transitions {
   #top = 0;
 
   constructor(
-    steps: Steps,
+    steps: StepRunner,
     limits: Required<Budgets>,
     { losses = USUAL_LOSSES, watch, mayCrash }: Partial<Exploration<never>> = {},
   ) {
@@ -152,7 +152,7 @@ export class Transitions {
   }
 
   #lost(envelope: number): UntimedEvent {
-    const { from, to, message } = this.#steps.envelopes[envelope] as Envelope;
+    const { from, to, message } = this.#steps.envelopes[envelope] as MessageInFlight;
     const [sender, receiver] = [this.#steps.ids[from], this.#steps.ids[to]] as [string, string];
     return { kind: 'lose', process: NETWORK, from: sender, to: receiver, message, why: LOST };
   }
@@ -187,7 +187,7 @@ export class Transitions {
     pool[at + ENVELOPE] = 'envelope' in transition ? transition.envelope : -1;
     this.#top += HEAD;
     for (const envelope of sends) {
-      pool[this.#top++] = (this.#steps.envelopes[envelope] as Envelope).to;
+      pool[this.#top++] = (this.#steps.envelopes[envelope] as MessageInFlight).to;
       pool[this.#top++] = envelope;
     }
     (this.pool[this.#list] as number)++;

@@ -2,13 +2,13 @@ import { copyRich, isRich } from './plain-data.ts';
 import { isLiteral, show } from './show.ts';
 
 /** The fields of a process before and after one step. */
-export interface Changes {
-  readonly before: Fields;
-  readonly after: Fields;
+export interface StepChanges {
+  readonly before: FieldCopies;
+  readonly after: FieldCopies;
 }
 
 /** Copies of fields, by name: `clock.time` for one in an object of a class. */
-export type Fields = ReadonlyMap<string, unknown>;
+export type FieldCopies = ReadonlyMap<string, unknown>;
 
 export interface FieldChange {
   readonly name: string;
@@ -17,7 +17,7 @@ export interface FieldChange {
 }
 
 /** The fields that a step changed. */
-export function changedFields({ before, after }: Changes): readonly FieldChange[] {
+export function changedFields({ before, after }: StepChanges): readonly FieldChange[] {
   const names = [...new Set([...before.keys(), ...after.keys()])];
   return names
     .map((name) => ({ name, before: before.get(name), after: after.get(name) }))
@@ -28,7 +28,7 @@ export function changedFields({ before, after }: Changes): readonly FieldChange[
 const GHOST = 'ghost ';
 
 /** Copies the fields of a process as they are now. Methods and ghost variables are left out. */
-export function snapshot(fields: object, path = ''): Fields {
+export function snapshot(fields: object, path = ''): FieldCopies {
   const copies = new Map<string, unknown>();
   for (const key of Object.keys(fields)) {
     const name = `${path}${key.replace(OPENED, '#$1')}`;

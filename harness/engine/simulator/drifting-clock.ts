@@ -1,5 +1,5 @@
 /** A process's own clock, in whole ms. It may be wrong, run fast or slow, or jump. */
-export class Clock {
+export class DriftingClock {
   #offsetMs = 0;
   #driftPpm = 0;
 

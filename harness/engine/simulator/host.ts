@@ -15,7 +15,7 @@ import { settings } from './run-settings.ts';
 import { beginStep, countLine, isTooMany, repeatingPlace, Runaway } from './runaway.ts';
 import { show } from './show.ts';
 import { isThenable } from './thenable.ts';
-import type { Remark } from './trace.ts';
+import type { EngineRemark } from './trace.ts';
 
 /** A Process class, or a function that makes one (for roles that need a constructor argument). */
 export type Maker<P extends Process<never>> = (new () => P) | (() => P);
@@ -244,7 +244,7 @@ export class Host implements Surroundings {
   }
 
   /** Adds a note of the engine to the diagram. `notesIn` doesn't list it. */
-  remark(text: string, remark: Remark = { kind: 'platform' }): void {
+  remark(text: string, remark: EngineRemark = { kind: 'platform' }): void {
     if (this.#may('note()')) this.#world.record(this, 'note', { text, about: undefined, remark });
   }
 

@@ -1,5 +1,5 @@
-import type { Fields } from './changes.ts';
-import { Clock } from './drifting-clock.ts';
+import type { FieldCopies } from './changes.ts';
+import { DriftingClock } from './drifting-clock.ts';
 import type { DiskLoss, Noise } from './disk.ts';
 import { Host, type Maker, type World } from './host.ts';
 import type { Process, ProcessId } from './process.ts';
@@ -38,11 +38,11 @@ export class Machine extends Host {
   /** The trace index of the last crash. */
   crashed = NO_CAUSE;
   /** A copy of its fields after the last step, if changes are being recorded. */
-  fields: Fields | undefined;
+  fields: FieldCopies | undefined;
   readonly timers = new Timers();
   readonly #seed: number;
   #mishaps: Mishaps | undefined;
-  #clock: Clock | undefined;
+  #clock: DriftingClock | undefined;
   #randomness: RandomStream | undefined;
   #latencies: RandomStream | undefined;
 
@@ -60,8 +60,8 @@ export class Machine extends Host {
   }
 
   /** Its own clock. It's right until a fault plan changes it. */
-  get clock(): Clock {
-    this.#clock ??= new Clock();
+  get clock(): DriftingClock {
+    this.#clock ??= new DriftingClock();
     return this.#clock;
   }
 

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../simulator/process.ts';
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { leadingTo } from './culprit.ts';
-import type { Excerpt, Row } from './excerpt.ts';
+import type { Excerpt, ExcerptRow } from './excerpt.ts';
 import { excerptOf, type Focus, fold, foldAndRank, type Folded } from './folding.ts';
 import { label } from './label.ts';
 import { Lifelines, put } from './lifelines.ts';
@@ -20,7 +20,7 @@ interface Drawn {
   /** The names of the processes. */
   readonly head: readonly string[];
   /** In the order of time. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly ExcerptRow[];
   /** The number of processes that have no room for a column. */
   readonly missing: number;
 }
@@ -56,7 +56,7 @@ function draw(trace: Trace, options: DiagramOptions, { involved, told }: Folded)
   const ids = whoIsDrawn(trace, involved, marks, processesIn(sentence, trace.processes));
   const lifelines = new Lifelines(ids.inOrder, ids.byRank, width - margin.length);
   const drawing = new Drawing(trace, involved, lifelines, decisive(trace, marks, involved));
-  const rows: Row[] = [];
+  const rows: ExcerptRow[] = [];
   for (const event of involved) {
     lifelines.follow(event);
     if (!told.has(event)) continue;

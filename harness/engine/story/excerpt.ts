@@ -2,7 +2,7 @@ import { plural } from '../text/plural.ts';
 import { wrap } from '../text/wrap.ts';
 
 /** An entry of a trace, as it's told. */
-export interface Row {
+export interface ExcerptRow {
   readonly index: number;
   readonly lines: readonly string[];
 }
@@ -12,7 +12,7 @@ export interface Excerpt {
   /** The names of the processes. A run in sentences has none. */
   readonly head: readonly string[];
   /** The most relevant first. `nth` is a row's place among the run's `events`. */
-  readonly rows: readonly (Row & { readonly nth: number })[];
+  readonly rows: readonly (ExcerptRow & { readonly nth: number })[];
   /** The number of events that led to the failure. The earliest ones of a long run have no row. */
   readonly events: number;
   /** What no screen shows, such as `2 events not involved`. */

@@ -8,14 +8,14 @@
 import { rowsWithin } from './excerpt.ts';
 import type { RecordedCall } from './recording/recording.ts';
 import { suspectSizes } from './recording/suspect-lines.ts';
-import { type Layout, render, WIDTH } from './render.ts';
-import type { Room } from './room.ts';
+import { type StoryLayout, render, WIDTH } from './render.ts';
+import type { WindowSize } from './window-size.ts';
 import type { Detail, Story } from './story.ts';
 
 /** As much of a story as fits in the room. If even the least is too long, its blank lines go, and then its end. */
 export function fitStory(
   story: Story,
-  room: Room,
+  room: WindowSize,
   suspects: readonly RecordedCall[] = [],
 ): readonly string[] {
   const lines = render(story, suspects, layOut(story, room, suspects), room.columns);
@@ -34,7 +34,11 @@ export function wholeStory(
 }
 
 /** Chooses how much of each part is shown. A part that doesn't fit leaves its lines to parts of lower priority. */
-export function layOut(story: Story, room: Room, suspects: readonly RecordedCall[] = []): Layout {
+export function layOut(
+  story: Story,
+  room: WindowSize,
+  suspects: readonly RecordedCall[] = [],
+): StoryLayout {
   if (room.rows === Infinity) return scrollingLayout(story, room.columns, suspects);
 
   const codeHeights = suspectSizes(suspects, room.columns);
@@ -66,7 +70,11 @@ export function eventsLeftOut(story: Story): number {
 }
 
 /** The layout for text that scrolls: every part, but only so many events that the story without its code fits a page. */
-function scrollingLayout(story: Story, columns: number, suspects: readonly RecordedCall[]): Layout {
+function scrollingLayout(
+  story: Story,
+  columns: number,
+  suspects: readonly RecordedCall[],
+): StoryLayout {
   const { run, turns, details, isUnmarked, isOwnTest } = story;
   const withoutRun = { turnHeight: Infinity, details, events: 0, codeHeight: 0, isSpacious: true };
   // One line is for the blank line above the run.
@@ -84,14 +92,14 @@ function scrollingLayout(story: Story, columns: number, suspects: readonly Recor
 
 /** Grows a layout from nothing. It renders the story to try each addition, and keeps the addition if the story still fits. */
 class LayoutBuilder {
-  layout: Layout = { turnHeight: 0, details: [], events: 0, codeHeight: 0, isSpacious: false };
+  layout: StoryLayout = { turnHeight: 0, details: [], events: 0, codeHeight: 0, isSpacious: false };
   readonly #story: Story;
-  readonly #room: Room;
+  readonly #room: WindowSize;
   readonly #suspects: readonly RecordedCall[];
   /** A window shows no part that scrolling text goes without. */
-  readonly #scrolling: Layout;
+  readonly #scrolling: StoryLayout;
 
-  constructor(story: Story, room: Room, suspects: readonly RecordedCall[]) {
+  constructor(story: Story, room: WindowSize, suspects: readonly RecordedCall[]) {
     this.#story = story;
     this.#room = room;
     this.#suspects = suspects;
@@ -136,14 +144,14 @@ class LayoutBuilder {
   }
 
   /** Changes the layout if the story then still fits, and returns whether it did. */
-  #tryWith(change: Partial<Layout>): boolean {
+  #tryWith(change: Partial<StoryLayout>): boolean {
     const changed = { ...this.layout, ...change };
     if (this.#freeLines(changed) < 0) return false;
     this.layout = changed;
     return true;
   }
 
-  #freeLines(layout: Layout): number {
+  #freeLines(layout: StoryLayout): number {
     return this.#room.rows - render(this.#story, this.#suspects, layout, this.#room.columns).length;
   }
 }

@@ -4,7 +4,7 @@
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
-import type { Excerpt, Row } from './excerpt.ts';
+import type { Excerpt, ExcerptRow } from './excerpt.ts';
 import { highlightsIn } from './highlights.ts';
 import { LIFE_AFTER } from './life.ts';
 import { processesIn } from './naming.ts';
@@ -94,7 +94,7 @@ export function foldAndRank(trace: Trace, focus: Focus): Ranked {
 /** Puts the rows of the told entries in the order of their rank. `width` is the one that the rows were written for. */
 export function excerptOf(
   { ranking, counted, aside }: Ranked,
-  rows: readonly Row[],
+  rows: readonly ExcerptRow[],
   width: number,
 ): Excerpt {
   const places = new Map(counted.map(({ index }, nth) => [index, nth]));

@@ -7,7 +7,7 @@ import type { Detail, Story } from './story.ts';
 import { turnLines } from './turn-list.ts';
 
 /** How much of each optional part of a story is shown. The heading and the sentence are always shown. */
-export interface Layout {
+export interface StoryLayout {
   /** The most lines for the list of turns. */
   readonly turnHeight: number;
   /** The paragraphs that are shown, out of `story.details`. */
@@ -24,7 +24,7 @@ export interface Layout {
 export function render(
   story: Story,
   suspects: readonly RecordedCall[],
-  { turnHeight, details, events, codeHeight, isSpacious }: Layout,
+  { turnHeight, details, events, codeHeight, isSpacious }: StoryLayout,
   columns: number,
 ): readonly string[] {
   const width = columns > WIDTH ? columns - 4 : columns - 3;

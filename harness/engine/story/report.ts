@@ -41,7 +41,7 @@ export interface ScheduleList {
 }
 
 /** The format of a failure report. */
-export interface Telling {
+export interface ReportFormat {
   /** In sentences, without a picture. */
   readonly plain?: boolean | undefined;
   /** Characters in a line. Default: 80. With fewer there's no room for a picture, so it's told in sentences. */
@@ -49,22 +49,22 @@ export interface Telling {
 }
 
 /** A failure report. */
-export interface Report {
+export interface FailureReport {
   /** As plain text: at most 80 columns wide and 40 lines long. */
   readonly story: string;
   /** For a screen of another size, or one with the attendee's code. */
   readonly parts: Story;
 }
 
-export function report(finding: Finding, telling: Telling = {}): Report {
-  return reportOf(partsOf(finding, telling), telling);
+export function report(finding: Finding, reportFormat: ReportFormat = {}): FailureReport {
+  return reportOf(partsOf(finding, reportFormat), reportFormat);
 }
 
-export function reportOf(parts: Story, { width = WIDTH }: Telling = {}): Report {
+export function reportOf(parts: Story, { width = WIDTH }: ReportFormat = {}): FailureReport {
   return { story: fitStory(parts, { rows: Infinity, columns: width }).join('\n'), parts };
 }
 
-function partsOf(finding: Finding, { plain = false, width = WIDTH }: Telling): Story {
+function partsOf(finding: Finding, { plain = false, width = WIDTH }: ReportFormat): Story {
   const { id, promise, sentence, how, where, trace, chart, marks, schedule } = finding;
   const isInWords = plain || width < WIDTH;
   const details: Detail[] = [];

@@ -1,4 +1,4 @@
-import { changedFields, type Fields } from '../simulator/changes.ts';
+import { changedFields, type FieldCopies } from '../simulator/changes.ts';
 import { isLiteral, show } from '../simulator/show.ts';
 import { type Sentences, STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { plural } from '../text/plural.ts';
@@ -72,7 +72,7 @@ class ServerState {
   readonly #trace: Trace;
   #next = 0;
   /** Undefined in the middle of a very long run. */
-  #fields: Fields | undefined = new Map();
+  #fields: FieldCopies | undefined = new Map();
   readonly #disk = new Map<string, unknown>();
   #isFlushed = true;
 
@@ -106,7 +106,12 @@ class ServerState {
   #advance(to: number, by?: 'restart'): readonly Fact[] {
     const [fields, disk] = [this.#fields, new Map(this.#disk)];
     while (this.#next < to) this.#apply(this.#trace.at(this.#next++));
-    const describeChanges = (about: string, before: Fields, after: Fields, remark = '') => {
+    const describeChanges = (
+      about: string,
+      before: FieldCopies,
+      after: FieldCopies,
+      remark = '',
+    ) => {
       const all = changedFields({ before, after }).flatMap((change) =>
         before.has(change.name)
           ? differences(change, this.#write, MAX_VALUE)

@@ -1,7 +1,7 @@
 import type { Trace } from '../simulator/trace.ts';
 import { plural } from '../text/plural.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
-import type { Room } from './room.ts';
+import type { WindowSize } from './window-size.ts';
 
 /** A turn, and its entries in the trace. `to` is the first one after them. */
 export interface TurnSpan {
@@ -30,7 +30,10 @@ export interface TurnList {
 }
 
 /** Without room, long turns are cut to one line first, from the top, and only then are turns left out. */
-export function turnLines({ turns, before }: TurnList, { rows, columns }: Room): readonly string[] {
+export function turnLines(
+  { turns, before }: TurnList,
+  { rows, columns }: WindowSize,
+): readonly string[] {
   const shrunk = before > turns.length ? `shrunk to ${turns.length} of` : 'in';
   const said = `Counterexample, ${shrunk} ${plural(Math.max(before, turns.length), 'turn')}:`;
   const title = wrapInto(said, columns - 3, MAX_LINES).map((line) => `   ${line}`);

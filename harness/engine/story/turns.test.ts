@@ -3,7 +3,7 @@ import { Process } from '../simulator/process.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import { simulate } from '../faults/simulate.ts';
 import { fitStory } from './fit.ts';
-import { report, type Telling } from './report.ts';
+import { report, type ReportFormat } from './report.ts';
 import { turnData } from './turn-data.ts';
 
 class Voter extends Process<{ term: number }> {
@@ -55,22 +55,25 @@ test('a message says whether it arrives, and in which turn', () => {
   expect(factsOf(1, 'Messages')).toContain('a → b | (sent in turn 1) {term=1}');
 });
 
-function storyOf(length: number, text: string, telling?: Telling) {
+function storyOf(length: number, text: string, reportFormat?: ReportFormat) {
   const trace = Object.assign(played(), {
     turns: Array.from({ length }, () => ({ from: 0, text })),
   });
   const said = { id: 'safe', promise: 'It holds.', sentence: 'It broke.' };
   return report(
     { ...said, how: 'violated', trace, marks: [trace.length - 1], schedule: [] },
-    telling,
+    reportFormat,
   );
 }
 
-test.each([{}, { plain: true }, { width: 30 }])('all turns follow the sentence: %j', (telling) => {
-  const [, , list] = storyOf(40, 'a asks', telling).story.split('\n\n');
-  expect(list?.match(/\d\. a asks/g)).toHaveLength(40);
-  expect(list).toContain('✗40. ');
-});
+test.each([{}, { plain: true }, { width: 30 }])(
+  'all turns follow the sentence: %j',
+  (reportFormat) => {
+    const [, , list] = storyOf(40, 'a asks', reportFormat).story.split('\n\n');
+    expect(list?.match(/\d\. a asks/g)).toHaveLength(40);
+    expect(list).toContain('✗40. ');
+  },
+);
 
 /** What a window of 80 by 24 leaves. */
 const ROOM = { columns: 80, rows: 21 };

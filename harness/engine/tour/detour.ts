@@ -1,7 +1,7 @@
 // Plays the moves of somebody who has taken a tour over.
 import { slugOf } from '../text/slug.ts';
 import type { Director } from './director.ts';
-import { type Move, possibleMoves } from './moves.ts';
+import { type TourMove, possibleMoves } from './moves.ts';
 import type { TakeOver } from './tour.ts';
 
 /** Somebody has taken over after so many scenes, and made these moves. Moves go by their ids, or in a link by the slugs of those. */
@@ -29,7 +29,7 @@ export interface FollowedDetour {
   /** The virtual time after the last move, which may be later than the trace's last entry. */
   readonly nowMs: number;
   /** What can be done next. */
-  readonly moves: readonly Omit<Move, 'make'>[];
+  readonly moves: readonly Omit<TourMove, 'make'>[];
 }
 
 /** @throws Error if a move of the opening is impossible */

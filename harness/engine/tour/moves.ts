@@ -4,7 +4,7 @@ import { label } from '../story/label.ts';
 import type { Director } from './director.ts';
 import type { TakeOver } from './tour.ts';
 
-export interface Move {
+export interface TourMove {
   /** Like `name`, but a message goes by its `messageId`, so that the move can be repeated with other code. */
   readonly id: string;
   /** Has the form of a step's name in an outage (`step-names.ts`), by which the cluster places its button. */
@@ -15,12 +15,12 @@ export interface Move {
 }
 
 /** All moves that are possible now. */
-export function possibleMoves(director: Director, takeOver: TakeOver): readonly Move[] {
+export function possibleMoves(director: Director, takeOver: TakeOver): readonly TourMove[] {
   const { calls, crashes } = takeOver;
   const { world } = director;
   const { trace } = world;
-  const moves: Move[] = [];
-  const offer = (kind: Move['kind'], name: string, make: () => void, id = name) =>
+  const moves: TourMove[] = [];
+  const offer = (kind: TourMove['kind'], name: string, make: () => void, id = name) =>
     moves.push({ id, kind, name, make });
 
   for (const sent of world.onTheWay().map((index) => trace.at(index))) {

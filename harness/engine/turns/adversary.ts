@@ -8,12 +8,18 @@
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { Moves, type Turns } from './moves.ts';
-import { drawMoves, drawOdds, type Move, type Odds, type AdversaryOptions } from './odds.ts';
-import type { Stage } from './stage.ts';
+import {
+  drawMoves,
+  drawOdds,
+  type AdversaryMove,
+  type Odds,
+  type AdversaryOptions,
+} from './odds.ts';
+import type { TurnExecutor } from './turn-executor.ts';
 import { makesRequests } from './turn.ts';
 
 export class Adversary {
-  readonly #stage: Stage;
+  readonly #stage: TurnExecutor;
   readonly #draw: Draw;
   readonly #options: AdversaryOptions;
   readonly #odds: Odds;
@@ -21,7 +27,7 @@ export class Adversary {
   /** The server that was driven before the current one. */
   #rival: ProcessId;
 
-  constructor(stage: Stage, draw: Draw, options: AdversaryOptions) {
+  constructor(stage: TurnExecutor, draw: Draw, options: AdversaryOptions) {
     this.#stage = stage;
     this.#draw = draw;
     this.#options = options;
@@ -79,7 +85,7 @@ export class Adversary {
     }
   }
 
-  *#move(move: Move): Turns<unknown> {
+  *#move(move: AdversaryMove): Turns<unknown> {
     const moves = this.#moves;
     switch (move) {
       case 'lead':

@@ -6,10 +6,10 @@
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Odds, AdversaryOptions } from './odds.ts';
-import type { SentMessage, Stage } from './stage.ts';
+import type { SentMessage, TurnExecutor } from './turn-executor.ts';
 import type { Interruption, RequestKind, Turn } from './turn.ts';
 
-export type Servers = readonly ProcessId[];
+export type ServerIds = readonly ProcessId[];
 
 /** Yields turns. Each has to be played on the stage before the next is asked for. */
 export type Turns<Result = void> = Generator<Turn, Result>;
@@ -17,13 +17,13 @@ export type Turns<Result = void> = Generator<Turn, Result>;
 export class Moves {
   driven: ProcessId;
   /** The peers that the driven server can reach. */
-  reachable: Servers = [];
+  reachable: ServerIds = [];
   /** How many more messages may arrive before this move is cut short. */
   deliveriesLeft = Infinity;
   /** Whether this move ends as soon as a client is answered, before the peers learn of that. */
   endsAtAnswer = false;
   readonly peersForMajority: number;
-  readonly #stage: Stage;
+  readonly #stage: TurnExecutor;
   readonly #draw: Draw;
   readonly #odds: Odds;
   readonly #options: AdversaryOptions;
@@ -31,7 +31,7 @@ export class Moves {
   /** False once a server's timeouts have got nothing done in this run. An election may need the timers of several servers. */
   #isSteerable = true;
 
-  constructor(stage: Stage, draw: Draw, odds: Odds, options: AdversaryOptions) {
+  constructor(stage: TurnExecutor, draw: Draw, odds: Odds, options: AdversaryOptions) {
     this.#stage = stage;
     this.#draw = draw;
     this.#odds = odds;
@@ -46,7 +46,7 @@ export class Moves {
     this.reachable = this.#drawReachable();
   }
 
-  #drawReachable(): Servers {
+  #drawReachable(): ServerIds {
     const { peersForMajority } = this;
     return this.addRandomPeers(
       [],
@@ -55,7 +55,7 @@ export class Moves {
   }
 
   /** Adds random servers from `among` to a list of peers, until it has this size or no server is left. */
-  addRandomPeers(reachable: Servers, size: number, among = this.#stage.servers): Servers {
+  addRandomPeers(reachable: ServerIds, size: number, among = this.#stage.servers): ServerIds {
     if (reachable.length >= size) return reachable;
     const all = reachable.slice();
     const left = among.filter((id) => id !== this.driven && !reachable.includes(id));
@@ -69,7 +69,7 @@ export class Moves {
   }
 
   /** The servers on the other side of the partition. */
-  outsiders(): Servers {
+  outsiders(): ServerIds {
     return this.#stage.servers.filter((id) => id !== this.driven && !this.reachable.includes(id));
   }
 
@@ -270,7 +270,7 @@ export class Moves {
     this.driven = server;
   }
 
-  #groupWithout(server: ProcessId): Servers {
+  #groupWithout(server: ProcessId): ServerIds {
     if (server === this.driven) return this.reachable;
     return [this.driven, ...this.reachable].filter((id) => id !== server);
   }
@@ -304,7 +304,7 @@ export class Moves {
     return kinds.length > 0 ? draw.pick(draw.pick(kinds)) : undefined;
   }
 
-  *#deliver(message: SentMessage, others: Servers): Turns {
+  *#deliver(message: SentMessage, others: ServerIds): Turns {
     const inbox = this.#stage.inboxes.get(message.to) ?? [];
     let back = 0;
     for (let i = inbox.length - 1; inbox[i] !== message; i--) {
@@ -322,7 +322,7 @@ export class Moves {
   *#play(
     who: ProcessId,
     act: Turn['act'],
-    others: Servers,
+    others: ServerIds,
     details: Partial<Turn> = NO_DETAILS,
   ): Turns {
     yield* this.#playAndProbe(this.#turn(who, act, others, details));
@@ -352,7 +352,7 @@ export class Moves {
   }
 
   /** Every turn has all fields, because objects of one shape are read much faster. */
-  #turn(who: ProcessId, act: Turn['act'], others: Servers, details: Partial<Turn>): Draft {
+  #turn(who: ProcessId, act: Turn['act'], others: ServerIds, details: Partial<Turn>): Draft {
     return {
       id: this.#stage.turns.length,
       who,

@@ -63,11 +63,11 @@ export function drawOdds(draw: Draw, { crashes = true }: AdversaryOptions, hasRi
   };
 }
 
-export type Move = keyof typeof WEIGHTS;
+export type AdversaryMove = keyof typeof WEIGHTS;
 
 /** The moves of one walk. Each is in the list as often as its weight says. */
-export function drawMoves(draw: Draw): readonly Move[] {
-  const moves: Move[] = [];
+export function drawMoves(draw: Draw): readonly AdversaryMove[] {
+  const moves: AdversaryMove[] = [];
   for (const [move, weights] of ROWS) for (let i = draw.pick(weights); i > 0; i--) moves.push(move);
   return moves;
 }
@@ -83,4 +83,4 @@ const WEIGHTS = {
   retry: [0, 0, 1, 2],
   runFreely: [0, 0, 0, 1],
 };
-const ROWS = Object.entries(WEIGHTS) as readonly [Move, number[]][];
+const ROWS = Object.entries(WEIGHTS) as readonly [AdversaryMove, number[]][];

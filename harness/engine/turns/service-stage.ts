@@ -6,11 +6,11 @@ import { scramble } from '../simulator/random.ts';
 import type { Timer } from '../simulator/timers.ts';
 import type { TraceEvent } from '../simulator/trace.ts';
 import { describeNews } from './news.ts';
-import { type SentMessage, Stage, type Steps } from './stage.ts';
+import { type SentMessage, TurnExecutor, type PausableRun } from './turn-executor.ts';
 import { Steered } from './steered.ts';
 import { CLIENTS, type RequestKind, type Service, type Turn, type TurnClients } from './turn.ts';
 
-export class ServiceStage extends Stage {
+export class ServiceStage extends TurnExecutor {
   readonly service: Service;
   readonly seesAnswers = true;
   readonly #clients: TurnClients;
@@ -67,12 +67,12 @@ export class ServiceStage extends Stage {
     return describeNews(events, { answers, says, tellsCrashes: act !== 'restart' });
   }
 
-  protected request(turn: Turn): Steps {
+  protected request(turn: Turn): PausableRun {
     this.#ask(turn, turn.who);
     return DONE;
   }
 
-  protected retry({ who, of = 0 }: Turn): Steps {
+  protected retry({ who, of = 0 }: Turn): PausableRun {
     const request = this.#requestsByTurn.get(of);
     if (request !== undefined)
       this.world.call(CLIENTS, 'repeats', () => this.#clients.repeat(request, who));
@@ -86,7 +86,7 @@ export class ServiceStage extends Stage {
   }
 
   /** An ordinary simulation of the turn's servers and the clients. The other servers stand still. */
-  protected runFreely(turn: Turn): Steps {
+  protected runFreely(turn: Turn): PausableRun {
     const { world, service } = this;
     // Shrinking may have removed the request that a retry means.
     if (turn.act === 'retry' && !this.#requestsByTurn.has(turn.of ?? 0)) return DONE;
@@ -157,7 +157,7 @@ export class ServiceStage extends Stage {
   }
 
   /** A short timer of the receiver runs out, too. Such a timer is a part of handling a message, as in a group commit. */
-  protected override handle(message: SentMessage): Steps {
+  protected override handle(message: SentMessage): PausableRun {
     const { world } = this;
     this.deliver(message);
     if (message.to === CLIENTS) return DONE;
@@ -165,7 +165,7 @@ export class ServiceStage extends Stage {
     return timer ? this.fire(timer) : DONE;
   }
 
-  protected deliver(message: SentMessage): Steps {
+  protected deliver(message: SentMessage): PausableRun {
     message.hasArrived = true;
     this.world.arrive(message.index);
     this.settle();
@@ -173,17 +173,17 @@ export class ServiceStage extends Stage {
     return DONE;
   }
 
-  protected fire(timer: Timer, atMs?: number): Steps {
+  protected fire(timer: Timer, atMs?: number): PausableRun {
     this.world.waitFor(timer, atMs);
     return this.settle();
   }
 
-  protected crash(server: ProcessId): Steps {
+  protected crash(server: ProcessId): PausableRun {
     this.world.crash(server).runFor(1);
     return DONE;
   }
 
-  protected settle(): Steps {
+  protected settle(): PausableRun {
     this.world.settle();
     return DONE;
   }
@@ -202,12 +202,12 @@ export class ServiceStage extends Stage {
   }
 }
 
-function finish(steps: Steps): void {
+function finish(steps: PausableRun): void {
   for (const _ of steps);
 }
 
 /** A service's handlers are synchronous, so its stage never pauses between two events. */
-const DONE: Steps = [];
+const DONE: PausableRun = [];
 /** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
 const OLDER_WAIT_MS = 1_500;
 /** After so long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either. */

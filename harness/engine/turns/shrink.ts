@@ -4,10 +4,10 @@ import type { Turn } from './turn.ts';
 
 type Turns = readonly Turn[];
 /** Yields smaller runs, is told of each whether it still fails, and returns the smallest that does. */
-export type Shrinking = Generator<Turns, Turns, boolean>;
+export type TurnShrinking = Generator<Turns, Turns, boolean>;
 
 /** Shrinks a failing run, until no turn and no detail of a turn can go. */
-export function* shrinkTurns(all: Turns): Shrinking {
+export function* shrinkTurns(all: Turns): TurnShrinking {
   let turns = all;
   for (let before; before !== turns;) {
     before = turns;
@@ -20,7 +20,7 @@ export function* shrinkTurns(all: Turns): Shrinking {
   return turns;
 }
 
-function* withoutChunks(all: Turns): Shrinking {
+function* withoutChunks(all: Turns): TurnShrinking {
   let turns = all;
   for (let size = turns.length - 1; size > 0; size = size > 4 ? size >> 1 : size - 1) {
     for (let from = 0; from + size <= turns.length;) {
@@ -32,7 +32,7 @@ function* withoutChunks(all: Turns): Shrinking {
   return turns;
 }
 
-function* withPlainerTurns(all: Turns): Shrinking {
+function* withPlainerTurns(all: Turns): TurnShrinking {
   let turns = all;
   for (let i = 0; i < turns.length;) {
     const before = turns;
@@ -85,7 +85,7 @@ const CUTS = ['hops', 'arrivals', 'reactions'] as const;
 function* applyWhileFailing(
   turns: Turns,
   variantsOf: (turns: Turns) => Iterable<Turns>,
-): Shrinking {
+): TurnShrinking {
   for (const variant of variantsOf(turns))
     if (yield variant) return yield* applyWhileFailing(variant, variantsOf);
   return turns;
@@ -136,7 +136,7 @@ function* withMergedTurns(turns: Turns): Iterable<Turns> {
 }
 
 /** Removes two turns at once. If two servers have to reach the same term, one timeout can only go together with the other's. */
-function* withoutAPair(turns: Turns): Shrinking {
+function* withoutAPair(turns: Turns): TurnShrinking {
   for (let i = 0; i < turns.length; i++) {
     for (let j = i + 2; j < turns.length; j++) {
       const rest = turns.toSpliced(j, 1).toSpliced(i, 1);

@@ -8,7 +8,7 @@ import { scramble } from '../simulator/random.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { Adversary } from './adversary.ts';
 import type { AdversaryOptions } from './odds.ts';
-import { type Shrinking, shrinkTurns } from './shrink.ts';
+import { type TurnShrinking, shrinkTurns } from './shrink.ts';
 import { ServiceStage } from './service-stage.ts';
 import type { Service, Turn } from './turn.ts';
 import { describeTurns } from './wording.ts';
@@ -84,7 +84,7 @@ export class TurnLists extends Lists<Turn> {
   }
 
   override shrink(turns: readonly Turn[], context: unknown): fc.Stream<fc.Value<readonly Turn[]>> {
-    const shrinking = (context as Shrinking | undefined) ?? shrinkTurns(turns);
+    const shrinking = (context as TurnShrinking | undefined) ?? shrinkTurns(turns);
     function* candidates() {
       for (let next = shrinking.next(true); !next.done; next = shrinking.next(false))
         yield new fc.Value(next.value, shrinking);

@@ -54,7 +54,7 @@ export interface Turn {
   readonly stutters?: true | undefined;
   readonly losesAnswers?: true | undefined;
   /** A server crashes after so many sends and disk operations of this turn, and is back for the next. Only examples and stored runs have this. */
-  readonly crash?: Crash | undefined;
+  readonly crash?: TurnCrash | undefined;
   readonly interruption?: Interruption | undefined;
   /** In a steered run of `fuzz` or `fuzzing`: the calls that are its requests. */
   readonly calls?:
@@ -72,10 +72,10 @@ export interface Interruption {
   /** Which of the turn's moments of that kind it is, over all servers, from 1. */
   readonly nth: number;
   /** What the crash takes from the disk. The server is back for the next turn. Without a loss, no server crashes, and the turn ends with that handler. */
-  readonly loss?: Crash['loss'] | undefined;
+  readonly loss?: TurnCrash['loss'] | undefined;
 }
 
-export interface Crash {
+export interface TurnCrash {
   readonly server: ProcessId;
   readonly afterEffect: number;
   readonly loss: 'nothing' | 'unflushed' | 'torn-tail';

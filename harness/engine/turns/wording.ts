@@ -4,13 +4,13 @@
 import { list } from '../scripted/wording.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
-import type { Stage } from './stage.ts';
+import type { TurnExecutor } from './turn-executor.ts';
 import type { Turn } from './turn.ts';
 
 type Events = readonly TraceEvent[];
 
 /** The text of each turn that was played, with the index of its first event in the trace. */
-export function describeTurns(stage: Stage): NonNullable<Trace['turns']> {
+export function describeTurns(stage: TurnExecutor): NonNullable<Trace['turns']> {
   return stage.starts.map((from, nth) => {
     const turn = stage.turns[nth] as Turn;
     const events = stage.world.trace.events.slice(from, stage.starts[nth + 1]);
@@ -20,7 +20,7 @@ export function describeTurns(stage: Stage): NonNullable<Trace['turns']> {
   });
 }
 
-function describeEvent(turn: Turn, events: Events, stage: Stage): string {
+function describeEvent(turn: Turn, events: Events, stage: TurnExecutor): string {
   const { who, act } = turn;
   if (act === 'wake') return `${who} times out`;
   if (act === 'restart') return `${who} restarts`;
@@ -31,7 +31,7 @@ function describeEvent(turn: Turn, events: Events, stage: Stage): string {
 function describeLateMessage(
   { from, type }: Turn,
   events: Events,
-  { starts, world }: Stage,
+  { starts, world }: TurnExecutor,
 ): string {
   const arrival =
     events.find((event) => event.kind === 'deliver' && event.from !== event.to) ?? events[0];
@@ -49,7 +49,7 @@ function describeLateMessage(
 function describeExchange(
   turn: Turn,
   nth: number,
-  { servers, cutAfter, cutInHandler, world }: Stage,
+  { servers, cutAfter, cutInHandler, world }: TurnExecutor,
 ): string {
   const { act, next, skips } = turn;
   const others = turn.others.toSorted();

@@ -1,5 +1,5 @@
 /** The body of a response, as far as it has reached the client. The response and its clones share it. */
-export class Body {
+export class ReceivedBody {
   readonly chunks: Buffer[] = [];
   state: 'open' | 'complete' | { readonly error: unknown } = 'open';
   readonly #hangUp: () => void;
@@ -15,7 +15,7 @@ export class Body {
     this.#wake();
   }
 
-  end(state: Exclude<Body['state'], 'open'>): void {
+  end(state: Exclude<ReceivedBody['state'], 'open'>): void {
     this.state = state;
     this.#wake();
   }

@@ -5,14 +5,14 @@ import { RandomStream } from '../../engine/simulator/random.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
 import { running } from '../../engine/simulator/running.ts';
-import { type Envelope, nextRequestId } from '../service.ts';
+import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
-import type { Failure } from './failures.ts';
+import type { FetchFailure } from './failures.ts';
 import { gatewayResponse } from './gateway.ts';
 import { type Received, ResponseReader } from './response-reader.ts';
 import { StepEnd } from './step-end.ts';
 import { ResponseWriter } from './response-writer.ts';
-import { hasBody, type Part, preview, type Server, type WireRequest } from './wire.ts';
+import { hasBody, type ResponsePart, preview, type WireServer, type WireRequest } from './wire.ts';
 
 /** One request and its response. Their messages only carry what a diagram shows. */
 interface Connection {
@@ -29,7 +29,7 @@ interface Connection {
   /** The server's end, from the request's arrival until the response ends or the server crashes. */
   writer?: ResponseWriter | undefined;
   /** The parts of the response that the server has sent. */
-  readonly parts: Part[];
+  readonly parts: ResponsePart[];
   /** The indexes of the parts that have reached the client, in any order. */
   readonly arrived: Set<number>;
   /** The number of parts that the client has taken, in order. */
@@ -37,7 +37,7 @@ interface Connection {
 }
 
 /** `$part` is an index into `parts`, and is left out for the first. */
-type Message = Envelope & { readonly $part?: number };
+type Message = ServiceMessage & { readonly $part?: number };
 
 /** The HTTP connections of one run. Like TCP, it hides duplicates and reordering, and turns losses and crashes into errors. */
 export class Connections extends Transport<Connection> {
@@ -49,7 +49,7 @@ export class Connections extends Transport<Connection> {
     return running.handler === '' ? undefined : Connections.current;
   }
 
-  readonly #servers = new Map<Machine, { readonly crashes: number; readonly answer: Server }>();
+  readonly #servers = new Map<Machine, { readonly crashes: number; readonly answer: WireServer }>();
   readonly #stepEnd = new StepEnd();
   readonly #splitsResponses: boolean;
 
@@ -64,7 +64,7 @@ export class Connections extends Transport<Connection> {
   }
 
   /** The running process answers requests until it crashes. */
-  listen(answer: Server): void {
+  listen(answer: WireServer): void {
     const machine = running.host as Machine;
     if (!machine.hasCrashed) this.#servers.set(machine, { crashes: machine.crashes, answer });
   }
@@ -119,7 +119,8 @@ export class Connections extends Transport<Connection> {
   #receivePart(connection: Connection, index: number): void {
     const { reader, parts, arrived, partsRead } = connection;
     arrived.add(index);
-    while (arrived.has(connection.partsRead)) reader.take(parts[connection.partsRead++] as Part);
+    while (arrived.has(connection.partsRead))
+      reader.take(parts[connection.partsRead++] as ResponsePart);
     if (!reader.isOpen || connection.partsRead === partsRead) return;
     // A body that is shorter than its content-length leaves the client waiting.
     if (parts[connection.partsRead - 1]?.end)
@@ -146,7 +147,7 @@ export class Connections extends Transport<Connection> {
     writer.end(await listening.answer(request, writer, writer.signal));
   }
 
-  #send(connection: Connection, part: Part): void {
+  #send(connection: Connection, part: ResponsePart): void {
     const { id, client, server, parts } = connection;
     if (server.hasCrashed) return;
     if (part.end) connection.writer = undefined;
@@ -207,7 +208,7 @@ export class Connections extends Transport<Connection> {
   /** Of a lost response, the headers and half of the body may still arrive. */
   #maybeDeliverHalfResponse(connection: Connection): void {
     const { client, id, request, reader, parts } = connection;
-    const { head, body } = parts[0] as Part;
+    const { head, body } = parts[0] as ResponsePart;
     if (!this.#splitsResponses || !head || !body.length || !hasBody(request.method, head)) return;
     if (!breaksWithinBody(client.id + id)) return;
     // No part has this index, so a duplicate of the response that arrives later is ignored.
@@ -221,7 +222,7 @@ export class Connections extends Transport<Connection> {
 
   #fail(
     connection: Connection,
-    failure: Failure,
+    failure: FetchFailure,
     afterMs: number,
     stillApplies = () => !connection.isHung,
   ): void {
@@ -232,7 +233,7 @@ export class Connections extends Transport<Connection> {
     });
   }
 
-  #failIfSilent(connection: Connection, failure: Failure): void {
+  #failIfSilent(connection: Connection, failure: FetchFailure): void {
     const { partsRead } = connection;
     this.#fail(connection, failure, SILENCE_TIMEOUT_MS, () => connection.partsRead === partsRead);
   }
@@ -259,7 +260,7 @@ export class Connections extends Transport<Connection> {
   }
 }
 
-function titleOf({ head, end }: Part): { type: string; statusText?: string } {
+function titleOf({ head, end }: ResponsePart): { type: string; statusText?: string } {
   if (!head) return { type: end === 'complete' ? 'body ends' : (end ?? 'body goes on') };
   // Fault injection groups messages by their text without digits, so it needs the status text to tell 200 from 500.
   return { type: end ? `${head.status}` : `${head.status} begins`, statusText: head.statusText };

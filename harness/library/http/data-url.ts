@@ -1,11 +1,11 @@
-import { Body } from './body.ts';
+import { ReceivedBody } from './body.ts';
 import { fetchFailed } from './failures.ts';
 import type { Received } from './response-reader.ts';
 
 /** The response that a `data:` URL holds. @throws TypeError if it's malformed */
 export function contentOf({ pathname, search }: URL): Received {
   const [, type, base64, data] = /^([^,]*?)(; *base64)?,(.*)/i.exec(pathname + search) ?? [];
-  const body = new Body(() => {});
+  const body = new ReceivedBody(() => {});
   try {
     if (data === undefined) throw new SyntaxError('no comma');
     const text = data.replaceAll(/%[\da-f]{2}/gi, unescape);

@@ -1,18 +1,18 @@
 import { withoutStack } from '../../engine/simulator/stack.ts';
 
-export type Failure = keyof typeof CAUSES;
+export type FetchFailure = keyof typeof CAUSES;
 
 /** The error with which Node's `fetch` rejects. */
-export function fetchFailed(why: Failure | Error): TypeError {
+export function fetchFailed(why: FetchFailure | Error): TypeError {
   return networkError('fetch failed', why);
 }
 
 /** The error with which reading a body rejects, after `fetch` has resolved. */
-export function terminated(why: Failure | Error): TypeError {
+export function terminated(why: FetchFailure | Error): TypeError {
   return networkError('terminated', why);
 }
 
-function networkError(text: string, why: Failure | Error): TypeError {
+function networkError(text: string, why: FetchFailure | Error): TypeError {
   return withoutStack(() => {
     if (typeof why !== 'string') return new TypeError(text, { cause: why });
     const { message, ...details } = CAUSES[why];

@@ -5,7 +5,7 @@ import { Connections } from './connections.ts';
 import { contentOf } from './data-url.ts';
 import { fetchFailed } from './failures.ts';
 import type { Received } from './response-reader.ts';
-import { type Draft, onWire, redirected } from './request.ts';
+import { type FetchRequest, onWire, redirected } from './request.ts';
 import { responseOf } from './response.ts';
 import { headerOf, readAll } from './wire.ts';
 
@@ -32,7 +32,7 @@ async function simulatedFetch(...[input, init]: Parameters<typeof fetch>): Promi
   // Requests leave in the order of their calls, however many microtasks this version of Node takes for a body.
   const [body] = await Promise.all([bytesOf(request, signal), afterMicrotasks()]);
   const isStreamed = Symbol.asyncIterator in Object(init?.body);
-  let sent: Draft = { method, url, headers: [...headers], body, isStreamed, mode, cache };
+  let sent: FetchRequest = { method, url, headers: [...headers], body, isStreamed, mode, cache };
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
     const response = await connections.exchange(onWire(sent), signal);
     if (response.status === PROXY_AUTHENTICATION_REQUIRED) throw fetchFailed(new Error());

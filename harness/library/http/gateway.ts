@@ -1,12 +1,12 @@
 import { STATUS_CODES } from 'node:http';
 import type { GatewayStatus } from '../../engine/simulator/connection-faults.ts';
-import type { Head, Part } from './wire.ts';
+import type { Head, ResponsePart } from './wire.ts';
 
 /** A gateway's own error page. It's HTML, whatever the server behind it speaks. */
 export function gatewayResponse(
   status: GatewayStatus,
   wasForwarded: boolean,
-): Part & { readonly head: Head } {
+): ResponsePart & { readonly head: Head } {
   const statusText = STATUS_CODES[status] as string;
   const body = Buffer.from(`<html><body><h1>${status} ${statusText}</h1></body></html>`);
   const headers: Head['headers'] = [

@@ -2,10 +2,10 @@ import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { ResponseParser } from './response-parser.ts';
-import type { Server, WireRequest } from './wire.ts';
+import type { WireServer, WireRequest } from './wire.ts';
 
 /** Runs a listener with Node's own `req` and `res`, on a stream in memory. What it throws is uncaught, as in Node. */
-export function fromListener(listener: RequestListener): Server {
+export function fromListener(listener: RequestListener): WireServer {
   return (request, output, signal) =>
     new Promise((resolve) => {
       const parser = new ResponseParser(output);

@@ -2,7 +2,7 @@ import { fetchFailed } from './failures.ts';
 import { headerOf, type WireRequest } from './wire.ts';
 
 /** A request as the caller of `fetch` has made it. */
-export interface Draft extends WireRequest, Pick<Request, 'mode' | 'cache'> {
+export interface FetchRequest extends WireRequest, Pick<Request, 'mode' | 'cache'> {
   /** A body from a stream has no known length, and can't be sent again. */
   readonly isStreamed: boolean;
 }
@@ -12,7 +12,7 @@ export interface Draft extends WireRequest, Pick<Request, 'mode' | 'cache'> {
  *
  * @throws TypeError if Node refuses to send the request
  */
-export function onWire(draft: Draft): WireRequest {
+export function onWire(draft: FetchRequest): WireRequest {
   const { method, url, body } = draft;
   if (BAD_PORTS.has(url.port)) throw fetchFailed(new Error('bad port'));
   for (const [name, value] of draft.headers) checkHeader(name, value);
@@ -46,14 +46,14 @@ function checkHeader(name: string, value: string): void {
   throw error;
 }
 
-function cacheHeaders({ cache, headers }: Draft): Record<string, string> {
+function cacheHeaders({ cache, headers }: FetchRequest): Record<string, string> {
   if (cache === 'no-cache') return { 'cache-control': 'max-age=0' };
   const isConditional = cache === 'default' && headers.some(([name]) => CONDITION.test(name));
   const bypasses = isConditional || cache === 'no-store' || cache === 'reload';
   return bypasses ? { pragma: 'no-cache', 'cache-control': 'no-cache' } : {};
 }
 
-function framingHeader(draft: Draft): Record<string, string> {
+function framingHeader(draft: FetchRequest): Record<string, string> {
   const { method, body, isStreamed } = draft;
   const length = body?.length ?? 0;
   const claimed = headerOf(draft, 'content-length');
@@ -64,7 +64,7 @@ function framingHeader(draft: Draft): Record<string, string> {
 }
 
 /** @throws TypeError if Node refuses to follow the redirect */
-export function redirected(draft: Draft, status: number, location: string): Draft {
+export function redirected(draft: FetchRequest, status: number, location: string): FetchRequest {
   const url = targetOf(location, draft.url);
   if (draft.isStreamed && status !== 303) throw fetchFailed(new Error());
   const isSameOrigin = url.origin === draft.url.origin;

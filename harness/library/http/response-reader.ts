@@ -1,11 +1,11 @@
-import { Body } from './body.ts';
+import { ReceivedBody } from './body.ts';
 import { type Decoder, decoderFor } from './content-encoding.ts';
-import { type Failure, fetchFailed, terminated } from './failures.ts';
-import { hasBody, type Head, headerOf, overflows, type Part } from './wire.ts';
+import { type FetchFailure, fetchFailed, terminated } from './failures.ts';
+import { hasBody, type Head, headerOf, overflows, type ResponsePart } from './wire.ts';
 
 /** A response whose headers have arrived. */
 export interface Received extends Head {
-  readonly body: Body | null;
+  readonly body: ReceivedBody | null;
 }
 
 interface Client {
@@ -22,7 +22,7 @@ export class ResponseReader {
   /** Whether the client still waits for something. */
   isOpen = true;
   readonly #client: Client;
-  #body: Body | undefined;
+  #body: ReceivedBody | undefined;
   /** The bytes that `content-length` still promises. */
   #missing = Infinity;
   #isKeptAlive = true;
@@ -39,7 +39,7 @@ export class ResponseReader {
   }
 
   /** Takes the parts in the order in which they were sent. */
-  take({ head, body, end }: Part): void {
+  take({ head, body, end }: ResponsePart): void {
     if (head && this.isOpen) this.#begin(head);
     if (!this.isOpen) return;
     const chunk = body.subarray(0, this.#missing);
@@ -54,7 +54,7 @@ export class ResponseReader {
     else if (end !== 'complete' && end !== undefined) this.fail(end);
   }
 
-  fail(why: Failure | Error): void {
+  fail(why: FetchFailure | Error): void {
     this.#throw(this.isWithinBody ? terminated(why) : fetchFailed(why));
   }
 
@@ -68,7 +68,7 @@ export class ResponseReader {
   #begin(head: Head): void {
     const flaw = flawOf(head);
     if (flaw !== undefined) return this.fail(flaw);
-    if (hasBody(this.#client.method, head)) this.#body = new Body(() => this.hangUp());
+    if (hasBody(this.#client.method, head)) this.#body = new ReceivedBody(() => this.hangUp());
     else this.#close();
     this.#missing = Number(headerOf(head, 'content-length') ?? Infinity);
     this.#isKeptAlive = headerOf(head, 'connection')?.toLowerCase() !== 'close';
@@ -94,7 +94,7 @@ export class ResponseReader {
   }
 }
 
-function flawOf(head: Head): Failure | undefined {
+function flawOf(head: Head): FetchFailure | undefined {
   if (head.status < 200) return 'unexpected status';
   if (overflows(head)) return 'headers overflow';
   const length = headerOf(head, 'content-length');

@@ -1,5 +1,5 @@
 import type { StepEnd } from './step-end.ts';
-import { type End, type Head, NO_BYTES, type Output, type Part } from './wire.ts';
+import { type End, type Head, NO_BYTES, type Output, type ResponsePart } from './wire.ts';
 
 /**
  * The server's end of a simulated HTTP connection. It buffers what the server writes until the server has to wait for
@@ -10,13 +10,13 @@ export class ResponseWriter implements Output {
   readonly isStreaming: boolean;
   onClientGone?: () => void;
   readonly #clientGone = new AbortController();
-  readonly #send: (part: Part) => void;
+  readonly #send: (part: ResponsePart) => void;
   readonly #stepEnd: StepEnd;
   #head: Head | undefined;
   readonly #chunks: Uint8Array[] = [];
   #hasEnded = false;
 
-  constructor(isStreaming: boolean, stepEnd: StepEnd, send: (part: Part) => void) {
+  constructor(isStreaming: boolean, stepEnd: StepEnd, send: (part: ResponsePart) => void) {
     this.isStreaming = isStreaming;
     this.#stepEnd = stepEnd;
     this.#send = send;
@@ -58,7 +58,7 @@ export class ResponseWriter implements Output {
     else if (this.#head || this.#chunks.length > 0) this.#send(this.#takeUnsent());
   };
 
-  #takeUnsent(): Part {
+  #takeUnsent(): ResponsePart {
     const head = this.#head;
     this.#head = undefined;
     return { head, body: Buffer.concat(this.#chunks.splice(0)) };

@@ -1,4 +1,4 @@
-import type { Body } from './body.ts';
+import type { ReceivedBody } from './body.ts';
 import type { Received } from './response-reader.ts';
 
 interface Fetched extends Received {
@@ -108,7 +108,7 @@ class FetchedResponse extends Base {
   }
 }
 
-function streamOf(body: Body, signal: Fetched['signal']): ReadableStream<Uint8Array> {
+function streamOf(body: ReceivedBody, signal: Fetched['signal']): ReadableStream<Uint8Array> {
   let next = 0;
   return new ReadableStream({
     type: 'bytes',

@@ -6,7 +6,7 @@ import { messageOf } from '../../engine/simulator/show.ts';
 import { isBug } from '../../engine/guarantee/system/bugs.ts';
 import { Connections } from './connections.ts';
 import { fromListener } from './listener.ts';
-import { type End, type Output, overflows, readAll, type Server } from './wire.ts';
+import { type End, type Output, overflows, readAll, type WireServer } from './wire.ts';
 
 type Handler = (request: Request) => Response | Promise<Response>;
 /** Loosely typed, so that a project needs no types of Node. */
@@ -47,7 +47,7 @@ async function listenerOf(app: Fastify): Promise<Listener> {
 }
 
 /** Node's server answers by itself what its parser refuses. */
-function behindParser(server: Server): Server {
+function behindParser(server: WireServer): WireServer {
   return (request, output, signal) => {
     const { method, url } = request;
     if (!METHODS.includes(method)) return Promise.resolve(answer(output, 400));
@@ -61,7 +61,7 @@ function answer(output: Output, status: number): End {
   return 'complete';
 }
 
-function serverOf(app: Exclude<App, Fastify>): Server {
+function serverOf(app: Exclude<App, Fastify>): WireServer {
   if (typeof app === 'function')
     return app.length > 1 ? fromListener(app as RequestListener) : fromHandler(app as Handler);
   if (typeof app?.fetch === 'function') return fromHandler((request) => app.fetch(request));
@@ -70,7 +70,7 @@ function serverOf(app: Exclude<App, Fastify>): Server {
   );
 }
 
-function fromHandler(handler: Handler): Server {
+function fromHandler(handler: Handler): WireServer {
   return async ({ url, ...sent }, output, signal) => {
     const request = new Request(url, { ...sent, signal } as RequestInit);
     let hasBegun = false;

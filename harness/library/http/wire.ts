@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { maxHeaderSize } from 'node:http';
-import type { Failure } from './failures.ts';
+import type { FetchFailure } from './failures.ts';
 
 /** What requests and responses have in common. */
 interface Content {
@@ -19,10 +19,10 @@ export interface Head extends Pick<Content, 'headers'> {
   readonly statusText: string;
 }
 
-export type End = 'complete' | Failure;
+export type End = 'complete' | FetchFailure;
 
 /** What one message carries of a response. An ordinary response is a single part. */
-export interface Part {
+export interface ResponsePart {
   readonly head?: Head | undefined;
   readonly body: Buffer;
   readonly end?: End;
@@ -39,7 +39,11 @@ export interface Output {
 }
 
 /** Answers a request, or breaks its connection. The signal aborts when the client is gone. */
-export type Server = (request: WireRequest, output: Output, signal: AbortSignal) => Promise<End>;
+export type WireServer = (
+  request: WireRequest,
+  output: Output,
+  signal: AbortSignal,
+) => Promise<End>;
 
 export const NO_BYTES = Buffer.alloc(0);
 

@@ -6,7 +6,7 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { warnings } from '../test-lifecycle.ts';
 import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
-import type { Actions, Reply, ThreadData } from './real/thread.ts';
+import type { Actions, ThreadReply, ThreadData } from './real/thread.ts';
 import { unsimulatedIn } from './sql.ts';
 
 /**
@@ -74,7 +74,7 @@ export class Database {
       if (Atomics.wait(this.#hasReplied, 0, 0, PATIENCE_MS) === 'timed-out')
         this.#whyGone = `PostgreSQL hasn't answered for ${PATIENCE_MS / 1_000} s. Look for a statement that never ends.`;
     if (this.#whyGone !== undefined) throw new Runaway(this.#whyGone, 'nowhere');
-    const reply = receiveMessageOnPort(this.#channel.port1)?.message as Reply;
+    const reply = receiveMessageOnPort(this.#channel.port1)?.message as ThreadReply;
     if ('error' in reply) throw new Runaway(reply.error);
     if (reply.version !== this.#version) this.#rows.clear();
     if (name !== 'rows') for (const key of this.#fleetingKeys.splice(0)) this.#rows.delete(key);

@@ -5,7 +5,7 @@ import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { isSimulated } from '../stand-ins/stand-ins.ts';
-import { type Client, loadDriver, watchDrivers } from './driver.ts';
+import { type PgClient, loadDriver, watchDrivers } from './driver.ts';
 import { SimulatedSocket } from './socket.ts';
 
 /** Diverts the project's `pg` at this path, and every other copy. */
@@ -116,7 +116,7 @@ const scopes = new Set<AsyncLocalStorage<string>>();
 const rewrites = new Map<string, (sql: string) => string>();
 
 /** `pg` takes a string, an object with `text`, or one that submits itself, such as a cursor. The last stays as it is. */
-function rewriteQuery({ database }: Client, query: unknown): unknown {
+function rewriteQuery({ database }: PgClient, query: unknown): unknown {
   const rewrite = rewrites.get(database);
   if (rewrite === undefined) return query;
   if (typeof query === 'string') return rewrite(query);
@@ -126,7 +126,7 @@ function rewriteQuery({ database }: Client, query: unknown): unknown {
   return rewritten === text ? query : { ...Object(query), text: rewritten };
 }
 
-function checkReal({ database }: Client): void {
+function checkReal({ database }: PgClient): void {
   for (const scope of scopes)
     if ((scope.getStore() ?? database) !== database)
       throw new Error(

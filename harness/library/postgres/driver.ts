@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 /** What we use of the package `pg`. It's the project's own copy, so that the kata needn't install one. */
 export interface Driver {
-  readonly Client: { new (url: string): Client; readonly prototype: Client };
+  readonly Client: { new (url: string): PgClient; readonly prototype: PgClient };
   readonly Pool: { readonly prototype: Pool };
 }
 
@@ -15,7 +15,7 @@ interface Pool extends EventEmitter {
   readonly options: { readonly max: number };
 }
 
-export interface Client extends EventEmitter {
+export interface PgClient extends EventEmitter {
   readonly host: string;
   readonly database: string;
   readonly processID: number;
@@ -61,7 +61,7 @@ export function loadDriver(path: string): Driver {
 }
 
 /** Opens a real connection. If that breaks later, its next query fails. */
-export async function connect(driver: string, url: string): Promise<Client> {
+export async function connect(driver: string, url: string): Promise<PgClient> {
   const client = new (loadDriver(driver).Client)(url).on('error', () => {});
   await client.connect();
   return client;

@@ -11,7 +11,7 @@ import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';
 import { findDriver } from './driver.ts';
 import { adviceOnPrivileges, withMigrationRole } from './migration-role.ts';
-import { Sessions } from './sessions.ts';
+import { DatabaseSessions } from './sessions.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
 type Setup = string | ((url: string) => unknown);
@@ -66,9 +66,9 @@ export async function postgres(
     readonly #machine = running.host as Machine;
 
     override start(): void {
-      if (Sessions.current === undefined)
+      if (DatabaseSessions.current === undefined)
         refuse("A real database can't be copied for model checking, so use fuzz.");
-      Sessions.current.listen(this.#machine, database);
+      DatabaseSessions.current.listen(this.#machine, database);
     }
 
     receive(_: unknown, from: ProcessId): void {

@@ -5,11 +5,11 @@ import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
-import { type Envelope, nextRequestId } from '../service.ts';
+import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
-import type { Outcome } from './real/scheduler.ts';
+import type { StatementOutcome } from './real/scheduler.ts';
 import { unsimulatedIn } from './sql.ts';
 import {
   bytesOf,
@@ -22,15 +22,15 @@ import {
 } from './wire.ts';
 import { answerText, withoutValues } from './wording.ts';
 
-export type Failure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
+export type ConnectionFailure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
 
 export interface ClientEnd {
   receive(bytes: Buffer): void;
-  fail(failure: Failure): void;
+  fail(failure: ConnectionFailure): void;
 }
 
 /** One connection of a client to a database. */
-export interface Session {
+export interface DatabaseSession {
   readonly index: number;
   /** Tells it from the client's other open connections in a diagram, from 1. */
   readonly nth: number;
@@ -55,7 +55,7 @@ export interface Session {
 /** A statement or a login, and its answer. Their messages only carry what a diagram shows. */
 interface Exchange {
   readonly id: string;
-  readonly session: Session;
+  readonly session: DatabaseSession;
   readonly statement: Statement | undefined;
   state: 'sent' | 'running' | 'answered' | 'over';
   answer?: readonly Frame[];
@@ -64,12 +64,12 @@ interface Exchange {
 }
 
 /** The database connections of one run. Like TCP, it hides duplicates, and turns losses and crashes into errors. */
-export class Sessions extends Transport<Exchange> {
+export class DatabaseSessions extends Transport<Exchange> {
   /** The sessions of the run that is being played. */
-  static current: Sessions | undefined;
+  static current: DatabaseSessions | undefined;
 
   readonly #databases = new Map<Machine, Database>();
-  readonly #all: Session[] = [];
+  readonly #all: DatabaseSession[] = [];
   readonly #preciseSql: boolean;
   /** Whether an answer had the seed's `now()`, which lacks microseconds because all kept runs share the seed. */
   #hasSentSeedTime = false;
@@ -94,14 +94,14 @@ export class Sessions extends Transport<Exchange> {
   }
 
   /** Connects the running process. */
-  open(socket: ClientEnd, host: string, settings: string): Session {
+  open(socket: ClientEnd, host: string, settings: string): DatabaseSession {
     const client = running.host as Machine;
     const [server, database] = this.#databaseAt(host);
     const others = this.#all.filter((each) => each.client === client && each.socket);
     let nth = 1;
     while (others.some((each) => each.nth === nth)) nth++;
     const ends = { client, server, database, socket: client.hasCrashed ? undefined : socket };
-    const session: Session = {
+    const session: DatabaseSession = {
       index: this.#all.length,
       nth,
       ...ends,
@@ -114,7 +114,7 @@ export class Sessions extends Transport<Exchange> {
     return session;
   }
 
-  send(session: Session, text: string, statement?: Statement): void {
+  send(session: DatabaseSession, text: string, statement?: Statement): void {
     const { client, server, nth } = session;
     if (client.hasCrashed) return;
     const id = nextRequestId(client);
@@ -125,7 +125,7 @@ export class Sessions extends Transport<Exchange> {
   }
 
   /** The client is gone. As on a real server, a statement that's on its way or waits for a lock still runs. */
-  hangUp(session: Session): void {
+  hangUp(session: DatabaseSession): void {
     session.socket = undefined;
     const { client, server } = session;
     const isDue = () =>
@@ -147,7 +147,7 @@ export class Sessions extends Transport<Exchange> {
     );
   }
 
-  protected received(exchange: Exchange, { $response }: Envelope): void {
+  protected received(exchange: Exchange, { $response }: ServiceMessage): void {
     if (exchange.state === 'sent') this.#run(exchange);
     else if (exchange.state === 'answered' && $response) {
       exchange.state = 'over';
@@ -173,7 +173,7 @@ export class Sessions extends Transport<Exchange> {
   }
 
   /** Sends the answers that the database has given, and starts the timeouts of those who wait. */
-  #report(outcomes: readonly Outcome[]): void {
+  #report(outcomes: readonly StatementOutcome[]): void {
     for (const outcome of outcomes) {
       const exchange = this.#all[outcome.session]?.latest as Exchange;
       if ('blockers' in outcome) this.#wait(exchange, outcome);
@@ -187,7 +187,8 @@ export class Sessions extends Transport<Exchange> {
         if (outcome.idleTimeoutMs > 0) this.#endWhenIdle(exchange, outcome.idleTimeoutMs);
       }
     }
-    for (const { session } of outcomes) this.#closeIfAbandoned(this.#all[session] as Session);
+    for (const { session } of outcomes)
+      this.#closeIfAbandoned(this.#all[session] as DatabaseSession);
   }
 
   #commitLater(exchange: Exchange): void {
@@ -214,7 +215,10 @@ export class Sessions extends Transport<Exchange> {
     server.send(client.id, { type, shape: withoutValues(type), $response: exchange.id });
   }
 
-  #wait(exchange: Exchange, { blockers, timeouts }: Extract<Outcome, { blockers: unknown }>): void {
+  #wait(
+    exchange: Exchange,
+    { blockers, timeouts }: Extract<StatementOutcome, { blockers: unknown }>,
+  ): void {
     const { id, session } = exchange;
     const { index, client, server, database } = session;
     const isFirstWait = exchange.blockers === undefined;
@@ -243,7 +247,7 @@ export class Sessions extends Transport<Exchange> {
     // A set also visits what's added on the way.
     const reached = new Set(blockers);
     for (const index of reached) {
-      const { latest } = this.#all[index] as Session;
+      const { latest } = this.#all[index] as DatabaseSession;
       if (latest?.state === 'running') latest.blockers?.forEach((each) => reached.add(each));
     }
     return reached.has(session.index);
@@ -259,12 +263,12 @@ export class Sessions extends Transport<Exchange> {
     });
   }
 
-  #closeIfAbandoned(session: Session): void {
+  #closeIfAbandoned(session: DatabaseSession): void {
     const isBusy = session.latest?.state === 'sent' || session.latest?.state === 'running';
     if (session.onServer === 'abandoned' && !isBusy) this.#close(session);
   }
 
-  #close(session: Session): void {
+  #close(session: DatabaseSession): void {
     session.onServer = 'closed';
     // An answer ends with the state of the transaction, and I means that there's none.
     if (session.lastRun && session.lastRun.answer?.at(-1)?.body !== 'I')
@@ -286,7 +290,7 @@ export class Sessions extends Transport<Exchange> {
     }
   }
 
-  protected lost(exchange: Exchange, message: Envelope, why: unknown): void {
+  protected lost(exchange: Exchange, message: ServiceMessage, why: unknown): void {
     // Otherwise it was only a duplicate.
     if (exchange.state !== (message.$request ? 'sent' : 'answered')) return;
     exchange.state = 'over';
@@ -299,7 +303,12 @@ export class Sessions extends Transport<Exchange> {
   }
 
   /** Tells the client, if it's still there by then, and can be reached. */
-  #fail(session: Session, failure: Failure, afterMs: number, lastWords?: Frame): void {
+  #fail(
+    session: DatabaseSession,
+    failure: ConnectionFailure,
+    afterMs: number,
+    lastWords?: Frame,
+  ): void {
     const { client, server, latest } = session;
     const isThere = () => session.socket !== undefined && !session.isHung;
     const isAnswered = failure === 'connection closed' && latest?.answer !== undefined;

@@ -3,7 +3,12 @@ import { Runaway } from '../../engine/simulator/runaway.ts';
 import { culprit } from '../../engine/simulator/running.ts';
 import { withoutStack } from '../../engine/simulator/stack.ts';
 import { isSimulated } from '../stand-ins/stand-ins.ts';
-import { type ClientEnd, type Failure, type Session, Sessions } from './sessions.ts';
+import {
+  type ClientEnd,
+  type ConnectionFailure,
+  type DatabaseSession,
+  DatabaseSessions,
+} from './sessions.ts';
 import { whyRefused } from './sql.ts';
 import { type Frame, framesIn, settingsIn, statementIn } from './wire.ts';
 import { statementText } from './wording.ts';
@@ -13,8 +18,8 @@ export class SimulatedSocket extends EventEmitter implements ClientEnd {
   writable = true;
   destroyed = false;
   readonly #host: string;
-  readonly #sessions = Sessions.current as Sessions;
-  #session: Session | undefined;
+  readonly #sessions = DatabaseSessions.current as DatabaseSessions;
+  #session: DatabaseSession | undefined;
   #frames: Frame[] = [];
   /** The SQL of prepared statements, by their names. */
   readonly #prepared = new Map<string, string>();
@@ -38,7 +43,7 @@ export class SimulatedSocket extends EventEmitter implements ClientEnd {
     return true;
   }
 
-  #collect(frame: Frame, session: Session): void {
+  #collect(frame: Frame, session: DatabaseSession): void {
     // Flush asks for a part of an answer. Query and Sync ask for all of it.
     if (frame.type === 'H') refuse("a cursor of pg can't be simulated. Use DECLARE and FETCH");
     this.#frames.push(frame);
@@ -58,7 +63,7 @@ export class SimulatedSocket extends EventEmitter implements ClientEnd {
     this.emit('data', bytes);
   }
 
-  fail(failure: Failure): void {
+  fail(failure: ConnectionFailure): void {
     const message = ERRORS[failure];
     if (message === undefined) return this.destroy();
     const [syscall, code] = message.split(' ');
@@ -91,7 +96,7 @@ function refuse(why: string): never {
 }
 
 /** As Node words them. If the other end closes a socket, there's no error, and `pg` makes its own. */
-const ERRORS: Record<Failure, string | undefined> = {
+const ERRORS: Record<ConnectionFailure, string | undefined> = {
   'connection refused': 'connect ECONNREFUSED',
   'connection reset': 'read ECONNRESET',
   'connection timed out': 'read ETIMEDOUT',

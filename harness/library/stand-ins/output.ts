@@ -2,21 +2,21 @@
 import type fs from 'node:fs';
 import { running } from '../../engine/simulator/running.ts';
 import { withFieldNames } from '../../engine/story/field-names.ts';
-import type { Callback } from './timers.ts';
+import type { TimerCallback } from './timers.ts';
 
 /** The file descriptors of stdout and stderr. */
 export const OUTPUT_FDS: ReadonlySet<unknown> = new Set([1, 2]);
 
 /** Stand-ins for `fs.write` and `fs.writeSync`, which leave other files to the real functions. */
-export function outputWriters({ write, writeSync }: typeof fs): Record<string, Callback> {
+export function outputWriters({ write, writeSync }: typeof fs): Record<string, TimerCallback> {
   // Node opens these streams at their first use, which would be real I/O if a process's logger came first.
   void [process.stdout, process.stderr];
   return {
     writeSync: (fd, ...args) =>
-      OUTPUT_FDS.has(fd) ? logLines(bytesIn(args)) : (writeSync as Callback)(fd, ...args),
+      OUTPUT_FDS.has(fd) ? logLines(bytesIn(args)) : (writeSync as TimerCallback)(fd, ...args),
     write(fd, ...args) {
-      if (!OUTPUT_FDS.has(fd)) return (write as Callback)(fd, ...args);
-      const done = args.pop() as Callback;
+      if (!OUTPUT_FDS.has(fd)) return (write as TimerCallback)(fd, ...args);
+      const done = args.pop() as TimerCallback;
       const written = logLines(bytesIn(args));
       // No timer: a crash would cancel it, and a logger that all runs share would wait for ever.
       return queueMicrotask(() => done(null, written, args[0]));

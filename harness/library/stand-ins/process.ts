@@ -4,7 +4,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { culprit, inHandler, running } from '../../engine/simulator/running.ts';
 import { refusal, captureCallSite } from '../outside.ts';
-import type { Callback } from './timers.ts';
+import type { TimerCallback } from './timers.ts';
 import { isSimulated } from './stand-ins.ts';
 
 /**
@@ -21,7 +21,7 @@ export function standInForProcess(): () => void {
       realExit(code || 1);
     },
     abort: () => crash('process.abort()'),
-    kill: inHandlers('kill', kill as Callback),
+    kill: inHandlers('kill', kill as TimerCallback),
     // Node's own `exit` ends in this function. A module may have kept that one when it loaded.
     reallyExit(code: number) {
       Reflect.set(process, '_exiting', false);
@@ -60,8 +60,8 @@ let isTurning = false;
 /** Taken now, because a test may install fake timers. */
 const realImmediate = setImmediate;
 
-function inHandlers(name: string, simulated: Callback): Callback {
-  const real = Reflect.get(process, name) as Callback;
+function inHandlers(name: string, simulated: TimerCallback): TimerCallback {
+  const real = Reflect.get(process, name) as TimerCallback;
   return (...args) => (running.handler === '' ? real : simulated).apply(process, args);
 }
 

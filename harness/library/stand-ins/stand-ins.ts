@@ -13,7 +13,7 @@ import { allowSyncResources } from '../outside.ts';
 import { CODECS, codecStream } from './compression.ts';
 import { outputWriters } from './output.ts';
 import { subtle } from './subtle.ts';
-import { type Callback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
+import { type TimerCallback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
 
 /**
  * Gives code that was written for Node the clock, the timers and the random numbers of the process that calls it. Returns
@@ -39,14 +39,14 @@ const now = (): number => dateOf(host());
 const monotonicMs = (): number => host().now() - host().clock.offsetMs;
 const below = (n: number): number => Math.floor(host().random() * n);
 
-function soon(call: Callback, ...args: unknown[]): void {
+function soon(call: TimerCallback, ...args: unknown[]): void {
   void Promise.resolve().then(() => call(...args));
 }
 
 /** The queue of `process.nextTick`. The promise tells whose callback it is. */
 export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
 
-function nextTick(call: Callback, ...args: unknown[]): void {
+function nextTick(call: TimerCallback, ...args: unknown[]): void {
   const run = () => void new Promise((resolve) => resolve(call(...args)));
   ticks.push({ promise: Promise.resolve(), run: AsyncResource.bind(run) });
 }
@@ -77,9 +77,9 @@ function randomInt(min: number, max?: number): number {
 }
 
 /** If the last argument is a callback, that gets the result in a later step. */
-function withCallback(draw: (...args: never[]) => unknown): Callback {
+function withCallback(draw: (...args: never[]) => unknown): TimerCallback {
   return (...args) => {
-    const callback = typeof args.at(-1) === 'function' && (args.pop() as Callback);
+    const callback = typeof args.at(-1) === 'function' && (args.pop() as TimerCallback);
     const result = draw(...(args as never[]));
     return callback ? void callbackTimers.setImmediate(callback, null, result) : result;
   };
@@ -99,7 +99,7 @@ export function replace(
   standIns: Record<string, (...args: never[]) => unknown>,
 ): void {
   for (const [key, simulated] of Object.entries(standIns)) {
-    const value = new Proxy(Reflect.get(owner, key) as Callback, {
+    const value = new Proxy(Reflect.get(owner, key) as TimerCallback, {
       apply: (real, self, args) => Reflect.apply(isSimulated() ? simulated : real, self, args),
     });
     Reflect.set(owner, key, value);
@@ -108,7 +108,7 @@ export function replace(
 
 function allowComputing(owner: object, names: RegExp): void {
   for (const name of Object.keys(owner).filter((key) => names.test(key))) {
-    const real = Reflect.get(owner, name) as Callback;
+    const real = Reflect.get(owner, name) as TimerCallback;
     replace(owner, { [name]: (...args) => allowSyncResources(() => real(...args)) });
   }
 }

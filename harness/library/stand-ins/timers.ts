@@ -4,7 +4,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { withoutStack } from '../../engine/simulator/stack.ts';
 
-export type Callback = (...args: unknown[]) => unknown;
+export type TimerCallback = (...args: unknown[]) => unknown;
 type Options = { readonly signal?: AbortSignal };
 
 /** Node's `Timeout` and `Immediate`, as a timer of the process that is running. */
@@ -20,7 +20,7 @@ class Timer {
   #isClosed = false;
   #hasRef = true;
 
-  constructor(call: Callback, args: readonly unknown[], ms: number, repeats = false) {
+  constructor(call: TimerCallback, args: readonly unknown[], ms: number, repeats = false) {
     // Node throws its own error.
     if (typeof call !== 'function') realSetTimeout(call);
     // It carries the stores of AsyncLocalStorage to the callback.
@@ -100,10 +100,11 @@ function clear(timer?: Timer | number | string | null): void {
 }
 
 export const callbackTimers = {
-  setTimeout: (call: Callback, ms: number, ...args: unknown[]) => new Timer(call, args, delay(ms)),
-  setInterval: (call: Callback, ms: number, ...args: unknown[]) =>
+  setTimeout: (call: TimerCallback, ms: number, ...args: unknown[]) =>
+    new Timer(call, args, delay(ms)),
+  setInterval: (call: TimerCallback, ms: number, ...args: unknown[]) =>
     new Timer(call, args, delay(ms), true),
-  setImmediate: (call: Callback, ...args: unknown[]) => new Timer(call, args, 0),
+  setImmediate: (call: TimerCallback, ...args: unknown[]) => new Timer(call, args, 0),
   clearTimeout: clear,
   clearInterval: clear,
   clearImmediate: clear,

@@ -1,7 +1,7 @@
 // Points out an exhausted pool and a transaction that's left open, whose rows would look like routine otherwise.
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 import { envelopeOf, requestOf } from './exchanges.ts';
-import type { Row } from './rows.ts';
+import type { TimelineRow } from './rows.ts';
 
 /** A database connection. Requests are named as by `requestOf`. */
 interface Connection {
@@ -11,7 +11,10 @@ interface Connection {
 }
 
 /** The rows with remarks on open transactions. Only one of each sort becomes a clue, since a pool may have many. */
-export function withConnectionClues(rows: readonly Row[], trace: Trace): readonly Row[] {
+export function withConnectionClues(
+  rows: readonly TimelineRow[],
+  trace: Trace,
+): readonly TimelineRow[] {
   const { connections, leftOpen, nested } = followTransactions(trace);
   const lastNested = [...nested].at(-1);
   const clues: readonly string[] = lastNested ?? leftOpen.slice(0, 1);

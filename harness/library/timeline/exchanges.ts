@@ -1,7 +1,7 @@
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
-import type { Envelope } from '../service.ts';
+import type { ServiceMessage } from '../service.ts';
 
-export function envelopeOf(event: TraceEvent): Partial<Envelope> {
+export function envelopeOf(event: TraceEvent): Partial<ServiceMessage> {
   return Object('message' in event ? event.message : undefined);
 }
 

@@ -7,16 +7,16 @@
 import type { RunFailure } from '../../engine/guarantee/failure.ts';
 import { addTo } from './exchanges.ts';
 import type { Round } from './rounds.ts';
-import type { Row } from './rows.ts';
+import type { TimelineRow } from './rows.ts';
 import { countOccurrences, maskNumbers, toTemplates } from './templates.ts';
 
 /** The indexes of the events at which a check failed (`marks`), and its message. */
-export type Violation = Pick<RunFailure, 'marks' | 'sentence'>;
+export type MarkedFailure = Pick<RunFailure, 'marks' | 'sentence'>;
 
 /** A row that stays after folding. */
-export interface RankedRow extends Row {
+export interface RankedRow extends TimelineRow {
   /** The later rows that it stands for. */
-  readonly repeats: Row[];
+  readonly repeats: TimelineRow[];
   /** One of `RANKS`. */
   readonly rank: number;
   /** How many rows of the run read like it, apart from numbers. */
@@ -45,9 +45,9 @@ export const RANKS = {
  * rare, or if a request got another answer than the time before. So a transaction that did work keeps its `begin`.
  */
 export function foldRepeats(
-  rows: readonly Row[],
+  rows: readonly TimelineRow[],
   rounds: readonly Round[],
-  { marks, sentence }: Violation,
+  { marks, sentence }: MarkedFailure,
 ): readonly RankedRow[] {
   const marked = rows.filter(
     ({ event, step }) => marks.includes(event.index) || marks.includes(step.index),
@@ -113,7 +113,7 @@ export function foldRepeats(
   return rows.flatMap((_, rowIndex) => kept.get(rowIndex) ?? []);
 }
 
-interface ClassifiedRow extends Row {
+interface ClassifiedRow extends TimelineRow {
   readonly rowIndex: number;
   readonly template: string;
   readonly frequency: number;
@@ -123,7 +123,7 @@ interface ClassifiedRow extends Row {
   readonly isRareChange: boolean;
 }
 
-function classifyRows(rows: readonly Row[], failureText: string): readonly ClassifiedRow[] {
+function classifyRows(rows: readonly TimelineRow[], failureText: string): readonly ClassifiedRow[] {
   const texts = rows.map(({ who, text, answer = '' }) => `${who} ${text} ${answer}`);
   const templates = toTemplates(texts, failureText);
   const maskedTexts = texts.map(maskNumbers);
@@ -154,7 +154,7 @@ function frequencies(texts: readonly string[]): (rowIndex: number) => number {
   return (rowIndex) => counts.get(texts[rowIndex] as string) as number;
 }
 
-const NEVER_ROUTINE = new Set<Row['kind']>(['fault', 'clue', 'call']);
-const EVENTFUL_KINDS = new Set<Row['kind']>([...NEVER_ROUTINE, 'mishap', 'state']);
+const NEVER_ROUTINE = new Set<TimelineRow['kind']>(['fault', 'clue', 'call']);
+const EVENTFUL_KINDS = new Set<TimelineRow['kind']>([...NEVER_ROUTINE, 'mishap', 'state']);
 /** What happens only twice is often the bug. */
 const MIN_REPEATS = 3;

@@ -1,6 +1,10 @@
 // Turns a run's events into the rows of a timeline, such as `shop→billing  POST /charges #1 ⇒ 201`. A message gets its
 // row where it arrives, and shares it with an immediate answer. Changed fields get rows of their own.
-import { changedFields, type FieldChange, type Fields } from '../../engine/simulator/changes.ts';
+import {
+  changedFields,
+  type FieldChange,
+  type FieldCopies,
+} from '../../engine/simulator/changes.ts';
 import { show } from '../../engine/simulator/show.ts';
 import { STEPS, type Trace, type TraceEvent } from '../../engine/simulator/trace.ts';
 import { differences } from '../../engine/story/changed.ts';
@@ -10,7 +14,7 @@ import { words } from '../../engine/story/words.ts';
 import { envelopeOf, type Exchanges } from './exchanges.ts';
 import { findOrigins } from './origins.ts';
 
-export interface Row {
+export interface TimelineRow {
   readonly event: TraceEvent;
   /** The delivery, timeout or call whose handler caused `event`, or else `event` itself. */
   readonly step: TraceEvent;
@@ -23,17 +27,17 @@ export interface Row {
   readonly answer?: string | undefined;
 }
 
-type RowContent = Pick<Row, 'kind' | 'text'> & Partial<Row>;
+type RowContent = Pick<TimelineRow, 'kind' | 'text'> & Partial<TimelineRow>;
 
 /** All rows of a run, in order. The events in `marks`, at which the check failed, always get one. */
 export function rowsOf(
   trace: Trace,
   exchanges: Exchanges,
   marks: readonly number[],
-): readonly Row[] {
+): readonly TimelineRow[] {
   const origins = findOrigins(trace);
   const promptAnswers = new Set<TraceEvent | undefined>();
-  const lastFields = new Map<string, Fields>();
+  const lastFields = new Map<string, FieldCopies>();
   const lastWritten = new Map<string, unknown>();
   const messageLabel = (event: TraceEvent) =>
     label('message' in event && event.message, trace.says);
@@ -174,7 +178,7 @@ const EVENTS_WITHOUT_ROW = new Set<TraceEvent['kind']>([
   'timer-cancel',
   'flush',
 ]);
-const ROW_KIND_BY_EVENT: Partial<Record<TraceEvent['kind'], Row['kind']>> = {
+const ROW_KIND_BY_EVENT: Partial<Record<TraceEvent['kind'], TimelineRow['kind']>> = {
   note: 'note',
   log: 'detail',
   append: 'detail',

@@ -5,7 +5,7 @@ import { shorten, wrap } from '../../engine/text/wrap.ts';
 import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
-import { foldRepeats, type RankedRow, RANKS, type Violation } from './folding.ts';
+import { foldRepeats, type RankedRow, RANKS, type MarkedFailure } from './folding.ts';
 import { roundsIn } from './rounds.ts';
 import { rowsOf } from './rows.ts';
 
@@ -19,7 +19,7 @@ export class Timeline {
   /** The number of rows that were folded away. */
   readonly folded: number;
 
-  constructor(trace: Trace, exchanges: Exchanges, violation: Violation, width: number) {
+  constructor(trace: Trace, exchanges: Exchanges, violation: MarkedFailure, width: number) {
     const { marks } = violation;
     const all = withConnectionClues(rowsOf(trace, exchanges, marks), trace);
     const folded = foldRepeats(all, roundsIn(trace, exchanges), violation);

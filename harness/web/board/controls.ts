@@ -1,10 +1,10 @@
 // The buttons for the moves that happen at one process: its timeouts, its crash or restart, and its requests.
-import type { Position } from '../game/position.ts';
+import type { GamePosition } from '../game/position.ts';
 import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';
 import type { ProcessNow } from '../space-time/moments.ts';
 import { firstTimer } from './figures.ts';
-import type { Values } from './values.ts';
+import type { ValueChips } from './values.ts';
 
 /** Short buttons stand beside the disc. Those that take a sentence stand below the messages, the rare ones last. */
 type Place = 'timers' | 'power' | 'requests' | 'rare';
@@ -17,8 +17,8 @@ export interface Controls extends Readonly<Record<Place, readonly Html[]>> {
 export function controlsOf(
   id: string,
   process: ProcessNow,
-  { trace, choices = [], faults = [], timeouts = [] }: Position,
-  values: Values,
+  { trace, choices = [], faults = [], timeouts = [] }: GamePosition,
+  values: ValueChips,
 ): Controls {
   const moves = [...new Set([...choices, ...faults])].filter(
     (move) => ownerOf(move, trace.processes) === id && !move.startsWith(`${id} → `),

@@ -1,14 +1,14 @@
 // A position as markup. It's the same for every size of the board, because only the style sheet arranges it.
 import { isSaidIn, processesIn } from '../../engine/story/naming.ts';
-import type { Position } from '../game/position.ts';
+import type { GamePosition } from '../game/position.ts';
 import { type Html, html } from '../html.ts';
 import { stepOf } from '../space-time/layout.ts';
-import type { Moment, ProcessNow } from '../space-time/moments.ts';
+import type { RunMoment, ProcessNow } from '../space-time/moments.ts';
 import { controlsOf } from './controls.ts';
-import type { Figures } from './figures.ts';
+import type { ProcessFigures } from './figures.ts';
 import { drawMessage, waitingMessages } from './inbox.ts';
 
-export function drawPosition(position: Position, figures: Figures): Html {
+export function drawPosition(position: GamePosition, figures: ProcessFigures): Html {
   const { trace, cursor, since = cursor + 1, clients, violation } = position;
   const { moments, logs, values } = figures;
   const [now, before] = [moments.after(cursor), moments.after(Math.min(cursor, since - 1))];
@@ -82,7 +82,10 @@ export function drawPosition(position: Position, figures: Figures): Html {
 }
 
 /** Clients sit on both sides of the servers, because they're usually rivals for them. */
-export function seatingOrder({ trace: { processes }, clients = [] }: Position): readonly string[] {
+export function seatingOrder({
+  trace: { processes },
+  clients = [],
+}: GamePosition): readonly string[] {
   const outer = processes.filter((id) => clients.includes(id));
   return outer.toSpliced(
     Math.ceil(outer.length / 2),
@@ -92,7 +95,11 @@ export function seatingOrder({ trace: { processes }, clients = [] }: Position): 
 }
 
 /** The processes that a violation names. If there are none, it's about those whose notes it repeats, or the last to act. */
-function namedIn(violation: string, { trace, cursor }: Position, now: Moment): readonly string[] {
+function namedIn(
+  violation: string,
+  { trace, cursor }: GamePosition,
+  now: RunMoment,
+): readonly string[] {
   const named = processesIn(violation, trace.processes);
   if (named.length > 0) return named;
   const quoted = trace.processes.filter((id) => {
@@ -103,7 +110,10 @@ function namedIn(violation: string, { trace, cursor }: Position, now: Moment): r
 }
 
 /** The label for the arrow of the message that ended the game, if the last move delivered just that one. */
-function fatalMessage({ trace: { entries }, cursor, since }: Position, { values }: Figures): Html {
+function fatalMessage(
+  { trace: { entries }, cursor, since }: GamePosition,
+  { values }: ProcessFigures,
+): Html {
   const last = entries[cursor];
   const move = last ? entries.slice(since ?? stepOf(last), cursor + 1) : [];
   const [delivery, ...others] = move.filter(({ kind }) => kind === 'deliver');

@@ -6,7 +6,7 @@ import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';
 import { Moments, type ProcessNow } from '../space-time/moments.ts';
 import { Logs } from './logs.ts';
-import { Values } from './values.ts';
+import { ValueChips } from './values.ts';
 
 interface DiscOptions {
   readonly headingLevel: number;
@@ -23,10 +23,10 @@ interface StateOptions {
 }
 
 /** Draws a run's processes for the board and the cluster: each is a disc inside its timer's ring, and lines of state. */
-export class Figures {
+export class ProcessFigures {
   readonly trace: TraceData;
   readonly moments: Moments;
-  readonly values: Values;
+  readonly values: ValueChips;
   readonly logs: Logs;
   /** The length of the longest name. The discs are sized for it. */
   readonly letters: number;
@@ -36,7 +36,7 @@ export class Figures {
   constructor(trace: TraceData) {
     this.trace = trace;
     this.moments = new Moments(trace);
-    this.values = new Values(trace);
+    this.values = new ValueChips(trace);
     this.logs = new Logs(trace, this.values);
     this.letters = Math.max(0, ...trace.processes.map(({ length }) => length));
     this.hasViews = trace.entries.some(({ stands }) => stands);

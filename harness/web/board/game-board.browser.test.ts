@@ -8,7 +8,7 @@ import { bundleScript } from '../../workspace/build/page-script.ts';
 import { pageStyle } from '../../workspace/build/page-style.ts';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
-import type { Position } from '../game/position.ts';
+import type { GamePosition } from '../game/position.ts';
 import type { GameBoard } from './game-board.ts';
 
 /** The boxes that a game's screen has for its board at 1366×768 and at 390×750. */
@@ -36,7 +36,7 @@ describe.skipIf(lacksChromium)(`the board${ifSkipped}`, () => {
   });
   afterAll(() => browser.close());
 
-  const show = (position: Position, screen = LAPTOP) =>
+  const show = (position: GamePosition, screen = LAPTOP) =>
     page.evaluate(
       ({ json, box }) => {
         const board = document.querySelector<GameBoard>('game-board')!;

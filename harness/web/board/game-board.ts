@@ -1,7 +1,7 @@
 import { closest } from '../dom.ts';
-import type { Position } from '../game/position.ts';
+import type { GamePosition } from '../game/position.ts';
 import { drawPosition, seatingOrder } from './draw-position.ts';
-import { Figures } from './figures.ts';
+import { ProcessFigures } from './figures.ts';
 import { BOARD_STYLE } from './style.ts';
 import { drawBracket, drawFatalRoute, drawRoute } from './wires.ts';
 
@@ -15,7 +15,7 @@ export class GameBoard extends HTMLElement {
   readonly #root = this.attachShadow({ mode: 'open' });
   readonly #board = Object.assign(document.createElement('div'), { id: 'board', tabIndex: -1 });
   #shown:
-    | { readonly position: Position; readonly figures: Figures; readonly markup: string }
+    | { readonly position: GamePosition; readonly figures: ProcessFigures; readonly markup: string }
     | undefined;
   /** Where the player was last, so that the focus can go on from there after the board is drawn anew. */
   #place: Place | undefined;
@@ -33,10 +33,10 @@ export class GameBoard extends HTMLElement {
     void document.fonts.ready.then(() => this.#arrange());
   }
 
-  show(position: Position): void {
+  show(position: GamePosition): void {
     const old = this.#shown;
     const figures =
-      old?.figures.trace === position.trace ? old.figures : new Figures(position.trace);
+      old?.figures.trace === position.trace ? old.figures : new ProcessFigures(position.trace);
     const markup = drawPosition(position, figures).text;
     this.#shown = { position, figures, markup };
     if (markup === old?.markup) return;
@@ -199,7 +199,11 @@ interface Place {
 }
 
 /** The height of a process's row, compared with a plain one. It goes by what is known from the start of a game. */
-function rowShare(id: string, { trace, clients }: Position, { logs, hasViews }: Figures): number {
+function rowShare(
+  id: string,
+  { trace, clients }: GamePosition,
+  { logs, hasViews }: ProcessFigures,
+): number {
   if (logs.owners.length > 0) return logs.owners.includes(id) ? 1.8 : 1;
   // A client gets a reply from each server at once, so it gets the room that the servers can spare.
   if (clients?.includes(id)) return trace.processes.length === 4 ? 1.5 : 1.12;

@@ -1,11 +1,11 @@
 // The messages that wait for a process, and the buttons that deliver, lose or duplicate them.
 import { deliveryName } from '../../engine/guarantee/searching/step-names.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import type { Position } from '../game/position.ts';
+import type { GamePosition } from '../game/position.ts';
 import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';
-import type { Moment } from '../space-time/moments.ts';
-import type { Values } from './values.ts';
+import type { RunMoment } from '../space-time/moments.ts';
+import type { ValueChips } from './values.ts';
 
 /** Messages that read the same are one move, so they share one place in the inbox. */
 export interface WaitingMessage {
@@ -19,8 +19,8 @@ export interface WaitingMessage {
 
 /** All messages that are on their way or that a move names, the oldest first. */
 export function waitingMessages(
-  { trace, choices = [], faults = [] }: Position,
-  { onTheWay }: Moment,
+  { trace, choices = [], faults = [] }: GamePosition,
+  { onTheWay }: RunMoment,
 ): readonly WaitingMessage[] {
   const offered = [...choices, ...faults].map((move) => move.replace(/^(lose|a copy of) /, ''));
   const sent = [...onTheWay].flatMap(([index, copies]) => {
@@ -40,8 +40,8 @@ export function waitingMessages(
 
 export function drawMessage(
   { name, from, to, label, copies }: WaitingMessage,
-  { choices = [], faults = [] }: Position,
-  values: Values,
+  { choices = [], faults = [] }: GamePosition,
+  values: ValueChips,
 ): Html {
   const moves = [...choices, ...faults];
   const count = copies > 1 ? html` <small class="copies">×${copies}</small>` : '';

@@ -1,21 +1,21 @@
 import { MAX_TOKENS, type Token } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { type Html, html } from '../html.ts';
-import type { Moment } from '../space-time/moments.ts';
+import type { RunMoment } from '../space-time/moments.ts';
 import { placesOf } from '../space-time/state-table.ts';
-import type { Values } from './values.ts';
+import type { ValueChips } from './values.ts';
 
 /** Draws replicated logs as the Raft paper does: a row of cells for each server, and a column for each index. */
 export class Logs {
   /** The processes that have an entry at some time of the run, and the servers whose log stays empty. */
   readonly owners: readonly string[];
-  readonly #values: Values;
+  readonly #values: ValueChips;
   /** The number of characters that each cell has room for. */
   readonly #longest: number;
   /** The last indexes that the run gets to. */
   readonly #places: readonly Token['place'][];
 
-  constructor(trace: TraceData, values: Values) {
+  constructor(trace: TraceData, values: ValueChips) {
     const changes = trace.entries.filter(({ stands }) => stands?.has?.some(isLogEntry));
     this.owners = trace.processes.filter((id) => {
       if (changes.length === 0) return false;
@@ -37,14 +37,14 @@ export class Logs {
   }
 
   /** All logs below each other, with the names of their servers. Entries that were different `before` are marked. */
-  table(now: Moment, before: Moment): Html {
+  table(now: RunMoment, before: RunMoment): Html {
     if (this.owners.length === 0) return html``;
     const rows = this.owners.map((id) => html`<b>${id}</b>${this.row(id, now, before)}`);
     return html`<div id="logs">${rows}</div>`;
   }
 
   /** One server's log. All rows of a moment have the same cells, so they line up even if they have to wrap. */
-  row(id: string, now: Moment, before: Moment): Html {
+  row(id: string, now: RunMoment, before: RunMoment): Html {
     if (!this.owners.includes(id)) return html``;
     const [log = [], oldLog = []] = [now, before].map((it) => it.processes.get(id)?.stands?.has);
     const cells = this.#placesAt(now, before).map((place = '') => {
@@ -71,7 +71,7 @@ export class Logs {
   }
 
   /** Short logs have all their columns from the start. Of long ones, each log's end is in sight. */
-  #placesAt({ processes }: Moment, before: Moment): readonly Token['place'][] {
+  #placesAt({ processes }: RunMoment, before: RunMoment): readonly Token['place'][] {
     if (this.#places.length < MAX_TOKENS) return this.#places;
     const views = this.owners.map((id) => processes.get(id)?.stands);
     const olds = this.owners.map((id) => before.processes.get(id)?.stands);

@@ -7,7 +7,7 @@ import { type Html, html } from '../html.ts';
  * Draws the values of a run as chips. Values get their colours and shapes in the order in which they first occur, so
  * they keep them while a game's trace grows.
  */
-export class Values {
+export class ValueChips {
   readonly #processes: readonly string[];
   /** The ranks of the entries that have competed for each index of a log. All other values are under `undefined`. */
   readonly #ranks = new Map<Token['place'], Map<string, number>>();

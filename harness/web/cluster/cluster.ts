@@ -14,7 +14,7 @@ import { CLUSTER_STYLE } from './style.ts';
  * `cluster.show(trace, cursor)` draws the moment after an entry. To follow a `<space-time>`, call it on each `moved`.
  * A third argument has the failure's sentence. It's only for watching: games are played on `<game-board>`.
  */
-export class Cluster extends HTMLElement {
+export class ClusterView extends HTMLElement {
   readonly #room = document.createElement('div');
   #scenes: Scenes | undefined;
   #drawn = '';
@@ -174,4 +174,4 @@ const [MIN_PX, MAX_PX] = [12, 19];
 const TYPEFACE = '1em Inter';
 const MOTION = { duration: 400, easing: 'ease-in-out' };
 
-customElements.define('cluster-view', Cluster);
+customElements.define('cluster-view', ClusterView);

@@ -1,18 +1,18 @@
 import type { Interval } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
-import type { Values } from '../board/values.ts';
+import type { ValueChips } from '../board/values.ts';
 import { type Html, html } from '../html.ts';
-import type { Moment } from '../space-time/moments.ts';
+import type { RunMoment } from '../space-time/moments.ts';
 
 /** Draws the intervals of all processes on one time axis, with the true time and the latest timestamps. */
 export class Intervals {
-  readonly #values: Values;
+  readonly #values: ValueChips;
   /** For each process with intervals: the most that it has at once. */
   readonly #lanes = new Map<string, number>();
   /** The times that are always on the axis. A long run has none, because its intervals would shrink to dots. */
   readonly #steadyMs: readonly number[];
 
-  constructor(trace: TraceData, values: Values) {
+  constructor(trace: TraceData, values: ValueChips) {
     this.#values = values;
     for (const { process, stands } of trace.entries) {
       const count = stands?.intervals?.length ?? 0;
@@ -25,7 +25,7 @@ export class Intervals {
     this.#steadyMs = isShort ? [first, last] : [];
   }
 
-  at({ processes }: Moment, nowMs: number): Html {
+  at({ processes }: RunMoment, nowMs: number): Html {
     if (this.#lanes.size === 0) return html``;
     const views = [...processes].flatMap(([id, { stands }]) =>
       this.#lanes.has(id) ? { id, is: '', ...stands } : [],

@@ -1,8 +1,8 @@
 // What a moment's cut links amount to.
-import type { Moment } from '../space-time/moments.ts';
+import type { RunMoment } from '../space-time/moments.ts';
 
 /** Whether a process is on the smaller side of a network partition. */
-export function isCutOff({ processes }: Moment, id: string): boolean {
+export function isCutOff({ processes }: RunMoment, id: string): boolean {
   const others = [...(processes.get(id)?.cutFrom.keys() ?? [])];
   return (
     others.length > 0 &&
@@ -14,7 +14,7 @@ export function isCutOff({ processes }: Moment, id: string): boolean {
 }
 
 /** Whether a smaller and a larger side are all there is to say about the cut links. Clients may reach both sides. */
-export function isSplitInTwo(moment: Moment, clients: readonly string[]): boolean {
+export function isSplitInTwo(moment: RunMoment, clients: readonly string[]): boolean {
   const sides = [...moment.processes]
     .filter(([id, { cutFrom }]) => cutFrom.size > 0 || !clients.includes(id))
     .map(([id, { cutFrom }]) => ({ id, cutFrom, isSmaller: isCutOff(moment, id) }));

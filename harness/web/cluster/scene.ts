@@ -5,11 +5,11 @@ import { processesIn } from '../../engine/story/naming.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';
 import type { Scene } from '../../engine/tour/director.ts';
-import { Figures } from '../board/figures.ts';
+import { ProcessFigures } from '../board/figures.ts';
 import { type Html, html } from '../html.ts';
 import { isNews } from '../space-time/state-table.ts';
 import { stepOf } from '../space-time/layout.ts';
-import type { Moment, ProcessNow } from '../space-time/moments.ts';
+import type { RunMoment, ProcessNow } from '../space-time/moments.ts';
 import { Intervals } from './intervals.ts';
 import { isCutOff, isSplitInTwo } from './partition.ts';
 
@@ -37,7 +37,7 @@ type Send = EntryData & { readonly kind: 'send' };
 
 export class Scenes {
   readonly trace: TraceData;
-  readonly #figures: Figures;
+  readonly #figures: ProcessFigures;
   readonly #intervals: Intervals;
   /** Random runs have spare processes, which never do or get anything. */
   readonly #involved: ReadonlySet<string>;
@@ -46,7 +46,7 @@ export class Scenes {
 
   constructor(trace: TraceData) {
     this.trace = trace;
-    this.#figures = new Figures(trace);
+    this.#figures = new ProcessFigures(trace);
     this.#intervals = new Intervals(trace, this.#figures.values);
     const split = this.#figures.moments.after(
       trace.entries.findIndex(({ kind }) => kind === 'cut'),
@@ -232,8 +232,8 @@ function accusedIn(sentence: string, processes: readonly string[]): readonly str
 function subjectsOf(
   caption: string | undefined,
   acted: readonly string[],
-  before: Moment,
-  now: Moment,
+  before: RunMoment,
+  now: RunMoment,
 ): readonly string[] {
   if (caption === undefined) return acted;
   // A caption may write `anna` as "Anna".

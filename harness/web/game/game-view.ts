@@ -1,5 +1,5 @@
 import type { Html, Value } from '../html.ts';
-import type { PastMove, Position } from './position.ts';
+import type { PastMove, GamePosition } from './position.ts';
 
 /** All that a `GameScreen` shows at one moment. */
 export interface GameView {
@@ -10,7 +10,7 @@ export interface GameView {
   readonly lead: Value;
   /** Stands beside the heading, such as the list of rules. */
   readonly switcher?: Html | undefined;
-  readonly position: Position;
+  readonly position: GamePosition;
   readonly moves: readonly PastMove[];
   /** Replaces the sentence about the latest move, for example with a hint. */
   readonly status?: Value | undefined;

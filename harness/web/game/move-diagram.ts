@@ -2,10 +2,10 @@ import type { TraceData } from '../../engine/story/trace-data.ts';
 import { seatingOrder } from '../board/draw-position.ts';
 import { type Html, html } from '../html.ts';
 import { hasEntry, messageOf, narrate, soleEventOf, summaryOf } from './narration.ts';
-import type { PastMove, Position } from './position.ts';
+import type { PastMove, GamePosition } from './position.ts';
 
 /** A game's moves as a sequence diagram, with a lane for each process and a row for each move. */
-export function moveDiagram(position: Position, moves: readonly PastMove[]): Html {
+export function moveDiagram(position: GamePosition, moves: readonly PastMove[]): Html {
   const trace = { ...position.trace, processes: seatingOrder(position) };
   const rows = moves.map(
     (move) =>

@@ -2,7 +2,7 @@ import type { TraceData } from '../../engine/story/trace-data.ts';
 import type { FollowedDetour } from '../../engine/tour/detour.ts';
 
 /** One moment of a game, and the moves that are possible in it. Moves go by their names (`step-names.ts`). */
-export interface Position {
+export interface GamePosition {
   readonly trace: TraceData;
   /** The board shows the moment after this entry. */
   readonly cursor: number;
@@ -25,7 +25,7 @@ export interface Position {
 /** Sorts the possible moves of a tour's game into the lists of a position. */
 export function movesOnBoard(
   moves: FollowedDetour['moves'],
-): Pick<Position, 'choices' | 'faults' | 'timeouts'> {
+): Pick<GamePosition, 'choices' | 'faults' | 'timeouts'> {
   const named = (...kinds: readonly string[]) => [
     ...new Set(moves.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
   ];

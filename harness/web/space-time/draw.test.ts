@@ -6,7 +6,7 @@ import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
 import { Causes } from '../../engine/story/causes.ts';
 import { draw, heightOf, rowsBetween, type Viewport, yOf } from './draw.ts';
 import { cities, gossip } from './gossip-run.ts';
-import { Layout } from './layout.ts';
+import { DiagramLayout } from './layout.ts';
 import { livesOf } from './lives.ts';
 
 function run(faults: FaultPlan = []): TraceData {
@@ -16,7 +16,7 @@ function run(faults: FaultPlan = []): TraceData {
 function sight(data: TraceData, some: Partial<Viewport> = {}): Viewport {
   const none = new Set<string>();
   const filter = { hiddenProcesses: none, hiddenTypes: none, disk: true, timers: false };
-  const layout = new Layout(data, filter);
+  const layout = new DiagramLayout(data, filter);
   return {
     data,
     layout,

@@ -1,13 +1,13 @@
 import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import type { Arrow, Layout } from './layout.ts';
+import type { Arrow, DiagramLayout } from './layout.ts';
 import type { Lives, Stretch } from './lives.ts';
 
 /** Everything that the picture depends on. */
 export interface Viewport {
   readonly data: TraceData;
-  readonly layout: Layout;
+  readonly layout: DiagramLayout;
   readonly lives: Lives;
   readonly width: number;
   readonly cursor: number;

@@ -5,7 +5,7 @@ import type { FaultPlan } from '../../engine/faults/plan.ts';
 import { simulate } from '../../engine/faults/simulate.ts';
 import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
 import { cities, gossip } from './gossip-run.ts';
-import { type Filter, Layout } from './layout.ts';
+import { type Filter, DiagramLayout } from './layout.ts';
 
 const all: Filter = {
   hiddenProcesses: new Set(),
@@ -20,7 +20,7 @@ function run(faults: FaultPlan = []): TraceData {
 
 /** The rows, and behind each in brackets what else stands on it. */
 function rows(data: TraceData, filter: Partial<Filter> = {}): readonly string[] {
-  const layout = new Layout(data, { ...all, ...filter });
+  const layout = new DiagramLayout(data, { ...all, ...filter });
   return layout.rows.map((own, row) => {
     const also = data.entries.filter(({ index }) => index !== own && layout.rowOf[index] === row);
     const names = also.map(({ kind }) => kind).join(' ');
@@ -62,7 +62,7 @@ describe('rows', () => {
 
 describe('arrows', () => {
   test('lead from the row of the send to the row of the arrival', () => {
-    const { arrows, columns } = new Layout(run(), all);
+    const { arrows, columns } = new DiagramLayout(run(), all);
     expect(columns).toEqual(['athens', 'byzantium', 'corinth']);
     expect(arrows[0]).toMatchObject({
       fromColumn: 0,
@@ -79,11 +79,11 @@ describe('arrows', () => {
       { kind: 'lose', from: 'athens', to: 'byzantium', nth: 1 },
       { kind: 'duplicate', from: 'athens', to: 'corinth', nth: 1, afterMs: 5 },
     ];
-    const { arrows } = new Layout(run(faults), all);
+    const { arrows } = new DiagramLayout(run(faults), all);
     expect(arrows.filter(({ lost }) => lost)).toHaveLength(1);
     expect(arrows.filter(({ again }) => again)).toHaveLength(1);
     const world = simulate({ processes: cities }).call('athens', 'hears', (city) => city.tell());
-    const onTheWay = new Layout(traceData(world.trace, []), all).arrows;
+    const onTheWay = new DiagramLayout(traceData(world.trace, []), all).arrows;
     expect(onTheWay.map(({ end }) => end)).toEqual([undefined, undefined]);
   });
 
@@ -91,7 +91,7 @@ describe('arrows', () => {
     const plans = faultPlans({ processes: Object.keys(cities) });
     fc.assert(
       fc.property(plans, fc.nat(40), fc.nat(10), (faults, first, more) => {
-        const layout = new Layout(run(faults), all);
+        const layout = new DiagramLayout(run(faults), all);
         const last = first + more;
         const crossing = layout.arrows.filter(
           ({ fromRow, toRow }) => fromRow <= last && toRow >= first,
@@ -105,7 +105,7 @@ describe('arrows', () => {
 });
 
 test('finds the next visible entry', () => {
-  const layout = new Layout(run(), { ...all, hiddenProcesses: new Set(['athens']) });
+  const layout = new DiagramLayout(run(), { ...all, hiddenProcesses: new Set(['athens']) });
   const first = layout.shownFrom(0, 1);
   expect(first).toBe(layout.rows[0]);
   expect(layout.shownFrom(first! - 1, -1)).toBeUndefined();

@@ -25,7 +25,7 @@ export interface Arrow {
 }
 
 /** The position of everything in the picture. Each event has a row, and each process has a column. */
-export class Layout {
+export class DiagramLayout {
   readonly columns: readonly string[];
   /** The entry of each row. */
   readonly rows: readonly number[];

@@ -3,7 +3,7 @@ import type { FaultPlan } from '../../engine/faults/plan.ts';
 import { simulate } from '../../engine/faults/simulate.ts';
 import { traceData } from '../../engine/story/trace-data.ts';
 import { cities, gossip } from './gossip-run.ts';
-import { Layout } from './layout.ts';
+import { DiagramLayout } from './layout.ts';
 import { livesOf } from './lives.ts';
 
 const everything = {
@@ -16,7 +16,7 @@ const everything = {
 /** Each stretch with the words of the rows between which it lies. */
 function stretches(faults: FaultPlan): { lives: readonly string[]; cuts: readonly string[] } {
   const data = traceData(gossip(simulate({ processes: cities, faults })).trace, []);
-  const layout = new Layout(data, everything);
+  const layout = new DiagramLayout(data, everything);
   const { lives, cuts } = livesOf(data, layout);
   const row = (i: number) => data.entries[layout.rows[i] ?? -1]?.words ?? 'the end';
   const text = (stretch: { column: number; fromRow: number; toRow: number; look: unknown }) =>

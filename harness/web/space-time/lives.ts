@@ -1,6 +1,6 @@
 import { type Life, LIFE_AFTER } from '../../engine/story/life.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
-import type { Layout } from './layout.ts';
+import type { DiagramLayout } from './layout.ts';
 
 /** A stretch of a lifeline that looks the same, from row to row. */
 export interface Stretch<Look> {
@@ -20,7 +20,7 @@ export interface Lives {
   readonly cuts: readonly Stretch<number>[];
 }
 
-export function livesOf({ processes, entries }: TraceData, layout: Layout): Lives {
+export function livesOf({ processes, entries }: TraceData, layout: DiagramLayout): Lives {
   const column = new Map(layout.columns.map((id, i) => [id, i]));
   const lives = new Stretches<Life>();
   const cuts = new Stretches<number | undefined>();

@@ -3,13 +3,13 @@ import type { FaultPlan } from '../../engine/faults/plan.ts';
 import { simulate } from '../../engine/faults/simulate.ts';
 import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
 import { cities, gossip } from './gossip-run.ts';
-import { type Moment, Moments } from './moments.ts';
+import { type RunMoment, Moments } from './moments.ts';
 
 function run(faults: FaultPlan = []): TraceData {
   return traceData(gossip(simulate({ processes: cities, faults })).trace, []);
 }
 
-function after(data: TraceData, words: string, at?: string): Moment {
+function after(data: TraceData, words: string, at?: string): RunMoment {
   const found = data.entries.find(
     (entry) => entry.words === words && [undefined, entry.process].includes(at),
   );

@@ -3,7 +3,7 @@ import { type Life, LIFE_AFTER } from '../../engine/story/life.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 
 /** The state of all processes and messages after an entry, as far as the trace shows it. */
-export interface Moment {
+export interface RunMoment {
   readonly processes: ReadonlyMap<string, ProcessNow>;
   /** The messages on their way: the index of each send, and the number of copies. */
   readonly onTheWay: ReadonlyMap<number, number>;
@@ -61,7 +61,7 @@ export class Moments {
   }
 
   /** The moment after an entry. With -1, it's the one before the first. */
-  after(index: number): Moment {
+  after(index: number): RunMoment {
     const nth = Math.max(0, Math.floor(index / EVERY));
     const state = this.#kept[nth]?.copy() ?? new State(this.#data.processes);
     for (let i = nth * EVERY; i <= index; i++) state.apply(this.#data.entries[i] as EntryData);
@@ -80,7 +80,7 @@ interface Kept extends ProcessNow {
   readonly cutFrom: Map<string, number>;
 }
 
-class State implements Moment {
+class State implements RunMoment {
   readonly processes: Map<string, Kept>;
   readonly onTheWay: Map<number, number>;
 

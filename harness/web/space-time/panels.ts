@@ -3,7 +3,7 @@ import type { Causes } from '../../engine/story/causes.ts';
 import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { colourOf } from './draw.ts';
-import type { Moment, ProcessNow } from './moments.ts';
+import type { RunMoment, ProcessNow } from './moments.ts';
 
 /** The panel for the entry at the cursor, with its cause and its effects. */
 export function entryPanel(data: TraceData, causes: Causes, cursor: number): string {
@@ -30,7 +30,7 @@ export function entryPanel(data: TraceData, causes: Causes, cursor: number): str
 }
 
 /** The panel with the state of every process after the entry at the cursor. Changes are highlighted. */
-export function momentPanel(data: TraceData, moment: Moment, cursor: number): string {
+export function momentPanel(data: TraceData, moment: RunMoment, cursor: number): string {
   const going = [...moment.onTheWay.keys()];
   return [
     ...data.processes.map((id) =>

@@ -1,7 +1,7 @@
 import { Causes } from '../../engine/story/causes.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { draw, heightOf, ROW, type Viewport, widthOf, xOf, yOf } from './draw.ts';
-import { type Filter, Layout } from './layout.ts';
+import { type Filter, DiagramLayout } from './layout.ts';
 import { type Lives, livesOf } from './lives.ts';
 
 /** The elements that hold the picture: a box that scrolls, in it a sheet of the whole height, and the SVG. */
@@ -22,7 +22,7 @@ export class Picture {
   readonly causes: Causes;
   readonly #frame: Frame;
   readonly #moved: () => void;
-  #layout!: Layout;
+  #layout!: DiagramLayout;
   #lives!: Lives;
   #cursor: number;
   #pointedAt: number | undefined;
@@ -46,7 +46,7 @@ export class Picture {
     return this.#cursor;
   }
 
-  get layout(): Layout {
+  get layout(): DiagramLayout {
     return this.#layout;
   }
 
@@ -73,7 +73,7 @@ export class Picture {
 
   #choose(filter: Filter): void {
     const { sheet, scale } = this.#frame;
-    this.#layout = new Layout(this.data, filter);
+    this.#layout = new DiagramLayout(this.data, filter);
     this.#lives = livesOf(this.data, this.#layout);
     this.#cursor = this.#shownNear(this.#cursor);
     const { rows, columns } = this.#layout;

@@ -2,7 +2,7 @@ import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { MAX_TOKENS, type ProcessView, type Token } from '../../engine/story/formatter.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import { Values } from '../board/values.ts';
+import { ValueChips } from '../board/values.ts';
 import { stepOf } from './layout.ts';
 import { Moments } from './moments.ts';
 import { CROWN, type Shape } from '../shapes.ts';
@@ -11,7 +11,7 @@ import { CROWN, type Shape } from '../shapes.ts';
 export class StateTable {
   readonly #data: TraceData;
   readonly #moments: Moments;
-  readonly #values: Values;
+  readonly #values: ValueChips;
   /** The processes that use timers. */
   readonly #timed: ReadonlySet<string>;
 
@@ -21,7 +21,7 @@ export class StateTable {
     );
     this.#data = data;
     this.#moments = new Moments(data);
-    this.#values = new Values(data);
+    this.#values = new ValueChips(data);
   }
 
   /** A table for the moment after an entry, in which the changes of its step are marked. Empty if nobody has a state. */

@@ -1,10 +1,10 @@
 import { escape } from '../../engine/text/escape.ts';
 import { type Retelling, turnsUntil } from './storyboard.ts';
 import { shapeOf, token } from './tokens.ts';
-import { HEIGHT, type View, WIDTH } from './view.ts';
+import { HEIGHT, type StageView, WIDTH } from './view.ts';
 
 /** What happened to each person, and the messages between them. Time runs right, as in the still pictures. */
-export function lifelines(view: View): string {
+export function lifelines(view: StageView): string {
   const { cast, now, stop, isThere, flights } = view;
   const had = cast.people.flatMap((id) => (now[id]?.had ?? []).map((each) => ({ id, ...each })));
   const columns = had.map(({ index }) => index).toSorted((a, b) => a - b);
@@ -55,7 +55,7 @@ export function lifelines(view: View): string {
 type Place = readonly [x: number, y: number];
 
 /** Joins the last two values with a line and the stop's word. An arrow would look like another message. */
-function comparison({ stop, now, isThere }: View, places: readonly Place[]): string {
+function comparison({ stop, now, isThere }: StageView, places: readonly Place[]): string {
   const [a, b] = places.slice(-2);
   if (stop.order === undefined || !isThere || a === undefined || b === undefined) return '';
   const { look = '', word } = stop.order(now);
@@ -71,7 +71,7 @@ function pathBetween([x1, y1]: Place, [x2, y2]: Place): string {
 }
 
 /** Whose turn it was, and for how long, from left to right. */
-export function turnLines(telling: Retelling, view: View): string {
+export function turnLines(telling: Retelling, view: StageView): string {
   const { cast, stop, index } = view;
   const ids = cast.people.length > 0 ? cast.people : cast.servers;
   const x = (at: number) => Math.round(TURN.left + ((WIDTH - TURN.left) * at) / stop.at);

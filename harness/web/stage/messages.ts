@@ -7,13 +7,13 @@ import {
   JUST_LEFT_MS,
   placeX,
   radiusIn,
-  type View,
+  type StageView,
   viewOf,
   xOf,
 } from './view.ts';
 
 /** The messages on their way, over the lines that they still have to go. */
-export function flying(view: View): string {
+export function flying(view: StageView): string {
   const { at, cast, stop, now, isThere, flights } = view;
   const all = flights.filter((flight) => isFlying(view, flight));
   // Answers matter more than the questions that are still on their way.
@@ -42,7 +42,7 @@ export function flying(view: View): string {
 }
 
 /** The way of a message that ended since the stop before, so that a still picture says what moved. */
-export function trail(view: View, flight: Flight): string {
+export function trail(view: StageView, flight: Flight): string {
   const { since, index, stop, cast, now, cuts } = view;
   const { end, value, from, to } = flight;
   if (end === undefined || end.index <= since || end.index > index) return '';
@@ -72,13 +72,13 @@ function stopped([x1, y1, x2, y2]: Way, part: number): string {
 }
 
 /** Answers come to the middle, so what's stopped begins beside them. */
-function aside({ stop }: View, { to }: Pick<Flight, 'to'>, [x1, y1, x2, y2]: Way): Way {
+function aside({ stop }: StageView, { to }: Pick<Flight, 'to'>, [x1, y1, x2, y2]: Way): Way {
   const side = stop.counts === true && !stop.on.includes(to) ? (x2 < x1 ? -110 : 110) : 0;
   return [x1 + side, y1, x2, y2];
 }
 
 /** The links that are cut at the moment: from somebody above, or a wall between servers. */
-export function cutLinks(view: View): string {
+export function cutLinks(view: StageView): string {
   const { stop, cast, cuts } = view;
   const { servers } = cast;
   if (cuts.size === 0) return '';
@@ -122,7 +122,7 @@ export function legsTo(telling: Retelling, which: number): readonly (readonly [n
  * Whether a message is under way and worth a look: it goes between the rows, and it's a question or an
  * answer of somebody who still counts, or a write that will change something.
  */
-function isFlying({ cast, stop, isThere, now, at, index }: View, flight: Flight): boolean {
+function isFlying({ cast, stop, isThere, now, at, index }: StageView, flight: Flight): boolean {
   const { from, to, value, sent, end } = flight;
   const isUnderWay = sent.index <= index && sent.at < at && (end?.index ?? Infinity) > index;
   const isRequest = stop.on.includes(from);
@@ -135,7 +135,7 @@ function isFlying({ cast, stop, isThere, now, at, index }: View, flight: Flight)
 }
 
 /** Where a message begins and ends. */
-function wayOf(view: View, { from, to }: Pick<Flight, 'from' | 'to'>): Way {
+function wayOf(view: StageView, { from, to }: Pick<Flight, 'from' | 'to'>): Way {
   const { stop, atStop, isThere } = view;
   const top = BELOW.top - 8;
   if (stop.on.includes(from)) {

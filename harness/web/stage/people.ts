@@ -2,10 +2,10 @@ import { CROWN } from '../shapes.ts';
 import { escape } from '../../engine/text/escape.ts';
 import type { StageState } from './storyboard.ts';
 import { gap, token, wordOf } from './tokens.ts';
-import { ABOVE, placeX, radiusIn, type View, xOf } from './view.ts';
+import { ABOVE, placeX, radiusIn, type StageView, xOf } from './view.ts';
 
 /** Somebody in the row above, and what they have or are counting. */
-export function person(view: View, id: string): string {
+export function person(view: StageView, id: string): string {
   const { cast, stop, now } = view;
   const { has, leads, isCounting } = now[id] as StageState;
   const counts = stop.counts === true && (isCounting || id === stop.on.at(-1) || stop.misses);
@@ -28,7 +28,7 @@ function knowledge(words = '', x: number): string {
 }
 
 /** The answers so far, and an empty place for each one that's missing. */
-function tray(view: View, id: string): string {
+function tray(view: StageView, id: string): string {
   const { cast, stop, now, isThere } = view;
   const { heard, has = '', isCounting } = now[id] as StageState;
   const r = radiusIn(cast);
@@ -47,7 +47,7 @@ function tray(view: View, id: string): string {
   return `<rect class="tray" x="${left - half}" y="${ABOVE.hand - half}" width="${right - left + 2 * half}" height="${2 * half}" rx="${half}"/>${places.join('')}`;
 }
 
-function head({ cast }: Pick<View, 'cast'>, id: string, leads = false): string {
+function head({ cast }: Pick<StageView, 'cast'>, id: string, leads = false): string {
   const { people, labels = {} } = cast;
   const isPerson = people.includes(id) && !/^\w\d$/.test(id);
   const sign = leads ? CROWN : isPerson ? PERSON : SERVER;
@@ -59,7 +59,7 @@ function head({ cast }: Pick<View, 'cast'>, id: string, leads = false): string {
 type Place = readonly [x: number, y: number];
 
 /** Compares what the last two have: an arrow from the first to the second, with a word over it. */
-export function order({ stop, now, isThere }: View, places: readonly Place[]): string {
+export function order({ stop, now, isThere }: StageView, places: readonly Place[]): string {
   const [a, b] = places.slice(-2);
   if (stop.order === undefined || !isThere || a === undefined || b === undefined) return '';
   const { look = '', word } = stop.order(now);

@@ -1,9 +1,9 @@
 import { CROWN } from '../shapes.ts';
 import { entriesOf, gap, token } from './tokens.ts';
-import { ABOVE, BELOW, halfWidthIn, radiusIn, type View, xOf } from './view.ts';
+import { ABOVE, BELOW, halfWidthIn, radiusIn, type StageView, xOf } from './view.ts';
 
 /** A server in the row below, or its place if it has been called up. */
-export function server(view: View, id: string): string {
+export function server(view: StageView, id: string): string {
   const { cast, stop, now } = view;
   const { top, bottom } = BELOW;
   const half = halfWidthIn(cast);
@@ -38,7 +38,7 @@ export function server(view: View, id: string): string {
 }
 
 /** A frame around the servers that somebody heard, with a line to them. Neighbours share a frame. */
-export function quorum(view: View, who: string, i: number): string {
+export function quorum(view: StageView, who: string, i: number): string {
   const { servers } = view.cast;
   const isIn = servers.map((id) => hears(view, who, id));
   const firsts = servers.filter((_, at) => isIn[at] && !isIn[at - 1]);
@@ -58,6 +58,6 @@ export function quorum(view: View, who: string, i: number): string {
   return `<g class="quorum q${i}">${frames.join('')}</g>`;
 }
 
-function hears({ now }: View, who: string, id: string): boolean {
+function hears({ now }: StageView, who: string, id: string): boolean {
   return now[who]?.heard.some(({ from }) => from === id) === true;
 }

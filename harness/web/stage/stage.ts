@@ -3,7 +3,7 @@ import { lifelines, turnLines } from './lines.ts';
 import { cutLinks, flying, trail } from './messages.ts';
 import { order, person } from './people.ts';
 import { quorum, server } from './servers.ts';
-import { ABOVE, type View, viewOf, xOf } from './view.ts';
+import { ABOVE, type StageView, viewOf, xOf } from './view.ts';
 
 /** The stage on the way to a stop, or at it if no time is given: the inside of an SVG element. */
 export function draw(telling: Retelling, which: number, ms = Infinity): string {
@@ -12,7 +12,7 @@ export function draw(telling: Retelling, which: number, ms = Infinity): string {
 }
 
 /** Everybody on the stage at one moment, from a run or made up. */
-export function scenery(view: View): string {
+export function scenery(view: StageView): string {
   const { cast, stop, isThere, flights } = view;
   if (cast.servers.length === 0) return TIP + lifelines(view);
   return [

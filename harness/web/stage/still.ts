@@ -1,4 +1,4 @@
-import type { Cast, Order, StageState } from './storyboard.ts';
+import type { Cast, OrderArrow, StageState } from './storyboard.ts';
 import { scenery } from './stage.ts';
 
 /** A static picture of the stage, described by hand and not taken from a run. */
@@ -14,7 +14,7 @@ export interface Still {
   /** Who wears a crown. */
   readonly leads?: readonly string[];
   /** Compares what the last two people have. */
-  readonly order?: Order;
+  readonly order?: OrderArrow;
 }
 
 export function still({

@@ -8,7 +8,7 @@ export interface Cast {
   /** Always in the row below, except while a stop calls them up. Without any, the stage shows what happened to the people. */
   readonly servers: readonly ProcessId[];
   /** The shape of each value. Its colour goes with the shape. */
-  readonly shapes: Readonly<Record<string, Shape>>;
+  readonly shapes: Readonly<Record<string, ActorShape>>;
   /** How answers are counted. */
   readonly count?: { readonly needed: number };
   /** How many entries of its log a server shows. Their values are joined by commas. */
@@ -44,7 +44,7 @@ export interface Storyboard extends Cast {
   readonly stops: readonly Stop[];
 }
 
-export type Shape = 'disc' | 'burst' | 'box';
+export type ActorShape = 'disc' | 'burst' | 'box';
 type Carried = Extract<TraceEvent, { readonly kind: 'send' | 'deliver' | 'lose' }>;
 
 export interface Stop {
@@ -55,7 +55,7 @@ export interface Stop {
   /** The last caption of a run that has no such entry. Without one, the story goes on with the next stop. */
   otherwise?(end: Now): string | undefined;
   /** The caption: at most 14 words. If it depends on the run, it's worked out from it. */
-  readonly say: string | ((now: Now, turns: readonly Turn[]) => string);
+  readonly say: string | ((now: Now, turns: readonly StoryboardTurn[]) => string);
   /** The row above; the last one acts. Default: the process of the entry. */
   readonly on?: readonly ProcessId[];
   /** Whether they count answers, one by one. */
@@ -65,7 +65,7 @@ export interface Stop {
   /** Whose quorums are drawn around the servers. */
   readonly quorums?: readonly ProcessId[];
   /** Compares what the last two have: a word for the arrow between them. */
-  order?(now: Now): Order;
+  order?(now: Now): OrderArrow;
   /** Whether only those servers are seen that the last one above has heard. */
   readonly hides?: boolean;
   /** Whether the time line of all turns is shown. */
@@ -74,13 +74,13 @@ export interface Stop {
   result?(now: Now): string;
 }
 
-export interface Order {
+export interface OrderArrow {
   readonly word: string;
   /** Open: nobody can tell, so there is no arrow. */
   readonly look?: 'good' | 'bad' | 'open';
 }
 
-export interface Turn {
+export interface StoryboardTurn {
   readonly who: ProcessId;
   readonly name: string;
   readonly at: number;
@@ -104,7 +104,7 @@ export interface StageState {
 type Answers = readonly { readonly from: ProcessId; readonly value: string }[];
 
 /** A stop of the storyboard, with the entry of the run at which it happens. */
-export interface Found extends Stop {
+export interface LocatedStop extends Stop {
   readonly on: readonly ProcessId[];
   readonly caption: string;
   readonly index: number;
@@ -124,7 +124,7 @@ export interface Flight {
 export interface Retelling {
   readonly storyboard: Storyboard;
   readonly trace: Trace;
-  readonly stops: readonly Found[];
+  readonly stops: readonly LocatedStop[];
   readonly flights: readonly Flight[];
 }
 
@@ -132,7 +132,7 @@ export interface Retelling {
 export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Retelling {
   const { events } = trace;
   const last = trace.at(trace.length - 1);
-  const stops: Found[] = [];
+  const stops: LocatedStop[] = [];
   const telling = { storyboard, trace, stops, flights: flightsIn(storyboard, trace) };
   for (const stop of storyboard.stops) {
     const event = find(stop);
@@ -176,7 +176,7 @@ export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Re
     return say(stageAfter(telling, index), turnsUntil(telling, index));
   }
 
-  function atEnd(caption: string): Found {
+  function atEnd(caption: string): LocatedStop {
     const { index, at } = last;
     return { on: stops.at(-1)?.on ?? [], say: caption, caption, index, at };
   }
@@ -237,7 +237,10 @@ export function cutsAfter(trace: Trace, index: number): ReadonlySet<string> {
 }
 
 /** Whose turn it was, one after the other, up to an entry. */
-export function turnsUntil({ storyboard, trace }: Retelling, index: number): readonly Turn[] {
+export function turnsUntil(
+  { storyboard, trace }: Retelling,
+  index: number,
+): readonly StoryboardTurn[] {
   return trace.events.slice(0, index + 1).flatMap((event) => {
     const [who, name = ''] = storyboard.turn?.(event)?.split(' ') ?? [];
     return who === undefined ? [] : [{ who, name, at: event.at }];

@@ -1,6 +1,6 @@
 import {
   type Cast,
-  type Found,
+  type LocatedStop,
   type Flight,
   type Now,
   cutsAfter,
@@ -17,10 +17,10 @@ export const ABOVE = { name: 46, hand: 118, feet: 182 };
 export const BELOW = { top: 304, bottom: 450 };
 
 /** All that decides how the stage looks at a moment. */
-export interface View {
+export interface StageView {
   readonly cast: Cast;
   readonly flights: readonly Flight[];
-  readonly stop: Found;
+  readonly stop: LocatedStop;
   /** Whether the stop is reached. What it's about is only shown then. */
   readonly isThere: boolean;
   /** Virtual time in ms. */
@@ -36,9 +36,9 @@ export interface View {
   readonly cuts: ReadonlySet<string>;
 }
 
-export function viewOf(telling: Retelling, which: number, ms: number): View {
+export function viewOf(telling: Retelling, which: number, ms: number): StageView {
   const { storyboard: cast, flights, stops, trace } = telling;
-  const stop = stops[which] as Found;
+  const stop = stops[which] as LocatedStop;
   const isThere = ms >= stop.at;
   const index = isThere
     ? stop.index
@@ -57,13 +57,13 @@ export function viewOf(telling: Retelling, which: number, ms: number): View {
   };
 }
 
-export function xOf({ cast: { people, servers } }: Pick<View, 'cast'>, id: string): number {
+export function xOf({ cast: { people, servers } }: Pick<StageView, 'cast'>, id: string): number {
   const row = people.includes(id) ? people : servers;
   return (WIDTH * (row.indexOf(id) + 0.5)) / row.length;
 }
 
 /** The x of the slot for a process's `i`th answer. There's one slot for each answer that it needs. */
-export function placeX(view: View, id: string, i: number): number {
+export function placeX(view: StageView, id: string, i: number): number {
   const needed = view.cast.count?.needed ?? 1;
   return xOf(view, id) + (i - (needed - 1) / 2) * (2 * radiusIn(view.cast) + 14);
 }

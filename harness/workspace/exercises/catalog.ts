@@ -117,7 +117,7 @@ export function findExercise(query: string): Exercise {
 }
 
 /** A file or folder that belongs to an exercise, in this checkout or anywhere else. */
-export interface Place {
+export interface ExercisePath {
   readonly path: string;
   readonly exercise: Exercise;
   /** The folder that holds its `NN-name/`. None for code that isn't saved as `NN-name/name.ts`. */
@@ -127,7 +127,7 @@ export interface Place {
 }
 
 /** The place that was typed instead of an exercise's name, if it's one. */
-export function placeNamed(query: string): Place | undefined {
+export function placeNamed(query: string): ExercisePath | undefined {
   if (fitting(query).length > 0) return undefined;
   // Editors copy a path from the root of the checkout, wherever the terminal is.
   const path = typedPath(query, workingDirectory()) ?? typedPath(query, ROOT);
@@ -139,7 +139,7 @@ export function placeNamed(query: string): Place | undefined {
 }
 
 /** Which exercise an existing file or folder belongs to: by the nearest folder around it, or by its own name. */
-export function placeOf(path: string): Place | undefined {
+export function placeOf(path: string): ExercisePath | undefined {
   const all = exercisesAndOutages();
   const name = basename(path).toLowerCase();
   const isCode = /(?<!\.test)\.ts$/.test(name);

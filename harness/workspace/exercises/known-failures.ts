@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { Exercise } from './catalog.ts';
 
 /** What people read if their code has a known mistake. */
-export interface Told {
+export interface KnownFailure {
   /** The first counterexample on the screen. Older files have no heading, and only the sentence of `breaks`. */
   readonly heading?: string;
   readonly sentence: string;
@@ -15,7 +15,7 @@ export interface Told {
  * What the screen shows for each known mistake, by the mistake's title: `told.json` next to the
  * solution. A check keeps it true, so every change of a heading or a sentence shows up in its diff.
  */
-export function toldOf(exercise: Exercise): Readonly<Record<string, Told>> {
+export function toldOf(exercise: Exercise): Readonly<Record<string, KnownFailure>> {
   const path = knownFailuresFile(exercise);
   if (!existsSync(path)) return {};
   // An instructor's file from an older release has a second guarantee's id in some headings, and has to stay valid.
@@ -23,7 +23,7 @@ export function toldOf(exercise: Exercise): Readonly<Record<string, Told>> {
     /(?<=This run breaks )the rule of [^:]+/g,
     'another rule',
   );
-  const stored = Object.entries<Told | string>(JSON.parse(text));
+  const stored = Object.entries<KnownFailure | string>(JSON.parse(text));
   return Object.fromEntries(
     stored.map(([title, told]) => [title, typeof told === 'string' ? { sentence: told } : told]),
   );

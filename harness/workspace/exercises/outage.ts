@@ -4,7 +4,7 @@ import type { Exercise } from './catalog.ts';
 import { frontMatterOf } from './facts.ts';
 
 /** The README of an outage in parts, as Markdown. */
-export interface Outage {
+export interface OutageBrief {
   /** The heading: where and when it happened. */
   readonly where: string;
   /**
@@ -29,7 +29,7 @@ export function diffsIn(part: string): readonly Edit[] {
   return [...blocks].map(([, from = '', to = '']) => [from, to]);
 }
 
-export function outageIn({ readme }: Pick<Exercise, 'readme'>): Outage {
+export function outageIn({ readme }: Pick<Exercise, 'readme'>): OutageBrief {
   const parts = /^# (.*)\n\n\*\*[^*]*\*\*\s([^]*?)\n\n[^]*<\/summary>([^]*)<\/details>/m;
   const text = readFileSync(readme, 'utf8');
   const [, where = '', story = '', fold = ''] = parts.exec(text) ?? [];

@@ -15,7 +15,7 @@ import { ROOT } from '../system/paths.js';
 import { removeFile } from '../../base/platform/files.js';
 
 /** A file in `.kata/attempts`. */
-export interface Copy {
+export interface KeptFile {
   /** The name of its folder, `002`. Later copies have higher numbers. */
   readonly number: string;
   /** For an attempt `01-lamport-clock/lamport-clock.ts`, for any other file its path in the checkout. */
@@ -24,7 +24,7 @@ export interface Copy {
 }
 
 /** An attempt that was replaced. */
-export interface Kept extends Copy {
+export interface KeptAttempt extends KeptFile {
   readonly exercise: Exercise;
 }
 
@@ -44,7 +44,7 @@ export function keepAttempt(exercise: Exercise): void {
 }
 
 /** Removes a copy, and its folders unless there's more in them. */
-export function discard({ path }: Pick<Copy, 'path'>): void {
+export function discard({ path }: Pick<KeptFile, 'path'>): void {
   removeFile(path);
   for (const folder of [dirname(path), dirname(dirname(path))]) {
     try {
@@ -56,7 +56,7 @@ export function discard({ path }: Pick<Copy, 'path'>): void {
 }
 
 /** All copies, the oldest first. */
-export function copies(): readonly Copy[] {
+export function copies(): readonly KeptFile[] {
   return copyNumbers(ROOT).flatMap((number) =>
     readdirSync(join(ATTEMPTS, number), { recursive: true, encoding: 'utf8' })
       .filter((name) => ![CARRIED, LEFT_OUT, PAGES_BACK].includes(name))
@@ -71,7 +71,7 @@ export function copies(): readonly Copy[] {
 }
 
 /** The copies that are attempts at these exercises, the oldest first. */
-export function keptAttempts(exercises: readonly Exercise[]): readonly Kept[] {
+export function keptAttempts(exercises: readonly Exercise[]): readonly KeptAttempt[] {
   return copies().flatMap((copy) => {
     const exercise = exercises.find(({ id, file }) => copy.name === `${id}/${file}`);
     return exercise === undefined ? [] : [{ ...copy, exercise }];
@@ -79,12 +79,12 @@ export function keptAttempts(exercises: readonly Exercise[]): readonly Kept[] {
 }
 
 /** The command that puts a kept attempt back. */
-export function bringsBack({ exercise, number }: Kept): string {
+export function bringsBack({ exercise, number }: KeptAttempt): string {
   return `npm run restore ${numberOf(exercise)} ${number}`;
 }
 
 /** Lines that say where each copy is, and how to bring it back. */
-export function offer(kept: readonly Kept[]): string {
+export function offer(kept: readonly KeptAttempt[]): string {
   if (kept.length === 0) return '';
   const whose = kept.map(whoseCode);
   const lines = kept.map((each, i) => {

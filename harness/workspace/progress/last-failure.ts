@@ -13,7 +13,7 @@ import { forget, remember, remembered } from './state-dir.ts';
 import type { ExerciseResult, RunOptions } from '../runner/run.ts';
 
 /** Everything that `npm run replay` needs, as it's kept in `.kata/last-failure.json`. */
-export interface Failure {
+export interface StoredFailure {
   readonly exercise: string;
   /** The version of the tests. */
   readonly tests: string;
@@ -34,7 +34,7 @@ export function failureIn(
   { exercise, guarantees }: ExerciseResult,
   { from, runs }: Asked,
   focus = focusOf(guarantees),
-): Failure | undefined {
+): StoredFailure | undefined {
   if (focus === undefined) return undefined;
   const { id: guarantee, seed, failing } = focus;
   return {
@@ -59,13 +59,13 @@ export function rememberFailure(
 }
 
 /** Copies a run that can't be played to where the next failure won't replace it. Returns the sentence that says where. */
-export function keepUnplayable(failure: Failure): string {
+export function keepUnplayable(failure: StoredFailure): string {
   const file = `unplayable-${digestOf(JSON.stringify(failure.failing))}.json`;
   store(file, failure);
   return remembered(file) === undefined ? '' : `The stored run is kept in .kata/${file}.`;
 }
 
-function store(file: string, failure: Failure): void {
+function store(file: string, failure: StoredFailure): void {
   remember(file, `${JSON.stringify(failure, undefined, 2)}\n`);
 }
 
@@ -75,7 +75,7 @@ export function shownLast(exercise: Exercise, from?: string): string | undefined
 }
 
 /** The last failure, if it's about this exercise and this folder of attempts. */
-export function lastFailureOf({ id }: Exercise, from?: string): Failure | undefined {
+export function lastFailureOf({ id }: Exercise, from?: string): StoredFailure | undefined {
   const failure = parse(remembered(FILE) ?? '');
   return failure?.exercise === id && failure.from === from ? failure : undefined;
 }
@@ -86,7 +86,7 @@ export function forgetFailure(exercise: Exercise): void {
 }
 
 /** @throws UserError if there's none, or it can't be read */
-export function lastFailure(): Failure {
+export function lastFailure(): StoredFailure {
   const text = remembered(FILE);
   if (text === undefined) throw new UserError(NONE, 'npm test');
   const failure = parse(text);
@@ -95,7 +95,7 @@ export function lastFailure(): Failure {
 }
 
 /** A failure as text to send to somebody. A run that's too long for a command line is left out. */
-export function tokenOf({ from: _, ...failure }: Failure): string | undefined {
+export function tokenOf({ from: _, ...failure }: StoredFailure): string | undefined {
   const { failing: __, ...found } = failure;
   return [failure, found]
     .map((each) => COMPRESSED + deflateRawSync(JSON.stringify(each)).toString('base64url'))
@@ -103,7 +103,7 @@ export function tokenOf({ from: _, ...failure }: Failure): string | undefined {
 }
 
 /** @throws UserError if it's not a token */
-export function failureFrom(token: string): Failure {
+export function failureFrom(token: string): StoredFailure {
   const failure = parse(tried(() => jsonIn(token.trim())) ?? '');
   if (failure === undefined) throw new UserError(NO_TOKEN, 'npm run replay');
   return failure;
@@ -126,16 +126,16 @@ function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }
 
-function parse(text: string): Failure | undefined {
+function parse(text: string): StoredFailure | undefined {
   try {
-    const failure = JSON.parse(text) as Failure;
+    const failure = JSON.parse(text) as StoredFailure;
     return isFailure(failure) ? failure : undefined;
   } catch {
     return undefined;
   }
 }
 
-function isFailure(value: Failure): boolean {
+function isFailure(value: StoredFailure): boolean {
   const { exercise, tests, guarantee, from = '', seed, runs = 1, failing } = value;
   const texts = [exercise, tests, guarantee, from].every((text) => typeof text === 'string');
   const numbers = [seed, runs].every(Number.isSafeInteger) && runs > 0;

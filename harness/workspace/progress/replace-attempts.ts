@@ -5,7 +5,7 @@ import { nextNumber } from '../../base/copies.js';
 import { type Exercise } from '../exercises/catalog.ts';
 import { blankOf } from '../exercises/blank.ts';
 import { stubInGit } from '../exercises/stub-in-git.ts';
-import { discard, keepAttempt, type Kept, keptAttempts } from './kept-attempts.ts';
+import { discard, keepAttempt, type KeptAttempt, keptAttempts } from './kept-attempts.ts';
 import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove, removeFile } from '../../base/platform/files.js';
@@ -19,12 +19,12 @@ export interface Replacement {
 }
 
 export interface Replaced {
-  readonly kept: readonly Kept[];
+  readonly kept: readonly KeptAttempt[];
   readonly changed: readonly Exercise[];
 }
 
 /** What a command is about to do: `plan.json` in its folder, next to the new files. */
-export interface Plan {
+export interface ReplacementPlan {
   /** As it's typed. */
   readonly command: string;
   /** The ids of the exercises. */
@@ -71,7 +71,7 @@ export function replaceAttempts(
   close(folder);
 }
 
-function prepare(folder: string, plan: Plan, toWrite: readonly Replacement[]): void {
+function prepare(folder: string, plan: ReplacementPlan, toWrite: readonly Replacement[]): void {
   mkdirSync(folder, { recursive: true });
   for (const { exercise, source } of toWrite)
     writeFileSync(join(folder, exercise.id), source, { flush: true });
@@ -79,8 +79,8 @@ function prepare(folder: string, plan: Plan, toWrite: readonly Replacement[]): v
 }
 
 /** Undefined if the plan is missing or cut off. Then the command had changed nothing yet, or had finished. */
-export function planIn(folder: string): Plan | undefined {
-  return tried(() => JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as Plan);
+export function planIn(folder: string): ReplacementPlan | undefined {
+  return tried(() => JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as ReplacementPlan);
 }
 
 /** Puts the new file in place. False if there's a file already: somebody may have saved it just now. */
@@ -98,7 +98,10 @@ export function fill(folder: string, { id, stub }: Exercise): boolean {
 }
 
 /** Discards the new copies that are unchanged stubs, and returns the others. */
-export function sortOut(plan: Plan, exercises: readonly Exercise[]): readonly Kept[] {
+export function sortOut(
+  plan: ReplacementPlan,
+  exercises: readonly Exercise[],
+): readonly KeptAttempt[] {
   const all = keptFor(plan, exercises);
   const stubs = all.filter(isStub);
   for (const each of stubs) discard(each);
@@ -112,7 +115,7 @@ export function close(folder: string): void {
   remove(folder);
 }
 
-function undo(plan: Plan, { exercise, source }: Replacement): void {
+function undo(plan: ReplacementPlan, { exercise, source }: Replacement): void {
   const newest = keptFor(plan, [exercise]).at(-1);
   const wasSavedSince = existsSync(exercise.stub) && !has(exercise.stub, source);
   if (newest === undefined || wasSavedSince) return;
@@ -120,12 +123,15 @@ function undo(plan: Plan, { exercise, source }: Replacement): void {
   discard(newest);
 }
 
-function keptFor({ firstCopy }: Plan, exercises: readonly Exercise[]): readonly Kept[] {
+function keptFor(
+  { firstCopy }: ReplacementPlan,
+  exercises: readonly Exercise[],
+): readonly KeptAttempt[] {
   return keptAttempts(exercises).filter(({ number }) => Number(number) >= firstCopy);
 }
 
 /** Whether a copy is the unchanged stub or blank class. False if git doesn't know the stub. */
-function isStub({ exercise, path }: Kept): boolean {
+function isStub({ exercise, path }: KeptAttempt): boolean {
   const blank = blankOf(exercise);
   if (blank !== undefined && has(path, blank)) return true;
   return tried(() => has(path, stubInGit(exercise, ''))) ?? false;

@@ -31,7 +31,9 @@ export interface OwnTask extends Pick<Exercise, 'stub' | 'test'> {
   readonly debugPort: number | undefined;
   /** What never finished in earlier processes. */
   readonly hung: readonly Began[];
-  readonly options: Pick<JudgeOptions, 'telling' | 'trace' | 'runs'> & { readonly seed: number };
+  readonly options: Pick<JudgeOptions, 'reportFormat' | 'trace' | 'runs'> & {
+    readonly seed: number;
+  };
 }
 
 /** What vitest is running: a test, by vitest's id, or else the code around the tests of a file. */
@@ -74,7 +76,7 @@ export async function runOwnTests(
 ): Promise<{ readonly outcomes: readonly Outcome[]; readonly remarks: readonly string[] }> {
   const { stub, test } = exercise;
   const files = from !== undefined && isForeign(from) ? [] : await ownTestFiles(exercise);
-  const options = { seed, runs, trace, telling: { plain: isPlain(), width: width() } };
+  const options = { seed, runs, trace, reportFormat: { plain: isPlain(), width: width() } };
   const ids = (await listedGuarantees(exercise)).map(({ id }) => id);
   const task = {
     stub,
@@ -201,7 +203,7 @@ function outcomeOf(
   id: string,
   verdict: Verdict,
   { file, judged, promise, where, ms = 0, printed, picture, parts, sentence = '' }: OwnResult,
-  { seed, telling }: OwnTask['options'],
+  { seed, reportFormat }: OwnTask['options'],
 ): Outcome {
   const own = { id, ownFile: resolve(file), points: 0, of: 0, printed: printed?.map(visible) };
   if (judged !== undefined) return { ...judged, ...own };
@@ -210,7 +212,7 @@ function outcomeOf(
     const bare = report({ id, promise, sentence: said, where, how, marks: [], schedule: [] }).parts;
     // A story knows the line inside a property, and vitest only that of its `fc.assert`.
     const place = parts?.place.length ? parts.place : bare.place;
-    return reportOf({ ...bare, ...parts, heading: bare.heading, place }, telling);
+    return reportOf({ ...bare, ...parts, heading: bare.heading, place }, reportFormat);
   };
   return {
     ...own,

@@ -42,7 +42,7 @@ export async function record(
     foreign: from !== undefined && isForeign(from) ? foreignAttempt(attempt) : undefined,
     guarantees: listed.filter((each) => each.id === id),
     given: { stub, steps: exercise.steps.flat(), isProject: isProject(exercise) },
-    options: { ...options, skipsTodo: true, telling: { plain: isPlain(), width: width() } },
+    options: { ...options, skipsTodo: true, reportFormat: { plain: isPlain(), width: width() } },
   };
   // The pool's processes are warm, and stay for the next save.
   const pooled =

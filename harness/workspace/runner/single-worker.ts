@@ -7,7 +7,7 @@ import { sandbox } from './sandbox.ts';
 import { startProcess, takeWorker } from './prefork.ts';
 
 /** The results of a worker, as far as it got. */
-export interface Judged {
+export interface WorkerResult {
   /** Whether the tests and the attempt have loaded. */
   readonly isLoaded: boolean;
   readonly outcomes: readonly Outcome[];
@@ -37,7 +37,7 @@ export async function judgeInWorker(
   task: ToJudge,
   options: WorkerOptions,
   tries = MAX_TRIES,
-): Promise<Judged> {
+): Promise<WorkerResult> {
   const first = await judgeOnce(task, options);
   const left = (first.outcomes.length > 0 ? MAX_TRIES : tries) - 1;
   if (first.cut !== 'stalled' || left === 0) return first;
@@ -49,7 +49,7 @@ export async function judgeInWorker(
   return { ...first, outcomes, printed, rejected: first.rejected ?? rest.rejected, cut: rest.cut };
 }
 
-async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<Judged> {
+async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerResult> {
   const { limitMs, limitOf, signal = new AbortController().signal } = options;
   const { foreign, guarantees, debugPort } = task;
   const child =

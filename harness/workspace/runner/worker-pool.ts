@@ -3,7 +3,7 @@ import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { SearchedSystem } from '../../engine/guarantee/searching/search.ts';
 import type { GuaranteeInfo } from '../exercises/listed-guarantees.ts';
 import { checkedMessage } from './check-message.ts';
-import type { Job, WorkerMessage, ToJudge } from './judge-worker.ts';
+import type { PoolJob, WorkerMessage, ToJudge } from './judge-worker.ts';
 import { sandbox } from './sandbox.ts';
 import { poolSize, takeWorker, keepPreforked } from './prefork.ts';
 
@@ -37,7 +37,7 @@ export async function judgeInPool(
   const children = new Set(await Promise.all(Array.from({ length: size }, take)));
   let plan: Plan | undefined;
   const idle = new Set<ChildProcess>();
-  const jobs = new Map<ChildProcess, Job>();
+  const jobs = new Map<ChildProcess, PoolJob>();
   const dismiss = (child: ChildProcess, isClean: boolean) => {
     for (const each of [children, idle, jobs]) each.delete(child);
     child.removeAllListeners('message').removeAllListeners('exit');
@@ -106,7 +106,7 @@ export function judgingOrder(ids: readonly string[], first: string | undefined):
 }
 
 /** Whether a message is the answer to a job. Before its first one, a worker loads. */
-function answers(said: WorkerMessage, job: Job | undefined): boolean {
+function answers(said: WorkerMessage, job: PoolJob | undefined): boolean {
   if (job === undefined) return said.kind === 'loaded';
   if (job.system === undefined) return said.kind === 'judged' && said.outcome.id === job.id;
   return said.kind === 'searched' && said.id === job.id && said.system === job.system;
@@ -116,7 +116,7 @@ function answers(said: WorkerMessage, job: Job | undefined): boolean {
 class Plan {
   readonly outcomes = new Map<string, Outcome>();
   readonly #ids: readonly string[];
-  readonly #jobs: Job[];
+  readonly #jobs: PoolJob[];
   /** For each divided guarantee: the number of its systems that aren't searched yet, and those in which it holds. */
   readonly #divided = new Map<string, { open: number; holds: Record<number, SearchedSystem> }>();
 
@@ -126,7 +126,7 @@ class Plan {
     first: string | undefined,
   ) {
     this.#ids = guarantees.map(({ id }) => id);
-    const jobsOf = (id: string): readonly Job[] => {
+    const jobsOf = (id: string): readonly PoolJob[] => {
       const systems = systemsOf[this.#ids.indexOf(id)] ?? 0;
       if (systems < 2 || id === first) return [{ id }];
       this.#divided.set(id, { open: systems, holds: {} });
@@ -140,7 +140,7 @@ class Plan {
     return this.#jobs.length > 0;
   }
 
-  next(): Job | undefined {
+  next(): PoolJob | undefined {
     const job = this.#jobs.shift();
     return job && { ...job, isLast: this.#jobs.length === 0 };
   }

@@ -2,7 +2,7 @@ import { createInterface, emitKeypressEvents } from 'node:readline';
 import { interrupt } from '../../base/platform/signals.js';
 
 /** The keyboard, read key by key. */
-export interface Keys {
+export interface KeyReader {
   /** Leaves the keyboard to another program while `act` runs. */
   during(act: () => void): void;
   end(): void;
@@ -33,7 +33,7 @@ export function keyList(keys: Readonly<Record<string, string>>): string {
 export function readKeys<Key extends string>(
   known: readonly Key[],
   pressed: (key: Key) => void,
-): Keys {
+): KeyReader {
   const { stdin } = process;
   const listen = (
     typed: string | undefined,

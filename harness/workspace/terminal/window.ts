@@ -1,8 +1,8 @@
-import type { Room } from '../../engine/story/room.ts';
+import type { WindowSize } from '../../engine/story/window-size.ts';
 import { isPlain } from './plain.ts';
 
 /** The size of the terminal. Undefined if text should just scroll: in a pipe, or for a screen reader. */
-export function windowSize(): Room | undefined {
+export function windowSize(): WindowSize | undefined {
   const { isTTY, rows, columns } = process.stdout;
   if (!isTTY || isPlain() || process.env['TERM'] === 'dumb') return undefined;
   return { rows: rows || 24, columns: columns || 80 };
@@ -10,9 +10,9 @@ export function windowSize(): Room | undefined {
 
 /** The terminal's alternate screen, as editors use it. When it closes, the terminal is as it was. */
 export class Window {
-  #draw: ((room: Room) => readonly string[]) | undefined;
+  #draw: ((room: WindowSize) => readonly string[]) | undefined;
   readonly #redraw = (): void => {
-    const lines = this.#draw?.(windowSize() as Room) ?? [];
+    const lines = this.#draw?.(windowSize() as WindowSize) ?? [];
     process.stdout.write(`${BEGIN}${lines.map((line) => CLEAR_LINE + line).join('\n')}${END}`);
   };
 
@@ -21,7 +21,7 @@ export class Window {
   }
 
   /** Shows these lines, and asks for them again when the size changes. */
-  show(draw: (room: Room) => readonly string[]): void {
+  show(draw: (room: WindowSize) => readonly string[]): void {
     if (!this.isOpen) {
       process.stdout.write(OPEN);
       process.stdout.on('resize', this.#redraw);

@@ -1,7 +1,7 @@
 import { type Html, html } from '../../../web/html.ts';
 import { SITE_NAME } from '../../../web/icons.ts';
 import { addressOf } from '../../playground/address.ts';
-import { type Stage, STAGES } from '../../playground/browser/site/outline.ts';
+import { type ExerciseStage, STAGES } from '../../playground/browser/site/outline.ts';
 import { exercise } from './case.ts';
 
 /** Next to the playground, the game is a round of "Break it". The page of `npm run catch` stands alone, and has no links. */
@@ -9,7 +9,7 @@ export function siteBar(): Html {
   const where = html`<span class="where">${exercise.number.slice(0, 2)} ${exercise.title}</span>`;
   if (!document.body.hasAttribute('data-site'))
     return html`<span class="site-name">${SITE_NAME}</span>${where}`;
-  const links = (Object.keys(STAGES) as Stage[]).map(
+  const links = (Object.keys(STAGES) as ExerciseStage[]).map(
     (stage) =>
       html`<a
         href="playground.html${addressOf(exercise.number, stage)}"

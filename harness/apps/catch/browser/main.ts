@@ -8,11 +8,11 @@ import { siteBar } from './bar.ts';
 import { list, shortestFor, wanted } from './bugs-view.ts';
 import { exercise } from './case.ts';
 import { showResult, showWaiting } from './page-view.ts';
-import { example, runOf, Session } from './session.ts';
+import { example, runOf, PlayerSession } from './session.ts';
 import { best } from './trophies.ts';
 
 const { game, bugs } = exercise;
-const session = new Session({ showWaiting, showResult });
+const session = new PlayerSession({ showWaiting, showResult });
 
 /** A control's `data-row`, `data-index` and value. */
 type Control = { readonly at: number; readonly i: number; readonly words: string };

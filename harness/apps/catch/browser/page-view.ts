@@ -6,16 +6,16 @@ import { commands, hint, list, news, refusal, wanted } from './bugs-view.ts';
 import { catchable, exercise } from './case.ts';
 import { showRun } from './picture.ts';
 import { addRowButtons, resizeButtons, rowEditor } from './run-view.ts';
-import type { Session } from './session.ts';
+import type { PlayerSession } from './session.ts';
 import { best, collection } from './trophies.ts';
 import type { Played } from './worker.ts';
 
-export function showWaiting(session: Session): void {
+export function showWaiting(session: PlayerSession): void {
   showRows(session);
   element('score').setAttribute('aria-busy', 'true');
 }
 
-function showRows({ schedule, played, earlier }: Session): void {
+function showRows({ schedule, played, earlier }: PlayerSession): void {
   const id = document.activeElement?.getAttribute('id') ?? '';
   const { columns, rows } = schedule;
   const editors = rows.map((row, at) => rowEditor(row, at, columns));
@@ -32,7 +32,7 @@ function showRows({ schedule, played, earlier }: Session): void {
   element('copied').textContent = '';
 }
 
-export function showResult(session: Session, now: Played, before: Played | undefined): void {
+export function showResult(session: PlayerSession, now: Played, before: Played | undefined): void {
   const { schedule, hinted, isContest, isLinkBad } = session;
   const { mismatch, overruled, caught, trace } = now;
   const fresh = caught.filter(({ title }) => !before?.caught.some((old) => old.title === title));

@@ -5,19 +5,19 @@ import { guessed } from '../fill-in.ts';
 import type { Bug, Case } from '../mutants.ts';
 import { exercise } from './case.ts';
 import { best, collect, keepBest } from './trophies.ts';
-import type { Asked, Played } from './worker.ts';
+import type { ScheduleRequest, Played } from './worker.ts';
 
 const { game } = exercise;
 export const example = readSchedule(game.begin);
 const code = URL.createObjectURL(new Blob([element('thread').textContent ?? '']));
 
 interface View {
-  showWaiting(session: Session): void;
-  showResult(session: Session, now: Played, before: Played | undefined): void;
+  showWaiting(session: PlayerSession): void;
+  showResult(session: PlayerSession, now: Played, before: Played | undefined): void;
 }
 
 /** The player's schedule, and what came of it. It's in the page's address: a link shares it, and Back undoes a change. */
-export class Session {
+export class PlayerSession {
   /** A room compares the scores of whole runs, and so does whoever gets a link to one. */
   readonly isContest = window.parent !== window || (runOf(location.hash) && history.state === null);
   schedule = example;
@@ -29,9 +29,9 @@ export class Session {
   hinted: Bug | undefined;
   /** Whether the address had something else than a run in it. */
   isLinkBad = false;
-  #chosen: Asked['chosen'];
+  #chosen: ScheduleRequest['chosen'];
   readonly #view: View;
-  readonly #thread: Thread<Case | Asked, Played> = new Worker(code);
+  readonly #thread: Thread<Case | ScheduleRequest, Played> = new Worker(code);
   /** The thread plays one schedule at a time. Those that come and go meanwhile are left out. */
   #playing: Schedule | undefined;
   readonly #staleHash = best()?.hash ?? '';
@@ -44,7 +44,7 @@ export class Session {
     this.#thread.postMessage(exercise);
   }
 
-  open(chosen?: Asked['chosen']): void {
+  open(chosen?: ScheduleRequest['chosen']): void {
     const linked = runOf(location.hash);
     this.isLinkBad = linked === undefined && location.hash.length > 1;
     const { columns, rows } = linked ?? { ...example, rows: [] };
@@ -54,7 +54,11 @@ export class Session {
     this.#playNext();
   }
 
-  change(rows: readonly Row[], columns = this.schedule.columns, chosen?: Asked['chosen']): void {
+  change(
+    rows: readonly Row[],
+    columns = this.schedule.columns,
+    chosen?: ScheduleRequest['chosen'],
+  ): void {
     const possible = rows.filter(({ deed }) => moveIn(deed, columns, game));
     const next = withGuesses(possible, columns);
     if (this.#goTo(next)) this.earlier.push(this.schedule);

@@ -8,7 +8,7 @@ import { type Case, confessionOf, type Mutants, loadMutants, type Deviation } fr
 import { traceOf } from '../picture.ts';
 
 /** A schedule, and the cell in which the player has just chosen an answer. */
-export interface Asked {
+export interface ScheduleRequest {
   readonly figure: Schedule;
   readonly chosen?: readonly [row: number, column: string] | undefined;
 }
@@ -27,7 +27,7 @@ export interface Played {
 }
 
 const thread = globalThis as unknown as {
-  onmessage: (event: { readonly data: Case | Asked }) => void;
+  onmessage: (event: { readonly data: Case | ScheduleRequest }) => void;
   postMessage(said: Played): void;
 };
 

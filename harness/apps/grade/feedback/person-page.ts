@@ -11,7 +11,7 @@ import { turnsHtml } from '../../../web/turns.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
 import { hasMark, isThere, sumOf } from '../grade-checkout.ts';
-import type { Step } from '../../diff/suspects.ts';
+import type { ReviewedStep } from '../../diff/suspects.ts';
 import { page, picture, table } from './page.ts';
 import type { ExerciseReport, StudentReport } from '../student-report.ts';
 import { hasSteps, writtenSteps } from '../../../attempt/steps.ts';
@@ -25,7 +25,7 @@ export interface Reviewed {
   /** Undefined if their file isn't at hand, or can't be read. */
   readonly code?: string | undefined;
   /** The one that `diff` says to look at first. */
-  readonly step?: Step | undefined;
+  readonly step?: ReviewedStep | undefined;
   /** The run that breaks the guarantee in the grade's `focus`. */
   readonly trace?: TraceData | undefined;
   /** Their code, as it ran there. */

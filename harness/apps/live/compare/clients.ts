@@ -4,7 +4,7 @@ import type { Operation } from '../../../engine/linearizability/history.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { IDS } from '../real/etcd.ts';
 import { machineMs } from '../node-event.ts';
-import type { Servers } from './servers.ts';
+import type { ComparedServers } from './servers.ts';
 import { LAST_READER } from './verdict.ts';
 
 /** A write that a server has confirmed. */
@@ -27,7 +27,7 @@ export class Clients {
   readonly history: Operation[] = [];
   /** The writes of that last client, in the order of their answers. */
   readonly confirmed: Confirmed[] = [];
-  readonly #servers: Servers;
+  readonly #servers: ComparedServers;
   readonly #isSerializable: boolean;
   /** The number of unanswered changes, by server and key. */
   readonly #open = new Map<string, number>();
@@ -37,7 +37,7 @@ export class Clients {
   #values = 0;
   #isRunning = true;
 
-  constructor(servers: Servers, isSerializable: boolean) {
+  constructor(servers: ComparedServers, isSerializable: boolean) {
     this.#servers = servers;
     this.#isSerializable = isSerializable;
     for (const [i, name] of NAMES.entries()) void this.#fight(name, serverOf(i));

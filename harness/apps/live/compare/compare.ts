@@ -7,11 +7,11 @@ import { visible } from '../../../workspace/terminal/visible.ts';
 import { WRITE_EVERY_MS } from './clients.ts';
 import { mixed, suffer } from './faults.ts';
 import { type Column, CROWDS, story, table } from './report.ts';
-import { type Maker, real, Servers, Stuck, yours } from './servers.ts';
+import { type ServersMaker, real, ComparedServers, Stuck, yours } from './servers.ts';
 import { speedOf } from './speed.ts';
 import { verdictOn } from './verdict.ts';
 
-export interface Comparison {
+export interface ComparisonOptions {
   readonly kills: number;
   readonly cuts: number;
   /** For each number of clients. */
@@ -21,7 +21,7 @@ export interface Comparison {
 }
 
 /** Measures the attempt, then the real etcd, and prints a table. Returns whether both got through, and were right. */
-export async function compare(exercise: Exercise, attempt: string, asked: Comparison) {
+export async function compare(exercise: Exercise, attempt: string, asked: ComparisonOptions) {
   const version = asked.onlyYours ? undefined : etcdVersion();
   const sides = [await measure('yours', yours(exercise, attempt), asked)];
   if (version !== undefined) sides.push(await measure(`etcd ${version}`, real, asked));
@@ -38,16 +38,20 @@ export async function compare(exercise: Exercise, attempt: string, asked: Compar
   return problems.flat().length === 0;
 }
 
-async function measure(name: string, make: Maker, asked: Comparison): Promise<Column> {
+async function measure(
+  name: string,
+  make: ServersMaker,
+  asked: ComparisonOptions,
+): Promise<Column> {
   const column: Column = { name, speeds: new Map() };
   const kinds = mixed(asked.kills, asked.cuts);
-  const timeStart = ({ leaders, startedMs }: Servers) => {
+  const timeStart = ({ leaders, startedMs }: ComparedServers) => {
     column.firstLeaderMs ??= (leaders[0]?.sinceMs ?? NaN) - startedMs;
   };
   showProgress(`${name}: starting`);
   try {
     if (asked.seconds > 0 || kinds.length === 0) {
-      await Servers.during(make, false, async (servers) => {
+      await ComparedServers.during(make, false, async (servers) => {
         timeStart(servers);
         for (const crowd of asked.seconds > 0 ? CROWDS : []) {
           showProgress(`${name}: writes of ${plural(crowd, 'client')}`);
@@ -57,7 +61,7 @@ async function measure(name: string, make: Maker, asked: Comparison): Promise<Co
     }
     if (kinds.length === 0) return column;
     // With new servers: the faster side would have the longer log to restart from.
-    const suffered = await Servers.during(make, true, (servers) => {
+    const suffered = await ComparedServers.during(make, true, (servers) => {
       timeStart(servers);
       return suffer(servers, kinds, asked.serializable === true, (done) =>
         showProgress(`${name}: ${kinds[done]}, round ${done + 1} of ${kinds.length}`),

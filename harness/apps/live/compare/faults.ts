@@ -4,12 +4,12 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { IDS } from '../real/etcd.ts';
 import { machineMs } from '../node-event.ts';
 import { Clients, TIMEOUT_MS } from './clients.ts';
-import { type Servers, Stuck } from './servers.ts';
+import { type ComparedServers, Stuck } from './servers.ts';
 
 export type Kind = 'kill' | 'cut';
 
 /** A fault injected at a leader. */
-export interface Fault {
+export interface LeaderFault {
   readonly kind: Kind;
   readonly victim: ProcessId;
   readonly atMs: number;
@@ -20,7 +20,7 @@ export interface Fault {
 
 export interface Suffered {
   readonly startedMs: number;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly LeaderFault[];
   readonly history: readonly Operation[];
   /** Why it ended before the last read. */
   readonly trouble: string | undefined;
@@ -28,13 +28,13 @@ export interface Suffered {
 
 /** The nemesis: kills or cuts off leaders while clients work. Then it kills and restarts all, and reads every key. */
 export async function suffer(
-  servers: Servers,
+  servers: ComparedServers,
   kinds: readonly Kind[],
   isSerializable: boolean,
   tell: (done: number) => void,
 ): Promise<Suffered> {
   const clients = new Clients(servers, isSerializable);
-  const faults: Fault[] = [];
+  const faults: LeaderFault[] = [];
   let trouble: string | undefined;
   try {
     for (const kind of kinds) {
@@ -68,7 +68,7 @@ export function mixed(kills: number, cuts: number): readonly Kind[] {
 }
 
 /** Waits until each server has confirmed a new write under the same leader. A server that returns may depose it. */
-async function allWork(servers: Servers, { confirmed }: Clients): Promise<void> {
+async function allWork(servers: ComparedServers, { confirmed }: Clients): Promise<void> {
   const [nowMs, before] = [machineMs(), confirmed.length];
   await servers.until('a write at each server', () => {
     const sinceMs = Math.max(nowMs, servers.leader.sinceMs);
@@ -77,7 +77,11 @@ async function allWork(servers: Servers, { confirmed }: Clients): Promise<void> 
   });
 }
 
-async function hit(servers: Servers, { confirmed }: Clients, kind: Kind): Promise<Fault> {
+async function hit(
+  servers: ComparedServers,
+  { confirmed }: Clients,
+  kind: Kind,
+): Promise<LeaderFault> {
   const { id: victim, term } = servers.leader;
   const [atMs, before] = [machineMs(), confirmed.length];
   if (kind === 'kill') await servers.kill([victim]);

@@ -5,14 +5,14 @@ import { columns } from '../../../workspace/terminal/columns.ts';
 import { paragraph } from '../../../workspace/terminal/paragraph.ts';
 import type { Kind, Suffered } from './faults.ts';
 import type { Speed } from './speed.ts';
-import { LAST_READER, shortened, type Verdict } from './verdict.ts';
+import { LAST_READER, shortened, type LiveVerdict } from './verdict.ts';
 
 /** What was measured on one side. A part that wasn't asked for, or wasn't reached, is missing. */
 export interface Column {
   readonly name: string;
   firstLeaderMs?: number;
   readonly speeds: Map<number, Speed>;
-  judged?: Suffered & Verdict;
+  judged?: Suffered & LiveVerdict;
   /** Why it ended early. */
   trouble?: string | undefined;
 }

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Client } from '../../etcd/client.ts';
-import type { Answer, Name, Question } from '../../etcd/messages.ts';
+import { EtcdClient } from '../../etcd/client.ts';
+import type { GrpcResponse, Name, GrpcRequest } from '../../etcd/messages.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
-import type { Listener, LiveCluster } from '../cluster.ts';
+import type { ClusterListener, LiveCluster } from '../cluster.ts';
 import { EtcdCluster } from '../real/etcd-cluster.ts';
 import { IDS } from '../real/etcd.ts';
 import { OwnRun } from '../own-run.ts';
@@ -12,12 +12,16 @@ import { Reaper } from '../reaper.ts';
 import { freePorts, urlOf } from '../../../workspace/system/localhost.ts';
 
 /** Makes three servers. Only with `hasCuts` must it be possible to cut them off. */
-export type Maker = (reaper: Reaper, listener: Listener, hasCuts: boolean) => Promise<Cluster>;
+export type ServersMaker = (
+  reaper: Reaper,
+  listener: ClusterListener,
+  hasCuts: boolean,
+) => Promise<Cluster>;
 
 /** A cluster, with an optional lookup of each server's client port. Without it, a server names its port when it starts. */
 type Cluster = LiveCluster & { gatewayOf?(id: ProcessId): number | undefined };
 
-export function yours(exercise: Exercise, attempt: string): Maker {
+export function yours(exercise: Exercise, attempt: string): ServersMaker {
   return async (reaper, listener) => {
     const run = await OwnRun.of(exercise, attempt, reaper, true, {});
     const cluster = run.cluster(listener);
@@ -27,7 +31,7 @@ export function yours(exercise: Exercise, attempt: string): Maker {
   };
 }
 
-export const real: Maker = async (reaper, listener, hasCuts) => {
+export const real: ServersMaker = async (reaper, listener, hasCuts) => {
   if (hasCuts) return new EtcdCluster(IDS, reaper, listener);
   // etcd has to know the ports of its peers before any of them starts.
   const free = await freePorts(IDS.length);
@@ -45,19 +49,23 @@ export interface Leader {
 }
 
 /** Three running servers of either kind, as their clients and their operator see them. */
-export class Servers implements Listener {
+export class ComparedServers implements ClusterListener {
   cluster!: Cluster;
   startedMs = 0;
   /** In the order of their terms. */
   readonly leaders: Leader[] = [];
   readonly #gateways = new Map<ProcessId, number>();
-  readonly #connections = new Map<ProcessId, Map<number, Client>>();
+  readonly #connections = new Map<ProcessId, Map<number, EtcdClient>>();
   readonly #crashes: ProcessId[] = [];
   #trouble: string | undefined;
 
   /** Starts them with empty disks, and leaves nothing behind. */
-  static async during<T>(make: Maker, hasCuts: boolean, use: (servers: Servers) => Promise<T>) {
-    const [servers, reaper] = [new Servers(), new Reaper()];
+  static async during<T>(
+    make: ServersMaker,
+    hasCuts: boolean,
+    use: (servers: ComparedServers) => Promise<T>,
+  ) {
+    const [servers, reaper] = [new ComparedServers(), new Reaper()];
     try {
       servers.cluster = await make(reaper, servers, hasCuts);
       servers.startedMs = machineMs();
@@ -100,14 +108,14 @@ export class Servers implements Listener {
   }
 
   /** Sends one request to a server. After an error, its outcome is unknown. */
-  async ask<N extends Name>(id: ProcessId, name: N, question: Question<N>, connection = 0) {
+  async ask<N extends Name>(id: ProcessId, name: N, question: GrpcRequest<N>, connection = 0) {
     const gateway = this.#gatewayOf(id);
     if (gateway === undefined) return undefined;
-    const clients = this.#connections.get(id) ?? new Map<number, Client>();
-    const client = clients.get(connection) ?? new Client(urlOf(gateway));
+    const clients = this.#connections.get(id) ?? new Map<number, EtcdClient>();
+    const client = clients.get(connection) ?? new EtcdClient(urlOf(gateway));
     this.#connections.set(id, clients.set(connection, client));
     try {
-      const answer: Answer<N> | string = await client.ask(name, question);
+      const answer: GrpcResponse<N> | string = await client.ask(name, question);
       return typeof answer === 'string' ? undefined : answer;
     } catch {
       if (clients.get(connection) === client) clients.delete(connection);

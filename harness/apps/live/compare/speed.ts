@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { IDS } from '../real/etcd.ts';
 import { machineMs } from '../node-event.ts';
-import type { Servers } from './servers.ts';
+import type { ComparedServers } from './servers.ts';
 
 export interface Speed {
   readonly perSecond: number;
@@ -13,7 +13,11 @@ export interface Speed {
  * A closed-loop benchmark: each client has a connection and a key of its own, and writes again as soon as it has an
  * answer. The first one asks the leader, and the others are spread over all servers.
  */
-export async function speedOf(servers: Servers, clients: number, seconds: number): Promise<Speed> {
+export async function speedOf(
+  servers: ComparedServers,
+  clients: number,
+  seconds: number,
+): Promise<Speed> {
   const first = IDS.indexOf(servers.leader.id);
   const fromMs = machineMs() + seconds * 1_000 * WARM_UP;
   const endMs = fromMs + seconds * 1_000;

@@ -8,7 +8,7 @@ import { isWrong } from '../../../engine/linearizability/witness.ts';
 
 export type Wrong = Extract<Linearizability, { verdict: 'no' }>;
 
-export interface Verdict {
+export interface LiveVerdict {
   readonly verdict: Linearizability['verdict'];
   /** Keys whose last read has no explanation. */
   readonly lost: readonly Wrong[];
@@ -20,7 +20,7 @@ export interface Verdict {
 export const LAST_READER = 'last';
 
 /** Checks each key for linearizability. After a "no", it takes that answer out and checks again, to count them. */
-export function verdictOn(history: readonly Operation[]): Verdict {
+export function verdictOn(history: readonly Operation[]): LiveVerdict {
   const byKey = new Map<string | undefined, Operation[]>(history.map(({ key }) => [key, []]));
   for (const operation of history) byKey.get(operation.key)?.push(operation);
   const wrong: Wrong[] = [];

@@ -1,8 +1,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Answer, Name, Question } from '../../etcd/messages.ts';
-import { type Maker, Servers, yours } from '../compare/servers.ts';
+import type { GrpcResponse, Name, GrpcRequest } from '../../etcd/messages.ts';
+import { type ServersMaker, ComparedServers, yours } from '../compare/servers.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { IDS } from '../real/etcd.ts';
 
@@ -11,14 +11,14 @@ const MEGABYTE = 1_000_000;
 
 test('a log of megabytes ends, and a server that missed that catches up, and nothing is lost in a crash of all', async () => {
   let folder = '';
-  const make: Maker = (reaper, ...rest) => {
+  const make: ServersMaker = (reaper, ...rest) => {
     folder = reaper.folder;
     return yours(exercise, exercise.solution)(reaper, ...rest);
   };
-  await Servers.during(make, false, async (servers) => {
+  await ComparedServers.during(make, false, async (servers) => {
     /** As a client of etcd does: on a busy machine, an election may come in between. */
-    const ask = async <N extends Name>(id: string, name: N, question: Question<N>) => {
-      let answer: Answer<N> | undefined;
+    const ask = async <N extends Name>(id: string, name: N, question: GrpcRequest<N>) => {
+      let answer: GrpcResponse<N> | undefined;
       while (answer === undefined) {
         await servers.until(`${id} to be up`, () => servers.isUp(id));
         answer = await servers.ask(id, name, question);

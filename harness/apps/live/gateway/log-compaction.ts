@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import type { Snapshot } from '../../etcd/own-etcd.ts';
+import type { EtcdSnapshot } from '../../etcd/own-etcd.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { type CompactionMessage, machineMs } from '../node-event.ts';
 import { writeAtomically } from '../../../workspace/system/write-atomically.ts';
@@ -11,7 +11,7 @@ import { removeFile, syncFolder } from '../../../base/platform/files.js';
 export interface Beginning {
   /** From 1. */
   readonly log: number;
-  readonly snapshot: Snapshot;
+  readonly snapshot: EtcdSnapshot;
   /** The term in which this server begins. */
   readonly term: number;
 }
@@ -59,7 +59,11 @@ export class LogCompaction {
   }
 
   /** Handles a message from another log, or about compaction. @returns the snapshot, if that's what it has sent */
-  hear(from: ProcessId, log: number, about: CompactionMessage | undefined): Snapshot | undefined {
+  hear(
+    from: ProcessId,
+    log: number,
+    about: CompactionMessage | undefined,
+  ): EtcdSnapshot | undefined {
     if (log > this.number && about?.kind === 'snapshot')
       return (deserialize(about.bytes) as Beginning).snapshot;
     // Messages of the old log are still on their way when it ends. So only a server that asks gets a snapshot.

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Applied, GatewayProtocol } from '../../../engine/contracts/live.ts';
-import type { Role } from '../control-messages.ts';
+import type { ParticipantConfig } from '../control-messages.ts';
 import type { Gateway } from './gateway.ts';
 import { StateMachineAdapter } from './state-machine-adapter.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
@@ -29,7 +29,7 @@ function serverIn(
   saved: Record<string, unknown> = { currentTerm },
 ) {
   const disks: object[] = [];
-  const role = { id: 's1', life: 0, folder, isAlone: true, isQuiet: true } as Role;
+  const role = { id: 's1', life: 0, folder, isAlone: true, isQuiet: true } as ParticipantConfig;
   const gateway = { serve: () => {} } as unknown as Gateway;
   const adapter = new StateMachineAdapter(role, ['s1', 's2', 's3'], gateway, door, {
     name: () => '',

@@ -1,20 +1,20 @@
 import { join } from 'node:path';
-import { OwnEtcd, type Snapshot } from '../../etcd/own-etcd.ts';
+import { OwnEtcd, type EtcdSnapshot } from '../../etcd/own-etcd.ts';
 import type { Applied, GatewayProtocol } from '../../../engine/contracts/live.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { urlOf } from '../../../workspace/system/localhost.ts';
 import type { Gateway } from './gateway.ts';
 import { LogCompaction } from './log-compaction.ts';
-import { type Role, tell } from '../control-messages.ts';
-import { machineMs, type Sent } from '../node-event.ts';
+import { type ParticipantConfig, tell } from '../control-messages.ts';
+import { machineMs, type LiveMessage } from '../node-event.ts';
 import { witnessed } from './client-request.ts';
 
 /** The participant that runs the attendee's code. */
-export interface Server {
+export interface AttemptParticipant {
   /** A key for an event. */
   name(): string;
   /** To itself, or over the transport. */
-  pass(to: ProcessId, sent: Sent): void;
+  pass(to: ProcessId, sent: LiveMessage): void;
   /** The attendee's code begins again with this on its disk, and knows nothing of the old log. */
   beginLog(disk: Disk, text: string): void;
   startTimer(timer: string, ms: number): void;
@@ -32,9 +32,9 @@ export class StateMachineAdapter {
   readonly compaction: LogCompaction;
   /** What was on the disk of this log when it began. */
   readonly firstDisk: Disk;
-  readonly #role: Role;
+  readonly #role: ParticipantConfig;
   readonly #protocol: GatewayProtocol;
-  readonly #server: Server;
+  readonly #server: AttemptParticipant;
   readonly #etcd: OwnEtcd;
   readonly #hurries: boolean;
   /** The last term that this server led. */
@@ -46,16 +46,16 @@ export class StateMachineAdapter {
   #traffic = { sinceMs: 0, size: 0 };
 
   constructor(
-    role: Role,
+    role: ParticipantConfig,
     ids: readonly ProcessId[],
     gateway: Gateway,
     protocol: GatewayProtocol,
-    server: Server,
+    server: AttemptParticipant,
   ) {
     [this.#role, this.#protocol, this.#server] = [role, protocol, server];
     const { id } = role;
     this.#hurries = role.isAlone && role.life === 0 && id === ids[0];
-    const pass = (to: ProcessId, what: Pick<Sent, 'message' | 'aboutCompaction'>) => {
+    const pass = (to: ProcessId, what: Pick<LiveMessage, 'message' | 'aboutCompaction'>) => {
       const own = { key: server.name(), at: machineMs(), log: this.compaction.number };
       server.pass(to, { ...own, from: OUTSIDE, by: id, ...what });
     };
@@ -93,7 +93,7 @@ export class StateMachineAdapter {
   }
 
   /** Takes a message that isn't for the attendee's code, because it isn't about this log. */
-  takes({ from, by = from, log = this.compaction.number, aboutCompaction }: Sent): boolean {
+  takes({ from, by = from, log = this.compaction.number, aboutCompaction }: LiveMessage): boolean {
     if (by !== this.#role.id) this.#etcd.heard();
     if (log === this.compaction.number && aboutCompaction === undefined) return false;
     const snapshot = this.compaction.hear(by, log, aboutCompaction);
@@ -148,7 +148,7 @@ export class StateMachineAdapter {
       this.#server.startTimer(this.#protocol.electionTimer, HURRY_MS);
   }
 
-  #beginLog(log: number, snapshot: Snapshot): void {
+  #beginLog(log: number, snapshot: EtcdSnapshot): void {
     const { index, term: appliedTerm } = snapshot.applied;
     // The new log forgets whom it has voted for. In a later term than the entry's, a second vote could make a second leader.
     const ownTerm = this.#term;
@@ -178,7 +178,7 @@ function highestTerm(layout: object, read: (key: string) => unknown): number {
 }
 
 /** The number of a server's first request since it started. No other server or life gets to the same ones. */
-export function firstRequestOf({ id, life }: Role, ids: readonly ProcessId[]): number {
+export function firstRequestOf({ id, life }: ParticipantConfig, ids: readonly ProcessId[]): number {
   return (life * ids.length + ids.indexOf(id)) * MAX_ENTRIES + 1;
 }
 

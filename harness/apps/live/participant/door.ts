@@ -2,12 +2,12 @@
 // oxlint-disable-next-line no-restricted-imports -- an exercise's `door` enters here
 import { DirectAdapter } from '../../../compat/direct-adapter.ts';
 import type { Live } from '../../../engine/contracts/live.ts';
-import type { Role } from '../control-messages.ts';
+import type { ParticipantConfig } from '../control-messages.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import {
   firstRequestOf,
   OUTSIDE,
-  type Server,
+  type AttemptParticipant,
   StateMachineAdapter,
 } from '../gateway/state-machine-adapter.ts';
 import { machineMs } from '../node-event.ts';
@@ -17,10 +17,10 @@ export type Door = StateMachineAdapter | DirectAdapter;
 
 /** Makes the adapter that the exercise's `door` asks for, and lets the gateway serve it. */
 export function openDoor(
-  role: Role,
+  role: ParticipantConfig,
   live: Live,
   gateway: Gateway,
-  server: Server,
+  server: AttemptParticipant,
 ): Door | undefined {
   const { door } = live;
   if (door === undefined) return undefined;

@@ -1,13 +1,13 @@
 import { RuleBroken } from '../../../engine/simulator/rule-broken.ts';
-import type { Role } from '../control-messages.ts';
+import type { ParticipantConfig } from '../control-messages.ts';
 
 /** Stops a process that sends messages without end, before it takes the whole machine. */
 export class FloodLimit {
-  readonly #role: Role;
+  readonly #role: ParticipantConfig;
   /** The messages of the current second. */
   #window = { sinceMs: 0, count: 0 };
 
-  constructor(role: Role) {
+  constructor(role: ParticipantConfig) {
     this.#role = role;
   }
 

@@ -13,29 +13,33 @@ import { inOrder } from '../../../engine/simulator/message-fields.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { RuleBroken } from '../../../engine/simulator/rule-broken.ts';
 import { troubleOf } from '../../../workspace/runner/trouble.ts';
-import { type ControlMessage, type Role, tell } from '../control-messages.ts';
+import { type ControlMessage, type ParticipantConfig, tell } from '../control-messages.ts';
 import type { Gateway } from '../gateway/gateway.ts';
-import { OUTSIDE, type Server, StateMachineAdapter } from '../gateway/state-machine-adapter.ts';
+import {
+  OUTSIDE,
+  type AttemptParticipant,
+  StateMachineAdapter,
+} from '../gateway/state-machine-adapter.ts';
 import { Journal, type Writes } from '../journal.ts';
-import { machineMs, type NodeEvent, type Sent } from '../node-event.ts';
+import { machineMs, type NodeEvent, type LiveMessage } from '../node-event.ts';
 import { timerNamed } from '../recording.ts';
 import { isFarAway, type ObjectStore } from '../s3/object-store.ts';
-import type { Transport } from '../transport.ts';
+import type { UdpTransport } from '../transport.ts';
 import { type Door, openDoor } from './door.ts';
 import { FloodLimit } from './flood-limit.ts';
 import { Reporter } from './reporter.ts';
-import { Step, type StepEvent } from './step.ts';
-import { Timers } from './timers.ts';
-import { Workload } from './workload.ts';
+import { LiveStep, type StepEvent } from './step.ts';
+import { RealTimers } from './timers.ts';
+import { ClosedLoop } from './workload.ts';
 
 export class RealWorld implements World {
-  readonly #role: Role;
+  readonly #role: ParticipantConfig;
   readonly #live: Live;
-  readonly #transport: Transport;
+  readonly #transport: UdpTransport;
   readonly #reporter: Reporter;
-  readonly #workload: Workload;
+  readonly #workload: ClosedLoop;
   readonly #floodLimit: FloodLimit;
-  readonly #timers = new Timers();
+  readonly #timers = new RealTimers();
   /** How many real seconds one second on the process's clock takes. */
   readonly #timeScale: number;
   /** The flushes that the journal had when this process started. */
@@ -60,13 +64,13 @@ export class RealWorld implements World {
   /** The processes on the other side of a network partition. Their messages are dropped on arrival. */
   #deafTo: readonly ProcessId[] = [];
   /** The step that's running, or else the last one. */
-  #step!: Step;
+  #step!: LiveStep;
   #keyCount = 0;
 
   constructor(
-    role: Role,
+    role: ParticipantConfig,
     live: Live,
-    transport: Transport,
+    transport: UdpTransport,
     store: ObjectStore | undefined,
     gateway: Gateway | undefined,
   ) {
@@ -77,7 +81,7 @@ export class RealWorld implements World {
     this.#gateway = gateway;
     this.#reporter = new Reporter(role.isQuiet);
     this.#floodLimit = new FloodLimit(role);
-    this.#workload = new Workload(role.id, live, {
+    this.#workload = new ClosedLoop(role.id, live, {
       call: ({ label, act }) =>
         this.#runStep({ kind: 'step', data: { label } }, () =>
           this.#host.run(`the step '${label}'`, act),
@@ -150,7 +154,7 @@ export class RealWorld implements World {
   }
 
   /** What the door may do to this process. */
-  #asServer(): Server {
+  #asServer(): AttemptParticipant {
     return {
       name: () => this.#newKey(),
       pass: (to, sent) => {
@@ -166,7 +170,7 @@ export class RealWorld implements World {
 
   // ── What makes the attendee's code take a step ─────────────────────────────────────────────────
 
-  #receive(sent: Sent): void {
+  #receive(sent: LiveMessage): void {
     if (this.#ports === undefined) return;
     const { key, from, message, by = from } = sent;
     if (this.#deafTo.includes(by)) {
@@ -206,7 +210,7 @@ export class RealWorld implements World {
 
   /** Runs a handler to completion, and then carries out its effects. */
   #runStep(trigger: StepEvent, handler: () => void): void {
-    const step = new Step(this.#role.id, this.#newKey(), trigger);
+    const step = new LiveStep(this.#role.id, this.#newKey(), trigger);
     this.#step = step;
     try {
       handler();
@@ -251,7 +255,7 @@ export class RealWorld implements World {
     }
     this.#floodLimit.countMessage(step.atMs);
     const key = this.#newKey();
-    const sent: Sent = { key, from: id, at: step.atMs, message, log: this.#logNumber };
+    const sent: LiveMessage = { key, from: id, at: step.atMs, message, log: this.#logNumber };
     step.record({ kind: 'send', key, to, data: message });
     if (to === id) step.localEffects.push(() => setImmediate(() => this.#receive(sent)));
     else if (!isAlone && randomInt(100) < LOST_PERCENT)
@@ -259,7 +263,7 @@ export class RealWorld implements World {
     else step.outputs.push(() => this.#transmit(sent, port));
   }
 
-  #transmit(sent: Sent, port: number): void {
+  #transmit(sent: LiveMessage, port: number): void {
     const delayMs = this.#role.isAlone ? 0 : randomDelayMs();
     // Even a timer of 1 ms takes several on a busy machine, and clients wait for a chain of messages.
     if (delayMs === 0) this.#transport.send(sent, port);

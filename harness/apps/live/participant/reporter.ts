@@ -2,7 +2,7 @@
 import { tell } from '../control-messages.ts';
 import type { Journal } from '../journal.ts';
 import type { NodeEvent } from '../node-event.ts';
-import type { Step } from './step.ts';
+import type { LiveStep } from './step.ts';
 
 /**
  * While the run is recorded, outputs wait for their step's report. Reports queue up in this process while the command is
@@ -29,7 +29,7 @@ export class Reporter {
   }
 
   /** Reports a finished step, and releases its outputs when that's safe. `journal` has the step's writes. */
-  reportAndRelease({ events, outputs }: Step, journal: Journal): void {
+  reportAndRelease({ events, outputs }: LiveStep, journal: Journal): void {
     const release = () => {
       for (const output of outputs) output();
     };

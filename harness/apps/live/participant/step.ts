@@ -5,7 +5,7 @@ import { machineMs, type NodeEvent } from '../node-event.ts';
 /** An event that may leave out its process, its time and its cause. Those of its step fill them in. */
 export type StepEvent = Partial<NodeEvent> & Pick<NodeEvent, 'kind'>;
 
-export class Step {
+export class LiveStep {
   /** The key of the step's first event, which is the cause of its other events. */
   readonly key: string;
   /** When it began, on the monotonic clock that orders the events of all processes. */

@@ -1,5 +1,5 @@
 /** The named timers of a real process. Setting a name again replaces its timer. */
-export class Timers {
+export class RealTimers {
   readonly #running = new Map<string, NodeJS.Timeout>();
 
   set(name: string, ms: number, onTimeout: () => void): void {

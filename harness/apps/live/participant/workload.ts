@@ -12,7 +12,7 @@ interface Client {
 }
 
 /** A closed loop: the next operation begins when the last one has ended, or has taken too long. */
-export class Workload {
+export class ClosedLoop {
   /** No operation begins before this time, on the machine's clock. */
   restsUntilMs = 0;
   readonly #id: ProcessId;

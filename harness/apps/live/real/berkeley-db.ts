@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
-import { Nemesis, type Script, type Side, unattended } from '../nemesis.ts';
-import { LiveCluster, type Listener } from '../cluster.ts';
+import { LiveNemesis, type Script, type NamedCluster, unattended } from '../nemesis.ts';
+import { LiveCluster, type ClusterListener } from '../cluster.ts';
 import type { NodeEvent } from '../node-event.ts';
 import { freePorts } from '../../../workspace/system/localhost.ts';
 import { Reaper } from '../reaper.ts';
@@ -18,7 +18,7 @@ export async function playBerkeleyDb(): Promise<void> {
   try {
     process.stdout.write(`${INTRODUCTION}\n`);
     const sides = [undefined, ONE_LINE].map((line) => sideOf(line, python, reaper));
-    const commentaries = await new Nemesis(sides, unattended(SCRIPT)).play();
+    const commentaries = await new LiveNemesis(sides, unattended(SCRIPT)).play();
     const verdicts = commentaries.map((commentary, i) => {
       return ` ${sides[i]?.name}: ${sides[i]?.verdict(commentary)}\n`;
     });
@@ -28,7 +28,7 @@ export async function playBerkeleyDb(): Promise<void> {
   }
 }
 
-function sideOf(line: string | undefined, python: string, reaper: Reaper): Side {
+function sideOf(line: string | undefined, python: string, reaper: Reaper): NamedCluster {
   const sales = new Sales();
   return {
     name: line === undefined ? 'default' : '2site_strict off',
@@ -75,7 +75,7 @@ export class BerkeleyDbCluster extends LiveCluster {
   #opened: Promise<void> | undefined;
 
   /** `line` goes into the file DB_CONFIG of both sites. */
-  constructor(line: string | undefined, python: string, reaper: Reaper, listener: Listener) {
+  constructor(line: string | undefined, python: string, reaper: Reaper, listener: ClusterListener) {
     super(IDS, reaper, listener);
     this.#line = line;
     this.#python = python;

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { remember } from '../../../workspace/progress/state-dir.ts';
-import { LiveCluster, type Listener } from '../cluster.ts';
+import { LiveCluster, type ClusterListener } from '../cluster.ts';
 import { meaningOf, written } from './etcd-log.ts';
-import { type Line, startEtcd } from './etcd-server.ts';
+import { type EtcdLogLine, startEtcd } from './etcd-server.ts';
 import { HERE, urlOf } from '../../../workspace/system/localhost.ts';
 import { machineMs } from '../node-event.ts';
 import type { Reaper } from '../reaper.ts';
@@ -23,7 +23,12 @@ export class EtcdCluster extends LiveCluster {
   #log = '';
 
   /** With `direct` ports, the servers reach each other there. That's faster than the proxy, but can't be cut. */
-  constructor(ids: readonly ProcessId[], reaper: Reaper, listener: Listener, direct?: Ports) {
+  constructor(
+    ids: readonly ProcessId[],
+    reaper: Reaper,
+    listener: ClusterListener,
+    direct?: Ports,
+  ) {
     super(ids, reaper, listener);
     this.#direct = direct;
     this.#proxy = new Worker(new URL('partition-proxy.js', import.meta.url), { workerData: ids });
@@ -91,7 +96,7 @@ export class EtcdCluster extends LiveCluster {
     return child;
   }
 
-  #hear(id: ProcessId, { atMs, text, serves }: Line): void {
+  #hear(id: ProcessId, { atMs, text, serves }: EtcdLogLine): void {
     if (serves !== undefined) {
       this.#ports[`${serves.whom} ${id}`] = serves.port;
       this.applyCuts();

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { NodeEvent } from '../node-event.ts';
 
 /** A line of etcd's log, or an injected fault, for example `kill s2`. */
-export interface Entry {
+export interface EtcdLogEntry {
   /** In ms since the start. */
   readonly at: number;
   /** Whose log it is. Undefined for a fault. */
@@ -21,11 +21,11 @@ export function meaningOf(text: string): Pick<NodeEvent, 'kind' | 'data'> | unde
   return { kind: 'note', data: { text: `leads term ${term}`, about: { leads: Number(term) } } };
 }
 
-export function written({ at, id, text }: Entry): string {
+export function written({ at, id, text }: EtcdLogEntry): string {
   return `${String(Math.round(at)).padStart(6)} ${id === undefined ? '' : `${id}: `}${text}\n`;
 }
 
-export function read(log: string): readonly Entry[] {
+export function read(log: string): readonly EtcdLogEntry[] {
   return [...log.matchAll(/^ *(\d+) (?:(\w+): )?(.*)$/gm)].map(([, at, id, text = '']) => ({
     at: Number(at),
     id,

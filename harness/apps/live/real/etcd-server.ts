@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { urlOf } from '../../../workspace/system/localhost.ts';
 
 /** A line of etcd's log. */
-export interface Line {
+export interface EtcdLogLine {
   /** In ms since 1970. */
   readonly atMs: number;
   readonly text: string;
@@ -15,7 +15,7 @@ export interface Line {
 export function startEtcd(
   folder: string,
   options: Readonly<Record<string, string | number | boolean>>,
-  hear: (line: Line) => void,
+  hear: (line: EtcdLogLine) => void,
 ): ChildProcess {
   const all = {
     'listen-peer-urls': urlOf(),

@@ -2,13 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
-import type { Side } from '../nemesis.ts';
+import type { NamedCluster } from '../nemesis.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 import { RecordedEtcd } from './recorded-etcd.ts';
 import type { Reaper } from '../reaper.ts';
 
 /** The real etcd, as the column next to the attendee's cluster. Without a version, it's a recording. */
-export function etcdSide(reaper: Reaper, version: string | undefined): Side {
+export function etcdSide(reaper: Reaper, version: string | undefined): NamedCluster {
   const leaders = new Map<number, Set<ProcessId>>();
   const Servers = version === undefined ? RecordedEtcd : EtcdCluster;
   return {

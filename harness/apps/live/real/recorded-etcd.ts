@@ -2,8 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { remember } from '../../../workspace/progress/state-dir.ts';
-import { LiveCluster, type Listener } from '../cluster.ts';
-import { type Entry, meaningOf, read } from './etcd-log.ts';
+import { LiveCluster, type ClusterListener } from '../cluster.ts';
+import { type EtcdLogEntry, meaningOf, read } from './etcd-log.ts';
 import { machineMs } from '../node-event.ts';
 import type { Reaper } from '../reaper.ts';
 
@@ -13,13 +13,13 @@ import type { Reaper } from '../reaper.ts';
  */
 export class RecordedEtcd extends LiveCluster {
   static readonly version = '3.4.23';
-  #left: readonly Entry[];
+  #left: readonly EtcdLogEntry[];
   /** What the log said after the last key, and nobody has heard yet. */
-  readonly #due = new Set<Entry>();
+  readonly #due = new Set<EtcdLogEntry>();
   /** What was due when somebody pressed another key. It's said only once. */
-  #refused: Entry | undefined | null = null;
+  #refused: EtcdLogEntry | undefined | null = null;
 
-  constructor(ids: readonly ProcessId[], reaper: Reaper, listener: Listener) {
+  constructor(ids: readonly ProcessId[], reaper: Reaper, listener: ClusterListener) {
     super(ids, reaper, listener);
     const log = readFileSync(new URL('etcd-3.4.23.txt', import.meta.url), 'utf8');
     this.#left = read(log);
@@ -64,7 +64,7 @@ export class RecordedEtcd extends LiveCluster {
     return next.text.slice(done.length + 1);
   }
 
-  #refuse(next: Entry | undefined, later: Entry | undefined): undefined {
+  #refuse(next: EtcdLogEntry | undefined, later: EtcdLogEntry | undefined): undefined {
     if (this.#refused === next) return;
     this.#refused = next;
     const [what = ''] = next?.text.split(' ') ?? [];
@@ -74,7 +74,7 @@ export class RecordedEtcd extends LiveCluster {
     this.listener.happened({ kind: 'log', process: '', at: machineMs(), data: { text } });
   }
 
-  #hear(entry: Entry): void {
+  #hear(entry: EtcdLogEntry): void {
     if (!this.#due.delete(entry)) return;
     const meaning = meaningOf(entry.text);
     if (meaning === undefined) return;

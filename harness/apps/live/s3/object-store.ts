@@ -7,7 +7,7 @@ import { codeOf, type Heard, isBusy, refusal, regionOf, removal } from './object
 import { startFakeS3 } from './fake-s3.ts';
 
 /** The access to a bucket, as the tools of AWS read it from the environment. */
-export interface Keys {
+export interface BucketCredentials {
   readonly id: string;
   readonly secret: string;
   readonly token?: string | undefined;
@@ -22,12 +22,12 @@ export function isFarAway(): boolean {
 /** One object in a store that speaks the protocol of Amazon S3. */
 export class ObjectStore {
   readonly #url: URL;
-  readonly #keys: Keys | undefined;
+  readonly #keys: BucketCredentials | undefined;
   readonly #pause: (ms: number) => Promise<unknown>;
   /** Whether a PUT may have worked. Until then, nothing can be left in the bucket. */
   #hasWritten = false;
 
-  constructor(url: URL, keys?: Keys, pause: (ms: number) => Promise<unknown> = sleep) {
+  constructor(url: URL, keys?: BucketCredentials, pause: (ms: number) => Promise<unknown> = sleep) {
     this.#url = url;
     this.#keys = keys;
     this.#pause = pause;
@@ -169,7 +169,7 @@ export class ObjectStore {
  */
 export function signed(
   { method, url, headers = {}, body = '' }: ObjectRequest & { readonly url: URL },
-  { id, secret, token, region }: Keys,
+  { id, secret, token, region }: BucketCredentials,
   at: Date,
 ): Readonly<Record<string, string>> {
   const time = at.toISOString().replaceAll(/[-:]|\.\d+/g, '');

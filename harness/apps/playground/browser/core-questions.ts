@@ -1,9 +1,9 @@
 import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
-import { type Question, question, type Reaction } from './question.ts';
+import { type WarmUpQuestion, question, type Reaction } from './question.ts';
 
 /** The questions that open the five exercises of the core. */
-export const coreQuestions: Readonly<Record<string, Question>> = {
+export const coreQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   '00': question({
     asks: 'Anna and Ben have 2 votes each. Who wins?',
     more: 'You decide. How many of n votes does it take to win?',

@@ -1,14 +1,14 @@
 import { kataStore } from '../../../web/storage.ts';
-import type { Exercise } from './exercise.ts';
+import type { PageExercise } from './exercise.ts';
 
 /** The text that somebody writes for an exercise. Whatever takes its place, a copy can be brought back. */
-export class Draft {
+export class AttemptDraft {
   readonly #id: string;
   /** The texts to begin with. They need no copy. */
   readonly #beginnings: readonly string[];
   #text: string;
 
-  constructor({ id, stub, blank = stub }: Exercise) {
+  constructor({ id, stub, blank = stub }: PageExercise) {
     this.#id = id;
     this.#beginnings = [stub, blank];
     this.#text = kataStore.get(id) ?? stub;

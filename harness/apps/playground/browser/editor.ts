@@ -15,7 +15,7 @@ import { light, litLines, updateSteadily } from './lit-lines.ts';
 import type { Types } from './types.ts';
 import { underlines } from './underlines.ts';
 
-export interface Listener {
+export interface EditorListener {
   /** After every change of the text. */
   changed(text: string): void;
   /** After every move of the cursor. */
@@ -34,11 +34,11 @@ export class Editor {
     parent: element('editor'),
     dispatchTransactions: updateSteadily,
   });
-  readonly #listener: Listener;
+  readonly #listener: EditorListener;
   readonly #typeSupport: Extension;
 
   /** @param types The language service, if the page has one */
-  constructor(listener: Listener, types: Types | undefined) {
+  constructor(listener: EditorListener, types: Types | undefined) {
     this.#typeSupport = types
       ? [
           completion(types),

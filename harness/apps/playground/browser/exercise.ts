@@ -7,7 +7,7 @@ import { type Mark, markOf } from '../../../engine/guarantee/marking/mark.ts';
 import type { GoodRun } from '../../../engine/story/trace-data.ts';
 
 /** What the build puts into the page. */
-export type PageData = Columns & {
+export type PageData = ExerciseColumns & {
   /** Pages such as `docs/process.md`, as HTML. */
   readonly guides: Readonly<Record<string, string>>;
   /** The script and the style of the trace page, if an exercise has a good run that isn't a tour. */
@@ -19,7 +19,7 @@ export type PageData = Columns & {
 };
 
 /** An exercise as the page gets it. `harness/apps/playground/playground-build.ts` reads it from its folder. */
-export interface Exercise {
+export interface PageExercise {
   /** The folder's name, such as `00-majority-quorum`. */
   readonly id: string;
   /** Its name in an address and in a command, if its id doesn't tell: two exercises may share a number. */
@@ -61,19 +61,19 @@ export interface Exercise {
   readonly hasRecordedRun?: boolean;
   readonly tests: CompiledTests;
   /** The tests as they're written, for reading. An outage has none. */
-  readonly testFile?: TestFile | undefined;
+  readonly testFile?: ShownTestFile | undefined;
   /** A digest of the tests. A run in a link only fits those that it came from. */
   readonly version: string;
   /** Only outages have it. */
-  readonly outage?: Outage;
+  readonly outage?: PageOutage;
 }
 
-export interface TestFile {
+export interface ShownTestFile {
   readonly name: string;
   readonly source: string;
 }
 
-export interface Outage {
+export interface PageOutage {
   /** Where and when it happened. */
   readonly where: string;
   /** `production incident`, `bug report` or `test finding`. An instructor's own outage may have none. */
@@ -93,11 +93,11 @@ export interface Outage {
 }
 
 /** Its name in an address and in a command: `05`, or `chatgpt`. */
-export function numberOf({ id, name }: Exercise): string {
+export function numberOf({ id, name }: PageExercise): string {
   return name ?? /^\d\d(?=-)/.exec(id)?.[0] ?? id;
 }
 
-export function tourOf({ goodRun }: Exercise): TourOnPage | undefined {
+export function tourOf({ goodRun }: PageExercise): TourOnPage | undefined {
   return goodRun !== undefined && 'script' in goodRun ? goodRun : undefined;
 }
 
@@ -118,10 +118,10 @@ export function stepsIn(text: string): readonly TodoStep[] {
 }
 
 /** All exercises, with a list for each field. Briefs next to briefs, and tests next to tests, pack a sixth smaller. */
-export type Columns = Readonly<Record<string, readonly unknown[]>>;
+export type ExerciseColumns = Readonly<Record<string, readonly unknown[]>>;
 
 export function markFor(
-  { promises, steps }: Exercise,
+  { promises, steps }: PageExercise,
   text: string,
   outcomes: readonly Outcome[],
 ): Mark {

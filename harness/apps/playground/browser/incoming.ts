@@ -2,7 +2,7 @@
 import { flawOfFormat } from '../../../attempt/flaws.ts';
 import { type Link, decodeLink } from '../link.ts';
 import { savedText } from '../../../attempt/saved-text.ts';
-import type { Exercise } from './exercise.ts';
+import type { PageExercise } from './exercise.ts';
 
 export interface FromLink {
   readonly code: string;
@@ -13,7 +13,7 @@ export interface FromLink {
 /** @param own The text that's there now */
 export async function fromLink(
   hash: string,
-  exercise: Exercise,
+  exercise: PageExercise,
   own: string,
 ): Promise<FromLink | string> {
   const [name = '', part = ''] = hash.slice(1).split('=');
@@ -35,14 +35,14 @@ export async function fromLink(
  */
 export async function redirected(
   hash: string,
-  open: Exercise,
-  all: readonly Exercise[],
+  open: PageExercise,
+  all: readonly PageExercise[],
 ): Promise<string | undefined> {
   const [, part = ''] = hash.split('=');
   const link = await decodeLink(part);
   if (typeof link === 'string' || open.outage) return undefined;
   const { code, tests } = link;
-  const fits = (exercise: Exercise) =>
+  const fits = (exercise: PageExercise) =>
     code !== undefined && !exercise.outage && missingIn(code, exercise) === undefined;
   const candidates = [open, ...all.filter(({ id }) => id.startsWith(open.id.slice(0, 2))), ...all];
   const owner =
@@ -52,9 +52,9 @@ export async function redirected(
 
 export async function fromFile(
   file: { readonly name: string; arrayBuffer(): Promise<ArrayBuffer> },
-  all: readonly Exercise[],
-  open: Exercise,
-): Promise<{ readonly exercise: Exercise; readonly code: string } | string> {
+  all: readonly PageExercise[],
+  open: PageExercise,
+): Promise<{ readonly exercise: PageExercise; readonly code: string } | string> {
   const name = file.name.replace(/(?: ?\(\d+\))?\.ts(?:\.txt|\.rtf)?$/, '.ts');
   const exercise = all.find((each) => each.file === name);
   if (exercise === undefined)
@@ -68,7 +68,7 @@ export async function fromFile(
 }
 
 /** A name that the tests need, and the code doesn't have. */
-function missingIn(code: string, { tests: { names } }: Exercise): string | undefined {
+function missingIn(code: string, { tests: { names } }: PageExercise): string | undefined {
   return names.find((each) => !new RegExp(`\\b${each}\\b`).test(code));
 }
 

@@ -5,7 +5,7 @@ import { given } from '../../../engine/guarantee/given.ts';
 import { collect, safety } from '../../../engine/guarantee/guarantee.ts';
 import { violated } from '../../../engine/guarantee/verdict.ts';
 import { encodeLink } from '../link.ts';
-import type { Exercise } from './exercise.ts';
+import type { PageExercise } from './exercise.ts';
 import { type FromLink, fromLink } from './incoming.ts';
 import { judged } from './judged.ts';
 import { initialState, linkOf } from './state.ts';
@@ -18,7 +18,7 @@ const exercise = {
   promises: [{ id: 'no-loss' }],
   tests: { names: [] },
   version: 'old',
-} as unknown as Exercise;
+} as unknown as PageExercise;
 const [guarantee] = await collect(async () => {
   const check = given(faultPlans({ processes: ['a', 'b'] }), (faults) => {
     if (faults.some(({ kind }) => kind === 'lose')) violated('A message is lost.');

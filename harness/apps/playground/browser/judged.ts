@@ -5,7 +5,7 @@ import { otherRunWarning } from '../../../engine/guarantee/searching/stored-run.
 import { type Route, routeOf } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Link } from '../link.ts';
 
-export interface Judged {
+export interface PageOutcome {
   readonly outcome: Outcome;
   /** The steps to the failure of an exhaustive guarantee. */
   readonly shortest?: Route | undefined;
@@ -13,14 +13,18 @@ export interface Judged {
   readonly note?: string | undefined;
 }
 
-export const telling = { plain: true, width: 72 };
+export const reportFormat = { plain: true, width: 72 };
 
-export function judged(guarantee: Guarantee, replay: Link['replay'], skipsTodo?: boolean): Judged {
+export function judged(
+  guarantee: Guarantee,
+  replay: Link['replay'],
+  skipsTodo?: boolean,
+): PageOutcome {
   const { seed, runs, failing, isOfOtherTests = false } = replay ?? {};
   const isExplored = guarantee.check.kind === 'explored';
   let found: FailingRun | undefined;
   const outcome = judge(guarantee, {
-    telling,
+    reportFormat,
     seed,
     runs,
     skipsTodo,
@@ -43,7 +47,12 @@ export function judged(guarantee: Guarantee, replay: Link['replay'], skipsTodo?:
   if (isExplored) return { outcome, note, shortest: routeOf(guarantee, found?.trace) };
   if (outcome.chart !== undefined) return { outcome, note };
   // Recording all runs would take time, so the shortest failing one runs again.
-  const { picture } = judge(guarantee, { telling, seed, trace: true, replay: outcome.failing });
+  const { picture } = judge(guarantee, {
+    reportFormat,
+    seed,
+    trace: true,
+    replay: outcome.failing,
+  });
   return { outcome: { ...outcome, picture }, note };
 }
 

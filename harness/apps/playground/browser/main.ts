@@ -2,11 +2,11 @@
 import { closest, element } from '../../../web/dom.ts';
 import { mountGame } from '../../tour/browser/game.ts';
 import { decodeLink } from '../link.ts';
-import { type Exercise, tourOf } from './exercise.ts';
+import { type PageExercise, tourOf } from './exercise.ts';
 import { showGuide } from './guide.ts';
 import { exercises, guides } from './page-data.ts';
-import { addressOf, type Place, type StagePlace, WHAT_IF } from '../address.ts';
-import type { Outline } from './site/outline.ts';
+import { addressOf, type PageLocation, type StagePlace, WHAT_IF } from '../address.ts';
+import type { SiteOutline } from './site/outline.ts';
 import { showScreen } from './site/screen.ts';
 import { showCatchInvitation } from './stages/catch-invitation.ts';
 import { mountLearn } from './stages/learn.ts';
@@ -19,11 +19,11 @@ import { loadEditor, showWorkbench } from './workbench.ts';
 declare global {
   interface Window {
     /** Ends what the previous place was doing, and shows a stage or a guide. It's there once `main.ts` has run. */
-    showPlace?: (place: Place, outline: Outline) => Promise<void>;
+    showPlace?: (place: PageLocation, outline: SiteOutline) => Promise<void>;
   }
 }
 
-let current: Place | undefined;
+let current: PageLocation | undefined;
 let unmount: (() => void) | void;
 
 window.showPlace = async (place, outline) => {
@@ -41,7 +41,7 @@ window.showPlace = async (place, outline) => {
 };
 
 /** Shows a stage. If it starts a worker or listens to keys, it returns the function that stops that. */
-function mountStage(place: StagePlace, outline: Outline): (() => void) | void {
+function mountStage(place: StagePlace, outline: SiteOutline): (() => void) | void {
   const { entry, stage, path } = place;
   const exercise = exerciseAt(place);
   switch (stage) {
@@ -71,8 +71,8 @@ function emptyScreen(id: 'article' | 'game'): HTMLElement {
   return showScreen(id).appendChild(document.createElement('div'));
 }
 
-function exerciseAt({ entry }: StagePlace): Exercise {
-  return exercises.find(({ id }) => id === entry.id) as Exercise;
+function exerciseAt({ entry }: StagePlace): PageExercise {
+  return exercises.find(({ id }) => id === entry.id) as PageExercise;
 }
 
 /** Whether a link brings only the moves of an outage's game, and no code for the editor. */

@@ -1,21 +1,21 @@
 // Where to go after an exercise or an outage.
 import type { Html } from '../../../web/html.ts';
 import { choice } from '../../../web/choice.ts';
-import { type Exercise, numberOf } from './exercise.ts';
+import { type PageExercise, numberOf } from './exercise.ts';
 import { exercises, libraryAddress } from './page-data.ts';
 import { isDone } from './site/progress.ts';
 
 /** The next exercise or outage of the page that isn't done yet. */
-export function nextAfter(exercise: Exercise): Exercise | undefined {
+export function nextAfter(exercise: PageExercise): PageExercise | undefined {
   return exercises.slice(exercises.indexOf(exercise) + 1).find(({ id }) => !isDone(id));
 }
 
-export function finishesCore(exercise: Exercise): boolean {
+export function finishesCore(exercise: PageExercise): boolean {
   return exercise.isCore === true && exercises.every(({ id, isCore }) => !isCore || isDone(id));
 }
 
 /** The items of a `.choices` list: the next exercise, and after the core also the library. */
-export function onwardChoices(exercise: Exercise): readonly Html[] {
+export function onwardChoices(exercise: PageExercise): readonly Html[] {
   const next = nextAfter(exercise);
   const onward = next
     ? choice(

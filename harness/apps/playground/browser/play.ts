@@ -1,15 +1,15 @@
 import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
-import type { PastMove, Position } from '../../../web/game/position.ts';
-import type { Exercise } from './exercise.ts';
+import type { PastMove, GamePosition } from '../../../web/game/position.ts';
+import type { PageExercise } from './exercise.ts';
 
 /** Where a game begins. An outage's story is about its first system, and an exercise has most to see in its largest. */
-export function firstRoute({ outage }: Exercise): Route {
+export function firstRoute({ outage }: PageExercise): Route {
   return { system: outage ? 0 : -1, path: [] };
 }
 
 /** The run of a small system: at each moment, somebody chooses what happens next. */
-export class Play {
+export class ManualRun {
   readonly run: WalkThrough;
 
   constructor(run: WalkThrough) {
@@ -58,7 +58,7 @@ export class Play {
   }
 
   /** The end of the run, with the moves that are possible there. */
-  get position(): Position {
+  get position(): GamePosition {
     const { trace, turns, path, sentence } = this.run;
     const { choices, faults, timeouts } = turns[path.length] ?? {};
     const since = turns[this.#lastChoice()]?.entry;

@@ -1,8 +1,8 @@
 import * as clusters from './question-clusters.ts';
-import { type Question, question } from './question.ts';
+import { type WarmUpQuestion, question } from './question.ts';
 
 /** The questions that open the projects, by their numbers. */
-export const projectQuestions: Readonly<Record<string, Question>> = {
+export const projectQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   '22': question({
     asks: 'Any server may die. How many copies do you need?',
     more: 'There are three servers, and the store has to go on without any one of them. How many have the new value on disk before you answer?',

@@ -1,12 +1,12 @@
 // The clusters of the opening questions, in the order of the exercises. Each function gets an answer, or none while the
 // question is open. Cards have the words of the exercise's formatter, without the terms and versions that come later.
-import type { Card, Snapshot } from './snapshot.ts';
+import type { Card, WarmUpScene } from './snapshot.ts';
 
 const CRASHED: Card = { is: '', isDown: true };
 const holding = (value: string, is = ''): Card => ({ is, has: [{ value }] });
 const [NEW, OLD] = ["'new'", "'old'"];
 
-export function votes(majority?: string): Snapshot {
+export function votes(majority?: string): WarmUpScene {
   const bothWin = Number(majority) <= 2;
   const asker = (...voters: string[]): Card => ({
     is: `${voters.length} votes, ${bothWin ? 'wins' : `needs ${majority ?? '?'}`}`,
@@ -27,14 +27,14 @@ export function votes(majority?: string): Snapshot {
 }
 
 /** The replies in which some servers tell a reader their values. */
-function replies(servers: Snapshot['lower'], ids: readonly string[], reader: string) {
+function replies(servers: WarmUpScene['lower'], ids: readonly string[], reader: string) {
   return ids.map((id) => [id, reader, `it's ${servers[id]?.has?.[0]?.value}`] as const);
 }
 
 /** A reader that has asked too few servers, or enough of them. */
 const [STALE_READER, READER] = [{ ...holding(OLD, 'gets'), isWrong: true }, holding(NEW, 'gets')];
 
-export function quorum(asked = ''): Snapshot {
+export function quorum(asked = ''): WarmUpScene {
   const you = {
     1: { ...STALE_READER, is: 'get' },
     2: holding(NEW, 'get'),
@@ -56,7 +56,7 @@ export function quorum(asked = ''): Snapshot {
   };
 }
 
-export function score(count = ''): Snapshot {
+export function score(count = ''): WarmUpScene {
   const isStuck = count === '3';
   const bob = { 1: STALE_READER, 2: READER }[count];
   const lower = {
@@ -75,7 +75,7 @@ export function score(count = ''): Snapshot {
   };
 }
 
-export function lunch(order?: string): Snapshot {
+export function lunch(order?: string): WarmUpScene {
   return {
     upper: {
       you: order
@@ -90,7 +90,7 @@ export function lunch(order?: string): Snapshot {
   };
 }
 
-export function election(vote?: string): Snapshot {
+export function election(vote?: string): WarmUpScene {
   const isWrong = vote === 'yes';
   const leader = (id: string): Card => ({
     ...holding(`voted for ${id}`, 'leader, with 2 votes'),
@@ -114,7 +114,7 @@ export function election(vote?: string): Snapshot {
   };
 }
 
-export function chain(vote?: string): Snapshot {
+export function chain(vote?: string): WarmUpScene {
   const [leader, candidate] = [{ is: 'leader', leads: true }, { is: 'candidate' }];
   const [leads, asks] = vote === 'yes' ? (['s3', 's1'] as const) : (['s1', 's3'] as const);
   return {
@@ -131,7 +131,7 @@ export function chain(vote?: string): Snapshot {
   };
 }
 
-export function partition(answer = ''): Snapshot {
+export function partition(answer = ''): WarmUpScene {
   const you = {
     old: holding(OLD, 'get'),
     none: { is: 'get no answer' },
@@ -148,7 +148,7 @@ export function partition(answer = ''): Snapshot {
   };
 }
 
-export function lists(lines?: string): Snapshot {
+export function lists(lines?: string): WarmUpScene {
   const agreed = ['tea', 'ham', 'egg'];
   const kept = ['tea', 'ham', 'jam', 'rum'].slice(0, Number(lines ?? Infinity));
   const logOf = (items: readonly string[]) =>
@@ -166,7 +166,7 @@ export function lists(lines?: string): Snapshot {
   };
 }
 
-export function oldLeader(sure?: string): Snapshot {
+export function oldLeader(sure?: string): WarmUpScene {
   const s1 = { ...holding("'x'", 'you, leader'), leads: true };
   if (sure === undefined)
     return {
@@ -181,7 +181,7 @@ export function oldLeader(sure?: string): Snapshot {
   };
 }
 
-export function inDoubt(choice = ''): Snapshot {
+export function inDoubt(choice = ''): WarmUpScene {
   const flight = {
     abort: holding('commit', 'voted yes, and was told to'),
     commit: holding('abort', 'voted no'),
@@ -197,7 +197,7 @@ export function inDoubt(choice = ''): Snapshot {
   };
 }
 
-export function twoMajorities(answer?: string): Snapshot {
+export function twoMajorities(answer?: string): WarmUpScene {
   const [three, five] = [holding('3 members'), holding('5 members')];
   const rival = (card: Card, share: string): Card =>
     answer
@@ -213,7 +213,7 @@ export function twoMajorities(answer?: string): Snapshot {
   };
 }
 
-export function copies(count = ''): Snapshot {
+export function copies(count = ''): WarmUpScene {
   const isStuck = count === '3';
   const bob = { 1: STALE_READER, 2: READER }[count];
   const server = (nth: number) => (count ? holding(nth <= Number(count) ? NEW : OLD) : { is: '?' });

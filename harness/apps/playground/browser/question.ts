@@ -1,7 +1,7 @@
-import type { Snapshot } from './snapshot.ts';
+import type { WarmUpScene } from './snapshot.ts';
 
 /** The warm-up question that opens an exercise. One word or number answers it, and it needs nothing from the brief. */
-export interface Question {
+export interface WarmUpQuestion {
   readonly asks: string;
   /** What else you have to know. */
   readonly more: string;
@@ -10,16 +10,16 @@ export interface Question {
   /** The answers to choose from. */
   readonly answers: readonly string[];
   /** What an answer leads to. */
-  readonly reply: (answer?: string) => Reply;
+  readonly reply: (answer?: string) => WarmUpReply;
 }
 
-export interface Reply {
+export interface WarmUpReply {
   /** The reaction to an answer, or the question while it's open. */
   readonly say: string;
   readonly more: string;
   readonly look: 'open' | 'good' | 'bad';
   /** A cluster, or else the inside of an SVG element of 1152 × 484. */
-  readonly picture: Snapshot | string;
+  readonly picture: WarmUpScene | string;
 }
 
 export type Reaction = readonly [look: 'good' | 'bad', say: string, more: string];
@@ -30,11 +30,11 @@ export function question({
   draws,
   answers = typeof says === 'function' ? [] : Object.keys(says),
   ...about
-}: Pick<Question, 'asks' | 'more' | 'line'> & {
+}: Pick<WarmUpQuestion, 'asks' | 'more' | 'line'> & {
   readonly answers?: readonly string[];
   readonly says: Readonly<Record<string, Reaction>> | ((count: number) => Reaction);
-  readonly draws: (answer: string | undefined) => Reply['picture'];
-}): Question {
+  readonly draws: (answer: string | undefined) => WarmUpReply['picture'];
+}): WarmUpQuestion {
   const sayTo = (given: string): Reaction | undefined => {
     if (typeof says !== 'function') return Object.hasOwn(says, given) ? says[given] : undefined;
     return /^\d{1,4}$/.test(given) ? says(Number(given)) : undefined;

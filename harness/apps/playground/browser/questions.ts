@@ -2,10 +2,10 @@ import { coreQuestions } from './core-questions.ts';
 import { projectQuestions } from './project-questions.ts';
 import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
-import { type Question, question } from './question.ts';
+import { type WarmUpQuestion, question } from './question.ts';
 
 /** The question that opens each exercise, by its number, and what the page says to each answer. */
-export const questions: Readonly<Record<string, Question>> = {
+export const questions: Readonly<Record<string, WarmUpQuestion>> = {
   ...coreQuestions,
   ...projectQuestions,
 

@@ -2,7 +2,7 @@ import { timeLimit } from '../../../attempt/time-limit.ts';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
 import type { Thread } from '../../../web/dom.ts';
-import { Play } from './play.ts';
+import { ManualRun } from './play.ts';
 import type { Replay } from './replay.ts';
 import { runToRecord, type State } from './state.ts';
 import { WORKER_URL } from './tests.ts';
@@ -13,7 +13,7 @@ import { WORKER_URL } from './tests.ts';
  */
 export class Recordings {
   current: Recording | undefined;
-  #shown: Outcome | Play | undefined;
+  #shown: Outcome | ManualRun | undefined;
   #thread: Thread<Replay, Recording | undefined> | undefined;
   /** Only while the thread is busy. */
   #timeout: ReturnType<typeof timeLimit> | undefined;
@@ -40,7 +40,7 @@ export class Recordings {
       tests,
       attempt: { code: state.text, path: file },
       given: { stub, steps: steps.flat(), isProject },
-      run: shown instanceof Play ? shown.run : shown,
+      run: shown instanceof ManualRun ? shown.run : shown,
     });
   }
 

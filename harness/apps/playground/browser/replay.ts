@@ -8,7 +8,7 @@ import {
 } from '../../../engine/guarantee/marking/judge.ts';
 import { followRoute, type WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
-import type { Telling } from '../../../engine/story/report.ts';
+import type { ReportFormat } from '../../../engine/story/report.ts';
 
 /** A run to record: a counterexample, or one whose steps somebody chose. */
 export interface Replay {
@@ -22,14 +22,17 @@ export interface Replay {
 export async function recordReplay(
   { attempt, given, run }: Replay,
   test: ReturnType<typeof testsOf>,
-  telling: Telling,
+  reportFormat: ReportFormat,
 ): Promise<Recording | undefined> {
   const { copy, record } = probed(attempt, given);
   const guarantees = await test(copy);
   if ('verdict' in run) {
     const { id, options } = replayOf(run);
     const guarantee = guarantees.find((each) => each.id === id)!;
-    return recordingIn(judge(guarantee, { ...options, telling, skipsTodo: true, record }), run);
+    return recordingIn(
+      judge(guarantee, { ...options, reportFormat, skipsTodo: true, record }),
+      run,
+    );
   }
   const explored = guarantees.find(({ check }) => check.kind === 'explored')!;
   const play = () => followRoute(explored, run).walk.trace;

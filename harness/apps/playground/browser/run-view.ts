@@ -3,12 +3,12 @@ import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
 import { scorecardHtml } from '../../../engine/story/scorecard.ts';
-import type { Cluster } from '../../../web/cluster/cluster.ts';
+import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
 import { element, fill } from '../../../web/dom.ts';
 import { Html } from '../../../web/html.ts';
-import { Play } from './play.ts';
-import type { Run } from './run.ts';
+import { ManualRun } from './play.ts';
+import type { RunView } from './run.ts';
 import './run.ts';
 import {
   exploredOutcome,
@@ -21,11 +21,11 @@ import {
 } from './state.ts';
 import { showTurns } from './turns-view.ts';
 
-export const run = element<Run>('run');
-const cluster = element<Cluster>('cluster');
+export const run = element<RunView>('run');
+const cluster = element<ClusterView>('cluster');
 
 /** What's in the picture. Drawing takes time and moves the cursor, so it isn't done again. */
-let drawn: Outcome['picture'] | Play;
+let drawn: Outcome['picture'] | ManualRun;
 
 export function showRun(state: State, pane: Pane): void {
   const { picture, chart, story = '' } = (pane === 'run' ? shownOutcome(state) : undefined) ?? {};
@@ -40,7 +40,7 @@ export function showRun(state: State, pane: Pane): void {
   if (shown === undefined || shown === drawn) return;
   drawn = shown;
   const { stops } = playOf(state) ?? {};
-  if (!(shown instanceof Play)) return run.tell(shown.trace, shown.sentence, { stops });
+  if (!(shown instanceof ManualRun)) return run.tell(shown.trace, shown.sentence, { stops });
   run.tell(shown.trace, shown.sentence ?? state.exercise.title, { stops, isWhole: true });
 }
 
@@ -97,6 +97,6 @@ export function showCluster(state: State): void {
   if (run.picture === undefined || drawn === undefined) return;
   const [{ data, cursor }, { sentence }, play] = [run.picture, drawn, playOf(state)];
   // While somebody types, the state is ahead of the picture.
-  const isDrawn = drawn === (drawn instanceof Play ? play : shownOutcome(state)?.picture);
+  const isDrawn = drawn === (drawn instanceof ManualRun ? play : shownOutcome(state)?.picture);
   cluster.show(data, play && isDrawn ? play.spanAt(cursor)[1] : cursor, { sentence });
 }

@@ -8,7 +8,7 @@ interface Telling {
 }
 
 /** The history of a run, beside its cluster: the same keys, and the buttons on one line. */
-export class Run extends SpaceTime {
+export class RunView extends SpaceTime {
   protected override inside(): string {
     return super.inside(`<style>${STYLE}</style>`);
   }
@@ -65,4 +65,4 @@ const STYLE = `
 #views#views { display: var(--views, flex); }
 `;
 
-customElements.define('space-time', Run);
+customElements.define('space-time', RunView);

@@ -4,7 +4,7 @@ import type { EntryData, TraceData } from '../../../engine/story/trace-data.ts';
 import type { Extras } from '../../../web/cluster/scene.ts';
 
 /** One moment of a cluster, described by hand and not taken from a run. */
-export interface Snapshot {
+export interface WarmUpScene {
   /** The two rows of cards, by the names of their processes. */
   readonly upper: Readonly<Record<string, Card>>;
   readonly lower: Readonly<Record<string, Card>>;
@@ -23,7 +23,7 @@ export interface Card extends ProcessView {
 }
 
 /** The arguments with which `<cluster-view>` shows a snapshot: a made-up run that ends in it. */
-export function asRun(snapshot: Snapshot): readonly [TraceData, cursor: number, Extras] {
+export function asRun(snapshot: WarmUpScene): readonly [TraceData, cursor: number, Extras] {
   const { upper, lower, messages = [], partition: [side, otherSide] = [[], []] } = snapshot;
   const cards = Object.entries({ ...upper, ...lower });
   const links = linksBetween(side, otherSide);

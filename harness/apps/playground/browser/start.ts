@@ -4,10 +4,10 @@ import { element, fill } from '../../../web/dom.ts';
 import { listenForLarge } from '../../../web/large.ts';
 import { kataStore } from '../../../web/storage.ts';
 import { unpackPage } from '../../../web/unpack-page.ts';
-import { addressOf, type Place, placeOf } from '../address.ts';
+import { addressOf, type PageLocation, placeOf } from '../address.ts';
 import { showBar } from './site/bar.ts';
 import { showHome } from './site/home.ts';
-import { type Outline, STAGES } from './site/outline.ts';
+import { type SiteOutline, STAGES } from './site/outline.ts';
 import { hasAttempt, markMilestone, PROGRESS_EVENT } from './site/progress.ts';
 import { focusHeading, showScreen } from './site/screen.ts';
 import { startSeatGame } from './site/seat-game.ts';
@@ -17,8 +17,8 @@ const UNKNOWN = "There's nothing at that address in this course, so here is its 
 const DAMAGED =
   "The exercises couldn't be loaded, perhaps because the download broke off. Reload the page.";
 
-const outline = JSON.parse(element('start-data').textContent) as Outline;
-let current: Place = { kind: 'home', section: '' };
+const outline = JSON.parse(element('start-data').textContent) as SiteOutline;
+let current: PageLocation = { kind: 'home', section: '' };
 let unpacking: Promise<void> | undefined;
 
 async function navigate(): Promise<void> {

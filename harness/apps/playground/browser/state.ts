@@ -4,14 +4,14 @@ import { achievementsToShow, type Achievement } from '../../../engine/guarantee/
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { storable } from '../../../engine/guarantee/searching/stored-run.ts';
 import type { Link } from '../link.ts';
-import { type Exercise, stepsIn } from './exercise.ts';
-import type { Play } from './play.ts';
-import type { Question, Reply } from './question.ts';
+import { type PageExercise, stepsIn } from './exercise.ts';
+import type { ManualRun } from './play.ts';
+import type { WarmUpQuestion, WarmUpReply } from './question.ts';
 import { questions } from './questions.ts';
 import { hasOwnStructure } from './without-steps.ts';
 
 export interface State {
-  readonly exercise: Exercise;
+  readonly exercise: PageExercise;
   /** The attempt, as it's stored. */
   readonly text: string;
   /** Meanwhile the tests run, but their results would only distract. */
@@ -39,11 +39,11 @@ export interface State {
   readonly isWriting: boolean;
 
   /** A run of this code whose steps somebody chose. It came from a game or with a link. */
-  readonly play: Play | undefined;
+  readonly play: ManualRun | undefined;
   /** Whether the code is beside the picture. Otherwise the picture has the whole window. */
   readonly isCodeWanted: boolean;
   /** The model checker's shortest counterexample. */
-  readonly counterexample: Play | undefined;
+  readonly counterexample: ManualRun | undefined;
   /** What came with a link, until it's judged, and the text that was there before. */
   readonly arrived: (Link & { readonly before: string }) | undefined;
 }
@@ -56,7 +56,7 @@ export interface CodeProblem {
   readonly word?: string;
 }
 
-export function initialState(exercise: Exercise, text: string): State {
+export function initialState(exercise: PageExercise, text: string): State {
   return {
     exercise,
     text,
@@ -147,13 +147,13 @@ export function isStub({ exercise, text }: State): boolean {
 }
 
 /** The run in the picture, if people can choose its steps. */
-export function playOf(state: State): Play | undefined {
+export function playOf(state: State): ManualRun | undefined {
   if (paneOf(state) === 'play') return state.play ?? state.counterexample;
   return shownOutcome(state)?.explored === undefined ? undefined : state.counterexample;
 }
 
 /** The run whose lines and values the editor shows. It's never one of older code. */
-export function runToRecord(state: State): Outcome | Play | undefined {
+export function runToRecord(state: State): Outcome | ManualRun | undefined {
   const { outcomes, stale, isTyping } = state;
   const pane = paneOf(state);
   const shown = pane === 'play' ? exploredOutcome(state) : shownOutcome(state);
@@ -164,17 +164,17 @@ export function runToRecord(state: State): Outcome | Play | undefined {
   return isRed && (pane === 'run' || pane === 'question') ? outcome : undefined;
 }
 
-export function warmUpOf({ id, isOurs }: Exercise): Question | undefined {
+export function warmUpOf({ id, isOurs }: PageExercise): WarmUpQuestion | undefined {
   return isOurs === false ? undefined : questions[id.slice(0, 2)];
 }
 
 /** The warm-up question, if the exercise's first step answers it. Any other stands above the lesson. */
-export function questionOf({ exercise }: State): Question | undefined {
+export function questionOf({ exercise }: State): WarmUpQuestion | undefined {
   const question = warmUpOf(exercise);
   return question?.line === undefined ? question : undefined;
 }
 
-export function replyOf(state: State): Reply | undefined {
+export function replyOf(state: State): WarmUpReply | undefined {
   return questionOf(state)?.reply(state.answer);
 }
 

@@ -1,10 +1,10 @@
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { type Html, html } from '../../../web/html.ts';
-import type { TestFile } from './exercise.ts';
+import type { ShownTestFile } from './exercise.ts';
 
 /** A test file as a page to read, in the editor's colours. */
-export function testFileHtml({ name, source }: TestFile): string {
+export function testFileHtml({ name, source }: ShownTestFile): string {
   const parts: (Html | string)[] = [];
   highlightCode(
     source,

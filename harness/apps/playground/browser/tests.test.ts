@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Job } from './worker.ts';
+import type { PageJob } from './worker.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -10,7 +10,7 @@ afterEach(() => {
 async function started() {
   const [given, heard] = [vi.fn<() => void>(), vi.fn<() => void>()];
   class Silent {
-    postMessage = (job: Job | undefined) => job && given();
+    postMessage = (job: PageJob | undefined) => job && given();
     terminate = () => {};
   }
   vi.stubGlobal('Worker', Silent);
@@ -18,7 +18,7 @@ async function started() {
   const { Tests } = await import('./tests.ts');
   vi.useFakeTimers();
   const tests = new Tests(heard);
-  tests.run({} as Job, 10_000);
+  tests.run({} as PageJob, 10_000);
   return { tests, given, heard };
 }
 

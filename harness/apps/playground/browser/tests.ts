@@ -1,10 +1,10 @@
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element, type Thread } from '../../../web/dom.ts';
-import type { Job, ThreadMessage } from './worker.ts';
+import type { PageJob, ThreadMessage } from './worker.ts';
 
 /** Judges attempts in a thread of its own, which can be ended whatever the attempt does. */
 export class Tests {
-  #thread: Thread<Job | undefined, ThreadMessage>;
+  #thread: Thread<PageJob | undefined, ThreadMessage>;
   /** The number of the latest job. Reports about earlier ones are dropped. */
   #number = 0;
   /** The number of jobs that the worker hasn't finished. */
@@ -21,7 +21,7 @@ export class Tests {
   }
 
   /** Judges an attempt, and abandons earlier ones. Loops are counted, so the timeout is only for code that can't be. */
-  run(attempt: Omit<Job, 'number'>, timeoutMs: number, isRetry = false): void {
+  run(attempt: Omit<PageJob, 'number'>, timeoutMs: number, isRetry = false): void {
     this.#retry = isRetry ? undefined : () => this.run(attempt, 4 * timeoutMs, true);
     this.#timeoutMs = timeoutMs;
     const job = { ...attempt, number: ++this.#number };
@@ -49,13 +49,13 @@ export class Tests {
     this.#thread.terminate();
   }
 
-  #give(job: Job): void {
+  #give(job: PageJob): void {
     this.#open++;
     this.#thread.postMessage(job);
   }
 
-  #start(): Thread<Job | undefined, ThreadMessage> {
-    const thread: Thread<Job | undefined, ThreadMessage> = new Worker(WORKER_URL);
+  #start(): Thread<PageJob | undefined, ThreadMessage> {
+    const thread: Thread<PageJob | undefined, ThreadMessage> = new Worker(WORKER_URL);
     thread.onmessage = ({ data }) => {
       if (LAST.has(data.kind)) this.#open--;
       if (this.#open > 0) this.#waitFor(data.kind === 'judging' ? data.id : '');

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
-import type { Exercise } from './exercise.ts';
+import type { PageExercise } from './exercise.ts';
 import { headlineOf } from './headline.ts';
-import { Play } from './play.ts';
+import { ManualRun } from './play.ts';
 import { initialState, linkOf, paneOf, playOf, shownOutcome, type State } from './state.ts';
 import { type Effect, type PageEvent, update } from './update.ts';
 import type { ThreadMessage } from './worker.ts';
@@ -12,7 +12,7 @@ const stub = `// TODO 1
 todo('1', 'tick');
 // TODO 2
 todo('2', 'merge');`;
-const clock: Exercise = {
+const clock: PageExercise = {
   id: '01-lamport-clock',
   title: 'Lamport Clock',
   question: 'What time is it?',
@@ -29,8 +29,8 @@ const clock: Exercise = {
   version: 'v1',
 };
 /** Its question is answered in the editor. */
-const quorum: Exercise = { ...clock, id: '00-majority-quorum' };
-const outage: Exercise = {
+const quorum: PageExercise = { ...clock, id: '00-majority-quorum' };
+const outage: PageExercise = {
   ...clock,
   id: 'chatgpt',
   stub: 'send(user);',
@@ -49,7 +49,7 @@ const outage: Exercise = {
 };
 
 /** Opens an exercise and applies the events. Returns the state after all of them, and the effects of the last. */
-function after(exercise: Exercise, ...events: readonly PageEvent[]) {
+function after(exercise: PageExercise, ...events: readonly PageEvent[]) {
   let state: State = initialState(exercise, exercise.stub);
   let effects: Effect[] = [];
   for (const event of events) [state, ...effects] = update(state, event);
@@ -243,13 +243,16 @@ describe('an outage', () => {
   const broken = checked('violated', shortest);
 
   test("shows the run from its game until the code changes, and then the model checker's", () => {
-    const won: PageEvent = { kind: 'show play', play: new Play(runOf(['a', 'b', 'c'], 'Leak.')) };
+    const won: PageEvent = {
+      kind: 'show play',
+      play: new ManualRun(runOf(['a', 'b', 'c'], 'Leak.')),
+    };
     expect(playOf(after(outage, won, broken).state)?.route.path).toEqual(['a', 'b', 'c']);
     expect(playOf(after(outage, won, edited('new'), broken).state)?.route).toEqual(shortest);
   });
 
   test('is taken over at the cursor, but before the choice that breaks it', () => {
-    const play = new Play(runOf(['a', 'b', 'c'], 'Leak.'));
+    const play = new ManualRun(runOf(['a', 'b', 'c'], 'Leak.'));
     expect([play.upTo(0).path, play.upTo(2).path]).toEqual([['a'], ['a', 'b']]);
   });
 

@@ -4,8 +4,8 @@ import type { TypeErrorIn } from '../../../attempt/type-errors.ts';
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { sentenceIn } from '../../../engine/story/report.ts';
 import type { Link } from '../link.ts';
-import { type Exercise, markFor, stepsIn } from './exercise.ts';
-import { Play } from './play.ts';
+import { type PageExercise, markFor, stepsIn } from './exercise.ts';
+import { ManualRun } from './play.ts';
 import {
   initialState,
   isAllGreen,
@@ -18,13 +18,13 @@ import {
   type State,
   type CodeProblem,
 } from './state.ts';
-import type { Job, ThreadMessage } from './worker.ts';
+import type { PageJob, ThreadMessage } from './worker.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from './scans.ts';
 
 /** `word` is the word before the editor's cursor, and `line` the cursor's line. */
 export type PageEvent =
-  | { readonly kind: 'opened'; readonly exercise: Exercise; readonly text: string }
+  | { readonly kind: 'opened'; readonly exercise: PageExercise; readonly text: string }
   /** The editor's text has changed, by typing or by the effect `edit`. */
   | { readonly kind: 'edited'; readonly text: string }
   /** Another text has been stored: an earlier copy, a link's, or another tab's. */
@@ -41,7 +41,7 @@ export type PageEvent =
   | { readonly kind: 'show guarantee'; readonly id: string | undefined }
   | { readonly kind: 'show brief'; readonly isWanted: boolean }
   /** A game has handed over its run, or the user has put that run away. */
-  | { readonly kind: 'show play'; readonly play: Play | undefined }
+  | { readonly kind: 'show play'; readonly play: ManualRun | undefined }
   | { readonly kind: 'toggle code' }
   /** "Try it", at one of the answers in an outage's lesson. */
   | { readonly kind: 'try answer'; readonly index: number }
@@ -62,7 +62,7 @@ export type Effect =
   | { readonly kind: 'note'; readonly sentence: string }
   /** Adds to the line above the run. A `note` is above the code, which a link may hide. */
   | { readonly kind: 'warn of link'; readonly sentence: string }
-  | { readonly kind: 'judge'; readonly job: Omit<Job, 'number'>; readonly timeoutMs: number }
+  | { readonly kind: 'judge'; readonly job: Omit<PageJob, 'number'>; readonly timeoutMs: number }
   | { readonly kind: 'stop judging' }
   /** Starts the timers for `tests due` and `typing ended` anew. */
   | { readonly kind: 'debounce'; readonly testMs: number; readonly calmMs: number }
@@ -267,14 +267,14 @@ function record(state: State, report: ThreadMessage): Update {
       return [{ ...state, judging: report.id, trouble: undefined }];
     case 'judged': {
       const { outcome, run, note } = report;
-      const counterexample = outcome.explored ? run && new Play(run) : state.counterexample;
+      const counterexample = outcome.explored ? run && new ManualRun(run) : state.counterexample;
       const recorded = recordOutcome({ ...state, counterexample }, outcome);
       return note === undefined
         ? recorded
         : [...recorded, { kind: 'warn of link', sentence: note }];
     }
     case 'walked':
-      return [{ ...state, play: new Play(report.run) }];
+      return [{ ...state, play: new ManualRun(report.run) }];
     case 'unreadable':
       return [{ ...idle, trouble: troubleOf(report) }];
     case 'stuck': {

@@ -2,14 +2,14 @@ import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { progressText } from '../../../engine/story/progress.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { html } from '../../../web/html.ts';
-import { type Exercise, markFor, stepsIn } from './exercise.ts';
+import { type PageExercise, markFor, stepsIn } from './exercise.ts';
 import { lineOfStep, stepPlaces } from './step-places.ts';
 import { markText } from '../../../engine/guarantee/marking/mark.ts';
 import { MARKS } from '../../../engine/guarantee/verdict.ts';
 
 /** Shows the verdict of each guarantee. Buttons are changed in place, so that the focus stays where it is. */
 export function showVerdicts(
-  shown: Exercise,
+  shown: PageExercise,
   text: string,
   outcomes: ReadonlyMap<string, Outcome>,
   judging: string | undefined,
@@ -60,7 +60,7 @@ function countsOf(verdicts: readonly Outcome['verdict'][]): string {
 
 /** Shows the steps of an exercise by their numbers, and the current one with its words. */
 export function showSteps(
-  exercise: Pick<Exercise, 'stub' | 'steps'>,
+  exercise: Pick<PageExercise, 'stub' | 'steps'>,
   text: string,
   current: string | undefined,
 ): void {

@@ -1,6 +1,6 @@
 // Draws the state of Build. The verdicts, the task and the run have files of their own.
 import { collisionsIn } from './scans.ts';
-import type { Cluster } from '../../../web/cluster/cluster.ts';
+import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import { element, fill, render } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
 import { choice } from '../../../web/choice.ts';
@@ -8,11 +8,11 @@ import { finishesCore, nextAfter, onwardChoices } from './onward.ts';
 import { exercises } from './page-data.ts';
 import { addressOf } from '../address.ts';
 import { showVerdicts, showSteps } from './verdicts.ts';
-import { type Exercise, numberOf, stepsIn } from './exercise.ts';
+import { type PageExercise, numberOf, stepsIn } from './exercise.ts';
 import { headlineOf } from './headline.ts';
 import { type ExcerptPlace, showExcerpt } from './excerpt.ts';
 import { isNarrow, showRun } from './run-view.ts';
-import { asRun, type Snapshot } from './snapshot.ts';
+import { asRun, type WarmUpScene } from './snapshot.ts';
 import {
   isAllGreen,
   isBroken,
@@ -79,9 +79,9 @@ export function show(state: State, line: number): void {
   showRun(state, pane);
 }
 
-function showOpener(picture: Snapshot | string | undefined): void {
+function showOpener(picture: WarmUpScene | string | undefined): void {
   element('opener').hidden = typeof picture !== 'object';
-  if (typeof picture === 'object') element<Cluster>('opener').show(...asRun(picture));
+  if (typeof picture === 'object') element<ClusterView>('opener').show(...asRun(picture));
 }
 
 /** Marks the outcomes that are about older code. */
@@ -201,7 +201,7 @@ function showHints(state: State, pane: Pane, isOwn: boolean): void {
   help.dataset['for'] = id;
 }
 
-function waysOnward(exercise: Exercise): Html {
+function waysOnward(exercise: PageExercise): Html {
   const why = choice(
     addressOf(numberOf(exercise), 'why'),
     'See why it works',
@@ -214,7 +214,7 @@ function waysOnward(exercise: Exercise): Html {
 }
 
 /** Offers a green exercise again from its blank class. Once the core is done, it offers all of the core's. */
-function offerOfBlank(open: Exercise, isOwn: boolean): Html | '' {
+function offerOfBlank(open: PageExercise, isOwn: boolean): Html | '' {
   const buttons = (finishesCore(open) ? exercises.filter(({ isCore }) => isCore) : [open])
     .filter((each) => each.blank !== undefined && !(each === open && isOwn))
     .map(

@@ -1,10 +1,10 @@
 // What the page says about code that has a structure of its own, such as one that began as a blank class.
 import { hasSteps } from './scans.ts';
 import { html } from '../../../web/html.ts';
-import type { Exercise } from './exercise.ts';
+import type { PageExercise } from './exercise.ts';
 
 /** Whether the stub's steps and methods mean nothing in a text. */
-export function hasOwnStructure({ steps, blank }: Exercise, text: string): boolean {
+export function hasOwnStructure({ steps, blank }: PageExercise, text: string): boolean {
   // Somebody who begins with the blank class may choose our names by chance.
   if (blank !== undefined && text.includes(blank.split(/\r?\n/)[0] as string)) return true;
   // A half-typed line can hide methods from the scanner, so the stub's comments count, too.
@@ -12,7 +12,7 @@ export function hasOwnStructure({ steps, blank }: Exercise, text: string): boole
 }
 
 /** The task as HTML, with the guarantees first. The steps are folded, because they also explain the protocol. */
-export function taskWithoutSteps({ task, promises }: Exercise): string {
+export function taskWithoutSteps({ task, promises }: PageExercise): string {
   const guarantees = html`<p>You choose the fields and the methods. The tests check this:</p>
     <ul>
       ${promises.map(({ promise }) => html`<li>${promise}</li>`)}
@@ -30,7 +30,7 @@ export function taskWithoutSteps({ task, promises }: Exercise): string {
 }
 
 /** Whether a bet names a step, or a function of the stub that the text doesn't have. */
-export function namesStep(said: string, { steps }: Exercise, text: string): boolean {
+export function namesStep(said: string, { steps }: PageExercise, text: string): boolean {
   const names = steps.flat().map((name) => name.replace(/.*\./, ''));
   return (
     /\bsteps? \d/i.test(said) || names.some((name) => said.includes(name) && !text.includes(name))

@@ -11,13 +11,13 @@ import { TURNS_STYLE } from '../../../web/turns.ts';
 import { encodeLink, type Link } from '../link.ts';
 import { addressOf, WHAT_IF } from '../address.ts';
 import { keepPoints, markMilestone, pointsOf } from './site/progress.ts';
-import { Draft } from './draft.ts';
+import { AttemptDraft } from './draft.ts';
 import type { Editor } from './editor.ts';
-import { type Exercise, numberOf } from './exercise.ts';
+import { type PageExercise, numberOf } from './exercise.ts';
 import { fromFile, fromLink, redirected } from './incoming.ts';
 import { closeLikeMenu } from '../../../web/menu.ts';
 import { exercises, typesFile } from './page-data.ts';
-import { firstRoute, type Play } from './play.ts';
+import { firstRoute, type ManualRun } from './play.ts';
 import { Recordings } from './recordings.ts';
 import { isNarrow, run, showCluster, showSuspect } from './run-view.ts';
 import { hasVerdict, initialState, isAllGreen, linkOf, playOf } from './state.ts';
@@ -36,8 +36,8 @@ const recordings = new Recordings();
 const types = typesFile ? new Types(typesFile, (trouble) => fill('no-types', trouble)) : undefined;
 const fileField = element<HTMLInputElement>('files');
 
-let state = initialState(exercises[0] as Exercise, '');
-let draft = new Draft(state.exercise);
+let state = initialState(exercises[0] as PageExercise, '');
+let draft = new AttemptDraft(state.exercise);
 /** It's half of the page's script, so it's loaded when somebody first opens Build. */
 let editor: Editor | undefined;
 let testTimer: number | undefined;
@@ -45,7 +45,7 @@ let calmTimer: number | undefined;
 /** Until an exercise is opened, `state` is only a placeholder. */
 let hasOpened = false;
 /** The run that a game has handed over, until Build is shown. */
-let handedOver: Play | undefined;
+let handedOver: ManualRun | undefined;
 
 /** An effect may dispatch another event, so the state is replaced first. */
 function dispatch(event: PageEvent): void {
@@ -144,7 +144,7 @@ function endTypingIn(ms: number): void {
 // ── Exercises ────────────────────────────────────────────────────────────────────────────────────
 
 /** Shows an exercise, at a step unless that's ''. Coming back from another stage, everything is as it was left. */
-export function showWorkbench(exercise: Exercise, step: string): void {
+export function showWorkbench(exercise: PageExercise, step: string): void {
   if (!isOpen(exercise)) openExercise(exercise);
   // While the editor has the focus, it leaves out the titles of a run's calls.
   else if (hasKeyboard() && handedOver === undefined) editor?.focus();
@@ -159,26 +159,30 @@ export function showWorkbench(exercise: Exercise, step: string): void {
 }
 
 /** Goes from a game to Build. The game's run comes along if the editor has the `code` that played it. */
-export function takeToWorkbench(exercise: Exercise, code: string, play: Play): void {
-  handedOver = new Draft(exercise).text === code ? play : undefined;
+export function takeToWorkbench(exercise: PageExercise, code: string, play: ManualRun): void {
+  handedOver = new AttemptDraft(exercise).text === code ? play : undefined;
   location.hash = addressOf(numberOf(exercise), 'build');
 }
 
 /** The visitor's file. Unless it's in the editor, its points at the last visit tell whether it's green. */
-export function attemptAt(exercise: Exercise): { path: string; code: string; isGreen: boolean } {
+export function attemptAt(exercise: PageExercise): {
+  path: string;
+  code: string;
+  isGreen: boolean;
+} {
   const isGreen = isOpen(exercise)
     ? isAllGreen(state) && state.stale.size === 0
     : pointsOf(exercise.id) === 100;
-  return { path: exercise.file, code: new Draft(exercise).text, isGreen };
+  return { path: exercise.file, code: new AttemptDraft(exercise).text, isGreen };
 }
 
-function isOpen(exercise: Exercise): boolean {
+function isOpen(exercise: PageExercise): boolean {
   return hasOpened && exercise === state.exercise;
 }
 
-function openExercise(exercise: Exercise): void {
+function openExercise(exercise: PageExercise): void {
   hasOpened = true;
-  draft = new Draft(exercise);
+  draft = new AttemptDraft(exercise);
   dispatch({ kind: 'opened', exercise, text: draft.text });
 }
 
@@ -252,13 +256,13 @@ async function openFiles(): Promise<void> {
 }
 
 /** Opens an exercise with another text. What was there before can be brought back. */
-function openWith(exercise: Exercise, text: string): void {
-  new Draft(exercise).replace(text);
+function openWith(exercise: PageExercise, text: string): void {
+  new AttemptDraft(exercise).replace(text);
   openExercise(exercise);
   location.hash = addressOf(numberOf(exercise), 'build');
 }
 
-function startBlank(exercise: Exercise): void {
+function startBlank(exercise: PageExercise): void {
   openWith(exercise, exercise.blank ?? exercise.stub);
   note(draft.hasCopies ? KEPT : '');
   if (isNarrow()) element('code').scrollIntoView();
@@ -349,7 +353,9 @@ run.addEventListener('moved', () => {
 closeLikeMenu(element('menu'));
 onClick('reset', () => dispatch({ kind: 'start over' }));
 onClick('blank', () => startBlank(state.exercise));
-onClick('again', ({ value }) => startBlank(exercises.find(({ id }) => id === value) as Exercise));
+onClick('again', ({ value }) =>
+  startBlank(exercises.find(({ id }) => id === value) as PageExercise),
+);
 onClick('back', () => {
   draft.bringBack();
   dispatch({ kind: 'stored', text: draft.text });
@@ -366,7 +372,7 @@ kataStore.onOtherTab((name) => {
 });
 
 window.addEventListener('beforeunload', (event) => {
-  if (kataStore.hasUnsaved && exercises.some((each) => !new Draft(each).isUntouched))
+  if (kataStore.hasUnsaved && exercises.some((each) => !new AttemptDraft(each).isUntouched))
     event.preventDefault();
 });
 

@@ -2,13 +2,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { CASES, probeOf } from '../../../attempt/portable-cases.ts';
 import { bundleScript } from '../../../workspace/build/page-script.ts';
 import { lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
-import type { Job } from './worker.ts';
+import type { PageJob } from './worker.ts';
 
 test.skipIf(lacksChromium)('an attempt has the same built-ins as in Node', async () => {
   const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ locale: 'da-DK' });
-  const job: Job = {
+  const job: PageJob = {
     number: 1,
     tests: { code: '', path: 'a.test.ts', names: [] },
     attempt: { code: probeOf(), path: 'a.ts' },

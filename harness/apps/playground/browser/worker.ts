@@ -18,13 +18,13 @@ import {
   walkThrough,
 } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { Recording } from '../../../engine/story/recording/recording.ts';
-import type { Exercise } from './exercise.ts';
-import { impossibleChoice, type Judged, judged, telling } from './judged.ts';
+import type { PageExercise } from './exercise.ts';
+import { impossibleChoice, type PageOutcome, judged, reportFormat } from './judged.ts';
 import { recordReplay, type Replay } from './replay.ts';
 
-export interface Job {
+export interface PageJob {
   readonly number: number;
-  readonly tests: Exercise['tests'];
+  readonly tests: PageExercise['tests'];
   readonly attempt: Attempt;
   /** Whether a guarantee that's still to do can have points. */
   readonly skipsTodo?: boolean;
@@ -49,7 +49,7 @@ export type ThreadMessage = { readonly number: number } & (
       readonly kind: 'judged';
       readonly outcome: Outcome;
       readonly shortest?: Route | undefined;
-      readonly note?: Judged['note'];
+      readonly note?: PageOutcome['note'];
       readonly run?: WalkThrough | undefined;
     }
   | { readonly kind: 'walked'; readonly run: WalkThrough; readonly guarantee: string }
@@ -62,11 +62,11 @@ export type ThreadMessage = { readonly number: number } & (
 );
 
 const thread = globalThis as unknown as {
-  onmessage: (event: { readonly data: Job | Replay | TourJob | undefined }) => void;
+  onmessage: (event: { readonly data: PageJob | Replay | TourJob | undefined }) => void;
   postMessage(report: ThreadMessage | Recording | PlayedTour | undefined): void;
 };
 
-let latest: Job | undefined;
+let latest: PageJob | undefined;
 /** The tests of the last job. They stay fast if they aren't loaded again. */
 let loaded: { readonly path: string; readonly test: ReturnType<typeof testsOf> } | undefined;
 
@@ -74,19 +74,19 @@ thread.onmessage = async ({ data }) => {
   if (data !== undefined && 'script' in data)
     return thread.postMessage(await playTourJob(data, evaluate));
   if (data !== undefined && 'given' in data) {
-    const recording = recordReplay(data, testOf(data.tests), telling);
+    const recording = recordReplay(data, testOf(data.tests), reportFormat);
     return thread.postMessage(await recording.catch(() => undefined));
   }
   latest = data;
   if (data !== undefined) void work(data);
 };
 
-function testOf(tests: Job['tests']): ReturnType<typeof testsOf> {
+function testOf(tests: PageJob['tests']): ReturnType<typeof testsOf> {
   if (loaded?.path !== tests.path) loaded = { path: tests.path, test: testsOf(tests, evaluate) };
   return loaded.test;
 }
 
-async function work(job: Job): Promise<void> {
+async function work(job: PageJob): Promise<void> {
   const { number, tests, attempt, first, replay, ask, again, skipsTodo } = job;
   let unreadable: ReturnType<typeof markedIn>;
   const load = async (): Promise<Record<string, unknown>> => {
@@ -120,7 +120,7 @@ async function work(job: Job): Promise<void> {
       outcome,
       shortest,
       note = impossibleChoice(guarantee, guarantee === explored ? job.chosen : undefined),
-    }: Judged = options === undefined
+    }: PageOutcome = options === undefined
       ? judged(guarantee, guarantee.id === first ? replay : undefined, skipsTodo)
       : { outcome: judge(guarantee, options) };
     const run = shortest && walkThrough(guarantee, shortest);
@@ -129,7 +129,7 @@ async function work(job: Job): Promise<void> {
     await messages();
     if (latest !== job) return thread.postMessage({ number, kind: 'stopped' });
   }
-  for (const outcome of reconciled(outcomes, telling)) {
+  for (const outcome of reconciled(outcomes, reportFormat)) {
     if (outcomes.includes(outcome)) continue;
     const { picture } = outcomes.find(({ id }) => id === outcome.shownBy) ?? outcome;
     // The page knows the guarantee with steps to choose by `explored`. One that follows from it has none.
@@ -158,7 +158,7 @@ function flawed({ code, path }: Attempt, said: string): readonly [string, string
   return flaw && [`${flaw.sentence} ${flaw.remedy}`, place(path, code, flaw.offset)];
 }
 
-function answer(exported: Record<string, unknown>, ask: NonNullable<Job['ask']>): unknown {
+function answer(exported: Record<string, unknown>, ask: NonNullable<PageJob['ask']>): unknown {
   const asked = exported[ask.name];
   try {
     return typeof asked === 'function' ? asked(ask.with) : undefined;

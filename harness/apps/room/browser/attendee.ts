@@ -1,11 +1,11 @@
 import { closest, element, fill } from '../../../web/dom.ts';
 import { clock } from './clock.ts';
 import { type Html, html } from '../../../web/html.ts';
-import { kataStore, Store } from '../../../web/storage.ts';
+import { kataStore, PrefixedStorage } from '../../../web/storage.ts';
 import { Member, post } from '../member.ts';
 import {
-  type Answer,
-  type Attempt,
+  type RoomAnswer,
+  type LatestRun,
   type Caught,
   FULL,
   gamePath,
@@ -21,12 +21,12 @@ import {
 const { origin, pathname, search } = location;
 const isForGame = /^\?\d\d$/.test(search);
 /** Keeps the attendee's name, key and raised hand, so that they stay the same person after a reload. */
-const store = new Store('room:');
+const store = new PrefixedStorage('room:');
 /** What the kata said last. */
-let attempt: Attempt | undefined;
+let attempt: LatestRun | undefined;
 let member: Member | undefined;
 /** What the room said last. Undefined if it doesn't answer. */
-let answer: Answer | undefined = { collects: false };
+let answer: RoomAnswer | undefined = { collects: false };
 let endsAt = 0;
 /** What became of the code or the run that somebody sent. */
 let handedIn = '';
@@ -100,7 +100,7 @@ function membership({ name, wishes: { needsHelp, showsCode } }: Member): Html {
     ${answer?.task === undefined ? '' : linkTo(answer.task)}`;
 }
 
-function linkTo({ exercise, isGame }: NonNullable<Answer['task']>): Html {
+function linkTo({ exercise, isGame }: NonNullable<RoomAnswer['task']>): Html {
   const number = exercise.slice(0, 2);
   return isGame
     ? html`<a href="/catch.html${gamePath(exercise)}" target="kata">Now: catch the bugs</a>`
@@ -145,7 +145,7 @@ element('bar').addEventListener('keydown', (event) => {
 window.addEventListener('message', ({ origin: from, data }) => {
   if (from !== origin) return;
   if ('run' in (data as object)) return void send(data as Caught);
-  attempt = data as Attempt;
+  attempt = data as LatestRun;
   member?.tell(attempt);
 });
 setInterval(tick, 1000);

@@ -4,7 +4,7 @@ import { plural } from '../../../engine/text/plural.ts';
 import { clock } from './clock.ts';
 import { follow } from './follow.ts';
 import { Html, html } from '../../../web/html.ts';
-import type { Overview, ContestScore, Tally } from '../overview.ts';
+import type { Overview, ContestScore, GuaranteeTally } from '../overview.ts';
 import { gamePath } from '../report.ts';
 
 // The room as a whole, for the last row. It has no names, and nothing that one or two people would recognise as them.
@@ -99,7 +99,7 @@ function numbered(run: string): string {
 }
 
 /** The part of the room for which a guarantee holds, and the part that's stuck there. */
-function bar({ id, green, stuck }: Tally, here: number): Html {
+function bar({ id, green, stuck }: GuaranteeTally, here: number): Html {
   const part = (from: number, count: number, look: string) => {
     const [x, width] = [(100 * from) / here, (100 * count) / here];
     return html`<rect class="${look}" x="${x}" width="${width}" height="10" />`;

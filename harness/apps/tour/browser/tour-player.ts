@@ -3,7 +3,7 @@ import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import type { Scene } from '../../../engine/tour/director.ts';
 import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
-import type { Cluster } from '../../../web/cluster/cluster.ts';
+import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
 import type { Extras } from '../../../web/cluster/scene.ts';
 import { closest, fill, mayAnimate, partOf } from '../../../web/dom.ts';
@@ -42,7 +42,7 @@ const lastPlaces = new Map<string, number>();
 class TourPlayer {
   readonly #root: HTMLElement;
   readonly #host: TourHost;
-  readonly #cluster: Cluster;
+  readonly #cluster: ClusterView;
   readonly #history: TourHistory;
   readonly #fold: HTMLDetailsElement;
   #played: PlayedTour;

@@ -1,6 +1,6 @@
 // The script of the trace page.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
-import type { Cluster } from '../../../web/cluster/cluster.ts';
+import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
 import { element } from '../../../web/dom.ts';
 import { picture, pressInRun, run, showRun } from './run-view.ts';
@@ -14,7 +14,7 @@ const extras = { sentence: element('sentence').textContent };
 
 document.querySelector<HTMLElement>('.turns :checked')?.focus();
 run.addEventListener('moved', () =>
-  element<Cluster>('cluster').show(data, picture().cursor, extras),
+  element<ClusterView>('cluster').show(data, picture().cursor, extras),
 );
 showRun(data, askedFor ?? opening);
 if (marks.includes(picture().cursor)) run.togglePast();

@@ -1,14 +1,14 @@
 import { serve, Service } from '../../../library/index.ts';
 import { Hono } from 'hono';
 import ky from 'ky';
-import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, anySystem, type PlantedProtocol } from './protocol.ts';
 
 const BUGS = ['no-key', 'key-race', 'keys-in-memory', 'answers-early'] as const;
 type Bug = (typeof BUGS)[number];
 type Charge = { readonly key: string; readonly order: string };
 
 /** An HTTP service with idempotency keys: a Hono app with a database, and a ky client that retries. */
-export const billing: Protocol<Bug> = {
+export const billing: PlantedProtocol<Bug> = {
   name: 'billing',
   bugs: BUGS,
   system: (bug) =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
-import { retry, Service } from './service.ts';
+import { ALL_BUT_CLOCK, anySystem, type PlantedProtocol } from './protocol.ts';
+import { retry, RpcProcess } from './service.ts';
 
 const BUGS = [
   'fill-after-invalidation',
@@ -11,7 +11,7 @@ const BUGS = [
 type Bug = (typeof BUGS)[number];
 
 /** A read-through cache. The database numbers its invalidations, and keeps the latest for a cache that missed some. */
-export const cache: Protocol<Bug> = {
+export const cache: PlantedProtocol<Bug> = {
   name: 'cache',
   bugs: BUGS,
   system: (bug) =>
@@ -33,7 +33,7 @@ type Change = { readonly seq: number; readonly key: string };
 type Row = { readonly value: number; readonly seq: number };
 type Data = { seq: number; rows: Record<string, number>; recent: Change[] };
 
-class Database extends Service {
+class Database extends RpcProcess {
   data: Data = this.disk.read<Data>('data') ?? { seq: 0, rows: {}, recent: [] };
 
   update(key: string): void {
@@ -53,7 +53,7 @@ class Database extends Service {
   }
 }
 
-class Cache extends Service {
+class Cache extends RpcProcess {
   entries = new Map<string, number>();
   seq = 0;
   polling = false;

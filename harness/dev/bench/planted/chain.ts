@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { linearizable, register, Service } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, anySystem, type PlantedProtocol } from './protocol.ts';
 
 const BUGS = [
   'lease-from-reply',
@@ -15,7 +15,7 @@ const BUGS = [
 type Bug = (typeof BUGS)[number];
 
 /** Chain replication of one register. A master drops silent replicas, and adds them again at the tail. */
-export const chain: Protocol<Bug> = {
+export const chain: PlantedProtocol<Bug> = {
   name: 'chain',
   bugs: BUGS,
   system(bug) {

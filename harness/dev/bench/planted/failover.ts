@@ -1,8 +1,8 @@
 import { Process } from '../../../library/index.ts';
-import { anySystem, type Protocol } from './protocol.ts';
+import { anySystem, type PlantedProtocol } from './protocol.ts';
 
 /** A primary and a standby. The primary steps down before the standby takes over. */
-export const failover: Protocol<'one-way-partition'> = {
+export const failover: PlantedProtocol<'one-way-partition'> = {
   name: 'failover',
   bugs: ['one-way-partition'],
   system: (bug) =>

@@ -4,11 +4,11 @@ import { billing } from './billing.ts';
 import { cache } from './cache.ts';
 import { chain } from './chain.ts';
 import { failover } from './failover.ts';
-import type { Protocol } from './protocol.ts';
+import type { PlantedProtocol } from './protocol.ts';
 import { queue } from './queue.ts';
 import { raft } from './raft.ts';
 
-export const PROTOCOLS: readonly Protocol[] = [raft, queue, cache, failover, chain, billing];
+export const PROTOCOLS: readonly PlantedProtocol[] = [raft, queue, cache, failover, chain, billing];
 
 /**
  * Measures how many planted bugs `fuzz` finds. Returns false if a right version fails, or if any version ends with an

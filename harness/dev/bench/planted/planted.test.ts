@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { plantedBugs, PROTOCOLS } from './index.ts';
-import type { Protocol } from './protocol.ts';
+import type { PlantedProtocol } from './protocol.ts';
 import { queue } from './queue.ts';
 import { SOLUTIONS } from './solutions.ts';
 import { compareTactics } from './tactics.ts';
 
-async function run(protocols: readonly Protocol[], runs = 3) {
+async function run(protocols: readonly PlantedProtocol[], runs = 3) {
   const lines: string[] = [];
   const isSound = await plantedBugs((line) => lines.push(line), { runs }, protocols);
   return { isSound, text: lines.join('\n') };
 }
 
 /** The right queue, with another invariant for each version. */
-function failing(invariants: Record<string, () => boolean>): Protocol {
+function failing(invariants: Record<string, () => boolean>): PlantedProtocol {
   return {
     name: 'fake',
     bugs: Object.keys(invariants).filter((version) => version !== 'right'),

@@ -1,7 +1,7 @@
 import type { AnySystem, Makers, System } from '../../../engine/guarantee/system.ts';
 
 /** A right protocol, with bugs that can be switched on one at a time. */
-export interface Protocol<Bug extends string = string> {
+export interface PlantedProtocol<Bug extends string = string> {
   readonly name: string;
   readonly bugs: readonly Bug[];
   /** The version with this bug, or the right one. */

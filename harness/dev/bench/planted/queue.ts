@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { type Operation, type ProcessId } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
-import { retry, Service } from './service.ts';
+import { ALL_BUT_CLOCK, anySystem, type PlantedProtocol } from './protocol.ts';
+import { retry, RpcProcess } from './service.ts';
 
 const BUGS = [
   'new-id-on-retry',
@@ -15,7 +15,7 @@ const BUGS = [
 type Bug = (typeof BUGS)[number];
 
 /** A job queue with leases. A job is finished once, or is dead after three attempts. */
-export const queue: Protocol<Bug> = {
+export const queue: PlantedProtocol<Bug> = {
   name: 'queue',
   bugs: BUGS,
   system: (bug) =>
@@ -49,7 +49,7 @@ interface Job {
 
 type Lease = { readonly id: string; readonly attempt: number };
 
-class Database extends Service {
+class Database extends RpcProcess {
   jobs = new Map(this.disk.read<[string, Job][]>('jobs') ?? []);
   readonly #bug: Bug | undefined;
 
@@ -110,7 +110,7 @@ function isFree(job: Job): boolean {
   return job.state === 'open' && job.until <= Date.now();
 }
 
-class Worker extends Service {
+class Worker extends RpcProcess {
   override async start(): Promise<void> {
     for (;;) {
       await sleep(POLL_MS / 2 + Math.random() * POLL_MS);
@@ -122,7 +122,7 @@ class Worker extends Service {
   }
 }
 
-class Producer extends Service {
+class Producer extends RpcProcess {
   readonly #bug: Bug | undefined;
 
   constructor(bug: Bug | undefined) {

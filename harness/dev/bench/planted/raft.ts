@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { Process, type ProcessId } from '../../../library/index.ts';
-import { ALL_BUT_CLOCK, anySystem, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, anySystem, type PlantedProtocol } from './protocol.ts';
 
 const BUGS = [
   'figure-8',
@@ -13,7 +13,7 @@ const BUGS = [
 type Bug = (typeof BUGS)[number];
 
 /** Raft's leader election and log replication. */
-export const raft: Protocol<Bug> = {
+export const raft: PlantedProtocol<Bug> = {
   name: 'raft',
   bugs: BUGS,
   system(bug) {

@@ -11,7 +11,7 @@ interface Message {
 }
 
 /** Remote procedure calls, written with Node's timers and UUIDs as an application would. */
-export class Service extends Process<Message> {
+export class RpcProcess extends Process<Message> {
   readonly #pending = new Map<string | undefined, (body: unknown) => void>();
 
   /** @throws TimeoutError if no reply comes in time */

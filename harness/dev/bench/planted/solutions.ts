@@ -15,7 +15,7 @@ import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { findMistake } from '../../../workspace/exercises/known-mistakes.ts';
 import { loadAttempt } from '../../../workspace/exercises/load-attempt.ts';
 import { withMistake } from '../../../workspace/runner/run-mistake.ts';
-import { ALL_BUT_CLOCK, type Protocol } from './protocol.ts';
+import { ALL_BUT_CLOCK, type PlantedProtocol } from './protocol.ts';
 
 type ProcessClass = new () => Process<unknown> & { receive(message: unknown, from: string): void };
 type Classes = Record<
@@ -26,7 +26,7 @@ type Definition = Pick<AnySystem, 'processes' | 'clients' | 'invariant'> & {
   readonly calls?: object;
 };
 
-export const SOLUTIONS: readonly Protocol[] = [
+export const SOLUTIONS: readonly PlantedProtocol[] = [
   solution('paxos', '05', paxos, [
     'accepts again whatever it has accepted before',
     'does not raise its promise when it accepts',
@@ -61,7 +61,7 @@ function solution(
   number: string,
   define: (classes: Classes) => Definition,
   bugs: readonly string[],
-): Protocol {
+): PlantedProtocol {
   async function system(bug: string | undefined): Promise<AnySystem> {
     const exercise = findExercise(number);
     const mistake = bug === undefined ? undefined : await findMistake(exercise, bug);

@@ -1,5 +1,5 @@
 // Lets each tactic of the search look for each bug by itself, so that its share of the runs rests on what it finds.
-import { Plan } from '../../../engine/fuzzing/plan.ts';
+import { SearchPlan } from '../../../engine/fuzzing/plan.ts';
 import {
   type RunLimits,
   runLimitsFor,
@@ -62,7 +62,7 @@ export function findBug(system: AnySystem, column: Column, seed: number, maxSeco
     // The run without faults shows the plan whether the system is replicated, which some tactics need.
     [tactic, 'all'].includes(column) || tactic === 'run without faults' ? runs : 0,
   ]);
-  const plan = new Plan(
+  const plan = new SearchPlan(
     system,
     { seed, budget: Infinity },
     Object.fromEntries(limits) as RunLimits,

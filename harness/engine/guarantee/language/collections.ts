@@ -80,10 +80,10 @@ export function insertingMethods(prototype: object): object {
   };
 }
 
-export type Callback = (item: unknown, index: number) => unknown;
+export type ItemCallback = (item: unknown, index: number) => unknown;
 
 /** `Map.groupBy`. */
-export function groupInMap(items: Iterable<unknown>, keyOf: Callback): Map<unknown, unknown[]> {
+export function groupInMap(items: Iterable<unknown>, keyOf: ItemCallback): Map<unknown, unknown[]> {
   needFunction(keyOf);
   const groups = new Map<unknown, unknown[]>();
   let index = 0;
@@ -96,7 +96,7 @@ export function groupInMap(items: Iterable<unknown>, keyOf: Callback): Map<unkno
 }
 
 /** `Object.groupBy`. */
-export function groupInObject(items: Iterable<unknown>, keyOf: Callback): object {
+export function groupInObject(items: Iterable<unknown>, keyOf: ItemCallback): object {
   needFunction(keyOf);
   const groups: Record<PropertyKey, unknown[]> = Object.create(null);
   let index = 0;

@@ -1,4 +1,4 @@
-import { type Callback, needFunction } from './collections.ts';
+import { type ItemCallback, needFunction } from './collections.ts';
 
 // The iterator helpers, which Node 20 lacks: https://tc39.es/ecma262/#sec-iterator-objects
 
@@ -31,19 +31,19 @@ export const ITERATOR_FUNCTIONS = {
 };
 
 export const ITERATOR_METHODS = {
-  map(this: Source, callback: Callback): Source {
+  map(this: Source, callback: ItemCallback): Source {
     const change = indexed(callback);
     return helper(this, function* (items) {
       for (const item of items) yield change(item);
     });
   },
-  filter(this: Source, callback: Callback): Source {
+  filter(this: Source, callback: ItemCallback): Source {
     const fits = indexed(callback);
     return helper(this, function* (items) {
       for (const item of items) if (fits(item)) yield item;
     });
   },
-  flatMap(this: Source, callback: Callback): Source {
+  flatMap(this: Source, callback: ItemCallback): Source {
     const change = indexed(callback);
     return helper(this, function* (items) {
       for (const item of items) yield* rest(iteratorOf(change(item)));
@@ -77,18 +77,18 @@ export const ITERATOR_METHODS = {
   toArray(this: Source): unknown[] {
     return [...rest(this)];
   },
-  forEach(this: Source, callback: Callback): void {
+  forEach(this: Source, callback: ItemCallback): void {
     const see = indexed(callback);
     for (const item of rest(this)) see(item);
   },
-  some(this: Source, callback: Callback): boolean {
+  some(this: Source, callback: ItemCallback): boolean {
     return search(this, indexed(callback)) !== undefined;
   },
-  every(this: Source, callback: Callback): boolean {
+  every(this: Source, callback: ItemCallback): boolean {
     const fits = indexed(callback);
     return search(this, (item) => !fits(item)) === undefined;
   },
-  find(this: Source, callback: Callback): unknown {
+  find(this: Source, callback: ItemCallback): unknown {
     return search(this, indexed(callback))?.item;
   },
   includes(this: Source, wanted: unknown, skipped = 0): boolean {
@@ -145,7 +145,7 @@ function search(source: Source, fits: (item: unknown) => unknown): { item: unkno
 }
 
 /** Passes the callback the number of its earlier calls, too. */
-function indexed(callback: Callback): (item: unknown) => unknown {
+function indexed(callback: ItemCallback): (item: unknown) => unknown {
   needFunction(callback);
   let index = 0;
   return (item) => callback(item, index++);

@@ -8,10 +8,10 @@ import type { Recording } from '../../story/recording/recording.ts';
 import {
   report,
   type Finding,
-  type Report,
+  type FailureReport,
   type ScheduleList,
   sentenceIn,
-  type Telling,
+  type ReportFormat,
   wholeSentence,
 } from '../../story/report.ts';
 import type { Story } from '../../story/story.ts';
@@ -44,7 +44,7 @@ export interface JudgeOptions extends SearchOptions {
   /** Only this invariant ends a run. */
   readonly onlyInvariant?: string | undefined;
   /** The format of failure reports. */
-  readonly telling?: Telling | undefined;
+  readonly reportFormat?: ReportFormat | undefined;
   /** Gets the counterexample, to replay it. */
   readonly onFailure?: ((run: FailingRun) => void) | undefined;
   /** Makes the outcome's `recording` of function calls, if the learner's code is instrumented for that. */
@@ -226,7 +226,7 @@ export function judge(guarantee: Guarantee, options: JudgeOptions = {}): Outcome
     consequence: consequenceOf(guarantee, failure, failing, options),
     broke: gradedResult.failure?.invariant,
     ruleOf: ruleOwner?.id,
-    ...(failure ? writeReport(heading, failure, schedule, options.telling) : { story: '' }),
+    ...(failure ? writeReport(heading, failure, schedule, options.reportFormat) : { story: '' }),
     shrunk:
       schedule.length === 0
         ? undefined
@@ -309,7 +309,7 @@ function consequenceOf(
   guarantee: Guarantee,
   failure: RunFailure | undefined,
   failing: Failing | undefined,
-  { quick, telling, trace, seed = DEFAULT_SEED }: JudgeOptions,
+  { quick, reportFormat, trace, seed = DEFAULT_SEED }: JudgeOptions,
 ): Outcome['consequence'] {
   const { proof, check } = guarantee;
   const [onlyInvariant] = proof?.goal.invariants ?? [];
@@ -344,7 +344,7 @@ function consequenceOf(
     picture,
     explored,
     failing: run,
-  } = judge(goal, { telling, trace, seed, onlyInvariant });
+  } = judge(goal, { reportFormat, trace, seed, onlyInvariant });
   if (broke !== onlyInvariant) return undefined;
   const route = run?.route && { ...run.route, system: run.route.system + skipped };
   const foundBy = route && { id: guarantee.id, onlyInvariant, failing: { ...run, route } };
@@ -408,15 +408,15 @@ function writeReport(
   { id, promise }: Pick<Guarantee, 'id' | 'promise'>,
   failure: RunFailure,
   schedule: readonly ScheduleList[],
-  telling: Telling | undefined,
-): Report {
+  reportFormat: ReportFormat | undefined,
+): FailureReport {
   const finding = { id, promise, ...failure, schedule };
   try {
     const cause = failure.trace && notANumber(failure.trace);
     if (cause !== undefined) finding.sentence = `${cause} After that: ${failure.sentence}`;
-    return report(finding, telling);
+    return report(finding, reportFormat);
   } catch (error) {
     const sentence = `${finding.sentence} (No picture: ${errorText(error)})`;
-    return report({ ...finding, sentence, trace: undefined }, telling);
+    return report({ ...finding, sentence, trace: undefined }, reportFormat);
   }
 }

@@ -1,6 +1,6 @@
 // Makes the verdicts of an exercise's guarantees (its tested properties) agree with each other. Each is judged by its
 // own runs, so one may pass by luck although another one's counterexample refutes it.
-import { type Finding, report, sentenceIn, type Telling } from '../../story/report.ts';
+import { type Finding, report, sentenceIn, type ReportFormat } from '../../story/report.ts';
 import type { Outcome } from './judge.ts';
 import { partialCreditOf, passes } from './marking.ts';
 
@@ -14,7 +14,7 @@ import { partialCreditOf, passes } from './marking.ts';
  */
 export function reconciled(
   outcomes: readonly Outcome[],
-  reportFormat?: Telling,
+  reportFormat?: ReportFormat,
 ): readonly Outcome[] {
   const revokePass = (outcome: Outcome, other: Outcome, how: Finding['how'], sentence: string) => {
     const { id, promise } = outcome;

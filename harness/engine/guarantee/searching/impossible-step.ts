@@ -3,7 +3,7 @@
 import { worlds } from '../../simulator/run-settings.ts';
 import { runCheckOnce, type RunFailure } from '../failure.ts';
 import type { GivenCheck } from '../given.ts';
-import type { Found } from './random-search.ts';
+import type { FoundFailure } from './random-search.ts';
 
 /** The sentence for a step that can't be played. Its `index` counts from 0. */
 export function impossibleStep(noun: string, index: number, why: string): string {
@@ -14,7 +14,7 @@ export function impossibleStep(noun: string, index: number, why: string): string
 export function findImpossibleStep(
   id: string,
   check: GivenCheck,
-  { values, runSeed }: Pick<Found, 'values' | 'runSeed'>,
+  { values, runSeed }: Pick<FoundFailure, 'values' | 'runSeed'>,
   failure: RunFailure | undefined,
 ): string | undefined {
   if (values.slice(check.lists.length).some(({ length }) => length > 0)) return OTHER_CHECK;

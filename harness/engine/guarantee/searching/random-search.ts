@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import type { RunFailure } from '../failure.ts';
 
 /** The generated lists of a run: a fault plan, clients' steps. */
-export type Values = readonly (readonly object[])[];
+export type GeneratedLists = readonly (readonly object[])[];
 
 /** A failing run, and the number of items that its lists had before it was shrunk. */
-export interface Found {
-  readonly values: Values;
+export interface FoundFailure {
+  readonly values: GeneratedLists;
   readonly runSeed: number;
   readonly before: readonly number[];
   readonly failure: RunFailure;
@@ -14,17 +14,17 @@ export interface Found {
 
 /** Yields the runs to try, and is told of each that's the shortest failing run so far. */
 export type ChosenRuns = Generator<
-  readonly [Values, runSeed: number],
+  readonly [GeneratedLists, runSeed: number],
   void,
   RunFailure | undefined
 >;
 
-type Play<Result> = (values: Values, runSeed: number) => Result;
+type Play<Result> = (values: GeneratedLists, runSeed: number) => Result;
 
 /** Random testing: plays generated runs until one fails, and shrinks that one. */
 export class RandomSearch {
   /** The shortest failing run so far. */
-  found: Found | undefined;
+  found: FoundFailure | undefined;
   #shrinksLeft: number;
 
   constructor(shrinks = true) {
@@ -33,8 +33,8 @@ export class RandomSearch {
 
   /** @throws what the generator throws */
   run(
-    runs: fc.Arbitrary<Values>,
-    options: { seed: number; numRuns: number; examples?: [Values, runSeed: number][] },
+    runs: fc.Arbitrary<GeneratedLists>,
+    options: { seed: number; numRuns: number; examples?: [GeneratedLists, runSeed: number][] },
     play: Play<RunFailure | undefined>,
   ): void {
     fc.check(
@@ -56,7 +56,7 @@ export class RandomSearch {
   }
 
   /** Tries one run, and keeps it if it fails. */
-  passes(values: Values, runSeed: number, play: Play<RunFailure | undefined>): boolean {
+  passes(values: GeneratedLists, runSeed: number, play: Play<RunFailure | undefined>): boolean {
     return this.#isOver() || !this.#keep(values, runSeed, play(values, runSeed));
   }
 
@@ -65,7 +65,11 @@ export class RandomSearch {
   }
 
   /** Returns the failure if its run is the shortest failing one now. */
-  #keep(values: Values, runSeed: number, failure: RunFailure | undefined): RunFailure | undefined {
+  #keep(
+    values: GeneratedLists,
+    runSeed: number,
+    failure: RunFailure | undefined,
+  ): RunFailure | undefined {
     const { found } = this;
     if (found !== undefined) this.#shrinksLeft--;
     else if (failure?.how === 'error')

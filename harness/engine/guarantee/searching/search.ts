@@ -1,7 +1,7 @@
 // `search` runs a guarantee's check to find a short counterexample, or replays a stored one. A check is scripted (kind
 // 'once'), property-based with shrinking ('given'), or model-checked ('explored'). Poor coverage is no pass.
 import { type Explored, explore } from '../../model-checker/explore.ts';
-import type { Thrown } from '../../model-checker/walk.ts';
+import type { Thrown } from '../../model-checker/path-replay.ts';
 import type { ScheduleList } from '../../story/report.ts';
 import { beginCase } from '../../simulator/redirect-console.ts';
 import { USUAL_SEED, worlds } from '../../simulator/run-settings.ts';
@@ -13,7 +13,7 @@ import { restoreBuiltIns } from '../language/built-ins.ts';
 import { notCovered, undeclared } from './coverage.ts';
 import { type Check, type GivenCheck, partsOf } from '../given.ts';
 import type { Guarantee } from '../guarantee.ts';
-import { type Found, RandomSearch, type Values } from './random-search.ts';
+import { type FoundFailure, RandomSearch, type GeneratedLists } from './random-search.ts';
 import { checkUnusedResult } from '../../slips/results.ts';
 import { usage } from '../../slips/usage.ts';
 import { noteSlip, recordSlip, refuseSlip, SlipError } from '../../slips/slips.ts';
@@ -21,7 +21,7 @@ import { shareRuns } from './share-runs.ts';
 import { beginCovering, covered as cover } from '../situations.ts';
 import { findImpossibleStep, impossibleStep, OTHER_CHECK } from './impossible-step.ts';
 import { withStateChanges } from './state-changes.ts';
-import { noteTimer, type Timers, whatWasTried } from './tried.ts';
+import { noteTimer, type FiredTimers, whatWasTried } from './tried.ts';
 import { type RunFailure, classifyFailure, runCheckOnce, withoutRun } from '../failure.ts';
 import { followRoute, type Route, routeOf } from './walk-through.ts';
 
@@ -46,7 +46,7 @@ export interface SearchOptions {
 }
 
 /** The shrunk counterexample, as plain data: everything needed to run it again. */
-export interface Failing extends Omit<Found, 'failure'> {
+export interface Failing extends Omit<FoundFailure, 'failure'> {
   /** If the model checker found it: its steps. The lists are then empty. */
   readonly route?: Route;
 }
@@ -274,7 +274,7 @@ function tryModelChecking(
       return runCheckOnce(id, () => void (run = play())) ?? run;
     };
   };
-  const timers: Timers = new Map();
+  const timers: FiredTimers = new Map();
   const onTimer = noteTimer.bind(undefined, timers);
   let models: ReturnType<typeof explorations> = [];
   let failure = runCheckOnce(id, () => {
@@ -337,18 +337,21 @@ function tryGenerated(
   /** A failure that ends the search without shrinking, such as a `todo()` or a generator's error. */
   let fatalFailure: RunFailure | undefined;
   const searching = new RandomSearch(options.shrinks);
-  const examples = (check.examples ?? []).map((values): [Values, number] => [values, USUAL_SEED]);
+  const examples = (check.examples ?? []).map((values): [GeneratedLists, number] => [
+    values,
+    USUAL_SEED,
+  ]);
   let maxWork = work.done + numRuns * (check.workPerRun ?? Infinity);
 
-  const stuck: [Values, runSeed: number][] = [];
+  const stuck: [GeneratedLists, runSeed: number][] = [];
   let firstFailing: number | undefined;
   /** It's reported if code that isn't deterministic passes the replay. */
   let firstStuck: RunFailure | undefined;
 
-  const replay = (values: Values, runSeed: number): RunFailure | undefined =>
+  const replay = (values: GeneratedLists, runSeed: number): RunFailure | undefined =>
     work.done > maxWork ? undefined : runCheckOnce(id, () => check.run(values), runSeed);
   const beginShrinking = () => (maxWork = check.workPerRun ? work.done + SHRINKING_WORK : Infinity);
-  const play = (values: Values, runSeed: number): RunFailure | undefined => {
+  const play = (values: GeneratedLists, runSeed: number): RunFailure | undefined => {
     if (fatalFailure !== undefined) return undefined;
     if (searching.found !== undefined) return replay(values, runSeed);
     if ((work.done > maxWork && runs >= MIN_RUNS) || stuck.length > (check.stuckRuns ?? 0))

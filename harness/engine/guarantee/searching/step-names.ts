@@ -2,7 +2,7 @@
 // refers to processes and messages by indexes, which change with the code under test. Names don't, so a stored path can
 // be replayed after an edit, and a page can offer its steps as buttons.
 import type { Transition } from '../../model-checker/transitions.ts';
-import type { Envelope, Steps } from '../../model-checker/steps.ts';
+import type { MessageInFlight, StepRunner } from '../../model-checker/steps.ts';
 import { label } from '../../story/label.ts';
 import type { EntryData } from '../../story/trace-data.ts';
 import type { AnyFormatter } from '../../story/formatter.ts';
@@ -10,13 +10,13 @@ import type { DiskLoss } from '../../simulator/disk.ts';
 
 export function transitionName(
   transition: Transition,
-  model: Steps,
+  model: StepRunner,
   formatter: AnyFormatter | undefined,
   labelOf = label,
 ): string {
   const process = model.ids[transition.process] as string;
   const arrival = (envelope: number) => {
-    const { from, message } = model.envelopes[envelope] as Envelope;
+    const { from, message } = model.envelopes[envelope] as MessageInFlight;
     return `${model.ids[from]} → ${process}: ${labelOf(message, formatter?.says)}`;
   };
   const timeout = (timer: string) => {

@@ -3,9 +3,9 @@ import type { Budgets } from '../../model-checker/exploration.ts';
 import { count } from '../../simulator/show.ts';
 
 /** For each timer that was set: whether it has ever run out. */
-export type Timers = Map<string, boolean>;
+export type FiredTimers = Map<string, boolean>;
 
-export function noteTimer(timers: Timers, name: string, hasFired: boolean): void {
+export function noteTimer(timers: FiredTimers, name: string, hasFired: boolean): void {
   timers.set(name, hasFired || timers.get(name) === true);
 }
 
@@ -13,7 +13,7 @@ export function noteTimer(timers: Timers, name: string, hasFired: boolean): void
 export function whatWasTried(
   { states, all }: { readonly states: number; readonly all: boolean },
   models: readonly Budgets[],
-  timers: Timers,
+  timers: FiredTimers,
 ): string {
   const most = (budget: keyof Budgets) => Math.max(...models.map((each) => limitsOf(each)[budget]));
   const budgets = WORDS.filter(([budget]) => budget !== 'loses' || most(budget) > 0);

@@ -3,8 +3,8 @@
 // counterexample that the model checker has found. A `Route` goes in, and a `WalkThrough` comes out.
 import type { Budgets, Exploration } from '../../model-checker/exploration.ts';
 import type { Transition } from '../../model-checker/transitions.ts';
-import { Steps } from '../../model-checker/steps.ts';
-import { type Thrown, Walk } from '../../model-checker/walk.ts';
+import { StepRunner } from '../../model-checker/steps.ts';
+import { type Thrown, PathReplay } from '../../model-checker/path-replay.ts';
 import { type TraceData, traceData } from '../../story/trace-data.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import type { Guarantee } from '../guarantee.ts';
@@ -29,7 +29,7 @@ export interface WalkThrough extends Route {
   /** Whether the run has more faults than the tests try. Right code may then break, so its final state isn't judged. */
   readonly isBeyond: boolean;
   /** One for each step, and another one for what may come next. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly StepChoices[];
   /** The number of small systems. */
   readonly systems: number;
   /** The description that sets this system apart from the guarantee's others. */
@@ -37,7 +37,7 @@ export interface WalkThrough extends Route {
 }
 
 /** The names of the transitions that are possible before one step of the run. */
-export interface Turn {
+export interface StepChoices {
   /** The index in the trace at which the step begins. */
   readonly entry: number;
   /** Everything that may happen at that moment, if nothing goes wrong. */
@@ -68,17 +68,17 @@ export function followRoute({ check, formatter }: Guarantee, route: Route) {
   const system =
     systems[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
   if (system === undefined) throw new Error('only an exhaustive guarantee has steps to choose');
-  const steps = new Steps(system, () => false);
+  const steps = new StepRunner(system, () => false);
   // One run is cheap, so it needn't find out first whether the time matters.
   steps.readsClock = true;
-  const walk = new Walk(steps);
+  const walk = new PathReplay(steps);
   Object.assign(walk.trace, formatter);
   const nameOf = (transition: Transition) => transitionName(transition, steps, formatter);
   const former = formatter && {
     ...formatter,
     says: { ...formatter.says, ...formatter.formerlySaid },
   };
-  const turns: Turn[] = [];
+  const turns: StepChoices[] = [];
   const path: string[] = [];
   const budgetLeft = (budget: keyof Budgets) =>
     (system[budget] ?? 0) -
@@ -138,7 +138,7 @@ export function followRoute({ check, formatter }: Guarantee, route: Route) {
 
 /** The route to the failure that a search has found. Undefined if the trace isn't from a search. */
 export function routeOf(guarantee: Guarantee, trace: Trace | undefined): Route | undefined {
-  const walk = trace && Walk.of(trace);
+  const walk = trace && PathReplay.of(trace);
   if (walk === undefined) return undefined;
   const path = walk.transitions.map((transition) =>
     transitionName(transition, walk.steps, guarantee.formatter),

@@ -2,7 +2,7 @@
 // processes may disagree, such as the end of an outage. A bug like a stale read only shows if a call comes just then,
 // and random times seldom hit that window. So the generated calls are held back until the fault injector
 // (faults/ambush.ts) asks for some.
-import type { CallSelection } from '../../faults/ambush.ts';
+import type { CallSelection } from '../../faults/aimed-faults.ts';
 import type { Draw } from '../../faults/lists.ts';
 import type { Storm } from '../../faults/storm.ts';
 import type { Simulation } from '../../simulator/simulation.ts';

@@ -5,7 +5,9 @@ import { CODES, type Trace, type TraceEvent } from '../../simulator/trace.ts';
 import { refuse } from '../system.ts';
 
 /** A message's fields, with its sender and its receiver. A message that's no object is in the field `message`. */
-export type Sent<Message> = (Message extends object ? Message : { readonly message: Message }) & {
+export type ObservedMessage<Message> = (Message extends object
+  ? Message
+  : { readonly message: Message }) & {
   readonly sentBy: ProcessId;
   readonly sentTo: ProcessId;
 };
@@ -14,8 +16,10 @@ export type Sent<Message> = (Message extends object ? Message : { readonly messa
 export type Noted<About> = Partial<About> & { readonly notedBy: ProcessId; readonly text: string };
 
 /** All messages that were sent so far, also the lost ones, oldest first. `history` is an invariant's second argument. */
-export function messagesIn<Message>(history: readonly Operation[]): readonly Sent<Message>[] {
-  return catchUp(history).messages as Sent<Message>[];
+export function messagesIn<Message>(
+  history: readonly Operation[],
+): readonly ObservedMessage<Message>[] {
+  return catchUp(history).messages as ObservedMessage<Message>[];
 }
 
 /** What processes have passed to `this.note(text, about)` so far, oldest first. `history` is an invariant's second argument. */

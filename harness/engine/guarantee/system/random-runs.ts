@@ -17,11 +17,11 @@ import {
   namesOf,
   type System,
 } from '../system.ts';
-import { play, type Run, type TimedCall } from './system-run.ts';
+import { play, type RunSoFar, type TimedCall } from './system-run.ts';
 
 type CallsAndFaults = Parameters<GivenCheck['run']>[0];
 
-export interface RunOptions {
+export interface RandomRunOptions {
   readonly durationMs?: number | undefined;
   readonly maxFaultMs?: number | undefined;
 }
@@ -31,7 +31,7 @@ export interface RandomRuns extends GivenCheck {
    * Plays a run, and yields after each event, so that the caller can let code behind an `await` go on. The run removes
    * the `sometimes` conditions that it meets from `unseen`.
    */
-  readonly events: (values: CallsAndFaults, unseen?: Set<string>) => Iterable<Run>;
+  readonly events: (values: CallsAndFaults, unseen?: Set<string>) => Iterable<RunSoFar>;
 }
 
 /**
@@ -42,7 +42,7 @@ export interface RandomRuns extends GivenCheck {
  */
 export function randomRuns<P extends Makers, C extends Makers = {}>(
   typedSystem: System<P, C>,
-  { durationMs = DURATION_MS, maxFaultMs = Infinity }: RunOptions = {},
+  { durationMs = DURATION_MS, maxFaultMs = Infinity }: RandomRunOptions = {},
 ): RandomRuns {
   const system = typedSystem as unknown as AnySystem;
   checkSystem(system);

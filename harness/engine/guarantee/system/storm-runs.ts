@@ -8,9 +8,9 @@
 // - After `aim()`, it injects a few, and times the calls for moments when processes may disagree (`Ambush`).
 // - After `strikeQuorums()`, it lets each broadcast reach only a bare majority (`BareMajorities`).
 import fc from 'fast-check';
-import { Ambush } from '../../faults/ambush.ts';
+import { AimedFaults } from '../../faults/aimed-faults.ts';
 import { BareMajorities } from '../../faults/bare-majorities.ts';
-import { Census } from '../../faults/census.ts';
+import { StepFrequency } from '../../faults/step-frequency.ts';
 import { Habits } from '../../faults/habits.ts';
 import { type Draw, drawWith } from '../../faults/lists.ts';
 import { Nemesis } from '../../faults/nemesis.ts';
@@ -28,20 +28,20 @@ import {
   DURATION_MS,
   maxEventsIn,
   MAX_WAIT_FACTOR,
-  type RunOptions,
+  type RandomRunOptions,
   workloads,
 } from './random-runs.ts';
-import type { Values } from '../searching/random-search.ts';
+import type { GeneratedLists } from '../searching/random-search.ts';
 import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
 import { type AnySystem, faultKindsOf, replicasOf } from '../system.ts';
-import { play, type Run, type TimedCall } from './system-run.ts';
+import { play, type RunSoFar, type TimedCall } from './system-run.ts';
 
 type Calls = readonly TimedCall[];
 /** Yields smaller runs, and is told of each whether it still fails. */
-type Shrinking<Result = void> = Generator<Values, Result, boolean>;
+type Shrinking<Result = void> = Generator<GeneratedLists, Result, boolean>;
 
 /** An arbitrary of `[calls, faults]`. A new value has no faults yet: its first run fills that list. */
-export class StormRuns extends fc.Arbitrary<Values> {
+export class StormRuns extends fc.Arbitrary<GeneratedLists> {
   readonly #system: AnySystem;
   readonly #durationMs: number;
   readonly #maxFaultMs: number;
@@ -54,13 +54,13 @@ export class StormRuns extends fc.Arbitrary<Values> {
   /** The sums over all storms so far, on top of a first guess. They predict how much virtual time a step takes. */
   readonly #total = { ms: 1_000, steps: 100, storms: 1 };
   /** Counts which kinds of step are rare. Setting it selects the tactic `Ambush`. */
-  #census: Census | undefined;
+  #census: StepFrequency | undefined;
   /** The processes that form quorums. Setting them selects the tactic `BareMajorities`. */
   #replicas: readonly string[] | undefined;
 
   constructor(
     system: AnySystem,
-    { durationMs = DURATION_MS, maxFaultMs = Infinity }: RunOptions,
+    { durationMs = DURATION_MS, maxFaultMs = Infinity }: RandomRunOptions,
     needsAllCalls: () => boolean,
   ) {
     super();
@@ -73,7 +73,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
 
   /** Switches to aimed storms, whose first run also chooses and records the times of the calls. */
   aim(): void {
-    this.#census = new Census();
+    this.#census = new StepFrequency();
   }
 
   /** Switches to quorum storms, in which a broadcast reaches only a bare majority of the replicas. */
@@ -81,7 +81,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
     this.#replicas = replicasOf(this.#system);
   }
 
-  override generate(random: fc.Random): fc.Value<Values> {
+  override generate(random: fc.Random): fc.Value<GeneratedLists> {
     const draw = drawWith((min, max) => random.nextInt(min, max));
     if (this.#replicas)
       return this.#generateStretched(random, draw, QUORUM_STEPS, draw.pick([1, 2, 4]));
@@ -103,13 +103,13 @@ export class StormRuns extends fc.Arbitrary<Values> {
     );
     const calls = stretched.generate(random, undefined);
     const faults: FaultPlan = [];
-    return new fc.Value<Values>(
+    return new fc.Value<GeneratedLists>(
       [calls.value, faults],
       this.#shrinkGenerated(stretched, calls, faults),
     );
   }
 
-  #generateAimed(random: fc.Random, draw: Draw): fc.Value<Values> {
+  #generateAimed(random: fc.Random, draw: Draw): fc.Value<GeneratedLists> {
     // A rare moment would be wasted on a workload with hardly any calls.
     const workload = Array.from({ length: 3 }, () =>
       this.#workloads.generate(random, undefined),
@@ -124,7 +124,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
   }
 
   /** Plays a storm, and yields after each event. Only a newly generated storm has a nemesis. Any other is a replay. */
-  *events(values: Values, unseenSituations?: Set<string>): Iterable<Run> {
+  *events(values: GeneratedLists, unseenSituations?: Set<string>): Iterable<RunSoFar> {
     const [calls, faults] = values as [Calls, Fault[]];
     const world = stormWorld(this.#system, this.#durationMs);
     const lastCallMs = Math.max(0, ...calls.map(({ atMs }) => atMs));
@@ -160,7 +160,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
       const isRare = this.#census.addRun(world.trace);
       const aim = held.releaseSome.bind(held);
       const usualSteps = this.#total.steps / this.#total.storms;
-      const ambush = new Ambush(world, { ...options, cluster, usualSteps, isRare, aim });
+      const ambush = new AimedFaults(world, { ...options, cluster, usualSteps, isRare, aim });
       return new Nemesis(world, options, ambush);
     }
     const usualMs = this.#total.ms / this.#total.storms;
@@ -177,12 +177,12 @@ export class StormRuns extends fc.Arbitrary<Values> {
     return (steps * this.#total.ms) / this.#total.steps;
   }
 
-  override canShrinkWithoutContext(_: unknown): _ is Values {
+  override canShrinkWithoutContext(_: unknown): _ is GeneratedLists {
     return false;
   }
 
   /** fast-check calls this for each value that fails, and asks for the next candidate if one passes. */
-  override shrink(_: Values, shrinking: Shrinking): fc.Stream<fc.Value<Values>> {
+  override shrink(_: GeneratedLists, shrinking: Shrinking): fc.Stream<fc.Value<GeneratedLists>> {
     function* candidates() {
       for (let next = shrinking.next(true); !next.done; next = shrinking.next(false))
         yield new fc.Value(next.value, shrinking);
@@ -203,7 +203,7 @@ export class StormRuns extends fc.Arbitrary<Values> {
   }
 
   /** Shrinks a failing storm by dropping calls and faults, and by shortening faults. */
-  *reduce(values: Values): Shrinking {
+  *reduce(values: GeneratedLists): Shrinking {
     let [calls, faults] = values as [Calls, FaultPlan];
     for (let size = Infinity; size > calls.length + faults.length;) {
       size = calls.length + faults.length;
@@ -224,7 +224,7 @@ export function stormWorld({ processes, clients = {} }: AnySystem, durationMs: n
 /** Delta debugging from the end, because a fault depends on those before it. */
 function* dropItems<Item>(
   all: readonly Item[],
-  runWith: (rest: readonly Item[]) => Values,
+  runWith: (rest: readonly Item[]) => GeneratedLists,
 ): Shrinking<readonly Item[]> {
   let list = all;
   for (let size = list.length; size > 0; size >>= 1) {

@@ -24,7 +24,7 @@ import { Broken } from '../verdict.ts';
 export type TimedCall = MethodCall & { readonly atMs: number };
 
 /** A run, as far as it has got. */
-export interface Run {
+export interface RunSoFar {
   readonly world: Simulation;
   readonly history: readonly Operation[];
   /** Whether a timer is running, so that more could happen. */
@@ -55,7 +55,7 @@ export function* play(
   calls: readonly TimedCall[],
   pacer: Pacer,
   unseenSituations?: Set<string>,
-): Iterable<Run> {
+): Iterable<RunSoFar> {
   const { world } = pacer;
   const { trace } = world;
   const { history, nextCall, hasOpenCall, schedule, countCalls } = makeCalls(world, calls, system);

@@ -7,7 +7,7 @@ import type { Fact, Rule, Typed } from './history.ts';
 import type { Run } from './run.ts';
 import type { Verb } from './verbs.ts';
 
-export type Cluster = SimulationOptions<Process<never>>;
+export type ClusterOptions = SimulationOptions<Process<never>>;
 
 /** All that an exercise says about its protocol. `M` are its messages, `S` its state, and `C` the context of a run. */
 export interface ProtocolDefinition<
@@ -22,7 +22,11 @@ export interface ProtocolDefinition<
    * The processes of a run. A table's size is the number of its columns, and a generated schedule has no columns. Rows
    * such as `logs` can say how a run begins.
    */
-  readonly cluster: (size: number, rows: readonly Row[], columns: readonly string[]) => Cluster;
+  readonly cluster: (
+    size: number,
+    rows: readonly Row[],
+    columns: readonly string[],
+  ) => ClusterOptions;
   /** The sizes of the cluster in generated schedules. */
   readonly sizes: readonly number[];
   /** One message of each type, with the fields that it must have. */

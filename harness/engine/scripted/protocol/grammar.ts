@@ -2,7 +2,7 @@ import { refuseSlip } from '../../slips/slips.ts';
 import { COMMON_VERBS } from './common-verbs.ts';
 import type { Pattern } from './pattern.ts';
 import { ANY } from './run.ts';
-import type { Play, Verb } from './verbs.ts';
+import type { PlayRow, Verb } from './verbs.ts';
 
 /** The words of a row, parsed. */
 export interface ParsedRow<R> {
@@ -11,7 +11,7 @@ export interface ParsedRow<R> {
   readonly arguments: Readonly<Record<string, string | number>>;
   /** The names of the arguments that are processes or roles. */
   readonly actors: readonly string[];
-  readonly play: Play<R>;
+  readonly play: PlayRow<R>;
   /** The verb's patterns, if the grammar has any. */
   readonly declared?: Verb<R>;
 }

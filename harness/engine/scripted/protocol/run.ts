@@ -19,7 +19,7 @@ import {
   type Stamp,
   type Typed,
 } from './history.ts';
-import { objectionOf } from './objection.ts';
+import { violationOfRule } from './violation-of-rule.ts';
 
 /** A cell that any answer satisfies. */
 export const ANY = 'any answer';
@@ -145,9 +145,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     const facts = this.#unsettled.splice(0);
     for (const fact of facts) {
       for (const obligation of this.#rules.obligations) {
-        if (!objectionOf(obligation, fact, this.history, this.history.state)) continue;
+        if (!violationOfRule(obligation, fact, this.history, this.history.state)) continue;
         const owed = (reason = fact) =>
-          objectionOf(obligation, reason, this.history, this.history.state);
+          violationOfRule(obligation, reason, this.history, this.history.state);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
         if (this.until(() => hasCrashed() || !owed())) continue;
         const [sentence = '', ...shownBy] = owed() ?? [];
@@ -215,7 +215,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
       if (fact === undefined) continue;
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {
-        const found = objectionOf(rule, fact, history, next, this.trace);
+        const found = violationOfRule(rule, fact, history, next, this.trace);
         objection ??= found && [{ rule: rule.name }, found, fact];
       }
       history.add(fact, next);

@@ -17,7 +17,7 @@ import {
   type Stamp,
   type Typed,
 } from './history.ts';
-import { objectionOf } from './objection.ts';
+import { violationOfRule } from './violation-of-rule.ts';
 
 /**
  * Marks an invariant that the state alone can't decide. The model checker leaves it out, because a history would make
@@ -71,7 +71,7 @@ export class Safety<M extends Typed, Name extends string, S> {
       const { onlyInvariant } = settings;
       for (const { name, invariant } of chosen) {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
-        const violation = objectionOf(invariant, fact, history, next, trace, name);
+        const violation = violationOfRule(invariant, fact, history, next, trace, name);
         if (!violation) continue;
         const broken = rules?.includes(invariants[name]) ? { rule: name } : name;
         tell(broken, violation, fact, trace, showDisk);
@@ -100,7 +100,7 @@ export class Safety<M extends Typed, Name extends string, S> {
     const history = new History<M, S>(members, undefined, store);
     const judge = this.judgeBy(names, (name, invariant) => (fact, _, next, trace) => {
       store.byType.wasRead = false;
-      const violation = objectionOf(invariant, fact, history, next, trace, name);
+      const violation = violationOfRule(invariant, fact, history, next, trace, name);
       if (!violation && store.byType.wasRead)
         noteSlip(
           `The invariant ${name} reads the history, which is empty in model checking. Let it read the state, or wrap it in needsHistory().`,

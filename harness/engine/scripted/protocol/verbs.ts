@@ -25,7 +25,7 @@ export interface PlayedRow {
  * The patterns that a verb allows in its cells: as text where it's declared, and compiled in a `Verb`. For a column, `in`
  * counts first, then `own`, then `cells`. Any cell may be empty, and a verb that has cells also allows `any answer`.
  */
-export interface Cells<CellPattern = string> {
+export interface AllowedCells<CellPattern = string> {
   /** For every column that has no patterns in `own` or `in`. */
   readonly cells?: readonly CellPattern[];
   /** For the column of the process that acts: the row's `{who}`. */
@@ -38,21 +38,21 @@ export interface Cells<CellPattern = string> {
  * Makes a row happen in a run, and usually returns nothing. It returns false to end a table early without a failure: the
  * attendee's code has made another choice than the table, the brief allows that choice, and so the later rows don't apply.
  */
-export type Play<R, P extends string = ''> = (
+export type PlayRow<R, P extends string = ''> = (
   run: R,
   row: PlayedRow & ArgumentsOf<P>,
 ) => boolean | void;
 
 /** One kind of row: the pattern of its words, the patterns of its cells, and what it does to a run. */
-export interface Verb<R> extends Required<Cells<Pattern>> {
+export interface Verb<R> extends Required<AllowedCells<Pattern>> {
   readonly pattern: Pattern;
-  readonly play: Play<R>;
+  readonly play: PlayRow<R>;
 }
 
 /** Declares a verb whose rows have no cells, or one with the patterns of its cells. */
 interface DeclareVerb<R> {
-  <P extends string>(pattern: P, play: Play<R, P>): Verb<R>;
-  <P extends string>(pattern: P, cells: Cells, play: Play<R, P>): Verb<R>;
+  <P extends string>(pattern: P, play: PlayRow<R, P>): Verb<R>;
+  <P extends string>(pattern: P, cells: AllowedCells, play: PlayRow<R, P>): Verb<R>;
 }
 
 /**
@@ -69,7 +69,7 @@ export function verbsFor<R>(vocabulary: Vocabulary = {}): DeclareVerb<R> {
   const compile = (texts: readonly string[] = []) =>
     texts.map((text) => new Pattern(text, vocabulary));
   return (text: string, ...rest: readonly unknown[]) => {
-    const [declared, play] = (rest.length > 1 ? rest : [{}, ...rest]) as [Cells, Play<R>];
+    const [declared, play] = (rest.length > 1 ? rest : [{}, ...rest]) as [AllowedCells, PlayRow<R>];
     const byColumn = Object.entries(declared.in ?? {}).map(([column, texts]) => [
       column,
       compile(texts),

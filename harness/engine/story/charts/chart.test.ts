@@ -45,7 +45,7 @@ test('its outcome has the chart in place of a picture', () => {
 });
 
 test('with --plain, it is told in numbers', () => {
-  expect(judge(recovers, { telling: { plain: true } }).story).toContain(
+  expect(judge(recovers, { reportFormat: { plain: true } }).story).toContain(
     'queue, from 0 s to 4 s: 1; 400; 800; 1,200.',
   );
 });

@@ -1,6 +1,6 @@
 import { oneLine } from '../../text/wrap.ts';
 import { OPAQUE } from './preview.ts';
-import type { Call, Site, Statement } from './recorder.ts';
+import type { FunctionCall, ProbeSite, RecordedStatement } from './recorder.ts';
 
 /** A line of the attempt that ran. */
 export interface AnnotatedLine {
@@ -16,7 +16,7 @@ export interface AnnotatedLine {
 /** The values of a line that only ran after its process had crashed. */
 export const NOT_REACHED = 'not reached: it had crashed';
 
-export function annotated({ statements, site: owner }: Call): readonly AnnotatedLine[] {
+export function annotated({ statements, site: owner }: FunctionCall): readonly AnnotatedLine[] {
   const known = new Set<string>();
   const sites = [...statements.keys()];
   const margin = Math.min(...sites.map(({ indent }) => indent));
@@ -57,7 +57,12 @@ function isPassedOver(line: AnnotatedLine, other: AnnotatedLine): boolean {
 const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?: && [^|]*)?\)/;
 
 /** Only a condition repeats what's `known` from the arguments and the lines above. */
-function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>) {
+function valuesIn(
+  site: ProbeSite,
+  latest: RecordedStatement,
+  owner: ProbeSite,
+  known: Set<string>,
+) {
   const statement = latest.held?.last ?? latest;
   if (statement.isAfterCrash) return { all: NOT_REACHED, deciding: NOT_REACHED };
   const all = namedValuesOf(statement, owner);
@@ -86,7 +91,7 @@ function valuesIn(site: Site, latest: Statement, owner: Site, known: Set<string>
   return { all: warned(said), deciding: warned(isTest ? said : results.join(', ')) };
 }
 
-function namedValuesOf({ values, repeated }: Statement, owner: Site) {
+function namedValuesOf({ values, repeated }: RecordedStatement, owner: ProbeSite) {
   return [...values].map(([probe, value]) => {
     // `undefined` and `Infinity` are names, too.
     const last = repeated.has(probe) && probe.text !== value ? 'last ' : '';
@@ -95,9 +100,9 @@ function namedValuesOf({ values, repeated }: Statement, owner: Site) {
 }
 
 /** If a condition held in only some passes of a loop, the values that differed in the last pass in which it didn't. */
-function falsePassOf({ held, lastFalse }: Statement, owner: Site): string {
+function falsePassOf({ held, lastFalse }: RecordedStatement, owner: ProbeSite): string {
   if (held === undefined || lastFalse === undefined) return '';
-  const readsOf = (pass: Statement) =>
+  const readsOf = (pass: RecordedStatement) =>
     namedValuesOf(pass, owner)
       .filter(({ role, name, value }) => role === 'reads' && ![name, OPAQUE].includes(value))
       .map(({ name, value }) => `${name} ${value}`);
@@ -112,12 +117,12 @@ function joined(parts: readonly string[]): string {
   return parts.filter(Boolean).join('; ');
 }
 
-function isCondition({ values }: Statement): boolean {
+function isCondition({ values }: RecordedStatement): boolean {
   return [...values.keys()].some(({ role }) => role === 'tests');
 }
 
 /** Whether a condition held. In a loop, the answer covers all passes. */
-function answerOf({ times, held }: Statement): string {
+function answerOf({ times, held }: RecordedStatement): string {
   if (times === 1) return held ? 'true' : 'false';
   if (held === undefined) return `false ${times} of ${times} times`;
   if (held.times === 1) return `true in pass ${held.last.times} of ${times}`;
@@ -125,7 +130,7 @@ function answerOf({ times, held }: Statement): string {
 }
 
 /** An expression in short. `this.` only stays if a variable has the same name. */
-function nameOf(expression: string, { params = [], text: body }: Site): string {
+function nameOf(expression: string, { params = [], text: body }: ProbeSite): string {
   const isLocal = (name: string) =>
     params.includes(name) || new RegExp(`(const|let) ([[{][\\w, ]*)?\\b${name}\\b`).test(body);
   const name = oneLine(expression).replaceAll(/\bthis\.(\w+)/g, (all, it) =>

@@ -11,15 +11,15 @@ import {
   returnsValue,
   works,
 } from './calls.ts';
-import type { Call } from './recorder.ts';
+import type { FunctionCall } from './recorder.ts';
 
-export interface Evidence {
+export interface CallEvidence {
   /** The attendee's calls, the latest first. */
-  readonly calls: readonly Call[];
+  readonly calls: readonly FunctionCall[];
   /** The call that decided the failure. */
-  readonly main: Call;
+  readonly main: FunctionCall;
   /** The call that decided each marked event. */
-  readonly marked: readonly Call[];
+  readonly marked: readonly FunctionCall[];
   readonly marks: readonly number[];
   readonly events: readonly TraceEvent[];
   /** Whether the failure is that something never happened. */
@@ -59,8 +59,8 @@ const WEIGHTS = {
 type Clue = keyof typeof WEIGHTS;
 
 /** All calls, those with the weightiest clues first. Of equal ones, the latest comes first. */
-export function rankByClues(evidence: Evidence): readonly Call[] {
-  const weights = new Map<Call, number>();
+export function rankByClues(evidence: CallEvidence): readonly FunctionCall[] {
+  const weights = new Map<FunctionCall, number>();
   for (const [clue, calls] of Object.entries(callsByClue(evidence)))
     for (const call of new Set(calls))
       weights.set(call, (weights.get(call) ?? 0) + WEIGHTS[clue as Clue]);
@@ -74,7 +74,7 @@ function callsByClue({
   marks,
   events,
   isStuck,
-}: Evidence): Record<Clue, readonly Call[]> {
+}: CallEvidence): Record<Clue, readonly FunctionCall[]> {
   const handler = handlerOf(main);
   const local = calls.filter(({ process, from }) => process === main.process && from <= handler.to);
   const previous = local.map(handlerOf).find((each) => each !== handler);
@@ -97,7 +97,7 @@ function callsByClue({
     restorers,
     pastLives,
   );
-  const sendsEarly = (call: Call) => {
+  const sendsEarly = (call: FunctionCall) => {
     const made = events.slice(call.from, call.to);
     const send = made.findIndex(({ kind }) => kind === 'send');
     return send >= 0 && (made.slice(send).some(isWrite) || isCutShort(call));
@@ -136,20 +136,20 @@ function callsByClue({
 }
 
 /** Whether a call ran a condition, and its function has a statement that sends, which may not have run. */
-function choosesToSend(call: Call): boolean {
+function choosesToSend(call: FunctionCall): boolean {
   return branches(call) && /\.(send|broadcast)\(/.test(call.site.text);
 }
 
-function isCutShort({ statements }: Call): boolean {
+function isCutShort({ statements }: FunctionCall): boolean {
   return [...statements.values()].some(({ isAfterCrash }) => isAfterCrash);
 }
 
 /** The calls that wrote to the disk, or set a field that a restart restores, in a handler that flushed nothing after that. */
 function unsavedAmong(
-  calls: readonly Call[],
-  restorers: readonly Call[],
+  calls: readonly FunctionCall[],
+  restorers: readonly FunctionCall[],
   events: readonly TraceEvent[],
-): readonly Call[] {
+): readonly FunctionCall[] {
   const durable = new Set(restorers.map(fieldOf));
   return calls.filter((call) => {
     const { to } = handlerOf(call);
@@ -162,7 +162,7 @@ function unsavedAmong(
 }
 
 /** The field to which an initializer gives its first value, as `fieldsOf` names it. */
-function fieldOf({ site }: Call): string {
+function fieldOf({ site }: FunctionCall): string {
   return `this.${site.name?.split('.').at(-1)}`;
 }
 

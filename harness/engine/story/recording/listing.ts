@@ -1,12 +1,12 @@
 import { plural } from '../../text/plural.ts';
 import { shorten, wrap, wrapInto } from '../../text/wrap.ts';
-import type { Room } from '../room.ts';
+import type { WindowSize } from '../window-size.ts';
 import { type AnnotatedLine, NOT_REACHED } from './annotated.ts';
 import { hasComparisonWarning } from './comparison.ts';
 import type { RecordedCall } from './recording.ts';
 
 /** Calls with their lines and values. A later call is whole or left out, and spare rows go to the first calls' values. */
-export function listing(calls: readonly RecordedCall[], room: Room): readonly string[] {
+export function listing(calls: readonly RecordedCall[], room: WindowSize): readonly string[] {
   const [first, ...others] = calls;
   if (first === undefined) return [];
   if (others.length > 0 && leastHeight(calls, room.columns) > room.rows)
@@ -39,7 +39,7 @@ function remarkRows({ remark }: RecordedCall, columns: number): readonly string[
 }
 
 /** A call in fewer rows: neighbouring statements that don't branch share a row, each with its number and without values. */
-export function packed(call: RecordedCall, { columns }: Room): RecordedCall {
+export function packed(call: RecordedCall, { columns }: WindowSize): RecordedCall {
   const lines: AnnotatedLine[] = [];
   for (const next of call.lines) {
     const last = lines.at(-1);
@@ -60,13 +60,13 @@ function mayShareRow(a: AnnotatedLine, b: AnnotatedLine): boolean {
 }
 
 /** The first call, and the next ones as long as all of them fit whole. */
-export function fitting(calls: readonly RecordedCall[], room: Room): readonly RecordedCall[] {
+export function fitting(calls: readonly RecordedCall[], room: WindowSize): readonly RecordedCall[] {
   const fits = listing(calls, { ...room, rows: Infinity }).length <= room.rows;
   return fits || calls.length <= 1 ? calls : fitting(calls.slice(0, -1), room);
 }
 
 /** One call. Without room, its values are shortened, the deciding ones last, and then lines go. Both begin at the top. */
-function callRows(call: RecordedCall, { rows, columns }: Room): readonly string[] {
+function callRows(call: RecordedCall, { rows, columns }: WindowSize): readonly string[] {
   const { title, lines } = call;
   const remark = remarkRows(call, columns);
   const kept = lines.map((line) => annotatedRows(line, columns, 'all'));

@@ -1,21 +1,21 @@
 // Three mistakes leave no trace in the function that fails: a timer without a handler, a timer that's never set again,
 // and a tally that's never reset.
 import { fieldsOf, handlerOf, makersOf, works } from './calls.ts';
-import type { Evidence } from './clues.ts';
-import type { Call } from './recorder.ts';
+import type { CallEvidence } from './clues.ts';
+import type { FunctionCall } from './recorder.ts';
 
 /** A call after which something was left undone, and what a screen says about that. */
 export interface Omission {
-  readonly call: Call;
+  readonly call: FunctionCall;
   readonly remark: string;
 }
 
-export function omissionIn(evidence: Evidence): Omission | undefined {
+export function omissionIn(evidence: CallEvidence): Omission | undefined {
   return unhandledTimer(evidence) ?? stoppedTimer(evidence) ?? staleTally(evidence);
 }
 
 /** The call that set a timer, if that ran out, and no timer of its name ever had an effect or reached a handler. */
-function unhandledTimer({ calls, events, marks }: Evidence): Omission | undefined {
+function unhandledTimer({ calls, events, marks }: CallEvidence): Omission | undefined {
   const causes = new Set(events.map(({ cause }) => cause));
   const handled = new Set(calls.filter(works).map((call) => handlerOf(call).from - 1));
   // Calls are only recorded up to the last mark.
@@ -39,7 +39,7 @@ function unhandledTimer({ calls, events, marks }: Evidence): Omission | undefine
  * The call that should have set a timer again, if the failure names a timer that an earlier event had stopped. A process
  * stops a timer because of its state, as a leader stops waiting for a leader. So it's the call that left that state.
  */
-function stoppedTimer({ calls, main, events, sentence }: Evidence): Omission | undefined {
+function stoppedTimer({ calls, main, events, sentence }: CallEvidence): Omission | undefined {
   const handler = handlerOf(main);
   const stop = events
     .slice(0, handler.to)
@@ -65,17 +65,18 @@ function stoppedTimer({ calls, main, events, sentence }: Evidence): Omission | u
 }
 
 /** The call that began the last round, if a tally was counted afterwards that still had the replies of an earlier round. */
-function staleTally({ calls, main, events }: Evidence): Omission | undefined {
+function staleTally({ calls, main, events }: CallEvidence): Omission | undefined {
   const restart = events
     .slice(0, main.from)
     .findLastIndex(({ kind, process }) => kind === 'restart' && process === main.process);
   const local = calls.filter(({ process, from }) => process === main.process && from > restart);
-  const isReply = (call: Call) => events[handlerOf(call).from - 1]?.kind === 'deliver';
-  const sends = ({ from, to }: Call) => events.slice(from, to).some(({ kind }) => kind === 'send');
+  const isReply = (call: FunctionCall) => events[handlerOf(call).from - 1]?.kind === 'deliver';
+  const sends = ({ from, to }: FunctionCall) =>
+    events.slice(from, to).some(({ kind }) => kind === 'send');
   const nth = local.findIndex((call) => !isReply(call) && sends(call));
   const opener = local[nth];
   if (opener === undefined) return undefined;
-  const isStale = (field: string, counter: Call) => {
+  const isStale = (field: string, counter: FunctionCall) => {
     const writers = local
       .slice(local.indexOf(counter) + 1)
       .filter((call) => fieldsOf(call, 'sets').includes(field));
@@ -94,7 +95,7 @@ function staleTally({ calls, main, events }: Evidence): Omission | undefined {
 }
 
 /** The fields whose size a call read, or that it counted up and compared. */
-function talliesOf({ statements }: Call): readonly string[] {
+function talliesOf({ statements }: FunctionCall): readonly string[] {
   const code = [...statements.keys()].map(({ text }) => text).join('\n');
   const compared: readonly string[] = code.match(COMPARED) ?? [];
   const counted = code.match(COUNTED_UP)?.filter((field) => compared.includes(field));
@@ -102,7 +103,7 @@ function talliesOf({ statements }: Call): readonly string[] {
 }
 
 /** Whether a call emptied or replaced a field. */
-function resets({ statements }: Call, field: string): boolean {
+function resets({ statements }: FunctionCall, field: string): boolean {
   return [...statements].some(
     ([{ text }, { values }]) =>
       [' = ', '.clear(', '.length = '].some((how) => text.includes(field + how)) &&

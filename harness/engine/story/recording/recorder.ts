@@ -8,7 +8,7 @@ import { comparisonWarning } from './comparison.ts';
 import { preview } from './preview.ts';
 
 /** A place in an attempt that has a probe (harness/attempt/probes.ts). */
-export interface Site {
+export interface ProbeSite {
   readonly role:
     | 'function'
     | 'statement'
@@ -32,10 +32,10 @@ export interface Site {
 }
 
 /** One call of a function of the attempt. */
-export interface Call {
-  readonly site: Site;
+export interface FunctionCall {
+  readonly site: ProbeSite;
   readonly args: readonly string[];
-  readonly caller: Call | undefined;
+  readonly caller: FunctionCall | undefined;
   /** Empty if a check made the call. */
   readonly process: string;
   /** The length of the trace when it began. */
@@ -43,34 +43,35 @@ export interface Call {
   /** The length of the trace when it returned. */
   to: number;
   /** Those that ran, each as it ran last. */
-  readonly statements: Map<Site, Statement>;
+  readonly statements: Map<ProbeSite, RecordedStatement>;
 }
 
-export interface Statement {
-  readonly values: Map<Site, string>;
+export interface RecordedStatement {
+  readonly values: Map<ProbeSite, string>;
   /** Those that had other values before, in a callback. */
-  readonly repeated: Set<Site>;
+  readonly repeated: Set<ProbeSite>;
   readonly times: number;
   /** Of an `if`: how often its condition held, and the last pass in which it did. */
-  held?: { readonly times: number; readonly last: Statement } | undefined;
+  held?: { readonly times: number; readonly last: RecordedStatement } | undefined;
   /** Of an `if`: the last pass in which its condition didn't hold. */
-  lastFalse?: Statement | undefined;
+  lastFalse?: RecordedStatement | undefined;
   /** After a crash, the rest of a handler still runs, but has no effect. */
   readonly isAfterCrash: boolean;
 }
 
 /** Takes what the probes report. */
 export class Recorder {
-  readonly sites: readonly Site[];
-  #calls: Call[] = [];
+  readonly sites: readonly ProbeSite[];
+  #calls: FunctionCall[] = [];
   #trace: Trace | undefined;
   /** Whether to record a call from outside the attempt. A check may play hundreds of runs before the one that fails. */
   #wants = () => false;
   /** The calls that haven't returned. Undefined for one that isn't recorded. */
-  readonly #stack: ({ readonly call: Call; statement?: Statement } | undefined)[] = [];
+  readonly #stack: ({ readonly call: FunctionCall; statement?: RecordedStatement } | undefined)[] =
+    [];
   readonly #watched = new Map<number, unknown>();
 
-  constructor(sites: readonly Site[]) {
+  constructor(sites: readonly ProbeSite[]) {
     this.sites = sites;
   }
 
@@ -78,7 +79,7 @@ export class Recorder {
    * The calls of a run's highlights, or else its last calls up to the last mark. Of a run in turns, the first calls of
    * each turn, and the last handler. `play` has to play that run again.
    */
-  callsIn(trace: Trace, marks: readonly number[], play: () => unknown): readonly Call[] {
+  callsIn(trace: Trace, marks: readonly number[], play: () => unknown): readonly FunctionCall[] {
     const last = marks.length > 0 ? Math.max(...marks) : trace.length;
     const highlights = highlightsIn(trace, marks);
     const isWanted = (length: number) =>
@@ -103,7 +104,7 @@ export class Recorder {
   }
 
   /** The last calls that a check made by itself. It's played twice: first to count them. */
-  lastCalls(play: () => unknown): readonly Call[] {
+  lastCalls(play: () => unknown): readonly FunctionCall[] {
     let count = 0;
     this.#wants = () => ++count < 0;
     play();
@@ -111,7 +112,7 @@ export class Recorder {
     return this.#during(play);
   }
 
-  #during(play: () => unknown): readonly Call[] {
+  #during(play: () => unknown): readonly FunctionCall[] {
     this.#calls = [];
     play();
     this.#wants = () => false;
@@ -125,7 +126,7 @@ export class Recorder {
     const caller = this.#stack.at(-1)?.call;
     if (!(this.#stack.length > 0 ? caller : this.#wants())) return void this.#stack.push(undefined);
     const call = {
-      site: this.sites[site] as Site,
+      site: this.sites[site] as ProbeSite,
       args: args.map(preview),
       caller,
       process: running.handler === '' ? '' : (running.host?.id ?? ''),
@@ -146,7 +147,7 @@ export class Recorder {
     const frame = this.#stack.at(-1);
     if (frame === undefined) return;
     const { statements } = frame.call;
-    const site = this.sites[index] as Site;
+    const site = this.sites[index] as ProbeSite;
     const { times = 0, held, lastFalse } = statements.get(site) ?? {};
     const isAfterCrash = running.handler !== '' && (running.host as Host).hasCrashed;
     frame.statement = {
@@ -163,7 +164,7 @@ export class Recorder {
 
   value<Value>(index: number, value: Value): Value {
     const statement = this.#stack.at(-1)?.statement;
-    const site = this.sites[index] as Site;
+    const site = this.sites[index] as ProbeSite;
     if (statement?.values.has(site)) statement.repeated.add(site);
     statement?.values.set(site, preview(value));
     if (statement === undefined || site.role !== 'tests') return value;
@@ -181,7 +182,7 @@ export class Recorder {
   /** Takes the right side of a comparison. The text of its site is the operator. */
   compared<Value>(index: number, right: Value): Value {
     const statement = this.#stack.at(-1)?.statement;
-    const site = this.sites[index] as Site;
+    const site = this.sites[index] as ProbeSite;
     const warning = statement && comparisonWarning(site.text, this.#watched.get(index), right);
     if (warning) statement.values.set(site, warning);
     return right;

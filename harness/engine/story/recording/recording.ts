@@ -1,12 +1,12 @@
 import { STEPS, type Trace } from '../../simulator/trace.ts';
 import { drawn } from '../diagram.ts';
-import type { Row } from '../excerpt.ts';
+import type { ExcerptRow } from '../excerpt.ts';
 import { highlightsIn } from '../highlights.ts';
 import { type TurnData, turnData } from '../turn-data.ts';
 import { annotated, type AnnotatedLine } from './annotated.ts';
 import { chainOf } from './calls.ts';
-import type { Call, Site } from './recorder.ts';
-import { type Run, suspectsAmong } from './suspects.ts';
+import type { FunctionCall, ProbeSite } from './recorder.ts';
+import { type FailedRunFacts, suspectsAmong } from './suspects.ts';
 
 /** An attempt as it ran in a counterexample, as plain data. */
 export interface Recording {
@@ -16,7 +16,7 @@ export interface Recording {
   readonly steps: readonly (readonly RecordedCall[])[];
   /** The diagram of those events, with nothing folded away. Turns need none. */
   readonly head: readonly string[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly ExcerptRow[];
   /** If the run was played in turns, people step through those instead of the events. */
   readonly turns?: readonly TurnData[] | undefined;
 }
@@ -39,10 +39,14 @@ export interface RecordedCall {
   readonly lines: readonly AnnotatedLine[];
 }
 
-export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<Site>): Recording {
+export function recordingOf(
+  calls: readonly FunctionCall[],
+  run: FailedRunFacts,
+  own: ReadonlySet<ProbeSite>,
+): Recording {
   const { trace, marks } = run;
   const effective = trace?.turns && withEffects(calls);
-  const toRecordedCall = (call: Call): RecordedCall => {
+  const toRecordedCall = (call: FunctionCall): RecordedCall => {
     const { name = '', params } = call.site;
     const event = trace && eventOf(call, trace);
     const who = `${call.process || 'The test'}${event ? ` at ${Math.round(event.at)} ms` : ''}`;
@@ -59,7 +63,7 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
     };
   };
   // Of calls with the same arguments in a step, the last one stays.
-  const steps = new Map<unknown, Map<string, Call>>();
+  const steps = new Map<unknown, Map<string, FunctionCall>>();
   for (const call of calls) {
     const step = trace ? eventOf(call, trace) : chainOf(call).at(-1);
     steps.set(step, (steps.get(step) ?? new Map()).set([call.site.name, call.args].join(), call));
@@ -86,8 +90,8 @@ export function recordingOf(calls: readonly Call[], run: Run, own: ReadonlySet<S
 }
 
 /** The calls that added to the trace or changed an object, by themselves or in a function that they called. */
-function withEffects(calls: readonly Call[]): ReadonlySet<Call> {
-  const changesObject = ({ statements, site }: Call) =>
+function withEffects(calls: readonly FunctionCall[]): ReadonlySet<FunctionCall> {
+  const changesObject = ({ statements, site }: FunctionCall) =>
     site.params === undefined ||
     [...statements.values()]
       .flatMap(({ values }) => [...values.keys()])
@@ -95,7 +99,7 @@ function withEffects(calls: readonly Call[]): ReadonlySet<Call> {
   return new Set(calls.filter((it) => it.to > it.from || changesObject(it)).flatMap(chainOf));
 }
 
-function eventOf({ from }: Call, { events }: Trace) {
+function eventOf({ from }: FunctionCall, { events }: Trace) {
   let index = from - 1;
   while (index > 0 && !STEPS.has(events[index]!.kind)) index--;
   return events[index];

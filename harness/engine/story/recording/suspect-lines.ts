@@ -1,11 +1,14 @@
 // The code below a counterexample: the likeliest function, the second one if it fits whole, and the others' names.
 import { shorten } from '../../text/wrap.ts';
-import type { Room } from '../room.ts';
+import type { WindowSize } from '../window-size.ts';
 import { heightOf, leastHeight, listing, packed } from './listing.ts';
 import type { RecordedCall } from './recording.ts';
 
 /** With infinite rows, all suspects are listed. */
-export function suspectLines(suspects: readonly RecordedCall[], room: Room): readonly string[] {
+export function suspectLines(
+  suspects: readonly RecordedCall[],
+  room: WindowSize,
+): readonly string[] {
   const { rows, columns } = room;
   if (rows === Infinity) return listing(suspects, room);
   const mentionAfter = (count: number) => mentionOf(suspects, count, columns);

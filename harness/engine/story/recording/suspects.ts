@@ -1,19 +1,19 @@
 import type { Trace, TraceEvent } from '../../simulator/trace.ts';
 import { culpritOf } from '../culprit.ts';
 import { chainOf, decides, handlerOf, makersOf, workOf, works } from './calls.ts';
-import { type Evidence, rankByClues } from './clues.ts';
+import { type CallEvidence, rankByClues } from './clues.ts';
 import { omissionIn } from './omissions.ts';
-import type { Call, Site } from './recorder.ts';
+import type { FunctionCall, ProbeSite } from './recorder.ts';
 
-export interface Run extends Pick<Evidence, 'isStuck' | 'sentence'> {
+export interface FailedRunFacts extends Pick<CallEvidence, 'isStuck' | 'sentence'> {
   readonly trace?: Trace | undefined;
   readonly marks: readonly number[];
   /** The line of the attempt that threw, if any. */
   readonly line?: number | undefined;
 }
 
-export interface Suspect {
-  readonly call: Call;
+export interface SuspectCall {
+  readonly call: FunctionCall;
   /** Why it's suspected, if its lines don't show that. */
   readonly remark?: string | undefined;
 }
@@ -23,10 +23,10 @@ export interface Suspect {
  * did counts, never their names.
  */
 export function suspectsAmong(
-  calls: readonly Call[],
-  { trace, marks, line, isStuck, sentence }: Run,
-  own: ReadonlySet<Site>,
-): readonly Suspect[] {
+  calls: readonly FunctionCall[],
+  { trace, marks, line, isStuck, sentence }: FailedRunFacts,
+  own: ReadonlySet<ProbeSite>,
+): readonly SuspectCall[] {
   const culprit = trace && culpritOf(trace, marks);
   const mine = calls.filter(({ site }) => own.has(site)).toReversed();
   const thrower = mine.find(
@@ -50,15 +50,15 @@ export function suspectsAmong(
   const omission = isCertain ? undefined : omissionIn(evidence);
   const first = isCertain ? main : omission?.call;
   const all = [...(first ? [first] : []), ...rankByClues(evidence)];
-  const kept: Call[] = [];
+  const kept: FunctionCall[] = [];
   for (const call of all) if (kept.length < MAX_SUSPECTS && addsTo(kept, call)) kept.push(call);
   return kept.map((call) => (call === omission?.call ? omission : { call }));
 }
 
 /** Whether a call shows code that the others don't. One `receive` may handle all types of message, each in a branch. */
-function addsTo(shown: readonly Call[], call: Call): boolean {
+function addsTo(shown: readonly FunctionCall[], call: FunctionCall): boolean {
   const same = shown.filter(({ site }) => site === call.site);
-  const isNew = (site: Site) => !same.some(({ statements }) => statements.has(site));
+  const isNew = (site: ProbeSite) => !same.some(({ statements }) => statements.has(site));
   return same.length === 0 || workOf(call).some(isNew);
 }
 
@@ -68,7 +68,10 @@ function addsTo(shown: readonly Call[], call: Call): boolean {
  *
  * @param calls the latest first
  */
-function deciderOf(entry: TraceEvent | undefined, calls: readonly Call[]): Call | undefined {
+function deciderOf(
+  entry: TraceEvent | undefined,
+  calls: readonly FunctionCall[],
+): FunctionCall | undefined {
   const index = entry?.index ?? Infinity;
   const makers = makersOf(index, calls);
   if (makers.length > 0) return makers.find(decides) ?? makers.find(works) ?? makers[0];

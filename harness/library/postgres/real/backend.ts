@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 import { bytesOf, type Frame, framesIn, query, sizeOf } from '../wire.ts';
 
 /** A real connection that carries raw messages. `pg` has only logged in, with whatever password and TLS that takes. */
@@ -12,7 +12,7 @@ export class Backend {
   #frames: Frame[] = [];
   readonly #waiting: { resolve(answer: Frame[]): void; reject(error: Error): void }[] = [];
 
-  constructor({ processID, connection }: Client) {
+  constructor({ processID, connection }: PgClient) {
     this.pid = processID;
     this.#socket = connection.stream.removeAllListeners('data');
     this.#socket.on('data', (chunk: Buffer) => this.#read(chunk));

@@ -1,19 +1,19 @@
 // Gives a real PostgreSQL server the simulation's time. Our replacements for `now()` and its like read the settings
 // `kata.*`, and this file makes the SQL that sets them.
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 
 /**
  * The simulation counts milliseconds, and this clock adds a microsecond for each reading. So, as in production, a
  * timestamp that went through a JavaScript `Date` no longer equals its column.
  */
-export class Clock {
-  readonly #admin: Client;
+export class DatabaseClock {
+  readonly #admin: PgClient;
   #tickUs = 1;
   #nowMs = 0;
   #latestUs = 0;
   #publishedUs = 0;
 
-  constructor(admin: Client) {
+  constructor(admin: PgClient) {
     this.#admin = admin;
   }
 

@@ -1,4 +1,4 @@
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 import { codeOf, SETS_CUSTOM_SETTING } from '../sql.ts';
 import {
   errorIn,
@@ -10,13 +10,13 @@ import {
   withSql,
 } from '../wire.ts';
 import type { Backend } from './backend.ts';
-import type { Clock } from './clock.ts';
+import type { DatabaseClock } from './clock.ts';
 import type { SchemaFacts } from './schema.ts';
 import { CHANGES_SCHEMA, WRITES } from './snapshot.ts';
 import { TICKS, TIMEOUTS, withStandIns } from './stand-ins.ts';
 
 /** A statement, with its connection's settings, and the time and the seed that the simulation gives it. */
-export interface Job extends Statement {
+export interface StatementJob extends Statement {
   readonly settings: string;
   readonly nowMs: number;
   readonly seed: number;
@@ -25,7 +25,7 @@ export interface Job extends Statement {
 /** With 0, a timeout is off. */
 type Timeouts = Readonly<Record<'statementMs' | 'lockMs' | 'idleMs', number>>;
 
-export type Outcome = { readonly session: number } & (
+export type StatementOutcome = { readonly session: number } & (
   | {
       readonly answer: readonly Frame[];
       readonly idleTimeoutMs: number;
@@ -40,7 +40,7 @@ interface Session {
   readonly index: number;
   readonly backend: Backend;
   /** Its latest statement. */
-  job: Job;
+  job: StatementJob;
   /** Set while the backend works on the statement, or waits for a lock. */
   answer?: Promise<Frame[]> | undefined;
   blockers: readonly number[];
@@ -73,8 +73,8 @@ export class Scheduler {
   #schema!: SchemaFacts;
   /** False for a run that was kept before version 0.6.0, which had whole milliseconds and no race between lone writes. */
   #isPrecise = true;
-  readonly #admin: Client;
-  readonly #clock: Clock;
+  readonly #admin: PgClient;
+  readonly #clock: DatabaseClock;
   readonly #connect: (settings: string) => Promise<Backend>;
   /** By their settings. A new backend costs as much as a whole run. */
   readonly #idle = new Map<string, Backend[]>();
@@ -82,9 +82,13 @@ export class Scheduler {
   readonly #sessions = new Map<number, Session>();
   /** In the order of their statements. */
   readonly #blocked = new Set<Session>();
-  readonly #outcomes: Outcome[] = [];
+  readonly #outcomes: StatementOutcome[] = [];
 
-  constructor(admin: Client, clock: Clock, connect: (settings: string) => Promise<Backend>) {
+  constructor(
+    admin: PgClient,
+    clock: DatabaseClock,
+    connect: (settings: string) => Promise<Backend>,
+  ) {
     this.#admin = admin;
     this.#clock = clock;
     this.#connect = connect;
@@ -99,7 +103,7 @@ export class Scheduler {
     await this.#clock.reset(isPrecise);
   }
 
-  async run(index: number, job: Job): Promise<Outcome[]> {
+  async run(index: number, job: StatementJob): Promise<StatementOutcome[]> {
     const session = this.#sessions.get(index) ?? (await this.#open(index, job));
     session.job = job;
     session.nowUs = await this.#advanceClock(job.nowMs);
@@ -116,14 +120,14 @@ export class Scheduler {
   }
 
   /** Ends a statement that awaits its commit. */
-  async commit(index: number, nowMs: number): Promise<Outcome[]> {
+  async commit(index: number, nowMs: number): Promise<StatementOutcome[]> {
     await this.#advanceClock(nowMs);
     await this.#commit(this.#sessions.get(index) as Session);
     return this.#wakeOthers();
   }
 
   /** Ends a statement that waits, with this error. */
-  async cancel(index: number, error: Frame, nowMs: number): Promise<Outcome[]> {
+  async cancel(index: number, error: Frame, nowMs: number): Promise<StatementOutcome[]> {
     await this.#advanceClock(nowMs);
     const session = this.#sessions.get(index) as Session;
     if (session.answer === undefined) this.#send(session, false);
@@ -134,7 +138,7 @@ export class Scheduler {
     return this.#wakeOthers();
   }
 
-  async close(index: number, nowMs: number): Promise<Outcome[]> {
+  async close(index: number, nowMs: number): Promise<StatementOutcome[]> {
     await this.#advanceClock(nowMs);
     const session = this.#sessions.get(index);
     if (session !== undefined) await this.#release(session);
@@ -154,7 +158,7 @@ export class Scheduler {
     return this.#clock.advance(nowMs, this.#blocked.size > 0);
   }
 
-  async #open(index: number, job: Job): Promise<Session> {
+  async #open(index: number, job: StatementJob): Promise<Session> {
     const { settings } = job;
     const backend = this.#idle.get(settings)?.pop() ?? (await this.#connect(settings));
     const timeouts = this.#defaultTimeouts.get(settings) ?? (await timeoutsOf(backend));
@@ -313,7 +317,7 @@ export class Scheduler {
       if (session.blockers.includes(index)) session.blockers = [];
   }
 
-  async #wakeOthers(): Promise<Outcome[]> {
+  async #wakeOthers(): Promise<StatementOutcome[]> {
     for (;;) {
       const waiting = [...this.#blocked].filter(({ answer }) => answer);
       const answers = this.#outcomes.length;

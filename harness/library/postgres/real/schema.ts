@@ -1,7 +1,7 @@
 // SQL that is stored in a schema, such as `default current_timestamp`, would read the real clock. So after the
 // migrations, this file rewrites such definitions to use our deterministic stand-ins, and lists what can't be
 // simulated.
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 import { READS_CLOCK, READS_SERVER_STATE, SETS_CUSTOM_SETTING, unsimulatedIn } from '../sql.ts';
 import { TIMEOUTS, withStandIns } from './stand-ins.ts';
 
@@ -21,7 +21,7 @@ export interface SchemaFacts {
 }
 
 /** Makes defaults, checks, domains, policies, views and functions use the stand-ins for keywords and timeouts. */
-export async function adaptSchema(admin: Client): Promise<SchemaFacts> {
+export async function adaptSchema(admin: PgClient): Promise<SchemaFacts> {
   const queryTexts = async (sql: string) =>
     (await admin.query<{ text: string }>(sql)).rows.map(({ text }) => text);
   await admin.query(DISARM_FUNCTION_TIMEOUTS);

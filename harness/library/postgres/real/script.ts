@@ -1,10 +1,10 @@
 /** Runs the SQL that `postgres()` got as its `schema` or `seed`, and names the line at which it fails. */
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 import { adviceOnPrivileges } from '../migration-role.ts';
 import { mapSql } from '../sql.ts';
 
 /** @throws Error with the line, unless only the commit fails */
-export async function runScript(client: Client, option: string, script: string): Promise<void> {
+export async function runScript(client: PgClient, option: string, script: string): Promise<void> {
   const sql = mapSql(script, (code) => code.replaceAll(RESTRICT, ''), String);
   // Strings and comments become spaces, so that patterns only match code, and positions stay the same.
   const code = mapSql(sql, String, blank);

@@ -1,4 +1,4 @@
-import type { Client } from '../driver.ts';
+import type { PgClient } from '../driver.ts';
 import { isUserSchemaSql } from './schema.ts';
 
 /** The code of the notice that a statement writes to a table. Its message is the table's oid. */
@@ -19,7 +19,7 @@ interface Table {
  * and some tables back.
  */
 export async function takeSnapshot(
-  admin: Client,
+  admin: PgClient,
 ): Promise<(written: Iterable<string>) => Promise<unknown>> {
   // Switches off triggers and foreign keys for this session, so that rows go back exactly, in any order.
   await admin.query(`set session_replication_role = replica; set search_path = ''; ${TRIGGERS}`);

@@ -8,13 +8,13 @@
  * `reset`. The statements of simulated processes go to the `Scheduler`, and those of invariants to `rows`.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
-import { type Client, connect } from '../driver.ts';
+import { type PgClient, connect } from '../driver.ts';
 import { READS_CLOCK, READS_SERVER_STATE, unsimulatedIn } from '../sql.ts';
 import type { Frame } from '../wire.ts';
 import { Backend } from './backend.ts';
-import { Clock } from './clock.ts';
+import { DatabaseClock } from './clock.ts';
 import { adaptSchema, type SchemaFacts } from './schema.ts';
-import { type Job, Scheduler } from './scheduler.ts';
+import { type StatementJob, Scheduler } from './scheduler.ts';
 import { runScript } from './script.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { restartUuids, standIns, TIMEOUTS, withStandIns, withStoredTimeouts } from './stand-ins.ts';
@@ -31,7 +31,7 @@ export interface ThreadData {
 
 export type Actions = typeof actions;
 /** `version` grows whenever committed rows may have changed, so that `Database` knows when its cached rows are stale. */
-export type Reply = { value: unknown; version: number } | { error: string };
+export type ThreadReply = { value: unknown; version: number } | { error: string };
 
 /** Options for every connection. With them, no result depends on real time, on parallel workers, or on the server's locale. */
 const DETERMINISTIC_OPTIONS = [
@@ -49,7 +49,7 @@ const DETERMINISTIC_OPTIONS = [
 const { driver, url, port, hasReplied } = workerData as ThreadData;
 
 /** Opens a connection. `settings` are more options of the form `-c name=value`, which override the others. */
-function connectWith(settings = ''): Promise<Client> {
+function connectWith(settings = ''): Promise<PgClient> {
   const address = new URL(url);
   const given = address.searchParams.get('options') ?? '';
   address.searchParams.set('options', [given, ...DETERMINISTIC_OPTIONS, settings].join(' '));
@@ -58,7 +58,7 @@ function connectWith(settings = ''): Promise<Client> {
 
 /** The harness's own connection, for the stand-ins, the snapshot and the clock. */
 const admin = await connectWith();
-const clock = new Clock(admin);
+const clock = new DatabaseClock(admin);
 const scheduler = new Scheduler(
   admin,
   clock,
@@ -75,14 +75,14 @@ let restoreSnapshot: Awaited<ReturnType<typeof takeSnapshot>>;
 /** The current run's `preciseSql`. It's false for a run that was kept before version 0.6.0, so that it still replays. */
 let isPrecise: boolean | undefined;
 /** The read-only connection for the queries of invariants. */
-let reader: Client;
+let reader: PgClient;
 
 /** What the schema has set with ALTER DATABASE, as options of a connection. */
 function databaseSettings(): string {
   return isPrecise ? schema.settings : '';
 }
 
-function connectReader(): Promise<Client> {
+function connectReader(): Promise<PgClient> {
   // No other session moves while an invariant reads, so without a timeout, a wait for a lock would never end.
   return connectWith(
     `${withStoredTimeouts(databaseSettings())} -c default_transaction_read_only=on -c lock_timeout=1s`,
@@ -141,7 +141,7 @@ const actions = {
   },
 
   // A session is one connection of a simulated process. `Scheduler` describes these actions.
-  run: (session: number, job: Job) =>
+  run: (session: number, job: StatementJob) =>
     scheduler.run(session, { ...job, settings: `${databaseSettings()} ${job.settings}` }),
   commit: (session: number, nowMs: number) => scheduler.commit(session, nowMs),
   cancel: (session: number, error: Frame, nowMs: number) => scheduler.cancel(session, error, nowMs),
@@ -157,9 +157,9 @@ const TABLE_IS_LOCKED =
 port.on('message', async ([name, args]: [keyof Actions, unknown[]]) => {
   try {
     const value: unknown = await Reflect.apply(actions[name], undefined, args);
-    port.postMessage({ value, version: scheduler.version } satisfies Reply);
+    port.postMessage({ value, version: scheduler.version } satisfies ThreadReply);
   } catch (error) {
-    port.postMessage({ error: (error as Error).message } satisfies Reply);
+    port.postMessage({ error: (error as Error).message } satisfies ThreadReply);
   }
   Atomics.store(hasReplied, 0, 1);
   Atomics.notify(hasReplied, 0);

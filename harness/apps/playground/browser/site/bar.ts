@@ -2,12 +2,12 @@ import { element, fill } from '../../../../web/dom.ts';
 import { type Html, html } from '../../../../web/html.ts';
 import { ICONS, SITE_NAME } from '../../../../web/icons.ts';
 import { kataStore } from '../../../../web/storage.ts';
-import { addressOf, type Place, type StagePlace } from '../../address.ts';
-import { type Entry, type Outline, STAGES } from './outline.ts';
+import { addressOf, type PageLocation, type StagePlace } from '../../address.ts';
+import { type OutlineEntry, type SiteOutline, STAGES } from './outline.ts';
 import { isStageDone } from './progress.ts';
 
 /** Draws the bar at the top, which has an exercise's stages, or else the parts of the home page. */
-export function showBar(place: Place, outline: Outline): void {
+export function showBar(place: PageLocation, outline: SiteOutline): void {
   const isStage = place.kind === 'stage';
   fill('site-name', SITE_NAME);
   element<HTMLAnchorElement>('site-name').href = isStage && place.entry.outage ? '#outages' : '#';
@@ -18,7 +18,7 @@ export function showBar(place: Place, outline: Outline): void {
 }
 
 /** Such as `06 Raft leader election`, or `AWS, 19 October 2025`. */
-export function labelOf({ id, title, outage }: Entry): string {
+export function labelOf({ id, title, outage }: OutlineEntry): string {
   return outage?.where ?? `${id.slice(0, 2)} ${title}`;
 }
 
@@ -35,7 +35,7 @@ function stageLinks({ entry, stage: current }: StagePlace): readonly Html[] {
   });
 }
 
-function homeLinks({ groups, entries, repository }: Outline): readonly (Html | string)[] {
+function homeLinks({ groups, entries, repository }: SiteOutline): readonly (Html | string)[] {
   return [
     groups.length > 0 ? html`<a href="#course">Course</a>` : '',
     entries.some(({ outage }) => outage) ? html`<a href="#outages">Outages</a>` : '',

@@ -5,10 +5,10 @@ import { type Html, html } from '../../../../web/html.ts';
 import { ICONS, progressMark } from '../../../../web/icons.ts';
 import { kataStore } from '../../../../web/storage.ts';
 import { addressOf } from '../../address.ts';
-import type { Entry, Outline } from './outline.ts';
+import type { OutlineEntry, SiteOutline } from './outline.ts';
 import { countBrokenRules, hasAttempt, hasBegun, isDone, pointsOf } from './progress.ts';
 
-export function showHome({ entries, groups, repository }: Outline): void {
+export function showHome({ entries, groups, repository }: SiteOutline): void {
   const exercises = entries.filter(({ outage }) => !outage);
   const open = exercises.filter(({ id }) => !isDone(id));
   const current = open.find(hasBegun) ?? open[0];
@@ -38,7 +38,7 @@ export function showHome({ entries, groups, repository }: Outline): void {
   fill('clone', repository ? html`<a href="${repository}" target="_blank">${clone}</a>` : clone);
 }
 
-function firstSteps(exercises: readonly Entry[], current: Entry | undefined): Html {
+function firstSteps(exercises: readonly OutlineEntry[], current: OutlineEntry | undefined): Html {
   if (exercises.length === 0)
     return html`<a class="button primary" href="#outages">Cause an outage ${ICONS.next}</a>
       ${document.body.hasAttribute('data-site') ? html`<a class="button" href="playground.html">See the course</a>` : ''}`;
@@ -52,7 +52,7 @@ function firstSteps(exercises: readonly Entry[], current: Entry | undefined): Ht
   return html`${start} <a class="button" href="#course">See ${all}</a>`;
 }
 
-function pathItem(entry: Entry, isCurrent: boolean): Html {
+function pathItem(entry: OutlineEntry, isCurrent: boolean): Html {
   const { id, name, title, summary, minutes } = entry;
   return html`<li ${isCurrent ? html`aria-current="step"` : ''}>
     ${progressMark(isDone(id) ? 'done' : isCurrent ? 'now' : 'open')}
@@ -63,12 +63,12 @@ function pathItem(entry: Entry, isCurrent: boolean): Html {
   </li>`;
 }
 
-function attemptProgress({ id }: Entry): Html | '' {
+function attemptProgress({ id }: OutlineEntry): Html | '' {
   if (isDone(id) || !hasAttempt(id)) return '';
   return html`<b>${pointsOf(id)} of 100 points</b>`;
 }
 
-function rulesProgress(entry: Entry): Html | '' {
+function rulesProgress(entry: OutlineEntry): Html | '' {
   if (entry.ruleCount === 0) return '';
   const [broken, rules] = [countBrokenRules(entry), plural(entry.ruleCount, 'rule')];
   const words = broken > 0 ? `${broken} of ${rules} broken` : `${rules} to break`;
@@ -84,7 +84,7 @@ function showOutages(cards: readonly Html[]): void {
 }
 
 /** An outage's pattern would give the answer away, so only the card of a fixed one shows it. */
-function outageCard({ id, name, title, summary, outage }: Entry): Html | [] {
+function outageCard({ id, name, title, summary, outage }: OutlineEntry): Html | [] {
   if (outage === undefined) return [];
   const fixed = isDone(id) ? html`<b>${ICONS.tick} Fixed: ${outage.pattern}</b>` : '';
   return html`<li>

@@ -1,7 +1,7 @@
 /** What the page knows before the exercises are unpacked. It's enough for the home page, the bar and the addresses. */
-export interface Outline {
+export interface SiteOutline {
   /** The exercises in the order of the course, followed by the outages. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly OutlineEntry[];
   readonly groups: readonly { readonly name: string; readonly blurb: string }[];
   /** The paths of the guides, such as `docs/process.md`. */
   readonly guides: readonly string[];
@@ -10,7 +10,7 @@ export interface Outline {
 }
 
 /** An exercise or an outage. */
-export interface Entry {
+export interface OutlineEntry {
   /** The folder's name, such as `06-raft-leader-election`. Progress is stored under it. */
   readonly id: string;
   /** Its name in an address, such as `06`. */
@@ -22,7 +22,7 @@ export interface Entry {
   readonly needs: readonly string[];
   readonly minutes: number;
   readonly isProject: boolean;
-  readonly stages: readonly [Stage, ...Stage[]];
+  readonly stages: readonly [ExerciseStage, ...ExerciseStage[]];
   /** How many rules "Break it" can remove. */
   readonly ruleCount: number;
   readonly outage?:
@@ -32,4 +32,4 @@ export interface Entry {
 
 /** The titles of the stages, by their names in an address. */
 export const STAGES = { learn: 'Learn', break: 'Break it', build: 'Build', why: 'Why it works' };
-export type Stage = keyof typeof STAGES;
+export type ExerciseStage = keyof typeof STAGES;

@@ -1,7 +1,7 @@
 // What a visitor has done so far, as this browser remembers it.
 import { kataStore } from '../../../../web/storage.ts';
 import { brokenRules } from '../../../tour/browser/wins.ts';
-import type { Entry, Stage } from './outline.ts';
+import type { OutlineEntry, ExerciseStage } from './outline.ts';
 
 /** Somebody has gone on from a lesson, has caused an outage, or has had green code. */
 type Milestone = 'read' | 'caused' | 'done';
@@ -24,18 +24,18 @@ export function hasAttempt(id: string): boolean {
   return kataStore.get(id) !== undefined;
 }
 
-export function countBrokenRules({ id, ruleCount }: Entry): number {
+export function countBrokenRules({ id, ruleCount }: OutlineEntry): number {
   return Math.min(brokenRules(id).length, ruleCount);
 }
 
-export function isStageDone(entry: Entry, stage: Stage): boolean {
+export function isStageDone(entry: OutlineEntry, stage: ExerciseStage): boolean {
   const { id, outage, ruleCount } = entry;
   if (stage === 'learn') return hasReached(id, 'read');
   if (stage !== 'break') return stage === 'build' && isDone(id);
   return outage ? hasReached(id, 'caused') : ruleCount > 0 && countBrokenRules(entry) === ruleCount;
 }
 
-export function hasBegun(entry: Entry): boolean {
+export function hasBegun(entry: OutlineEntry): boolean {
   return hasAttempt(entry.id) || hasReached(entry.id, 'read') || countBrokenRules(entry) > 0;
 }
 

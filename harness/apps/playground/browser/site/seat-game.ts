@@ -2,10 +2,10 @@
 import { closest, element, render } from '../../../../web/dom.ts';
 import { type Html, html } from '../../../../web/html.ts';
 import { addressOf } from '../../address.ts';
-import type { Outline } from './outline.ts';
+import type { SiteOutline } from './outline.ts';
 import { CUSTOMERS, SeatSale, SERVERS } from './seat-sale.ts';
 
-export function startSeatGame(outline: Outline): void {
+export function startSeatGame(outline: SiteOutline): void {
   const game = element('seat-game');
   let sale = new SeatSale();
   const draw = () => {
@@ -80,7 +80,7 @@ function requests(sale: SeatSale, server: string): Html {
   return html`<div role="group" aria-label="${server}">${items}</div>`;
 }
 
-function outcome(sale: SeatSale, outline: Outline): Html {
+function outcome(sale: SeatSale, outline: SiteOutline): Html {
   const waiting = undecided(sale);
   if (waiting.length > 0)
     return html`<b>Your move.</b> Deliver a request to ${waiting.join(', and one to ')}.`;
@@ -90,7 +90,7 @@ function outcome(sale: SeatSale, outline: Outline): Html {
 }
 
 /** Leads to the lesson about this bug, unless the course leaves it out. */
-function onwardLink({ entries }: Outline): Html {
+function onwardLink({ entries }: SiteOutline): Html {
   const quorum = entries.find(({ id }) => id === '00-majority-quorum');
   return quorum
     ? html`<a href="${addressOf(quorum.name, 'learn')}">Find out how many votes are enough</a>`

@@ -2,11 +2,11 @@ import { type Html, html } from '../../../../web/html.ts';
 import { choice } from '../../../../web/choice.ts';
 import { addressOf } from '../../address.ts';
 import { labelOf } from '../site/bar.ts';
-import type { Entry } from '../site/outline.ts';
+import type { OutlineEntry } from '../site/outline.ts';
 import { catchAddress } from './tour-host.ts';
 
 /** The stage "Break it" of an exercise whose only game is "Catch the bugs", which has a page of its own. */
-export function showCatchInvitation(screen: HTMLElement, entry: Entry): void {
+export function showCatchInvitation(screen: HTMLElement, entry: OutlineEntry): void {
   screen.innerHTML = html`<header class="article-head">
       <p class="label">${labelOf(entry)}</p>
       <h1>Break it</h1>
@@ -21,7 +21,7 @@ export function showCatchInvitation(screen: HTMLElement, entry: Entry): void {
     </ul>`.text;
 }
 
-export function catchChoice(entry: Entry): Html {
+export function catchChoice(entry: OutlineEntry): Html {
   return choice(
     catchAddress(entry.name),
     'Catch the bugs',

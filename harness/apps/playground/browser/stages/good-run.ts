@@ -2,18 +2,18 @@
 import type { TraceData } from '../../../../engine/story/trace-data.ts';
 import { element } from '../../../../web/dom.ts';
 import { goodRunPage } from '../../../trace/trace-page.ts';
-import type { Exercise } from '../exercise.ts';
+import type { PageExercise } from '../exercise.ts';
 import { player } from '../page-data.ts';
 import { Tests } from '../tests.ts';
 import { attemptAt } from '../workbench.ts';
 
-export function hasGoodRun(exercise: Exercise): boolean {
+export function hasGoodRun(exercise: PageExercise): boolean {
   const { goodRun, hasRecordedRun } = exercise;
   return goodRun !== undefined && (hasRecordedRun || attemptAt(exercise).isGreen);
 }
 
 /** Shows the attempt at work if it's green, or else the solution. A project has no recorded run of our solution. */
-export async function showGoodRun(figure: HTMLElement, exercise: Exercise): Promise<void> {
+export async function showGoodRun(figure: HTMLElement, exercise: PageExercise): Promise<void> {
   const { goodRun, title: heading } = exercise;
   if (player === undefined || goodRun === undefined || 'script' in goodRun) return;
   const own = attemptAt(exercise).isGreen ? await ownRun(exercise, goodRun.id) : undefined;
@@ -29,7 +29,7 @@ export async function showGoodRun(figure: HTMLElement, exercise: Exercise): Prom
 }
 
 /** Plays the attempt in a thread of its own, so that the verdicts in Build stay as they are. */
-function ownRun(exercise: Exercise, id: string): Promise<TraceData | undefined> {
+function ownRun(exercise: PageExercise, id: string): Promise<TraceData | undefined> {
   return new Promise((resolve) => {
     const thread = new Tests((report) => {
       if (report.kind === 'judging') return;

@@ -4,10 +4,10 @@ import { Html, html } from '../../../../web/html.ts';
 import type { TourHost } from '../../../tour/browser/host.ts';
 import { rulesInvitation } from '../../../tour/browser/rules.ts';
 import { mountTour } from '../../../tour/browser/tour-player.ts';
-import { type Exercise, tourOf } from '../exercise.ts';
+import { type PageExercise, tourOf } from '../exercise.ts';
 import { choice } from '../../../../web/choice.ts';
 import { addressOf } from '../../address.ts';
-import type { Entry, Outline } from '../site/outline.ts';
+import type { OutlineEntry, SiteOutline } from '../site/outline.ts';
 import { hasGoodRun, showGoodRun } from './good-run.ts';
 import { tourHost } from './tour-host.ts';
 import { showWarmUp } from './warm-up.ts';
@@ -16,9 +16,9 @@ import { withCode } from './with-code.ts';
 /** Returns the function that stops the tour, if there is one. */
 export function mountLearn(
   screen: HTMLElement,
-  exercise: Exercise,
-  entry: Entry,
-  outline: Outline,
+  exercise: PageExercise,
+  entry: OutlineEntry,
+  outline: SiteOutline,
 ): (() => void) | void {
   const tour = tourOf(exercise);
   const host = tour && tourHost(exercise, tour);
@@ -45,7 +45,7 @@ export function mountLearn(
 }
 
 /** Such as "The core, exercise 4 of 5 · about 60 minutes · builds on 00 and 01". */
-function placeInCourse(entry: Entry, { entries }: Outline): string {
+function placeInCourse(entry: OutlineEntry, { entries }: SiteOutline): string {
   const { group, minutes, needs } = entry;
   const members = entries.filter((each) => !each.outage && each.group === group);
   return [
@@ -57,7 +57,7 @@ function placeInCourse(entry: Entry, { entries }: Outline): string {
     .join(' · ');
 }
 
-function invitation({ name, stages }: Entry, host: TourHost | undefined): Html {
+function invitation({ name, stages }: OutlineEntry, host: TourHost | undefined): Html {
   const rules = host && rulesInvitation(host);
   if (rules?.text) return rules;
   const challenge =

@@ -4,8 +4,8 @@ import { copyLink } from '../../../../web/copy-link.ts';
 import type { GameEnding } from '../../../../web/game/game-view.ts';
 import { Html, html } from '../../../../web/html.ts';
 import { ICONS } from '../../../../web/icons.ts';
-import { type Exercise, numberOf, type Outage } from '../exercise.ts';
-import type { Play } from '../play.ts';
+import { type PageExercise, numberOf, type PageOutage } from '../exercise.ts';
+import type { ManualRun } from '../play.ts';
 import { addressOf } from '../../address.ts';
 import { markMilestone } from '../site/progress.ts';
 import { takeToWorkbench } from '../workbench.ts';
@@ -14,8 +14,8 @@ import { WalkGame, type WalkSetup } from './walk-game.ts';
 /** Returns the function that ends the game's worker. */
 export function mountOutageGame(
   screen: HTMLElement,
-  exercise: Exercise,
-  outage: Outage,
+  exercise: PageExercise,
+  outage: PageOutage,
   run: string,
 ): () => void {
   const game: WalkGame = new WalkGame(screen, {
@@ -52,7 +52,7 @@ export function mountOutageGame(
     };
   };
 
-  const endingOf = (play: Play): GameEnding => ({
+  const endingOf = (play: ManualRun): GameEnding => ({
     isWin: game.origin !== 'demonstration',
     panel: html`<h2>${exercise.question}</h2>
       <p>${incidentOf(outage)}</p>
@@ -68,6 +68,6 @@ export function mountOutageGame(
   return () => game.close();
 }
 
-function incidentOf({ kind, incident }: Outage): Html {
+function incidentOf({ kind, incident }: PageOutage): Html {
   return html`${kind ? html`<span class="outage-kind">${kind}</span> ` : ''}${new Html(incident)}`;
 }

@@ -1,13 +1,13 @@
 import type { TourOnPage } from '../../../../attempt/load-tour.ts';
 import { element } from '../../../../web/dom.ts';
 import type { TourHost } from '../../../tour/browser/host.ts';
-import { type Exercise, numberOf } from '../exercise.ts';
+import { type PageExercise, numberOf } from '../exercise.ts';
 import { addressOf } from '../../address.ts';
 import { announceProgress } from '../site/progress.ts';
 import { attemptAt } from '../workbench.ts';
 
 /** Connects an exercise's tour and its games to this page. */
-export function tourHost(exercise: Exercise, tour: TourOnPage): TourHost {
+export function tourHost(exercise: PageExercise, tour: TourOnPage): TourHost {
   const number = numberOf(exercise);
   return {
     id: exercise.id,

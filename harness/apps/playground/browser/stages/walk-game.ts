@@ -8,15 +8,15 @@ import { narrate } from '../../../../web/game/narration.ts';
 import { type Html, html } from '../../../../web/html.ts';
 import { ICONS } from '../../../../web/icons.ts';
 import { decodeLink, encodeLink } from '../../link.ts';
-import { type Exercise, numberOf } from '../exercise.ts';
-import { firstRoute, Play } from '../play.ts';
+import { type PageExercise, numberOf } from '../exercise.ts';
+import { firstRoute, ManualRun } from '../play.ts';
 import { addressOf } from '../../address.ts';
 import { focusHeading } from '../site/screen.ts';
 import { Tests } from '../tests.ts';
 import type { ThreadMessage } from '../worker.ts';
 
 export interface WalkSetup {
-  readonly exercise: Exercise;
+  readonly exercise: PageExercise;
   readonly code: string;
   /** The moves so far as they stand in the address, or ''. */
   readonly run: string;
@@ -24,7 +24,7 @@ export interface WalkSetup {
   readonly findsShortest: boolean;
   address(run: string): string;
   /** The words and buttons around the board. */
-  view(play: Play): Omit<GameView, 'moves' | 'status'>;
+  view(play: ManualRun): Omit<GameView, 'moves' | 'status'>;
 }
 
 export class WalkGame {
@@ -38,8 +38,8 @@ export class WalkGame {
   readonly #screen: GameScreen;
   readonly #thread = new Tests((report) => this.#receive(report));
   /** Undefined while the worker plays, because a move would then refer to an outdated board. */
-  #shown: Play | undefined;
-  #walked: Play | undefined;
+  #shown: ManualRun | undefined;
+  #walked: ManualRun | undefined;
   #warning: string | undefined;
   #nextMove: ReturnType<typeof setTimeout> | undefined;
 
@@ -75,7 +75,7 @@ export class WalkGame {
   }
 
   /** "Undo" and "Start over". */
-  waysBack({ hasChoice, undone, route }: Play): readonly GameAction[] {
+  waysBack({ hasChoice, undone, route }: ManualRun): readonly GameAction[] {
     return [
       { label: 'Undo', icon: ICONS.undo, isDisabled: !hasChoice, run: () => this.follow(undone) },
       {
@@ -108,7 +108,7 @@ export class WalkGame {
 
   #receive(report: ThreadMessage): void {
     if (report.kind === 'walked') {
-      this.#walked = new Play(report.run);
+      this.#walked = new ManualRun(report.run);
       this.guarantee = report.guarantee;
     } else if (report.kind === 'judged') {
       this.shortest ??= report.shortest;
@@ -116,7 +116,7 @@ export class WalkGame {
     } else if (report.kind !== 'judging') void this.#show(this.#walked);
   }
 
-  async #show(play: Play | undefined): Promise<void> {
+  async #show(play: ManualRun | undefined): Promise<void> {
     const { exercise } = this.#setup;
     const run = await encodeLink({ tests: exercise.version, route: play?.route });
     if (!this.#container.isConnected || play !== this.#walked) return;
@@ -149,7 +149,7 @@ function deadEndOf({
   position: { choices, timeouts },
   sentence,
   isBeyond,
-}: Play): string | undefined {
+}: ManualRun): string | undefined {
   if (choices?.length || sentence !== undefined) return undefined;
   if (!isBeyond) return 'This time, all went well. Undo, and choose something else.';
   return timeouts?.length
@@ -158,7 +158,7 @@ function deadEndOf({
 }
 
 /** Tells the player's own move, if the board has gone on from there by itself. */
-function forcedMovesOf({ trace, moves, forcedSteps }: Play): Html | undefined {
+function forcedMovesOf({ trace, moves, forcedSteps }: ManualRun): Html | undefined {
   const own = moves.at(-1 - forcedSteps);
   if (own === undefined || forcedSteps === 0) return undefined;
   const others = forcedSteps === 1 ? 'One more move' : `${forcedSteps} more moves`;

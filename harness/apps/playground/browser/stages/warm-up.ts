@@ -1,14 +1,14 @@
 // The question above a lesson. It needs nothing from the text, so people can guess first and then read why.
-import type { Cluster } from '../../../../web/cluster/cluster.ts';
+import type { ClusterView } from '../../../../web/cluster/cluster.ts';
 import { closest, element, render } from '../../../../web/dom.ts';
 import { html } from '../../../../web/html.ts';
 import { STAGE_STYLE, STILL_STYLE } from '../../../../web/stage/style.ts';
-import type { Exercise } from '../exercise.ts';
-import type { Reply } from '../question.ts';
+import type { PageExercise } from '../exercise.ts';
+import type { WarmUpReply } from '../question.ts';
 import { asRun } from '../snapshot.ts';
 import { warmUpOf } from '../state.ts';
 
-export function showWarmUp(exercise: Exercise): void {
+export function showWarmUp(exercise: PageExercise): void {
   const question = warmUpOf(exercise);
   // A question without a line of its own is answered in the editor.
   if (question?.line === undefined) return;
@@ -49,8 +49,8 @@ export function showWarmUp(exercise: Exercise): void {
   });
 }
 
-function showPicture(picture: Reply['picture']): void {
-  const [cluster, drawing] = [element<Cluster>('warm-up-cluster'), element('warm-up-drawing')];
+function showPicture(picture: WarmUpReply['picture']): void {
+  const [cluster, drawing] = [element<ClusterView>('warm-up-cluster'), element('warm-up-drawing')];
   cluster.hidden = typeof picture === 'string';
   drawing.hidden = !cluster.hidden;
   if (typeof picture !== 'string') return cluster.show(...asRun(picture));

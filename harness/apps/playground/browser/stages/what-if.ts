@@ -2,19 +2,19 @@
 import { copyLink } from '../../../../web/copy-link.ts';
 import { html } from '../../../../web/html.ts';
 import { encodeLink } from '../../link.ts';
-import { Draft } from '../draft.ts';
-import { type Exercise, numberOf } from '../exercise.ts';
+import { AttemptDraft } from '../draft.ts';
+import { type PageExercise, numberOf } from '../exercise.ts';
 import { BEYOND } from '../headline.ts';
-import type { Play } from '../play.ts';
+import type { ManualRun } from '../play.ts';
 import { addressOf, WHAT_IF } from '../../address.ts';
 import { takeToWorkbench } from '../workbench.ts';
 import { WalkGame, type WalkSetup } from './walk-game.ts';
 
 /** Returns the function that ends the game's worker. */
-export function mountWhatIf(screen: HTMLElement, exercise: Exercise, run: string): () => void {
-  const [name, code] = [numberOf(exercise), new Draft(exercise).text];
+export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: string): () => void {
+  const [name, code] = [numberOf(exercise), new AttemptDraft(exercise).text];
 
-  const share = async ({ route }: Play) => {
+  const share = async ({ route }: ManualRun) => {
     const link = await encodeLink({
       tests: exercise.version,
       code,

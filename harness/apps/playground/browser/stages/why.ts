@@ -1,18 +1,18 @@
 // The stage "Why it works": what the brief says after the task, with the bets among its questions.
 import { render } from '../../../../web/dom.ts';
 import { Html, html } from '../../../../web/html.ts';
-import { Draft } from '../draft.ts';
-import type { Exercise } from '../exercise.ts';
+import { AttemptDraft } from '../draft.ts';
+import type { PageExercise } from '../exercise.ts';
 import { finishesCore, onwardChoices } from '../onward.ts';
 import { addressOf } from '../../address.ts';
 import { labelOf } from '../site/bar.ts';
-import type { Entry } from '../site/outline.ts';
+import type { OutlineEntry } from '../site/outline.ts';
 import { isDone } from '../site/progress.ts';
 import { hasOwnStructure, namesStep } from '../without-steps.ts';
 import { catchChoice } from './catch-invitation.ts';
 import { withCode } from './with-code.ts';
 
-export function showWhy(screen: HTMLElement, exercise: Exercise, entry: Entry): void {
+export function showWhy(screen: HTMLElement, exercise: PageExercise, entry: OutlineEntry): void {
   const build = addressOf(entry.name, 'build');
   const warning = html`<p class="quiet">
     This page gives some answers away, so you may want to
@@ -33,8 +33,8 @@ export function showWhy(screen: HTMLElement, exercise: Exercise, entry: Entry): 
   render('bets', betsOn(exercise, build));
 }
 
-function betsOn(exercise: Exercise, buildAddress: string): Html {
-  const { text } = new Draft(exercise);
+function betsOn(exercise: PageExercise, buildAddress: string): Html {
+  const { text } = new AttemptDraft(exercise);
   const isOwn = hasOwnStructure(exercise, text);
   const bets = exercise.bets.filter((bet) => !isOwn || !namesStep(bet, exercise, text));
   const items = (bets.length > 0 ? bets : [ANY_LINE]).map((bet) => html`<li>${withCode(bet)}</li>`);

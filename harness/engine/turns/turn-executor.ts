@@ -10,7 +10,7 @@ import type { Steered } from './steered.ts';
 import type { Service, Turn } from './turn.ts';
 
 /** A part of a run. It may yield after an event, so that the caller can check an invariant, or resume code that awaits. */
-export type Steps = Iterable<void>;
+export type PausableRun = Iterable<void>;
 /** Steps that end with the messages that they have caused. */
 type Sending = Generator<void, readonly SentMessage[]>;
 
@@ -27,7 +27,7 @@ export interface SentMessage {
 }
 
 /** One run. Its public fields are what the generator needs to choose the next turn, and the counterexample to describe each. */
-export abstract class Stage {
+export abstract class TurnExecutor {
   readonly world: Steered;
   /** Whether it can tell that a request has its answer, and can send it again. */
   abstract readonly seesAnswers: boolean;
@@ -73,17 +73,17 @@ export abstract class Stage {
   abstract describeResult(turn: Turn, events: readonly TraceEvent[]): string;
 
   /** Makes the turn's nth request, from 0. */
-  protected abstract request(turn: Turn, nth: number): Steps;
-  protected abstract retry(turn: Turn): Steps;
-  protected abstract runFreely(turn: Turn): Steps;
-  protected abstract deliver(message: SentMessage): Steps;
-  protected abstract fire(timer: Timer): Steps;
-  protected abstract crash(server: ProcessId): Steps;
+  protected abstract request(turn: Turn, nth: number): PausableRun;
+  protected abstract retry(turn: Turn): PausableRun;
+  protected abstract runFreely(turn: Turn): PausableRun;
+  protected abstract deliver(message: SentMessage): PausableRun;
+  protected abstract fire(timer: Timer): PausableRun;
+  protected abstract crash(server: ProcessId): PausableRun;
   /** Ends an event, and delivers the messages that processes have sent to themselves. */
-  protected abstract settle(): Steps;
+  protected abstract settle(): PausableRun;
 
   /** Plays a turn. @throws what a handler throws */
-  *steps(turn: Turn): Steps {
+  *steps(turn: Turn): PausableRun {
     const { world } = this;
     const { times = 1 } = turn;
     const crash = turn.isFree ? undefined : turn.crash;
@@ -147,7 +147,7 @@ export abstract class Stage {
     return this.routeNewMessages(turn);
   }
 
-  *#restart(server: ProcessId): Steps {
+  *#restart(server: ProcessId): PausableRun {
     const { world } = this;
     if (!this.#mayCrash.includes(server)) return;
     world.loseAtCrash(server, world.machine(server).crashes + 1, 'unflushed');
@@ -197,7 +197,7 @@ export abstract class Stage {
   }
 
   /** Delivers messages hop by hop: first these, then those that they cause, and so on. */
-  protected *exchange(turn: Turn, first: readonly SentMessage[]): Steps {
+  protected *exchange(turn: Turn, first: readonly SentMessage[]): PausableRun {
     const { world } = this;
     const { who, next, skips } = turn;
     let { others, hops, arrivals = Infinity, reactions = Infinity } = turn;
@@ -254,7 +254,7 @@ export abstract class Stage {
    * Delivers a message between servers once more, right after its original. If the original has caused replies, those to
    * the copy are held back. Otherwise each hop would have twice the messages of the last.
    */
-  protected *deliverCopy(message: SentMessage, sentBeforeOriginal: number): Steps {
+  protected *deliverCopy(message: SentMessage, sentBeforeOriginal: number): PausableRun {
     if (this.interrupter.hasCut) return;
     const { sent } = this.world;
     const sentBeforeCopy = sent.length;
@@ -264,7 +264,7 @@ export abstract class Stage {
   }
 
   /** Delivers a message as a part of an exchange. */
-  protected handle(message: SentMessage): Steps {
+  protected handle(message: SentMessage): PausableRun {
     return this.deliver(message);
   }
 

@@ -1,5 +1,5 @@
 import { checkUnusedResult, refusePromise } from '../slips/results.ts';
-import { snapshot, type Fields } from '../simulator/changes.ts';
+import { snapshot, type FieldCopies } from '../simulator/changes.ts';
 import type { DiskLoss } from '../simulator/disk.ts';
 import { CALM_LATENCY_MS, LOST } from '../simulator/network.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -11,11 +11,14 @@ import { CODES, NO_CAUSE, NO_PROCESS, Trace } from '../simulator/trace.ts';
 import { isUnderTest } from '../simulator/under-test.ts';
 import type { UntimedEvent, StateMonitor } from './exploration.ts';
 import { type Transition, USUAL_LOSSES } from './transitions.ts';
-import type { Local, Observer } from './sandbox.ts';
-import type { Envelope, Steps, Stimulus } from './steps.ts';
+import type { Local, Observer } from './step-world.ts';
+import type { MessageInFlight, StepRunner, Stimulus } from './steps.ts';
 
 /** Something that may happen next, if nothing goes wrong. */
-export type Choice = Extract<Transition, { readonly kind: 'deliver' | 'timeout' | 'call' }>;
+export type FaultFreeTransition = Extract<
+  Transition,
+  { readonly kind: 'deliver' | 'timeout' | 'call' }
+>;
 
 /** A violation that the monitor found. */
 export interface Thrown {
@@ -31,9 +34,9 @@ export interface Thrown {
  *
  * Each handler runs exactly once, and its effects are in the trace at once. A debugger relies on both.
  */
-export class Walk {
+export class PathReplay {
   readonly trace: Trace;
-  readonly steps: Steps;
+  readonly steps: StepRunner;
   /** What has happened so far. */
   readonly transitions: Transition[] = [];
   #nowMs = 0;
@@ -48,7 +51,7 @@ export class Walk {
   /** The causes of the next handlers in this step: first its own, and then messages of the process to itself. */
   #causes: number[] = [];
 
-  constructor(steps: Steps) {
+  constructor(steps: StepRunner) {
     this.steps = steps;
     this.trace = new Trace(steps.ids);
     WALKS.set(this.trace, this);
@@ -66,17 +69,17 @@ export class Walk {
   }
 
   /** The walk that wrote a trace, if one did. */
-  static of(trace: Trace): Walk | undefined {
+  static of(trace: Trace): PathReplay | undefined {
     return WALKS.get(trace);
   }
 
   /** Everything that may happen now, except for faults. */
-  next(): readonly Choice[] {
-    const arrivals = [...this.#onTheWay].flatMap(([envelope, sent]): Choice[] => {
-      const { to: process } = this.steps.envelopes[envelope] as Envelope;
+  next(): readonly FaultFreeTransition[] {
+    const arrivals = [...this.#onTheWay].flatMap(([envelope, sent]): FaultFreeTransition[] => {
+      const { to: process } = this.steps.envelopes[envelope] as MessageInFlight;
       return sent.length === 0 ? [] : [{ kind: 'deliver', process, envelope }];
     });
-    const own = this.#locals.flatMap((local, process): Choice[] => [
+    const own = this.#locals.flatMap((local, process): FaultFreeTransition[] => [
       ...this.steps.nextCalls(local).map((call) => ({ kind: 'call' as const, process, call })),
       ...this.steps.dueTimers(local).map((timer) => ({ kind: 'timeout' as const, process, timer })),
     ]);
@@ -166,7 +169,7 @@ export class Walk {
     }
   }
 
-  #fields(local: number): Fields {
+  #fields(local: number): FieldCopies {
     return snapshot(this.steps.fieldsOf(local));
   }
 
@@ -238,4 +241,4 @@ export class Walk {
   }
 }
 
-const WALKS = new WeakMap<Trace, Walk>();
+const WALKS = new WeakMap<Trace, PathReplay>();

@@ -2,7 +2,7 @@ import type { Trace } from '../simulator/trace.ts';
 import { shapeOfEntries } from './shape.ts';
 
 /** Counts in how many runs each shape of step occurs, to tell rare steps from routine. */
-export class Census {
+export class StepFrequency {
   readonly #runsWith = new Map<number, number>();
   #runs = 0;
 

@@ -3,7 +3,7 @@ import type { Simulation } from '../simulator/simulation.ts';
 import { CODES, type Trace } from '../simulator/trace.ts';
 import { drawLength, type Limits, USUAL_TIMER_MS } from './limits.ts';
 import type { Draw } from './lists.ts';
-import { KINDS, type Strike, type Tactic, type Target } from './nemesis.ts';
+import { KINDS, type Strike, type FaultStrategy, type Target } from './nemesis.ts';
 import type { DrawnKind } from './plan.ts';
 
 /**
@@ -25,7 +25,7 @@ interface AmbushOptions extends Limits {
 }
 
 /** A fault that's still to come. */
-interface Blow extends Omit<Strike, 'ms'> {
+interface PendingFault extends Omit<Strike, 'ms'> {
   /** Its length, in multiples of the longest timer. */
   readonly scale: number;
   /** It lets so many of its targets pass. */
@@ -41,12 +41,12 @@ interface Blow extends Omit<Strike, 'ms'> {
  * - `overlap`: one process is cut off, and meanwhile others restart or their clocks jump.
  * - `flurry`: short faults of processes and of the network, until there's a rare step.
  */
-export class Ambush implements Tactic {
+export class AimedFaults implements FaultStrategy {
   readonly isOver = true;
   readonly #world: Simulation;
   readonly #options: AmbushOptions;
   readonly #pattern: (typeof PATTERNS)[number];
-  readonly #blows: Blow[];
+  readonly #blows: PendingFault[];
   /** Whether calls wait for a step that writes to a disk (a decision), and a relapse for one that replies (a promise). */
   readonly #isChoosy: boolean;
   /** A relapse lets so many rare steps pass. Negative if none is to come. */
@@ -111,7 +111,7 @@ export class Ambush implements Tactic {
     return { ...blow, ms };
   }
 
-  #firstBlows(): Blow[] {
+  #firstBlows(): PendingFault[] {
     const { draw, cluster, kinds } = this.#options;
     if (this.#pattern === 'flurry') {
       const pair = [this.#kindOf(ON_PROCESS), this.#kindOf(ON_NETWORK)];
@@ -132,7 +132,7 @@ export class Ambush implements Tactic {
     ];
   }
 
-  #blow(kinds: readonly DrawnKind[], scales: readonly number[], mostSkips: number): Blow {
+  #blow(kinds: readonly DrawnKind[], scales: readonly number[], mostSkips: number): PendingFault {
     const { draw, cluster, usualSteps } = this.#options;
     return {
       kind: this.#kindOf(kinds),

@@ -5,7 +5,7 @@ import type { Trace } from '../../simulator/trace.ts';
 import type { Fact, History, Rule, Typed } from './history.ts';
 
 /** Asks an invariant, a rule or an obligation about a fact. A failed assertion counts like a sentence that it returns. */
-export function objectionOf<M extends Typed, S>(
+export function violationOfRule<M extends Typed, S>(
   rule: Rule<M, S>,
   fact: Fact<M>,
   history: History<M, S>,

@@ -37,7 +37,7 @@ export interface Observer {
 }
 
 /** The model checker's `World`: restores one process to a local state, runs one step, and collects its effects. */
-export class Sandbox {
+export class StepWorld {
   readonly index: number;
   happened: UntimedEvent[] = [];
   sent: { readonly to: number; readonly message: unknown }[] = [];
