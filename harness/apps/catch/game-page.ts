@@ -1,5 +1,5 @@
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { writePages } from '../../workspace/build/page-file.ts';
+import { writePages } from '../playground/page-file.ts';
 import { caseOf } from './case.ts';
 import { save } from '../../workspace/system/save.ts';
 

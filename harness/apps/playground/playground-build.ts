@@ -26,7 +26,7 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { repository } from '../../workspace/system/repository.ts';
 import { typesScript } from './types/types-script.ts';
 import { save } from '../../workspace/system/save.ts';
-import { type PageContent, writePages } from '../../workspace/build/page-file.ts';
+import { type PageContent, writePages } from './page-file.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import { course, type Module } from '../../workspace/exercises/course.ts';
 import { blankOf, needBlank } from '../../workspace/exercises/blank.ts';

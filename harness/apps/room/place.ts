@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { newKey } from './report.ts';
 import type { Decided } from './day.ts';
-import { forget, remember, rememberedJson } from '../../workspace/progress/state-dir.ts';
+import { forget, remember, rememberedJson } from '../../workspace/system/state-dir.ts';
 
 /** The secret paths and the ports of a room's two servers. */
 export interface RoomAddress {

@@ -5,7 +5,7 @@ import { type Joined, Member } from './member.ts';
 import { type RoomAnswer, FULL, gamePath, nameIn, newKey, tooLongToHandIn } from './report.ts';
 import { UserError } from '../../base/user-error.js';
 import { type Exercise, exercises, isOutage } from '../../workspace/exercises/catalog.ts';
-import { remember, rememberedJson } from '../../workspace/progress/state-dir.ts';
+import { remember, rememberedJson } from '../../workspace/system/state-dir.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { answerTo, keyList } from '../../workspace/terminal/keyboard.ts';

@@ -168,3 +168,21 @@ describe.runIf(isAll)('the linter', () => {
     expect(refused.includes(file)).toBe(isRefused);
   });
 });
+
+// The linter only finds circles of files. Two folders can import each other without one.
+test("workspace/'s folders only import down the list in the harness's README", () => {
+  const [, listed = ''] = /^workspace\/.*\n(.*)/m.exec(read('harness/README.md')) ?? [];
+  const order = listed.match(/[\w-]+(?=\/)/g) ?? [];
+  expect(order.toSorted()).toEqual(readdirSync(join(ROOT, 'harness/workspace')).toSorted());
+  const upwards = order.flatMap((folder, nth) =>
+    readdirSync(join(ROOT, 'harness/workspace', folder))
+      .filter((file) => !file.endsWith('.test.ts'))
+      .flatMap((file) =>
+        order
+          .slice(0, nth)
+          .filter((above) => read(`harness/workspace/${folder}/${file}`).includes(`'../${above}/`))
+          .map((above) => `${folder}/${file} imports ${above}/`),
+      ),
+  );
+  expect(upwards).toEqual([]);
+});

@@ -7,7 +7,7 @@ import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import { exercises } from '../../workspace/exercises/catalog.ts';
 import { command } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
-import { remembered } from '../../workspace/progress/state-dir.ts';
+import { remembered } from '../../workspace/system/state-dir.ts';
 import { Folder } from './small-kata.ts';
 import { hasTmux, terminal, type Terminal } from './terminal.ts';
 

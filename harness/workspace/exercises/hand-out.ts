@@ -6,7 +6,7 @@ import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { copy, removeFile } from '../../base/platform/files.js';
-import { remember, remembered } from '../progress/state-dir.ts';
+import { remember, remembered } from '../system/state-dir.ts';
 import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
 import { course } from './course.ts';

@@ -9,7 +9,7 @@ import { checkFiles } from '../exercises/check-files.ts';
 import { UserError } from '../../base/user-error.js';
 import { focusOf } from '../runner/focus.ts';
 import { tried } from '../system/tried.ts';
-import { forget, remember, remembered } from './state-dir.ts';
+import { forget, remember, remembered } from '../system/state-dir.ts';
 import type { ExerciseResult, RunOptions } from '../runner/run.ts';
 
 /** Everything that `npm run replay` needs, as it's kept in `.kata/last-failure.json`. */

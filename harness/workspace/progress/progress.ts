@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { type Exercise, exercises } from '../exercises/catalog.ts';
 import { course } from '../exercises/course.ts';
-import { remember, remembered } from './state-dir.ts';
+import { remember, remembered } from '../system/state-dir.ts';
 import { tried } from '../system/tried.ts';
 
 /**

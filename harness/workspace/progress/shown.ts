@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercises/catalog.ts';
-import { remember, remembered } from './state-dir.ts';
+import { remember, remembered } from '../system/state-dir.ts';
 
 /** How much of something was shown: hints for a guarantee, or bets. */
 interface Shown {

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
-import { remember } from '../../../workspace/progress/state-dir.ts';
+import { remember } from '../../../workspace/system/state-dir.ts';
 import { LiveCluster, type ClusterListener } from '../cluster.ts';
 import { meaningOf, written } from './etcd-log.ts';
 import { type EtcdLogLine, startEtcd } from './etcd-server.ts';

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
-import { remember } from '../../../workspace/progress/state-dir.ts';
+import { remember } from '../../../workspace/system/state-dir.ts';
 import { LiveCluster, type ClusterListener } from '../cluster.ts';
 import { type EtcdLogEntry, meaningOf, read } from './etcd-log.ts';
 import { machineMs } from '../node-event.ts';

@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { STATE_DIR } from '../system/paths.js';
-import { writeAtomically } from '../system/write-atomically.ts';
+import { STATE_DIR } from './paths.js';
+import { writeAtomically } from './write-atomically.ts';
 import { removeFile } from '../../base/platform/files.js';
-import { tried } from '../system/tried.ts';
+import { tried } from './tried.ts';
 
 /** The text of a file in `.kata`. Undefined if there's none. */
 export function remembered(name: string): string | undefined {

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { codeScript, dataScript } from '../../web/script-elements.ts';
-import { save } from '../system/save.ts';
-import { bundleScript } from './page-script.ts';
-import { pageStyle } from './page-style.ts';
-import { ROOT } from '../system/paths.js';
-import { refuseLeaks } from '../exercises/private-leaks.ts';
+import { save } from '../../workspace/system/save.ts';
+import { bundleScript } from '../../workspace/build/page-script.ts';
+import { pageStyle } from '../../workspace/build/page-style.ts';
+import { ROOT } from '../../workspace/system/paths.js';
+import { refuseLeaks } from '../../workspace/exercises/private-leaks.ts';
 
 export interface PageContent {
   readonly file: string;
