@@ -9,7 +9,8 @@ import { type Exercise, hasSolutions, SOLUTIONS } from '../../workspace/exercise
 import { cachedWithTests } from '../../workspace/exercises/compiled-tests.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
-import { type ExerciseResult, isHang, run } from '../../workspace/runner/run.ts';
+import { isHang } from '../../workspace/runner/judge-in-workers.ts';
+import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
 import { UserError } from '../../base/user-error.js';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import { focusOf } from '../../workspace/runner/focus.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { testsOf } from '../../attempt/load.ts';
+import { type CompiledTests, testsOf } from '../../attempt/load.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import { bundleTests } from '../../workspace/exercises/bundle-tests.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -11,10 +11,13 @@ export function hasOpening({ test }: Exercise): boolean {
 }
 
 /** Copies an exercise's opening as its comment says. Returns the function that gives the copy's guarantee for an answer. */
-export async function copyOpening(exercise: Exercise) {
+export async function copyOpening(
+  exercise: Exercise,
+  loaderOf = (tests: CompiledTests) => testsOf(tests, evaluate),
+) {
   const { test, solution } = exercise;
   const copy = new Map([[test, copiedOpening(readFileSync(test, 'utf8')) ?? '']]);
-  const load = testsOf(await bundleTests(exercise, test, () => {}, copy), evaluate);
+  const load = loaderOf(await bundleTests(exercise, test, () => {}, copy));
   return async (code: string): Promise<Guarantee> => {
     const [guarantee] = await load({ code, path: solution });
     if (guarantee === undefined)

@@ -5,9 +5,9 @@ import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises, isAsked } from './asked.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
+import { judgeOnce } from './judge-once.ts';
 
 const others = (await Promise.all(askedExercises.map(alsoRight))).flat();
 
@@ -15,7 +15,7 @@ const sameInBrowser = await withBrowser();
 
 test.each(others)('%s, written otherwise: %s', async (_, _name, exercise, path, code) => {
   const guarantees = await guaranteesOf(exercise, path, code);
-  const outcomes = guarantees.map((guarantee) => judge(guarantee, { quick: true }));
+  const outcomes = guarantees.map((guarantee) => judgeOnce(guarantee, { quick: true }));
   for (const { id, verdict, story } of outcomes) expect(verdict, `${id}\n${story}`).toBe('holds');
   // What counts states says most about a difference.
   const counted = outcomes.filter(({ explored }) => explored !== undefined);
@@ -30,7 +30,7 @@ test.for(askedExercises.filter(privatePartOf))(
       const all = await guaranteesOf(privatePartOf(exercise)!, path, code);
       for (const { verdict, story } of all
         .filter(({ id }) => ids.includes(id))
-        .map((each) => judge(each)))
+        .map((each) => judgeOnce(each)))
         expect(verdict, `The right answer "${title}" fails:\n${story}`).toBe('holds');
     }
   },
@@ -48,7 +48,7 @@ describe.each(['06'].filter(isAsked))('%s, counting what it hears', async (numbe
   const exhaustive = guarantees.filter(({ kind }) => kind === 'exhaustive');
 
   test.for(exhaustive)('holds: $id', (guarantee) => {
-    const { verdict, story } = judge(guarantee);
+    const { verdict, story } = judgeOnce(guarantee);
     expect(verdict, story).toBe('holds');
   });
 });

@@ -8,8 +8,8 @@ import { closingQuestionsIn } from '../verify/closing-questions.ts';
 import { fixCommand } from '../verify/fix-command.ts';
 import { filesOf } from '../verify/files.ts';
 import { askedExercises, taughtExercises } from './asked.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { judgeOnce } from './judge-once.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 
 describe.each(askedExercises.map((each) => [each.id, each] as const))(
@@ -74,7 +74,7 @@ test.for(askedExercises.filter(({ id }) => id === '15-write-the-test'))(
     )!;
     const [given] = readFileSync(exercise.solution, 'utf8').split('export function calls');
     const all = await guaranteesOf(exercise, exercise.solution, `${given}${example}`);
-    const green = all.filter((each) => judge(each).verdict === 'holds').map(({ id }) => id);
+    const green = all.filter((each) => judgeOnce(each).verdict === 'holds').map(({ id }) => id);
     expect(green).toContain('no-false-alarm');
     const caught = green.length - 1;
     expect(caught).toBeGreaterThan(0);

@@ -87,6 +87,8 @@ function installed(): number {
 function bytesIn(folder: string, seen = new Set<number>()): number {
   return readdirSync(folder, { withFileTypes: true }).reduce((sum, entry) => {
     const path = join(folder, entry.name);
+    // Nobody downloads the caches, and the store of verdicts has its own limit.
+    if (path === join(modules, '.cache')) return sum;
     if (entry.isDirectory()) return sum + bytesIn(path, seen);
     const { ino, size } = lstatSync(path);
     const isNew = !seen.has(ino);

@@ -8,9 +8,9 @@ import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 import { marked } from './marked.ts';
+import { judgeOnce } from './judge-once.ts';
 
 const ID = '22-key-value-store';
 const GOSSIP = '23-gossip';
@@ -24,7 +24,8 @@ async function pointsWith(mistake: string, id: string): Promise<number> {
 describe.runIf(isAsked(ID))('designs of a key-value store', async () => {
   const exercise = findExercise(ID);
   const levelsOf = (code: string) => guaranteesOf(exercise, exercise.solution, code);
-  const judged = async (code: string) => reconciled((await levelsOf(code)).map((it) => judge(it)));
+  const judged = async (code: string) =>
+    reconciled((await levelsOf(code)).map((it) => judgeOnce(it)));
   const [, ...others] = await rightAnswers(exercise);
 
   // The quick look that other right answers get asks for no coverage.

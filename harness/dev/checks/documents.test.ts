@@ -21,8 +21,8 @@ import {
   taughtExercises,
 } from './asked.ts';
 import { filledIn, leavesOut } from './filled-in.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { catcherOf } from './guarantees-of.ts';
+import { judgeOnce } from './judge-once.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { isOurs, OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
 
@@ -228,7 +228,7 @@ async function storyOf(exercise: string, mistake: string): Promise<string> {
   if (found === undefined) throw new Error(`there is no exercise ${exercise}`);
   const made = (await knownMistakes(found)).find(({ title }) => title === mistake);
   if (made === undefined) throw new Error(`there is no mistake '${mistake}' in ${exercise}`);
-  const { story } = judge(await catcherOf(found, made));
+  const { story } = judgeOnce(await catcherOf(found, made));
   told.set(key, story);
   return story;
 }

@@ -5,8 +5,8 @@ import { placeOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { askedExercises } from './asked.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { judgeOnce } from './judge-once.ts';
 
 // Code that does nothing breaks no invariant. So each guarantee also has to ask that something happens.
 
@@ -24,7 +24,7 @@ describe.each([...askedExercises, ...askedExercises.flatMap((each) => privatePar
       const code = stub.code.replaceAll(TODO, body);
       const guarantees = await guaranteesOf(exercise, exercise.solution, code);
       const holding = reconciled(
-        guarantees.map((each) => judge(each, { skipsTodo: true, shrinks: false })),
+        guarantees.map((each) => judgeOnce(each, { skipsTodo: true, shrinks: false })),
       ).filter(({ verdict, points }) => verdict === 'holds' || points > 0);
       const tooEasy = holding.flatMap(({ id, covered }) =>
         Object.keys(covered).map(

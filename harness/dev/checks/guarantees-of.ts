@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { playTourJob } from '../../attempt/load-tour.ts';
-import { type CompiledTests, testsOf } from '../../attempt/load.ts';
 import { type Exercise, tourFile } from '../../workspace/exercises/catalog.ts';
 import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 import { inSequence, partsOf } from '../../engine/guarantee/given.ts';
@@ -9,6 +8,7 @@ import type { JudgeOptions } from '../../engine/guarantee/marking/judge.ts';
 import type { TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
+import { loaderOf } from './judge-once.ts';
 
 /** The options for a smoke test of a guarantee: all drawn examples, and a few walks, generated runs and states. */
 export const SMOKE: JudgeOptions = { quick: true, maxWalks: 3 };
@@ -25,11 +25,6 @@ export async function guaranteesOf(
   const tests = tried.get(exercise.test) ?? compileTests(exercise).then(loaderOf);
   tried.set(exercise.test, tests);
   return (await tests)({ code, path });
-}
-
-/** Returns the function that collects the guarantees of compiled tests for an attempt. */
-export function loaderOf(tests: CompiledTests): ReturnType<typeof testsOf> {
-  return testsOf(tests, evaluate);
 }
 
 /** The guarantee that has to catch a mistake, for the solution with that mistake in it. @throws Error if there's none */
@@ -63,4 +58,4 @@ export async function tourWith(exercise: Exercise, code: string) {
 }
 
 /** By test file. Compiling the tests takes longer than most guarantees. */
-const tried = new Map<string, Promise<ReturnType<typeof testsOf>>>();
+const tried = new Map<string, Promise<ReturnType<typeof loaderOf>>>();

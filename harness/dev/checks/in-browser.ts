@@ -3,7 +3,10 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/marking/judge.ts';
+import { testsHash } from '../../workspace/runner/judged-once.ts';
+import { hashOf } from '../../workspace/runner/verdict-store.ts';
 import { comparesWithBrowser } from './asked.ts';
+import { storedOrMade } from './judge-once.ts';
 
 /**
  * For the checks: an attempt gets the same verdicts, points and states in the browser (`npm run playground`) as here.
@@ -30,11 +33,13 @@ export async function withBrowser(): Promise<
   const page = await browser.newPage();
   await page.addScriptTag({ content: PAGE });
   await page.evaluate(`start(${JSON.stringify(program)})`);
-  let latest: Exercise | undefined;
+  const ofBrowser = hashOf([browser.version(), program, PAGE]);
+  let latest: { readonly exercise: Exercise; readonly hash: string } | undefined;
   return async (exercise, code, outcomes, options) => {
-    if (latest !== exercise) {
-      await page.evaluate(`tests = ${JSON.stringify(await testsOnPage(exercise))}`);
-      latest = exercise;
+    if (latest?.exercise !== exercise) {
+      const tests = await testsOnPage(exercise);
+      await page.evaluate(`tests = ${JSON.stringify(tests)}`);
+      latest = { exercise, hash: testsHash(tests) };
     }
     // A search is done again, so that its states are counted.
     const again = outcomes.map(({ id, failing }) => [
@@ -47,7 +52,9 @@ export async function withBrowser(): Promise<
       },
     ]);
     const job = { attempt: { code, path: exercise.file }, again: Object.fromEntries(again) };
-    const there = await page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`);
+    const there = await storedOrMade([ofBrowser, latest.hash, job], () =>
+      page.evaluate<Outcome[]>(`judge(${JSON.stringify(job)})`),
+    );
     expect(numbersOf(there), 'in a browser').toEqual(numbersOf(outcomes));
     return there;
   };

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
+import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { type Mark, markOf } from '../../engine/guarantee/marking/mark.ts';
 import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { workIn } from '../../workspace/exercises/work.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { judgeOnce } from './judge-once.ts';
 
 /** The solution with the stub's placeholders from one step on. */
 export async function unwrittenFrom(first: number, { solution }: Exercise): Promise<string> {
@@ -27,7 +28,7 @@ export async function marked(
 ): Promise<Mark> {
   const guarantees = await guaranteesOf(exercise, exercise.solution, code);
   const outcomes = guarantees.map(
-    (each) => held.get(each.id) ?? judge(each, { skipsTodo: true, shrinks: false }),
+    (each) => held.get(each.id) ?? judgeOnce(each, { skipsTodo: true, shrinks: false }),
   );
   for (const outcome of outcomes) if (outcome.verdict === 'holds') held.set(outcome.id, outcome);
   return markOf(reconciled(outcomes), await workIn(code, exercise));

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { copyOpening, hasOpening } from '../bench/copied-opening.ts';
 import { ourExercises } from './asked.ts';
+import { judgeOnce, loaderOf } from './judge-once.ts';
 
 // One seed shows that a mistake can be found. `npm run bench openings` measures how reliably.
 
@@ -18,12 +18,12 @@ test.for(ourExercises)('$id opens with its main property, or says why it has non
 });
 
 describe.for(ourExercises.filter(hasOpening))('the copied opening of $id', async (exercise) => {
-  const guaranteeFor = await copyOpening(exercise);
+  const guaranteeFor = await copyOpening(exercise, loaderOf);
   const classics = (await knownMistakes(exercise)).filter(({ classic }) => classic);
 
   test.for(classics.filter((each) => !each.sparesOpening))('catches: $title', async (mistake) => {
     const guarantee = await guaranteeFor(withMistake(exercise, mistake));
-    const { verdict, story } = judge(guarantee, { shrinks: false });
+    const { verdict, story } = judgeOnce(guarantee, { shrinks: false });
     expect(verdict).toBe('violated');
     expect(story).toMatch(/(invariant|eventually) failed/);
   });
@@ -33,12 +33,12 @@ describe.for(ourExercises.filter(hasOpening))('the copied opening of $id', async
   });
 
   test('holds for the solution, without a warning', async () => {
-    const { story, slips } = judge(await guaranteeFor(readFileSync(exercise.solution, 'utf8')));
+    const { story, slips } = judgeOnce(await guaranteeFor(readFileSync(exercise.solution, 'utf8')));
     expect({ story, slips }).toEqual({ story: '', slips: undefined });
   });
 
   test('holds for each right answer', async () => {
     for (const { title, code } of await rightAnswers(exercise))
-      expect(judge(await guaranteeFor(code), { runs: SAMPLED_RUNS }).story, title).toBe('');
+      expect(judgeOnce(await guaranteeFor(code), { runs: SAMPLED_RUNS }).story, title).toBe('');
   });
 });

@@ -5,10 +5,10 @@ import { filesOf } from '../verify/files.ts';
 import { placeOf, slipsOf } from '../verify/slip-places.ts';
 import { stubOf } from '../verify/stub-of.ts';
 import { askedExercises, isAll } from './asked.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { expectNoSlips } from './no-slips.ts';
 import { testWholeSolutions } from './whole-solution.ts';
+import { judgeOnce } from './judge-once.ts';
 
 // Ours take too long for the quick tier, and are in solutions.mutation.test.ts.
 await testWholeSolutions(askedExercises.filter((each) => !isOurs(each)));
@@ -17,7 +17,7 @@ describe.each(askedExercises.map((exercise) => [filesOf(exercise).solution, exer
   '%s',
   async (_, exercise) => {
     const guarantees = await guaranteesOf(exercise, exercise.solution);
-    const outcomes = guarantees.map((each) => judge(each, SMOKE));
+    const outcomes = guarantees.map((each) => judgeOnce(each, SMOKE));
     const code = readFileSync(exercise.solution, 'utf8');
     const { test: testFile } = filesOf(exercise);
     // Not the file, which may have somebody's attempt in it.
@@ -42,7 +42,7 @@ describe.each(askedExercises.map((exercise) => [filesOf(exercise).solution, exer
     });
 
     test.for(unwritten)('without its steps, $id is still to do', (guarantee) => {
-      const { verdict, story } = judge(guarantee);
+      const { verdict, story } = judgeOnce(guarantee);
       // The solution's test has already failed with this error.
       if (outcomes.some((each) => each.id === guarantee.id && each.verdict === 'error')) return;
       const advice = `Its verdict is "${verdict}" for the stub. In ${placeOf(exercise, guarantee.id)}, let the guarantee reach a step before it judges.`;

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
 import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
@@ -8,6 +7,7 @@ import { askedExercises, ourExercises } from './asked.ts';
 import { checkpointsIn } from './checkpoints.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 import { unwrittenFrom } from './marked.ts';
+import { judgeOnce } from './judge-once.ts';
 
 // People write the steps in order, and wait for the ticks that the brief has announced.
 
@@ -67,7 +67,7 @@ for (const exercise of askedExercises) {
     async (last) => {
       for (const guarantee of await guaranteesAfter(last, exercise, ADDED_LATER[exercise.id])) {
         if (!early.some(({ id, steps }) => id === guarantee.id && lastOf(steps) === last)) continue;
-        const { id, verdict, story } = judge(guarantee, { quick: true });
+        const { id, verdict, story } = judgeOnce(guarantee, { quick: true });
         assert(verdict === 'holds', `${id} needs more than the steps up to ${last}.\n${story}`);
       }
     },
@@ -86,7 +86,7 @@ for (const exercise of ourExercises) {
     for (const { step, green, red } of checkpointsIn(brief, ids, solution)) {
       const outcomes = (await guaranteesAfter(step, exercise, drafts))
         .filter(({ id }) => green.includes(id) || red.includes(id))
-        .map((each) => judge(each, { shrinks: false }));
+        .map((each) => judgeOnce(each, { shrinks: false }));
       for (const { id, verdict, story } of reconciled(outcomes)) {
         const promised = green.includes(id) ? 'holds' : 'violated';
         expect.soft(verdict, `${id} after step ${step}\n${story}`).toBe(promised);
@@ -98,7 +98,7 @@ for (const exercise of ourExercises) {
     `${exercise.id}: with $theirs, the first red guarantee is $firstRed`,
     async ({ ours, theirs, firstRed }) => {
       const all = await guaranteesOf(exercise, exercise.solution, solution.replace(ours, theirs));
-      const red = all.find((each) => judge(each, { quick: true }).verdict !== 'holds');
+      const red = all.find((each) => judgeOnce(each, { quick: true }).verdict !== 'holds');
       assert.equal(red?.id, firstRed);
     },
   );

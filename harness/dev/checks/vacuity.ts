@@ -23,7 +23,8 @@ import {
 import { unusedSites } from '../verify/unused-sites.ts';
 import { contrivedFor } from './contrived-mistakes.ts';
 import { Usage } from '../../engine/slips/usage.ts';
-import { loaderOf, withoutFirstChecks } from './guarantees-of.ts';
+import { withoutFirstChecks } from './guarantees-of.ts';
+import { loaderOf } from './judge-once.ts';
 
 /** The code whose verdicts are known. */
 export interface KnownAnswers {

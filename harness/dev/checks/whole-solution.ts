@@ -6,6 +6,7 @@ import { run } from '../../workspace/runner/run.ts';
 import { filesOf } from '../verify/files.ts';
 import { SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
+import { examineOnce } from './judge-once.ts';
 import { expectNoSlips } from './no-slips.ts';
 import { answersTo, vacuityOf } from './vacuity.ts';
 
@@ -25,7 +26,10 @@ export async function testWholeSolutions(exercises: readonly Exercise[]): Promis
 
       test('has no slip in its checks', async ({ annotate }) => {
         const grain = isOurs(exercise) ? 'names' : 'lines';
-        const slips = await vacuityOf(exercise, await answersTo(exercise), grain);
+        const answers = await answersTo(exercise);
+        const slips = await examineOnce(exercise, ['vacuity', grain, answers], () =>
+          vacuityOf(exercise, answers, grain),
+        );
         await expectNoSlips(exercise, slips, annotate);
       });
     });

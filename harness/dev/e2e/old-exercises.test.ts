@@ -1,22 +1,26 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { extract } from 'tar';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, assert, beforeAll, describe, expect, test } from 'vitest';
 import { gitKnows, linesOf } from '../../base/git.js';
 import { remove } from '../../base/platform/files.js';
+import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type * as bundling from '../../workspace/exercises/bundle-tests.ts';
 import type * as catalog from '../../workspace/exercises/catalog.ts';
+import type * as mistakes from '../../workspace/exercises/known-mistakes.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
-import { judge } from '../../engine/guarantee/marking/judge.ts';
-import { loaderOf, SMOKE } from '../checks/guarantees-of.ts';
+import { withMistake } from '../../workspace/runner/run-mistake.ts';
+import { SMOKE } from '../checks/guarantees-of.ts';
+import { judgeOnce, loaderOf } from '../checks/judge-once.ts';
 import { outsideOfVitest } from './command.ts';
 import { copyCheckout, importFrom } from './copied-checkout.ts';
 import { distinctReleases, IN_HISTORY } from './released.ts';
 
 // The exercises of a release stand for those that instructors wrote against it. The first version of each is graded
-// with all its runs, and each later version gets a smoke test.
+// with all its runs, and each later version gets a smoke test. Every version also has to reject some of its own known
+// mistakes, because an adapter in compat/ that never objects would accept all solutions.
 
 const checkout = copyCheckout({ name: 'old exercises ' });
 afterAll(checkout.remove);
@@ -27,6 +31,10 @@ const { findExercise } = await importFrom<typeof catalog>(
 const { bundleTests } = await importFrom<typeof bundling>(
   checkout,
   'workspace/exercises/bundle-tests.js',
+);
+const { knownMistakes } = await importFrom<typeof mistakes>(
+  checkout,
+  'workspace/exercises/known-mistakes.js',
 );
 
 /** Each line has a file's hash and its path. */
@@ -86,14 +94,39 @@ describe.each(commits)('the exercises of release %s', (release) => {
     );
   });
 
-  test.for(ids.filter((id) => graded.includes(id)))('accept the solution of %s', async (id) => {
-    const exercise = findExercise(id);
-    const load = loaderOf(await bundleTests(exercise, exercise.test, () => {}));
-    const path = exercise.solution;
-    const guarantees = await load({ code: readFileSync(path, 'utf8'), path });
-    const outcomes = guarantees.map((each) => judge(each, SMOKE));
-    expect(outcomes.flatMap(({ story }) => story || [])).toEqual([]);
-    expect(outcomes.reduce((sum, { points }) => sum + points, 0)).toBe(100);
+  describe.for(ids)('%s', (id) => {
+    let exercise: catalog.Exercise;
+    let guaranteesFor: (code: string) => Promise<readonly Guarantee[]>;
+    beforeAll(async () => {
+      exercise = findExercise(id);
+      const load = loaderOf(await bundleTests(exercise, exercise.test, () => {}));
+      // The copy of the checkout has another path each time, and the store would take that for another attempt.
+      const path = join(ROOT, relative(checkout.root, exercise.solution));
+      guaranteesFor = (code) => load({ code, path });
+    });
+
+    test.for(graded.includes(id) ? [id] : [])('accepts its solution', async () => {
+      const guarantees = await guaranteesFor(readFileSync(exercise.solution, 'utf8'));
+      const outcomes = guarantees.map((each) => judgeOnce(each, SMOKE));
+      expect(outcomes.flatMap(({ story }) => story || [])).toEqual([]);
+      expect(outcomes.reduce((sum, { points }) => sum + points, 0)).toBe(100);
+    });
+
+    test('rejects a known mistake with each kind of check that it has', async () => {
+      const all = await knownMistakes(exercise);
+      const guarantees = await guaranteesFor(readFileSync(exercise.solution, 'utf8'));
+      for (const kind of new Set(guarantees.map(({ check }) => check.kind))) {
+        const catchers = guarantees.filter(({ check }) => check.kind === kind).map(({ id }) => id);
+        const mistake = all.find(({ breaks }) => catchers.includes(breaks));
+        assert(mistake, `No known mistake breaks ${catchers.join(' or ')}.`);
+        const wrong = await guaranteesFor(withMistake(exercise, mistake));
+        const catcher = wrong.find(({ id }) => id === mistake.breaks)!;
+        const { verdict, story } = judgeOnce(catcher, { shrinks: false });
+        expect(verdict, `${mistake.breaks}, if the code ${mistake.title}\n${story}`).toBe(
+          'violated',
+        );
+      }
+    });
   });
 
   test('have labs that measure, or that an earlier release has byte for byte', () => {

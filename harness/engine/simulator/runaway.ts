@@ -33,7 +33,13 @@ export interface Meter {
 /** Called for each attempt. The loops of the one before are forgotten. */
 export function measureWith(newMeter: Meter | undefined): void {
   meter = newMeter;
+  hitMachineLimit = false;
   endless.clear();
+}
+
+/** Whether the meter has stopped this attempt for its time or its memory. Unlike the counts, those depend on the machine. */
+export function hasHitMachineLimit(): boolean {
+  return hitMachineLimit;
 }
 
 /** Called before each run. `isSearch`: it's model checking, which needs more memory. */
@@ -136,7 +142,7 @@ function turn(loop: Loop = { turns, calls, ms: spentMs }): Loop {
   if (!isSlow && !(seeksLoop && loop.turns < turns / 2)) return loop;
   loop.at ??= here() ?? '';
   slowLoop = loop;
-  if (ms > LOOP_MS || (isSlow && endless.has(loop.at))) throw stuck(TOO_LONG);
+  if (ms > LOOP_MS || (isSlow && endless.has(loop.at))) throw stuck(tookTooLong());
   if (ms > SUSPICIOUS_MS) meter?.onSuspicion?.();
   return loop;
 }
@@ -148,7 +154,8 @@ function call(): void {
   if (isTimeToLook(calls)) look();
   if (step === undefined || step.ms === step.judgedMs) return;
   const ms = (step.judgedMs = step.ms) / GRACE;
-  if (ms > LOOP_MS || (ms > LOOP_AGAIN_MS && endless.has(here()))) throw keepsCalling(TOO_LONG);
+  if (ms > LOOP_MS || (ms > LOOP_AGAIN_MS && endless.has(here())))
+    throw keepsCalling(tookTooLong());
   if (ms > SUSPICIOUS_MS) meter?.onSuspicion?.();
 }
 
@@ -215,7 +222,13 @@ function keepsCalling(stopped: string): Runaway {
   return new Runaway(`${culprit()} keeps calling a function${inHandler()}. ${stopped}`);
 }
 
+function tookTooLong(): string {
+  hitMachineLimit = true;
+  return 'We stopped it, because it took too long.';
+}
+
 function outOfMemory(who: string, place: ConstructorParameters<typeof Runaway>[1]): Runaway {
+  hitMachineLimit = true;
   const excess = trace && excessIn(trace, maxBytes * TRACE_SHARE);
   if (excess !== undefined) return new Runaway(excess, 'nowhere');
   const sentence = `${who} used more than ${maxBytes / MB} MB of memory${inHandler()}.`;
@@ -255,12 +268,12 @@ const GARBAGE_BYTES = 80 * MB;
 /** With this share of the limit, the trace is what fills the memory. Its estimate leaves out the engine's overhead. */
 const TRACE_SHARE = 0.25;
 const TOO_MANY_CALLS = () => `We stopped it after ${count(MAX_CALLS)} calls.`;
-const TOO_LONG = 'We stopped it, because it took too long.';
 const KEEPS_GROWING = 'Look for something that keeps growing.';
 /** Smaller values aren't suspects. Finding a line takes time. */
 const NOTHING_LARGE = { size: 32, at: undefined };
 
 let meter: Meter | undefined;
+let hitMachineLimit = false;
 /** The trace of this run, which shares the memory with the code under test. */
 let trace: Trace | undefined;
 /** In this step: the turns and calls that were counted. */

@@ -3,7 +3,7 @@ import { progressText } from '../../engine/story/progress.ts';
 import { isShownAtOnce } from './focus.ts';
 import { judgingOrder, type PoolOptions } from './worker-pool.ts';
 
-export interface FirstFailureOptions extends Omit<PoolOptions, 'onJudged'> {
+export interface FirstFailureOptions extends Pick<PoolOptions, 'first' | 'signal'> {
   /** Gets the failure to show, while later guarantees are still being judged. A warm worker is free until it resolves. */
   readonly onFirstFailure?: ((outcome: Outcome) => Promise<void>) | undefined;
   /** For a project, which takes seconds: gets a sentence about the level that's being judged. */

@@ -4,7 +4,7 @@ import { cannotLoad, markedIn } from '../../engine/guarantee/under-test/attempte
 import { attemptFile } from '../exercises/attempt-file.ts';
 import { realPath } from '../../base/platform/real-path.js';
 
-// A process in a sandbox can't read an attempt. Its parent does that, and hands over the result.
+// A worker doesn't read an attempt. Its parent does that, and hands over the text or the reason why there's none.
 
 /** A value, or why the attempt can't be loaded, as plain data. */
 export type LoadResult<Value> =

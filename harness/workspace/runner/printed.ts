@@ -11,12 +11,15 @@ import {
   onPrint,
   printedInCase,
 } from '../../engine/simulator/redirect-console.ts';
+import { hasHitMachineLimit } from '../../engine/simulator/runaway.ts';
 import { STEPS } from '../../engine/simulator/trace.ts';
 import { shorten } from '../../engine/text/wrap.ts';
 
 export interface WorkerOutcome extends Outcome {
   /** Whether the code had to be stopped. A replay would take as long again. */
   readonly ranAway?: boolean | undefined;
+  /** Whether the code was stopped for its time or its memory. Another machine might have let it finish. */
+  readonly hitMachineLimit?: boolean | undefined;
 }
 
 /** Judges a guarantee, and adds what its failing case printed. If none fails, it's the last case. */
@@ -52,6 +55,7 @@ export function judgeWithOutput(guarantee: Guarantee, options: JudgeOptions): Wo
     ...(hasUnseenLogs && { hasUnseenLogs }),
     ...(printed.length > 0 && { printed }),
     ...(ranAway ? { ranAway } : {}),
+    ...(hasHitMachineLimit() && { hitMachineLimit: true }),
   };
 }
 

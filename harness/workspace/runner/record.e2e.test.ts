@@ -1,11 +1,14 @@
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { findExercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
 import { save } from '../system/save.ts';
 import { record } from './record.ts';
 import { run } from './run.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
+
+// These tests are about the workers, so no verdict may come from the store.
+vi.stubEnv('KATA_VERDICTS', 'off');
 
 const from = makeTemporaryFolder('kata-record-');
 

@@ -1,18 +1,16 @@
 import { recordingIn, replayOf } from '../../engine/guarantee/marking/judge.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
-import { attemptIn } from '../exercises/attempts-folder.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { cachedWithTests, compileTests } from '../exercises/compiled-tests.ts';
 import { isProject } from '../exercises/curriculum.ts';
 import { listedGuarantees } from '../exercises/listed-guarantees.ts';
 import { isPlain, width } from '../terminal/plain.ts';
 import { isRed } from './focus.ts';
-import { foreignAttempt } from './load-result.ts';
+import { judgeInWorkers } from './judge-in-workers.ts';
+import { judgedOnce } from './judged-once.ts';
 import type { WorkerOutcome } from './printed.ts';
 import type { RunOptions } from './run.ts';
-import { isForeign } from './sandbox.ts';
-import { judgeInWorker } from './single-worker.ts';
-import { judgeInPool } from './worker-pool.ts';
+import { readForWorker } from './read-for-worker.ts';
 
 /**
  * Plays a counterexample once more, with probes in the attempt. That's a task of its own, after the verdict, so
@@ -32,23 +30,22 @@ export async function record(
   if (tests === undefined) return undefined;
   const listed = ownFile ? [outcome] : await listedGuarantees(exercise);
   const { id, options } = replayOf(outcome);
-  const attempt = attemptIn(from, exercise);
   const stub = await cachedWithTests(exercise, 'stub', async () =>
     (await import('../exercises/stub-in-git.ts')).unwrittenStub(exercise),
   );
   const task = {
     tests,
-    attempt,
-    foreign: from !== undefined && isForeign(from) ? foreignAttempt(attempt) : undefined,
+    ...readForWorker(exercise, from),
     guarantees: listed.filter((each) => each.id === id),
     given: { stub, steps: exercise.steps.flat(), isProject: isProject(exercise) },
     options: { ...options, skipsTodo: true, reportFormat: { plain: isPlain(), width: width() } },
   };
   // The pool's processes are warm, and stay for the next save.
-  const pooled =
-    task.foreign || ownFile ? undefined : await judgeInPool(task, TIMEOUT_MS, { signal }, 1);
-  const [replay] = pooled ?? (await judgeInWorker(task, { limitMs: TIMEOUT_MS, signal })).outcomes;
-  return recordingIn(replay, outcome);
+  const pool = task.isForeign || ownFile ? undefined : { signal, size: 1 };
+  const { outcomes } = await judgedOnce(task, TIMEOUT_MS, () =>
+    judgeInWorkers(task, { limitMs: TIMEOUT_MS, pool, signal }),
+  );
+  return recordingIn(outcomes[0], outcome);
 }
 
 const TIMEOUT_MS = 10_000;

@@ -1,11 +1,14 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { edited, folder, solution } from '../../dev/e2e/clock-attempts.ts';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 import { findExercise } from '../exercises/catalog.ts';
 import { type ExerciseResult, run } from './run.ts';
 import { ROOT } from '../system/paths.js';
+
+// These tests are about the workers, so no verdict may come from the store.
+vi.stubEnv('KATA_VERDICTS', 'off');
 
 const clock = findExercise('01');
 

@@ -11,6 +11,9 @@ import { run } from './run.ts';
 import { isForeign, type Sandbox, sandboxes, works } from './sandbox.ts';
 import { ROOT } from '../system/paths.js';
 
+// These tests are about the workers, so no verdict may come from the store.
+vi.stubEnv('KATA_VERDICTS', 'off');
+
 const folder = makeTemporaryFolder();
 const [secret, written] = [join(folder, 'secret'), join(folder, 'written')];
 writeFileSync(secret, 'the password');

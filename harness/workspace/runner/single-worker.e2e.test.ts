@@ -5,7 +5,11 @@ import { findExercise } from '../exercises/catalog.ts';
 import { ROOT } from '../system/paths.js';
 import type { WorkerMessage } from './judge-worker.ts';
 import type * as prefork from './prefork.ts';
-import { type ExerciseResult, isHang, run } from './run.ts';
+import { isHang } from './judge-in-workers.ts';
+import { type ExerciseResult, run } from './run.ts';
+
+// These tests are about the workers, so no verdict may come from the store.
+vi.stubEnv('KATA_VERDICTS', 'off');
 
 const MINUTE_MS = 60_000;
 const ID = 'own-events';

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
+import type { WorkerOutcome } from './printed.ts';
 import { type Overdue, processorLimit } from './processor-limit.ts';
 import { sandbox } from './sandbox.ts';
 import { startProcess, takeWorker } from './prefork.ts';
@@ -10,7 +10,7 @@ import { startProcess, takeWorker } from './prefork.ts';
 export interface WorkerResult {
   /** Whether the tests and the attempt have loaded. */
   readonly isLoaded: boolean;
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly WorkerOutcome[];
   /** The first rejected promise that nothing handled, in words. */
   readonly rejected: string | undefined;
   /** The last lines that the code printed outside of processes; inside they stand in the diagrams. */
@@ -51,13 +51,13 @@ export async function judgeInWorker(
 
 async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerResult> {
   const { limitMs, limitOf, signal = new AbortController().signal } = options;
-  const { foreign, guarantees, debugPort } = task;
+  const { isForeign, guarantees, debugPort } = task;
   const child =
-    task.isInBackground && !foreign
+    task.isInBackground && !isForeign
       ? await startProcess('judgeWorker', debugPort === undefined)
-      : await takeWorker(debugPort === undefined, foreign && (await sandbox()));
+      : await takeWorker(debugPort === undefined, isForeign ? await sandbox() : undefined);
   const stop = killedOnAbort(child, signal);
-  const outcomes: Outcome[] = [];
+  const outcomes: WorkerOutcome[] = [];
   let rejected: string | undefined;
   let printed = '';
   let overdue: Overdue | undefined;

@@ -7,6 +7,9 @@ import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { run, type RunOptions } from './run.ts';
 
+// These tests are about the workers, so no verdict may come from the store.
+vi.stubEnv('KATA_VERDICTS', 'off');
+
 const quorum = findExercise('00');
 const WRONG = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
 

@@ -8,6 +8,8 @@ import { sandbox } from './sandbox.ts';
 import { poolSize, takeWorker, keepPreforked } from './prefork.ts';
 
 export interface PoolOptions {
+  /** The number of processes. Default: `poolSize()`. */
+  readonly size?: number;
   /** The guarantee to begin with. */
   readonly first?: string | undefined;
   /**
@@ -29,10 +31,9 @@ export interface PoolOptions {
 export async function judgeInPool(
   task: ToJudge,
   timeoutMs: number,
-  { first, onJudged, signal }: PoolOptions,
-  size = poolSize(),
+  { first, onJudged, signal, size = poolSize() }: PoolOptions,
 ): Promise<readonly Outcome[] | undefined> {
-  const walls = task.foreign && (await sandbox());
+  const walls = task.isForeign ? await sandbox() : undefined;
   const take = () => takeWorker(true, walls);
   const children = new Set(await Promise.all(Array.from({ length: size }, take)));
   let plan: Plan | undefined;

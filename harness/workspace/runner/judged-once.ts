@@ -1,0 +1,98 @@
+// Says what an attempt's verdicts depend on, and takes them from the store (verdict-store.ts) if none of that has changed.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { CompiledTests } from '../../attempt/load.ts';
+import { ensureCompiled } from '../build/compiled.js';
+import { ROOT } from '../system/paths.js';
+import type { ToJudge } from './judge-worker.ts';
+import type { WorkerResult } from './single-worker.ts';
+import { hashOf, readVerdict, storeVerdict } from './verdict-store.ts';
+
+/** What the workers have found out about an attempt. */
+export interface Judgement extends Pick<WorkerResult, 'outcomes' | 'rejected' | 'printed'> {
+  /** False if a time limit, a crashed worker or a cancellation has ended it early. Another try may then go otherwise. */
+  readonly isComplete: boolean;
+}
+
+/**
+ * The stored judgement for a task, or else that of `judge`, which is stored for the next time. It isn't stored if it
+ * says more about this machine than about the code, because some limit of time or memory was reached.
+ *
+ * @param limitMs the CPU time that `judge` allows for each guarantee
+ */
+export async function judgedOnce(
+  task: ToJudge,
+  limitMs: number,
+  judge: () => Promise<Judgement>,
+): Promise<Judgement> {
+  // A debugger needs a process to stop in.
+  if (task.debugPort !== undefined) return judge();
+  const { tests, source, isForeign, guarantees, given, options } = task;
+  const path = shownPath(task.attempt);
+  const hash = hashOf({
+    engine: await engineHash(),
+    tests: testsHash(tests),
+    // An archive is unpacked into another folder each time. Only the advice for one's own files depends on their folder.
+    attempt: { source, isForeign, path: isForeign ? basename(path) : path },
+    guarantees,
+    given,
+    options: Object.entries(options)
+      .filter(([, value]) => value !== undefined)
+      .toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    limitMs,
+  });
+  const stored = readVerdict<{ path: string; judgement: Judgement }>(hash);
+  if (stored !== undefined) return withPath(stored.judgement, stored.path, path);
+  const judgement = await judge();
+  if (judgement.isComplete && !judgement.outcomes.some(({ hitMachineLimit }) => hitMachineLimit))
+    storeVerdict(hash, { path, judgement });
+  return judgement;
+}
+
+/** A hash of compiled tests, with everything that they import from outside the engine. */
+export function testsHash({ code, path, names, lines }: CompiledTests): string {
+  return hashOf([withoutLocation(code), basename(path), names, lines]);
+}
+
+/**
+ * A hash of the code that judges: the worker's bundle, and the runner around it. The bundle contains the engine,
+ * `exercises/shared/`, and the packages that they use. Node counts, too, because stories quote its error messages.
+ */
+export async function engineHash(): Promise<string> {
+  const compiled = await ensureCompiled();
+  if (known?.compiled === compiled) return known.hash;
+  const folder = fileURLToPath(new URL('workspace/', compiled));
+  const runner = readdirSync(join(folder, 'runner')).filter((name) => /\.c?js$/.test(name));
+  const hash = createHash('sha256').update(`${process.version} ${process.platform}`);
+  for (const name of [...runner.toSorted().map((each) => `runner/${each}`), ...BESIDE_THE_RUNNER])
+    hash.update(`\n${name}\n${withoutLocation(readFileSync(join(folder, name), 'utf8'))}`);
+  known = { compiled, hash: hash.digest('hex') };
+  return known.hash;
+}
+
+let known: { readonly compiled: string; readonly hash: string } | undefined;
+
+/** The first of these files starts a worker, and the second cleans the texts that a worker sends. */
+const BESIDE_THE_RUNNER = ['build/start-bundle.js', 'terminal/visible.js'];
+
+/** Compiled code without the folders that it was compiled in, so that its hash is the same after compiling it again. */
+function withoutLocation(code: string): string {
+  return code.replaceAll(/^\s*\/\/#region .*/gm, '').replaceAll(pathToFileURL(ROOT).href, '');
+}
+
+/** An attempt's path as stories name it: with forward slashes, and from the checkout's root if it's in there. */
+function shownPath(attempt: string): string {
+  return (attempt.startsWith(ROOT) ? attempt.slice(ROOT.length) : attempt).replaceAll('\\', '/');
+}
+
+/** A copy of a judgement whose texts name the file that was asked about, instead of the one that was judged first. */
+function withPath<Value>(value: Value, before: string, now: string): Value {
+  if (before === now) return value;
+  if (typeof value === 'string') return value.replaceAll(before, () => now) as Value;
+  if (Array.isArray(value)) return value.map((each) => withPath(each, before, now)) as Value;
+  if (!value || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  const fields = Object.entries(value).map(([key, each]) => [key, withPath(each, before, now)]);
+  return Object.fromEntries(fields) as Value;
+}

@@ -1,0 +1,92 @@
+// The store of verdicts. Judging is deterministic, so the same code, tests, engine and options always get the same
+// verdict, and it's enough to judge them once. This file keeps the results on disk, each under a hash of everything that
+// it depends on. judged-once.ts says what that is for an attempt.
+//
+// The store is only a cache. Whatever goes wrong with it counts as "not stored", and the caller judges again.
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { removeFile } from '../../base/platform/files.js';
+import { ROOT } from '../system/paths.js';
+import { tried } from '../system/tried.ts';
+import { writeAtomically } from '../system/write-atomically.ts';
+
+/** A hash of plain data. Unlike JSON, it tells Infinity, NaN and null apart, because a replayed run may contain them. */
+export function hashOf(ingredients: unknown): string {
+  const json = JSON.stringify(ingredients, (_, value: unknown) => {
+    if (typeof value === 'function' || value instanceof Map || value instanceof Set)
+      throw new TypeError(`A verdict can only be stored under plain data, not ${String(value)}.`);
+    const isLostInJson =
+      typeof value === 'bigint' ||
+      (typeof value === 'number' && (!Number.isFinite(value) || Object.is(value, -0)));
+    return isLostInJson ? { [typeof value]: String(value) } : value;
+  });
+  return createHash('sha256').update(json).digest('hex');
+}
+
+/** The verdict that was stored under a hash. Undefined if there's none, or if its file is damaged. */
+export function readVerdict<Value>(hash: string): Value | undefined {
+  const file = fileFor(hash);
+  if (file === undefined) return undefined;
+  // gzip has a checksum, so a damaged file throws.
+  const entry = tried(() => deserialize(gunzipSync(readFileSync(file))) as StoreEntry<Value>);
+  if (entry?.hash !== hash) return undefined;
+  // The time of a file says when it was last used.
+  tried(() => utimesSync(file, new Date(), new Date()));
+  return entry.value;
+}
+
+/** Stores a verdict under a hash, if the store can be written, and removes the least recently used ones to make room. */
+export function storeVerdict(hash: string, value: unknown): void {
+  const file = fileFor(hash);
+  if (file === undefined) return;
+  tried(() => {
+    const bytes = gzipSync(serialize({ hash, value } satisfies StoreEntry<unknown>));
+    if (bytes.length > MAX_SHARD_BYTES) return;
+    mkdirSync(dirname(file), { recursive: true });
+    writeAtomically(file, bytes, { draft: `${file}.${randomUUID()}` });
+    trimShard(dirname(file));
+  });
+}
+
+interface StoreEntry<Value> {
+  readonly hash: string;
+  readonly value: Value;
+}
+
+/** The path of a verdict's file. Undefined if `KATA_VERDICTS=off` has switched the store off. */
+function fileFor(hash: string): string | undefined {
+  const asked = process.env['KATA_VERDICTS'];
+  if (asked === 'off') return undefined;
+  return join(asked ? resolve(ROOT, asked) : DEFAULT_FOLDER, hash.slice(0, 2), `${hash}.verdict`);
+}
+
+/** Removes a shard's least recently used verdicts until the rest fit into its share of the limit. */
+function trimShard(shard: string): void {
+  const files = readdirSync(shard)
+    // KATA_VERDICTS may name a folder that has other things in it, too. A draft that a kill left behind has to go.
+    .filter((name) => name.includes('.verdict'))
+    .map((name) => join(shard, name))
+    .flatMap((file) => tried(() => ({ file, stats: statSync(file) })) ?? [])
+    .toSorted((a, b) => b.stats.mtimeMs - a.stats.mtimeMs);
+  let bytes = 0;
+  for (const { file, stats } of files) {
+    bytes += Math.ceil(stats.size / BLOCK_BYTES) * BLOCK_BYTES;
+    if (bytes > MAX_SHARD_BYTES) removeFile(file);
+  }
+}
+
+/**
+ * The store lies among the packages, and not in `.kata/`. An autograder runs in the student's own repository, where
+ * `.kata/` is part of the hand-in, whereas `npm ci` empties `node_modules/`. A sandbox can't even read this folder.
+ */
+const DEFAULT_FOLDER = join(ROOT, 'node_modules', '.cache', 'kata', 'verdicts');
+/**
+ * A hash's first two digits choose one of 256 folders (shards), so the whole store has at most 128 MiB. With a limit
+ * for each shard, a command that stores one verdict looks at a hundred files instead of thirty thousand.
+ */
+export const MAX_SHARD_BYTES = 512 * 1_024;
+/** A file takes up whole blocks of this size on most disks. */
+const BLOCK_BYTES = 4_096;
