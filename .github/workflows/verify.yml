@@ -1,26 +1,38 @@
 name: verify
 
+# A push or a pull request gets the quick tests on each system and Node version, and all tests once, on four machines.
+# Once a week, or if you start this workflow by hand, all tests run on each system and Node version.
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
-# A newer push makes the older run pointless.
+# A newer push makes the older run pointless, but it mustn't cancel the weekly one.
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
-  verify:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+  actionlint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+      - uses: docker://rhysd/actionlint:1.7.12
+
+  quick:
+    name: quick, ${{ matrix.os }}, Node ${{ matrix.node }}
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ${{ matrix.os }}
-    # Windows is slower at starting processes and at copying files.
-    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 120 || 240 }}
+    timeout-minutes: 30
     strategy:
-      # One red cell must not hide what the other eight would have said.
+      # One red cell must not hide what the others would have said.
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
@@ -35,6 +47,28 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
+      - run: npm run verify
+
+  full:
+    name: full ${{ matrix.shard }}/4, ${{ matrix.os }}, Node ${{ matrix.node }}
+    runs-on: ${{ matrix.os }}
+    # Windows is slower at starting processes and at copying files.
+    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 60 || 120 }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["ubuntu-latest"]' || '["ubuntu-latest", "macos-latest", "windows-latest"]') }}
+        node: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '[20]' || '[20, 22, 24]') }}
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
       # The runner already has Chromium. Ubuntu only lets programs that it knows have namespaces, which bubblewrap needs.
       - if: runner.os == 'Linux'
         run: |
@@ -42,4 +76,4 @@ jobs:
           sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
       # PowerShell, the default on Windows, would swallow the two dashes, and only the quick tier would run.
       # --all also names each test that this system skips.
-      - run: npm run verify "--" --full --all
+      - run: npm run verify "--" --full --all --shard ${{ matrix.shard }}/4

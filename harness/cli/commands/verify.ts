@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Command } from 'commander';
+import { readPart } from '../../apps/grade/parts.ts';
 import { wrap } from '../../engine/text/wrap.ts';
 import {
   type Exercise,
@@ -36,6 +37,7 @@ export const command = new Command()
     '--changed [commit]',
     'of all tests, only those that depend on changes since a commit (default: upstream, or HEAD)',
   )
+  .option('--shard <nth/all>', 'only a share of the test files, such as 2/4', readPart)
   .option(
     '--slowest [count]',
     `prints the time of each tier, and of the slowest test files (default: ${SLOWEST_FILES})`,
@@ -54,7 +56,7 @@ export const command = new Command()
       );
     const only = query === undefined ? undefined : folderOf(query);
     if (runs) return printRuns(only);
-    const scope = scopeOf(only, options);
+    const scope = { ...scopeOf(only, options), shard: options.shard };
     const slowest = slowestOf(options.slowest);
     const begun = only !== undefined && fix ? begin(only) : [];
     if (begun.length === 0) return count(await verify(only, { all, fix, scope }, slowest));

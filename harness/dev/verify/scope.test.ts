@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import { findAffected } from './affected-tests.ts';
 import { findDependents } from './dependents.ts';
 import { pathsIn } from './files.ts';
-import { describeLeftOut, isInScope, QUICK, scopeOfChanges, type TestFile } from './scope.ts';
+import {
+  ALL,
+  chooseTests,
+  describeLeftOut,
+  QUICK,
+  scopeOfChanges,
+  type TestFile,
+} from './scope.ts';
 
 const files = pathsIn('harness', 'slides', 'exercises', 'solutions')
   // This file names the others, and would count as their test.
@@ -53,7 +60,7 @@ const scopeOf = (...changed: string[]) => scopeOfChanges({ since: 'abc', changed
 
 test('a page that no test names still gets the checks of documents, and the rest is named', () => {
   const scope = scopeOf('harness/compat/README.md');
-  expect(SOME_TESTS.filter((each) => isInScope(each, scope))).toEqual([SOME_TESTS[0]]);
+  expect(chooseTests(SOME_TESTS, scope)).toEqual([SOME_TESTS[0]]);
   expect(describeLeftOut(SOME_TESTS, scope)).toEqual([
     'quick tests: 1 of 2 files',
     'e2e tests: commands, servers and sandboxes as real processes',
@@ -71,4 +78,11 @@ test.for([
 
 test('without a change, the quick tests run', () => {
   expect(scopeOf()).toEqual({ ...QUICK, why: expect.stringContaining('Nothing has changed') });
+});
+
+test('each file is in exactly one shard, in whatever order a machine lists them, and a shard names the rest', () => {
+  const [first, second] = [1, 2].map((nth) => ({ ...ALL, shard: { nth, of: 2 } }));
+  expect(chooseTests(SOME_TESTS, first!)).toEqual([SOME_TESTS[2], SOME_TESTS[1]]);
+  expect(chooseTests(SOME_TESTS.toReversed(), second!)).toEqual([SOME_TESTS[0]]);
+  expect(describeLeftOut(SOME_TESTS, first!)).toEqual(['quick tests: 1 of 2 files']);
 });

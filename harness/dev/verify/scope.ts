@@ -12,6 +12,8 @@ export interface Scope {
   readonly slowTiers: readonly SlowTier[];
   /** Narrows all tiers to these tests. The quick checks of the whole repository still run. */
   readonly affected?: Affected;
+  /** Narrows the tests to the `nth` of so many shares (`of`), for machines that run side by side. */
+  readonly shard?: { readonly nth: number; readonly of: number } | undefined;
   /** Explains the choice. A command has a line of its own. */
   readonly why?: string;
 }
@@ -53,7 +55,16 @@ export interface TestFile {
   readonly tier: SlowTier | 'quick';
 }
 
-export function isInScope({ file, tier }: TestFile, { slowTiers, affected }: Scope): boolean {
+/** The test files to run. They're dealt out to the shards like cards, tier by tier, so that each gets slow and quick ones. */
+export function chooseTests<File extends TestFile>(all: readonly File[], scope: Scope): File[] {
+  const { nth, of } = scope.shard ?? { nth: 1, of: 1 };
+  return all
+    .filter((each) => isInScope(each, scope))
+    .toSorted((a, b) => (`${a.tier} ${a.file}` < `${b.tier} ${b.file}` ? -1 : 1))
+    .filter((_, i) => i % of === nth - 1);
+}
+
+function isInScope({ file, tier }: TestFile, { slowTiers, affected }: Scope): boolean {
   const isAffected = affected?.tests.has(file) ?? true;
   if (tier === 'quick') return isAffected || READS_ALL_FILES.test(file);
   return isAffected && slowTiers.includes(tier);
@@ -61,9 +72,10 @@ export function isInScope({ file, tier }: TestFile, { slowTiers, affected }: Sco
 
 /** A line for each tier that doesn't run whole. */
 export function describeLeftOut(all: readonly TestFile[], scope: Scope): readonly string[] {
+  const chosen = new Set(chooseTests(all, scope));
   const tiers = (['quick', ...ALL.slowTiers] as const).flatMap((tier) => {
     const files = all.filter((each) => each.tier === tier);
-    const { length } = files.filter((each) => !isInScope(each, scope));
+    const { length } = files.filter((each) => !chosen.has(each));
     if (length === 0) return [];
     return tier === 'quick' || length < files.length
       ? `${tier} tests: ${length} of ${plural(files.length, 'file')}`

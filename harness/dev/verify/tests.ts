@@ -5,7 +5,7 @@ import { type Exercise, isOutage, tourFile } from '../../workspace/exercises/cat
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { filesOf, read } from './files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { ALL, describeLeftOut, isInScope, type Scope, type TestFile } from './scope.ts';
+import { ALL, chooseTests, describeLeftOut, type Scope, type TestFile } from './scope.ts';
 import { TEST_TIMEOUT_MS } from './tiers.ts';
 import type { FileTime } from './times.ts';
 import { watchdog } from './watchdog.ts';
@@ -68,7 +68,8 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
     for (const tier of scope.slowTiers)
       vitest.getProjectByName(tier).config.env = { KATA_ONLY: ids };
   const all = await vitest.globTestSpecifications(only ? checksOf(only) : []);
-  const chosen = all.filter((each) => isInScope(testFileOf(each), scope));
+  const files = all.map((specification) => ({ ...testFileOf(specification), specification }));
+  const chosen = chooseTests(files, scope).map(({ specification }) => specification);
   const { unhandledErrors, testModules } = await vitest.runTestSpecifications(chosen);
   await vitest.close();
   if (usesBrowser && findChromium() === undefined) process.stdout.write(NO_BROWSER);
@@ -80,7 +81,7 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
       ...failure('an error that no test caught', unhandledErrors as readonly TestError[], true),
     ],
     times: testModules.map(timeOf),
-    leftOut: describeLeftOut(all.map(testFileOf), scope),
+    leftOut: describeLeftOut(files, scope),
   };
 }
 
