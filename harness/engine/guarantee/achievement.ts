@@ -6,7 +6,7 @@ import type { Verdict } from './verdict.ts';
 
 /** A measurement of the code under test, as plain data. */
 export interface Achievement {
-  /** It has to stand on its own, because a small window has no room for more. */
+  /** The measurement in words. It has to make sense without the chart, because a small window has no room for more. */
   readonly sentence: string;
   readonly chart?: Chart | undefined;
   readonly scorecard?: Scorecard | undefined;

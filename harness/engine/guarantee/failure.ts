@@ -26,7 +26,7 @@ export interface RunFailure extends Pick<
   'sentence' | 'how' | 'where' | 'trace' | 'marks' | 'chart'
 > {
   readonly invariant?: string | undefined;
-  /** The name of what broke, if that's no invariant. */
+  /** The name of the rule or obligation that broke, if it was one of those and not an invariant. */
   readonly rule?: string | undefined;
   /**
    * Whether a safety property broke. A stuck run doesn't count, nor does a broken rule of the exercise or the
@@ -150,6 +150,7 @@ function errorOfCheck(error: unknown): Pick<RunFailure, 'sentence' | 'where'> | 
   return { sentence: `The check threw ${error.name}: ${error.message}${hint}`, where };
 }
 
+/** Classifies the failure of a fast-check property, and adds its counterexample unless a drawn run will show it. */
 function withCounterexample({ message, cause, traceOf }: Falsified): RunFailure {
   const isFalse = cause instanceof Error && cause.message === 'Property failed by returning false';
   const failure = isFalse
@@ -177,10 +178,11 @@ function sourceLocation(error: unknown): string | undefined {
   return error instanceof Error ? blamed(error.stack).at : undefined;
 }
 
+/** The sentence for an error that code under test has thrown. `id` names the process that threw it. */
 export function errorText(error: unknown, id = 'Your code'): string {
   if (!(error instanceof Error)) return `${id} threw ${show(error)}, which isn't an Error.`;
   if (error instanceof RuleBroken || error instanceof CannotLoad) return error.message;
-  // Each browser has its own words for it.
+  // Each browser has its own words for the error that changing a frozen object causes.
   const frozen = /read.?only|extensible|delete|define property/;
   const hint = error instanceof TypeError && frozen.test(error.message) ? `. ${FROZEN_HINT}` : '';
   const { called } = blamed(error.stack);

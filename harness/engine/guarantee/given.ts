@@ -1,3 +1,6 @@
+// Defines `Check`, the part of a guarantee that tests it, in the form that searching/search.ts runs. `given` makes the
+// basic property-based check from generators of lists, such as faults or client requests, and a function that plays one
+// run with them. `property` and `fuzzing` return the same kind of check.
 import fc from 'fast-check';
 import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
@@ -12,15 +15,17 @@ export type Check =
   | { readonly kind: 'explored'; readonly explorations: () => readonly Exploration<never>[] }
   | {
       readonly kind: 'given';
+      /** The kinds of list that make up a run. They describe their items in a report. */
       readonly lists: readonly Lists<object>[];
+      /** Generates and shrinks the input of a run: one array of items for each of `lists`. */
       readonly values: fc.Arbitrary<readonly (readonly object[])[]>;
-      /** Chooses and shrinks its runs, in place of `values`. `askedRuns` replaces its own number. */
+      /** Lets the check choose and shrink its own runs, in place of `values`. `askedRuns` overrides their number. */
       readonly chooseRuns?: (seed: number, askedRuns: number | undefined) => ChosenRuns;
-      /** If its runs differ in their lists: those of one run. */
+      /** Returns the kinds of list in one run, for a check whose runs don't all have the same `lists`. */
       readonly listsOf?: (values: GeneratedLists) => readonly Lists<object>[];
-      /** Whether the percentages of `covers` are about a run. Default: they're about all. */
+      /** Whether a run counts towards the percentages in the guarantee's `covers`. Default: every run counts. */
       readonly countsForCoverage?: (values: GeneratedLists) => boolean;
-      /** What a search that has passed may have left untested. */
+      /** Returns warnings about what a search may have left untested, after that search has passed. */
       readonly warnings?: () => readonly Slip[];
       /** Values that are tried before the generated ones. */
       readonly examples?: readonly (readonly (readonly object[])[])[] | undefined;
@@ -30,18 +35,23 @@ export type Check =
        */
       readonly workPerRun?: number | undefined;
       /**
-       * The search goes on past so many stuck runs, and only reports one of them if it finds nothing worse. A safety bug
-       * often leaves a cluster stuck, too, but its wrong answer says more. Default: 0.
+       * How many stuck runs the search passes over. It only reports one of them if it finds nothing worse, because a
+       * safety bug often leaves a cluster stuck, too, and its wrong answer says more. Default: 0.
        */
       readonly stuckRuns?: number | undefined;
       readonly run: (values: readonly (readonly object[])[]) => void;
-      /** If it's a `fuzzing`: the system that it tests. */
+      /** The system under test, if `fuzzing` has made this check. */
       readonly system?: AnySystem;
-      /** Its number of runs. Default: the guarantee's. */
+      /** How many runs to generate. Default: the guarantee's `runs`. */
       readonly runs?: number | undefined;
-      /** The situations that some run has to get into, and that none has so far. Each run removes its own. */
+      /**
+       * The situations that some run has to reach, and that none has so far. Each run removes those that it reaches.
+       */
       readonly unseen?: ReadonlySet<string> | undefined;
-      /** If it consists of several properties: makes them for one search. The other fields are those of the first. */
+      /**
+       * Makes the properties for one search, if the check consists of several. The other fields then describe the first
+       * property.
+       */
       readonly parts?: (() => readonly GivenCheck[]) | undefined;
     };
 

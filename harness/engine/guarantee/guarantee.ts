@@ -23,11 +23,14 @@ type NamedRule = string | { readonly name: string };
 const nameOfRule = (rule: NamedRule) => (typeof rule === 'string' ? rule : rule.name);
 
 export interface GuaranteeOptions {
-  /** Its points in the grade. Default: 10. */
+  /** What the guarantee is worth in the grade. Default: 10. */
   readonly points?: number;
   /** Partial credit, and caps on the exercise's mark. Default: all of its points or none, and no cap. */
   readonly marking?: Marking;
-  /** The invariants that it states, as functions or by name. If one breaks in another guarantee's run, this one fails, too. */
+  /**
+   * The invariants that the guarantee states, as functions or by name. If one of them breaks in another guarantee's
+   * run, this guarantee fails, too.
+   */
   readonly invariants?: readonly NamedRule[];
   /**
    * Further rules that this guarantee's sentence and hints are about: names, or the functions among a protocol's
@@ -37,15 +40,15 @@ export interface GuaranteeOptions {
    */
   readonly explains?: readonly NamedRule[];
   /**
-   * The ids of the guarantees that are its premises. If one is violated, this one doesn't pass, and the model checker looks
-   * for a run that goes on to break its first invariant.
+   * The ids of the guarantees that are this one's premises. If a premise is violated, this guarantee doesn't pass, and
+   * the model checker looks for a run that goes on to break this guarantee's first invariant.
    */
   readonly restsOn?: readonly string[];
   /** The number of random runs. Default: 200. If `fuzzing` is the only kind of check, it raises that budget. */
   readonly runs?: number;
   /**
-   * Coverage: events that really test it, and in how many percent of the runs they must happen. The check reports them
-   * with `covered(name)`. If they're too rare, the verdict is *not decided*.
+   * Coverage: the situations that really test the guarantee, each with the percentage of the runs in which it must
+   * happen. The check reports them with `covered(name)`. If they're too rare, the verdict is *not decided*.
    */
   readonly covers?: Readonly<Record<string, number>>;
 }
@@ -63,7 +66,7 @@ export interface Guarantee extends GuaranteeStatement {
   /** A complaint for each name in its options that its file doesn't define. */
   readonly slips?: readonly Slip[];
   readonly runs: number;
-  /** Its `runs`, unless that's the default. */
+  /** The `runs` that its options state. Undefined if they leave that to the default. */
   readonly statedRuns?: number | undefined;
   readonly covers: Readonly<Record<string, number>>;
   readonly check: Check;
@@ -73,7 +76,7 @@ export interface Guarantee extends GuaranteeStatement {
   readonly formatter?: AnyFormatter | undefined;
 }
 
-/** Sets the state formatter of all guarantees after it. */
+/** Sets how reports show messages and states, for all guarantees that the test file declares after this call. */
 export function drawnAs<Message extends { readonly type: string }>(
   newFormatter: Formatter<Message>,
 ): void {
@@ -82,7 +85,10 @@ export function drawnAs<Message extends { readonly type: string }>(
 
 let formatter: AnyFormatter | undefined;
 
-/** Scripted runs. The first one reads like the figure in a paper, and the others are variations of it. */
+/**
+ * Declares a guarantee that's tested by scripted runs. The first script reads like the figure in a paper, and the
+ * others are variations of it.
+ */
 export function example(
   id: string,
   promise: string,
@@ -92,7 +98,10 @@ export function example(
   register('example', id, promise, { ...options, runs: 1 }, { kind: 'once', scripts });
 }
 
-/** Nothing bad ever happens: no check finds anything wrong in any generated run. `covers` is about the first check. */
+/**
+ * Declares a safety property (nothing bad ever happens). It holds if no check finds anything wrong in any generated
+ * run. `covers` only applies to the first check.
+ */
 export function safety(
   id: string,
   promise: string,
@@ -103,7 +112,7 @@ export function safety(
   register('safety', id, promise, options, allOf(check, more));
 }
 
-/** Something good happens within a stated time after the faults stop. */
+/** Declares a liveness property: something good happens within a stated time after the faults stop. */
 export function liveness(
   id: string,
   promise: string,
@@ -182,7 +191,7 @@ function refuseModifier(modifier: string, id: string): never {
 let receiver: ((guarantee: Guarantee) => void) | undefined;
 let fallback: (guarantee: Guarantee) => void = () => {};
 
-/** For `bind.ts`: takes every guarantee that nobody collects. */
+/** Sets the function that receives the guarantees declared outside of `collect`. `bind.ts` hands them to vitest. */
 export function registerWith(take: (guarantee: Guarantee) => void): void {
   fallback = take;
 }

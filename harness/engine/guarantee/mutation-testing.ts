@@ -1,5 +1,5 @@
-// Judges a test that an attendee wrote: it has to pass right programs, and fail wrong ones. With the same seed and the
-// same number of runs, all of them get the same calls and faults.
+// Judges a test that an attendee wrote, by mutation testing: the test has to pass right programs, and fail wrong ones.
+// With the same seed and the same number of runs, all programs get the same calls and faults.
 import { beginCase } from '../simulator/redirect-console.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { settings, withSettings } from '../simulator/run-settings.ts';

@@ -1,3 +1,5 @@
+// `property` is the usual way to write a property-based check. It's a layer over `given` with named generators, and
+// keeps playing a run (`run`) apart from judging it (`invariant` and `eventually`).
 import type { Lists } from '../faults/lists.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { refusePromise } from '../slips/results.ts';
@@ -27,7 +29,7 @@ interface Property<G extends Generators, Run, Size> {
   readonly sizes?: readonly Size[] | ((generated: Generated<G>) => readonly Size[]);
   /** A budget of simulator steps for the average run. Code that needs more gets fewer runs. Default: none. */
   readonly workPerRun?: number;
-  /** Plays them in the simulator. */
+  /** Plays the generated lists in the simulator. */
   readonly run: (generated: Generated<G>, size: Size) => Run;
   /** Safety: what must never happen in a run. It may also throw, as `violated` does. */
   readonly invariant?: (run: Run) => Violation | true;

@@ -1,3 +1,6 @@
+// Lets a check report which interesting situations a run has reached, such as "a message was lost". The search counts
+// these reports, and searching/coverage.ts compares them with the guarantee's `covers`.
+
 /** Records coverage: the named situation happened in this run. */
 export function covered(name: string): void {
   coveredNow.add(name);
@@ -27,7 +30,7 @@ export function percentsOf(situations: Situations<never>): Readonly<Record<strin
   return Object.fromEntries(Object.entries(situations).map(([name, [percent]]) => [name, percent]));
 }
 
-/** Counts the situations that a run was in. */
+/** Reports each of the situations that the run was in as `covered`. */
 export function cover<Run>(situations: Situations<Run>, run: Run): void {
   for (const [name, [, isIn]] of Object.entries(situations)) if (isIn(run)) covered(name);
 }

@@ -1,3 +1,6 @@
+// Defines `System`, the declarative description of a test that `fuzzing` and the library take: processes, calls, kinds
+// of fault, and predicates. The functions here validate a system and evaluate its predicates for every kind of search.
+// The folder system/ generates and plays its runs.
 import type { DrawnKind } from '../faults/plan.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
@@ -68,7 +71,7 @@ type Calls<P> = {
     : never;
 };
 
-/** Not fast-check's own type, so that a project may have any version of that, or none. */
+/** A fast-check arbitrary. It isn't fast-check's own type, so that a project may have any version of that, or none. */
 interface Arbitrary<T> {
   generate(...args: never[]): { readonly value: T };
 }
@@ -190,7 +193,8 @@ export function assertPredicate(
   let answer: unknown;
   const assertions = assertionsSoFar();
   try {
-    // Outside the rules, because an assertion library may read the real clock.
+    // The empty id lifts the guards against clocks and randomness, because an assertion library may read the real
+    // clock.
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
   } catch (error) {
     // A mistake in the test is no counterexample, and neither is a step that's still to do.
@@ -203,7 +207,7 @@ export function assertPredicate(
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
 }
 
-/** Removes the names whose `sometimes` is true of these processes. */
+/** Removes from `unseen` each `sometimes` condition that is true of these processes. */
 export function recordCoverage(
   { sometimes }: AnySystem,
   unseen: Set<string>,
@@ -234,6 +238,7 @@ const OPTIONS = [
   'sometimes',
   'mayReject',
 ];
+/** For each name in a system's `faults`, the kinds of fault that are generated for it. */
 const KINDS = {
   lose: ['lose'],
   duplicate: ['duplicate'],

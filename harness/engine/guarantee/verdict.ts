@@ -1,3 +1,5 @@
+// The verdicts on a guarantee, and the errors with which a check objects to a run. A check calls `violated`, `stuck` or
+// one of their variants, which throw. failure.ts catches the error, and derives the kind of failure from its class.
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import type { Chart } from '../story/charts/chart.ts';
 
@@ -149,11 +151,14 @@ export function failsWithChart(how: 'violated' | 'stuck', sentence: string, char
   throw new Broken(sentence, undefined, how === 'stuck', undefined, chart);
 }
 
-/** A row of a table that can't be played. Without a trace, the mistake is in the table. With one, the run took another way. */
+/**
+ * A row of a scripted schedule can't be played. Without a trace, the mistake is in the table. With a trace, the code
+ * under test has behaved differently from what the table expects.
+ */
 export class BadSchedule extends Error {
-  /** Released, and an alias can't change it. */
+  /** This name is part of a release, so it stays, although it differs from the class's. */
   override readonly name = 'BadFigure';
-  /** In the words of the exercise. The game shows it to whoever drew the line. */
+  /** Why the row can't be played, in the words of the exercise. The game shows it to whoever drew the line. */
   readonly why: string;
   readonly trace?: Trace | undefined;
 
@@ -170,6 +175,8 @@ export class BadSchedule extends Error {
 
 /** A property of fast-check failed. The message is the counterexample, and the cause is what it threw. */
 export class Falsified extends Error {
-  /** Returns the last run that the property played for the counterexample. vitest would copy a field. */
+  /**
+   * Returns the last run that the property played for the counterexample. It's a function, since vitest copies fields.
+   */
   traceOf: () => Trace | undefined = () => undefined;
 }

@@ -1,3 +1,5 @@
+// Takes snapshots of a process's fields, and compares them. The event loop takes one after each step of a failing run,
+// so that reports and diagrams can show what the step changed.
 import { copyRich, isRich } from './plain-data.ts';
 import { isLiteral, show } from './show.ts';
 
@@ -7,7 +9,7 @@ export interface StepChanges {
   readonly after: FieldCopies;
 }
 
-/** Copies of fields, by name: `clock.time` for one in an object of a class. */
+/** Copies of fields, by name. A field that holds an instance of a class is split into its own fields: `clock.time`. */
 export type FieldCopies = ReadonlyMap<string, unknown>;
 
 export interface FieldChange {
@@ -31,11 +33,11 @@ const GHOST = 'ghost ';
 export function snapshot(fields: object, path = ''): FieldCopies {
   const copies = new Map<string, unknown>();
   for (const key of Object.keys(fields)) {
-    const name = `${path}${key.replace(OPENED, '#$1')}`;
+    const name = `${path}${key.replace(NUMBERED_PRIVATE_NAME, '#$1')}`;
     try {
       const value: unknown = Reflect.get(fields, key);
-      if (isTool(value) || key.startsWith(GHOST)) continue;
-      if (path === '' && isOfAClass(value)) {
+      if (hasNothingToShow(value) || key.startsWith(GHOST)) continue;
+      if (path === '' && isClassInstance(value)) {
         for (const [inner, copy] of snapshot(value, `${name}.`)) copies.set(inner, copy);
       } else {
         copies.set(name, copyOf(value, []));
@@ -49,10 +51,10 @@ export function snapshot(fields: object, path = ''): FieldCopies {
 }
 
 /** Tells whether a value has nothing to show: a method, or an object that has only such fields, like a disk. */
-function isTool(value: unknown, above: readonly unknown[] = []): boolean {
+function hasNothingToShow(value: unknown, above: readonly unknown[] = []): boolean {
   if (typeof value === 'function') return true;
-  const fields = isOfAClass(value) && !above.includes(value) ? Object.values(value) : [];
-  return fields.length > 0 && fields.every((field) => isTool(field, [...above, value]));
+  const fields = isClassInstance(value) && !above.includes(value) ? Object.values(value) : [];
+  return fields.length > 0 && fields.every((field) => hasNothingToShow(field, [...above, value]));
 }
 
 /** The objects of a package often all point at each other, and the paths through them are too many to copy. */
@@ -61,7 +63,7 @@ const MAX_NESTED_INSTANCES = 3;
 function copyOf(value: unknown, above: unknown[]): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (above.includes(value)) return '[cycle]';
-  if (isOfAClass(value) && above.filter(isOfAClass).length >= MAX_NESTED_INSTANCES)
+  if (isClassInstance(value) && above.filter(isClassInstance).length >= MAX_NESTED_INSTANCES)
     return `[${value.constructor?.name}]`;
   above.push(value);
   const copy = copyParts(value, (item) => copyOf(item, above));
@@ -77,11 +79,14 @@ function copyParts(value: object, inner: (item: unknown) => unknown): unknown {
   return copy;
 }
 
-function isOfAClass(value: unknown): value is object {
+function isClassInstance(value: unknown): value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   if (value instanceof Map || value instanceof Set || ArrayBuffer.isView(value)) return false;
   return !isLiteral(value) && !isRich(value);
 }
 
-/** `#count` of a second class that has one: harness/attempt/instrument.ts opens private names. */
-const OPENED = /^#(.+)\$\d+$/;
+/**
+ * harness/attempt/instrument.ts turns private fields into ordinary ones, and adds a number if a second class uses the
+ * same name. This matches such a name, `#count$2`, so that it can be shown as `#count`.
+ */
+const NUMBERED_PRIVATE_NAME = /^#(.+)\$\d+$/;

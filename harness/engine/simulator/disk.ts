@@ -1,3 +1,5 @@
+// The simulated disk. `Disk` is what a process sees. `DiskContents` keeps the flushed state apart from the writes since
+// the last flush, so that a crash can lose or damage those writes in one of the ways that `DiskLoss` lists.
 import { copyPlain } from './plain-data.ts';
 import { culprit } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
@@ -62,7 +64,10 @@ export interface SavedDisk {
 
 /** The contents of one disk. The world decides when an effect counts and when a flush fails. */
 export class DiskContents {
-  /** Freezing takes longer than copying. A process only ever reads copies, so a world may do without it. */
+  /**
+   * Whether written values are frozen. That takes longer than copying them, and a process only ever reads copies, so a
+   * world may do without it.
+   */
   freezes = true;
   #durable = new Map<string, unknown>();
   #current = new Map<string, unknown>();
@@ -191,7 +196,10 @@ export class DiskContents {
 /** Fewer unflushed writes take too little memory to look through them. */
 const MANY_WRITES = 100;
 
-/** The middle one of the appends that a later one can overtake. So there can be whole ones on both sides. */
+/**
+ * Chooses the append that a `hole` destroys: the middle one of those that a later append can overtake, so that there
+ * can be whole ones on both sides.
+ */
 function holeIn(unflushed: readonly Write[]): Append | undefined {
   const writes = unflushed.filter((write) => write.kind === 'write' || write.text !== '');
   const overtaken = writes.filter((write, i): write is Append => {
@@ -203,8 +211,8 @@ function holeIn(unflushed: readonly Write[]): Append | undefined {
 }
 
 /**
- * Disks write the parts of a file in any order. So the last character can arrive without those before it, and a
- * record seems to have an end.
+ * Replaces a text with noise, except for its last character. Disks write the parts of a file in any order, so that
+ * character can arrive without those before it, and a damaged record then seems to have its end.
  */
 function garbage(text: string, noise: Noise): string {
   return noise.repeat(Math.max(0, text.length - 1)) + text.slice(-1);

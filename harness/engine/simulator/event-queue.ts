@@ -105,6 +105,6 @@ export function doubled<T extends Int32Array | Float64Array>(numbers: T): T {
   return larger;
 }
 
-/** That leaves 20 bits of a safe integer for the rank. */
+/** An event's rank and its insertion number share one sort key. This leaves 20 bits of a safe integer for the rank. */
 const ORDERS_PER_RANK = 2 ** 32;
 const INITIAL_CAPACITY = 64;

@@ -1,3 +1,6 @@
+// Keeps runs deterministic. Importing this file wraps `Date.now`, `Math.random`, `setTimeout`, `fetch` and the like, so
+// that they throw while code under test is running, with advice on what to use instead. For all other callers, they
+// work as usual.
 import { allowsRich } from './plain-data.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { culprit, inHandler, isUnderTest, offer, running } from './running.ts';
@@ -26,12 +29,13 @@ function guardGlobals(): void {
   refuse(crypto, 'randomUUID', 'crypto.randomUUID()', USE_RANDOM);
   const node = Reflect.get(globalThis, 'process') as object | undefined;
   if (node !== undefined) {
-    refuseForGood(node, 'nextTick', 'process.nextTick()', USE_TIMER);
+    refusePermanently(node, 'nextTick', 'process.nextTick()', USE_TIMER);
     refuse(Reflect.get(node, 'hrtime') as object, 'bigint', 'process.hrtime.bigint()', USE_NOW);
     refuse(node, 'hrtime', 'process.hrtime()', USE_NOW);
   }
 }
 
+/** Wraps `owner[key]`, so that code under test can't call it. The error names it as `called`, and advises `instead`. */
 function refuse(owner: object, key: string, called: string, instead: string): void {
   const original: unknown = Reflect.get(owner, key);
   if (typeof original !== 'function') return;
@@ -44,8 +48,11 @@ function refuse(owner: object, key: string, called: string, instead: string): vo
   Object.defineProperty(owner, key, { value: guarded, configurable: true, writable: true });
 }
 
-/** The same for functions that vitest restores now and then, when it reports to its main thread. */
-function refuseForGood(owner: object, key: string, called: string, instead: string): void {
+/**
+ * Like `refuse`, but the guard survives an assignment. vitest restores some functions now and then, when it reports to
+ * its main thread.
+ */
+function refusePermanently(owner: object, key: string, called: string, instead: string): void {
   let original: unknown = Reflect.get(owner, key);
   const refused = (): never => {
     throw refusal(called, instead);

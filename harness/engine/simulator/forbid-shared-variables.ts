@@ -1,3 +1,6 @@
+// All simulated processes live in one JavaScript module, so they could share state through a variable outside their
+// classes, which real machines can't. These are the guards that refuse that at run time. Instrumented code finds them
+// through a global, and harness/attempt/shared-variables.ts inserts the calls.
 import { RuleBroken } from './rule-broken.ts';
 import { culprit, isUnderTest, offer } from './running.ts';
 
@@ -14,7 +17,10 @@ function changesShared(what: string): void {
   throw new Shared(`${culprit()} changed ${what}. ${ONE_MACHINE} Keep everything in ${fields}.`);
 }
 
-/** Guards an object or a collection likewise, because it may get into a field of many processes. */
+/**
+ * Makes a shared object or collection throw when code under test changes it. Guarding its variable isn't enough,
+ * because the value may get into a field of many processes. `what` names it in the error.
+ */
 function shared(what: string, value: object): object {
   const isCollection = [Map, Set, WeakMap, WeakSet, Array].some((kind) => value instanceof kind);
   for (const name of isCollection ? CHANGES : []) {

@@ -1,3 +1,6 @@
+// The layer between a process and the world that it runs in: the simulator, the model checker, or real processes. The
+// world calls `build`, `receive` and `timeout` on a `Host`, which runs the handler. What the handler does, such as
+// `send`, comes back to the host, which checks it against the rules, and passes it on through the `World` interface.
 import { type Disk, DiskContents } from './disk.ts';
 import { withHiddenMethod } from './hidden-method.ts';
 import { copyPlain, thawed, toDeliver } from './plain-data.ts';
@@ -49,14 +52,14 @@ export class Host implements Surroundings {
   /** The process itself. Undefined until it's built, and while it's down. */
   instance: Process | undefined;
   #isRunning = false;
-  /** In this handler: its messages, and everything that it did to the world. */
+  /** Counts for the running handler, to catch endless loops: its messages, and all its calls that act on the world. */
   #sends = 0;
   #acts = 0;
-  /** Set if it crashed in the middle of its last handler. The rest of that had no effect. */
+  /** Set if the process crashed in the middle of its last handler. The rest of that handler had no effect. */
   hasCrashed = false;
-  /** The number of its effects: messages, writes to the disk and flushes. */
+  /** The number of the process's effects so far: messages, writes to the disk and flushes. */
   effects = 0;
-  /** The effects after which it crashes, from 1. */
+  /** The effects after which the process crashes, numbered from 1. */
   crashesAfter: { has(effect: number): boolean } | undefined;
   /** Collects the keys that it reads from its disk, if anybody wants to know. */
   keysRead: Set<string> | undefined;
@@ -101,7 +104,10 @@ export class Host implements Surroundings {
     });
   }
 
-  /** The process. While it's down, that's what its constructor makes of its disk, without any effect. */
+  /**
+   * Returns the process, for an invariant to inspect. While it's down, this builds a temporary instance from its disk,
+   * whose constructor has no effects.
+   */
   toLookAt(): Process {
     let made = this.instance;
     if (made !== undefined) return made;
@@ -135,7 +141,7 @@ export class Host implements Surroundings {
     }
   }
 
-  // The next two could use `run`. But they run millions of times, and a closure costs a tenth of that.
+  // `receive` and `timeout` could use `run`. But they run millions of times, and a closure costs a tenth of that time.
 
   /** Delivers a message. @throws as `run` does */
   receive(message: unknown, from: ProcessId): void {
@@ -209,15 +215,15 @@ export class Host implements Surroundings {
   }
 
   send(to: ProcessId, message: unknown): void {
-    if (!this.#may('send()')) return;
+    if (!this.#mayAct('send()')) return;
     if (isTooMany(++this.#sends, MAX_SENDS))
       throw this.#tooMany(`sent more than # messages`, MAX_SENDS);
     this.#world.send(this, to, copyPlain(message, 'message'));
-    this.#count();
+    this.#countEffect();
   }
 
   setTimer(timer: string, ms: number): void {
-    if (!this.#may('setTimer()')) return;
+    if (!this.#mayAct('setTimer()')) return;
     if (!Number.isFinite(ms) || ms < 0) {
       throw new RuleBroken(
         `${this.id} called setTimer('${timer}', ${show(ms)}). It needs a number of ms, 0 or more.`,
@@ -227,7 +233,7 @@ export class Host implements Surroundings {
   }
 
   cancelTimer(timer: string): void {
-    if (this.#may('cancelTimer()')) this.#world.cancelTimer(this, timer);
+    if (this.#mayAct('cancelTimer()')) this.#world.cancelTimer(this, timer);
   }
 
   now(): number {
@@ -239,13 +245,14 @@ export class Host implements Surroundings {
   }
 
   note(text: string, about?: unknown): void {
-    if (!this.#may('note()')) return;
+    if (!this.#mayAct('note()')) return;
     this.#world.record(this, 'note', { text: String(text), about: copyPlain(about, 'note') });
   }
 
   /** Adds a note of the engine to the diagram. `notesIn` doesn't list it. */
   remark(text: string, remark: EngineRemark = { kind: 'platform' }): void {
-    if (this.#may('note()')) this.#world.record(this, 'note', { text, about: undefined, remark });
+    if (this.#mayAct('note()'))
+      this.#world.record(this, 'note', { text, about: undefined, remark });
   }
 
   /** Takes a line of console.log, which redirect-console.ts sends here. */
@@ -261,28 +268,28 @@ export class Host implements Surroundings {
         return thawed(this.contents.read(key)) as T | undefined;
       },
       write: (key: string, value: unknown) => {
-        if (!this.#may('disk.write()')) return;
+        if (!this.#mayAct('disk.write()')) return;
         this.contents.write(key, value);
         this.#world.record(this, 'write', { key, value: this.contents.read(key) });
-        this.#count();
+        this.#countEffect();
       },
       append: (key: string, text: string) => {
-        if (!this.#may('disk.append()')) return;
+        if (!this.#mayAct('disk.append()')) return;
         this.contents.append(key, text);
         this.#world.record(this, 'append', { key, text });
-        this.#count();
+        this.#countEffect();
       },
       flush: () => {
-        if (!this.#may('disk.flush()')) return;
+        if (!this.#mayAct('disk.flush()')) return;
         this.#world.flush(this);
         this.contents.flush();
-        this.#count();
+        this.#countEffect();
       },
     });
   }
 
   /** Tells whether an effect counts. @throws RuleBroken if no handler of this process is running */
-  #may(called: string): boolean {
+  #mayAct(called: string): boolean {
     if (!this.#isRunning) {
       throw new RuleBroken(`${this.id}'s this.${called} was called ${OUTSIDE_A_HANDLER}`);
     }
@@ -300,13 +307,16 @@ export class Host implements Surroundings {
     );
   }
 
-  #count(): void {
+  #countEffect(): void {
     this.effects++;
     if (this.crashesAfter?.has(this.effects)) this.hasCrashed = true;
   }
 }
 
-/** A class of its own, so the model checker doesn't copy it, and a process may hand it to an object in a field. */
+/**
+ * The disk has a class of its own, so that the model checker doesn't copy it, and a process may hand it to an object in
+ * one of its fields.
+ */
 class OwnDisk {}
 
 /** Makes a fresh instance. Call it inside `construct`. */
@@ -327,7 +337,7 @@ function refusePromise(returned: PromiseLike<unknown>, handler: string): never {
   );
 }
 
-/** More than any handler needs. Each is an entry of the trace, which a story has to read. */
+/** Limits for one handler, above what any needs. Each call is an entry of the trace, which a report has to read. */
 const MAX_SENDS = 20_000;
 const MAX_ACTS = 30_000;
 const OUTSIDE_A_HANDLER =

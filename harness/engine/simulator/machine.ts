@@ -59,7 +59,7 @@ export class Machine extends Host {
     this.#seed = seed;
   }
 
-  /** Its own clock. It's right until a fault plan changes it. */
+  /** The machine's own clock, which is right until a fault plan changes it. */
   get clock(): DriftingClock {
     this.#clock ??= new DriftingClock();
     return this.#clock;

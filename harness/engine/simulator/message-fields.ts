@@ -1,3 +1,6 @@
+// Validates the messages of an attempt against one example of each type, which the exercise supplies. Types aren't
+// checked at run time, so a misspelt or missing field would otherwise only show much later, as a puzzling violation.
+// This way the error names the field, and points to the line that sent the message.
 import { RuleBroken } from './rule-broken.ts';
 import { show } from './show.ts';
 
@@ -43,7 +46,7 @@ export function inOrder(
   return ordered(fields, first);
 }
 
-/** Most messages already are in order, so they aren't copied. */
+/** Puts a message's fields in the example's order. Most messages already are in order, and aren't copied. */
 function ordered(fields: Fields, example: Fields): Fields {
   if (isOrdered(fields, example)) return fields;
   const copy: Record<string, unknown> = {};
@@ -63,16 +66,18 @@ function isOrdered(fields: Fields, example: Fields): boolean {
 function isLike(fields: Fields, example: Fields): boolean {
   for (const name in example) {
     const own = fields[name];
-    const its = example[name];
-    if (own === undefined ? its !== undefined || !(name in fields) : its === undefined)
+    const expected = example[name];
+    if (own === undefined ? expected !== undefined || !(name in fields) : expected === undefined)
       return false;
-    if (typeof its === 'number' && !isLikeNumber(own, its)) return false;
-    if (isObject(its) && !(isObject(own) && isLike(own, its))) return false;
+    if (typeof expected === 'number' && !isLikeNumber(own, expected)) return false;
+    if (isObject(expected) && !(isObject(own) && isLike(own, expected))) return false;
   }
   return true;
 }
 
-/** Looks at fields inside of fields, too, such as the counter of a version. */
+/**
+ * Throws for the first field that's missing or malformed. It checks nested fields, too, such as a version's counter.
+ */
 function checkFields(whose: string, fields: Fields, examples: readonly Fields[]): void {
   const names = Object.keys(examples[0] as Fields);
   // Text that was spread has a field for each character.
@@ -111,7 +116,7 @@ function checkFields(whose: string, fields: Fields, examples: readonly Fields[])
   }
 }
 
-/** Terms, indexes and counters are never below 0. An example that is says that others may be, too. */
+/** Terms, indexes and counters are never below 0, so a number may only be negative if the example's is. */
 function isLikeNumber(own: unknown, example: number): boolean {
   return Number.isFinite(own) && ((own as number) >= 0 || example < 0);
 }

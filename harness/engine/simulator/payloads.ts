@@ -1,7 +1,9 @@
+// Explains a run that fills the memory. A trace keeps every message, disk write and note, so runaway.ts asks here
+// whether those are to blame, and which kind of them takes most.
 import { count } from './show.ts';
 import { CODES, type Trace } from './trace.ts';
 
-/** If the messages, writes or notes in a trace take more memory than this: a sentence about those that take most. */
+/** Returns a sentence about the largest kind of payload, if a trace's payloads take more than `maxBytes` together. */
 export function excessIn(trace: Trace, maxBytes: number): string | undefined {
   const totals = KINDS.map((kind) => {
     let times = 0;

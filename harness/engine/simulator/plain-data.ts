@@ -1,3 +1,6 @@
+// Copies the values that processes send and store, so that no two processes ever share an object. In exercises, only
+// plain data (roughly what JSON has) may travel. The library also allows "rich" values: Map, Set, Date, bytes and
+// errors.
 import { culprit } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { detailsOf, isLiteral } from './show.ts';
@@ -7,7 +10,7 @@ import { work } from './work.ts';
 /** Whether rich values may travel. Not in exercises, whose messages also go over real sockets. */
 export let allowsRich = false;
 
-/** Unlike a run's settings, this lasts across an `await`. Returns the function that ends it. */
+/** Allows rich values until the returned function is called. Unlike a run's settings, this lasts across an `await`. */
 export function allowRich(): () => void {
   allowsRich = true;
   return () => (allowsRich = false);
@@ -31,7 +34,9 @@ export function copyPlain<T>(value: T, name: string, freezes = true): T {
   );
 }
 
-/** Rich values can't be frozen, so each receiver of one gets a copy of its own. */
+/**
+ * The value to hand to a message's receiver. Rich values can't be frozen, so each receiver gets its own copy of those.
+ */
 export function toDeliver(message: unknown): unknown {
   return richCopies > 0 && changeable.has(message as object) ? tryCopy(message, 0) : message;
 }
@@ -40,7 +45,7 @@ let richCopies = 0;
 /** The results of `copyPlain` that have a rich value inside. */
 const changeable = new WeakSet<object>();
 
-/** A copy that can be changed, of what can travel. Anything else stays as it is. */
+/** Makes a deep copy that isn't frozen. A value that couldn't be a message is returned as it is. */
 export function thawed(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(thawed);
@@ -128,6 +133,7 @@ function tryCopyRich(value: object, depth: number): unknown {
   return last === NOT_PLAIN ? NOT_PLAIN : copy;
 }
 
+/** Explains which part of a value can't be copied. It only runs after `tryCopy` has failed, so it may be slow. */
 function findFault(value: unknown, path: string, above: readonly unknown[]): string | undefined {
   if (typeof value === 'function') return `${path} is a function`;
   if (typeof value === 'symbol') return `${path} is a symbol`;

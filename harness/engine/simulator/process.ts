@@ -1,3 +1,6 @@
+// `Process` is the base class of everything that attendees write. It has no logic of its own: each method passes the
+// call on to the process's `Surroundings`, which is usually its `Host` (host.ts). So the same subclass runs in the
+// simulator, in the model checker and as a real process.
 import type { Disk } from './disk.ts';
 import './forbid-clock-and-random.ts';
 import './forbid-shared-variables.ts';
@@ -107,6 +110,7 @@ export abstract class Process<Message = unknown> {
   }
 }
 
+/** Hands the surroundings from `construct` to the field initializer of the process that's being built. */
 let waiting: Surroundings | undefined;
 
 /** Builds a process, and gives it its surroundings. So subclasses don't need a constructor for them. */

@@ -1,3 +1,5 @@
+// Importing this file redirects `console`. What a handler prints goes into the trace, where a diagram shows it in its
+// place. Other lines go to a listener if one is set, which may keep them for the report of a failure.
 import { inCheck, offer, running } from './running.ts';
 import { show } from './show.ts';
 
@@ -31,7 +33,10 @@ let listener: ((args: readonly unknown[]) => 'taken' | void) | undefined;
 /** Where a listener keeps the lines of the current case: a script, or a generated run. */
 export const printedInCase: string[] = [];
 
-/** A script that tries many inputs calls it before each. Then a failure only shows what that one printed. */
+/**
+ * Forgets the printed lines. A script that tries many inputs calls this before each, so that a failure only shows what
+ * its own input printed.
+ */
 export function beginCase(): void {
   printedInCase.length = 0;
 }

@@ -9,7 +9,7 @@ export class RuleBroken extends Error {
   override readonly name = 'RuleBroken';
   readonly where: string | undefined;
 
-  /** `place` is nowhere if the stack has no line of theirs, only the harness. */
+  /** By default, `where` comes from the stack. Pass 'nowhere' if the stack has no line of the code under test. */
   constructor(sentence: string, place: 'here' | 'nowhere' | { readonly at: string } = 'here') {
     super(sentence);
     const elsewhere = place === 'nowhere' ? undefined : place;

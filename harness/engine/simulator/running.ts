@@ -1,8 +1,12 @@
+// Tracks whether code under test is running, and in which handler or check. The guards against real clocks, randomness
+// and shared variables only apply then, and their errors name the process from here. This file also remembers the first
+// broken rule, so that the code under test can't swallow it with `try … catch`.
+
 /** Which code under test is running now. The guards look at it, and only the functions below change it. */
 const now = {
   /** The name of a handler, or ''. */
   handler: '',
-  /** Runs that handler, or ran the last one. */
+  /** The host that runs that handler, or that ran the last one. */
   host: undefined as { readonly id: string; log(text: string): void } | undefined,
   /** The number of handlers that have begun. */
   handlers: 0,
@@ -29,11 +33,12 @@ export function leaveHandler(): void {
   now.handler = '';
 }
 
-/** For code that was ended from outside, so that no `finally` has run. */
+/** Resets everything, after code was ended from outside, so that no `finally` has run. */
 export function leaveEverything(): void {
   Object.assign(now, { handler: '', check: '', broken: undefined });
 }
 
+/** Runs a function as the check of the guarantee `id`. The empty id lifts the guards, unless a handler is running. */
 export function inCheck<T>(id: string, run: () => T): T {
   const before = now.check;
   now.check = id;
@@ -44,7 +49,7 @@ export function inCheck<T>(id: string, run: () => T): T {
   }
 }
 
-/** The rules only hold in a handler or a check. */
+/** Whether a handler or a check is running. Only then do the guards apply. */
 export function isUnderTest(): boolean {
   return now.handler !== '' || now.check !== '';
 }
@@ -54,14 +59,14 @@ export function keepBroken(error: Error): void {
   if (isUnderTest() && !forgives) now.broken ??= error;
 }
 
-/** For a debugger: what somebody tries in its console mustn't end the run. */
+/** Stops remembering broken rules, because what somebody tries in a debugger's console mustn't end the run. */
 export function forgiveFromNowOn(): void {
   forgives = true;
 }
 
 let forgives = false;
 
-/** For the harness, when it has caught an error and deals with it. */
+/** Forgets the broken rule. The harness calls this when it has caught that error, and deals with it. */
 export function forgetBroken(): void {
   now.broken = undefined;
 }

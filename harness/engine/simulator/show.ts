@@ -1,6 +1,6 @@
 /**
- * Writes plain data as one line of text, the same on every machine: `{ time: 3, process: 'athens' }`.
- * Maps, sets, dates, bytes and errors are shown in full, too, because values are compared by this text.
+ * Writes plain data as one line of text, the same on every machine: `{ time: 3, process: 'athens' }`. Maps, sets,
+ * dates, bytes and errors are shown in full, too, because values are compared by this text.
  */
 export function show(value: unknown): string {
   return write(value, []);

@@ -1,3 +1,7 @@
+// Reads stack traces to find the line that an error message should point to. Most frames belong to the harness or to
+// packages, and are skipped. What's left is either the code under test or one of an exercise's checks, and the
+// functions here tell the two apart, since that decides who is blamed.
+
 /** The line of the code under test that's running. */
 export function here(): string | undefined {
   return whereIn(new Error('here').stack);
@@ -12,8 +16,9 @@ export function whereIn(stack: string | undefined): string | undefined {
 }
 
 /**
- * The place in a method that got an error. If a function outside the classes threw it, that's where the method calls
- * the function: it's often given, and was handed something wrong. `called` is its name then.
+ * Finds the line to blame for an error. If a function outside the classes threw it, that's the line where a method
+ * calls the function, because such functions are often given, and were handed something wrong. `called` is then the
+ * function's name.
  */
 export function blamed(stack: string | undefined): {
   readonly at?: string | undefined;
@@ -67,7 +72,7 @@ export function blamedCheck(stack: string | undefined): string | undefined {
   return framesIn(stack).every(checkLineOf) ? checkLineIn(stack) : undefined;
 }
 
-/** Says that a file in stacks has compiled checks. `find` leads from its lines and columns to their source. */
+/** Registers a file that contains compiled checks. `find` maps its lines and columns to their source. */
 export function declareCompiledChecks(path: string, find: FindLine): void {
   compiledChecks.set(toPath(path), find);
 }
@@ -128,7 +133,9 @@ function toPath(place: string): string {
   return path.replaceAll('\\', '/').replace(/^\/(?=[A-Za-z]:)/, '');
 }
 
-/** On a line of its own. In one expression with the path, a bundler would copy the file next to the bundle. */
+/**
+ * This stays on a line of its own. In one expression with a path, a bundler would copy that file next to the bundle.
+ */
 const url = import.meta.url;
 /** The harness, and what exercises share. If this file moves, so must these, or failures blame the wrong line. */
 const OURS = ['../../', '../../../exercises/shared/'].map((folder) =>

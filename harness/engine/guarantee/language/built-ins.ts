@@ -1,11 +1,12 @@
-// Its guards have to be in place before the built-ins are frozen.
+// Keeps the code under test from changing JavaScript's built-ins, which the tests rely on, too. The most important ones
+// are frozen. Freezing all of them would make V8 slower, and would refuse harmless code, such as a polyfill or a field
+// called `toString`. So the rest are remembered, and compared with their originals afterwards.
+
+// This import installs its guards, which have to be in place before the built-ins are frozen.
 import '../../simulator/forbid-clock-and-random.ts';
 import { fixLocale } from './locale.ts';
 import { supplyBuiltIns } from './supplied.ts';
 import { withholdBuiltIns } from './withheld.ts';
-
-// The tests rely on the same built-ins as the attempt. Freezing all of them would make V8 slower, and would refuse
-// harmless code, such as a polyfill or a field called `toString`. So the rest are only compared with what they were.
 
 /**
  * Makes the built-ins the same on every host. From now on, code that changes a frozen one gets an error at that line, and
@@ -24,7 +25,7 @@ export function protectBuiltIns(): void {
   }
   for (const { prototype } of [Map, Set, String, Number]) Object.freeze(prototype);
   for (const builtIn of [Array, Object, JSON, Math, Date]) Object.freeze(builtIn);
-  originals = watched();
+  originals = recordOriginals();
 }
 
 /** Puts back the built-ins that were replaced. If there was one, it returns a sentence about it. */
@@ -50,7 +51,8 @@ interface Original {
 let originals: readonly Original[] | undefined;
 const { defineProperty } = Reflect;
 
-function watched(): readonly Original[] {
+/** Lists the members of the built-ins that could still be replaced, each with its current descriptor. */
+function recordOriginals(): readonly Original[] {
   const prototypeOf = Object.getPrototypeOf;
   const owners = [
     ...GLOBALS.flatMap((name) => {

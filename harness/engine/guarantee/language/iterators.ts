@@ -1,13 +1,14 @@
+// Polyfills for the iterator helpers, such as `map.values().filter(…)`, which Node 20 lacks. supplied.ts installs them
+// where they're missing, so that an attempt runs on every host. They follow the standard:
+// https://tc39.es/ecma262/#sec-iterator-objects
 import { type ItemCallback, needFunction } from './collections.ts';
-
-// The iterator helpers, which Node 20 lacks: https://tc39.es/ecma262/#sec-iterator-objects
 
 type Source = Iterator<unknown>;
 
 /** What every built-in iterator inherits from. */
 export const ITERATOR_PROTOTYPE: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 
-/** The abstract class. It's a function, because a class can't adopt a prototype that exists. */
+/** The abstract class `Iterator`. It's a function, because a class can't adopt a prototype that exists. */
 export function Iterator(): void {
   if (new.target === undefined || new.target === Iterator)
     throw new TypeError('Abstract class Iterator not directly constructable');
@@ -105,7 +106,10 @@ type Generate = (items: Iterable<unknown>) => Generator<unknown, void>;
 
 const helper = (source: Source, generate: Generate) => new Helper(source, generate(rest(source)));
 
-/** A lazy result. A generator alone wouldn't close its source if it's closed before its first item. */
+/**
+ * The lazy iterator that `map`, `filter` and the like return. A generator alone wouldn't close its source if it's
+ * closed before its first item.
+ */
 class Helper {
   #unstarted: Source | undefined;
   readonly #results: Generator<unknown, void>;
@@ -144,14 +148,14 @@ function search(source: Source, fits: (item: unknown) => unknown): { item: unkno
   return undefined;
 }
 
-/** Passes the callback the number of its earlier calls, too. */
+/** Wraps a callback, so that it also gets the index of each item. */
 function indexed(callback: ItemCallback): (item: unknown) => unknown {
   needFunction(callback);
   let index = 0;
   return (item) => callback(item, index++);
 }
 
-/** Takes an iterable or an iterator, but no string. */
+/** Returns the iterator of an iterable, or the value itself if it's an iterator. Strings are refused. */
 function iteratorOf(value: unknown): Source {
   if (Object(value) !== value) throw new TypeError(`${String(value)} is not an object`);
   return (value as Partial<Iterable<unknown>>)[Symbol.iterator]?.() ?? (value as Source);

@@ -2,6 +2,7 @@ import { offer } from '../../simulator/running.ts';
 
 /** Makes American English the default locale. On a Danish laptop, `localeCompare` would sort 'aa' after 'z'. */
 export function fixLocale(): void {
+  // `offer` returns false if another copy of the harness has already done this.
   if (!offer('locale', LOCALE)) return;
   const { localeCompare } = String.prototype;
   // Sorting calls it often, and a proxy is slow.
@@ -15,6 +16,7 @@ export function fixLocale(): void {
   fixFirstArgument(Intl, Object.getOwnPropertyNames(Intl).filter(takesLocales));
 }
 
+/** Wraps functions or constructors whose first argument is a locale, so that it defaults to `LOCALE`. */
 function fixFirstArgument(owner: object, names: readonly string[]): void {
   const fixed = ([locales, ...others]: unknown[]) => [orDefault(locales), ...others];
   const handler: ProxyHandler<() => unknown> = {

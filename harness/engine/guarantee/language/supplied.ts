@@ -1,8 +1,9 @@
+// Installs polyfills, so that an attempt can use newer built-ins, such as `Set.prototype.union`, on Node 20 as well.
+// withheld.ts removes the other new ones, and so the same code gets the same verdict on every host. core-js has all of
+// these polyfills, but it takes 16 MB on a disk, and 0.1 s to load in each worker.
 import { offer } from '../../simulator/running.ts';
 import { groupInMap, groupInObject, insertingMethods, SET_METHODS } from './collections.ts';
 import { Iterator, ITERATOR_FUNCTIONS, ITERATOR_METHODS, ITERATOR_PROTOTYPE } from './iterators.ts';
-
-// core-js has all of these, but it takes 16 MB on a disk, and 0.1 s to load in each worker.
 
 /** Adds the newer built-ins that attempts may use, where they're missing. Their types are in for-attempts.d.ts. */
 export function supplyBuiltIns(): void {
@@ -56,5 +57,6 @@ const PROMISE_FUNCTIONS = {
   },
 };
 
-// Each attempt calls it first. Importing it adds nothing, so the library leaves other projects' built-ins alone.
+// Each instrumented attempt begins by calling this function. Importing this file installs nothing, so the library
+// leaves other projects' built-ins alone.
 offer('supply', supplyBuiltIns);

@@ -1,9 +1,11 @@
+// Hides the built-ins that only newer hosts have. Otherwise an attempt could pass on its author's machine, and fail on
+// a grader's Node 20. The exceptions are those that supplied.ts provides everywhere.
 import { offer } from '../../simulator/running.ts';
 import { supplied } from './supplied.ts';
 
 /**
- * Removes the members of built-ins that Node 20 lacks, unless we supply them. So a call of one fails alike everywhere,
- * with its name and line, and code that looks for one first takes the same path everywhere.
+ * Removes the members of built-ins that Node 20 lacks, unless we supply them. So calling such a member fails in the
+ * same way everywhere, with its name and line, and code that first tests for it takes the same path everywhere.
  */
 export function withholdBuiltIns(): void {
   const added = supplied();
@@ -25,7 +27,8 @@ function notDefined(_: object, name: string): never {
   throw new ReferenceError(`${name} is not defined`);
 }
 
-// An attempt looks here for a global that only some hosts have (harness/attempt/portable.ts).
+// If an attempt uses a global that only some hosts have, harness/attempt/portable.ts redirects it to this object, where
+// every access throws.
 offer('absent', new Proxy({}, { get: notDefined, set: notDefined }));
 
 /** The members in Node 20. Constants can't be removed, and legacy names with _ or $ stay, so neither is listed. */

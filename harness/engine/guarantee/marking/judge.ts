@@ -31,11 +31,11 @@ import type { Verdict } from '../verdict.ts';
 export interface JudgeOptions extends SearchOptions {
   /** The seed of the generated runs. Default: the same for everyone. */
   readonly seed?: number | undefined;
-  /** Plays only so many of each kind of random walk in an example. Default: all. */
+  /** The most random walks of each kind that an example plays. Default: all. */
   readonly maxWalks?: number | undefined;
   /** Returns the counterexample's trace, too. It can be ten thousand entries long. */
   readonly trace?: boolean | undefined;
-  /** Gets that trace from a replay. Otherwise the traces of all runs are kept, and a project has thousands. */
+  /** Gets the trace by replaying one run. Otherwise the traces of all runs are kept, and a project has thousands. */
   readonly tracesReplay?: boolean | undefined;
   /** Plays only the first script, or a few generated cases. If that passes, the picture is its first short run with a message. */
   readonly onlyGoodRun?: boolean | undefined;
@@ -57,7 +57,7 @@ export interface FailingRun
     Pick<Finding, 'trace' | 'marks'>,
     Partial<Pick<Finding, 'how' | 'sentence'>>,
     Pick<Outcome, 'line'> {
-  /** Plays it once more, and each handler once. Returns the new trace. */
+  /** Replays the run, calling each handler only once. Returns the new trace. */
   readonly play: () => Trace | undefined;
 }
 
@@ -84,7 +84,7 @@ export interface Outcome {
   readonly consequence?:
     | Pick<Outcome, 'id' | 'story' | 'parts' | 'picture' | 'explored' | 'foundBy'>
     | undefined;
-  /** For such a counterexample: how to play it again. */
+  /** If this outcome comes from a `consequence`: the guarantee and the options that replay its counterexample. */
   readonly foundBy?:
     | (Pick<Outcome, 'id' | 'failing'> & { readonly onlyInvariant: string })
     | undefined;
@@ -124,7 +124,7 @@ export interface Outcome {
   readonly recording?: Recording | undefined;
   /** The counterexample, or a passing run. It's only there if the options ask for one. */
   readonly picture: { readonly sentence: string; readonly trace: TraceData } | undefined;
-  /** A failure under load has this, and no `picture`. */
+  /** The chart of a failure under load, which has no `picture`. */
   readonly chart?: Chart | undefined;
   /** If it holds: what its check passed to `achieves`. */
   readonly achieved?: Achievement | undefined;
@@ -254,11 +254,15 @@ export function judge(guarantee: Guarantee, options: JudgeOptions = {}): Outcome
   };
 }
 
-/** Code that never ends, or breaks a rule of the exercise, may have passed the fixed examples only that way. */
+/**
+ * Whether a failure rules out partial credit. Code that never ends, or breaks a rule of the exercise, may have passed
+ * the fixed examples only that way.
+ */
 function forfeitsCredit(failure: RunFailure | undefined): boolean {
   return failure?.ranAway === true || (failure?.how === 'violated' && failure.rule !== undefined);
 }
 
+/** Plays only the first script, or a few generated cases, to get a picture of a passing run (`onlyGoodRun`). */
 function judgeFirstCase(guarantee: Guarantee, options: JudgeOptions): Outcome {
   const { check } = guarantee;
   const first = check.kind === 'once' ? { ...check, scripts: check.scripts.slice(0, 1) } : check;
@@ -302,8 +306,8 @@ function fillInStateChanges(trace: Trace | undefined, play: () => Trace | undefi
 }
 
 /**
- * The model checker stops at the first invariant that breaks, which is a premise of the one that people care about. This
- * searches again, for a run that goes on until that one breaks, too.
+ * The model checker stops at the first invariant that breaks, which is often only a premise of the exercise's main
+ * safety property. This searches again, for a run that goes on until the main property breaks, too.
  */
 function consequenceOf(
   guarantee: Guarantee,

@@ -15,7 +15,7 @@ export const GRADING_POLICY = [
 /** The points of an attempt for a whole exercise, by `GRADING_POLICY`. */
 export interface Mark {
   readonly points: number;
-  /** Why they aren't the sum of the guarantees that pass, if they aren't. */
+  /** Sentences that explain the points, if those differ from the sum of the guarantees that pass. */
   readonly why: readonly string[];
   /** The id of the guarantee whose invariant broke, if one did. Only a cap makes that cost extra points. */
   readonly unsafe?: string | undefined;

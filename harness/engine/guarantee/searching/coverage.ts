@@ -1,4 +1,5 @@
-// Whether a search got into the situations that its guarantee `covers`.
+// Checks a search's coverage. A guarantee lists in `covers` the situations that really test it, such as a lost message,
+// each with the percentage of runs that must reach it. Without that, a search could pass by testing nothing.
 import { type RunFailure, withoutRun } from '../failure.ts';
 
 /** The error for a situation that a check reports, and that its guarantee doesn't list. */
@@ -12,7 +13,7 @@ export function undeclared(
   return withoutRun('error', `The check covers '${name}', but ${id} doesn't declare that.`);
 }
 
-/** Every run passed, but the coverage is too low. That isn't a pass. */
+/** Returns a "not decided" failure if too few of the runs reached one of the situations. `counts` has their numbers. */
 export function notCovered(
   covers: Readonly<Record<string, number>>,
   counts: Readonly<Record<string, number>>,

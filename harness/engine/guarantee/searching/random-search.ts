@@ -1,3 +1,6 @@
+// Drives a property-based search, for search.ts and for the library. The runs come from fast-check, or from a generator
+// that chooses and shrinks its own (`ChosenRuns`). Either way, `RandomSearch` keeps the latest failing run, limits the
+// effort of shrinking, and doesn't let shrinking drift to another kind of failure.
 import fc from 'fast-check';
 import type { RunFailure } from '../failure.ts';
 
@@ -12,7 +15,10 @@ export interface FoundFailure {
   readonly failure: RunFailure;
 }
 
-/** Yields the runs to try, and is told of each that's the shortest failing run so far. */
+/**
+ * Yields the runs to try. A `yield` returns the run's failure if that run is now the shortest counterexample, and
+ * otherwise undefined.
+ */
 export type ChosenRuns = Generator<
   readonly [GeneratedLists, runSeed: number],
   void,
@@ -31,7 +37,7 @@ export class RandomSearch {
     this.#shrinksLeft = shrinks ? MAX_SHRINKS : -1;
   }
 
-  /** @throws what the generator throws */
+  /** Lets fast-check generate runs, and shrink the first that fails. @throws what the generator throws */
   run(
     runs: fc.Arbitrary<GeneratedLists>,
     options: { seed: number; numRuns: number; examples?: [GeneratedLists, runSeed: number][] },
@@ -43,7 +49,7 @@ export class RandomSearch {
     );
   }
 
-  /** Plays runs that a plan chooses and shrinks by itself. */
+  /** Plays the runs that a generator, such as the fuzzing plan, chooses and shrinks by itself. */
   follow(runs: ChosenRuns, play: Play<RunFailure | undefined>): void {
     for (let next = runs.next(); !next.done && !this.#isOver();)
       next = runs.next(this.#keep(...next.value, play(...next.value)));
@@ -64,7 +70,9 @@ export class RandomSearch {
     return this.found !== undefined && this.#shrinksLeft < 0;
   }
 
-  /** Returns the failure if its run is the shortest failing one now. */
+  /**
+   * Records a failing run as the shortest so far, and returns its failure. Returns undefined if the run doesn't count.
+   */
   #keep(
     values: GeneratedLists,
     runSeed: number,
@@ -84,7 +92,7 @@ export class RandomSearch {
 }
 
 export const RUN_SEEDS = fc.noShrink(fc.integer());
-/** After so many attempts, the shortest schedule so far is good enough. */
+/** After this many tries at shrinking, the shortest schedule so far is good enough. */
 const MAX_SHRINKS = 1_000;
-/** An error's line says more than its schedule. Code that runs away isn't even tried a second time. */
+/** A thrown error is shrunk less, because its line says more than its schedule. An endless loop isn't shrunk at all. */
 const MAX_ERROR_SHRINKS = 100;

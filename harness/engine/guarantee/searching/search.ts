@@ -205,7 +205,7 @@ function tryReplay(
   return { ...result, schedule: scheduleOf(check, result.failure, replay), failing: replay };
 }
 
-/** Only the script that fails is played again. */
+/** Plays an example's scripts, or the one with the index `only`. Only a script that fails is played again. */
 function tryScripts(id: string, scripts: readonly (() => unknown)[], only?: number): SearchResult {
   let last: () => unknown = () => {};
   const play = (script: () => unknown) => {
@@ -222,7 +222,7 @@ function tryScripts(id: string, scripts: readonly (() => unknown)[], only?: numb
   return { failure: withStateChanges(failure, rerun), rerun, script };
 }
 
-/** Plays the one run that an earlier search has found. */
+/** Replays the path that the model checker has found in an earlier search. */
 function tryRoute(guarantee: Guarantee, route: Route): SearchResult {
   let run: ReturnType<typeof followRoute> | undefined;
   const rerun = (): RunFailure | undefined => {
@@ -258,6 +258,7 @@ function failureAt({ by, trace, mark }: Thrown & { readonly trace: Trace }): Run
   return { ...broken, trace, marks: broken.trace === trace ? broken.marks : [mark] };
 }
 
+/** Model-checks a guarantee's systems in order, until one fails. Those in `searched` are known to hold. */
 function tryModelChecking(
   { id, covers }: Guarantee,
   { explorations }: Extract<Check, { kind: 'explored' }>,
@@ -322,6 +323,7 @@ function tryModelChecking(
   return { failure, covered, explored, tried, rerun };
 }
 
+/** Plays one property's examples and generated runs, counts their coverage, and shrinks the first failure. */
 function tryGenerated(
   { covers, id, runs: usualRuns }: Guarantee,
   check: GivenCheck,
@@ -345,7 +347,7 @@ function tryGenerated(
 
   const stuck: [GeneratedLists, runSeed: number][] = [];
   let firstFailing: number | undefined;
-  /** It's reported if code that isn't deterministic passes the replay. */
+  /** The first stuck run's failure. It's reported if code that isn't deterministic passes the replay. */
   let firstStuck: RunFailure | undefined;
 
   const replay = (values: GeneratedLists, runSeed: number): RunFailure | undefined =>
@@ -387,7 +389,7 @@ function tryGenerated(
     fatalFailure = classifyFailure(error);
   }
 
-  // The same bug tells the same story, no matter which run found it.
+  // Try the counterexample with the usual seed, so that a bug gets the same report whichever run found it.
   if (searching.found) searching.passes(searching.found.values, USUAL_SEED, play);
   const last = searching.found;
   const failing =
@@ -412,6 +414,7 @@ function tryGenerated(
   };
 }
 
+/** Describes a counterexample's lists for the report: each one's length before shrinking, and its items after. */
 export function scheduleOf(
   check: Pick<GivenCheck, 'lists' | 'listsOf'>,
   failure: RunFailure | undefined,

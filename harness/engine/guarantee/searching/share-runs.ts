@@ -3,7 +3,10 @@ import { recordSlip } from '../../slips/slips.ts';
 import type { GivenCheck } from '../given.ts';
 import type { Guarantee } from '../guarantee.ts';
 
-/** For each check: its number of runs, or undefined for its usual one. Checks with a budget share `askedRuns`. */
+/**
+ * Returns the number of runs for each check, or undefined where its usual number applies. Checks that have a budget of
+ * their own (`runs`) divide `askedRuns` among them, in proportion to those budgets.
+ */
 export function shareRuns(
   { statedRuns }: Guarantee,
   parts: readonly GivenCheck[],

@@ -48,7 +48,10 @@ export function deliveryName({
   return `${process} → ${to}: ${label}`;
 }
 
-/** Other transitions that a name may mean: the model checker also crashes in the middle of a step, and with any loss. */
+/**
+ * Lists the variants of a transition that a stored name may mean: the model checker also crashes a process in the
+ * middle of a step, and with any kind of disk loss.
+ */
 export function crashVariants(transition: Transition, name: string): readonly Transition[] {
   const losses = Object.keys(DISK_LOSS_SUFFIXES) as DiskLoss[];
   if (transition.kind === 'crash') return losses.map((loss) => ({ ...transition, loss }));

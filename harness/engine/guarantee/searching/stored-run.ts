@@ -1,4 +1,5 @@
-// Files, tokens and links keep a run as JSON. This says which runs they can keep, and when a replay of one counts.
+// A failing run is stored as JSON in files, tokens and links, so that it can be shown again without a search. This file
+// decides which runs can be stored that way, and whether a replay still counts after the tests have changed.
 import type { Outcome } from '../marking/judge.ts';
 import type { Failing } from './search.ts';
 

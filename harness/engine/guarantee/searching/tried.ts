@@ -1,3 +1,5 @@
+// Describes the bounds of a model check that found nothing: how many states it tried, with how many faults, and which
+// timers never fired. A pass says nothing beyond those bounds, so screens show them next to it.
 import { limitsOf } from '../../model-checker/budgets.ts';
 import type { Budgets } from '../../model-checker/exploration.ts';
 import { count } from '../../simulator/show.ts';
@@ -16,8 +18,8 @@ export function whatWasTried(
   timers: FiredTimers,
 ): string {
   const most = (budget: keyof Budgets) => Math.max(...models.map((each) => limitsOf(each)[budget]));
-  const budgets = WORDS.filter(([budget]) => budget !== 'loses' || most(budget) > 0);
-  const told = budgets.map(([budget, one, many]) => {
+  const budgets = BUDGET_NOUNS.filter(([budget]) => budget !== 'loses' || most(budget) > 0);
+  const phrases = budgets.map(([budget, one, many]) => {
     const n = most(budget);
     return n === Infinity
       ? `any number of ${many}`
@@ -28,10 +30,10 @@ export function whatWasTried(
   const others = idle.length > 1 ? `, or ${idle.length - 1} more` : '';
   const never =
     idle.length === 0 ? '' : ` These bounds never let the timer ${idle[0]} fire${others}.`;
-  return `${all ? 'all' : 'the first'} ${count(states)} states${where}, with ${told.slice(0, -1).join(', ')} and ${told.at(-1)}.${never}`;
+  return `${all ? 'all' : 'the first'} ${count(states)} states${where}, with ${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1)}.${never}`;
 }
 
-const WORDS = [
+const BUDGET_NOUNS = [
   ['loses', 'lost message', 'lost messages'],
   ['crashes', 'crash', 'crashes'],
   ['copies', 'repeat', 'repeats'],

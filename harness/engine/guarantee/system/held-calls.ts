@@ -1,7 +1,7 @@
 // Times the calls of an "aimed storm": a random run with a few faults, whose calls are aimed at the moments when
 // processes may disagree, such as the end of an outage. A bug like a stale read only shows if a call comes just then,
 // and random times seldom hit that window. So the generated calls are held back until the fault injector
-// (faults/ambush.ts) asks for some.
+// (faults/aimed-faults.ts) asks for some.
 import type { CallSelection } from '../../faults/aimed-faults.ts';
 import type { Draw } from '../../faults/lists.ts';
 import type { Storm } from '../../faults/storm.ts';

@@ -1,4 +1,5 @@
-// What an invariant can observe of a run besides its calls. Unlike a process's fields, no crash wipes it.
+// `messagesIn` and `notesIn` let an invariant see the messages and notes of a run, which no crash wipes, unlike a
+// process's fields. The invariant only gets the history of calls, so a WeakMap leads from that history to the trace.
 import type { Operation } from '../../linearizability/history.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { CODES, type Trace, type TraceEvent } from '../../simulator/trace.ts';
@@ -48,7 +49,7 @@ export function breakingMessage(
   return last;
 }
 
-/** Says which run a history belongs to. */
+/** Links a history to the trace of its run, so that `messagesIn` and `notesIn` work on it. */
 export function observe(history: readonly Operation[], trace: Trace): void {
   observations.set(history, { trace, entriesRead: 0, messages: [], notes: [] });
 }
@@ -62,7 +63,9 @@ interface Observations {
 
 const observations = new WeakMap<object, Observations>();
 
-/** An invariant asks after every step, so this only reads the entries that are new. */
+/**
+ * Collects a run's messages and notes. An invariant asks after every step, so this only reads the new trace entries.
+ */
 function catchUp(history: readonly Operation[]): Observations {
   const seen = observations.get(history);
   if (seen === undefined)

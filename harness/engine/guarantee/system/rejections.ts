@@ -1,3 +1,6 @@
+// Applies a system's `mayReject`, which says with which errors a call may fail. Node's `fetch` has two errors for a
+// broken connection: "fetch failed" before the headers, and "terminated" within the body. People tend to allow only the
+// first, so most of this file rewrites the second into it, even where it's wrapped in other errors.
 import { isBug } from './bugs.ts';
 import type { AnySystem } from '../system.ts';
 
@@ -28,7 +31,10 @@ function asFetchFailed(error: unknown, outer: readonly unknown[] = []): unknown 
   });
 }
 
-/** Node's own error, or one that quotes its message and has dropped the cause. A malformed body is neither. */
+/**
+ * Whether the connection broke within a body. The error is Node's own, or one that quotes its message and has dropped
+ * the cause. A malformed body doesn't count.
+ */
 function tellsOfBrokenBody({ name, message, cause }: Error): boolean {
   const isOwn = name === 'TypeError' && message === 'terminated';
   if (!isOwn && !/(: |\()terminated\)?$/.test(message)) return false;

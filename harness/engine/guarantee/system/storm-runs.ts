@@ -3,9 +3,9 @@
 // miss. The faults are recorded, so a failing storm is replayed and shrunk as two plain lists, its calls and its
 // faults.
 //
-// The nemesis has one of three tactics:
+// The nemesis has one of three strategies:
 // - By default, it injects many faults, again and again at the same kinds of step (`Habits`).
-// - After `aim()`, it injects a few, and times the calls for moments when processes may disagree (`Ambush`).
+// - After `aim()`, it injects a few, and times the calls for moments when processes may disagree (`AimedFaults`).
 // - After `strikeQuorums()`, it lets each broadcast reach only a bare majority (`BareMajorities`).
 import fc from 'fast-check';
 import { AimedFaults } from '../../faults/aimed-faults.ts';
@@ -53,9 +53,9 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
     | undefined;
   /** The sums over all storms so far, on top of a first guess. They predict how much virtual time a step takes. */
   readonly #total = { ms: 1_000, steps: 100, storms: 1 };
-  /** Counts which kinds of step are rare. Setting it selects the tactic `Ambush`. */
-  #census: StepFrequency | undefined;
-  /** The processes that form quorums. Setting them selects the tactic `BareMajorities`. */
+  /** Counts which kinds of step are rare. Setting it selects the strategy `AimedFaults`. */
+  #stepFrequency: StepFrequency | undefined;
+  /** The processes that form quorums. Setting them selects the strategy `BareMajorities`. */
   #replicas: readonly string[] | undefined;
 
   constructor(
@@ -73,7 +73,7 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
 
   /** Switches to aimed storms, whose first run also chooses and records the times of the calls. */
   aim(): void {
-    this.#census = new StepFrequency();
+    this.#stepFrequency = new StepFrequency();
   }
 
   /** Switches to quorum storms, in which a broadcast reaches only a bare majority of the replicas. */
@@ -85,7 +85,7 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
     const draw = drawWith((min, max) => random.nextInt(min, max));
     if (this.#replicas)
       return this.#generateStretched(random, draw, QUORUM_STEPS, draw.pick([1, 2, 4]));
-    if (this.#census) return this.#generateAimed(random, draw);
+    if (this.#stepFrequency) return this.#generateAimed(random, draw);
     const isCheap = this.#total.steps < CHEAP_STEPS * this.#total.storms;
     const steps = draw.chance(isCheap ? 3 : 24) ? MANY_STEPS : FEW_STEPS;
     const maxStretch = Math.ceil(
@@ -156,12 +156,12 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
     const replicas = this.#replicas;
     if (replicas)
       return new Nemesis(world, options, new BareMajorities(world, { ...options, replicas }));
-    if (held && this.#census) {
-      const isRare = this.#census.addRun(world.trace);
+    if (held && this.#stepFrequency) {
+      const isRare = this.#stepFrequency.addRun(world.trace);
       const aim = held.releaseSome.bind(held);
       const usualSteps = this.#total.steps / this.#total.storms;
-      const ambush = new AimedFaults(world, { ...options, cluster, usualSteps, isRare, aim });
-      return new Nemesis(world, options, ambush);
+      const aimedFaults = new AimedFaults(world, { ...options, cluster, usualSteps, isRare, aim });
+      return new Nemesis(world, options, aimedFaults);
     }
     const usualMs = this.#total.ms / this.#total.storms;
     const habits = new Habits(world, {
@@ -255,7 +255,7 @@ function* simplifyCalls(
   return withTimes(best.value);
 }
 
-/** A process only stays down in a counterexample if a restart at once would mend the run. */
+/** Tries an immediate restart after each permanent crash, so that only processes that have to stay down do so. */
 function* addRestarts(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
   let faults = plan;
   for (const [i, fault] of plan.entries()) {
@@ -266,7 +266,7 @@ function* addRestarts(calls: Calls, plan: FaultPlan): Shrinking<FaultPlan> {
   return faults;
 }
 
-/** Several outages in a row often do what one long one does. */
+/** Tries to replace consecutive faults by one long one, since several outages in a row often have the same effect. */
 function* mergeFaults(calls: Calls, plan: FaultPlan, maxFaultMs: number): Shrinking<FaultPlan> {
   let faults = plan;
   for (let i = 0; i < faults.length; i++) {

@@ -41,7 +41,7 @@ export interface Pacer {
   step(hasOpenCall: boolean): boolean;
   /** Gives `eventually` more time, or returns false. */
   extend(): boolean;
-  /** Is handed the function that adds a call while the run goes on. */
+  /** Gives the pacer a function with which it can add calls while the run goes on. */
   connect?(addCall: (call: TimedCall) => void): void;
 }
 

@@ -1,3 +1,6 @@
+// Imports an attendee's file on behalf of a test file. A syntax error or a missing export mustn't keep the test file
+// from loading, because then no guarantee would get a verdict. So such an error is put off until a check uses the
+// export.
 import { putUnderTest } from '../../simulator/under-test.ts';
 import { protectBuiltIns, restoreBuiltIns } from '../language/built-ins.ts';
 
@@ -13,7 +16,10 @@ export class CannotLoad extends Error {
   }
 }
 
-/** A `CannotLoad` for another thread. Only its message crosses over, inside other text, so it's delimited. */
+/**
+ * Encodes a `CannotLoad` for another thread. Only an error's message crosses over, inside other text, so the data
+ * stands between two invisible marks, where `markedIn` finds it.
+ */
 export function cannotLoad(sentence: string, where: string): Error {
   return new Error(`${MARK}${JSON.stringify([sentence, where])}${MARK}`);
 }

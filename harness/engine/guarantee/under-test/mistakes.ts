@@ -1,3 +1,6 @@
+// The format in which an exercise lists wrong and right variants of its solution, each as a few textual edits. `verify`
+// applies them to test the tests (mutation testing): a guarantee must catch each mistake, and every other right answer
+// must pass. Instructors and tours also use the mistakes, to show what a rule is for.
 import { withoutMarks } from './stub-marks.ts';
 
 /** One textual change: a piece of the solution that occurs exactly once, and its replacement. */
@@ -8,19 +11,21 @@ export interface Mistake {
   readonly edit: Edit | readonly Edit[];
   /** The id of the guarantee that catches it. */
   readonly breaks: string;
-  /** The brief promises that all others hold. */
+  /** Set if the brief promises that all other guarantees still hold with this mistake. */
   readonly breaksNoOther?: true;
   /** The guarantees that still have to hold, because everybody's code is like this at some step of the brief. */
   readonly keeps?: readonly string[];
   /** The lesson for the attendee, in a sentence or two. */
   readonly lesson: string;
-  /** Most rooms make it, or it broke real systems. `npm run mistake` lists these first. */
+  /**
+   * Set if somebody in most classes makes this mistake, or it broke real systems. `npm run mistake` lists these first.
+   */
   readonly classic?: true;
   /** For a classic that can't violate the main property at the top of the test file: why not. */
   readonly sparesOpening?: string;
   /** A question for attendees whose code is green: which guarantee does this change break? */
   readonly bet?: string;
-  /** All that it takes to notice it, if no schedule can show it: `a crash between two lines`. */
+  /** What it would take to notice the mistake, if no schedule can show it: `a crash between two lines`. */
   readonly needs?: string;
   /** Lets people break the exercise's tour by hand, with this mistake in the code. */
   readonly switch?: Switch;
@@ -83,7 +88,7 @@ export function alsoRight(...all: readonly OtherAnswer[]): readonly OtherAnswer[
   return all;
 }
 
-/** Its differences, by name. They're judged together, because that takes a fraction of the time. */
+/** Another right answer's edits, by name. They're applied and judged together, which takes a fraction of the time. */
 export type OtherAnswer = Readonly<Record<string, Edit | readonly Edit[]>>;
 
 /** The source with a mistake in it. @throws Error unless each edit applies exactly once. */

@@ -1,3 +1,5 @@
+// A stub calls `todo()` wherever the attendee has to write something. The error that it throws gives a guarantee the
+// verdict "to do", so that unwritten code isn't reported as wrong.
 import { forgetBroken, keepBroken } from '../../simulator/running.ts';
 import { settings, withSettings } from '../../simulator/run-settings.ts';
 
@@ -27,7 +29,9 @@ export function todo(step: string, what: string): never {
   throw new ToDo(step, what);
 }
 
-/** For a check that can do without a later step: whether it got through, or reached a step that isn't written yet. */
+/**
+ * Runs a part of a check that needs a later step. Returns false, instead of throwing, if that step isn't written yet.
+ */
 export function isWritten(check: () => void): boolean {
   try {
     withSettings({ skipsTodo: false }, check);
