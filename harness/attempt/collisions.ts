@@ -1,3 +1,6 @@
+// Warns of a member that accidentally takes a name which is in use, such as a helper called `start` or a field called
+// `send`. JavaScript silently overrides the other member, and the failure that follows looks unrelated. This works on
+// the words of scanner.ts, without a parser.
 import { type DeclarationWords, split } from './outline.ts';
 import { wordsIn } from './scanner.ts';
 import { isTooOdd } from './steps.ts';
@@ -40,7 +43,9 @@ interface Member {
   readonly rest: string;
 }
 
-/** @param family the members of its class, and of the file's classes that it extends */
+/**
+ * The advice for one member, if it collides. `family` has the members of its class and of its base classes in the file.
+ */
 function adviceFor(member: Member, family: readonly Member[]): string | undefined {
   const { owner, name, kind, modifiers, rest } = member;
   const namesakes = family.filter((it) => it.name === name && it !== member);
@@ -63,7 +68,9 @@ function adviceFor(member: Member, family: readonly Member[]): string | undefine
   return `your ${kind} '${name}' hides the '${name}' that ${owner} inherits from ${inherited?.owner ?? 'Process'}. ${rename}.`;
 }
 
-/** None for what can't hide anything, such as a static member or a signature without a body. */
+/**
+ * The members that a declaration adds. One that can't hide anything, such as a static member or a signature, adds none.
+ */
 function memberOf(part: DeclarationWords): readonly Member[] {
   const { owner, words } = part;
   if (owner === undefined) return [];

@@ -1,3 +1,6 @@
+// Instruments an attempt, so that an endless loop or recursion ends in an error with its line, and not in a hanging
+// worker. The inserted calls are `$turn` for each pass of a loop, `$call` for each call of a function that may repeat,
+// and `$grew` for a value that may have become larger. instrument.ts binds those names.
 import type MagicString from 'magic-string';
 import { onCycles } from './cycles.ts';
 import { type Node, visit } from './syntax.ts';
@@ -73,6 +76,7 @@ function watchGrowth(text: MagicString, expression: Node): void {
   if (/^[\w$.]+$/.test(value)) text.appendLeft(expression.end, `,$grew(${value})`);
 }
 
+/** The variable or field that an expression may make larger, if there is one. */
 function grownBy(expression: Node): Node | undefined {
   const { type, operator, left, right, callee } = expression;
   let grows = false;
@@ -108,7 +112,7 @@ function lastName(node: unknown): unknown {
   return (((node as Node | undefined)?.property ?? node) as Node | undefined)?.name;
 }
 
-/** Abstract methods have no body. */
+/** Whether a node is a function with a body. Abstract methods have none. */
 function isFunction({ params, body }: Node): boolean {
   return params !== undefined && body !== undefined && body !== null;
 }

@@ -1,3 +1,7 @@
+// Turns an attempt's TypeScript into JavaScript, in Node and in a browser, without a compiler. It parses the file with
+// acorn, and `Eraser` overwrites each piece of type syntax with spaces. Most of the special cases are places where
+// spaces alone would change the meaning, usually through automatic semicolon insertion. translate.ts deals with the
+// syntax that needs code of its own.
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { type Options, Parser, type TokenType, tokTypes } from 'acorn';
 import { type Extensible, indexed } from './parser.ts';
@@ -37,7 +41,7 @@ function erased(code: string): Eraser {
   return eraser;
 }
 
-/** It's no SyntaxError, so the parser doesn't backtrack. */
+/** Too many `<T>(…)` are nested to parse in time. This is no SyntaxError, so that the parser doesn't backtrack. */
 export class TooDeep extends Error {
   readonly pos: number;
 
@@ -62,6 +66,10 @@ interface WithTypes {
   tryParse(read: unknown): unknown;
 }
 
+/**
+ * acorn with its TypeScript plugin, changed to tolerate type errors, to bound its backtracking, and to blame the right
+ * place.
+ */
 class TypeScriptParser extends indexed(
   Parser.extend(tsPlugin()) as unknown as Extensible<WithTypes>,
 ) {
@@ -131,7 +139,9 @@ const OPTIONS: Options = {
   preserveParens: true,
 };
 
-/** Where one of these is an error in JavaScript, too, it's still there after erasing. */
+/**
+ * The parser's complaints that are ignored. Where one is an error in JavaScript, too, the second parser still finds it.
+ */
 const TYPE_ERRORS =
   /modifier|abstract|ambient|accessor|already been declared|is not defined|required element|cannot be optional|on a constructor|cast in parameter/i;
 
@@ -342,7 +352,7 @@ function uncast(node: Node): Node {
   return node.type.startsWith('TS') ? uncast(node.expression as Node) : node;
 }
 
-/** Those that bind more tightly than `as`, from the weakest to the strongest. */
+/** The operators that bind more tightly than `as`, from the weakest to the strongest. */
 const OPERATORS: readonly unknown[][] = [['<<', '>>', '>>>'], ['+', '-'], ['*', '/', '%'], ['**']];
 
 const TYPES = new Set([
@@ -358,7 +368,7 @@ const ENDS_WITH_SEMICOLON = new Set([
   'ExportDefaultDeclaration',
   'PropertyDefinition',
 ]);
-/** For each kind of node, the field that has its delicate expression. */
+/** For each kind of node, the field whose expression can begin with neither a brace nor a line break. */
 const DELICATE = new Map([
   ['ArrowFunctionExpression', 'body'],
   ['ExpressionStatement', 'expression'],

@@ -1,3 +1,6 @@
+// Explains why an attendee's file can't be parsed, if the cause is a tool and not a typo: a word processor's format,
+// git's conflict markers, or curly quotes from a chat. The parser would only say "Unexpected character", so each flaw
+// comes with a remedy.
 import { blanked, INVISIBLE, nameOfCharacter, oddCharactersIn } from './odd-characters.ts';
 import { place } from './syntax.ts';
 
@@ -64,7 +67,9 @@ export function tooDeepAt(code: string): number | undefined {
   return undefined;
 }
 
-/** In brackets. The parser runs out of stack at about 500, and later with other kinds of nesting. */
+/**
+ * The deepest nesting of brackets. The parser runs out of stack at about 500, and later with other kinds of nesting.
+ */
 export const MAX_DEPTH = 300;
 
 function remedyFor(character: string): string {

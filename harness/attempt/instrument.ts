@@ -1,3 +1,5 @@
+// Rewrites an attempt's JavaScript before it runs, and refuses what the simulator couldn't control or replay. load.ts
+// calls this after the types are erased. The edits add no line, so that a stack still points to the attendee's lines.
 import MagicString from 'magic-string';
 import { cannotLoad } from '../engine/guarantee/under-test/attempted.ts';
 import { countWork } from './count-work.ts';
@@ -42,6 +44,7 @@ export function instrument(
   return text;
 }
 
+/** Binds the names that the inserted code calls to the guards that the simulator has published as globals. */
 const GUARDS = [
   ...['turn', 'call', 'grew', 'absent'].map(
     (name) => `const $${name} = globalThis[Symbol.for('kata.${name}')];`,

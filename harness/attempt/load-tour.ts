@@ -24,11 +24,12 @@ export interface TourOnPage {
   readonly switches?: readonly SwitchOnPage[] | undefined;
 }
 
-/** Whether there's something to watch before the attempt is green. A project without a tour has nothing. */
+/** Whether an exercise has a recorded run to watch before the attempt is green. A project without a tour has none. */
 export function isRecorded(run: TourOnPage | GoodRun): boolean {
   return 'script' in run || run.trace !== undefined;
 }
 
+/** A rule that a viewer can switch off in a tour, to try to break the program without it. */
 export interface SwitchOnPage extends Switch {
   /** What takes the rule out of the solution. */
   readonly edit?: Mistake['edit'] | undefined;
@@ -53,7 +54,7 @@ export interface TourJob {
 }
 
 export interface TourResult extends PlayedTour {
-  /** If the detour has broken the edited attempt. */
+  /** The same moves without the rule and with it, if the detour has broken the edited attempt. */
   readonly replays?: Replays;
 }
 

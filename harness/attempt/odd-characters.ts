@@ -1,8 +1,12 @@
+// Finds and names the characters that get into code by copying and pasting, such as curly quotes and zero-width spaces.
+// flaws.ts turns them into advice. `blanked` tells code from comments and strings without a parser, because such a file
+// usually doesn't parse.
+
 /** A character that an editor, a chat or a PDF may have put into the code. Comments can have any. */
 export interface OddCharacter {
   readonly character: string;
   readonly offset: number;
-  /** No parser accepts it there. Otherwise it's invisible, and makes a name or a string a different one. */
+  /** True if no parser accepts the character there. If false, it's invisible, and changes a name or a string. */
   readonly isIllegal: boolean;
 }
 

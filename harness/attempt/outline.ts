@@ -1,3 +1,6 @@
+// Splits an attendee's file into its declarations, and each of those into tokens, so that two versions can be compared
+// function by function. A name that the author was free to choose gets a `scope`, so that a comparison can ignore a
+// consistent renaming. It's all heuristics on the words of scanner.ts, because the code may not parse.
 import { NAME, type Word, wordsIn } from './scanner.ts';
 
 /** A word, a string or a sign. */
@@ -21,7 +24,7 @@ export interface Declaration {
 
 export interface CodeOutline {
   readonly declarations: readonly Declaration[];
-  /** If not, the declarations run into each other. */
+  /** Whether the brackets are balanced. If they aren't, the declarations run into each other. */
   readonly isBalanced: boolean;
 }
 
@@ -74,7 +77,10 @@ export interface DeclarationWords {
   readonly words: readonly Word[];
 }
 
-/** A declaration begins with a name at the top of the file or of a class, where the one before has ended. */
+/**
+ * Groups words into declarations. One begins with a name at the top level of the file or of a class, where the one
+ * before has ended.
+ */
 export function split(all: readonly Word[]): {
   parts: readonly DeclarationWords[];
   isBalanced: boolean;

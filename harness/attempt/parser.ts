@@ -1,3 +1,5 @@
+// The JavaScript parser for attempts: acorn, with one fix for speed. erase-types.ts applies that fix to its parser,
+// too.
 import { type Options, Parser } from 'acorn';
 import type { Node } from './syntax.ts';
 
@@ -24,6 +26,7 @@ export function indexed<Base extends Extensible>(Plain: Base): Base {
 
 export const JavaScriptParser = indexed(Parser as unknown as Extensible);
 
+/** A list of a scope's names whose `indexOf` takes constant time. It replaces the plain arrays in acorn's scopes. */
 class Names extends Array<string> {
   #places: Map<string, number> | undefined;
 

@@ -1,5 +1,6 @@
-// Expressions in an attempt, each with its value as JSON, or its error. Tests run them in Node and in Chromium. There, most
-// methods are native, so these values are the standard's.
+// Test data that checks that an attempt has the same built-ins on every host. Each case is an expression, with its
+// value as JSON, or its error. Tests run them in Node and in Chromium. In Chromium most of these methods are native, so
+// that run confirms that the values, and with them our polyfills, follow the standard.
 
 const SETS = 'const big = new Set([1, 2, 3, 4]), small = new Set([5, 3, 1]);';
 const NATURALS =

@@ -1,3 +1,4 @@
+// A forgiving tokenizer for code that's being edited. outline.ts, steps.ts and collisions.ts build on it.
 import { blanked } from './odd-characters.ts';
 
 export interface Word {

@@ -1,3 +1,5 @@
+// Resolves variable names in a syntax tree by JavaScript's scoping rules. The instrumentation needs that to tell a
+// global or a module's variable from a local one with the same name.
 import { childrenOf, type Node } from './syntax.ts';
 
 /** The node whose scope has a name: the program, a function, a block. Undefined for a global. */
@@ -60,7 +62,9 @@ export function namesIn(pattern: unknown): readonly unknown[] {
   return (parts as readonly unknown[]).flatMap(namesIn);
 }
 
-/** Whether a name is that of a property, a label, an import or an export, and not of a variable. */
+/**
+ * Whether an identifier names a property, a label, an import or an export, and not a variable. Takes its parent, too.
+ */
 export function isLabel(
   name: Node,
   { computed, key, property, label, imported, exported, value }: Node,

@@ -1,3 +1,7 @@
+// All simulated processes share an attempt's module, so its top-level variables and static fields would be shared
+// memory, which real machines don't have. This inserts `$changes(…)` before each assignment to one, and wraps their
+// objects and collections in `$shared(…)`. The guards behind those names are in
+// harness/engine/simulator/forbid-shared-variables.ts.
 import type MagicString from 'magic-string';
 import { namesIn, visitInScope } from './scopes.ts';
 import type { Node } from './syntax.ts';

@@ -1,3 +1,6 @@
+// Finds out which steps (numbered TODOs) of an exercise an attendee has written, from the text of their file alone. It
+// looks up each step's functions by name, among the words of scanner.ts, so it also works on code that doesn't parse,
+// and runs nothing.
 import { NAME, type Word, wordsIn } from './scanner.ts';
 
 /** For each step, from 1 on: the functions in which it's written, such as `Acceptor.onPrepare` or `majority`. */
@@ -25,12 +28,12 @@ function functionsIn(code: string, steps: StepFunctions) {
   return steps.map((names) => names.map((name) => findFunction(words, name)));
 }
 
-/** Searching such a text could take minutes, in the process that grades everybody. */
+/** Whether code is too large to scan. That could take minutes, in the process that grades everybody. */
 export function isTooOdd(code: string): boolean {
   return code.length > MAX_CHARACTERS || code.split('\n').some(({ length }) => length > MAX_LINE);
 }
 
-/** The longest solution has a third of it. */
+/** The longest solution is a third as long. */
 const MAX_CHARACTERS = 40_000;
 const MAX_LINE = 2_000;
 

@@ -1,3 +1,5 @@
+// The small basis for all files here that walk a syntax tree: a loosely typed node, a visitor, and places in a file.
+
 /** A node of an ESTree syntax tree, from acorn or Oxc. */
 export interface Node {
   readonly type: string;
@@ -22,7 +24,7 @@ export function visit(node: Node, see: (node: Node) => void): void {
   for (const child of childrenOf(node)) visit(child, see);
 }
 
-/** Every file is walked through several times before it runs, so this makes no lists in between. */
+/** A node's direct children. Every file is walked several times before it runs, so this makes no lists in between. */
 export function childrenOf(node: Node): readonly Node[] {
   const children: Node[] = [];
   for (const key in node) {

@@ -1,4 +1,7 @@
-/** A timeout that counts a timer's ticks. Timers don't catch up, so a laptop's sleep or Ctrl-Z costs only one tick. */
+/**
+ * Calls `act` after `ms`, unless `refresh` restarts the wait or `close` ends it. It counts an interval's ticks instead
+ * of reading a clock. Intervals don't catch up, so a laptop's sleep or Ctrl-Z costs only one tick.
+ */
 export function timeLimit(ms: number, act: () => void) {
   let leftMs = ms;
   const tick = () => {

@@ -1,3 +1,6 @@
+// The part of erase-types.ts for TypeScript that has an effect at run time, and so can't just be blanked out: enums,
+// namespaces and parameter properties. The code that replaces them looks odd, because it's fitted around the original
+// text, where every expression has to stay on its line.
 import { namesOf, visitInScope } from './scopes.ts';
 import { childrenOf, type Node } from './syntax.ts';
 
@@ -76,6 +79,7 @@ function translateEnum(node: Node, parent: Node, edits: Edits): void {
   }
 }
 
+/** The block runs in a function, and the namespace's object gets a getter and a setter for each export. */
 function translateNamespace(node: Node, parent: Node, edits: Edits): void {
   const exportsOf = ({ body }: Node) =>
     childrenOf(body as Node).filter((each) => each.declaration && !edits.isErased(each));

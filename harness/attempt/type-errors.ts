@@ -26,5 +26,5 @@ export function likelyCause(errors: readonly CompilerError[]): TypeErrorIn | und
 
 export const MISSING_MODULE = 2307;
 const FIRST_SEMANTIC_CODE = 2000;
-/** Possibly undefined, or no type. Working code often has these, so others come first. */
+/** The errors for "possibly undefined" and "implicitly any". Working code often has these, so others come first. */
 const STRICT: ReadonlySet<number> = new Set([2532, 18047, 18048, 7006]);

@@ -1,3 +1,5 @@
+// Trims a run before it's shown to somebody who only watches, as in a tour or the picture of a passing run. Removing
+// entries changes the indexes of the others, so their causes are renumbered, too.
 import type { EntryData, TraceData } from './trace-data.ts';
 
 /** Leaves out the processes that neither send nor note anything, and that no message is for. The run has no marks or turns afterwards. */

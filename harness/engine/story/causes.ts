@@ -5,7 +5,10 @@ type Entry = Pick<EntryData, 'index' | 'process' | 'kind'> & {
   readonly cause?: number | undefined;
 };
 
-/** The causal graph of a trace. */
+/**
+ * The causal graph of a trace: each entry depends on its `cause`, and on the previous entry of its process. A report
+ * uses it to leave out the events that can't have influenced a violation.
+ */
 export class Causes {
   readonly #entries: readonly Entry[];
   /** The previous entry of the same process, or -1. */

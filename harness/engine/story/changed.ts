@@ -1,3 +1,6 @@
+// Writes the paragraph of a failure report that says which fields the attendee's last step changed: "At 12 ms this
+// changed in s1: …". For a collection or an object, it only lists the parts that differ. A "mark" is a trace entry that
+// the failed check points to.
 import { changedFields, type FieldChange } from '../simulator/changes.ts';
 import { isLiteral, show } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
@@ -55,7 +58,7 @@ function diskUseIn({ events }: Trace, handled: number): string | undefined {
 /**
  * Tells only the entries that changed: `votes: added 'r4'`, `store: r3 now 'new' (was 'old')`.
  *
- * @param most characters of a value, if there's room for more than two lines
+ * @param most the most characters for each value. Default: what fits into two lines
  */
 export function differences(
   { name, before, after }: FieldChange,

@@ -1,3 +1,5 @@
+// Finds the step of the attendee's code that a failure report should be about. A failed check points to trace entries
+// (its "marks"), but those are often in a client that the tests supply, so this follows their causes backwards.
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
 /** The last marked entry, and the few that directly led to it: a note, the arrival that caused it, its sending … */
@@ -8,7 +10,10 @@ export function leadingTo(trace: Trace, marks: readonly number[]): readonly Trac
   return chain;
 }
 
-/** The first of those that happened in the attendee's code. The mark itself is often in a client of the tests. */
+/**
+ * The latest entry of `leadingTo` that happened in the attendee's code. If the trace doesn't say which processes run
+ * that code, it's the last mark.
+ */
 export function culpritOf(trace: Trace, marks: readonly number[]): TraceEvent | undefined {
   const { underTest } = trace;
   return leadingTo(trace, marks).find(

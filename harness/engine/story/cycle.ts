@@ -1,3 +1,6 @@
+// Detects a livelock at the end of a stuck run, such as an election that splits the vote again and again. The report
+// then shows one repetition in place of hundreds. The run is cut into rounds at its timeouts, each round is reduced to
+// a signature, and the shortest period with which the last signatures repeat is the cycle.
 import type { TraceEvent } from '../simulator/trace.ts';
 import { label } from './label.ts';
 import { words } from './words.ts';
@@ -24,14 +27,14 @@ export function cycleIn(entries: readonly TraceEvent[], endMs: number): Cycle | 
   const all = roundsOf(entries);
   const rounds = all.slice(1, -1);
   const [end] = all.at(-1) ?? [];
-  const signs = rounds.map((round) => round.map(sign).toSorted().join('\n'));
+  const signatures = rounds.map((round) => round.map(signatureOf).toSorted().join('\n'));
   for (let period = 1; period <= MAX_ROUNDS; period++) {
-    let from = signs.length - period;
-    while (from > 0 && signs[from - 1] === signs[from - 1 + period]) from--;
-    const times = Math.floor((signs.length - from) / period);
-    if (times < FEWEST) continue;
-    const [first] = rounds[signs.length - times * period] as Round;
-    const [last] = rounds[signs.length - period] as Round;
+    let from = signatures.length - period;
+    while (from > 0 && signatures[from - 1] === signatures[from - 1 + period]) from--;
+    const times = Math.floor((signatures.length - from) / period);
+    if (times < MIN_REPEATS) continue;
+    const [first] = rounds[signatures.length - times * period] as Round;
+    const [last] = rounds[signatures.length - period] as Round;
     const lastedMs = (last.at - first.at) / (times - 1);
     if (end === undefined || endMs - end.at > 2 * lastedMs) return undefined;
     return { times, sinceMs: first.at, lastedMs, from: last.index, until: end.index };
@@ -55,13 +58,14 @@ function roundsOf(entries: readonly TraceEvent[]): readonly Round[] {
   return rounds;
 }
 
-function sign(event: TraceEvent): string {
+/** An event as text with `#` for each number, so that rounds are alike although their terms or ballots grow. */
+function signatureOf(event: TraceEvent): string {
   const said =
     'message' in event ? `${event.from} ${event.to} ${label(event.message)}` : words(event);
   return `${event.kind} ${event.process} ${said.replaceAll(/(?<![\p{L}\d])\d+/gu, '#')}`;
 }
 
 /** Two similar rounds may be a coincidence. */
-const FEWEST = 3;
+const MIN_REPEATS = 3;
 /** Nobody recognizes a longer cycle. */
 const MAX_ROUNDS = 6;

@@ -1,3 +1,6 @@
+// Draws the space-time diagram of a counterexample in a terminal. folding.ts chooses the events, lifelines.ts places
+// the processes' columns, and `Drawing` turns each event into an arrow or a few words beside a lifeline. The result is
+// an `Excerpt`, from which a screen takes as many rows as it has room for.
 import type { ProcessId } from '../simulator/process.ts';
 import { NETWORK, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { leadingTo } from './culprit.ts';
@@ -196,8 +199,8 @@ class Drawing {
     const text = shorten(said, LONGEST_LABEL) + remarks;
     const place =
       [on, after, before].find(({ room }) => text.length <= room) ??
-      (on.room >= ENOUGH || on.room >= after.room ? on : after);
-    const whole = shorten(said, place.room * MAX_LINES - remarks.length - ROUGH) + remarks;
+      (on.room >= MIN_LABEL_ROOM || on.room >= after.room ? on : after);
+    const whole = shorten(said, place.room * MAX_LINES - remarks.length - WRAPPING_SLACK) + remarks;
     const parts = wrapInto(whole, Math.max(1, place.room), MAX_LINES);
     // A label that would be cut takes the whole width below its arrow, if it's decisive or if one line is enough.
     const staysWhole = this.#whole.has(event) || text.length <= this.#lifelines.width;
@@ -237,9 +240,9 @@ function bullet({ kind }: TraceEvent): string {
 const WIDTH = 78;
 /** Nobody reads a longer message in a picture. */
 const LONGEST_LABEL = 100;
-/** For one entry. */
+/** The most lines for one entry. */
 const MAX_LINES = 3;
 /** Characters that wrapping may waste at the ends of lines. */
-const ROUGH = 8;
+const WRAPPING_SLACK = 8;
 /** Characters that are enough to wrap a label on its arrow. */
-const ENOUGH = 12;
+const MIN_LABEL_ROOM = 12;

@@ -3,7 +3,10 @@ import type { TraceEvent } from '../simulator/trace.ts';
 
 type Forgot = Extract<TraceEvent, { kind: 'forgot' }>;
 
-/** What a crash did to a disk. The entry only has what's left, so this compares that with the writes before it. */
+/**
+ * Says in words what a crash did to a disk, such as "tears its last append to log". The trace's `forgot` entry only has
+ * the values that are left, so this compares them with the writes before the crash.
+ */
 export function diskLoss(forgot: Forgot, events: readonly TraceEvent[]): string {
   const keys = forgot.keys.join(', ');
   if (forgot.left.length === 0) {

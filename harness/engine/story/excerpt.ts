@@ -1,7 +1,9 @@
+// The part of a failure report that shows the run. diagram.ts or sentences.ts writes a row for each event, and ranks
+// the rows. The functions here take the most relevant ones that fit, put them back in order, and count the rest.
 import { plural } from '../text/plural.ts';
 import { wrap } from '../text/wrap.ts';
 
-/** An entry of a trace, as it's told. */
+/** The lines of text for one trace entry, with that entry's index. */
 export interface ExcerptRow {
   readonly index: number;
   readonly lines: readonly string[];

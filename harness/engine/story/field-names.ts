@@ -1,3 +1,4 @@
+// Writes a message compactly, as `vote term=4 granted=true`, when its exercise has no sentence for that type.
 import { isRich } from '../simulator/plain-data.ts';
 import { show } from '../simulator/show.ts';
 import type { Sentences } from '../simulator/trace.ts';

@@ -12,15 +12,15 @@ import { type StoryLayout, render, WIDTH } from './render.ts';
 import type { WindowSize } from './window-size.ts';
 import type { Detail, Story } from './story.ts';
 
-/** As much of a story as fits in the room. If even the least is too long, its blank lines go, and then its end. */
+/** As much of a story as fits in a window. If even the least is too long, its blank lines go, and then its end. */
 export function fitStory(
   story: Story,
-  room: WindowSize,
+  size: WindowSize,
   suspects: readonly RecordedCall[] = [],
 ): readonly string[] {
-  const lines = render(story, suspects, layOut(story, room, suspects), room.columns);
-  const dense = lines.length > room.rows ? lines.filter((line) => line !== '') : lines;
-  return dense.slice(0, Math.max(0, room.rows));
+  const lines = render(story, suspects, layOut(story, size, suspects), size.columns);
+  const dense = lines.length > size.rows ? lines.filter((line) => line !== '') : lines;
+  return dense.slice(0, Math.max(0, size.rows));
 }
 
 /** A story with all its events and all its code, however long that gets. */
@@ -36,13 +36,13 @@ export function wholeStory(
 /** Chooses how much of each part is shown. A part that doesn't fit leaves its lines to parts of lower priority. */
 export function layOut(
   story: Story,
-  room: WindowSize,
+  size: WindowSize,
   suspects: readonly RecordedCall[] = [],
 ): StoryLayout {
-  if (room.rows === Infinity) return scrollingLayout(story, room.columns, suspects);
+  if (size.rows === Infinity) return scrollingLayout(story, size.columns, suspects);
 
-  const codeHeights = suspectSizes(suspects, room.columns);
-  const builder = new LayoutBuilder(story, room, suspects);
+  const codeHeights = suspectSizes(suspects, size.columns);
+  const builder = new LayoutBuilder(story, size, suspects);
   builder.addDetails('timers');
   builder.addTurns();
   builder.growEventsTo(FEWEST_EVENTS);
@@ -94,16 +94,16 @@ function scrollingLayout(
 class LayoutBuilder {
   layout: StoryLayout = { turnHeight: 0, details: [], events: 0, codeHeight: 0, isSpacious: false };
   readonly #story: Story;
-  readonly #room: WindowSize;
+  readonly #size: WindowSize;
   readonly #suspects: readonly RecordedCall[];
   /** A window shows no part that scrolling text goes without. */
   readonly #scrolling: StoryLayout;
 
-  constructor(story: Story, room: WindowSize, suspects: readonly RecordedCall[]) {
+  constructor(story: Story, size: WindowSize, suspects: readonly RecordedCall[]) {
     this.#story = story;
-    this.#room = room;
+    this.#size = size;
     this.#suspects = suspects;
-    this.#scrolling = scrollingLayout(story, room.columns, suspects);
+    this.#scrolling = scrollingLayout(story, size.columns, suspects);
   }
 
   /** Adds each paragraph of these kinds that fits as a whole. */
@@ -127,14 +127,14 @@ class LayoutBuilder {
     if (this.#scrolling.events === 0) return;
     const most = Math.min(wanted, this.#story.run?.rows.length ?? 0);
     // The whole run needs no footer that counts what's left out, so it may fit where one event less doesn't.
-    if (most > this.layout.events && most <= this.#room.rows) this.#tryWith({ events: most });
+    if (most > this.layout.events && most <= this.#size.rows) this.#tryWith({ events: most });
     for (let events = this.layout.events + 1; events <= most; events++)
       if (!this.#tryWith({ events })) return;
   }
 
   /** Gives the code up to so many lines in all. */
   growCodeTo(wanted: number): void {
-    const most = Math.min(wanted, this.#room.rows);
+    const most = Math.min(wanted, this.#size.rows);
     for (let codeHeight = most; codeHeight > this.layout.codeHeight; codeHeight--)
       if (this.#tryWith({ codeHeight })) return;
   }
@@ -152,7 +152,7 @@ class LayoutBuilder {
   }
 
   #freeLines(layout: StoryLayout): number {
-    return this.#room.rows - render(this.#story, this.#suspects, layout, this.#room.columns).length;
+    return this.#size.rows - render(this.#story, this.#suspects, layout, this.#size.columns).length;
   }
 }
 

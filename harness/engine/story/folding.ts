@@ -1,6 +1,7 @@
-// What a story tells of a run, and what it folds away. A stuck run is cut to one round of its cycle (`focusOn`).
-// Entries that can't have influenced the marks are only counted (`fold`). The rest is ranked (`foldAndRank`), for a
-// screen to choose from. If an exercise chooses highlights, only those are told.
+// Chooses which events of a run a failure report (a "story") shows, and which it folds away. The "marks" are the
+// entries that the failed check points to. A stuck run is cut to one round of its cycle (`focusOn`). Entries that can't
+// have influenced the marks are only counted (`fold`). The rest is ranked (`foldAndRank`), so that a screen can take as
+// many as fit. If an exercise chooses its own highlights, only those are shown.
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { Causes } from './causes.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
@@ -30,7 +31,7 @@ export interface Focus {
 export interface Folded {
   /** The marked entries, and everything that could have influenced them, in order. */
   readonly involved: readonly TraceEvent[];
-  /** Those of them that may get a row. There's no room for more, so nobody has to draw all of a long run. */
+  /** The involved entries that may get a row. No screen has room for more, so a long run is never drawn in full. */
   readonly told: ReadonlySet<TraceEvent>;
   /** The entries that count as left out if they have no row. */
   readonly counted: readonly TraceEvent[];
@@ -43,7 +44,7 @@ export interface Ranked extends Folded {
   readonly ranking: readonly number[];
 }
 
-/** For a run without progress, the part that it repeats says most. */
+/** Chooses what a story is about: the exercise's highlights, the cycle that a stuck run repeats, or else the marks. */
 export function focusOn(trace: Trace, marks: readonly number[], isStuck: boolean): Focus {
   const highlights = highlightsIn(trace, marks);
   if (highlights !== undefined) return { marks, highlights };
@@ -169,6 +170,7 @@ function withLives(
   );
 }
 
+/** Whether an entry is of a kind that deserves a row in a diagram. */
 function isShown(event: TraceEvent, trace: Trace): boolean {
   const after = trace.events[event.index + 1];
   // In the middle of a step, it matters how far the process got before it crashed.
@@ -194,7 +196,7 @@ function isIdle({ index, kind, process }: TraceEvent, { events }: Trace): boolea
   return false;
 }
 
-/** In entries. Nobody scrolls through more in a terminal, and `npm run trace` has them all. */
+/** The most entries that get a row. Nobody scrolls through more in a terminal, and `npm run trace` has them all. */
 const MAX_TOLD = 200;
 /** Entries without a line in the diagram. A message is drawn when it arrives, and a timer when it runs out. */
 const HIDDEN = new Set<TraceEvent['kind']>([

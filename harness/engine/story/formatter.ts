@@ -1,3 +1,6 @@
+// An exercise's `Formatter` translates its runs into the words of its protocol: a sentence for each message, and a
+// picture of each process's state. It's copied onto the `Trace` before a run is shown. `processViewsIn` goes through a
+// trace, and asks the formatter after each event how that event's process looks.
 import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 
 /** A state formatter: how an exercise's messages, timers and processes are shown. */
@@ -10,7 +13,9 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly formerlySaid?: Partial<Formatter<Message>['says']>;
   /** What a process does when this timer runs out: `stops waiting`. */
   readonly timeouts?: (timer: string) => string | undefined;
-  /** A process after one of its events. Undefined if that changed nothing. If it throws, that's the same. */
+  /**
+   * Returns how a process looks after one of its events. If it returns undefined or throws, the view stays as it was.
+   */
   readonly stands?: (seen: Seen<Message>) => ProcessView | undefined;
   /** What tokens mean: `Each entry has its term, and ✓ means committed.` */
   readonly legend?: string;
@@ -29,16 +34,19 @@ export interface Formatter<Message extends { readonly type: string }> {
 /** A formatter with its message type erased. */
 export type AnyFormatter = Formatter<never>;
 
+/** What a formatter's `stands` gets to see of one process, at one of its events. */
 export interface Seen<Message> {
-  /** Only those that the stub gives can be relied on. People choose the others themselves. */
+  /**
+   * The process's fields. Only those that the stub gives can be relied on, because people name the others themselves.
+   */
   readonly fields: Readonly<Record<string, never>>;
-  /** The event, if it's a message that it sends, or one that it gets, or a note. */
+  /** The event's content: the message that the process sends, the one that it gets, or the data of its note. */
   readonly sent: Message | undefined;
   readonly got: Message | undefined;
   readonly noted: Readonly<Record<string, unknown>>;
-  /** Where the message goes that it sends. */
+  /** The receiver of `sent`. */
   readonly to?: string | undefined;
-  /** Where the message comes from that it gets. */
+  /** The sender of `got`. */
   readonly from?: string | undefined;
   /** The name of the process. */
   readonly process?: string;
@@ -53,7 +61,7 @@ export interface Seen<Message> {
 export interface ProcessView {
   /** `follower in term 4` */
   readonly is: string;
-  /** In small letters. It's no news if only this changes. */
+  /** A second line in small print. A change of this line alone isn't pointed out. */
   readonly also?: string;
   /** Drawn with a crown. */
   readonly leads?: boolean;

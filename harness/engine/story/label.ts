@@ -33,7 +33,10 @@ function shortTimestamp(part: object): string | undefined {
 
 const TIMESTAMP_FIELDS = new Set(['counter,writer', 'round,proposer', 'time,process']);
 
-/** Undefined if there's none, or if the attempt left out a field that it's about. */
+/**
+ * Applies a formatter's sentence to a message. Undefined if there's none, or if the message lacks a field that it
+ * needs.
+ */
 export function sentenceFor(
   message: object,
   say: Sentences[string] | undefined,

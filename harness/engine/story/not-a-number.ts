@@ -19,7 +19,7 @@ export function notANumber({ changes, events }: Trace): string | undefined {
   return undefined;
 }
 
-/** Also in a list or a map. */
+/** Whether a value is NaN, or has a NaN anywhere inside. */
 function hasNaN(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return Number.isNaN(value);
   const isCollection = value instanceof Map || value instanceof Set;

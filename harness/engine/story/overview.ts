@@ -2,7 +2,10 @@ import type { Trace } from '../simulator/trace.ts';
 import { wrap } from '../text/wrap.ts';
 import type { AnyFormatter } from './formatter.ts';
 
-/** Each process at the last mark, or else at the end, as lines. None unless the formatter has an `overview`. */
+/**
+ * The paragraph of a failure report that sums up each process in a line, at the last marked entry or else at the end of
+ * the run. It's empty unless the exercise's formatter has an `overview`.
+ */
 export function overviewOf(
   trace: Trace,
   marks: readonly number[],

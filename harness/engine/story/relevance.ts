@@ -1,4 +1,6 @@
-// Which events of a counterexample matter most. A screen that can't show them all takes them in this order.
+// Ranks the events of a counterexample, for a screen that can't show them all. First come the essential ones, around
+// the "marks" (the entries that the failed check points to). The others are scored by a weighted sum of reasons, such
+// as sharing words with the failure's sentence.
 import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { culpritOf, leadingTo } from './culprit.ts';
@@ -108,5 +110,5 @@ function phrasesOf(text: string): readonly string[] {
 }
 
 const ROUTINE = new Set<TraceEvent['kind']>(['deliver', 'lose', 'timeout', 'step']);
-/** With each event further back, nearness to the end counts so much less. */
+/** The factor by which the score for being near the end shrinks with each event further back. */
 const FADING = 0.85;

@@ -1,4 +1,5 @@
-// Turns a story into lines of text. A `Layout` says how much of each part is shown, and fit.ts chooses the layout.
+// Turns a story (a failure report in parts) into lines of text. A `StoryLayout` says how much of each part is shown,
+// and fit.ts chooses the layout.
 import { wrap, wrapInto } from '../text/wrap.ts';
 import { linesOfRows } from './excerpt.ts';
 import type { RecordedCall } from './recording/recording.ts';

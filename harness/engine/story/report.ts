@@ -1,3 +1,6 @@
+// The entry point of this folder: turns a `Finding`, which is a failed check with its trace, into a failure report.
+// `partsOf` assembles a `Story` from a heading, a sentence, paragraphs such as the shrunk schedule, and the run as a
+// diagram or in sentences. fit.ts then lays those parts out for a window.
 import type { Trace } from '../simulator/trace.ts';
 import { changed } from './changed.ts';
 import { chartLines, chartSentences } from './charts/text.ts';
@@ -116,7 +119,7 @@ function diagrams(trace: Trace, focus: Focus): Runs {
   return { run, wideRun: diagram(trace, { ...focus, width: WIDE - 3 }, ranked) };
 }
 
-/** With the word before it that says how the run ended, if it needs one. */
+/** A failure's sentence, after a prefix such as "Stuck: " if its kind of failure has one. */
 export function wholeSentence({ how, sentence }: Pick<Finding, 'how' | 'sentence'>): string {
   return `${PREFIX[how] ?? ''}${sentence}`;
 }
@@ -153,7 +156,7 @@ function joined(schedule: readonly ScheduleList[]): readonly ScheduleList[] {
   });
 }
 
-/** With more than `maxItems` in all, each list gets an equal share of them. */
+/** Lists the faults and calls that shrinking has left. If there are over `maxItems`, each list gets an equal share. */
 export function scheduleLines(
   schedule: readonly ScheduleList[],
   width: number,
@@ -181,7 +184,7 @@ function indent(line: string): string {
   return `   ${line}`;
 }
 
-/** In characters. It may quote a value of any size, and no screen shows more. */
+/** The longest sentence, in characters. A sentence may quote a value of any size, and no screen shows more. */
 const MAX_SENTENCE = 1_000;
 const MAX_ITEMS = 10;
 type ByHow = Readonly<Partial<Record<Finding['how'], string>>>;

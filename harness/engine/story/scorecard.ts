@@ -1,3 +1,5 @@
+// A scorecard compares the measured costs of a passing project, such as its failover time, with those of our designs.
+// This file builds the table, and writes it for a terminal, a screen reader and a page.
 import { count } from '../simulator/show.ts';
 import { escape } from '../text/escape.ts';
 

@@ -1,3 +1,5 @@
+// Lists each server's timers at the end of a stuck run. A cluster that does nothing has often lost a timer, and a
+// diagram can't show an event that never happens. The timers are reconstructed from the trace.
 import { isPostponed } from '../simulator/postponed.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
@@ -39,6 +41,7 @@ export function hasSilentServer(trace: Trace): boolean {
   });
 }
 
+/** One server's state in words: its running timers, or since when it has been down or without a timer. */
 function timersAfter(events: readonly TraceEvent[], endMs: number): string {
   const dueMs = new Map<string, number>();
   let since = 'it started';

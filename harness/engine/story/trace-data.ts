@@ -1,3 +1,6 @@
+// Converts a `Trace` to JSON for the web pages and for other threads. A trace has functions and arbitrary values, so
+// everything that a picture needs is worked out here, and long values are cut: each entry's words, its changed fields,
+// the view of its process, and the contents of disks.
 import { changedFields } from '../simulator/changes.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -85,7 +88,7 @@ type Contents = readonly (readonly [key: string, value: string])[];
  * ```
  */
 export function traceData(trace: Trace, marks: readonly number[]): TraceData {
-  const texts = new Texts();
+  const texts = new DiskTexts();
   const views = processViewsIn(trace);
   const { legend } = trace as Trace & AnyFormatter;
   // A formatter finds no tokens in code whose fields it doesn't know.
@@ -104,7 +107,7 @@ export function traceData(trace: Trace, marks: readonly number[]): TraceData {
   };
 }
 
-/** A field that's gone is undefined. */
+/** The fields that a step changed, with their new values. A field that was deleted has the value `undefined`. */
 function fieldsIn(trace: Trace, { index, kind }: TraceEvent): { readonly fields?: Contents } {
   const changes = STEPS.has(kind) ? trace.changes?.get(index) : undefined;
   const fields = changes === undefined ? [] : changedFields(changes);
@@ -114,7 +117,7 @@ function fieldsIn(trace: Trace, { index, kind }: TraceEvent): { readonly fields?
   };
 }
 
-function entryData(event: TraceEvent, texts: Texts, trace: Trace): EntryData {
+function entryData(event: TraceEvent, texts: DiskTexts, trace: Trace): EntryData {
   const { index, at, process, cause } = event;
   const told = shorten(words(event, trace), MAX_CHARACTERS);
   const entry = { index, at, process, ...(cause === undefined ? {} : { cause }), words: told };
@@ -151,7 +154,7 @@ function entryData(event: TraceEvent, texts: Texts, trace: Trace): EntryData {
 }
 
 /** The text files on the disks, because an entry of the trace only has what was added. We only keep their ends. */
-class Texts {
+class DiskTexts {
   readonly #texts = new Map<string, string>();
 
   write(process: ProcessId, key: string, value: unknown): void {

@@ -1,3 +1,6 @@
+// Summarizes each turn of a counterexample (one event at a server, and what follows from it) as a few small tables:
+// what changed in the servers' fields and disks, and which messages went where. A turn can have hundreds of similar
+// messages, so repeats and broadcasts are folded into single rows.
 import { changedFields, type FieldCopies } from '../simulator/changes.ts';
 import { isLiteral, show } from '../simulator/show.ts';
 import { type Sentences, STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
@@ -30,12 +33,13 @@ interface Fact {
 /** Of a long turn, the messages and calls of so many entries are told, at its start and again at its end. */
 const EDGE_ENTRIES = 200;
 
+/** Whether a trace entry is near enough to the start or the end of a turn to be shown. */
 export function isToldInTurn({ turns = [], length }: Trace, index: number): boolean {
   const edges = [...turns.map(({ from }) => from), length];
   return edges.some((edge) => index >= edge - EDGE_ENTRIES && index < edge + EDGE_ENTRIES);
 }
 
-/** Undefined unless the run is told in turns. */
+/** The tables for each turn of a run. Undefined unless the run is told in turns. */
 export function turnData(trace: Trace, marks: readonly number[]): readonly TurnData[] | undefined {
   const turns = turnsIn(trace, marks);
   if (turns.length === 0) return undefined;
@@ -81,7 +85,10 @@ class ServerState {
     this.#trace = trace;
   }
 
-  /** A crash is told apart from what came before, or a value that's set and then lost would look unchanged. */
+  /**
+   * What changed between two trace entries. The changes before a crash are listed separately, because otherwise a value
+   * that's set and then lost would look unchanged.
+   */
   changesIn(from: number, to: number): readonly Fact[] {
     this.#advance(from);
     const facts: Fact[] = [];
@@ -187,7 +194,10 @@ function written(value: unknown, says: Sentences, depth = 0): string {
   return `{${fields.join(' ')}}`;
 }
 
-/** A repeat is counted where it first happened. Then a broadcast becomes one row, and so do equal replies to it. */
+/**
+ * Folds rows of messages. A repeat is counted where it first happened, and then a broadcast becomes one row, and so do
+ * equal replies to it.
+ */
 function folded(facts: readonly Fact[]): readonly Fact[] {
   const repeats = new Map<string, Fact & { readonly times: number }>();
   let section = 0;
@@ -239,13 +249,13 @@ function fact(about: string, text: string): Fact {
   return { about, text: shorten(oneLine(short), MAX_FACT) };
 }
 
-/** Three or more in a row, such as the retries of one request in a log. */
+/** Matches three or more equal objects in a row, such as the retries of one request in a log. */
 const EQUAL_OBJECTS = /(\{(?:[^{}]|\{[^{}]*\}){1,200}\})(?:, ?\1){2,}/g;
 const BETWEEN_MESSAGES = new Set(
   'timeout crash restart pause resume cut heal log throw'.split(' '),
 );
-/** In characters. A row of one line is easier to read again than to look up. */
+/** The longest text that's repeated, in characters. A row of one line is easier to read again than to look up. */
 const MAX_REPEATED = 60;
-/** In characters: a log of five entries, and half a window. */
+/** The longest value and the longest row, in characters: enough for a log of five entries, and half a window. */
 const [MAX_VALUE, MAX_FACT] = [200, 800];
 const MAX_DEPTH = 6;

@@ -1,3 +1,5 @@
+// The numbered list of turns in a failure report. Some runs are told in turns (one event at a server, and what follows
+// from it), because their diagrams would be too long to follow.
 import type { Trace } from '../simulator/trace.ts';
 import { plural } from '../text/plural.ts';
 import { oneLine, shorten, wrapInto } from '../text/wrap.ts';
@@ -12,7 +14,7 @@ export interface TurnSpan {
   readonly isMarked: boolean;
 }
 
-/** None unless the run is told in turns. */
+/** A run's turns, each with its range of trace entries. Empty unless the run is told in turns. */
 export function turnsIn(trace: Trace, marks: readonly number[]): readonly TurnSpan[] {
   const { turns = [] } = trace;
   return turns.map(({ from, text }, i) => {
@@ -29,7 +31,9 @@ export interface TurnList {
   readonly before: number;
 }
 
-/** Without room, long turns are cut to one line first, from the top, and only then are turns left out. */
+/**
+ * Writes the list. If it doesn't fit, long turns are cut to one line, from the top, and only then are turns left out.
+ */
 export function turnLines(
   { turns, before }: TurnList,
   { rows, columns }: WindowSize,

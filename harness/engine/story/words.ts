@@ -4,7 +4,10 @@ import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { diskLoss } from './disk-loss.ts';
 import { label } from './label.ts';
 
-/** An entry of a trace in a few words, with its process as the subject. Messages have arrows instead. */
+/**
+ * A trace entry in a few words, with its process as the unspoken subject: `crashes`, `sets timer retry, 50 ms`. With
+ * the `trace`, it uses the exercise's own words for messages and timeouts.
+ */
 export function words(event: TraceEvent, trace?: Trace): string {
   const says = trace?.says;
   switch (event.kind) {

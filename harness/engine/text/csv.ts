@@ -10,8 +10,9 @@ export function table(rows: readonly (readonly Cell[])[], separator = ','): stri
 }
 
 /**
- * The same for a spreadsheet, with texts that others wrote. An apostrophe keeps them from being formulas, also where a
- * spreadsheet splits them at another separator than ours. Excel needs the mark at the start to read UTF-8.
+ * Rows as CSV for a spreadsheet, when others wrote the texts. An apostrophe keeps a text from being run as a formula
+ * (CSV injection), also where a spreadsheet splits it at another separator than ours. Excel needs the byte order mark
+ * at the start to read UTF-8.
  */
 export function spreadsheet(rows: readonly (readonly Cell[])[], separator = ','): string {
   const harmless = (cell: Cell) =>

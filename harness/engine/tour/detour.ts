@@ -1,4 +1,6 @@
-// Plays the moves of somebody who has taken a tour over.
+// A viewer can take a tour over after any scene, and go on by hand, delivering messages or crashing processes. Such a
+// "detour" is kept as a list of moves, and is replayed from the start each time. This file plays those moves, and says
+// what's possible next.
 import { slugOf } from '../text/slug.ts';
 import type { Director } from './director.ts';
 import { type TourMove, possibleMoves } from './moves.ts';
@@ -22,7 +24,7 @@ export interface MadeMove {
 export interface FollowedDetour {
   /** The length of the trace after the opening. */
   readonly start: number;
-  /** They end before the first move that's impossible. */
+  /** The moves that were made. The list ends before the first move that's impossible. */
   readonly made: readonly MadeMove[];
   /** The sentence for a run that has met the challenge. */
   readonly violation: string | undefined;
@@ -32,7 +34,7 @@ export interface FollowedDetour {
   readonly moves: readonly Omit<TourMove, 'make'>[];
 }
 
-/** @throws Error if a move of the opening is impossible */
+/** Makes the opening's moves, and then the viewer's. @throws Error if a move of the opening is impossible */
 export function followDetour(
   director: Director,
   takeOver: TakeOver,
@@ -61,7 +63,7 @@ export function followDetour(
   return { start, made, violation, nowMs, moves: moves.map(({ make, ...move }) => move) };
 }
 
-/** For the author of a list of moves. */
+/** The error message for a move that's impossible. It lists the possible ones, for the author of a list of moves. */
 export function impossibleMove(id: string, possible: FollowedDetour['moves']): string {
   return `The move "${id}" isn't possible here. These are: ${possible.map((move) => move.id).join('; ')}.`;
 }

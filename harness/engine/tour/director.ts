@@ -1,4 +1,6 @@
-// The commands of a tour's script.
+// The commands with which a tour's script (see tour.ts) drives its simulation. A script injects a fault, waits for the
+// events that it wants to show, and ends the scene with a caption. Since it waits for events and not for fixed times,
+// the same script plays with any right solution.
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { type Links, linksBetween, type TraceEvent, type TraceKind } from '../simulator/trace.ts';

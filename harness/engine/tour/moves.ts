@@ -1,4 +1,6 @@
-// What somebody can do after taking a tour over.
+// Lists the moves that a viewer can make after taking a tour over: deliver, lose or copy a message, fire a timer, crash
+// or restart a process, make a client's call, or let time pass. A page offers them as buttons, and detour.ts plays
+// them.
 import type { Trace } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
 import type { Director } from './director.ts';
@@ -51,7 +53,10 @@ export function possibleMoves(director: Director, takeOver: TakeOver): readonly 
   return moves;
 }
 
-/** Stops as soon as the challenge is met, because later events could hide that, as when two leaders depose each other. */
+/**
+ * Runs the world for `RUN_MS`. It stops as soon as the challenge is met, because later events could hide that, as when
+ * two leaders depose each other.
+ */
 function letTimePass({ world }: Director, takeOver: TakeOver): void {
   const untilMs = world.nowMs + RUN_MS;
   while (world.step(untilMs)) if (takeOver.findViolation(world.trace) !== undefined) return;

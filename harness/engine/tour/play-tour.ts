@@ -1,4 +1,5 @@
-// Plays a tour, and returns it as plain data for a page or a picture.
+// Plays a tour's script in the simulator, and returns its trace and scenes as plain data for a page or a picture. With
+// a `Detour`, the script is cut off after some scenes, and a viewer's own moves follow.
 import { runCheckOnce } from '../guarantee/failure.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { withSettings } from '../simulator/run-settings.ts';
@@ -23,7 +24,7 @@ export interface PlayedTour {
   readonly detour?: FollowedDetour | undefined;
 }
 
-/** Always returns, even if the code throws, loops or isn't written yet. */
+/** Plays a tour. If the code throws, loops or isn't written yet, this still returns, and `trouble` says why. */
 export function playTour(tour: Tour, detour?: Detour): PlayedTour {
   const { played, trace } = playWithTrace(tour, detour);
   // Whoever has taken over needs each message, to deliver it.
@@ -72,6 +73,7 @@ export function playWithTrace(tour: Tour, detour?: Detour): { played: PlayedTour
   return { played, trace };
 }
 
+/** Thrown through the script to stop it at the scene where the viewer takes over. */
 class TakenOver extends Error {}
 
 function endOf({ moves }: Detour, detour: FollowedDetour) {

@@ -1,4 +1,6 @@
-// Compares a run in which a rule was missing with the same moves under that rule, to find where the rule saves the run.
+// Finds where a rule of a protocol saves a run, for the caption of replays.ts. It takes two runs of the same moves, one
+// without the rule (`broken`) and one with it (`sound`), and pairs each step with its twin in the other run. From the
+// harm, it then follows the messages that differ backwards, to the earliest step that acted differently.
 import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 import { label } from '../story/label.ts';
 import { processesIn } from '../story/naming.ts';
@@ -30,18 +32,20 @@ export function findRescue(
     .filter(([, step]) => step.index >= start && step.index <= (impossible?.last ?? Infinity))
     .map(([key, step]) => ({ step, twin: twins.get(key) }));
   type Pair = (typeof pairs)[number];
-  const getsOther = ({ step, twin }: Pair) => !twin || words(step, broken) !== words(twin, sound);
-  const doesOther = ({ step, twin }: Pair) => twin && deeds(step, broken) !== deeds(twin, sound);
+  const hasOtherInput = ({ step, twin }: Pair) =>
+    !twin || words(step, broken) !== words(twin, sound);
+  const actsDifferently = ({ step, twin }: Pair) =>
+    twin && describeEffects(step, broken) !== describeEffects(twin, sound);
   /** The step that sent or set what a process last got differently. */
   const sourceOf = ({ step: { index, process } }: Pair) => {
     const input = pairs.findLast(
-      (pair) => pair.step.index <= index && pair.step.process === process && getsOther(pair),
+      (pair) => pair.step.index <= index && pair.step.process === process && hasOtherInput(pair),
     );
     const cause = broken.events[input?.step.cause ?? -1]?.cause;
     return pairs.find(({ step }) => step.index === cause);
   };
 
-  const differences = pairs.filter((each) => getsOther(each) || doesOther(each));
+  const differences = pairs.filter((each) => hasOtherInput(each) || actsDifferently(each));
   // A violation rests on notes. The harm begins with the first one of a process that the violation names.
   const notes = differences.filter(({ step }) =>
     effectsOf(step, broken).some(({ kind }) => kind === 'note'),
@@ -50,12 +54,12 @@ export function findRescue(
   const harm = notes.find(({ step }) => named.includes(step.process)) ?? notes.at(-1);
   let pair = (impossible ? undefined : harm) ?? differences.at(-1);
   let found: Pair | undefined;
-  for (; pair !== undefined; pair = sourceOf(pair)) if (doesOther(pair)) found = pair;
-  const { step, twin } = found ?? pairs.findLast(doesOther) ?? {};
+  for (; pair !== undefined; pair = sourceOf(pair)) if (actsDifferently(pair)) found = pair;
+  const { step, twin } = found ?? pairs.findLast(actsDifferently) ?? {};
   if (step === undefined || twin === undefined) return undefined;
   return {
     last: effectsOf(twin, sound).at(-1)?.index ?? twin.index,
-    sentence: `Without the rule, ${step.process} ${deeds(step, broken)}. With it, ${step.process} ${deeds(twin, sound)}.`,
+    sentence: `Without the rule, ${step.process} ${describeEffects(step, broken)}. With it, ${step.process} ${describeEffects(twin, sound)}.`,
   };
 }
 
@@ -76,7 +80,7 @@ function effectsOf({ index }: TraceEvent, { events }: Trace): readonly TraceEven
 }
 
 /** What others can see of a step, by its last note and its messages: `says “leads term 1” and sends “heartbeat”`. */
-function deeds(step: TraceEvent, trace: Trace): string {
+function describeEffects(step: TraceEvent, trace: Trace): string {
   const effects = effectsOf(step, trace);
   const note = effects.findLast((event) => event.kind === 'note');
   const sent = effects.flatMap((event) =>

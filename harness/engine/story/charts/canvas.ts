@@ -1,6 +1,6 @@
 import { escape } from '../../text/escape.ts';
 
-/** Collects shapes from top to bottom, for the charts of labs and of failures. */
+/** Builds an SVG from top to bottom, for the charts of labs and failures. Each shape is drawn at the current `y`. */
 export class Canvas {
   readonly shapes: string[] = [];
   y = MARGIN;
@@ -15,7 +15,7 @@ export class Canvas {
     );
   }
 
-  /** It stands where a box of the usual height would. */
+  /** Draws a rectangle with the tooltip `means`. Whatever its height, its bottom edge is that of a usual box. */
   box(x: number, width: number, colour: string, means: string, height = BOX): void {
     const [left, top, wide, high] = [x, this.y + BOX - height, width, height].map(round);
     this.shapes.push(

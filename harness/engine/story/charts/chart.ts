@@ -1,6 +1,6 @@
 /** Column charts, one below the other, that share their horizontal axis. A failure under load has one in place of a trace. */
 export interface Chart {
-  /** For those who can't see it. */
+  /** Describes the chart for screen readers. */
   readonly title: string;
   /** The labels of both ends of the axis: `0 s` and `60 s`. */
   readonly from: string;
@@ -20,7 +20,7 @@ export interface Series {
   readonly names?: readonly string[] | undefined;
 }
 
-/** Each series is scaled to its largest value, or to `most` if that's larger. */
+/** Makes a chart. Each series is scaled to its largest value, or to `most` if that's larger. */
 export function chart(
   title: string,
   { from, to, events = [] }: Pick<Chart, 'from' | 'to'> & Partial<Pick<Chart, 'events'>>,

@@ -1,7 +1,8 @@
+// Shows a `Chart` in a terminal, as columns of block characters or as sentences. svg.ts draws it for a page.
 import { count } from '../../simulator/show.ts';
 import type { Chart, Series } from './chart.ts';
 
-/** About eight lines, so that a window of 24 rows has room for a failure's sentence, too. */
+/** Draws a chart in about eight lines, so that a window of 24 rows has room for a failure's sentence, too. */
 export function chartLines({ from, to, series, events }: Chart): readonly string[] {
   const labelWidth = Math.max(...series.map(({ label }) => label.length));
   const scaleWidth = Math.max(...series.map(({ most }) => count(most).length));
@@ -45,7 +46,7 @@ export function chartLines({ from, to, series, events }: Chart): readonly string
   ].map((line) => line.trimEnd());
 }
 
-/** The same for those who can't see a picture: a few values of each series, at even distances. */
+/** A chart in words, for those who can't see a picture: a few values of each series, at even distances. */
 export function chartSentences({ from, to, series }: Chart): readonly string[] {
   return series.map(({ label, values, names }) => {
     if (names !== undefined)
@@ -62,7 +63,7 @@ function asBars(values: readonly number[], room: number): readonly number[] {
   return values.flatMap((value) => [0, ...Array<number>(width).fill(value)]).slice(1);
 }
 
-/** So many values: each is the mean of those that it stands for. */
+/** Stretches or shrinks a series to `length` values. Each is the mean of those that it stands for. */
 function resampled(values: readonly number[], length: number): readonly number[] {
   return Array.from({ length }, (_, i) => {
     const first = Math.floor((i * values.length) / length);
@@ -71,11 +72,11 @@ function resampled(values: readonly number[], length: number): readonly number[]
   });
 }
 
-/** A slide has no room for more. */
+/** In characters. A slide has no room for more. */
 const WIDTH = 76;
 const EIGHTHS = ' ▁▂▃▄▅▆▇█';
-/** For all series of a chart together. */
+/** The rows of text that all series of a chart share. */
 const CHART_ROWS = 6;
-/** Above the tallest column. Otherwise it would merge with the series above. */
+/** The gap above the tallest column, in eighths of a row. Without it, the column would merge with the series above. */
 const GAP_EIGHTHS = 4;
 const TOLD_VALUES = 12;

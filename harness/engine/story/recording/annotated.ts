@@ -1,3 +1,7 @@
+// Turns one recorded call of the attendee's code into the lines that it ran, each with a remark on its values, as in
+// `if (term < this.currentTerm)  // false: term 4, currentTerm 3`. recorder.ts has collected every value that a
+// statement read, set, tested or returned. Most of this file leaves out those that a reader knows already, and sums up
+// the passes of a loop. listing.ts lays the lines out.
 import { oneLine } from '../../text/wrap.ts';
 import { OPAQUE } from './preview.ts';
 import type { FunctionCall, ProbeSite, RecordedStatement } from './recorder.ts';
@@ -7,15 +11,21 @@ export interface AnnotatedLine {
   readonly line: number;
   /** Its statements in one line, indented as in its function. */
   readonly code: string;
-  /** `false: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, those of its last pass, or the last that took its branch. */
+  /**
+   * The remark: `false: term 4, currentTerm 5`, or `time = 4 ← remote.time 3`. In a loop, it has the values of the last
+   * pass, or of the last pass that took the line's branch.
+   */
   readonly values: string;
-  /** Those that a small window keeps longest: a condition's values, and a result without its inputs. */
+  /** The values that a small window keeps longest: those of a condition, and a result without its inputs. */
   readonly deciding?: string | undefined;
 }
 
 /** The values of a line that only ran after its process had crashed. */
 export const NOT_REACHED = 'not reached: it had crashed';
 
+/**
+ * The lines that a call ran, in the order of the source, without the failed tests of a dispatch on a message's type.
+ */
 export function annotated({ statements, site: owner }: FunctionCall): readonly AnnotatedLine[] {
   const known = new Set<string>();
   const sites = [...statements.keys()];
@@ -56,7 +66,10 @@ function isPassedOver(line: AnnotatedLine, other: AnnotatedLine): boolean {
 
 const DISPATCH = /^[ }]*(?:else )?if \((?!this\.)([\w.]+) === ['"]([^'"]*)['"](?: && [^|]*)?\)/;
 
-/** Only a condition repeats what's `known` from the arguments and the lines above. */
+/**
+ * Writes the remark for one statement, in its full and its short (`deciding`) form. `known` has the values that the
+ * lines above have shown. Those and the arguments are only repeated by a condition.
+ */
 function valuesIn(
   site: ProbeSite,
   latest: RecordedStatement,
@@ -139,6 +152,6 @@ function nameOf(expression: string, { params = [], text: body }: ProbeSite): str
   return name.length > LONG_NAME ? name.replaceAll(ARGUMENTS, '(…)') : name;
 }
 
-/** Of one call, with up to two more levels of brackets in them. */
+/** Matches the arguments of one call, with up to two more levels of brackets in them. */
 const ARGUMENTS = /(?<=\w)\((?:[^()]|\((?:[^()]|\([^()]*\))*\))+\)/g;
 const LONG_NAME = 22;

@@ -1,4 +1,6 @@
-// Questions about recorded calls: what they did, and who made them.
+// Predicates on the recorded calls of an attendee's functions (see recorder.ts): what a call did, and who made it.
+// suspects.ts and clues.ts use them to guess which call has the bug. Several only match the text of the statements that
+// ran, which is good enough for a guess.
 import type { FunctionCall, ProbeSite } from './recorder.ts';
 
 /** The calls that were running when the trace got an entry. */
@@ -16,7 +18,9 @@ export function branches(call: FunctionCall): boolean {
   return workOf(call).some(({ text }) => /\bif\b/.test(text));
 }
 
-/** Whether a call is more than a dispatcher. An empty function is: it may lack its work. */
+/**
+ * Whether a call does more than dispatch to other functions. An empty function counts, since its work may be missing.
+ */
 export function works(call: FunctionCall): boolean {
   return workOf(call).length > 0 || call.statements.size === 0;
 }
@@ -26,6 +30,7 @@ export function workOf({ statements }: FunctionCall): readonly ProbeSite[] {
   return [...statements.keys()].filter(({ text }) => !PASSES_ON.test(text));
 }
 
+/** Matches a statement that only dispatches: a `switch`, a test of a message's type, or a plain call of a method. */
 const PASSES_ON =
   /^switch\b|^(} )?(else\s*)?(if \((?!this\.)[\w.]+ === ['"][^'"]*['"]\)\s*)?({|break|return|(return )?this\.#?\w+\([\w\s.,]*\))?;?$/;
 

@@ -1,5 +1,6 @@
-// The call that decided a failure is often right: it acted on what another call had set, saved or left undone.
-// Each clue is one way in which a call can be that other one.
+// Ranks the recorded calls of an attempt by how likely each is to have the bug (fault localization). The call that
+// decided a failure (`main`) is often right: it acted on what another call had set, saved or left undone. Each clue is
+// one way in which a call can be that other one, and a call's score is the sum of the weights of its clues.
 import type { TraceEvent } from '../../simulator/trace.ts';
 import {
   branches,
@@ -67,6 +68,7 @@ export function rankByClues(evidence: CallEvidence): readonly FunctionCall[] {
   return evidence.calls.toSorted((a, b) => (weights.get(b) ?? 0) - (weights.get(a) ?? 0));
 }
 
+/** For each clue, the calls to which it applies. A call's `from` and `to` are indexes in the trace. */
 function callsByClue({
   calls,
   main,
@@ -88,6 +90,7 @@ function callsByClue({
   const history = events.slice(0, main.from).filter(({ process }) => process === main.process);
   const restart = history.findLast(({ kind }) => kind === 'restart')?.index ?? -1;
   const pastLives = history.filter(({ index }) => index < restart);
+  // Sites without parameters are field initializers, which is where a restart reads the disk.
   const restorers = local.filter(
     ({ site, from }) => !site.params && restart >= 0 && from > restart,
   );

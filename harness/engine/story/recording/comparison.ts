@@ -1,3 +1,5 @@
+// Warns of `===` or `<` between two objects, such as ballots, in the code that a failure report lists. JavaScript
+// compares them by identity or as text, which is seldom what was meant, and the values alone wouldn't show that.
 import { preview } from './preview.ts';
 
 /** Says why a comparison of objects doesn't do what it looks like. Undefined if its result is no surprise. */

@@ -1,3 +1,6 @@
+// Lays out recorded calls for a terminal: a title, and then the lines that ran, each with its number and with its
+// values as a comment. If the rows don't suffice, later calls are left out first, then the values that need a row of
+// their own, and at last the earliest lines.
 import { plural } from '../../text/plural.ts';
 import { shorten, wrap, wrapInto } from '../../text/wrap.ts';
 import type { WindowSize } from '../window-size.ts';
@@ -5,18 +8,20 @@ import { type AnnotatedLine, NOT_REACHED } from './annotated.ts';
 import { hasComparisonWarning } from './comparison.ts';
 import type { RecordedCall } from './recording.ts';
 
-/** Calls with their lines and values. A later call is whole or left out, and spare rows go to the first calls' values. */
-export function listing(calls: readonly RecordedCall[], room: WindowSize): readonly string[] {
+/**
+ * Lists calls in a window. Each but the first is shown whole or not at all. Spare rows go to the first calls' values.
+ */
+export function listing(calls: readonly RecordedCall[], size: WindowSize): readonly string[] {
   const [first, ...others] = calls;
   if (first === undefined) return [];
-  if (others.length > 0 && leastHeight(calls, room.columns) > room.rows)
-    return listing(calls.slice(0, -1), room);
-  const rows = room.rows - heightOf(others, room.columns, 'beside');
-  const lines = callRows(first, { ...room, rows });
-  return [...lines, ...listing(others, { ...room, rows: room.rows - lines.length })];
+  if (others.length > 0 && leastHeight(calls, size.columns) > size.rows)
+    return listing(calls.slice(0, -1), size);
+  const rows = size.rows - heightOf(others, size.columns, 'beside');
+  const lines = callRows(first, { ...size, rows });
+  return [...lines, ...listing(others, { ...size, rows: size.rows - lines.length })];
 }
 
-/** The rows for the code of some calls, with the deciding values of the first. */
+/** The fewest rows that show all lines of some calls, and the deciding values of the first call. */
 export function leastHeight(calls: readonly RecordedCall[], columns: number): number {
   return (
     heightOf(calls.slice(0, 1), columns, 'deciding') + heightOf(calls.slice(1), columns, 'beside')
@@ -60,12 +65,15 @@ function mayShareRow(a: AnnotatedLine, b: AnnotatedLine): boolean {
 }
 
 /** The first call, and the next ones as long as all of them fit whole. */
-export function fitting(calls: readonly RecordedCall[], room: WindowSize): readonly RecordedCall[] {
-  const fits = listing(calls, { ...room, rows: Infinity }).length <= room.rows;
-  return fits || calls.length <= 1 ? calls : fitting(calls.slice(0, -1), room);
+export function fitting(calls: readonly RecordedCall[], size: WindowSize): readonly RecordedCall[] {
+  const fits = listing(calls, { ...size, rows: Infinity }).length <= size.rows;
+  return fits || calls.length <= 1 ? calls : fitting(calls.slice(0, -1), size);
 }
 
-/** One call. Without room, its values are shortened, the deciding ones last, and then lines go. Both begin at the top. */
+/**
+ * The rows of one call. If they don't fit, its values are shortened, the deciding ones last, and then lines are left
+ * out. Both begin at the top.
+ */
 function callRows(call: RecordedCall, { rows, columns }: WindowSize): readonly string[] {
   const { title, lines } = call;
   const remark = remarkRows(call, columns);

@@ -1,5 +1,6 @@
-// Three mistakes leave no trace in the function that fails: a timer without a handler, a timer that's never set again,
-// and a tally that's never reset.
+// Recognizes three mistakes of omission, which don't show in the code that ran last: a timer without a handler, a timer
+// that's never set again, and a tally of replies that's never reset. suspects.ts lists the call that should have done
+// something first, with a remark, because its lines alone look right.
 import { fieldsOf, handlerOf, makersOf, works } from './calls.ts';
 import type { CallEvidence } from './clues.ts';
 import type { FunctionCall } from './recorder.ts';

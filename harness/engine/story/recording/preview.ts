@@ -18,7 +18,7 @@ function write(value: unknown, room: number): string {
   if (typeof value !== 'object' || value === null) return show(value);
 
   const field = (key: PropertyKey, left: number) => {
-    // Those getters are our own.
+    // The getters of a guarded constant come from forbid-shared-variables.ts, so they're safe to call.
     if (constants.has(value)) return write(Reflect.get(value, key), left);
     const property = Object.getOwnPropertyDescriptor(value, key);
     return property?.get ? OPAQUE : write(property?.value, left);
@@ -49,8 +49,9 @@ function some<Item>(
   return text;
 }
 
-/** For a function, a getter or an iterator. */
+/** Stands for a value that isn't shown: a function, a getter or an iterator. */
 export const OPAQUE = '…';
-/** In characters. */
+/** The approximate length of a preview, in characters. */
 const ROOM = 100;
+/** Each level of nesting gets this many characters less, which also ends a cycle. */
 const FOR_EACH_LEVEL = 20;

@@ -1,3 +1,7 @@
+// Records what an attendee's code did in a failing run, so that the report can list the lines that ran, with their
+// values. The run is replayed with a copy of the code in which harness/attempt/probes.ts has inserted calls of the
+// `Recorder`: `enter` and `leave` around each function, `line` before each statement, and `value` around expressions.
+// Each passes the index of its `ProbeSite`.
 import type { Host } from '../../simulator/host.ts';
 import { withSettings, worlds } from '../../simulator/run-settings.ts';
 import { running } from '../../simulator/running.ts';
@@ -9,6 +13,7 @@ import { preview } from './preview.ts';
 
 /** A place in an attempt that has a probe (harness/attempt/probes.ts). */
 export interface ProbeSite {
+  /** What the probe reports. 'was' is the old value in `a++`, and 'tests' is the condition of an `if`. */
   readonly role:
     | 'function'
     | 'statement'
@@ -25,9 +30,9 @@ export interface ProbeSite {
   readonly start: number;
   readonly end: number;
   readonly text: string;
-  /** Of a function, such as `Acceptor.onPrepare`. */
+  /** For a function: its name, such as `Acceptor.onPrepare`. */
   readonly name?: string;
-  /** A field's first value counts as a function without these. */
+  /** For a function: its parameters. A field's initializer counts as a function, too, and has this undefined. */
   readonly params?: readonly string[];
 }
 
@@ -42,13 +47,13 @@ export interface FunctionCall {
   readonly from: number;
   /** The length of the trace when it returned. */
   to: number;
-  /** Those that ran, each as it ran last. */
+  /** The statements that ran, each with the values of its last execution. */
   readonly statements: Map<ProbeSite, RecordedStatement>;
 }
 
 export interface RecordedStatement {
   readonly values: Map<ProbeSite, string>;
-  /** Those that had other values before, in a callback. */
+  /** The sites that reported more than once in this execution, as in a callback. `values` has their last value. */
   readonly repeated: Set<ProbeSite>;
   readonly times: number;
   /** Of an `if`: how often its condition held, and the last pass in which it did. */
@@ -59,7 +64,7 @@ export interface RecordedStatement {
   readonly isAfterCrash: boolean;
 }
 
-/** Takes what the probes report. */
+/** Collects the reports of the probes. Instrumented code knows it as `$ran`. */
 export class Recorder {
   readonly sites: readonly ProbeSite[];
   #calls: FunctionCall[] = [];
@@ -76,8 +81,9 @@ export class Recorder {
   }
 
   /**
-   * The calls of a run's highlights, or else its last calls up to the last mark. Of a run in turns, the first calls of
-   * each turn, and the last handler. `play` has to play that run again.
+   * Replays a run with `play`, and returns the calls that are worth showing: those of its highlights, or else its last
+   * calls up to the last mark. For a run in turns, they're the calls near each turn's start and end, and the last
+   * handler.
    */
   callsIn(trace: Trace, marks: readonly number[], play: () => unknown): readonly FunctionCall[] {
     const last = marks.length > 0 ? Math.max(...marks) : trace.length;
@@ -103,7 +109,9 @@ export class Recorder {
     return inHandlers.length > 0 ? inHandlers : calls;
   }
 
-  /** The last calls that a check made by itself. It's played twice: first to count them. */
+  /**
+   * The last calls that a check made directly, without a simulation. The check is played twice: first to count them.
+   */
   lastCalls(play: () => unknown): readonly FunctionCall[] {
     let count = 0;
     this.#wants = () => ++count < 0;

@@ -1,3 +1,5 @@
+// Turns the raw calls of recorder.ts into the plain data that screens show: the few calls that are suspected of the
+// failure, and all calls grouped by event, so that people can step through the counterexample.
 import { STEPS, type Trace } from '../../simulator/trace.ts';
 import { drawn } from '../diagram.ts';
 import type { ExcerptRow } from '../excerpt.ts';
@@ -34,11 +36,12 @@ export interface RecordedCall {
   readonly isOwn: boolean;
   /** In a run of turns: the process on which it had an effect, or '' if it had none. */
   readonly affects?: string;
-  /** Of a suspect: why it's one, if its lines don't show that. */
+  /** For a suspect: why it's suspected, if its lines don't show that. */
   readonly remark?: string | undefined;
   readonly lines: readonly AnnotatedLine[];
 }
 
+/** Builds the recording of a failed run. `own` has the functions that the attendee wrote. */
 export function recordingOf(
   calls: readonly FunctionCall[],
   run: FailedRunFacts,
@@ -99,6 +102,7 @@ function withEffects(calls: readonly FunctionCall[]): ReadonlySet<FunctionCall> 
   return new Set(calls.filter((it) => it.to > it.from || changesObject(it)).flatMap(chainOf));
 }
 
+/** The trace entry, such as a delivery, in whose handler a call ran. */
 function eventOf({ from }: FunctionCall, { events }: Trace) {
   let index = from - 1;
   while (index > 0 && !STEPS.has(events[index]!.kind)) index--;

@@ -1,4 +1,5 @@
-// The code below a counterexample: the likeliest function, the second one if it fits whole, and the others' names.
+// Chooses the code that's listed below a counterexample. The "suspects" are the calls of the attendee's functions that
+// may have caused it, the likeliest first. The first is shown, the second if it fits whole, and the others are named.
 import { shorten } from '../../text/wrap.ts';
 import type { WindowSize } from '../window-size.ts';
 import { heightOf, leastHeight, listing, packed } from './listing.ts';
@@ -7,13 +8,13 @@ import type { RecordedCall } from './recording.ts';
 /** With infinite rows, all suspects are listed. */
 export function suspectLines(
   suspects: readonly RecordedCall[],
-  room: WindowSize,
+  size: WindowSize,
 ): readonly string[] {
-  const { rows, columns } = room;
-  if (rows === Infinity) return listing(suspects, room);
+  const { rows, columns } = size;
+  if (rows === Infinity) return listing(suspects, size);
   const mentionAfter = (count: number) => mentionOf(suspects, count, columns);
   const likely = suspects.slice(0, LIKELY);
-  const dense = likely.map((call, nth) => (nth > 0 ? packed(call, room) : call));
+  const dense = likely.map((call, nth) => (nth > 0 ? packed(call, size) : call));
   const fits = (calls: readonly RecordedCall[]) =>
     leastHeight(calls, columns) + mentionAfter(LIKELY).length <= rows;
   const shown = [likely, dense].find(fits) ?? likely.slice(0, 1);
@@ -23,7 +24,7 @@ export function suspectLines(
   return lines.length > 0 ? [...lines, ...mention] : mentionAfter(0).slice(0, rows);
 }
 
-/** The rows for the first function with its deciding values, and for the likely ones with all values. */
+/** The heights that fit.ts tries: for the first suspect with its deciding values, and for the likely ones in full. */
 export function suspectSizes(suspects: readonly RecordedCall[], columns: number) {
   const likely = listing(suspects.slice(0, LIKELY), { columns, rows: Infinity });
   return {

@@ -1,3 +1,5 @@
+// Selects the recorded calls that are shown for one turn of a counterexample. All servers run the same code, so a turn
+// has many calls that are nearly equal, and those are folded into one.
 import type { TurnSpan } from '../turn-list.ts';
 import type { RecordedCall, Recording } from './recording.ts';
 
