@@ -3,7 +3,8 @@ import type { RecordedCall, Recording } from '../engine/story/recording/recordin
 import type { Picture } from './space-time/picture.ts';
 
 /**
- * The calls that the event at a picture's cursor ran, the attendee's own first. At the violation, the suspects lead.
+ * The recorded calls that ran for the event at a diagram's cursor, the attendee's own first. At the violation, the
+ * suspects come first, which are the calls that probably caused it.
  *
  * @param span the first and the last entry of that event, if it has several handlers
  */

@@ -1,3 +1,4 @@
+// Small functions with which all pages find their elements and fill them with markup from html.ts.
 import { html, type Value } from './html.ts';
 
 /** The element with this id. @throws Error if there is none: the page and its script don't fit together. */
@@ -27,7 +28,10 @@ export function render(id: string, content: Value): void {
   element(id).innerHTML = html`${content}`.text;
 }
 
-/** Renders, unless that's what it put there last time. So the focus, the selection and the scroll position stay. */
+/**
+ * Replaces an element's content, unless it's the same as last time, so that the focus, the selection and the scroll
+ * position stay.
+ */
 export function fill(place: string | Element, content: Value): void {
   const target = typeof place === 'string' ? element(place) : place;
   const { text } = html`${content}`;

@@ -3,7 +3,7 @@
 
 export type Shape = keyof typeof OUTLINES;
 
-/** Around the origin, with this radius. */
+/** For each shape, a function that draws its outline as SVG, around the origin and with the radius `r`. */
 export const OUTLINES = {
   disc: circle,
   question: circle,

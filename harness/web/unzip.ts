@@ -1,4 +1,4 @@
-/** The content of a gzip file that's written in base64. */
+/** Decompresses gzip data that's written in base64. Read the result with a method such as `json()` or `blob()`. */
 export function unzipped(base64: string): Response {
   const binary = atob(base64);
   // Uint8Array.from would hold up the page for much longer than this loop.

@@ -1,4 +1,5 @@
-// The buttons for the moves that happen at one process: its timeouts, its crash or restart, and its requests.
+// The buttons on a game's board for the moves that happen at one process: its timeouts, its crash or restart, and its
+// requests. A position only has the moves' names, such as `s1 crashes`, so they're sorted by their words.
 import type { GamePosition } from '../game/position.ts';
 import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';

@@ -1,4 +1,5 @@
-// A position as markup. It's the same for every size of the board, because only the style sheet arranges it.
+// Draws one position of a game as the markup inside `<game-board>`. Each process gets a seat with its state, its
+// buttons and its inbox. The markup is the same for every size of the board, because only the style sheet arranges it.
 import { isSaidIn, processesIn } from '../../engine/story/naming.ts';
 import type { GamePosition } from '../game/position.ts';
 import { type Html, html } from '../html.ts';

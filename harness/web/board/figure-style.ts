@@ -1,6 +1,6 @@
 /**
- * The style of what `Figures` draws. A picture sets `--ring` (a disc's height with its ring), `--name` (the size of the
- * name on it) and `--letters`. Only values and failures have a colour.
+ * The style of what `ProcessFigures` draws. A picture sets `--ring` (a disc's height with its ring), `--name` (the size
+ * of the name on it) and `--letters`. Only values and failures have a colour.
  */
 export const FIGURE_STYLE = `
 * { box-sizing: border-box; margin: 0; }

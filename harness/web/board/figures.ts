@@ -150,7 +150,7 @@ function rawFields({ fields }: ProcessNow, before: ProcessNow): readonly Html[] 
   });
 }
 
-/** Of a note or a field's value. The history has the whole text. */
+/** The longest note or field value that's shown. The history has the whole text. */
 const MAX_CHARACTERS = 120;
 const MAX_FIELDS = 6;
 /** A timer that's overdue is still running, so a little of its ring stays. */

@@ -189,6 +189,7 @@ export class GameBoard extends HTMLElement {
   }
 }
 
+/** Where on the board the player's focus or last click was. */
 interface Place {
   readonly seat: string | undefined;
   readonly move: string | undefined;

@@ -81,5 +81,5 @@ const FATES = [
   { prefix: 'lose ', word: 'Lose', key: 'L' },
   { prefix: 'a copy of ', word: 'Duplicate', key: 'D' },
 ];
-/** Of a label. The history has the whole text. */
+/** The longest label of a message that's shown. The history has the whole text. */
 const MAX_CHARACTERS = 120;

@@ -70,7 +70,10 @@ export class Logs {
     </ol>`;
   }
 
-  /** Short logs have all their columns from the start. Of long ones, each log's end is in sight. */
+  /**
+   * The log indexes that get a column. Short logs have all their columns from the start. With long ones, each log's end
+   * is kept in sight.
+   */
   #placesAt({ processes }: RunMoment, before: RunMoment): readonly Token['place'][] {
     if (this.#places.length < MAX_TOKENS) return this.#places;
     const views = this.owners.map((id) => processes.get(id)?.stands);

@@ -73,6 +73,10 @@ export class ValueChips {
     this.#ranks.set(group, ranks.set(name, rank));
   }
 
+  /**
+   * A token's name, and the group of values that it has to look different from: the entries at its log index, or all
+   * others.
+   */
   #rivalOf(token: Token): readonly [group: Token['place'], name: string] {
     const [, name] = this.split(token);
     const { place, small, isSure } = token;

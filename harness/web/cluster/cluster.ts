@@ -15,21 +15,21 @@ import { CLUSTER_STYLE } from './style.ts';
  * A third argument has the failure's sentence. It's only for watching: games are played on `<game-board>`.
  */
 export class ClusterView extends HTMLElement {
-  readonly #room = document.createElement('div');
+  readonly #content = document.createElement('div');
   #scenes: Scenes | undefined;
   #drawn = '';
   /** The size at which this run was fitted last. */
   #width = 0;
   #height = 0;
   /** The markup of each scene that the cards have to fit. */
-  #steady: readonly string[] = [];
+  #sceneMarkups: readonly string[] = [];
   #quorums: readonly OutlinedQuorum[] = [];
 
   constructor() {
     super();
     const root = this.attachShadow({ mode: 'open' });
     root.innerHTML = `<style>${CLUSTER_STYLE}</style>`;
-    root.append(Object.assign(this.#room, { id: 'room' }));
+    root.append(Object.assign(this.#content, { id: 'room' }));
     const refit = () => {
       this.#fit();
       this.#drawLines();
@@ -51,28 +51,28 @@ export class ClusterView extends HTMLElement {
       ({ first, last, caption }) =>
         scenes.at(last, { ...extras, since: first, caption, nowMs: undefined }).text,
     );
-    const hasSameScenes = steady.join() === this.#steady.join();
+    const hasSameScenes = steady.join() === this.#sceneMarkups.join();
     this.#quorums = extras.scenes?.find(({ last }) => last === cursor)?.quorums ?? [];
-    this.#room.classList.toggle('has-quorums', extras.scenes?.some((it) => it.quorums) === true);
+    this.#content.classList.toggle('has-quorums', extras.scenes?.some((it) => it.quorums) === true);
     if (text === this.#drawn && hasSameScenes) return this.#drawLines();
     const before = this.#parts();
     this.#drawn = text;
-    this.#steady = steady;
-    this.#room.innerHTML = `${text}<svg id="wires" aria-hidden="true"></svg>`;
+    this.#sceneMarkups = steady;
+    this.#content.innerHTML = `${text}<svg id="wires" aria-hidden="true"></svg>`;
     if (steady.length === 0 || !hasSameScenes) this.#fit();
     this.#drawLines();
-    if (mayAnimate()) this.#move(before);
+    if (mayAnimate()) this.#animateMessages(before);
   }
 
-  /** Takes the largest letters with which everything is in sight, in each scene. */
+  /** Chooses the largest font size with which everything is in sight, in every scene of a tour. */
   #fit(): void {
-    const { style } = this.#room;
-    // Within a run it never shrinks, or the buttons below it would jump at each step.
+    const { style } = this.#content;
+    // Within a run, the element's height never shrinks, or the buttons below it would jump at each step.
     if (this.#width !== this.offsetWidth) this.style.minHeight = '';
     let height = 0;
     for (let px = Math.min(MAX_PX, Math.max(15, this.clientWidth / 40)); ; px -= 1.5) {
       style.cssText = `--letter-size: ${Math.max(px, MIN_PX)}px`;
-      if (this.#steady.length > 0)
+      if (this.#sceneMarkups.length > 0)
         for (const row of ['upper', 'lower'])
           style.setProperty(
             `--${row}`,
@@ -91,11 +91,11 @@ export class ClusterView extends HTMLElement {
 
   /** The largest measure of such elements in any scene. Without scenes, it's that of the moment on the screen. */
   #largest(selector: string, measure: (element: HTMLElement) => number): number {
-    const room = this.#room;
+    const room = this.#content;
     const measureAll = () => [...room.querySelectorAll<HTMLElement>(selector)].map(measure);
-    if (this.#steady.length === 0) return Math.max(0, ...measureAll());
+    if (this.#sceneMarkups.length === 0) return Math.max(0, ...measureAll());
     const shown = [...room.children];
-    const sizes = this.#steady.flatMap((text) => {
+    const sizes = this.#sceneMarkups.flatMap((text) => {
       room.innerHTML = text;
       return measureAll();
     });
@@ -105,7 +105,7 @@ export class ClusterView extends HTMLElement {
 
   /** Draws each message's way, the frames of quorums, and the line of a network partition. */
   #drawLines(): void {
-    const wires = this.#room.querySelector('#wires');
+    const wires = this.#content.querySelector('#wires');
     if (wires === null) return;
     const parts = this.#parts();
     const paths = [...parts.values()].map((mail) => {
@@ -115,13 +115,13 @@ export class ClusterView extends HTMLElement {
       return arrow([...start, mail, rimOf(to, mail)], mail.element.dataset['look']);
     });
     wires.innerHTML =
-      quorumOutlines(this.#room, this.#quorums) +
+      quorumOutlines(this.#content, this.#quorums) +
       paths.join('') +
-      partitionLine([...this.#room.querySelectorAll<HTMLElement>('.seat')]);
+      partitionLine([...this.#content.querySelectorAll<HTMLElement>('.seat')]);
   }
 
   /** New envelopes come from their senders, and those that are gone fly to their receivers. */
-  #move(before: ReadonlyMap<string, Part>): void {
+  #animateMessages(before: ReadonlyMap<string, Part>): void {
     const now = this.#parts();
     const away = (part: Part, to: Part) => `${to.x - part.x}px ${to.y - part.y}px`;
     for (const [id, part] of now) {
@@ -133,12 +133,12 @@ export class ClusterView extends HTMLElement {
     for (const [id, part] of before) {
       const [{ element, x, y, width, height }, to] = [part, now.get(part.to)];
       if (now.has(id) || to === undefined) continue;
-      // What doesn't change its receiver was lost.
+      // A message whose receiver hasn't acted was lost, so it drops instead.
       const translate = to.element.closest('.acted, .broken') ? away(part, to) : '0 3em';
       element.style.cssText = `position: absolute; left: ${x - width / 2}px; top: ${y - height / 2}px; width: ${width + 1}px`;
       element.inert = true;
       element.removeAttribute('data-id');
-      this.#room.append(element);
+      this.#content.append(element);
       const flight = element.animate({ translate, opacity: 0, scale: 0.4 }, MOTION);
       flight.onfinish = () => element.remove();
     }
@@ -146,10 +146,10 @@ export class ClusterView extends HTMLElement {
 
   /** Discs and envelopes, with their boxes. */
   #parts(): ReadonlyMap<string, Part> {
-    const all = [...this.#room.querySelectorAll<HTMLElement>('.mail[data-id], [data-disc]')].map(
+    const all = [...this.#content.querySelectorAll<HTMLElement>('.mail[data-id], [data-disc]')].map(
       (element) => {
         const { disc = '', id = disc, from = '', to = '' } = element.dataset;
-        return [id, { element, from, to, ...boxOf(element, this.#room) }] as const;
+        return [id, { element, from, to, ...boxOf(element, this.#content) }] as const;
       },
     );
     return new Map(all);

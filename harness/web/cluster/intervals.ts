@@ -1,3 +1,5 @@
+// The time axis below a cluster, for exercises about uncertain clocks. Each process's state may name intervals of time,
+// and each of them becomes a bar in that process's lane.
 import type { Interval } from '../../engine/story/formatter.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import type { ValueChips } from '../board/values.ts';
@@ -74,9 +76,9 @@ export class Intervals {
 
 const endsOf = ({ fromMs, toMs }: Interval) => [fromMs, toMs];
 
-/** One label points left and the other one right, so they can't overlap. */
+/** How many timestamps are labelled. One label points left and the other one right, so they can't overlap. */
 const MAX_STAMPS = 2;
-/** In lengths of the longest interval. */
+/** The longest axis that stays fixed for the whole run, as a multiple of the longest interval. */
 const LONGEST_AXIS = 6;
 /** In percent of the axis: room for the number at each end. */
 const MARGIN = 9;

@@ -1,4 +1,4 @@
-// What a moment's cut links amount to.
+// Recognises a network partition in the links that are cut at one moment of a run, for the picture of a cluster.
 import type { RunMoment } from '../space-time/moments.ts';
 
 /** Whether a process is on the smaller side of a network partition. */

@@ -1,4 +1,6 @@
-// What there is to see of a cluster at one moment of a run, as markup.
+// Writes the markup of `<cluster-view>` for one moment of a run: a card for each process, the messages that wait for
+// it, and the highlights for whoever has just acted or is to blame for a violation. cluster.ts then measures the
+// result, and draws the arrows.
 import { deliveryName } from '../../engine/guarantee/searching/step-names.ts';
 import { isIgnoredMessage } from '../../engine/story/effects.ts';
 import { processesIn } from '../../engine/story/naming.ts';
@@ -13,7 +15,7 @@ import type { RunMoment, ProcessNow } from '../space-time/moments.ts';
 import { Intervals } from './intervals.ts';
 import { isCutOff, isSplitInTwo } from './partition.ts';
 
-/** What a trace doesn't know. */
+/** Options for the picture, which the trace itself doesn't have. */
 export interface Extras {
   /** What the run broke. If it names processes, the damage is shown at them. */
   readonly sentence?: string | undefined;
@@ -23,11 +25,14 @@ export interface Extras {
   readonly clients?: readonly string[];
   /** The timers whose remaining time is drawn as a ring. */
   readonly timers?: readonly string[];
-  /** The time from which that is counted. Default: the time of the cursor's entry. */
+  /** The virtual time from which the timers' remaining time is counted. Default: the time of the cursor's entry. */
   readonly nowMs?: number | undefined;
   /** Hides the raw fields in a run that's too short for its formatter to have described a process. */
   readonly hasFormatter?: boolean;
-  /** Only the processes that it names are highlighted. If none of them has acted, those are whose state has changed. */
+  /**
+   * A tour's caption. Of the processes that have acted, those that it names are highlighted, or else those whose state
+   * has changed.
+   */
   readonly caption?: string;
   /** All scenes of the run. Each process keeps one place in all of them. */
   readonly scenes?: readonly Scene[];
@@ -90,7 +95,7 @@ export class Scenes {
     const blamed = isMarkedRight ? where.slice(-1) : named;
     const witnesses = isMarkedRight ? where : [];
     const sends = [...now.onTheWay.keys()].map((it) => entries[it] as Send);
-    // Once it's broken, a crowd of other messages only hides where.
+    // How many waiting messages each process shows. After the violation, a crowd of them would only hide where it is.
     const room =
       isOver && sends.length > MAX_WAITING
         ? 0
@@ -262,11 +267,11 @@ function losses(sends: readonly Send[], side: 'from' | 'to'): Html {
   >`;
 }
 
-/** In characters. The history has the whole text. */
+/** The longest label of a lost message that's shown, in characters. The history has the whole text. */
 const LONGEST_LOST = 32;
 /** Events that are recorded at a process, although it does nothing worth a highlight. */
 const BACKDROP = new Set<EntryData['kind']>(['start', 'cut', 'heal', 'lose']);
-/** In front of one process. */
+/** How many messages are shown in front of one process. The others are only counted. */
 const MAX_WAITING = 2;
 /** A tour's scene often shows the answers of three servers. */
 const MAX_WAITING_IN_SCENE = 3;

@@ -1,4 +1,5 @@
-// Says what a move has done. The sentences come from the trace, so they're true of any run that a player finds.
+// Describes the moves of a game in sentences, and picks the few that decided it. The sentences come from the trace, so
+// they're true of any run that a player finds.
 import { isIgnoredMessage } from '../../engine/story/effects.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { plural } from '../../engine/text/plural.ts';

@@ -1,3 +1,6 @@
+// Draws the short form of a run that `<space-time>` opens with. It's a sequence diagram in HTML, with a row for each
+// group of events that summary.ts has chosen: its time, an arrow if it's a message, and what the receivers did. The
+// groups between those are folded into one line.
 import { isSaidIn } from '../../engine/story/naming.ts';
 import { escape } from '../../engine/text/escape.ts';
 import { plural } from '../../engine/text/plural.ts';
@@ -34,7 +37,7 @@ export function drawSummary(
       return `<li class="fold${age}"><div>${lives}${line(0, folded(part))}</div></li>`;
     const isMarked = summary.isMarked(part);
     const time = `<time>${isMarked ? '<b aria-label="marked">✗</b> ' : ''}${Math.round(part.at)}<span class="heard"> ms:</span></time>`;
-    const lines = [...action(part, x), ...results(part, summary, table, x)];
+    const lines = [...actionLines(part, x), ...resultLines(part, summary, table, x)];
     return `<li class="group${age}${isMarked ? ' marked' : ''}" data-entry="${Math.max(...part.entries)}" data-entries="${part.entries.join(' ')}">${time}<div>${lives}${lines.join('')}</div></li>`;
   });
   const names = columns
@@ -43,16 +46,18 @@ export function drawSummary(
   return `<header aria-hidden="true"><time>ms</time><div>${names}</div></header><ol>${rows.join('')}${tail(summary, groups)}</ol>`;
 }
 
-type Where = (id: string) => number;
+/** The position of a process's lifeline, in percent of the diagram's width. */
+type LifelinePercent = (id: string) => number;
 
 /** A line of text, indented by `left` percent, or by less if it needs the room. */
 function line(left: number, html: string, look = ''): string {
   return `<p class="${look}"><i style="flex-basis:${left}%"></i><span>${html}</span></p>`;
 }
 
-function action(
+/** The lines that say what happens in a group: its words, and for a message also its arrow. */
+function actionLines(
   { from, to, words, fate, sentAt, times, steps }: EventGroup,
-  x: Where,
+  x: LifelinePercent,
 ): readonly string[] {
   const until = steps.at(-1)?.first.at;
   const asides = [
@@ -89,11 +94,11 @@ function action(
 }
 
 /** The lines for the effects of a group's steps. Processes that did the same share a line. */
-function results(
+function resultLines(
   { steps, times }: EventGroup,
   summary: Summary,
   table: StateTable,
-  x: Where,
+  x: LifelinePercent,
 ): readonly string[] {
   const who = new Map<string, Set<string>>();
   const isTold = (step: HandlerRun, i: number) =>
@@ -126,7 +131,10 @@ function results(
   );
 }
 
-/** In a step with a mark, it may matter what was saved, which timer was set, and what wasn't done. */
+/**
+ * The small print for a step that the violation marks, where it may matter what was saved, which timer was set, and
+ * what wasn't done.
+ */
 function detailsOf(
   { first, effects, after }: HandlerRun,
   summary: Summary,
@@ -149,7 +157,7 @@ function entryHtml({ index, words }: EntryData, { data }: Summary, longest = LON
   return data.marks.includes(index) ? `<strong>${text}</strong>` : text;
 }
 
-/** `⋯ 14 events: AppendEntries 6 times, AppendEntriesReply 6 times` */
+/** The line for groups that are folded away: `⋯ 14 events: AppendEntries ×6, AppendEntriesReply ×6, …` */
 function folded(groups: readonly EventGroup[]): string {
   const counts = new Map<string, number>();
   for (const { type, words, from, to, times, fate } of groups) {
@@ -172,7 +180,7 @@ function folded(groups: readonly EventGroup[]): string {
   );
 }
 
-/** If a run is stuck, the time that passes afterwards is the point. */
+/** A last row that says how long the run goes on after its last mark. If a run is stuck, that time is the point. */
 function tail({ data }: Summary, groups: readonly EventGroup[]): string {
   const [last, end] = [data.entries[data.marks.at(-1) ?? -1], data.entries.at(-1)];
   if (last === undefined || end === undefined || end.at < last.at + SOON_MS || groups.length === 0)
@@ -180,11 +188,12 @@ function tail({ data }: Summary, groups: readonly EventGroup[]): string {
   return `<li class="fold"><div>${line(0, `⋯ the run goes on until ${Math.round(end.at)} ms`)}</div></li>`;
 }
 
+/** The kinds of effect that the summary always tells. The others only appear in a marked step. */
 const SPOKEN = new Set<EntryData['kind']>(['note', 'log', 'throw', 'forgot', 'flush-failed']);
 /** If the run ends sooner than this after its last mark, the summary doesn't mention that time. */
 const SOON_MS = 100;
 const MAX_STEADY_COLUMNS = 7;
 const MAX_STEPS = 5;
 const MAX_DETAILS = 4;
-/** In characters. */
+/** The longest text of an event, and of a detail, in characters. */
 const [LONGEST, LONGEST_DETAIL] = [160, 84];

@@ -1,3 +1,6 @@
+// Draws the space-time diagram of a run as SVG. Each process has a vertical lifeline, time runs downwards with a row
+// for each event, and messages are arrows. layout.ts has assigned the rows and columns, and this file turns them into
+// pixels. It only draws the rows in sight, so a run may be long.
 import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { shorten } from '../../engine/text/wrap.ts';
@@ -17,15 +20,16 @@ export interface Viewport {
   readonly thread: ReadonlySet<number>;
 }
 
-/** In px. */
+/** The height of a row. This and the following sizes are in px. */
 export const ROW = 30;
-const HEAD = 34;
+const HEADER_HEIGHT = 34;
+/** The width of the left margin, which has the times. */
 const GUTTER = 76;
 const NARROWEST_COLUMN = 56;
 const WIDEST_COLUMN = 240;
 /** The average width of a letter. Wide text is cut a little early. */
-const LETTER = 6.3;
-const DOT = 4.5;
+const LETTER_WIDTH = 6.3;
+const DOT_RADIUS = 4.5;
 /** A lost message ends this many px before the receiver's lifeline. */
 const LOST_BEFORE = 16;
 
@@ -36,24 +40,24 @@ export function widthOf(columns: number): number {
 
 /** The height of the picture with all its rows. */
 export function heightOf(rows: number): number {
-  return HEAD + rows * ROW + ROW;
+  return HEADER_HEIGHT + rows * ROW + ROW;
 }
 
 /** The distance from the top of the picture to the middle of a row. */
 export function yOf(row: number): number {
-  return HEAD + row * ROW + ROW / 2;
+  return HEADER_HEIGHT + row * ROW + ROW / 2;
 }
 
 /** The rows that are at least partly visible between two heights. */
 export function rowsBetween(top: number, bottom: number, rows: number): [number, number] {
-  const first = Math.floor((top - HEAD) / ROW);
-  const last = Math.ceil((bottom - HEAD) / ROW);
+  const first = Math.floor((top - HEADER_HEIGHT) / ROW);
+  const last = Math.ceil((bottom - HEADER_HEIGHT) / ROW);
   return [Math.max(0, first), Math.min(rows - 1, last)];
 }
 
 /** Draws the part of the picture between two heights, as the content of an SVG element. */
-export function draw(sight: Viewport, top: number, bottom: number): string {
-  const { layout, lives } = sight;
+export function draw(viewport: Viewport, top: number, bottom: number): string {
+  const { layout, lives } = viewport;
   const [first, last] = rowsBetween(top, bottom, layout.rows.length);
   const inView = <Look>({ fromRow, toRow }: Stretch<Look>) => fromRow <= last + 1 && toRow >= first;
   const shownRows = Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
@@ -62,12 +66,12 @@ export function draw(sight: Viewport, top: number, bottom: number): string {
   const ending = arrows.filter(({ fromRow, toRow }) => fromRow >= first || toRow <= last);
   const passing = arrows.filter(({ fromRow, toRow }) => fromRow < first && toRow > last);
   return [
-    ...lives.cuts.filter(inView).map((stretch) => band(sight, stretch)),
-    ...shownRows.map((row) => ruler(sight, row)),
-    ...lives.lives.filter(inView).map((stretch) => life(sight, stretch)),
-    ...[...passing.slice(0, MAX_PASSING), ...ending].map((arrow) => arrowShape(sight, arrow)),
-    ...shownRows.map((row) => eventShape(sight, row)),
-    head(sight, top),
+    ...lives.cuts.filter(inView).map((stretch) => band(viewport, stretch)),
+    ...shownRows.map((row) => ruler(viewport, row)),
+    ...lives.lives.filter(inView).map((stretch) => life(viewport, stretch)),
+    ...[...passing.slice(0, MAX_PASSING), ...ending].map((arrow) => arrowShape(viewport, arrow)),
+    ...shownRows.map((row) => eventShape(viewport, row)),
+    head(viewport, top),
   ].join('');
 }
 
@@ -78,24 +82,24 @@ export function xOf({ layout, width }: Pick<Viewport, 'layout' | 'width'>, colum
 }
 
 /** The names of the processes. They stay in sight while the rest scrolls. */
-function head(sight: Viewport, top: number): string {
-  const { columns } = sight.layout;
-  const step = columns.length < 2 ? WIDEST_COLUMN : xOf(sight, 1) - xOf(sight, 0);
+function head(viewport: Viewport, top: number): string {
+  const { columns } = viewport.layout;
+  const step = columns.length < 2 ? WIDEST_COLUMN : xOf(viewport, 1) - xOf(viewport, 0);
   const names = columns.map((id, i) => {
     const name = cut(id, step - 8);
-    return `<text class="name ${colourOf(sight.data, id)}" x="${xOf(sight, i) - 8}" y="${top + 22}">${name}<title>${escape(id)}</title></text>`;
+    return `<text class="name ${colourOf(viewport.data, id)}" x="${xOf(viewport, i) - 8}" y="${top + 22}">${name}<title>${escape(id)}</title></text>`;
   });
   return (
-    `<g class="head"><rect x="0" y="${top}" width="${sight.width}" height="${HEAD - 2}"/>` +
+    `<g class="head"><rect x="0" y="${top}" width="${viewport.width}" height="${HEADER_HEIGHT - 2}"/>` +
     `<text class="ms" x="${GUTTER - 14}" y="${top + 22}">ms</text>${names.join('')}</g>`
   );
 }
 
 /** The left edge of a row: the time if it has changed, the mark, and the cursor. */
-function ruler(sight: Viewport, row: number): string {
-  const { data, layout, cursor, width } = sight;
-  const entry = entryIn(sight, row);
-  const before = row > 0 ? entryIn(sight, row - 1) : undefined;
+function ruler(viewport: Viewport, row: number): string {
+  const { data, layout, cursor, width } = viewport;
+  const entry = entryIn(viewport, row);
+  const before = row > 0 ? entryIn(viewport, row - 1) : undefined;
   const y = yOf(row);
   const parts: string[] = [];
   const isHere = layout.rowOf[cursor] === row;
@@ -113,36 +117,38 @@ function ruler(sight: Viewport, row: number): string {
   return parts.join('');
 }
 
-function life(sight: Viewport, { column, fromRow, toRow, look }: Stretch<string>): string {
-  const x = xOf(sight, column);
-  const y1 = fromRow === 0 ? HEAD : yOf(fromRow);
-  const y2 = toRow === sight.layout.rows.length ? yOf(toRow - 1) + ROW / 2 : yOf(toRow);
+/** One stretch of a lifeline, whose look says whether the process is up, down or paused. */
+function life(viewport: Viewport, { column, fromRow, toRow, look }: Stretch<string>): string {
+  const x = xOf(viewport, column);
+  const y1 = fromRow === 0 ? HEADER_HEIGHT : yOf(fromRow);
+  const y2 = toRow === viewport.layout.rows.length ? yOf(toRow - 1) + ROW / 2 : yOf(toRow);
   return `<line class="life ${look}" x1="${x}" x2="${x}" y1="${y1}" y2="${y2}"/>`;
 }
 
-function band(sight: Viewport, { column, fromRow, toRow, look }: Stretch<number>): string {
-  const x = xOf(sight, column);
+/** The shading behind a lifeline while links of its process are cut. Each side of a partition has its own colour. */
+function band(viewport: Viewport, { column, fromRow, toRow, look }: Stretch<number>): string {
+  const x = xOf(viewport, column);
   const y = yOf(fromRow);
   const side = look < 0 ? 'some' : `side${look % SIDES}`;
   return `<rect class="cut ${side}" x="${x - 8}" y="${y}" width="16" height="${yOf(toRow) - y}"/>`;
 }
 
-function arrowShape(sight: Viewport, arrow: Arrow): string {
+function arrowShape(viewport: Viewport, arrow: Arrow): string {
   const { sent, end, lost, again, fromColumn, toColumn, fromRow, toRow } = arrow;
-  const { cursor, thread } = sight;
+  const { cursor, thread } = viewport;
   const target = end ?? sent;
   const classes = [
     'arrow',
-    colourOf(sight.data, sight.data.entries[sent]?.process ?? ''),
+    colourOf(viewport.data, viewport.data.entries[sent]?.process ?? ''),
     ...(lost ? ['lost'] : []),
     ...(again ? ['again'] : []),
     // At the cursor, it's on its way: sent, but neither delivered nor lost yet.
     ...(sent <= cursor && (end === undefined || end > cursor) ? ['going'] : []),
     ...(sent > cursor ? ['future'] : []),
-    ...(isAside(sight, sent) || isAside(sight, target) ? ['aside'] : []),
+    ...(isAside(viewport, sent) || isAside(viewport, target) ? ['aside'] : []),
     ...(thread.has(sent) && thread.has(target) ? ['thread'] : []),
   ].join(' ');
-  const x1 = xOf(sight, fromColumn);
+  const x1 = xOf(viewport, fromColumn);
   const y1 = yOf(fromRow);
   const shape = (path: string, tip: string) =>
     `<g class="${classes}" data-entry="${target}"><path class="hit" d="${path}"/><path class="line" d="${path}"/>${end === undefined ? '' : tip}</g>`;
@@ -151,14 +157,14 @@ function arrowShape(sight: Viewport, arrow: Arrow): string {
     const path = `M${x1} ${y1}C${x1 - 26} ${y1} ${x1 - 26} ${y2} ${x1 - 6} ${y2}`;
     return shape(path, tipShape(x1 - 6, y2, 0, lost));
   }
-  const toX = xOf(sight, toColumn);
+  const toX = xOf(viewport, toColumn);
   const right = toX > x1 ? 1 : -1;
   // If it's still on its way at the end of the run, we only draw the start of the arrow.
   const part = end === undefined ? 0.3 : 1;
-  const wholeX = toX - right * (lost ? LOST_BEFORE : DOT + 1);
+  const wholeX = toX - right * (lost ? LOST_BEFORE : DOT_RADIUS + 1);
   const x2 = x1 + (wholeX - x1) * part;
   const y2 = end === undefined ? y1 + ROW * 0.6 : yOf(toRow);
-  const path = `M${round(x1 + right * DOT)} ${y1}L${round(x2)} ${round(y2)}`;
+  const path = `M${round(x1 + right * DOT_RADIUS)} ${y1}L${round(x2)} ${round(y2)}`;
   return shape(path, tipShape(x2, y2, Math.atan2(y2 - y1, x2 - x1), lost));
 }
 
@@ -170,9 +176,9 @@ function tipShape(x: number, y: number, angle: number, lost: boolean): string {
   return `<path class="tip" transform="${place} ${turn}" d="M0 0L-9 -4.5L-9 4.5Z"/>`;
 }
 
-function eventShape(sight: Viewport, row: number): string {
-  const { data, layout, cursor, width, thread } = sight;
-  const entry = entryIn(sight, row);
+function eventShape(viewport: Viewport, row: number): string {
+  const { data, layout, cursor, width, thread } = viewport;
+  const entry = entryIn(viewport, row);
   const column = layout.columnOf[entry.index] as number;
   const y = yOf(row);
   const classes = [
@@ -180,22 +186,22 @@ function eventShape(sight: Viewport, row: number): string {
     entry.kind,
     ...(data.marks.some((mark) => layout.rowOf[mark] === row) ? ['marked'] : []),
     ...(entry.index > cursor ? ['future'] : []),
-    ...(isAside(sight, entry.index) ? ['aside'] : []),
+    ...(isAside(viewport, entry.index) ? ['aside'] : []),
     ...(thread.has(entry.index) ? ['thread'] : []),
     ...(layout.rowOf[cursor] === row ? ['current'] : []),
   ].join(' ');
   const open =
     `<g class="${classes}" id="e${entry.index}" data-entry="${entry.index}" role="img" ` +
     `aria-label="${escape(spoken(entry, data.marks))}">`;
-  const said = textOf(sight, entry);
+  const said = textOf(viewport, entry);
   if (column < 0) {
     const text = cut(said, width - GUTTER - 20);
     return `${open}<line class="across" x1="${GUTTER}" x2="${width}" y1="${y}" y2="${y}"/><text x="${GUTTER + 14}" y="${y - 4}">${text}</text></g>`;
   }
-  const x = xOf(sight, column);
-  const { side, rise, room } = placeOfText(sight, row, entry, said);
+  const x = xOf(viewport, column);
+  const { side, rise, room } = placeOfText(viewport, row, entry, said);
   const anchor = side > 0 ? '' : ' text-anchor="end"';
-  const text = `<text x="${round(x + side * gapOf(sight, entry, side))}" y="${round(y + rise)}"${anchor}>${cut(said, room)}</text>`;
+  const text = `<text x="${round(x + side * gapOf(viewport, entry, side))}" y="${round(y + rise)}"${anchor}>${cut(said, room)}</text>`;
   return `${open}${symbol(entry, x, y)}${text}</g>`;
 }
 
@@ -209,14 +215,14 @@ function gapOf({ layout }: Viewport, entry: EntryData, side: 1 | -1): number {
 
 /** Places text next to its event, on the side without an arrow. */
 function placeOfText(
-  sight: Viewport,
+  viewport: Viewport,
   row: number,
   entry: EntryData,
   said: string,
 ): { readonly side: 1 | -1; readonly rise: number; readonly room: number } {
-  const { layout, width } = sight;
+  const { layout, width } = viewport;
   const column = layout.columnOf[entry.index] as number;
-  const x = xOf(sight, column);
+  const x = xOf(viewport, column);
   const into = layout.into(entry.index);
   const leaving = layout.outOf(row);
   const free = { right: width - x - 16, left: x - GUTTER - 4 };
@@ -228,7 +234,7 @@ function placeOfText(
     { side: -1, above: false, taken: leaving.some(({ toColumn }) => toColumn <= column) },
   ] as const;
   const room = (side: 1 | -1) => (side > 0 ? free.right : free.left);
-  const needed = said.length * LETTER;
+  const needed = said.length * LETTER_WIDTH;
   const best =
     quarters.find(({ side, taken }) => !taken && needed <= room(side)) ??
     quarters.find(({ side }) => needed <= room(side)) ??
@@ -247,7 +253,7 @@ function symbol({ kind }: EntryData, x: number, y: number): string {
     case 'crash':
       return `<path class="sign" d="M${x - 8} ${y}H${x + 8}M${x - 5} ${y - 5}L${x + 5} ${y + 5}M${x - 5} ${y + 5}L${x + 5} ${y - 5}"/>`;
     case 'restart':
-      return `<path class="sign" d="M${x - 8} ${y}H${x + 8}"/><circle r="${DOT}" cx="${x}" cy="${y}"/>`;
+      return `<path class="sign" d="M${x - 8} ${y}H${x + 8}"/><circle r="${DOT_RADIUS}" cx="${x}" cy="${y}"/>`;
     case 'missed':
       return `<path class="sign" d="M${x - 5} ${y - 5}L${x + 5} ${y + 5}M${x - 5} ${y + 5}L${x + 5} ${y - 5}"/>`;
     case 'write':
@@ -260,13 +266,13 @@ function symbol({ kind }: EntryData, x: number, y: number): string {
     case 'timeout':
       return `<path class="dot" d="M${x - 5} ${y - 5}H${x + 5}L${x - 5} ${y + 5}H${x + 5}Z"/>`;
     default:
-      return `<circle class="dot" r="${DOT}" cx="${x}" cy="${y}"/>`;
+      return `<circle class="dot" r="${DOT_RADIUS}" cx="${x}" cy="${y}"/>`;
   }
 }
 
 /** The text next to an event. For a message, it's only the content, because the arrow shows the sender. */
 function textOf({ data, layout }: Viewport, entry: EntryData): string {
-  // The end of the arrow says it.
+  // A message is labelled where its arrow ends, so the send needs no text.
   const leaving = layout.outOf(layout.rowOf[entry.index] as number);
   if (leaving.some(({ sent, end }) => sent === entry.index && end !== undefined)) return '';
   const sent = entry.cause === undefined ? undefined : data.entries[entry.cause];
@@ -285,6 +291,7 @@ export function spoken({ index, at, process, words }: EntryData, marks: readonly
   return `${at} ms, ${process}: ${words}${marks.includes(index) ? ', marked' : ''}`;
 }
 
+/** Whether an entry is faded, because it's outside the causal past that's being shown. */
 function isAside({ past }: Viewport, index: number): boolean {
   return past !== undefined && past[index] !== 1;
 }
@@ -295,7 +302,9 @@ function entryIn({ data, layout }: Viewport, row: number): EntryData {
 
 /** Cuts text to a width in px, and escapes it for SVG. */
 function cut(text: string, room: number): string {
-  return escape(shorten(text.replace(/\s+/g, ' ').trim(), Math.max(1, Math.floor(room / LETTER))));
+  return escape(
+    shorten(text.replace(/\s+/g, ' ').trim(), Math.max(1, Math.floor(room / LETTER_WIDTH))),
+  );
 }
 
 function shortTime(ms: number): string {
@@ -308,6 +317,7 @@ function round(n: number): number {
 
 /** The world's default reason for a lost message. The picture leaves it out. */
 const BAD_LUCK = 'lost on the way';
+/** How many arrows are drawn that neither begin nor end in the visible rows. */
 const MAX_PASSING = 200;
 export const COLOURS = 8;
 const SIDES = 3;

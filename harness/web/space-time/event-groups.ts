@@ -1,3 +1,6 @@
+// Condenses a trace into groups of events, of which summary.ts chooses the important ones. First, each step of a
+// process becomes a group together with its effects. Then neighbouring groups that say the same are merged, so that a
+// broadcast or a repeated heartbeat takes one row of the summary.
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import type { ProcessView } from '../../engine/story/formatter.ts';
 import { stepOf } from './layout.ts';
@@ -15,7 +18,7 @@ export interface EventGroup {
   readonly at: number;
   /** When it was sent, if other things happened meanwhile. */
   readonly sentAt?: number | undefined;
-  /** The same may happen several times in a row. */
+  /** How many times in a row the same thing has happened. */
   times: number;
   /** The indexes of its entries, and of the send that it's about. */
   readonly entries: number[];
@@ -40,27 +43,32 @@ export function groupEvents(
   const beyond = entries.findIndex((it) => it.index > last && stepOf(it) === it.index);
   const told = beyond < 0 ? entries : entries.slice(0, beyond);
   const ended = new Set(told.filter(isEnd).map(({ cause }) => cause));
-  const standings = new Map<string, ProcessView | undefined>();
+  const latestViews = new Map<string, ProcessView | undefined>();
   const steps = new Map<number, readonly [HandlerRun, EventGroup]>();
   const groups: EventGroup[] = [];
   for (const entry of told) {
     const { index, process, kind } = entry;
     if (kind === 'duplicate') continue;
-    const before = standings.get(process);
-    if (entry.stands !== undefined) standings.set(process, entry.stands);
+    const before = latestViews.get(process);
+    if (entry.stands !== undefined) latestViews.set(process, entry.stands);
     if (index < first) continue;
     const [step, own] = steps.get(stepOf(entry)) ?? [];
     // A tour may hide the step that has sent a message. The message is still told only once, where it ends.
     if (kind === 'send' && step === undefined && ended.has(index)) continue;
     if (step === undefined || own === undefined) {
-      const next: HandlerRun = { first: entry, effects: [], before, after: standings.get(process) };
+      const next: HandlerRun = {
+        first: entry,
+        effects: [],
+        before,
+        after: latestViews.get(process),
+      };
       const group = { ...groupOf(entry, entries), steps: kind === 'lose' ? [] : [next] };
       steps.set(index, [next, group]);
       groups.push(group);
       continue;
     }
     step.effects.push(entry);
-    step.after = standings.get(process);
+    step.after = latestViews.get(process);
     if (kind !== 'send') own.entries.push(index);
     else if (!ended.has(index) && watched.has(step.first.index))
       groups.push(groupOf(entry, entries));
@@ -68,6 +76,7 @@ export function groupEvents(
   return joined(groups.filter((group) => !isIdle(group, watched)));
 }
 
+/** Whether an entry ends a message's journey. */
 function isEnd({ kind }: EntryData): boolean {
   return kind === 'deliver' || kind === 'lose';
 }
@@ -90,7 +99,7 @@ function groupOf(entry: EntryData, entries: readonly EntryData[]): EventGroup {
     return { ...group, type: words, words, from: [], to, fate: 'arrives' };
   }
   const isOvertaken = entries
-    .slice(sent.index, Math.min(index, sent.index + FAR))
+    .slice(sent.index, Math.min(index, sent.index + MAX_SCANNED_ENTRIES))
     .some((it) => it.at > sent.at && it.at < at && it.process === sent.process);
   return {
     ...group,
@@ -109,7 +118,7 @@ function joined(groups: readonly EventGroup[]): readonly EventGroup[] {
   const all: EventGroup[] = [];
   for (const group of groups) {
     const last = all.at(-1);
-    if (last !== undefined && joins(last, group)) {
+    if (last !== undefined && mergeInto(last, group)) {
       last.entries.push(...group.entries);
       last.steps.push(...group.steps);
     } else all.push(group);
@@ -118,7 +127,7 @@ function joined(groups: readonly EventGroup[]): readonly EventGroup[] {
 }
 
 /** Merges `next` into `first`, if one group can stand for both. Returns whether it did. */
-function joins(first: EventGroup, next: EventGroup): boolean {
+function mergeInto(first: EventGroup, next: EventGroup): boolean {
   const [isFrom, isTo] = [
     first.from.join() === next.from.join(),
     first.to.join() === next.to.join(),
@@ -139,8 +148,12 @@ function joins(first: EventGroup, next: EventGroup): boolean {
   return true;
 }
 
-/** A calm network takes 10 ms. */
+/**
+ * A message that takes longer than this is late, and events further apart aren't merged into a broadcast. A calm
+ * network takes 10 ms.
+ */
 const LATE_MS = 30;
-/** In entries. */
-const FAR = 200;
+/** How far after a send we look for other events of its sender, which would have overtaken the message. */
+const MAX_SCANNED_ENTRIES = 200;
+/** The most senders, or receivers, that one group has. */
 const MAX_JOINED = 5;

@@ -1,3 +1,4 @@
+// A small system that tests of the diagram and of traces run. It has messages, timers, notes and disk writes.
 import { Process } from '../../engine/simulator/process.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 

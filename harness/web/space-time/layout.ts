@@ -1,3 +1,6 @@
+// Lays out a run's space-time diagram as a grid, which draw.ts turns into pixels. Most entries of the trace get a row
+// of their own, but minor effects of a step, such as its sends, share that step's row. Entries are named by their
+// indexes in the trace. Arrows are indexed by blocks of rows, so that scrolling needn't look at all of them.
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 
 /** The parts of a run that the picture shows. */
@@ -12,11 +15,12 @@ export interface Filter {
 
 /** A message from row to row, and from column to column. */
 export interface Arrow {
+  /** The entry that sends the message. */
   readonly sent: number;
   /** The entry where it arrives or gets lost. Undefined if it's still on its way at the end of the run. */
   readonly end: number | undefined;
   readonly lost: boolean;
-  /** Whether it has arrived before. */
+  /** Whether this is a duplicate of a message that has arrived before. */
   readonly again: boolean;
   readonly fromColumn: number;
   readonly toColumn: number;
@@ -128,6 +132,7 @@ interface Placed {
   readonly columnOf: Int32Array;
 }
 
+/** Gives each entry that the filter shows a row and a column, in the order of the trace. */
 function placeRows(
   entries: readonly EntryData[],
   filter: Filter,
@@ -148,6 +153,7 @@ function placeRows(
     if (at === undefined) return;
     open.set(entry.process, { row, step: stepOf(entry) });
   };
+  /** Puts an effect into its process's last row, if that row belongs to the same step. Returns whether it did. */
   const shareRow = (entry: EntryData): boolean => {
     const last = open.get(entry.process);
     if (last === undefined || last.step !== entry.cause) return false;
@@ -248,6 +254,7 @@ function bucket(row: number): number {
   return Math.max(0, Math.floor(row / ROWS_IN_BUCKET));
 }
 
+/** The kinds of entry that happen inside a step. Their `cause` is the entry that began it. */
 const EFFECTS = new Set<EntryData['kind']>([
   'send',
   'timer-set',

@@ -1,3 +1,5 @@
+// Divides the lifelines of a space-time diagram into stretches of rows, so that draw.ts can show when a process was up,
+// down or paused, and when a partition cut it off.
 import { type Life, LIFE_AFTER } from '../../engine/story/life.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import type { DiagramLayout } from './layout.ts';
@@ -49,7 +51,10 @@ export function livesOf({ processes, entries }: TraceData, layout: DiagramLayout
   };
 }
 
-/** The side of each process with a cut link, or -1 if there are no separate sides. */
+/**
+ * The side of each process with a cut link, or -1 if there are no separate sides. The sides are the connected
+ * components of the links that still work in at least one direction.
+ */
 function sidesOf(
   processes: readonly string[],
   isCut: (from: string, to: string) => boolean,

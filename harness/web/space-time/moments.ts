@@ -1,3 +1,5 @@
+// Reconstructs the state of a run after any entry of its trace: each process's fields, disk and timers, and the
+// messages on their way. The diagram's panels, the cluster and the games' board all draw from that.
 import { STEPS } from '../../engine/simulator/trace.ts';
 import { type Life, LIFE_AFTER } from '../../engine/story/life.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
@@ -9,6 +11,7 @@ export interface RunMoment {
   readonly onTheWay: ReadonlyMap<number, number>;
 }
 
+/** One process at a moment of a run. `stands` is its latest description by the exercise's state formatter. */
 export interface ProcessNow {
   readonly life: Life;
   readonly stands: EntryData['stands'];
@@ -46,30 +49,31 @@ interface TimerNow {
   readonly by: number;
 }
 
-/** Every moment of a run. We keep one now and then, and work out the others from there. */
+/** Every moment of a run. It keeps checkpoints at regular intervals, and replays the entries since the nearest one. */
 export class Moments {
   readonly #data: TraceData;
-  readonly #kept: State[] = [];
+  readonly #checkpoints: State[] = [];
 
   constructor(data: TraceData) {
     this.#data = data;
     const state = new State(data.processes);
     data.entries.forEach((entry, i) => {
-      if (i % EVERY === 0) this.#kept.push(state.copy());
+      if (i % CHECKPOINT_INTERVAL === 0) this.#checkpoints.push(state.copy());
       state.apply(entry);
     });
   }
 
   /** The moment after an entry. With -1, it's the one before the first. */
   after(index: number): RunMoment {
-    const nth = Math.max(0, Math.floor(index / EVERY));
-    const state = this.#kept[nth]?.copy() ?? new State(this.#data.processes);
-    for (let i = nth * EVERY; i <= index; i++) state.apply(this.#data.entries[i] as EntryData);
+    const nth = Math.max(0, Math.floor(index / CHECKPOINT_INTERVAL));
+    const state = this.#checkpoints[nth]?.copy() ?? new State(this.#data.processes);
+    for (let i = nth * CHECKPOINT_INTERVAL; i <= index; i++)
+      state.apply(this.#data.entries[i] as EntryData);
     return state;
   }
 }
 
-interface Kept extends ProcessNow {
+interface MutableProcess extends ProcessNow {
   life: Life;
   crash: Crash | undefined;
   stands: EntryData['stands'];
@@ -81,17 +85,17 @@ interface Kept extends ProcessNow {
 }
 
 class State implements RunMoment {
-  readonly processes: Map<string, Kept>;
+  readonly processes: Map<string, MutableProcess>;
   readonly onTheWay: Map<number, number>;
 
   constructor(ids: readonly string[]) {
-    this.processes = new Map(ids.map((id) => [id, kept()]));
+    this.processes = new Map(ids.map((id) => [id, copyOfProcess()]));
     this.onTheWay = new Map();
   }
 
   copy(): State {
     const copy = new State([]);
-    for (const [id, now] of this.processes) copy.processes.set(id, kept(now));
+    for (const [id, now] of this.processes) copy.processes.set(id, copyOfProcess(now));
     for (const [sent, copies] of this.onTheWay) copy.onTheWay.set(sent, copies);
     return copy;
   }
@@ -166,7 +170,8 @@ class State implements RunMoment {
   }
 }
 
-function kept(like?: Kept): Kept {
+/** A copy of a process's state, or the initial state if none is given. */
+function copyOfProcess(like?: MutableProcess): MutableProcess {
   return {
     life: like?.life ?? 'up',
     crash: like?.crash,
@@ -185,10 +190,10 @@ function crashAfter(entry: EntryData, { crash, stands }: ProcessNow): Crash | un
   return STEPS.has(entry.kind) && entry.kind !== 'restart' ? undefined : crash;
 }
 
-function flush({ disk }: Kept): void {
+function flush({ disk }: MutableProcess): void {
   for (const [key, cell] of disk) if (!cell.flushed) disk.set(key, { ...cell, flushed: true });
 }
 
 const MAX_NOTES = 3;
-/** The entries between two kept moments. There are few enough to work them out while somebody drags the slider. */
-const EVERY = 256;
+/** The entries between two checkpoints. There are few enough to replay them while somebody drags the slider. */
+const CHECKPOINT_INTERVAL = 256;

@@ -1,3 +1,5 @@
+// The HTML panels around the trace page's diagram: the event at the cursor with its causes and effects, the state of
+// every process at that moment, and the checkboxes that filter the diagram.
 import { isPostponed } from '../../engine/simulator/postponed.ts';
 import type { Causes } from '../../engine/story/causes.ts';
 import { escape } from '../../engine/text/escape.ts';
@@ -105,6 +107,7 @@ function carriedBy(data: TraceData, entry: EntryData): (EntryData & { kind: 'sen
   return sent?.kind === 'send' ? sent : undefined;
 }
 
+/** A button that describes an entry. The page moves the cursor there when it's clicked. */
 function jump({ entries }: TraceData, index: number): string {
   const { at, process, words } = entries[index] as EntryData;
   return `<button type="button" data-entry="${index}"><span class="fine">${at} ms</span> ${escape(process)}: ${escape(words)}</button>`;

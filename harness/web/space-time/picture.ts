@@ -1,3 +1,5 @@
+// The scrolling part of `<space-time>`. It keeps the cursor and the filter of one run, and has draw.ts redraw the
+// visible rows whenever either changes or the user scrolls.
 import { Causes } from '../../engine/story/causes.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { draw, heightOf, ROW, type Viewport, widthOf, xOf, yOf } from './draw.ts';
@@ -27,8 +29,8 @@ export class Picture {
   #cursor: number;
   #pointedAt: number | undefined;
   #showsPast = false;
-  #isWaiting = false;
-  #isMoved = true;
+  #isDrawPending = false;
+  #hasCursorMoved = true;
   #width = 0;
 
   /** Doesn't draw yet. `moved` is called after each drawing in which the cursor is at another entry. */
@@ -38,7 +40,7 @@ export class Picture {
     this.#frame = frame;
     this.#moved = moved;
     this.#cursor = cursor;
-    this.#choose(filter);
+    this.#applyFilter(filter);
   }
 
   /** The index of the entry at the cursor. */
@@ -55,6 +57,7 @@ export class Picture {
     return this.#width;
   }
 
+  /** Whether all entries outside the causal past of the cursor's entry are faded. */
   get showsPast(): boolean {
     return this.#showsPast;
   }
@@ -66,12 +69,12 @@ export class Picture {
 
   /** Chooses what is in the picture. */
   show(filter: Filter): void {
-    this.#choose(filter);
-    this.#isMoved = true;
+    this.#applyFilter(filter);
+    this.#hasCursorMoved = true;
     this.redraw();
   }
 
-  #choose(filter: Filter): void {
+  #applyFilter(filter: Filter): void {
     const { sheet, scale } = this.#frame;
     this.#layout = new DiagramLayout(this.data, filter);
     this.#lives = livesOf(this.data, this.#layout);
@@ -93,7 +96,7 @@ export class Picture {
     this.#cursor = Math.max(0, Math.min(this.data.entries.length - 1, index));
     this.#pointedAt = undefined;
     this.#reveal();
-    this.#isMoved = true;
+    this.#hasCursorMoved = true;
     this.redraw();
   }
 
@@ -123,6 +126,7 @@ export class Picture {
     this.goTo(this.data.entries[this.#cursor]?.cause);
   }
 
+  /** Goes to the next or the previous mark, and wraps around. Marks are the entries that show the violation. */
   goToMark(direction: 1 | -1): void {
     const { marks } = this.data;
     const to =
@@ -161,15 +165,15 @@ export class Picture {
 
   /** Draws in the next animation frame, once for all calls until then. */
   redraw(): void {
-    if (this.#isWaiting) return;
-    this.#isWaiting = true;
+    if (this.#isDrawPending) return;
+    this.#isDrawPending = true;
     requestAnimationFrame(() => {
-      if (this.#isWaiting) this.drawNow();
+      if (this.#isDrawPending) this.drawNow();
     });
   }
 
   drawNow(): void {
-    this.#isWaiting = false;
+    this.#isDrawPending = false;
     const { box, sheet, canvas, scale } = this.#frame;
     const { rows, rowOf } = this.#layout;
     this.#width = sheet.clientWidth / scale;
@@ -184,8 +188,8 @@ export class Picture {
     const active = canvas.querySelector(`#e${rows[rowOf[this.#cursor] as number]}`);
     if (active) box.setAttribute('aria-activedescendant', active.id);
     else box.removeAttribute('aria-activedescendant');
-    if (this.#isMoved) this.#moved();
-    this.#isMoved = false;
+    if (this.#hasCursorMoved) this.#moved();
+    this.#hasCursorMoved = false;
   }
 
   /** All that decides how the picture looks, at some width. */

@@ -1,3 +1,6 @@
+// The custom element that shows a run's history. It has two views: a summary of the few events that decide the run
+// (draw-summary.ts), and the whole diagram (picture.ts). This file adds the table of the processes' state, the buttons,
+// the keys and the playback.
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { closest } from '../dom.ts';
 import { StateTable } from './state-table.ts';
@@ -17,7 +20,7 @@ interface Look {
   readonly label: string;
   /** The zoom factor. Default: 1. */
   readonly scale?: number;
-  /** It opens with the few events that decide, and the whole run is a click away. */
+  /** Whether to open with the few events that decide the run. The whole run is then a click away. */
   readonly hasSummary?: boolean;
   /** The part of the run that the summary tells. Default: all up to the last mark. */
   readonly span?: Span | undefined;
@@ -34,7 +37,7 @@ export class SpaceTime extends HTMLElement {
   #root: ShadowRoot | undefined;
   #sizes: ResizeObserver | undefined;
   #picture: Picture | undefined;
-  #board: StateTable | undefined;
+  #stateTable: StateTable | undefined;
   #summary: Summary | undefined;
   #earlier: readonly Summary[] = [];
   #playing: number | undefined;
@@ -84,7 +87,7 @@ export class SpaceTime extends HTMLElement {
     const frame = { box, sheet, canvas, scale };
     this.#picture = new Picture(data, filter, cursor, frame, () => this.#moved());
     if (showsPast) this.#picture.showsPast = true;
-    this.#board = new StateTable(data);
+    this.#stateTable = new StateTable(data);
     const { causes } = this.#picture;
     this.#earlier = earlier.map((each) => new Summary(data, causes, each));
     this.#summary = hasSummary ? new Summary(data, causes, span) : undefined;
@@ -112,10 +115,12 @@ export class SpaceTime extends HTMLElement {
     this.#drawSummary();
   }
 
-  /** The newest column is the last one, so a wide board gets a smaller font before it's cut off. */
-  #drawBoard(cursor: number): void {
+  /**
+   * Draws the state table. Its newest column is the last one, so a wide table gets a smaller font before it's cut off.
+   */
+  #drawStateTable(cursor: number): void {
     const box = this.byId('board');
-    const board = this.#board?.at(cursor) ?? '';
+    const board = this.#stateTable?.at(cursor) ?? '';
     box.innerHTML = board;
     box.hidden = board === '';
     const [table] = box.querySelectorAll('table');
@@ -127,10 +132,10 @@ export class SpaceTime extends HTMLElement {
 
   /** Draws the summary with as many groups as there's room for. One that grows part by part scrolls instead. */
   #drawSummary(): void {
-    if (this.isWhole || this.#summary === undefined || this.#board === undefined) return;
+    if (this.isWhole || this.#summary === undefined || this.#stateTable === undefined) return;
     const box = this.byId('summary');
     for (let most = MAX_GROUPS; most >= MIN_GROUPS; most--) {
-      box.innerHTML = drawSummary(this.#summary, this.#board, most, this.#earlier);
+      box.innerHTML = drawSummary(this.#summary, this.#stateTable, most, this.#earlier);
       if (this.#summary.isPart || box.scrollHeight <= box.clientHeight) break;
     }
     box.scrollTop = box.scrollHeight;
@@ -291,7 +296,7 @@ export class SpaceTime extends HTMLElement {
       return;
     }
     const isAtRun = ['picture', 'summary', 'seek'].some((id) => target === this.byId(id));
-    // Who has just clicked a button may go on with the arrows.
+    // Somebody who has just clicked a button may go on with the arrow keys.
     const isDone =
       (isAtRun || (target instanceof HTMLButtonElement && key in STEPS)) && this.press(key);
     if (isDone) event.preventDefault();
@@ -303,7 +308,7 @@ export class SpaceTime extends HTMLElement {
     const { cursor, data } = picture;
     const entry = data.entries[cursor];
     if (entry === undefined) return;
-    this.#drawBoard(cursor);
+    this.#drawStateTable(cursor);
     this.#markGroup();
     const seek = this.control('seek');
     seek.value = String(cursor);

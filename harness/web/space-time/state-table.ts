@@ -1,3 +1,6 @@
+// The table of all processes' state beside a run's diagram. It draws the views that the exercise's state formatter has
+// put into the trace. A view has a role (`is`) and some tokens (`has`), each of which is a value at a place, such as a
+// log entry at its index. Each process gets a row, and each place a column.
 import { escape } from '../../engine/text/escape.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { MAX_TOKENS, type ProcessView, type Token } from '../../engine/story/formatter.ts';
@@ -92,6 +95,7 @@ export class StateTable {
   }
 }
 
+/** Whether a process's role or tokens differ between two views. */
 export function isNews(before: EntryData['stands'], after: EntryData['stands']): boolean {
   const text = (it: EntryData['stands']) => JSON.stringify([it?.is ?? '', it?.has ?? []]);
   return text(before) !== text(after);
@@ -112,7 +116,7 @@ function role({ is, leads }: ProcessView, before: ProcessView): string {
   return crown + (is === before.is ? escape(is) : `<ins>${escape(is)}</ins>`);
 }
 
-/** The last few, in order. */
+/** The places at which these views have tokens, in order. Only the last `MAX_TOKENS` are returned. */
 export function placesOf(all: readonly (ProcessView | undefined)[]): readonly Token['place'][] {
   const places = new Set(all.flatMap((it) => it?.has?.map(({ place }) => place) ?? []));
   return [...places].toSorted((a, b) => Number(a) - Number(b) || 0).slice(-MAX_TOKENS);
@@ -121,5 +125,5 @@ export function placesOf(all: readonly (ProcessView | undefined)[]): readonly To
 const SHAPES: readonly Shape[] = ['disc', 'burst', 'box'];
 const MAX_ROWS = 9;
 const MAX_IN_LINE = 5;
-/** In characters, of a value. */
+/** The longest value that's shown, in characters. */
 const LONGEST = 14;

@@ -1,3 +1,5 @@
+// The CSS of the space-time diagram. `ELEMENT_STYLE` goes into the shadow tree of `<space-time>`, and `STYLE` is for
+// the trace page around it.
 import { TONES } from '../shapes.ts';
 import { COLOURS } from './draw.ts';
 
@@ -158,7 +160,7 @@ export const ELEMENT_STYLE = `${PICTURE_STYLE}${BUTTONS}${BOARD_STYLE}
 #play { min-width: 5.2em; background: var(--ink); border-color: var(--ink); color: var(--ground); font-weight: 650; }
 `;
 
-/** The style of the page around it, which follows that of `pageStyle`. */
+/** The style of the trace page, which comes after the shared one of `pageStyle`. */
 export const STYLE = `${PICTURE_STYLE}
 html, body { height: 100%; margin: 0; }
 body {

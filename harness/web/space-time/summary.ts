@@ -1,3 +1,6 @@
+// Chooses the few events that explain a run, so that a long counterexample fits on one screen. Each group of events
+// (event-groups.ts) gets a weight. The marked entries, which show the violation, weigh most. Then come their nearest
+// causes, faults and changes of state, above all at the processes that have a mark. draw-summary.ts draws the result.
 import type { Causes } from '../../engine/story/causes.ts';
 import type { EntryData, TraceData } from '../../engine/story/trace-data.ts';
 import { type EventGroup, groupEvents } from './event-groups.ts';
@@ -15,7 +18,7 @@ export class Summary {
   /** Whether it only tells a span of the run. */
   readonly isPart: boolean;
   readonly #groups: readonly EventGroup[];
-  /** The most important one first. */
+  /** The groups that are worth showing, the most important one first. */
   readonly #ranked: readonly EventGroup[];
 
   constructor(data: TraceData, causes: Causes, span?: Span) {
@@ -27,8 +30,11 @@ export class Summary {
     this.#groups = groupEvents(data, last, this.watched, first);
     const weights = this.#groups.map(weigher(this, causes));
     this.#ranked = this.#groups
-      .map((group, i) => ({ group, weight: (weights[i] ?? 0) + (RECENT * i) / weights.length }))
-      .filter(({ weight }) => weight > RECENT || weights.length <= MIN_GROUPS)
+      .map((group, i) => ({
+        group,
+        weight: (weights[i] ?? 0) + (RECENCY_BONUS * i) / weights.length,
+      }))
+      .filter(({ weight }) => weight > RECENCY_BONUS || weights.length <= MIN_GROUPS)
       .toSorted((a, b) => b.weight - a.weight)
       .map(({ group }) => group);
   }
@@ -51,7 +57,10 @@ export class Summary {
   }
 }
 
-/** Returns a function that says how much a group explains. */
+/**
+ * Returns a function that says how much a group explains. The weights only matter for ranking. Call it in the order of
+ * the run, because a group that repeats an earlier one weighs less.
+ */
 function weigher(summary: Summary, causes: Causes): (group: EventGroup) => number {
   const { entries, marks } = summary.data;
   const past = marks.length === 0 ? undefined : causes.past(marks);
@@ -59,7 +68,7 @@ function weigher(summary: Summary, causes: Causes): (group: EventGroup) => numbe
   /** How many entries lie between each cause and its mark. A timer's cause is only that it was set. */
   const depths = new Map<number, number>();
   for (const mark of marks) {
-    for (const [depth, index] of causes.thread(mark).slice(0, DEEPEST).entries()) {
+    for (const [depth, index] of causes.thread(mark).slice(0, MAX_CAUSE_DEPTH).entries()) {
       depths.set(index, Math.min(depth, depths.get(index) ?? depth));
       if (entries[index]?.kind === 'timeout') break;
     }
@@ -94,10 +103,10 @@ function weigher(summary: Summary, causes: Causes): (group: EventGroup) => numbe
 }
 
 const FAULTS = new Set<EntryData['kind']>(['crash', 'restart', 'pause', 'resume', 'clock-step']);
-/** What it adds to a group's weight if it's the last one. */
-const RECENT = 10;
-/** In entries. A message has two. */
-const DEEPEST = 8;
-/** In groups: a summary has no more, and on a small screen no fewer. */
+/** Later groups get up to this much extra weight. */
+const RECENCY_BONUS = 10;
+/** How far a mark's chain of causes is followed, in entries. A message has two. */
+const MAX_CAUSE_DEPTH = 8;
+/** The most groups that a summary shows. Even on a small screen, it has room for `MIN_GROUPS`. */
 export const MAX_GROUPS = 10;
 export const MIN_GROUPS = 5;

@@ -1,3 +1,5 @@
+// The two pictures of a slide's scene in which time runs from left to right: lifelines for a scene without servers, and
+// a chart of whose turn it was. stage.ts chooses one of them in place of the usual two rows.
 import { escape } from '../../engine/text/escape.ts';
 import { type Retelling, turnsUntil } from './storyboard.ts';
 import { shapeOf, token } from './tokens.ts';
@@ -8,7 +10,7 @@ export function lifelines(view: StageView): string {
   const { cast, now, stop, isThere, flights } = view;
   const had = cast.people.flatMap((id) => (now[id]?.had ?? []).map((each) => ({ id, ...each })));
   const columns = had.map(({ index }) => index).toSorted((a, b) => a - b);
-  // A wait is as long as it takes to be seen.
+  // A reply (✓) moves all later values to the right, so that the wait before it is wide enough to see.
   const replies = had.filter(({ value }) => value === '✓').map(({ index }) => index);
   const x = (index: number) => {
     const waits = replies.filter((reply) => reply <= index).length;
@@ -70,8 +72,8 @@ function pathBetween([x1, y1]: Place, [x2, y2]: Place): string {
   return `M${x1 + dx} ${y1 + dy}L${x2 - dx} ${y2 - dy}`;
 }
 
-/** Whose turn it was, and for how long, from left to right. */
-export function turnLines(telling: Retelling, view: StageView): string {
+/** A chart of whose turn it was and for how long, with a bar for each turn on its process's line. */
+export function turnLines(retelling: Retelling, view: StageView): string {
   const { cast, stop, index } = view;
   const ids = cast.people.length > 0 ? cast.people : cast.servers;
   const x = (at: number) => Math.round(TURN.left + ((WIDTH - TURN.left) * at) / stop.at);
@@ -81,7 +83,7 @@ export function turnLines(telling: Retelling, view: StageView): string {
     (id) =>
       `<path class="life" d="M${TURN.left} ${y(id)}H${WIDTH}"/><text y="${y(id) + 11}">${id}</text>`,
   );
-  const all = turnsUntil(telling, index);
+  const all = turnsUntil(retelling, index);
   const turns = all.map(({ who, name, at }, i) => {
     const width = x(all[i + 1]?.at ?? stop.at) - x(at);
     const label = width < TURN.named ? '' : `<text x="${width / 2}" y="47">${escape(name)}</text>`;
@@ -99,5 +101,5 @@ export function turnLines(telling: Retelling, view: StageView): string {
 }
 
 const LIFE = { left: 192, height: 450, step: 170, radius: 36 };
-/** A turn shows its name if it's wide enough. */
+/** The chart's measures, in px. A turn shows its name if its bar is at least `named` wide. */
 const TURN = { left: 90, top: 20, height: 420, named: 60 };

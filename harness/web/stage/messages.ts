@@ -1,3 +1,6 @@
+// Draws the messages of a slide's scene as SVG, between the upper row (the processes that the stop is `on`) and the
+// servers below. A slide has to be understood at a glance, so most of this file decides which messages to leave out. A
+// message's `value` is what the storyboard says it carries, and `?` means a question.
 import type { Flight, Retelling } from './storyboard.ts';
 import { entriesOf, shapeOf, token } from './tokens.ts';
 import {
@@ -41,7 +44,10 @@ export function flying(view: StageView): string {
   return [...drawn.map(({ line }) => line), ...drawn.map(({ sign }) => sign)].join('');
 }
 
-/** The way of a message that ended since the stop before, so that a still picture says what moved. */
+/**
+ * The path of a message that has arrived or got lost since the previous stop, so that a still picture says what moved.
+ * It's empty for a message that doesn't matter to this stop.
+ */
 export function trail(view: StageView, flight: Flight): string {
   const { since, index, stop, cast, now, cuts } = view;
   const { end, value, from, to } = flight;
@@ -50,12 +56,14 @@ export function trail(view: StageView, flight: Flight): string {
   const way = wayOf(view, flight);
   const isRequest = stop.on.at(-1) === from && !stop.on.includes(to);
   const isReply = 'knows' in cast && stop.on.includes(to) && !stop.on.includes(from);
-  if ((isRequest || isReply) && end.kind === 'lose') return stopped(aside(view, flight, way), 0.88);
+  if ((isRequest || isReply) && end.kind === 'lose')
+    return crossedOutPath(besideAnswers(view, flight, way), 0.88);
   const isWrite = isRequest && stop.counts !== true && (cast.works || now[from]?.has === value);
   // Followers only pass on what a client asks.
   const isPassedOn = isWrite && 'leads' in cast && cast.people.includes(from) && !now[to]?.leads;
   if (isPassedOn) return '';
-  if (isWrite && !cast.works && !entriesOf(now[to]?.has).includes(value)) return stopped(way, 0.95);
+  if (isWrite && !cast.works && !entriesOf(now[to]?.has).includes(value))
+    return crossedOutPath(way, 0.95);
   const isHeard = now[to]?.heard.some((answer) => answer.from === from) === true;
   const isAnswer = isHeard && stop.counts === true && stop.on.includes(to);
   if (!isWrite && !isAnswer && !isReply) return '';
@@ -65,14 +73,18 @@ export function trail(view: StageView, flight: Flight): string {
 
 type Way = readonly [x1: number, y1: number, x2: number, y2: number];
 
-/** A message that was lost on the way, or refused at the end of it, or a link that's cut. */
-function stopped([x1, y1, x2, y2]: Way, part: number): string {
+/** A path that ends in ✗ after `part` of its length, for a message that was lost or refused, or a link that's cut. */
+function crossedOutPath([x1, y1, x2, y2]: Way, part: number): string {
   const [x, y] = [x1 + (x2 - x1) * part, y1 + (y2 - y1) * part];
   return `<g class="stopped"><path d="M${x1} ${y1}L${x} ${y}"/><text x="${x}" y="${y + 15}">✗</text></g>`;
 }
 
-/** Answers come to the middle, so what's stopped begins beside them. */
-function aside({ stop }: StageView, { to }: Pick<Flight, 'to'>, [x1, y1, x2, y2]: Way): Way {
+/** Moves the start of a crossed-out path sideways, because the answers that are being counted arrive in the middle. */
+function besideAnswers(
+  { stop }: StageView,
+  { to }: Pick<Flight, 'to'>,
+  [x1, y1, x2, y2]: Way,
+): Way {
   const side = stop.counts === true && !stop.on.includes(to) ? (x2 < x1 ? -110 : 110) : 0;
   return [x1 + side, y1, x2, y2];
 }
@@ -85,7 +97,7 @@ export function cutLinks(view: StageView): string {
   const links = stop.on.flatMap((from) =>
     servers.flatMap((to) => {
       if (stop.on.includes(to) || !cuts.has(`${from} ${to}`)) return [];
-      return [stopped(aside(view, { to }, wayOf(view, { from, to })), 0.97)];
+      return [crossedOutPath(besideAnswers(view, { to }, wayOf(view, { from, to })), 0.97)];
     }),
   );
   const walls = servers.slice(1).flatMap((right, i) => {
@@ -103,17 +115,20 @@ export function cutLinks(view: StageView): string {
 }
 
 /** Stretches of virtual time on the way to a stop in which something is seen to move. */
-export function legsTo(telling: Retelling, which: number): readonly (readonly [number, number])[] {
-  const { stop, since } = viewOf(telling, which, Infinity);
-  const from = telling.trace.events[since]?.at ?? 0;
+export function legsTo(
+  retelling: Retelling,
+  which: number,
+): readonly (readonly [number, number])[] {
+  const { stop, since } = viewOf(retelling, which, Infinity);
+  const from = retelling.trace.events[since]?.at ?? 0;
   const until = stop.at + JUST_LEFT_MS;
-  const cuts = telling.flights.flatMap(({ sent, end }) => [sent.at, end?.at ?? until]);
+  const cuts = retelling.flights.flatMap(({ sent, end }) => [sent.at, end?.at ?? until]);
   const times = [...new Set([from, ...cuts, until])]
     .filter((at) => at >= from && at <= until)
     .toSorted((a, b) => a - b);
   const legs = times.slice(1).map((at, i) => [times[i] as number, at] as const);
   return legs.filter(([a, b]) => {
-    const view = viewOf(telling, which, (a + b) / 2);
+    const view = viewOf(retelling, which, (a + b) / 2);
     return view.flights.some((flight) => isFlying(view, flight));
   });
 }

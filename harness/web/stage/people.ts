@@ -1,3 +1,5 @@
+// Draws the upper row of a slide's scene as SVG. It has the processes that the current stop is about, usually clients.
+// Each has a name, and below it either the value that it holds or a tray of the answers that it's counting.
 import { CROWN } from '../shapes.ts';
 import { escape } from '../../engine/text/escape.ts';
 import type { StageState } from './storyboard.ts';
@@ -47,18 +49,19 @@ function tray(view: StageView, id: string): string {
   return `<rect class="tray" x="${left - half}" y="${ABOVE.hand - half}" width="${right - left + 2 * half}" height="${2 * half}" rx="${half}"/>${places.join('')}`;
 }
 
+/** A process's name, with an icon for a leader, a person or a server. */
 function head({ cast }: Pick<StageView, 'cast'>, id: string, leads = false): string {
   const { people, labels = {} } = cast;
   const isPerson = people.includes(id) && !/^\w\d$/.test(id);
   const sign = leads ? CROWN : isPerson ? PERSON : SERVER;
-  // Alice, but p1.
+  // A name such as Alice gets a capital letter, but an id such as p1 doesn't.
   const name = id.length > 2 ? `${id[0]?.toUpperCase()}${id.slice(1)}` : id;
   return `<g class="head" transform="translate(${xOf({ cast }, id) - 62} ${ABOVE.name})">${sign}<text x="34">${labels[id] ? `${name} ${labels[id]}` : name}</text></g>`;
 }
 
 type Place = readonly [x: number, y: number];
 
-/** Compares what the last two have: an arrow from the first to the second, with a word over it. */
+/** Compares the values of the last two processes in the row, with an arrow between them and the stop's word over it. */
 export function order({ stop, now, isThere }: StageView, places: readonly Place[]): string {
   const [a, b] = places.slice(-2);
   if (stop.order === undefined || !isThere || a === undefined || b === undefined) return '';
@@ -70,6 +73,6 @@ export function order({ stop, now, isThere }: StageView, places: readonly Place[
   return `<g class="order ${look}"><path d="${line}"/><text x="${x}" y="${y}">${escape(word)}</text></g>`;
 }
 
-// Each stands on the line of its name.
+// These icons stand on the baseline of the name.
 const PERSON = '<circle cy="-25" r="11"/><path d="M-22 5a22 18 0 0 1 44 0z"/>';
 const SERVER = '<path d="M-20 -26v26a20 6 0 0 0 40 0v-26a20 6 0 0 0 -40 0z"/>';

@@ -1,8 +1,10 @@
+// Draws the lower row of a slide's scene as SVG: each server as a cylinder with its value or its log, and the frames
+// around quorums.
 import { CROWN } from '../shapes.ts';
 import { entriesOf, gap, token } from './tokens.ts';
 import { ABOVE, BELOW, halfWidthIn, radiusIn, type StageView, xOf } from './view.ts';
 
-/** A server in the row below, or its place if it has been called up. */
+/** A server in the lower row. While the stop has moved it to the upper row, only an outline marks its place. */
 export function server(view: StageView, id: string): string {
   const { cast, stop, now } = view;
   const { top, bottom } = BELOW;

@@ -1,3 +1,6 @@
+// Draws a scene of the slides as SVG. The stage has two rows: the processes that the current stop is about are above
+// (people.ts), the servers are below (servers.ts), and messages fly between them (messages.ts). storyboard.ts explains
+// what a stop is.
 import type { Retelling } from './storyboard.ts';
 import { lifelines, turnLines } from './lines.ts';
 import { cutLinks, flying, trail } from './messages.ts';
@@ -5,10 +8,10 @@ import { order, person } from './people.ts';
 import { quorum, server } from './servers.ts';
 import { ABOVE, type StageView, viewOf, xOf } from './view.ts';
 
-/** The stage on the way to a stop, or at it if no time is given: the inside of an SVG element. */
-export function draw(telling: Retelling, which: number, ms = Infinity): string {
-  const view = viewOf(telling, which, ms);
-  return view.stop.turns === true ? turnLines(telling, view) : scenery(view);
+/** The inside of an SVG element for the stop with the index `which`, or for the virtual time `ms` on the way to it. */
+export function draw(retelling: Retelling, which: number, ms = Infinity): string {
+  const view = viewOf(retelling, which, ms);
+  return view.stop.turns === true ? turnLines(retelling, view) : scenery(view);
 }
 
 /** Everybody on the stage at one moment, from a run or made up. */
@@ -30,4 +33,5 @@ export function scenery(view: StageView): string {
   ].join('');
 }
 
+/** Defines the arrowhead that the style sheet refers to as `#tip`. */
 export const TIP = `<defs><marker id="tip" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="4" markerHeight="4" orient="auto"><path d="M0 0L10 5L0 10Z"/></marker></defs>`;

@@ -9,7 +9,7 @@ export interface Still {
   /** The value of each process. Without one, its place is empty. */
   readonly has: Readonly<Record<string, string>>;
   readonly shapes?: Cast['shapes'];
-  /** Whose answers somebody got. It's a frame around these servers. */
+  /** For each person, the servers that have answered. They get a frame around them, as a quorum. */
   readonly heard?: Readonly<Record<string, readonly string[]>>;
   /** Who wears a crown. */
   readonly leads?: readonly string[];
@@ -17,6 +17,7 @@ export interface Still {
   readonly order?: OrderArrow;
 }
 
+/** Draws a picture for a slide as the inside of an SVG element, by making up the view that a run would give. */
 export function still({
   people = [],
   servers,

@@ -1,3 +1,7 @@
+// A storyboard says how a slide tells a simulated run (see slides/scenes/). It lists stops, the moments at which the
+// presenter pauses on a picture with a caption, and has functions that read each process's value out of the trace. A
+// stop is described by a condition and not by a time, so the same storyboard also fits the run of an attendee's code.
+// `tell` finds the stops in a trace, and stage.ts draws them.
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 
@@ -5,11 +9,14 @@ import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 export interface Cast {
   /** Clients, from left to right. Each is only on the stage while a stop names it. */
   readonly people: readonly ProcessId[];
-  /** Always in the row below, except while a stop calls them up. Without any, the stage shows what happened to the people. */
+  /**
+   * The servers stand in the lower row, except while a stop names them in `on`. Without any, the stage shows the
+   * people's lifelines.
+   */
   readonly servers: readonly ProcessId[];
   /** The shape of each value. Its colour goes with the shape. */
   readonly shapes: Readonly<Record<string, ActorShape>>;
-  /** How answers are counted. */
+  /** How many answers a process needs, such as a majority of votes. */
   readonly count?: { readonly needed: number };
   /** How many entries of its log a server shows. Their values are joined by commas. */
   readonly slots?: number;
@@ -31,7 +38,7 @@ export interface Storyboard extends Cast {
     readonly needed: number;
     /** Starts a count, with the process's own vote if it has one. */
     begins(event: TraceEvent): readonly string[] | undefined;
-    /** Later answers don't count. */
+    /** Whether an entry ends the count, so that later answers are ignored. */
     ends(event: TraceEvent): boolean;
   };
   /** Whether a process leads from this entry on, or doesn't any more. */
@@ -48,7 +55,10 @@ export type ActorShape = 'disc' | 'burst' | 'box';
 type Carried = Extract<TraceEvent, { readonly kind: 'send' | 'deliver' | 'lose' }>;
 
 export interface Stop {
-  /** The first such entry after the stop before, or the end of the run. Absent: no time passes. */
+  /**
+   * Where the stop is: at the first matching entry after the previous stop, or at the end of the run. Without it, no
+   * time passes.
+   */
   readonly when?: ((event: TraceEvent) => boolean) | 'end';
   /** Whether the stop comes after everything that the process does because of the entry. */
   readonly acts?: boolean;
@@ -56,17 +66,17 @@ export interface Stop {
   otherwise?(end: Now): string | undefined;
   /** The caption: at most 14 words. If it depends on the run, it's worked out from it. */
   readonly say: string | ((now: Now, turns: readonly StoryboardTurn[]) => string);
-  /** The row above; the last one acts. Default: the process of the entry. */
+  /** The processes in the upper row, of which the last one acts. Default: the process of the entry. */
   readonly on?: readonly ProcessId[];
-  /** Whether they count answers, one by one. */
+  /** Whether the processes in the upper row are shown counting answers, one by one. */
   readonly counts?: boolean;
   /** Whether the stop is about the answers that are missing. */
   readonly misses?: boolean;
   /** Whose quorums are drawn around the servers. */
   readonly quorums?: readonly ProcessId[];
-  /** Compares what the last two have: a word for the arrow between them. */
+  /** Compares the values of the last two processes in the upper row, with a word for the arrow between them. */
   order?(now: Now): OrderArrow;
-  /** Whether only those servers are seen that the last one above has heard. */
+  /** Whether to hide the values of the servers that the acting process hasn't heard from. */
   readonly hides?: boolean;
   /** Whether the time line of all turns is shown. */
   readonly turns?: boolean;
@@ -76,7 +86,7 @@ export interface Stop {
 
 export interface OrderArrow {
   readonly word: string;
-  /** Open: nobody can tell, so there is no arrow. */
+  /** `open` means that nobody can tell the order, so the line has no arrowhead. */
   readonly look?: 'good' | 'bad' | 'open';
 }
 
@@ -92,8 +102,9 @@ export type Now = Readonly<Record<ProcessId, StageState>>;
 export interface StageState {
   readonly has?: string;
   readonly knows?: string;
-  /** All that it had so far, and when. */
+  /** All values that the process has had so far, each with the index of its entry. */
   readonly had: readonly { readonly value: string; readonly index: number }[];
+  /** The answers that it has got in its latest count. */
   readonly heard: Answers;
   /** The longest that `heard` ever was. */
   readonly most: Answers;
@@ -133,7 +144,7 @@ export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Re
   const { events } = trace;
   const last = trace.at(trace.length - 1);
   const stops: LocatedStop[] = [];
-  const telling = { storyboard, trace, stops, flights: flightsIn(storyboard, trace) };
+  const retelling = { storyboard, trace, stops, flights: flightsIn(storyboard, trace) };
   for (const stop of storyboard.stops) {
     const event = find(stop);
     if (event !== undefined) {
@@ -142,13 +153,13 @@ export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Re
       stops.push({ on: [event.process], ...stop, ...moment, caption });
       continue;
     }
-    const end = trouble ? undefined : stop.otherwise?.(stageAfter(telling, last.index));
+    const end = trouble ? undefined : stop.otherwise?.(stageAfter(retelling, last.index));
     if (end === undefined) continue;
     stops.push(atEnd(end));
-    return telling;
+    return retelling;
   }
   if (trouble !== undefined || stops.length === 0) stops.push(atEnd(trouble ?? NOTHING_HAPPENED));
-  return telling;
+  return retelling;
 
   function find({ when }: Stop): TraceEvent | undefined {
     const before = stops.at(-1)?.index ?? -1;
@@ -173,7 +184,7 @@ export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Re
 
   function captionOf({ say }: Stop, index: number): string {
     if (typeof say === 'string') return say;
-    return say(stageAfter(telling, index), turnsUntil(telling, index));
+    return say(stageAfter(retelling, index), turnsUntil(retelling, index));
   }
 
   function atEnd(caption: string): LocatedStop {
@@ -200,12 +211,13 @@ export function stageAfter({ storyboard, trace }: Retelling, index: number): Now
   const now = Object.fromEntries(trace.processes.map((id) => [id, nobody]));
   for (const event of trace.events.slice(0, index + 1)) {
     const before = now[event.process];
-    if (before !== undefined) now[event.process] = next(storyboard, before, event);
+    if (before !== undefined) now[event.process] = stateAfter(storyboard, before, event);
   }
   return now;
 }
 
-function next(storyboard: Storyboard, before: StageState, event: TraceEvent): StageState {
+/** A process's state after one of its events, as the storyboard's functions read that event. */
+function stateAfter(storyboard: Storyboard, before: StageState, event: TraceEvent): StageState {
   let after = before;
   const { count } = storyboard;
   const own = count?.begins(event)?.map((value) => ({ from: event.process, value }));

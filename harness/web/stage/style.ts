@@ -1,3 +1,4 @@
+// The CSS for the SVG pictures of the slides, which the playground's warm-up questions use, too.
 import { TONES } from '../shapes.ts';
 
 /** Each shape has a tone of its own. Everything else has the colours of the deck. */
@@ -43,7 +44,7 @@ svg { font: 600 30px var(--prose); fill: var(--ink); stroke-width: 4; }
 .wait { stroke: var(--tone, var(--first)); stroke-width: 14; }
 `;
 
-/** For a run that's told in stops. */
+/** The style inside `<space-time-story>`: the stage, with its caption and its footer. */
 export const STORY_STYLE = `${STAGE_STYLE}
 :host { display: flex; flex-direction: column; flex: 1; min-width: 0; min-height: 0; }
 #say { margin: 0; height: 2.3em; font-size: 44px; font-weight: 650; line-height: 1.15; letter-spacing: -0.015em; text-wrap: balance; }

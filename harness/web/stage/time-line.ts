@@ -1,3 +1,5 @@
+// Draws a time line that's described by hand, for slides and warm-up questions. Each process has a horizontal line,
+// with values, bars and words on it, and arrows for messages (letters) between the lines.
 import { escape } from '../../engine/text/escape.ts';
 import type { Cast } from './storyboard.ts';
 import { TIP } from './stage.ts';
@@ -67,5 +69,8 @@ const LEFT = 212;
 const RADIUS = 36;
 /** From the moment 0 to the moment 100, in px. */
 export const LENGTH = WIDTH - LEFT - RADIUS;
-/** From a line to its words. `close` leaves no room for a value, but no doubt about whose words they are. */
+/**
+ * The vertical distance from a line to its words, in px. `close` leaves no room for a value, but no doubt about whose
+ * words they are.
+ */
 const SIDES = { above: -50, close: -14, closeBelow: 38, below: 72 } as const;

@@ -1,3 +1,5 @@
+// Draws the values in a slide's scene as SVG tokens. A value is a string from the storyboard: one word, perhaps
+// followed by a detail, or a log's entries joined by commas.
 import { OUTLINES, type Shape } from '../shapes.ts';
 import { escape } from '../../engine/text/escape.ts';
 import type { Cast } from './storyboard.ts';

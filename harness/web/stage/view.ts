@@ -1,3 +1,4 @@
+// The state of a slide's scene at one moment (`StageView`), and the geometry that all parts of its drawing share.
 import {
   type Cast,
   type LocatedStop,
@@ -8,12 +9,14 @@ import {
   type Retelling,
 } from './storyboard.ts';
 
-// All places are in px of a slide.
+// All positions and sizes are in px of a slide.
 export const WIDTH = 1152;
 export const HEIGHT = 484;
-/** The row above: names, what somebody holds, and where messages come and go. */
+/**
+ * The y of the upper row's names, of the values that its processes hold, and of the point where messages come and go.
+ */
 export const ABOVE = { name: 46, hand: 118, feet: 182 };
-/** The row below: servers. */
+/** The upper and the lower edge of the servers' row. */
 export const BELOW = { top: 304, bottom: 450 };
 
 /** All that decides how the stage looks at a moment. */
@@ -28,7 +31,7 @@ export interface StageView {
   /** The last entry that has happened, and the state after it. */
   readonly index: number;
   readonly now: Now;
-  /** The state at the stop: an answer on its way knows its place. */
+  /** The state at the stop, which tells an answer on its way which slot it's going to fill. */
   readonly atStop: Now;
   /** The entry of the stop before. */
   readonly since: number;
@@ -36,8 +39,12 @@ export interface StageView {
   readonly cuts: ReadonlySet<string>;
 }
 
-export function viewOf(telling: Retelling, which: number, ms: number): StageView {
-  const { storyboard: cast, flights, stops, trace } = telling;
+/**
+ * The view at the virtual time `ms` on the way to the stop with the index `which`. Any later time gives the stop
+ * itself.
+ */
+export function viewOf(retelling: Retelling, which: number, ms: number): StageView {
+  const { storyboard: cast, flights, stops, trace } = retelling;
   const stop = stops[which] as LocatedStop;
   const isThere = ms >= stop.at;
   const index = isThere
@@ -50,8 +57,8 @@ export function viewOf(telling: Retelling, which: number, ms: number): StageView
     isThere,
     at: Math.min(ms, stop.at + JUST_LEFT_MS),
     index,
-    now: stageAfter(telling, index),
-    atStop: stageAfter(telling, stop.index),
+    now: stageAfter(retelling, index),
+    atStop: stageAfter(retelling, stop.index),
     since: stops[which - 1]?.index ?? -1,
     cuts: cutsAfter(trace, index),
   };
@@ -68,12 +75,13 @@ export function placeX(view: StageView, id: string, i: number): number {
   return xOf(view, id) + (i - (needed - 1) / 2) * (2 * radiusIn(view.cast) + 14);
 }
 
-/** The size of a value: three have to fit side by side, and one into a narrow server. */
+/** The radius of a value's token. Three have to fit side by side, and one into a narrow server. */
 export function radiusIn({ count, servers }: Cast): number {
   if ((count?.needed ?? 1) > 2) return 36;
   return servers.length > 4 ? 42 : 48;
 }
 
+/** Half the width of a server's cylinder. */
 export function halfWidthIn({ servers, slots = 1 }: Cast): number {
   if (slots > 1) return 54 + 56 * slots;
   // A name has to fit beside the value.
