@@ -1,3 +1,6 @@
+// Reads and writes an exercise's `best-runs.txt`, which has the best known runs for the game "Catch the bugs". The
+// search (search.ts) writes the file, and the game's page takes its record and its hints from it.
+
 /** What our search found for a game. Each run is a schedule as text. */
 export interface BestRuns {
   /** The run that catches most, for each number of rows in `LEVELS`. */
@@ -25,7 +28,7 @@ export function bestRunsText({ records, shortest }: BestRuns): string {
 const HEAD =
   '# `npm run catch NN -- --search` writes this file. Know a better run? Add it at the end, and search again.';
 
-/** Also returns all schedules, including those that somebody has added. */
+/** Parses a `best-runs.txt`. `all` has every schedule in it, including those that somebody has added by hand. */
 export function readBestRuns(text: string): BestRuns & { readonly all: readonly string[] } {
   const blocks = text.split(/\r?\n\s*?\n/).map((block) => ({
     block,

@@ -1,3 +1,5 @@
+// Collects from the checkout what the game "Catch the bugs" needs for one exercise, as plain data (a `Case`). The
+// game's page and the search for the best runs both work from that.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { readBestRuns } from './best-runs.ts';

@@ -1,3 +1,6 @@
+// Completes the rows of a schedule in "Catch the bugs". A player only chooses who acts and whom the message reaches.
+// This file guesses the answers, plays the schedule on the solution, and corrects each row in which the solution does
+// something else.
 import {
   answersIn,
   completed,
@@ -13,13 +16,11 @@ import type { Schedule, Row } from '../../engine/scripted/schedule.ts';
 import { rightRow } from './mismatch.ts';
 import { firstToObject, type Mutants, type Deviation } from './mutants.ts';
 
-// A player chooses who acts and who is reached. The solution fills in what comes of that.
-
 /** The schedule with the solution's answers, down to the first row that can't happen. */
 export function filledIn(schedule: Schedule, mutants: Mutants, from = 0): Schedule {
   const deviation = firstToObject(schedule, mutants.right.slice(0, 1));
   const right =
-    deviation && deviation.row >= from ? mended(schedule, deviation, mutants) : undefined;
+    deviation && deviation.row >= from ? correctedRow(schedule, deviation, mutants) : undefined;
   if (!deviation || !right) return schedule;
   return filledIn(
     { ...schedule, rows: schedule.rows.with(deviation.row, right) },
@@ -28,8 +29,15 @@ export function filledIn(schedule: Schedule, mutants: Mutants, from = 0): Schedu
   );
 }
 
-/** An impossible row isn't mended by emptying it, because that would hide the reason. */
-function mended(schedule: Schedule, { row, how }: Deviation, mutants: Mutants): Row | undefined {
+/**
+ * The row of a deviation as the solution plays it, if it can. A row that can't happen isn't corrected by emptying it,
+ * because that would hide the reason.
+ */
+function correctedRow(
+  schedule: Schedule,
+  { row, how }: Deviation,
+  mutants: Mutants,
+): Row | undefined {
   const right = rightRow(schedule, row, mutants);
   return how === 'impossible' && right?.answers.size === 0 ? undefined : right;
 }
@@ -45,13 +53,13 @@ export function nextRow(move: GameMove, schedule: Schedule, mutants: Mutants): R
     const row = reachingAll(each, columns, mutants.game);
     const tried = { columns, rows: move.isFirst ? [row] : [...rows, row] };
     const deviation = firstToObject(tried, mutants.right.slice(0, 1));
-    const right = deviation ? mended(tried, deviation, mutants) : row;
+    const right = deviation ? correctedRow(tried, deviation, mutants) : row;
     if (right !== undefined) return right;
   }
   return undefined;
 }
 
-/** More would keep a player waiting. */
+/** How many other processes `nextRow` tries as the one that acts. More would keep a player waiting. */
 const MAX_OTHERS = 3;
 
 /** A first guess at a move's row. It has the process, value or term that the rows above used last. */
@@ -64,6 +72,7 @@ export function newRow(move: GameMove, { columns, rows }: Schedule, game: Game):
   return reachingAll(actionOf(parts), columns, game);
 }
 
+/** A row whose message reaches every process that can answer it, each with its first possible answer. */
 function reachingAll(deed: string, columns: readonly string[], game: Game): Row {
   const first = (id: string) => answersIn(id, deed, columns, game).find((each) => each !== EMPTY);
   const answers = new Map(columns.map((id) => [id, first(id) ?? EMPTY]));

@@ -1,3 +1,6 @@
+// Checks a schedule of "Catch the bugs" against the right answers. A schedule is a test, so it may only count if
+// correct code passes it. Where it doesn't, this file finds the row as the solution would play it, by trying the
+// possible answers, and the mutants that behave as the wrong row says, so that the page can explain the mistake.
 import type { Schedule, Row } from '../../engine/scripted/schedule.ts';
 import { answersIn, EMPTY, isAnswering, moveIn, spellings } from '../../engine/contracts/game.ts';
 import {
@@ -13,7 +16,7 @@ import {
 export interface Mismatch extends Deviation {
   /** The row as the solution plays it. Undefined if there's none, or if only another right answer differs. */
   readonly right: Row | undefined;
-  /** Mutants that do what the row says. The sentence says why that's wrong. */
+  /** The mutants that do what the wrong row says. The sentence of each says why that's wrong. */
   readonly fans: readonly Deviation[];
 }
 
@@ -29,7 +32,9 @@ export function findMismatch(schedule: Schedule, mutants: Mutants): Mismatch | u
     const isEmptied = right?.answers.size === 0 && row.answers.size > 0;
     return { ...deviation, right: isEmptied ? undefined : right, fans: [] };
   }
-  const accused = accusation(row, right);
+  const accused = violationPattern(row, right);
+  // A mutant does what the wrong row says if it fails the corrected row, and either passes the wrong row or fails it
+  // with a violation that's about that very answer.
   const fans = mutants.wrong.flatMap((each) => {
     const why = deviationOf(each, endingWith(schedule, deviation.row, right));
     if (why?.row !== deviation.row || why.how !== 'differs') return [];
@@ -43,13 +48,15 @@ export function findMismatch(schedule: Schedule, mutants: Mutants): Mismatch | u
   return { ...deviation, right, fans };
 }
 
+/** The schedule's rows above the index `at`, followed by `last`. */
 function endingWith(schedule: Schedule, at: number, last: Row): Schedule {
   return { ...schedule, rows: [...schedule.rows.slice(0, at), last] };
 }
 
 /**
- * A row with other answers or another prediction, so that the solution plays it. It keeps the answers that it can. Where
- * cells may stay empty, it's found one cell at a time: five acceptors have thousands of rows.
+ * Corrects the row at the index `at`: finds answers and predictions with which the solution plays it, and keeps as many
+ * of the given ones as it can. Cells that may stay empty are settled one at a time, because five acceptors have
+ * thousands of combinations. Undefined if it finds no such row.
  */
 export function rightRow(
   schedule: Schedule,
@@ -61,7 +68,7 @@ export function rightRow(
   const isRight = (other: Row) =>
     deviationOf(right[0] as GameAnswer, endingWith(schedule, at, other)) === undefined;
   const { parts = [] } = moveIn(row.deed, columns, game) ?? {};
-  /** All that a cell may say, beginning with what it does. */
+  /** All answers that a process's cell may have, beginning with its current one. */
   const optionsIn = (id: string) => {
     const all = answersIn(id, row.deed, columns, game);
     const given = row.answers.get(id) ?? EMPTY;
@@ -73,14 +80,14 @@ export function rightRow(
     optionsIn(id).includes(EMPTY) && !row.deed.startsWith(`${id} `) && isAnswering(id, columns);
   const outcomes = columns.filter((id) => !isOptional(id) && optionsIn(id).length > 0);
   const actions = [...new Set([row.deed, ...spellings(parts, (part) => part.isPrediction)])];
-  /** The predictions and the other cells say what comes of these answers. */
+  /** Given the optional cells, finds the predictions and the mandatory cells with which the solution plays the row. */
   const finished = ({ answers }: Row) =>
     actions
       .flatMap((deed) =>
         outcomes.reduce(
           (all, id) =>
             all
-              .flatMap((each) => optionsIn(id).map((words) => saying(each, id, words)))
+              .flatMap((each) => optionsIn(id).map((words) => withAnswer(each, id, words)))
               .slice(0, MAX_TRIES),
           [{ deed, answers }],
         ),
@@ -93,24 +100,25 @@ export function rightRow(
   let found: Row | undefined;
   for (const id of columns.filter((each) => isOptional(each) && row.answers.has(each))) {
     for (const words of optionsIn(id).filter((each) => each !== EMPTY)) {
-      const next = finished(saying(begun, id, words));
+      const next = finished(withAnswer(begun, id, words));
       if (next === undefined) continue;
-      [begun, found] = [saying(begun, id, words), next];
+      [begun, found] = [withAnswer(begun, id, words), next];
       break;
     }
   }
   return found ?? finished(begun);
 }
 
-function saying({ deed, answers }: Row, id: string, words: string): Row {
+function withAnswer({ deed, answers }: Row, id: string, words: string): Row {
   return { deed, answers: words === EMPTY ? answers : new Map(answers).set(id, words) };
 }
 
 /**
- * Matches the violation of a mutant that does what a wrong row says, by its process and value. Without a value, that
- * could be about anything, unless it's the outcome of the row's own action.
+ * A pattern for the violation that a mutant reports if it does what the wrong row says. It names the process and the
+ * value in which the two rows differ. Without a value, a match could be about anything, so there's only a pattern if
+ * the cell is the outcome of the row's own action.
  */
-function accusation(wrong: Row, right: Row): RegExp | undefined {
+function violationPattern(wrong: Row, right: Row): RegExp | undefined {
   const id = [...wrong.answers.keys(), ...right.answers.keys()].find(
     (each) => wrong.answers.get(each) !== right.answers.get(each),
   );
@@ -122,7 +130,10 @@ function accusation(wrong: Row, right: Row): RegExp | undefined {
   return !isAction && wrong.deed.startsWith(`${who} `) ? new RegExp(`^${who} `) : undefined;
 }
 
-/** The first sentence. Programs may number their ballots in their own way. */
+/**
+ * A deviation's first sentence without the words that have digits, because programs may number ballots in their own
+ * way.
+ */
 function withoutNames({ sentence }: Deviation): string {
   return sentence
     .split(/(?<=\.) /, 1)
@@ -130,5 +141,5 @@ function withoutNames({ sentence }: Deviation): string {
     .replaceAll(/\S*\d\S*/g, '');
 }
 
-/** Combinations of the mandatory cells. More would keep a player waiting. */
+/** How many combinations of the mandatory cells are tried. More would keep a player waiting. */
 const MAX_TRIES = 100;

@@ -1,3 +1,6 @@
+// The programs of "Catch the bugs", a game of mutation testing. The right answers are the solution and its correct
+// variants, and each mutant is the solution with one known mistake. This file loads them, and plays a schedule on one
+// of them. A schedule is valid if no right answer deviates from it, and it kills each mutant that does.
 import { type CompiledTests, type Evaluate, exportsOf, moduleOf } from '../../attempt/load.ts';
 import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { runCheckOnce } from '../../engine/guarantee/failure.ts';
@@ -11,7 +14,7 @@ import { drawn, type Game } from '../../engine/contracts/game.ts';
 
 /** All that's needed to catch the bugs of an exercise. It's plain data, so a page can have it. */
 export interface Case {
-  /** `05` */
+  /** The exercise's number, such as `05`. */
   readonly number: string;
   readonly title: string;
   /** The path of the file for people's own tests, from the kata's folder. */
@@ -37,7 +40,7 @@ type Whole = { readonly code: string };
 
 export interface Bug extends Mistake {
   readonly title: string;
-  /** The command that shows it in the terminal. */
+  /** The command that shows this bug's counterexample in the terminal. */
   readonly command: string;
 }
 
@@ -54,18 +57,18 @@ export interface Mutants {
 /** A right answer, or a mutant with a known mistake. */
 export interface GameAnswer {
   readonly title: string;
-  /** Throws if the program doesn't do what the schedule says, or breaks an invariant. */
+  /** Plays a schedule, given as text. Throws if the program doesn't do what it says, or breaks an invariant. */
   readonly drawing: (text: string) => void;
 }
 
 export const SOLUTION = 'the solution';
-/** The name of each program in a stack. */
+/** The file name under which every program is loaded, by which its own lines are recognised in a stack trace. */
 const PROGRAM = 'program.ts';
 
-/** Each program is loaded when it plays for the first time. */
+/** Prepares an exercise's right answers and mutants. Each program is only loaded when it plays for the first time. */
 export function loadMutants(data: Case, evaluate: Evaluate): Mutants {
   const checks = moduleOf(data.figures, evaluate);
-  const suspect = (each: Case['alsoRight'][number]): GameAnswer => {
+  const program = (each: Case['alsoRight'][number]): GameAnswer => {
     const load = () => {
       const code = 'code' in each ? each.code : applyMistake(data.solution, each);
       return checks(exportsOf({ code, path: PROGRAM }, evaluate)) as Pick<GameAnswer, 'drawing'>;
@@ -81,8 +84,8 @@ export function loadMutants(data: Case, evaluate: Evaluate): Mutants {
   const right = [{ title: SOLUTION, edit: [] }, ...data.alsoRight];
   return {
     game: data.game,
-    right: right.map(suspect),
-    wrong: data.bugs.map(suspect),
+    right: right.map(program),
+    wrong: data.bugs.map(program),
     says: sentencesOf(data, evaluate),
   };
 }
@@ -103,7 +106,10 @@ export interface Deviation {
   /** The row, from 0. */
   readonly row: number;
   readonly sentence: string;
-  /** It did something else, the row can't happen, or the script failed without an explanation. */
+  /**
+   * Whether the program did something else than the row says, the row can't happen, or the script failed without an
+   * explanation.
+   */
   readonly how: 'differs' | 'impossible' | 'unexplained';
 }
 
@@ -134,9 +140,9 @@ export function deviationOf(
   return { title, row, sentence: trouble.sentence, how };
 }
 
-/** How a schedule kills a mutant. It only counts if there's a sentence about what it did. */
-export function confessionOf(suspect: GameAnswer, schedule: Schedule): Deviation | undefined {
-  const deviation = schedule.rows.length === 0 ? undefined : deviationOf(suspect, schedule);
+/** How a schedule kills a mutant, or undefined if it doesn't. Only a deviation that says what the mutant did counts. */
+export function confessionOf(program: GameAnswer, schedule: Schedule): Deviation | undefined {
+  const deviation = schedule.rows.length === 0 ? undefined : deviationOf(program, schedule);
   return deviation?.how === 'differs' ? deviation : undefined;
 }
 
@@ -145,8 +151,8 @@ export function firstToObject(
   schedule: Schedule,
   right: readonly GameAnswer[],
 ): Deviation | undefined {
-  for (const suspect of schedule.rows.length === 0 ? [] : right) {
-    const deviation = deviationOf(suspect, schedule);
+  for (const program of schedule.rows.length === 0 ? [] : right) {
+    const deviation = deviationOf(program, schedule);
     if (deviation !== undefined) return deviation;
   }
   return undefined;

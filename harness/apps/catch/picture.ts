@@ -6,7 +6,10 @@ import type { Trace } from '../../engine/simulator/trace.ts';
 import { type TraceData, traceData } from '../../engine/story/trace-data.ts';
 import { type Mutants } from './mutants.ts';
 
-/** The solution's run. A last row that can't happen stops it before the final checks, which would go on with it. */
+/**
+ * The trace of the solution on a schedule, for the game's diagram. The checks at the end of a schedule would continue
+ * the run, so we append a row that can't happen, which stops it before them.
+ */
 export function traceOf({ columns, rows }: Schedule, mutants: Mutants): TraceData | undefined {
   const text = drawn({ columns, rows: [...rows, { deed: 'the end', answers: new Map() }] });
   const traces: Trace[] = [];

@@ -1,3 +1,4 @@
+// Generates random rows of a schedule, with which search.ts varies the runs of "Catch the bugs".
 import type { Row } from '../../engine/scripted/schedule.ts';
 import type { RandomStream } from '../../engine/simulator/random.ts';
 import { answersIn, actionOf, EMPTY, type Game, partsOf } from '../../engine/contracts/game.ts';
@@ -6,7 +7,9 @@ export function anyOf<Item>(items: readonly Item[], random: RandomStream): Item 
   return items[random.integer(0, items.length - 1)] as Item;
 }
 
-/** A row that somebody could click together. Most of them are wrong. */
+/**
+ * A random row that a player could put together. The solution disagrees with most of them, so the search repairs them.
+ */
 export function anyRow(columns: readonly string[], game: Game, random: RandomStream): Row {
   // Runs get interesting when their rows are about the same things, so early options are more likely.
   const early = (options: readonly string[]) =>
@@ -22,5 +25,5 @@ export function anyRow(columns: readonly string[], game: Game, random: RandomStr
   return { deed, answers: new Map(cells) };
 }
 
-/** So a row reaches two of three. */
+/** The probability that an optional cell stays empty. With it, a message reaches about two of three processes. */
 const EMPTY_CELLS = 0.35;

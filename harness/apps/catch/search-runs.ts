@@ -7,7 +7,10 @@ import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { save } from '../../workspace/system/save.ts';
 import { bestRunsFile, caseOf, knownRuns } from './case.ts';
 
-/** Searches on from the best runs so far and from the schedules of the tests, and writes down what it finds. */
+/**
+ * `npm run catch NN -- --search`: looks for better runs for an exercise's game, and writes them to its `best-runs.txt`.
+ * The search starts from the runs in that file and from the schedules in the exercise's tests.
+ */
 export async function searchRuns(exercise: Exercise, tries: number): Promise<BestRuns> {
   const mutants = loadMutants(await caseOf(exercise), evaluate);
   const schedules = readFileSync(exercise.test, 'utf8').match(/(?<=`)\n[^`]+(?=`)/g) ?? [];

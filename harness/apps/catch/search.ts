@@ -1,3 +1,6 @@
+// Searches for the best runs of "Catch the bugs": for each limit on the number of rows, the run that kills most mutants
+// (a record), and for each mutant a shortest run. It's a randomised local search. Each try changes one of the good runs
+// so far, repairs its rows until the solution agrees with them, and keeps the result if it's at least as good.
 import type { Schedule, Row } from '../../engine/scripted/schedule.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 import type { BestRuns } from './best-runs.ts';
@@ -23,16 +26,16 @@ interface Tried {
 }
 
 /**
- * Local search for the runs that kill most mutants, and for a short run for each. It begins with the known ones, and
- * varies a good run `tries` times. A run that it finds is a proof. That it finds none is only a strong hint.
+ * Begins with the known runs, and varies a good run `tries` times. A run that it finds proves that its mutants can be
+ * killed. If it finds none for a mutant, that's only a strong hint that there is none.
  */
 export function search(
   mutants: Mutants,
   { shortest, all: known }: Pick<BestRuns, 'shortest'> & { readonly all: readonly string[] },
   tries: number,
 ): BestRuns {
-  const found = new Found(mutants);
-  // First, so that a run which is only as good changes nothing.
+  const found = new BestSoFar(mutants);
+  // The known shortest runs come first, so that a run which is only as short doesn't replace them.
   for (const [title, text] of Object.entries(shortest)) {
     const schedule = runIn(text, mutants.game);
     if (schedule !== undefined) found.shorten(title, schedule);
@@ -41,7 +44,7 @@ export function search(
     const schedule = runIn(text, mutants.game);
     if (schedule !== undefined) found.consider(repaired(schedule, mutants));
   }
-  // Another start, another search: so a second one doesn't repeat the first.
+  // The seed depends on the known runs, so that a search from better runs doesn't repeat the one before.
   const random = new RandomStream(tries, known.join());
   for (let i = 0; i < tries; i++) {
     const parent = found.anyGood(random);
@@ -51,11 +54,11 @@ export function search(
   return found.best;
 }
 
-class Found {
+class BestSoFar {
   readonly #mutants: Mutants;
-  /** By number of rows. */
+  /** The run that kills most mutants, for each limit on the number of rows in `LEVELS`. */
   readonly #records = new Map<number, Tried>();
-  /** By title. */
+  /** The shortest run that kills each mutant, by the mutant's title. */
   readonly #shortest = new Map<string, Schedule>();
   readonly #seen = new Set<string>();
 
@@ -79,12 +82,14 @@ class Found {
     return { records, shortest: Object.fromEntries(shortest) };
   }
 
+  /** A random run to vary next: a record, or the shortest run for some mutant. */
   anyGood(random: RandomStream): Tried {
-    return random.fraction() < FROM_RECORDS || this.#shortest.size === 0
+    return random.fraction() < RECORD_SHARE || this.#shortest.size === 0
       ? anyOf([...this.#records.values()], random)
       : { figure: anyOf([...this.#shortest.values()], random), deviations: [] };
   }
 
+  /** Plays a schedule on the mutants, and keeps its first rows wherever they make a record or a shorter run. */
   consider(schedule: Schedule, parent?: Tried): void {
     const text = drawn(schedule);
     if (this.#seen.has(text)) return;
@@ -99,7 +104,7 @@ class Found {
         schedule.rows.length > level
           ? this.#deviationsIn(begun, { figure: schedule, deviations })
           : deviations;
-      // One that's only as good may lead to a better one. A first one must not push out a proven record.
+      // A variation that's only as good may lead to a better one. But a starting run must not push out a proven record.
       const isBetter = own.length > most || (own.length === most && parent !== undefined);
       if (isBetter && this.#isRight(begun))
         this.#records.set(level, { figure: begun, deviations: own });
@@ -110,20 +115,20 @@ class Found {
     }
   }
 
-  /** Mutants killed before the two runs diverge needn't play again. */
+  /** The mutants that a schedule kills. Those that its parent killed before the two diverge needn't play again. */
   #deviationsIn(schedule: Schedule, parent: Tried | undefined): readonly Deviation[] {
     const lines = (of: Schedule) => of.rows.map((row) => drawn({ ...of, rows: [row] }));
     const [own, others] = [lines(schedule), parent ? lines(parent.figure).slice(0, -1) : []];
     const same = [...own, ''].findIndex((line, i) => line !== others[i]);
     return this.#mutants.wrong.flatMap(
-      (suspect) =>
-        parent?.deviations.find(({ title, row }) => title === suspect.title && row < same) ??
-        confessionOf(suspect, schedule) ??
+      (mutant) =>
+        parent?.deviations.find(({ title, row }) => title === mutant.title && row < same) ??
+        confessionOf(mutant, schedule) ??
         [],
     );
   }
 
-  /** Without the rows that catch nothing. */
+  /** The run without the rows that it doesn't need in order to kill as many mutants. */
   #trimmed(tried: Tried): Tried {
     for (const at of [...tried.figure.rows.keys()].toReversed()) {
       const schedule = { ...tried.figure, rows: tried.figure.rows.toSpliced(at, 1) };
@@ -136,8 +141,8 @@ class Found {
 
   /** Shrinks a run that kills a mutant, and keeps it. */
   shorten(title: string, schedule: Schedule): void {
-    const suspect = this.#mutants.wrong.find((each) => each.title === title);
-    const works = (each: Schedule) => suspect && confessionOf(suspect, each) && this.#isRight(each);
+    const mutant = this.#mutants.wrong.find((each) => each.title === title);
+    const works = (each: Schedule) => mutant && confessionOf(mutant, each) && this.#isRight(each);
     let shortest: Schedule | undefined = works(schedule) ? schedule : undefined;
     while (shortest !== undefined) {
       this.#shortest.set(title, shortest);
@@ -150,7 +155,7 @@ class Found {
   }
 }
 
-/** The schedule without one of its rows, or without one of its answers. */
+/** The candidates for shrinking: each is the schedule without one of its rows, or without one of its answers. */
 function smaller({ columns, rows }: Schedule, { game }: Mutants): readonly Schedule[] {
   const emptier = rows.flatMap(({ deed, answers }, at) =>
     [...answers.keys()].flatMap((id) => {
@@ -163,7 +168,7 @@ function smaller({ columns, rows }: Schedule, { game }: Mutants): readonly Sched
   return [...fewer, ...emptier].map((each) => ({ columns, rows: each }));
 }
 
-/** A little change: new rows, fewer rows, rows of another run, or another number of columns. */
+/** A random variation of a schedule: new rows, fewer rows, rows of the `other` run, or another number of columns. */
 function changed(
   schedule: Schedule,
   other: Schedule,
@@ -186,7 +191,7 @@ function changed(
   return { columns, rows: rows.map((row) => completed(row, columns, game)) };
 }
 
-/** Each wrong row as the solution plays it, or not at all. */
+/** The schedule with each wrong row corrected to what the solution does, or dropped if it can't be corrected. */
 function repaired(schedule: Schedule, mutants: Mutants): Schedule {
   let rows = schedule.rows.filter((row) => !isOpen(row));
   for (let last = -1; ;) {
@@ -200,5 +205,6 @@ function repaired(schedule: Schedule, mutants: Mutants): Schedule {
 }
 
 /** The share of tries that begin with a record, and not with the run for one bug. */
-const FROM_RECORDS = 0.6;
+const RECORD_SHARE = 0.6;
+/** The share of tries that draw a new number of columns. */
 const RESIZED = 0.1;

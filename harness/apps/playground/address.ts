@@ -1,4 +1,5 @@
-// The part of the page's address after `#`, and the place that it leads to.
+// The playground's routes. It builds and parses the part of the page's address after `#`, which leads to the home page,
+// a guide, or one stage of an exercise.
 import type { OutlineEntry, SiteOutline, ExerciseStage } from './browser/site/outline.ts';
 
 export type PageLocation =
@@ -18,12 +19,15 @@ export interface StagePlace {
   readonly link?: string;
 }
 
-/** Such as `#06/build/2`. */
+/** The address of an exercise's stage, such as `#06/build/2`. */
 export function addressOf(name: string, stage: ExerciseStage, path: string | number = ''): string {
   return `#${name}/${stage}${path === '' ? '' : `/${path}`}`;
 }
 
-/** An address without a stage leads to Build if `hasAttempt` says that somebody has begun there, and else to the first stage. */
+/**
+ * Parses an address. One without a stage leads to Build if `hasAttempt` says that somebody has begun there, and else to
+ * the first stage.
+ */
 export function placeOf(
   hash: string,
   { entries, guides }: Pick<SiteOutline, 'entries' | 'guides'>,

@@ -1,3 +1,6 @@
+// Turns an exercise's README into HTML when the playground is built. Its sections are divided among the stages Learn,
+// Build and "Why it works" by their headings, and the terminal's commands are removed or replaced by the page's own
+// means.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Token } from 'marked';
@@ -21,7 +24,7 @@ export function briefOf(exercise: Exercise, site: LinkTargets, hasRun: boolean):
       name === basename(exercise.test) ? `[${mention}](${name})` : mention,
     )
     .replaceAll(/`npm run hint \d+`/g, '_Hints_, below a failure,');
-  // The addresses of links stand at the end, for all parts.
+  // The definitions of Markdown's reference links stand at the end of the README, and every part needs them.
   const links = (text.match(/^\[[^\]]+\]: .*$/gm) ?? []).join('\n');
   const marked = markdownIn(folder, site).use({
     walkTokens: (token) => {
@@ -42,7 +45,7 @@ export function briefOf(exercise: Exercise, site: LinkTargets, hasRun: boolean):
   const prose = (part: string) =>
     `<div class="prose">${html(part).replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">')}</div>`;
   const [head = '', ...rest] = text.split(/^## /m);
-  const parts = rest.map(cut);
+  const parts = rest.map(splitHeading);
   const stages = byStage(parts);
 
   // The page sets the title and the question in bold by itself.
@@ -61,7 +64,7 @@ export function briefOf(exercise: Exercise, site: LinkTargets, hasRun: boolean):
     lesson: `${prose(beforeRun)}<div id="example-run" tabindex="-1"></div>${prose(afterRun.join(''))}`,
     task: folds.join(''),
     why: `${prose(beforeBets)}<div id="bets" class="prose"></div>${prose(afterBets.join(''))}`,
-    hints: Object.fromEntries(hints.map(cut).map(([id, body]) => [id, html(body)])),
+    hints: Object.fromEntries(hints.map(splitHeading).map(([id, body]) => [id, html(body)])),
   };
 }
 
@@ -85,7 +88,7 @@ function joined(parts: readonly Part[]): string {
   return parts.map(([heading, body]) => `## ${heading}${body}\n`).join('');
 }
 
-/** There's no terminal on the page. The sentence before a command goes with it. */
+/** Removes each block of shell commands and the paragraph that introduces it, because the page has no terminal. */
 function withoutCommands(tokens: readonly Token[]): Token[] {
   const isCommand = (token: Token | undefined) => token?.type === 'code' && token['lang'] === 'sh';
   return tokens.filter((token, i) => {
@@ -95,12 +98,12 @@ function withoutCommands(tokens: readonly Token[]): Token[] {
 }
 
 /** A part of a README: its heading, and what's below. */
-function cut(part: string): Part {
+function splitHeading(part: string): Part {
   const end = part.indexOf('\n');
   return [part.slice(0, end).trim(), part.slice(end)];
 }
 
-/** In a block of its own, or in a sentence. */
+/** The command that shows the example run, in a block of its own or in a sentence. */
 const WATCH_COMMAND =
   /(?:Watch it work:\s+)?(?:```sh\s+|`)npm run trace \S+ -- --good(?:\s+```|`\.?)/g;
 /** Where that command begins a paragraph of the lesson, the run itself takes its place. */

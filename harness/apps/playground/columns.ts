@@ -1,4 +1,5 @@
-// The order of the exercises' data in the page. gzip only finds a repetition within 32 kB, so the order decides the size.
+// Transposes the exercises' data for the page, from a list of exercises to one list for each field, and back. gzip only
+// finds a repetition within 32 kB, so the page gets smaller if similar texts stand next to each other.
 import type { ExerciseColumns, PageExercise } from './browser/exercise.ts';
 
 export function toColumns(exercises: readonly PageExercise[]): ExerciseColumns {

@@ -1,9 +1,10 @@
-// A link can carry somebody's code and a run of it: `#chatgpt=2.…`. No server gets to see that part of an address.
+// Encodes and decodes links that carry somebody's code and a run of it, such as `#chatgpt=2.…`. After the format's
+// number comes the `Link` as JSON, deflated and in base64url. No server gets to see that part of an address.
 import type { Failing } from '../../engine/guarantee/searching/search.ts';
 import type { Route } from '../../engine/guarantee/searching/walk-through.ts';
 
 export interface Link {
-  /** None means the stub. */
+  /** The attempt's code. Without it, the link means the stub. */
   readonly code?: string | undefined;
   /** The version of the tests. Links of format 1 are only code, and have none. */
   readonly tests?: string;
@@ -52,7 +53,7 @@ export async function decodeLink(part: string): Promise<Link | 'cut off' | 'othe
   }
 }
 
-/** @throws Error if something is missing, or if it's far more than anybody writes */
+/** Decompresses a link's text. @throws Error if it's cut off, or if it's far longer than anybody writes */
 async function inflated(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   let length = 0;
   const limit = new TransformStream<Uint8Array>({

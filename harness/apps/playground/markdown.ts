@@ -1,3 +1,5 @@
+// Renders briefs and guides to HTML when the playground is built. The page is one file that works offline, so pictures
+// are inlined, and links are redirected to the page's own exercises and guides where it has them.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';

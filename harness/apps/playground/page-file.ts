@@ -41,7 +41,7 @@ export async function writePages(
   for (const { file, data, startData = {}, hash = '' } of pages) {
     // The page's own script comes last, because it reads the others.
     const parts = JSON.stringify({ data: JSON.stringify(data), thread, page });
-    // On a stick or by post, it's a third of the size.
+    // Zipped, the file has a third of the size, which matters on a USB stick or in an email.
     const packed = gzipSync(parts, { level: 9 }).toString('base64');
     const opens = hash && `if (!location.hash) history.replaceState(null, '', '${hash}');`;
     const scripts = [
@@ -50,7 +50,7 @@ export async function writePages(
       `<script type="text/plain" id="packed">${packed}</script>`,
     ].join('');
     const text = read(`${folder}/index.html`)
-      .replace('</head>', () => `${ALONE}${style}</head>`)
+      .replace('</head>', () => `${CONTENT_POLICY}${style}</head>`)
       .replace('<body', isSite ? '<body data-site' : '<body')
       .replace('</body>', () => `${scripts}</body>`);
     save(file, text);
@@ -64,4 +64,4 @@ export async function writePages(
 const NONCE = 'kata';
 
 /** The content security policy: no other requests. It allows `eval`, because the worker runs attempts with it. */
-const ALONE = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'">`;
+const CONTENT_POLICY = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-${NONCE}' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'">`;

@@ -1,3 +1,5 @@
+// Builds the pages of `npm run playground`. It turns each exercise and outage of the checkout into plain data
+// (browser/exercise.ts), with its brief as HTML and its tests compiled, and page-file.ts packs that into one HTML file.
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { marked } from 'marked';
@@ -169,11 +171,15 @@ async function outageOnPage(exercise: Exercise): Promise<OnPage> {
   };
 }
 
-/** An answer that only has a line with a minus looks cut off. */
+/**
+ * Renders an outage's answers. A diff that only removes a line looks cut off, so it gets a remark that says to delete
+ * it.
+ */
 function html(answers: string): string {
   return String(marked.parse(answers.replaceAll(/^- .*\n(?=```)/gm, '$&  (delete this line)\n')));
 }
 
+/** The fields that exercises and outages have in common. */
 async function codeOnPage(
   exercise: Exercise & Partial<Module>,
 ): Promise<

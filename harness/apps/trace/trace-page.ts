@@ -1,3 +1,5 @@
+// Writes the HTML pages of `npm run trace`: `tracePage` for a run to step through, `goodRunPage` for a passing run, and
+// `chartPage` for a run under load. Each page is one self-contained file.
 import { escape } from '../../engine/text/escape.ts';
 import type { Achievement } from '../../engine/guarantee/achievement.ts';
 import { chartSvg } from '../../engine/story/charts/svg.ts';
@@ -150,7 +152,7 @@ const COLUMNS = `
 @media screen and (max-width: 860px) { [data-start] #cluster { height: 50dvh; } [data-start] #run { flex-direction: column-reverse; } [data-start] #moment { display: block; } }
 @media print { #cluster { display: none; } #ran { height: auto; } }`;
 
-/** Turns come first, and the page scrolls on to the picture. */
+/** The style for a run that's told in turns. They come first, and the page scrolls on to the picture. */
 const BELOW_TURNS = `
 #page { display: block; height: auto; overflow: visible; }
 .turns { padding: 10px var(--gutter); border-bottom: 1px solid var(--line); }
@@ -160,5 +162,5 @@ const BELOW_TURNS = `
 const KEYS =
   '<p>← → one event · w the whole run, with all fields · Page up, Page down twenty · Home, End · Space plays · c its cause · m, M next mark and the one before · p its past only · l large, for a projector · Escape leaves the picture</p>';
 
-/** The source of that script, for `bundleScript`. */
+/** The entry point of the trace page's script. `bundleScript` turns it into the `script` that `tracePage` takes. */
 export const TRACE_SCRIPT = 'apps/trace/browser/main.ts';

@@ -4,7 +4,10 @@ import { addressOf } from '../../playground/address.ts';
 import { type ExerciseStage, STAGES } from '../../playground/browser/site/outline.ts';
 import { exercise } from './case.ts';
 
-/** Next to the playground, the game is a round of "Break it". The page of `npm run catch` stands alone, and has no links. */
+/**
+ * The bar at the top of the page. Next to the playground, the game is a round of "Break it", so the bar links to the
+ * exercise's stages. The page of `npm run catch` stands alone, and has no links.
+ */
 export function siteBar(): Html {
   const where = html`<span class="where">${exercise.number.slice(0, 2)} ${exercise.title}</span>`;
   if (!document.body.hasAttribute('data-site'))

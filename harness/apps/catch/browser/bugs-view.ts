@@ -1,3 +1,5 @@
+// The texts of "Catch the bugs" about the bugs, each of which is a mutant of the solution: their list, the news that
+// one was caught, hints, and why a row of the player's run doesn't count. page-view.ts puts them on the page.
 import { moveIn, YOUR_RUNS } from '../../../engine/contracts/game.ts';
 import { type Schedule, readSchedule } from '../../../engine/scripted/schedule.ts';
 import { plural } from '../../../engine/text/plural.ts';
@@ -8,17 +10,18 @@ import { catchable, exercise } from './case.ts';
 import { controlAttributes } from './run-view.ts';
 import { collection } from './trophies.ts';
 
-// What the page says about the programs.
-
 const { bugs, best, promises, game } = exercise;
 
+/** The shortest known run that catches a bug, if the search has found one. */
 export function shortestFor({ title }: Bug): Schedule | undefined {
   const run = best.shortest[title];
   return run === undefined ? undefined : readSchedule(run);
 }
 
 const rowsFor = (bug: Bug) => shortestFor(bug)?.rows.length ?? 0;
-/** Which button begins its run. People try the first one first. */
+/**
+ * The index of the button that begins a bug's shortest run. It breaks ties, because people try the first button first.
+ */
 function buttonFor(bug: Bug): number {
   const { columns = [], rows = [] } = shortestFor(bug) ?? {};
   const { move } = moveIn(rows[0]?.deed ?? '', columns, game) ?? {};
@@ -27,7 +30,10 @@ function buttonFor(bug: Bug): number {
 const byRows = catchable.toSorted((a, b) => rowsFor(a) - rowsFor(b) || buttonFor(a) - buttonFor(b));
 const classics = byRows.filter(({ classic }) => classic).slice(0, 2);
 
-/** The three bugs to begin with: one with a short run, and the two classics with the shortest. */
+/**
+ * The three bugs that the page begins with: up to two classic mistakes, and other bugs for the remaining places. Of
+ * each kind, those with the shortest runs are chosen.
+ */
 export const wanted = [
   ...byRows.filter((bug) => !classics.includes(bug)).slice(0, 3 - classics.length),
   ...classics,
@@ -68,7 +74,7 @@ export function hint(bug: Bug): Html {
     </details>`;
 }
 
-/** Each bug unfolds: what it did if it's caught, or else the guarantee that it breaks. */
+/** A list of bugs as folds. A caught bug shows what it did, and any other shows the guarantee that it breaks. */
 export function list(some: readonly Bug[], caught: readonly Deviation[]): readonly Html[] {
   const known = collection();
   return some.map((bug) => {

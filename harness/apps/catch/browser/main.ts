@@ -1,3 +1,6 @@
+// The script of "Catch the bugs", a game of mutation testing in which the player builds a run, row by row, that exposes
+// as many buggy programs as possible. This file turns clicks and menu choices into changes of that run (a schedule).
+// session.ts has a worker play it, and page-view.ts shows the result.
 import { actionOf, asTest, columnsOf, drawn, moveIn } from '../../../engine/contracts/game.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
 import { closest, element, fill, render } from '../../../web/dom.ts';
@@ -24,13 +27,13 @@ const actions: Readonly<Record<string, (schedule: Schedule, control: Control) =>
     if (move === undefined) return;
     const played = session.played?.figure === schedule ? session.played : undefined;
     const row = played?.next[i] ?? newRow(move, schedule, game);
-    // No row counts below one that can't happen, so the new one takes its place.
+    // If the last row can't happen, no row below it would count, so the new row replaces it.
     const { row: wrong, how } = played?.mismatch ?? {};
     const isDeadEnd = how === 'impossible' && wrong === schedule.rows.length - 1;
     const rows = isDeadEnd ? schedule.rows.slice(0, -1) : schedule.rows;
     const at = move.isFirst ? 0 : rows.length;
     session.change(rows.toSpliced(at, 0, row));
-    // On a phone, a focused menu would open.
+    // The row itself gets the focus, because on a phone a focused menu would open.
     element(`row-${at}`).focus();
   },
   drop(schedule, { at }) {
@@ -41,12 +44,14 @@ const actions: Readonly<Record<string, (schedule: Schedule, control: Control) =>
     session.change(rows.toSpliced(at - 1, 2, ...rows.slice(at - 1, at + 1).toReversed()));
     element(at === 1 ? 'drop-0' : `up-${at - 1}`).focus();
   },
+  /** The player has chosen other words for the `i`th part of a row's text. */
   part(schedule, { at, i, words }) {
     const row = schedule.rows[at] as Row;
     const { parts = [] } = moveIn(row.deed, schedule.columns, game) ?? {};
     const deed = actionOf(parts.map((part, j) => (j === i ? { ...part, words } : part)));
     session.change(schedule.rows.with(at, { ...row, deed }));
   },
+  /** The player has chosen the answer of the process in column `i`. */
   cell(schedule, { at, i, words }) {
     const { deed, answers } = schedule.rows[at] as Row;
     const id = schedule.columns[i] as string;
@@ -66,6 +71,7 @@ const actions: Readonly<Record<string, (schedule: Schedule, control: Control) =>
     session.change(rows, columns);
   },
   undo: () => session.undo(),
+  /** Sets up the shortest run for a bug without its last row, which is left to the player. */
   hint(_, { i }) {
     session.hinted = bugs[i];
     const run = shortestFor(session.hinted as Bug) as Schedule;

@@ -1,3 +1,5 @@
+// Draws the page of "Catch the bugs" whenever the player's session changes: first the edited rows, and then the score
+// and the caught bugs once the worker has played them.
 import { asTest, drawn, MAX_ROWS } from '../../../engine/contracts/game.ts';
 import { plural } from '../../../engine/text/plural.ts';
 import { element, fill, render } from '../../../web/dom.ts';
@@ -32,37 +34,43 @@ function showRows({ schedule, played, earlier }: PlayerSession): void {
   element('copied').textContent = '';
 }
 
+/**
+ * Shows the result of playing the schedule. Until the first three (`wanted`) bugs are caught, the score only counts
+ * those. `before` is the previous result, which tells which catches are new.
+ */
 export function showResult(session: PlayerSession, now: Played, before: Played | undefined): void {
   const { schedule, hinted, isContest, isLinkBad } = session;
   const { mismatch, overruled, caught, trace } = now;
   const fresh = caught.filter(({ title }) => !before?.caught.some((old) => old.title === title));
   const known = collection();
   const first = wanted.filter(({ title }) => known.has(title)).length;
-  const isAll = isContest || first === wanted.length;
+  const showsAllBugs = isContest || first === wanted.length;
   const all = new Set([...catchable, ...caught].map(({ title }) => title)).size;
   const rows = plural(mismatch?.row ?? schedule.rows.length, 'row');
   const won = first === wanted.length ? `All ${first} caught! Now: ` : '';
   render(
     'score',
-    isAll
+    showsAllBugs
       ? html`${won}<b>${caught.length}</b> of ${all} caught with ${rows}`
       : html`<b>${first}</b> of ${wanted.length} caught`,
   );
   element('score').removeAttribute('aria-busy');
   showRows(session);
   for (const at of schedule.rows.keys()) {
-    const worth = isAll ? caught.filter(({ row }) => row === at).length : 0;
+    const worth = showsAllBugs ? caught.filter(({ row }) => row === at).length : 0;
     if (worth > 0) element(`row-${at}`).setAttribute('data-worth', `+${worth}`);
     element(`row-${at}`).classList.toggle('wrong', at === mismatch?.row);
   }
   const wrong = mismatch ?? overruled;
-  const shown = fresh.filter(({ title }) => isAll || wanted.some((bug) => bug.title === title));
+  const shown = fresh.filter(
+    ({ title }) => showsAllBugs || wanted.some((bug) => bug.title === title),
+  );
   const usual = isLinkBad ? BAD_LINK : schedule.rows.length === 0 ? '' : news(shown) || NOTHING_NEW;
   render('told', wrong ? refusal(schedule, wrong) : hinted ? hint(hinted) : usual);
   element('told').className = wrong ? 'bad' : '';
   fill('wanted', list(wanted, caught));
-  element('more').hidden = !isAll;
-  const others = exercise.bugs.filter((bug) => isAll && !wanted.includes(bug));
+  element('more').hidden = !showsAllBugs;
+  const others = exercise.bugs.filter((bug) => showsAllBugs && !wanted.includes(bug));
   fill('wall', list(others, caught));
   element('best').hidden = (best()?.bugs ?? 0) <= caught.length;
   render('commands', commands(caught));

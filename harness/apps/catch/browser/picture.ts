@@ -2,7 +2,7 @@ import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { element } from '../../../web/dom.ts';
 import { SpaceTime } from '../../../web/space-time/space-time.ts';
 
-/** The rows are its controls, so it has none of its own. */
+/** The space-time diagram without its playback controls, because the player steers it by editing the rows. */
 class Run extends SpaceTime {
   protected override inside(): string {
     return super.inside('<style>#controls#controls { display: none }</style>');

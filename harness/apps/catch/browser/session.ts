@@ -1,3 +1,6 @@
+// The state of a player of "Catch the bugs". Each change of the schedule goes into the page's address, and from there
+// to the worker, which plays it on the solution and on all mutants. The worker's answer replaces the player's schedule
+// with one that has the solution's answers filled in, and updates the best run that this browser keeps.
 import { drawn, MAX_ROWS, moveIn, runIn } from '../../../engine/contracts/game.ts';
 import { type Schedule, readSchedule, type Row } from '../../../engine/scripted/schedule.ts';
 import { element, type Thread } from '../../../web/dom.ts';
@@ -9,7 +12,7 @@ import type { ScheduleRequest, Played } from './worker.ts';
 
 const { game } = exercise;
 export const example = readSchedule(game.begin);
-const code = URL.createObjectURL(new Blob([element('thread').textContent ?? '']));
+const workerUrl = URL.createObjectURL(new Blob([element('thread').textContent ?? '']));
 
 interface View {
   showWaiting(session: PlayerSession): void;
@@ -18,7 +21,10 @@ interface View {
 
 /** The player's schedule, and what came of it. It's in the page's address: a link shares it, and Back undoes a change. */
 export class PlayerSession {
-  /** A room compares the scores of whole runs, and so does whoever gets a link to one. */
+  /**
+   * Whether all bugs count from the start, and not only the first three. That's so in a classroom's frame and for
+   * somebody who follows a link to a run, because both compare the scores of whole runs.
+   */
   readonly isContest = window.parent !== window || (runOf(location.hash) && history.state === null);
   schedule = example;
   /** What came of the last schedule that was played. */
@@ -29,14 +35,17 @@ export class PlayerSession {
   hinted: Bug | undefined;
   /** Whether the address had something else than a run in it. */
   isLinkBad = false;
+  /** The cell in which the player has just chosen an answer, if that was the latest change. */
   #chosen: ScheduleRequest['chosen'];
   readonly #view: View;
-  readonly #thread: Thread<Case | ScheduleRequest, Played> = new Worker(code);
-  /** The thread plays one schedule at a time. Those that come and go meanwhile are left out. */
+  readonly #thread: Thread<Case | ScheduleRequest, Played> = new Worker(workerUrl);
+  /** The schedule that the worker is playing. It plays one at a time, and skips those that come and go meanwhile. */
   #playing: Schedule | undefined;
-  readonly #staleHash = best()?.hash ?? '';
-  /** The best run of an earlier day is counted again when there's nothing else to do. */
-  #stale = runOf(this.#staleHash);
+  readonly #storedBestHash = best()?.hash ?? '';
+  /**
+   * The stored best run. The bugs may have changed since, so it's played again when the worker has nothing else to do.
+   */
+  #bestToRecount = runOf(this.#storedBestHash);
 
   constructor(view: View) {
     this.#view = view;
@@ -44,6 +53,7 @@ export class PlayerSession {
     this.#thread.postMessage(exercise);
   }
 
+  /** Reads the schedule from the page's address, shows it, and has it played. */
   open(chosen?: ScheduleRequest['chosen']): void {
     const linked = runOf(location.hash);
     this.isLinkBad = linked === undefined && location.hash.length > 1;
@@ -54,6 +64,7 @@ export class PlayerSession {
     this.#playNext();
   }
 
+  /** Replaces the player's schedule. Rows that aren't moves of the game with these columns are dropped. */
   change(
     rows: readonly Row[],
     columns = this.schedule.columns,
@@ -81,7 +92,7 @@ export class PlayerSession {
   #playNext(): void {
     if (this.#playing !== undefined) return;
     const isPlayed = this.played?.figure === this.schedule;
-    this.#playing = isPlayed ? this.#stale : this.schedule;
+    this.#playing = isPlayed ? this.#bestToRecount : this.schedule;
     if (this.#playing === undefined) return tellRoom();
     const chosen = isPlayed ? undefined : this.#chosen;
     this.#thread.postMessage({ figure: this.#playing, chosen });
@@ -90,9 +101,9 @@ export class PlayerSession {
   #receive(played: Played): void {
     const { figure, mismatch, overruled, caught } = played;
     const counted = { ...figure, rows: figure.rows.slice(0, mismatch?.row) };
-    const hash = this.#playing === this.#stale ? this.#staleHash : hashOf(counted);
+    const hash = this.#playing === this.#bestToRecount ? this.#storedBestHash : hashOf(counted);
     keepBest({ bugs: caught.length, rows: counted.rows.length, hash });
-    if (this.#playing === this.#stale) this.#stale = undefined;
+    if (this.#playing === this.#bestToRecount) this.#bestToRecount = undefined;
     if (this.#playing === this.schedule) {
       if (drawn(figure) !== drawn(this.schedule))
         history.replaceState(history.state, '', hashOf(figure));
@@ -113,18 +124,22 @@ function withGuesses(rows: readonly Row[], columns: Schedule['columns']): Schedu
   return { columns, rows: rows.map((row) => guessed(row, columns, game)) };
 }
 
+/** The schedule in the hash of an address, or undefined if it isn't a run of this game. */
 export function runOf(hash: string): Schedule | undefined {
   try {
     return runIn(decodeURIComponent(hash.slice(1)), game);
   } catch {
-    // A part of it is missing.
+    // The link was cut off, so it can't be decoded.
     return undefined;
   }
 }
 
 const hashOf = (run: Schedule) => `#${encodeURIComponent(drawn(run))}`;
 
-/** In a room (see harness/apps/room/browser/attendee.ts), there's a page around this one. It decides what leaves the laptop. */
+/**
+ * Reports the best run to the classroom's page (harness/apps/room/browser/attendee.ts), if this page is in its frame.
+ * That page decides what leaves the laptop.
+ */
 function tellRoom(): void {
   const { bugs: count = 0, hash = '' } = best() ?? {};
   const run = runOf(hash);

@@ -1,12 +1,12 @@
+// What the browser stores of a player of "Catch the bugs": the best run, and the titles of all bugs that any run has
+// caught (the collection).
 import { kataStore } from '../../../web/storage.ts';
 import { exercise } from './case.ts';
-
-// What this browser keeps: the best run, and each bug that any run has caught.
 
 export interface Best {
   readonly bugs: number;
   readonly rows: number;
-  /** The end of its address. */
+  /** The hash of the run's address, which has its schedule. */
   readonly hash: string;
 }
 
@@ -19,7 +19,10 @@ export function best(): Best | undefined {
   return isWhole ? { bugs, rows, hash: hash as string } : undefined;
 }
 
-/** Most bugs win. With as many, fewer rows do. A run that was kept gets today's count, because the bugs may have changed. */
+/**
+ * Stores a run if it beats the best one: it catches more bugs, or as many with fewer rows. If it is the stored run, its
+ * count is updated, because the bugs may have changed.
+ */
 export function keepBest(now: Best): void {
   const old = best() ?? { bugs: 0, rows: 0, hash: '' };
   const isBetter = now.bugs > old.bugs || (now.bugs === old.bugs && now.rows < old.rows);

@@ -1,4 +1,6 @@
-// The thread in which all programs play the schedule. They stay loaded, so only the first answer takes a moment.
+// The web worker of "Catch the bugs". Its first message is the exercise's `Case`, and each later one is a schedule,
+// which it plays on the right answers and on all mutants. The programs stay loaded, so only the first answer takes a
+// moment.
 import type { Evaluate } from '../../../attempt/load.ts';
 import type { Schedule, Row } from '../../../engine/scripted/schedule.ts';
 import { type TraceData } from '../../../engine/story/trace-data.ts';
@@ -15,11 +17,12 @@ export interface ScheduleRequest {
 
 /** The result of playing a schedule. If there's a mismatch, only the rows above it count. */
 export interface Played {
-  /** With the solution's answers. */
+  /** The schedule, with the solution's answers filled in. */
   readonly figure: Schedule;
   readonly mismatch: Mismatch | undefined;
   /** Why the chosen answer was replaced. */
   readonly overruled: Mismatch | undefined;
+  /** The mutants that the schedule kills, each with the row in which it went wrong. */
   readonly caught: readonly Deviation[];
   readonly trace: TraceData | undefined;
   /** For each move, a row that can come next. */
@@ -51,7 +54,7 @@ thread.onmessage = ({ data }) => {
     trace: traceOf(counts, mutants),
     next: mutants.game.moves.map((move) => nextRow(move, counts, mutants)),
   });
-  // While people read the rules, the programs load.
+  // While people read the rules, read each program's `drawing`, because that getter loads the program.
   if (schedule.rows.length === 0)
     for (const each of [...mutants.right, ...mutants.wrong]) void each.drawing;
 };

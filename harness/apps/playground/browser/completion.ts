@@ -1,4 +1,5 @@
-// The list of completions, which come from the language service, and its keys.
+// The editor's autocompletion, as a CodeMirror extension. The suggestions come from TypeScript's language service
+// (types.ts), and this file decides when the list opens and which keys accept an entry.
 import {
   type Completion,
   insertCompletionText,
@@ -83,6 +84,6 @@ export function isInMember(state: EditorState): boolean {
   return typed !== undefined && label !== undefined && typed !== label && label.startsWith(typed);
 }
 
-/** A name, a dot, or an opening quote. */
+/** The text before the cursor that opens the list by itself: a name, a dot, or an opening quote. */
 const OPENS_LIST = /(?:[#$a-z_][\w$]*|\.|[\s(,:=[]['"])$/i;
 const AFTER_DOT = /\.[#\w$]*$/;

@@ -2,7 +2,7 @@ import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
 import { type WarmUpQuestion, question, type Reaction } from './question.ts';
 
-/** The questions that open the five exercises of the core. */
+/** The warm-up questions of the five core exercises, by their numbers. question.ts explains the fields. */
 export const coreQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   '00': question({
     asks: 'Anna and Ben have 2 votes each. Who wins?',

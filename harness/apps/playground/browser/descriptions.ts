@@ -1,4 +1,5 @@
-// Shows declarations with their doc comments: of the name under the mouse, and of the call that's being typed.
+// The editor's tooltips, as a CodeMirror extension. They show a declaration with its doc comment, for the name under
+// the mouse and for the call that's being typed (signature help). The texts come from the language service (types.ts).
 import { type EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state';
 import {
   closeHoverTooltips,
@@ -54,7 +55,10 @@ function tooltipOf(description: Description, pos: number): Tooltip {
   return { pos, above: true, create: () => ({ dom: drawDescription(description) }) };
 }
 
-/** It takes the signature's place. CodeMirror's `activateHover` would drop the answer after any update of the view. */
+/**
+ * Describes the name at the cursor, in the signature's tooltip. CodeMirror's `activateHover` would drop the answer
+ * after any update of the view.
+ */
 async function describeAtCursor(view: EditorView, types: Types): Promise<void> {
   const { state } = view;
   const found = await types.ask('hover', state.doc.toString(), state.selection.main.head);
@@ -66,7 +70,7 @@ function isUnchanged(before: EditorState, now: EditorState): boolean {
   return now.doc === before.doc && now.selection.eq(before.selection);
 }
 
-/** Escape goes on to whatever else it does. */
+/** Closes all tooltips. It returns false, so that Escape's other bindings run, too. */
 function closeDescriptions(view: EditorView): boolean {
   view.dispatch({ effects: [closeHoverTooltips, setSignature.of(null)] });
   return false;
@@ -96,6 +100,7 @@ const signature = StateField.define<Signature | null>({
   provide: (field) => showTooltip.from(field, (open) => open?.tooltip ?? null),
 });
 
+/** While the signature is open, updates it after each edit or move of the cursor, and closes it outside of a call. */
 async function followCall(
   { view, state, docChanged, selectionSet }: ViewUpdate,
   types: Types,

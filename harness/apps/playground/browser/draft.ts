@@ -1,10 +1,13 @@
 import { kataStore } from '../../../web/storage.ts';
 import type { PageExercise } from './exercise.ts';
 
-/** The text that somebody writes for an exercise. Whatever takes its place, a copy can be brought back. */
+/**
+ * The code that a visitor writes for an exercise, as it's kept in the browser's storage. Whenever other code replaces
+ * it, such as that of a link or of another tab, a copy is set aside, which "Bring back" restores.
+ */
 export class AttemptDraft {
   readonly #id: string;
-  /** The texts to begin with. They need no copy. */
+  /** The stub and the blank class. They have none of the visitor's work in them, so they need no copy. */
   readonly #beginnings: readonly string[];
   #text: string;
 
@@ -35,7 +38,7 @@ export class AttemptDraft {
     kataStore.set(this.#id, text);
   }
 
-  /** Puts another text in its place. */
+  /** Replaces the text, and keeps a copy of the old one. */
   replace(text: string): void {
     this.#setAside(this.#text);
     this.write(text);
@@ -68,7 +71,7 @@ export class AttemptDraft {
     } catch {
       // See below.
     }
-    // In another format, it may still have somebody's work in it.
+    // A stored value in an unknown format may still have somebody's work in it, so it counts as one copy.
     return [text];
   }
 

@@ -1,3 +1,4 @@
+// The code editor of the stage Build. It wraps CodeMirror, so that workbench.ts only deals with texts, lines and steps.
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
@@ -15,6 +16,7 @@ import { light, litLines, updateSteadily } from './lit-lines.ts';
 import type { Types } from './types.ts';
 import { underlines } from './underlines.ts';
 
+/** The callbacks through which the editor reports what the user does. */
 export interface EditorListener {
   /** After every change of the text. */
   changed(text: string): void;
@@ -111,7 +113,10 @@ export class Editor {
     );
   }
 
-  /** Puts another text in the place of this one. Undo brings it back. The cursor stays if it can. */
+  /**
+   * Replaces the text, in a way that Undo can revert. Only the part that differs changes, so the cursor stays if it
+   * can.
+   */
   replace(text: string): void {
     const now = this.#view.state.doc.toString();
     let from = 0;
@@ -141,7 +146,7 @@ export class Editor {
     this.#view.focus();
   }
 
-  /** Shows the lines and values of calls, until the next change. */
+  /** Highlights the lines that these calls ran, with their values, until the next change. */
   light(calls: readonly RecordedCall[]): void {
     light(this.#view, calls);
   }
@@ -163,7 +168,7 @@ export class Editor {
       this.#view.dispatch({ effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
       this.#view.focus();
     } else {
-      // On a telephone, that would scroll the page away from its headline, too.
+      // Only the editor scrolls here. On a phone, `scrollIntoView` would also scroll the page away from its headline.
       scrollDOM.scrollTop = this.#view.lineBlockAt(anchor).top - scrollDOM.clientHeight / 2;
     }
   }
@@ -175,4 +180,5 @@ function leaveWithTab(view: EditorView): boolean {
   return false;
 }
 
+/** For how long after Escape the key Tab moves the focus instead of indenting. */
 const LEAVE_MS = 2000;

@@ -1,4 +1,5 @@
-// The part of the brief that the current step needs, below the verdict.
+// Shows the part of the brief that the current step needs, below the verdict in Build. It copies that part from the
+// whole brief, which is already on the page in `#brief`.
 import { element, fill } from '../../../web/dom.ts';
 import { Html } from '../../../web/html.ts';
 import { itemOfStep } from './task.ts';

@@ -1,3 +1,5 @@
+// The types of the data that playground-build.ts puts into the page for each exercise and outage, and a few functions
+// that read it.
 import type { TourOnPage } from '../../../attempt/load-tour.ts';
 import type { CompiledTests } from '../../../attempt/load.ts';
 import type { StepFunctions } from '../../../attempt/steps.ts';
@@ -45,7 +47,7 @@ export interface PageExercise {
   readonly why: string;
   /** The hints for each guarantee, as HTML. */
   readonly hints: Readonly<Record<string, string>>;
-  /** `steps` are those that it needs, as in the brief's table. */
+  /** The guarantees, as in the brief's table. `steps` are the steps that have to be written before one can hold. */
   readonly promises: readonly {
     readonly id: string;
     readonly promise: string;
@@ -64,7 +66,7 @@ export interface PageExercise {
   readonly testFile?: ShownTestFile | undefined;
   /** A digest of the tests. A run in a link only fits those that it came from. */
   readonly version: string;
-  /** Only outages have it. */
+  /** The story and the lesson, if this is an outage and not an exercise. */
   readonly outage?: PageOutage;
 }
 
@@ -92,7 +94,7 @@ export interface PageOutage {
   readonly answers: readonly (readonly [from: string, to: string])[];
 }
 
-/** Its name in an address and in a command: `05`, or `chatgpt`. */
+/** An exercise's name in an address and in a command: `05`, or `chatgpt`. */
 export function numberOf({ id, name }: PageExercise): string {
   return name ?? /^\d\d(?=-)/.exec(id)?.[0] ?? id;
 }
@@ -120,6 +122,7 @@ export function stepsIn(text: string): readonly TodoStep[] {
 /** All exercises, with a list for each field. Briefs next to briefs, and tests next to tests, pack a sixth smaller. */
 export type ExerciseColumns = Readonly<Record<string, readonly unknown[]>>;
 
+/** The points that an attempt's text has earned with these outcomes. */
 export function markFor(
   { promises, steps }: PageExercise,
   text: string,

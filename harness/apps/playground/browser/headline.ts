@@ -1,3 +1,5 @@
+// Chooses the headline of the stage Build from its state: what broke, that all is green, or the reply to the warm-up
+// question. view.ts shows it.
 import { sentenceIn } from '../../../engine/story/report.ts';
 import {
   isBroken,

@@ -1,4 +1,5 @@
-// Code comes from outside in links and in files. Each gives what's usable, or a sentence that says why not.
+// Checks code that comes into the editor from outside, in a shared link or in an opened file. `fromLink` and `fromFile`
+// return the code if it fits an exercise of this page, and otherwise a sentence that tells the user why it doesn't.
 import { flawOfFormat } from '../../../attempt/flaws.ts';
 import { type Link, decodeLink } from '../link.ts';
 import { savedText } from '../../../attempt/saved-text.ts';
@@ -10,7 +11,7 @@ export interface FromLink {
   readonly sentence: string;
 }
 
-/** @param own The text that's there now */
+/** The code and the run in a link, with a sentence about them for the user. `own` is the editor's current text. */
 export async function fromLink(
   hash: string,
   exercise: PageExercise,

@@ -1,4 +1,5 @@
-// Judges one guarantee for the page. If a link has brought a run, that run is played first.
+// Judges one guarantee in the playground's worker, and adds what the page needs to draw a failure. If a link has
+// brought a run, that run is played first, and the usual search follows if it no longer fails.
 import type { Guarantee } from '../../../engine/guarantee/guarantee.ts';
 import { type FailingRun, judge, type Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { otherRunWarning } from '../../../engine/guarantee/searching/stored-run.ts';
@@ -15,6 +16,7 @@ export interface PageOutcome {
 
 export const reportFormat = { plain: true, width: 72 };
 
+/** Judges a guarantee. `replay` is the generated run that came with a link, if any. */
 export function judged(
   guarantee: Guarantee,
   replay: Link['replay'],
@@ -38,7 +40,7 @@ export function judged(
   if (note && failing)
     return { ...judged(guarantee, { ...replay, failing: undefined }, skipsTodo), note };
   if (!hasFailed(outcome)) {
-    // One run that holds earns no points, and neither does another seed.
+    // A link's run or seed that holds proves too little to earn points, so the usual search has to run as well.
     const isUsualSearch = (isExplored ? failing : replay) === undefined;
     if (isUsualSearch) return { outcome, note };
     const searched = judged(guarantee, undefined, skipsTodo);

@@ -1,4 +1,5 @@
-// The lines that ran, with their values. Those are attributes that the style shows, so nobody edits or copies them.
+// Highlights the lines of the editor that ran in a recorded call, and shows their values beside them. The values are
+// attributes that the style sheet displays, and not text, so that nobody edits or copies them.
 import { StateEffect, StateField, type Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
@@ -59,7 +60,7 @@ class Title extends WidgetType {
   }
 }
 
-/** The editor's own way would scroll a telephone's page away from the player, too. */
+/** Scrolls only the editor. CodeMirror's `scrollIntoView` would also scroll a phone's page away from the run. */
 function scrollTo(view: EditorView, position: number): void {
   // A line's place is only an estimate until it's drawn.
   for (let pass = 0; pass < 3; pass++) {
@@ -81,5 +82,5 @@ export function updateSteadily(transactions: readonly Transaction[], view: Edito
   view.scrollDOM.scrollTop += ((after ?? before).top - before.top) / view.scaleY;
 }
 
-/** Room for the function's head. */
+/** How much stays in sight above the first highlighted line, so that the function's signature shows. */
 const ABOVE_PX = 64;

@@ -1,4 +1,5 @@
-// The packed part of the page, which shows the stages of exercises and outages, and the guides. `start.ts` says which.
+// The playground's second script, which is unpacked when somebody first opens an exercise. start.ts follows the address
+// and calls `window.showPlace`, which this file defines. It shows the matching stage (see stages/) or guide.
 import { closest, element } from '../../../web/dom.ts';
 import { mountGame } from '../../tour/browser/game.ts';
 import { decodeLink } from '../link.ts';

@@ -1,3 +1,6 @@
+// A run of a model-checked guarantee whose steps are chosen one by one, as in an outage's game or in "What if…?". The
+// worker plays a `Route` (which of the guarantee's small systems, and the names of the chosen steps), and answers with
+// a `WalkThrough`. This file reads that answer for the page, and builds the routes for the next move or for Undo.
 import type { Route, WalkThrough } from '../../../engine/guarantee/searching/walk-through.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import type { PastMove, GamePosition } from '../../../web/game/position.ts';
@@ -8,7 +11,7 @@ export function firstRoute({ outage }: PageExercise): Route {
   return { system: outage ? 0 : -1, path: [] };
 }
 
-/** The run of a small system: at each moment, somebody chooses what happens next. */
+/** One played route. It never changes: to make a move, send the worker a new route. */
 export class ManualRun {
   readonly run: WalkThrough;
 
@@ -25,13 +28,13 @@ export class ManualRun {
     return this.run.systems;
   }
 
-  /** What's different from the first system. Undefined if it's that one. */
+  /** How this run's system differs from the guarantee's first one. Undefined if it is the first. */
   get difference(): string | undefined {
     const { system, about = 'It has other names, numbers or events.' } = this.run;
     return system > 0 ? about : undefined;
   }
 
-  /** Whether it has faults that the tests don't try. */
+  /** Whether the run has faults that the tests don't try. */
   get isBeyond(): boolean {
     return this.run.isBeyond;
   }
@@ -105,6 +108,7 @@ export class ManualRun {
     return this.run.path.length - this.#lastChoice() - 1;
   }
 
+  /** The index of the last step that was a real choice, and not the only possible one. -1 if there's none. */
   #lastChoice(): number {
     const { path, turns } = this.run;
     return path.findLastIndex((step, i) => turns[i]?.choices.join() !== step);

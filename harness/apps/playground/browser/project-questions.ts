@@ -1,7 +1,7 @@
 import * as clusters from './question-clusters.ts';
 import { type WarmUpQuestion, question } from './question.ts';
 
-/** The questions that open the projects, by their numbers. */
+/** The warm-up questions of the projects, by their numbers. question.ts explains the fields. */
 export const projectQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   '22': question({
     asks: 'Any server may die. How many copies do you need?',
@@ -34,6 +34,10 @@ export const projectQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   }),
 };
 
+/**
+ * A bar chart of how many servers have heard the news after each round of gossip. Before an answer, it has only one
+ * bar.
+ */
 function drawRounds(rounds?: string): string {
   const bars = Array.from({ length: rounds === undefined ? 1 : 15 }, (_, round) => {
     // A server stays ignorant if it asks an ignorant one, so each round squares their share.

@@ -1,5 +1,6 @@
-// The clusters of the opening questions, in the order of the exercises. Each function gets an answer, or none while the
-// question is open. Cards have the words of the exercise's formatter, without the terms and versions that come later.
+// The pictures of clusters for the warm-up questions (questions.ts), in the order of the exercises. Each function gets
+// the visitor's answer, or none while the question is open, and describes a card for each process (snapshot.ts). Cards
+// use the words of the exercise's state formatter, without the terms and versions that the lesson introduces later.
 import type { Card, WarmUpScene } from './snapshot.ts';
 
 const CRASHED: Card = { is: '', isDown: true };

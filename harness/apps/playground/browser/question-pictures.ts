@@ -1,8 +1,8 @@
-// The time lines and charts of the opening questions, in the order of the exercises. Each function gets an answer, or
-// none while the question is open, and returns the inside of an SVG element.
+// The time lines and charts for the warm-up questions (questions.ts), in the order of the exercises. Each function gets
+// the visitor's answer, or none while the question is open, and returns the inside of an SVG element.
 import { timeLine } from '../../../web/stage/time-line.ts';
 
-/** From left to right, it gets later. So an arrow that goes back is a letter from the future. */
+/** Time runs from left to right, so an answer that's too early makes the letter's arrow point backwards. */
 export function drawLetter(time = '?'): string {
   const at = time === '?' ? 46 : 10 * Math.min(Number(time), 10);
   const isEarly = Number(time) <= 7;
@@ -110,7 +110,7 @@ export function drawPayment(amount?: string): string {
   });
 }
 
-/** The box is all that the time may be. */
+/** The box covers all that the true time may be when the watch shows these minutes past midnight. */
 export function drawMidnight(minutes?: string): string {
   const x = (past: number) => 40 + 4 * past;
   const shown = Math.min(Number(minutes ?? 0), 10);

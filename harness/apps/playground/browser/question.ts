@@ -24,7 +24,10 @@ export interface WarmUpReply {
 
 export type Reaction = readonly [look: 'good' | 'bad', say: string, more: string];
 
-/** Answers are words to choose from, or any whole number. */
+/**
+ * Builds a warm-up question. `says` has the reaction to each possible word, or is a function that reacts to any whole
+ * number. `draws` returns the picture for an answer, and gets undefined while the question is open.
+ */
 export function question({
   says,
   draws,

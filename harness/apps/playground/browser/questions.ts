@@ -4,7 +4,10 @@ import * as clusters from './question-clusters.ts';
 import * as pictures from './question-pictures.ts';
 import { type WarmUpQuestion, question } from './question.ts';
 
-/** The question that opens each exercise, by its number, and what the page says to each answer. */
+/**
+ * The warm-up question of each exercise, by its number, and what the page says to each answer. People guess before they
+ * read the lesson (stages/warm-up.ts). question.ts explains the fields.
+ */
 export const questions: Readonly<Record<string, WarmUpQuestion>> = {
   ...coreQuestions,
   ...projectQuestions,

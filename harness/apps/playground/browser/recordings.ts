@@ -8,14 +8,16 @@ import { runToRecord, type State } from './state.ts';
 import { WORKER_URL } from './tests.ts';
 
 /**
- * Records the run that's shown. That has a thread of its own, so no verdict waits for it or depends on it.
- * If the replay fails, differs or takes too long, the page goes without values.
+ * Records which lines of the attempt ran in the shown run, and with which values, so that the editor can highlight
+ * them. The run is replayed in a worker of its own (replay.ts), so no verdict waits for it or depends on it. If the
+ * replay fails, differs or takes too long, the page goes without values.
  */
 export class Recordings {
+  /** The recording of the shown run, once it has arrived. */
   current: Recording | undefined;
   #shown: Outcome | ManualRun | undefined;
   #thread: Thread<Replay, Recording | undefined> | undefined;
-  /** Only while the thread is busy. */
+  /** The time limit of the current replay. Undefined while the worker is idle. */
   #timeout: ReturnType<typeof timeLimit> | undefined;
 
   /** If the state shows another run, calls `changed` at once, and again when that run is recorded. */

@@ -1,3 +1,5 @@
+// The worker's side of recordings.ts. It plays a run again with a copy of the attempt that has probes in it, which
+// record the lines that run and their values.
 import type { Attempt, CompiledTests, testsOf } from '../../../attempt/load.ts';
 import { type Given, probed } from '../../../attempt/record.ts';
 import {

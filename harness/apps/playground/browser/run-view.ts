@@ -1,4 +1,5 @@
-// Draws a run: the counterexample of a guarantee, or a run whose steps somebody chose.
+// Draws the run in the stage Build, which is a guarantee's counterexample or a run whose steps somebody chose. It fills
+// the cluster, the history beside it (run.ts) or a chart, and shows the buttons that apply to that run.
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { RecordedCall } from '../../../engine/story/recording/recording.ts';
@@ -24,7 +25,7 @@ import { showTurns } from './turns-view.ts';
 export const run = element<RunView>('run');
 const cluster = element<ClusterView>('cluster');
 
-/** What's in the picture. Drawing takes time and moves the cursor, so it isn't done again. */
+/** The run that's in the picture. Drawing takes time and moves the cursor, so the same run isn't drawn again. */
 let drawn: Outcome['picture'] | ManualRun;
 
 export function showRun(state: State, pane: Pane): void {

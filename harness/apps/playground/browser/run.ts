@@ -1,13 +1,16 @@
 import { SpaceTime } from '../../../web/space-time/space-time.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 
-interface Telling {
+interface ShowOptions {
   /** The entries at which the cursor stops, if not at each. */
   readonly stops?: readonly number[] | undefined;
   readonly isWhole?: boolean;
 }
 
-/** The history of a run, beside its cluster: the same keys, and the buttons on one line. */
+/**
+ * The space-time diagram in the stage Build, beside the cluster. It has the keys of the trace page's diagram, but fewer
+ * buttons, which fit on one line. Its cursor can be limited to `stops`, such as the ends of the model checker's steps.
+ */
 export class RunView extends SpaceTime {
   protected override inside(): string {
     return super.inside(`<style>${STYLE}</style>`);
@@ -26,7 +29,10 @@ export class RunView extends SpaceTime {
     if (stop !== undefined) this.picture?.goTo(this.picture.layout.shownFrom(stop, -1));
   }
 
-  /** A counterexample opens at its last mark, and the entries after that don't matter. */
+  /**
+   * Plays from the start if the cursor is at the violation, where a counterexample opens. The entries after that don't
+   * matter.
+   */
   override play(): void {
     const { picture } = this;
     this.pause();
@@ -34,14 +40,16 @@ export class RunView extends SpaceTime {
     super.play();
   }
 
-  /** While the diagram is hidden, it can't scroll to its cursor. */
+  /** A hidden diagram can't scroll to its cursor, so it catches up when it gets a size. */
   protected override resized(): void {
     this.picture?.goTo(this.picture.cursor);
     super.resized();
   }
 
-  /** Shows where a promise broke, and only what can have led there. A run that somebody chose is shown whole. */
-  tell(data: TraceData, label: string, { stops = [], isWhole = false }: Telling): void {
+  /**
+   * Shows a run at its violation, with only the events that can have led there. With `isWhole`, it shows all events.
+   */
+  tell(data: TraceData, label: string, { stops = [], isWhole = false }: ShowOptions): void {
     this.pause();
     this.#stops = stops;
     const cursor = data.marks.at(-1) ?? data.entries.length - 1;
@@ -53,7 +61,7 @@ export class RunView extends SpaceTime {
   }
 }
 
-// The element's own style comes first, so these are a little more exact.
+// These rules have to override the element's own style, so they repeat ids for a higher specificity.
 const STYLE = `
 #controls#controls { flex-wrap: nowrap; gap: 4px; padding: 6px 8px; font-size: 13px; }
 #controls :is([data-act='first'], [data-act='last'], #speed, #past) { display: none; }

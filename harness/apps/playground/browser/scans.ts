@@ -1,5 +1,5 @@
-// What the page reads out of an attempt's text. It draws after each report of the worker, mostly for the same text, so
-// each scan keeps its last result.
+// Memoised versions of the functions that scan an attempt's text. The page redraws after each report of the worker,
+// mostly for the same text, so each scan keeps its last result.
 import { collisionsIn as findCollisions } from '../../../attempt/collisions.ts';
 import { outlineOf as findOutline } from '../../../attempt/outline.ts';
 import * as steps from '../../../attempt/steps.ts';

@@ -1,3 +1,5 @@
+// Lets a warm-up question draw a cluster without running one. `<cluster-view>` only shows traces, so `asRun` makes up a
+// trace that ends in a moment which is described by hand (question-clusters.ts).
 import { linksBetween } from '../../../engine/simulator/trace.ts';
 import type { ProcessView } from '../../../engine/story/formatter.ts';
 import type { EntryData, TraceData } from '../../../engine/story/trace-data.ts';
@@ -16,6 +18,7 @@ export interface WarmUpScene {
   readonly partition?: readonly [readonly string[], readonly string[]] | undefined;
 }
 
+/** What the picture shows of one process. */
 export interface Card extends ProcessView {
   readonly isDown?: boolean;
   /** The damage is shown at this process. */

@@ -14,7 +14,7 @@ export interface State {
   readonly exercise: PageExercise;
   /** The attempt, as it's stored. */
   readonly text: string;
-  /** Meanwhile the tests run, but their results would only distract. */
+  /** Whether the user is typing. The tests run meanwhile, but their results would only distract. */
   readonly isTyping: boolean;
 
   /** The latest outcome of each guarantee, by its id. */
@@ -32,8 +32,9 @@ export interface State {
   /** A broken guarantee that holds since the last change. */
   readonly repaired: string | undefined;
 
-  /** What the code answers to the question beside the editor. */
+  /** What the attempt answers to the warm-up question, in an exercise whose first step answers it. */
   readonly answer: string | undefined;
+  /** Whether the user has asked for the whole brief in place of the results. */
   readonly isBriefWanted: boolean;
   /** The user has begun with the next step, so they need the brief and not the question any more. */
   readonly isWriting: boolean;
@@ -51,8 +52,9 @@ export interface State {
 export interface CodeProblem {
   readonly sentence: string;
   readonly where?: string;
-  /** Half a line isn't a mistake yet, nor is half a word. */
+  /** Whether it looks like a line or a word that's still being typed, which isn't shown as a mistake yet. */
   readonly isHalfTyped?: boolean;
+  /** The undefined name at the cursor, if that's the problem. */
   readonly word?: string;
 }
 
@@ -78,7 +80,10 @@ export function initialState(exercise: PageExercise, text: string): State {
   };
 }
 
-/** What fills the left side of the page. There's only one at a time. */
+/**
+ * What fills the left side of the page: the brief, why the code can't be judged (`trouble`), the news that all is
+ * green, the warm-up question, one guarantee's outcome (`run`), or a run whose steps were chosen one by one (`play`).
+ */
 export type Pane = 'brief' | 'trouble' | 'green' | 'question' | 'run' | 'play';
 
 export function paneOf(state: State): Pane {

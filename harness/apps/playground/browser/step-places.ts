@@ -1,3 +1,5 @@
+// Finds the line at which each of an exercise's numbered steps begins in the editor's text, so that the page can show
+// the task for the cursor's step, and jump to a step.
 import { outlineOf } from './scans.ts';
 import type { StepFunctions } from '../../../attempt/steps.ts';
 
@@ -9,7 +11,7 @@ export function lineOfStep(
   return places.find(({ number }) => number === step)?.line;
 }
 
-/** The last step that begins up to a line. */
+/** The step that a line belongs to: the last one that begins at or above it. */
 export function stepAt(places: readonly StepPlace[], line: number): string | undefined {
   return places.findLast((place) => place.line <= line)?.number;
 }

@@ -1,3 +1,5 @@
+// Fills the box next to the editor that says what to write now: the brief's item for the current step, or else the next
+// `todo` in code without steps.
 import { element, fill } from '../../../web/dom.ts';
 import { Html, html } from '../../../web/html.ts';
 import type { TodoStep } from './exercise.ts';

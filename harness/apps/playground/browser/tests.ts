@@ -1,3 +1,5 @@
+// The page's side of the worker that runs an exercise's tests (worker.ts). It sends jobs, passes on the reports about
+// the latest one, and replaces the worker if it hangs, or if it's still busy with older code.
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element, type Thread } from '../../../web/dom.ts';
 import type { PageJob, ThreadMessage } from './worker.ts';
@@ -6,39 +8,42 @@ import type { PageJob, ThreadMessage } from './worker.ts';
 export class Tests {
   #thread: Thread<PageJob | undefined, ThreadMessage>;
   /** The number of the latest job. Reports about earlier ones are dropped. */
-  #number = 0;
+  #latestJob = 0;
   /** The number of jobs that the worker hasn't finished. */
-  #open = 0;
+  #unfinishedJobs = 0;
   #timeout: ReturnType<typeof timeLimit> | undefined;
   #timeoutMs = 0;
   /** Gives the latest job a second, longer try, because the machine may be busy. */
   #retry: (() => void) | undefined;
-  readonly #heard: (report: ThreadMessage) => void;
+  readonly #onReport: (report: ThreadMessage) => void;
 
-  constructor(heard: (report: ThreadMessage) => void) {
-    this.#heard = heard;
+  constructor(onReport: (report: ThreadMessage) => void) {
+    this.#onReport = onReport;
     this.#thread = this.#start();
   }
 
-  /** Judges an attempt, and abandons earlier ones. Loops are counted, so the timeout is only for code that can't be. */
+  /**
+   * Judges an attempt, and abandons earlier ones. The instrumented code stops its own endless loops, so the timeout is
+   * only for other hangs.
+   */
   run(attempt: Omit<PageJob, 'number'>, timeoutMs: number, isRetry = false): void {
     this.#retry = isRetry ? undefined : () => this.run(attempt, 4 * timeoutMs, true);
     this.#timeoutMs = timeoutMs;
-    const job = { ...attempt, number: ++this.#number };
+    const job = { ...attempt, number: ++this.#latestJob };
     // A thread that has judged something is several times faster than a new one, so it gets a moment to finish.
-    if (this.#open > 0) {
-      this.#wait(MOMENT_MS, () => {
-        this.#replace();
-        this.#give(job);
-        this.#waitFor('');
+    if (this.#unfinishedJobs > 0) {
+      this.#wait(GRACE_MS, () => {
+        this.#replaceThread();
+        this.#send(job);
+        this.#watchForHang('');
       });
-    } else this.#waitFor('');
-    this.#give(job);
+    } else this.#watchForHang('');
+    this.#send(job);
   }
 
   /** Abandons the latest job, because the user goes on writing. */
   stop(): void {
-    this.#number++;
+    this.#latestJob++;
     this.#retry = undefined;
     this.#thread.postMessage(undefined);
   }
@@ -49,33 +54,34 @@ export class Tests {
     this.#thread.terminate();
   }
 
-  #give(job: PageJob): void {
-    this.#open++;
+  #send(job: PageJob): void {
+    this.#unfinishedJobs++;
     this.#thread.postMessage(job);
   }
 
   #start(): Thread<PageJob | undefined, ThreadMessage> {
     const thread: Thread<PageJob | undefined, ThreadMessage> = new Worker(WORKER_URL);
     thread.onmessage = ({ data }) => {
-      if (LAST.has(data.kind)) this.#open--;
-      if (this.#open > 0) this.#waitFor(data.kind === 'judging' ? data.id : '');
+      if (FINAL_REPORTS.has(data.kind)) this.#unfinishedJobs--;
+      if (this.#unfinishedJobs > 0) this.#watchForHang(data.kind === 'judging' ? data.id : '');
       else this.#timeout?.close();
-      if (data.number === this.#number) this.#heard(data);
+      if (data.number === this.#latestJob) this.#onReport(data);
     };
     return thread;
   }
 
-  #replace(): void {
+  #replaceThread(): void {
     this.#thread.terminate();
     this.#thread = this.#start();
-    this.#open = 0;
+    this.#unfinishedJobs = 0;
   }
 
-  #waitFor(id: string): void {
+  /** Restarts the timeout for the worker's next report. `id` is the guarantee that it's judging, or ''. */
+  #watchForHang(id: string): void {
     this.#wait(this.#timeoutMs, () => {
-      this.#replace();
+      this.#replaceThread();
       if (this.#retry !== undefined) return this.#retry();
-      this.#heard({ kind: 'stuck', id, number: this.#number });
+      this.#onReport({ kind: 'stuck', id, number: this.#latestJob });
     });
   }
 
@@ -86,9 +92,14 @@ export class Tests {
 }
 
 /** The kinds of report that end a job. */
-const LAST: ReadonlySet<ThreadMessage['kind']> = new Set(['done', 'stopped', 'unreadable']);
+const FINAL_REPORTS: ReadonlySet<ThreadMessage['kind']> = new Set([
+  'done',
+  'stopped',
+  'unreadable',
+]);
 
 /** A page from the disk can't load a worker from there, so it contains the worker's code. */
 export const WORKER_URL = URL.createObjectURL(new Blob([element('thread').textContent ?? '']));
 
-const MOMENT_MS = 100;
+/** How long a worker that's busy with older code gets before it's replaced. */
+const GRACE_MS = 100;

@@ -13,7 +13,7 @@ export function showTurns(turns: readonly TurnData[] | undefined): void {
   render('turns', turns ? turnsHtml('turn', turns, undefined) : '');
 }
 
-/** The recording comes later than the turns. The chosen turn and the focus stay. */
+/** Adds the code that ran to the turns, because its recording arrives later. The chosen turn and the focus stay. */
 export function showCodeOfTurns(recording: Recording | undefined): void {
   const { turns } = drawn;
   if (turns === undefined || recording === drawn.recording) return;

@@ -1,4 +1,5 @@
-// The program of the thread that runs the language service.
+// The web worker that runs TypeScript's language service for the editor. Each message from types.ts names one of the
+// service's methods, and gets that method's result as its answer.
 import {
   createLanguageService,
   type LanguageService,

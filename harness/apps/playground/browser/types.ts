@@ -1,4 +1,6 @@
-// The page's side of the language service: loads its thread, asks it one question at a time, and survives its failure.
+// The page's side of TypeScript's language service, which gives the editor its type errors, completions and tooltips.
+// This file loads the service's worker, and asks it one question at a time. If that fails, the page goes on without
+// types.
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import { element } from '../../../web/dom.ts';
 import { unzipped } from '../../../web/unzip.ts';

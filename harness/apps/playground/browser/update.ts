@@ -22,7 +22,9 @@ import type { PageJob, ThreadMessage } from './worker.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from './scans.ts';
 
-/** `word` is the word before the editor's cursor, and `line` the cursor's line. */
+/**
+ * Something that has happened in Build. `word` is the word before the editor's cursor, and `line` the cursor's line.
+ */
 export type PageEvent =
   | { readonly kind: 'opened'; readonly exercise: PageExercise; readonly text: string }
   /** The editor's text has changed, by typing or by the effect `edit`. */
@@ -106,7 +108,8 @@ export function update(state: State, event: PageEvent): Update {
       });
     }
     case 'cursor moved': {
-      // A word without the cursor behind it is finished.
+      // An undefined name counts as half typed while the cursor is behind it. Once the cursor leaves, it's judged
+      // again.
       const isFinished = state.trouble?.word !== undefined && state.trouble.word !== event.word;
       return isFinished ? [...judge(state), { kind: 'show task' }] : [state, { kind: 'show task' }];
     }
@@ -149,7 +152,7 @@ export function update(state: State, event: PageEvent): Update {
       return replace(state, text);
     }
     case 'start over': {
-      // What's known is about other code.
+      // The outcomes so far are about the code that's being replaced.
       const next = { ...state, outcomes: new Map(), trouble: undefined };
       return [...replace(next, exercise.stub), { kind: 'go to step' }];
     }
@@ -192,7 +195,10 @@ function replace(state: State, text: string): Update {
   ];
 }
 
-/** Where nobody can type, a choice is written into the first step. Only the user's own code needs a copy. */
+/**
+ * Writes a clicked answer to the warm-up question into the first step, for devices without a keyboard. A copy of the
+ * text before is only kept if the user wrote it.
+ */
 function answerInCode(state: State, answer: string): Update {
   const written = (each: string) => state.exercise.stub.replace(/\btodo\('1'[^)]*\)/, () => each);
   const { answers = [] } = questionOf(state) ?? {};
@@ -230,9 +236,10 @@ function judge(state: State): Update {
   ];
 }
 
+/** Handles a report of the worker. `word` is the word before the cursor, which may be half typed. */
 function receive(state: State, report: ThreadMessage, word: string): Update {
   const { exercise, arrived } = state;
-  if (arrived !== undefined && exercise.outage !== undefined && doesNotRun(report))
+  if (arrived !== undefined && exercise.outage !== undefined && failsToRun(report))
     return [state, { kind: 'refuse link', before: arrived.before }];
   const show = state.isTyping ? [] : [SHOW];
   if (report.kind === 'judged' && isUndefinedIn(report.outcome, word)) {
@@ -246,7 +253,7 @@ function receive(state: State, report: ThreadMessage, word: string): Update {
   return [next, ...effects, ...show];
 }
 
-function doesNotRun(report: ThreadMessage): boolean {
+function failsToRun(report: ThreadMessage): boolean {
   if (report.kind === 'judged')
     return report.outcome.verdict === 'error' || report.outcome.verdict === 'not decided';
   return report.kind === 'stuck' || report.kind === 'unreadable';
@@ -256,6 +263,7 @@ function isUndefinedIn({ story }: Outcome, word: string): boolean {
   return word !== '' && sentenceIn(story).includes(` ${word} is not defined`);
 }
 
+/** Enters a report of the worker into the state. */
 function record(state: State, report: ThreadMessage): Update {
   const idle = { ...state, judging: undefined };
   switch (report.kind) {
@@ -314,6 +322,7 @@ function recordOutcome(state: State, outcome: Outcome): Update {
   ];
 }
 
+/** The effect that reports the attempt's progress to a classroom, if the page is in one. */
 function tellRoom(state: State): Effect {
   const all = outcomesInOrder(state);
   const attempt = {
@@ -331,5 +340,5 @@ const NO_NOTE: Effect = { kind: 'note', sentence: '' };
 const NO_STEP = "There's no todo left.";
 /** After the last key: when to run the tests, and when to say something. In an outage, people change only a word. */
 const [PAUSE_MS, CALM_MS, OUTAGE_CALM_MS] = [100, 300, 200];
-/** How long code may take that can't be counted. An outage takes a tenth of a second. */
+/** The time limits for hangs that counting loops doesn't stop. Judging an outage normally takes a tenth of a second. */
 const [TIMEOUT_MS, OUTAGE_TIMEOUT_MS] = [60_000, 10_000];

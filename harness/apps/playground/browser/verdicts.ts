@@ -1,3 +1,5 @@
+// Draws the two rows of buttons in the stage Build: one for the guarantees, with their verdicts and the points, and one
+// for the exercise's steps.
 import type { Outcome } from '../../../engine/guarantee/marking/judge.ts';
 import { progressText } from '../../../engine/story/progress.ts';
 import { element, fill, render } from '../../../web/dom.ts';
@@ -13,7 +15,7 @@ export function showVerdicts(
   text: string,
   outcomes: ReadonlyMap<string, Outcome>,
   judging: string | undefined,
-  told: string | undefined,
+  shownId: string | undefined,
 ): void {
   const { id: exercise, promises, outage } = shown;
   const mark = markFor(shown, text, [...outcomes.values()]);
@@ -44,7 +46,7 @@ export function showVerdicts(
     const verdict = verdicts[i] ?? 'to do';
     button.setAttribute('class', `${verdict.replace(' ', '-')} ${judging === id ? 'judging' : ''}`);
     button.setAttribute('aria-label', `${id}: ${verdict}. ${promise}`);
-    button.setAttribute('aria-pressed', String(told === id));
+    button.setAttribute('aria-pressed', String(shownId === id));
     for (const mark of button.querySelectorAll('i')) mark.textContent = MARKS[verdict];
   });
 }

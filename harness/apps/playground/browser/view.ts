@@ -1,4 +1,5 @@
-// Draws the state of Build. The verdicts, the task and the run have files of their own.
+// Draws the state of the stage Build (state.ts) into the page, whenever workbench.ts performs a `show` effect. The
+// verdicts, the task and the run have files of their own.
 import { collisionsIn } from './scans.ts';
 import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import { element, fill, render } from '../../../web/dom.ts';
@@ -49,7 +50,10 @@ export function showExercise(state: State): void {
   render('choices', buttons);
 }
 
-/** Draws everything else. `line` is that of the editor's cursor, or 0 while the editor loads. */
+/**
+ * Draws all that can change while an exercise is open. `line` is that of the editor's cursor, or 0 while the editor
+ * loads.
+ */
 export function show(state: State, line: number): void {
   const { exercise, trouble } = state;
   const [pane, outcome] = [paneOf(state), shownOutcome(state)];
@@ -79,6 +83,7 @@ export function show(state: State, line: number): void {
   showRun(state, pane);
 }
 
+/** Shows the cluster of the warm-up question, or hides it. */
 function showOpener(picture: WarmUpScene | string | undefined): void {
   element('opener').hidden = typeof picture !== 'object';
   if (typeof picture === 'object') element<ClusterView>('opener').show(...asRun(picture));
@@ -150,7 +155,7 @@ export function hasKeyboard(): boolean {
 
 function showHeadline(state: State): void {
   const [say, more, look] = headlineOf(state);
-  // A screen reader says them again whenever they're set.
+  // A screen reader announces these two whenever they're set, so they're only set if they've changed.
   if (element('say').textContent !== say) element('say').textContent = say;
   if (element('more').textContent !== more) element('more').textContent = more;
   element('echo').textContent = say;

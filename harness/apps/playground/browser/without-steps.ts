@@ -1,4 +1,5 @@
-// What the page says about code that has a structure of its own, such as one that began as a blank class.
+// Adapts the page to an attempt that doesn't follow the stub's numbered steps, such as one that began as a blank class.
+// This file recognises such code, and rewrites the brief's task so that it doesn't refer to steps.
 import { hasSteps } from './scans.ts';
 import { html } from '../../../web/html.ts';
 import type { PageExercise } from './exercise.ts';

@@ -38,7 +38,7 @@ const fileField = element<HTMLInputElement>('files');
 
 let state = initialState(exercises[0] as PageExercise, '');
 let draft = new AttemptDraft(state.exercise);
-/** It's half of the page's script, so it's loaded when somebody first opens Build. */
+/** The editor is half of the page's script, so it's only loaded when somebody first opens Build. */
 let editor: Editor | undefined;
 let testTimer: number | undefined;
 let calmTimer: number | undefined;
@@ -47,7 +47,10 @@ let hasOpened = false;
 /** The run that a game has handed over, until Build is shown. */
 let handedOver: ManualRun | undefined;
 
-/** An effect may dispatch another event, so the state is replaced first. */
+/**
+ * Applies an event to the state, and performs its effects. An effect may dispatch another event, so the state is
+ * replaced first.
+ */
 function dispatch(event: PageEvent): void {
   const [next, ...effects] = update(state, event);
   state = next;
@@ -62,7 +65,7 @@ function startTypes(): void {
   if (editor !== undefined && hasVerdict(state)) void types?.start();
 }
 
-/** Lets the editor follow the player. */
+/** Highlights the lines in the editor that ran in the chosen turn, or at the diagram's cursor. */
 function lightLines(): void {
   const { current } = recordings;
   const { picture, hidden } = run;
@@ -194,7 +197,7 @@ function openEditor(): void {
 
 // ── Files and links: nothing that somebody wrote is ever lost ────────────────────────────────────
 
-/** Says something about the file, until the next change. */
+/** Shows a sentence above the editor until the next change, and updates the buttons that replace the code. */
 function note(sentence: string): void {
   const { stub, blank = stub } = state.exercise;
   element('reset').hidden = draft.text === stub;

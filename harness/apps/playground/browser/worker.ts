@@ -1,5 +1,6 @@
-// The program of the thread that judges attempts, one after the other. An infinite loop ends with it.
-// A second thread with the same program only records, and a third plays tours.
+// The playground's web worker. It loads an attempt, judges one guarantee after the other, and reports each outcome to
+// tests.ts. Between two guarantees, it checks whether a newer job has arrived. The page can end it if the code hangs.
+// Two more workers run the same script: one only records runs (replay.ts), and one plays tours.
 import { evaluate } from '../../../attempt/in-worker.ts';
 import { playTourJob, type TourJob } from '../../../attempt/load-tour.ts';
 import type { PlayedTour } from '../../../engine/tour/play-tour.ts';
@@ -30,7 +31,7 @@ export interface PageJob {
   readonly skipsTodo?: boolean;
   /** The guarantee to begin with. */
   readonly first: string | undefined;
-  /** How to find that one's run again, if it came with a link. */
+  /** How to find the run of the `first` guarantee again, if it came with a link. */
   readonly replay?: Link['replay'];
   /** The steps that somebody chose by hand. They're played before anything is judged. */
   readonly chosen?: Link['route'];
@@ -40,7 +41,7 @@ export interface PageJob {
   readonly again?: Readonly<Record<string, JudgeOptions>>;
 }
 
-/** `number` is that of the job. */
+/** A report to the page. `number` is that of the job that it belongs to. */
 export type ThreadMessage = { readonly number: number } & (
   | { readonly kind: 'answer'; readonly answer: unknown }
   | { readonly kind: 'judging'; readonly id: string }
@@ -106,7 +107,7 @@ async function work(job: PageJob): Promise<void> {
   });
   const explored = guarantees.find(({ check }) => check.kind === 'explored');
   if (unreadable !== undefined) {
-    const [sentence, where] = flawed(attempt, unreadable[0]) ?? unreadable;
+    const [sentence, where] = flawOfFile(attempt, unreadable[0]) ?? unreadable;
     return thread.postMessage({ number, kind: 'unreadable', sentence, where });
   }
   if (explored && job.chosen) reportWalk(number, explored, job.chosen);
@@ -126,9 +127,10 @@ async function work(job: PageJob): Promise<void> {
     const run = shortest && walkThrough(guarantee, shortest);
     thread.postMessage({ number, kind: 'judged', outcome, shortest, note, run });
     outcomes.push(outcome);
-    await messages();
+    await readPendingMessages();
     if (latest !== job) return thread.postMessage({ number, kind: 'stopped' });
   }
+  // Comparing the guarantees with each other may change some outcomes, and those are reported again.
   for (const outcome of reconciled(outcomes, reportFormat)) {
     if (outcomes.includes(outcome)) continue;
     const { picture } = outcomes.find(({ id }) => id === outcome.shownBy) ?? outcome;
@@ -153,7 +155,7 @@ function reportWalk(number: number, guarantee: Guarantee, route: Route): void {
 }
 
 /** What an editor or git did to code that can't be parsed, and where. */
-function flawed({ code, path }: Attempt, said: string): readonly [string, string] | undefined {
+function flawOfFile({ code, path }: Attempt, said: string): readonly [string, string] | undefined {
   const flaw = said.includes('cannot be read') ? flawIn(code, nameOf(path)) : undefined;
   return flaw && [`${flaw.sentence} ${flaw.remedy}`, place(path, code, flaw.offset)];
 }
@@ -168,6 +170,6 @@ function answer(exported: Record<string, unknown>, ask: NonNullable<PageJob['ask
 }
 
 /** Resolves when the messages that have arrived meanwhile are read. */
-function messages(): Promise<void> {
+function readPendingMessages(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }

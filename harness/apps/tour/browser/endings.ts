@@ -1,11 +1,13 @@
-// The panel beside the board, after a rule has been broken and after it has been put back.
+// The two panels that end a game of "Break it", in which people play against code that lacks one rule of the algorithm.
+// After a win, `brokenPanel` reveals the missing rule. Once the same moves have been replayed with the rule put back,
+// `savedPanel` explains the difference. game-views.ts puts either one beside the board.
 import type { RuleLine } from '../../../attempt/load-tour.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { choice } from '../../../web/choice.ts';
 import type { TourHost } from './host.ts';
 import { type BreakableRule, unbrokenRules } from './rules.ts';
 
-/** Shows what was missing. Its button is named `restore`. */
+/** Shows the missing rule, with its lines of code if the page has them. The caller handles the button `restore`. */
 export function brokenPanel(host: TourHost, rule: BreakableRule): Html {
   const { lines = [] } = rule;
   return html`<h2>${headingFor(lines)}</h2>
@@ -14,7 +16,7 @@ export function brokenPanel(host: TourHost, rule: BreakableRule): Html {
     ${rule.isPuzzle ? html`<p>How to write that is this exercise's puzzle, so we don't show the code.</p>` : ''}
     <button type="button" class="button primary" name="restore">Put the rule back</button>
     <p>Watch the same moves fail with the rule in place.</p>
-    ${waysOn(host, rule)}`;
+    ${nextChoices(host, rule)}`;
 }
 
 /** The `sentences` say what a process does with the rule, and what it did without. */
@@ -25,7 +27,7 @@ export function savedPanel(
 ): Html {
   return html`<h2>What the rule changes</h2>
     ${sentences.map((sentence) => html`<p class="rule-words">${sentence}</p>`)}
-    ${waysOn(host, rule)}`;
+    ${nextChoices(host, rule)}`;
 }
 
 function headingFor(lines: readonly RuleLine[]): string {
@@ -44,7 +46,7 @@ function codeLine({ change, text }: RuleLine): Html {
 }
 
 /** Leads to the next rule and to the code. Once all rules are broken, "Catch the bugs" is an optional last round. */
-function waysOn(host: TourHost, { slug, step }: BreakableRule): Html {
+function nextChoices(host: TourHost, { slug, step }: BreakableRule): Html {
   const next = unbrokenRules(host).find((rule) => rule.slug !== slug);
   const build = host.buildAddress?.(step);
   const task = step === undefined ? '' : ` It's step ${step} of the exercise.`;

@@ -1,8 +1,11 @@
-// The part of an address that names a game and its moves: `remember-your-vote/s1-election-timeout.s1-s2-requestvote`.
+// Writes and parses the part of a page's address that names a game of "Break it" and the moves made so far, so that a
+// link or a reload restores the game. The game's name comes first, and then the moves, separated by dots:
+// `remember-your-vote/s1-election-timeout.s1-s2-requestvote`.
 import { slugOf } from '../../../engine/text/slug.ts';
 
 /** A game in which no rule is missing. It goes on from a scene of the tour. */
 export interface FreeGame {
+  /** How many of the tour's scenes are played before the player takes over. */
   readonly afterScenes: number;
   /** Whether it's played with the attendee's code, and not with our solution. */
   readonly isOwn: boolean;

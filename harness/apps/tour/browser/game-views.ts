@@ -1,4 +1,8 @@
-// What "Break it" shows at each point: while people play, while a run is replayed, and at the end of either.
+// The words and the board position for each phase of "Break it", as pure functions that game.ts calls. People play
+// (`playingView`) or watch a known win (`demonstrationView`) until the code that lacks a rule violates a guarantee
+// (`brokenView`). Then they can watch the same moves with the rule put back (`savedView`).
+//
+// A replay is stored like a tour: scene 0 is the position before any move, and scene n is move n.
 import type { TourResult } from '../../../attempt/load-tour.ts';
 import { plural } from '../../../engine/text/plural.ts';
 import type { FollowedDetour } from '../../../engine/tour/detour.ts';
@@ -13,7 +17,9 @@ import { brokenPanel, savedPanel } from './endings.ts';
 import type { TourHost } from './host.ts';
 import { type BreakableRule, rulesOf, unbrokenRules } from './rules.ts';
 
-/** A view without what all of a game's views share, and without its buttons. */
+/**
+ * The part of a view that depends on the phase. game.ts adds the exercise's title, the list of rules and the buttons.
+ */
 export type GameContent = Omit<GameView, 'context' | 'switcher' | 'actions' | 'moreActions'>;
 
 /** A game that waits for the next move. Without a `rule`, nothing is missing from the code. */
@@ -121,11 +127,15 @@ function differencesIn({ scenes }: Replays['saved']): readonly string[] {
   return scenes.at(-1)?.caption.split(/(?<=\.) (?=With it, |So move )/) ?? [];
 }
 
-/** Letting the clock run saves moves without taking any skill, so only a win that's played by hand sets a par. */
+/**
+ * Whether a win took more moves than the rule's stored win, which is the par. Letting the clock run saves moves without
+ * taking any skill, so a stored win that does so sets no par.
+ */
 export function isAbovePar({ win }: BreakableRule, moveCount: number): boolean {
   return !win.includes(LET_TIME_PASS) && moveCount > win.length;
 }
 
+/** The board and the list of moves after the first `count` moves of a replay. */
 function afterMoves(
   { trace, clients, scenes }: PlayedTour,
   count: number,
@@ -147,7 +157,7 @@ function flawOf({ flaw }: BreakableRule): Html {
   return html`<b class="rule-missing">One rule is missing,</b> so ${midSentence(flaw)}`;
 }
 
-/** Only words that can't be names lose their capital letter. */
+/** Makes a sentence fit into the middle of another. Only a first word that can't be a name loses its capital letter. */
 function midSentence(sentence: string): string {
   return sentence.replace(/^(An?|The|Each|Every|Only|Half|In|After)\b/, (word) =>
     word.toLowerCase(),

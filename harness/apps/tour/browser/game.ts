@@ -1,4 +1,9 @@
-// "Break it": people choose each event, against code that lacks one rule or against code that lacks none.
+// Runs the game "Break it". The player acts as the network and chooses each event, in order to make the code violate a
+// guarantee. The code is usually our solution with one rule of the algorithm removed. In a free game nothing is
+// removed, and the player takes over from a scene of the tour.
+//
+// A game's state is its list of moves. After each change, a worker plays the whole list again from the start (the
+// engine calls that a detour from the tour). game-views.ts words the result, and this file adds the buttons.
 import type { TourResult } from '../../../attempt/load-tour.ts';
 import { LET_TIME_PASS } from '../../../engine/tour/moves.ts';
 import type { Replays } from '../../../engine/tour/replays.ts';
@@ -35,10 +40,10 @@ import { isOwnWin, keepWin } from './wins.ts';
  */
 export function mountGame(container: HTMLElement, host: TourHost, path: string): () => void {
   const { game, moves } = parseGamePath(path);
-  const scene = parseFreeGame(game);
+  const freeGame = parseFreeGame(game);
   const named =
     rulesOf(host).find(({ slug }) => slug === game) ??
-    (scene && scene.afterScenes <= host.tour.recording.scenes.length ? scene : undefined);
+    (freeGame && freeGame.afterScenes <= host.tour.recording.scenes.length ? freeGame : undefined);
   const chosen = named ?? unbrokenRules(host)[0] ?? rulesOf(host)[0] ?? FROM_THE_START;
   const root = document.createElement('div');
   container.replaceChildren(root);
@@ -54,10 +59,14 @@ class Game {
   readonly #host: TourHost;
   readonly #screen: GameScreen;
   readonly #name: string;
+  /** The rule that's missing from the code. A free game has none. */
   readonly #rule: BreakableRule | undefined;
   readonly #afterScenes: number;
   readonly #isOwnCode: boolean;
-  /** The player's moves, and the run that they lead to. A recorded game has neither. */
+  /**
+   * The player's moves, and in `#played` the run that they lead to. A recorded game, which can only be watched, has
+   * neither.
+   */
   #moves: readonly string[] = [];
   #played: TourResult | undefined;
   #nextFrame: ReturnType<typeof setTimeout> | undefined;
@@ -79,7 +88,7 @@ class Game {
 
   async start(moves: readonly string[], notice: string | undefined): Promise<void> {
     if (this.#rule?.recorded) this.#replay(this.#rule.recorded, 'broken', 0);
-    else if (await this.#follow(moves))
+    else if (await this.#setMoves(moves))
       this.#showGame(this.#moves.length < moves.length ? MOVES_LEFT_OUT : notice);
     this.#root.querySelector('h1')?.focus({ preventScroll: true });
   }
@@ -92,13 +101,14 @@ class Game {
 
   async #makeMove(name: string): Promise<void> {
     const move = this.#played?.detour?.moves.find((each) => each.name === name);
-    if (move === undefined || !(await this.#follow([...this.#moves, move.id]))) return;
+    if (move === undefined || !(await this.#setMoves([...this.#moves, move.id]))) return;
     if (this.#played?.replays) this.#keepWin();
     this.#showGame();
   }
 
+  /** Keeps only the first `moveCount` moves. As in `slice`, -1 drops the last move. */
   async #goBackTo(moveCount: number): Promise<void> {
-    if (await this.#follow(this.#moves.slice(0, moveCount))) this.#showGame();
+    if (await this.#setMoves(this.#moves.slice(0, moveCount))) this.#showGame();
   }
 
   #keepWin(): void {
@@ -107,8 +117,8 @@ class Game {
   }
 
   /** Makes these the player's moves, as far as they're possible. False if the game stays as it was. */
-  async #follow(moves: readonly string[]): Promise<boolean> {
-    const played = await this.#play(moves);
+  async #setMoves(moves: readonly string[]): Promise<boolean> {
+    const played = await this.#runInWorker(moves);
     if (played === undefined) return false;
     this.#played = played;
     this.#moves = moves.slice(0, played.detour?.made.length);
@@ -117,7 +127,7 @@ class Game {
   }
 
   /** Runs moves from the game's start. Undefined if another run is under way, people have left, or the code fails. */
-  async #play(moves: readonly string[]): Promise<TourResult | undefined> {
+  async #runInWorker(moves: readonly string[]): Promise<TourResult | undefined> {
     if (this.#root.ariaBusy === 'true') return undefined;
     const { attempt, tour } = this.#host;
     const code = this.#isOwnCode ? attempt.code : (tour.solution ?? '');
@@ -131,6 +141,7 @@ class Game {
     return undefined;
   }
 
+  /** Says why the code failed. If it couldn't even reach the game's first position, the message replaces the board. */
   #showTrouble(trouble: string): void {
     if (this.#played) return this.#showGame(html`<b>That move is undone.</b> ${trouble}`);
     const { tour, number } = this.#host;
@@ -176,15 +187,17 @@ class Game {
 
   // ── Wins and replays ───────────────────────────────────────────────────────────────────────────
 
+  /** "Show me": plays the rule's stored winning moves, and shows them one by one. */
   async #demonstrate({ win }: BreakableRule): Promise<void> {
-    const played = await this.#play(win);
+    const played = await this.#runInWorker(win);
     if (played?.replays) this.#replay(played.replays, 'broken', 0, true);
     else if (played) this.#showGame(NO_WIN);
   }
 
+  /** Shows the end of a winning run, which may be the player's own, one from a link, or a demonstration. */
   #showBroken(replays: Replays): void {
     const [host, rule] = [this.#host, this.#rule as BreakableRule];
-    // Watching is all that a hand-out allows, so there it earns the tick.
+    // A hand-out has no solution to play against, only a recording, so there watching counts as a win.
     if (rule.recorded) this.#keepWin();
     const isAtAddress = replays === this.#played?.replays;
     const isOwn = isAtAddress && isOwnWin(host.id, this.#path);
@@ -202,7 +215,10 @@ class Game {
     ]);
   }
 
-  /** Shows one of the two runs after `count` moves. With `goesOn`, it advances until somebody presses a button. */
+  /**
+   * Shows a win after `count` of its moves, without the rule (`broken`) or with it (`saved`). With `goesOn`, the replay
+   * advances by itself until somebody presses a button.
+   */
   #replay(replays: Replays, run: keyof Replays, count: number, goesOn = false): void {
     const last = replays[run].scenes.length - 1;
     if (run === 'broken' && count === last) return this.#showBroken(replays);
@@ -234,7 +250,10 @@ class Game {
 }
 
 const FROM_THE_START: FreeGame = { afterScenes: 0, isOwn: false };
-/** People have to read a winning run's moves, but know them by the time the rule is back. */
+/**
+ * How long a replay shows each move. People have to read a winning run's moves, but know them by the time the rule is
+ * back.
+ */
 const MOVE_MS = { broken: 2_200, saved: 700 };
 const NO_WIN = "The stored moves don't win any more. npm run verify says why.";
 const NO_SUCH_GAME = "That link names a game that this page doesn't have, so here is another one.";

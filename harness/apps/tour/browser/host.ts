@@ -10,7 +10,7 @@ export interface TourHost {
   readonly tour: TourOnPage;
   /** The attendee's file. A green attempt plays the tour in place of our solution. */
   readonly attempt: { readonly path: string; readonly code: string; readonly isGreen: boolean };
-  /** The source of a worker that answers a `TourJob`. */
+  /** The JavaScript source of a web worker that answers a `TourJob`. */
   workerSource(): string | Promise<string>;
   /** The address of a game. When it's opened, the page gives the same `path` to `mountGame`. */
   gameAddress(path: string): string;

@@ -1,4 +1,5 @@
-// The script of the page that tour-page.ts writes. `#learn` shows the tour, and `#break/…` a game.
+// The script of the page that tour-page.ts writes for `npm run trace -- --good`. It builds the `TourHost` from the data
+// in the page, and follows the address: `#learn` shows the exercise's tour, and `#break/…` a game of "Break it".
 import { element, render } from '../../../web/dom.ts';
 import { listenForLarge } from '../../../web/large.ts';
 import { html } from '../../../web/html.ts';

@@ -1,4 +1,6 @@
-// The rules of an exercise that people can break, and the two lists that lead to their games.
+// The rules that "Break it" can remove from an exercise's solution, such as "remember your vote". Each has a game of
+// its own, and counts as broken once the visitor has won that game. This file also draws the two lists that link to the
+// games: one at the end of a lesson, and one beside a game's heading.
 import type { SwitchOnPage } from '../../../attempt/load-tour.ts';
 import { slugOf } from '../../../engine/text/slug.ts';
 import { type Html, html } from '../../../web/html.ts';
@@ -6,6 +8,9 @@ import { ICONS, progressMark } from '../../../web/icons.ts';
 import type { TourHost } from './host.ts';
 import { brokenRules } from './wins.ts';
 
+/**
+ * A rule that can be switched off in the solution. It comes from the `switch` of one of the exercise's known mistakes.
+ */
 export interface BreakableRule extends SwitchOnPage {
   readonly title: string;
   /** Its name in an address and in the browser's storage. */
@@ -19,6 +24,7 @@ export function rulesOf({ tour }: Pick<TourHost, 'tour'>): readonly BreakableRul
   });
 }
 
+/** The rules whose games haven't been won in this browser yet. */
 export function unbrokenRules(host: TourHost): readonly BreakableRule[] {
   return rulesOf(host).filter((rule) => !isBroken(host, rule));
 }

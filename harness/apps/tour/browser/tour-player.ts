@@ -1,4 +1,6 @@
-// A tour as a figure: one scene at a time, played by our solution or by the attendee's code.
+// Shows an exercise's tour, an example run that people step through scene by scene. Each scene has a caption and a
+// picture of the cluster, and a fold has the same run as a sequence diagram. The page comes with a recording of our
+// solution's run. "Run my code" plays the tour again with the attendee's code, in a worker.
 import { chartSvg } from '../../../engine/story/charts/svg.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import type { Scene } from '../../../engine/tour/director.ts';
@@ -37,7 +39,7 @@ export function mountTour(
 }
 
 /** The scene that each exercise's tour showed last, to come back to after a game. */
-const lastPlaces = new Map<string, number>();
+const lastSceneIndexes = new Map<string, number>();
 
 class TourPlayer {
   readonly #root: HTMLElement;
@@ -45,20 +47,21 @@ class TourPlayer {
   readonly #cluster: ClusterView;
   readonly #history: TourHistory;
   readonly #fold: HTMLDetailsElement;
+  /** The run on the screen: the recording of our solution, or the run of the attendee's code. */
   #played: PlayedTour;
   /** The index of the scene on the screen. */
-  #place: number;
+  #sceneIndex: number;
   #nextFrame: ReturnType<typeof setTimeout> | undefined;
 
   constructor(root: HTMLElement, host: TourHost) {
-    fill(root, FRAME);
+    fill(root, PLAYER_HTML);
     this.#root = root;
     this.#host = host;
     this.#cluster = partOf(root, 'cluster-view');
     this.#history = partOf(root, 'tour-history');
     this.#fold = partOf(root, 'details');
     this.#played = host.tour.recording;
-    this.#place = lastPlaces.get(host.id) ?? 0;
+    this.#sceneIndex = lastSceneIndexes.get(host.id) ?? 0;
     root.addEventListener('click', (event) => {
       const place = closest<HTMLButtonElement>(event, 'button[value]')?.value;
       if (place !== undefined) this.#goTo(Number(place));
@@ -73,8 +76,8 @@ class TourPlayer {
   }
 
   press(event: KeyboardEvent): void {
-    const next = () => this.#goTo(this.#place + 1);
-    const back = () => this.#goTo(this.#place - 1);
+    const next = () => this.#goTo(this.#sceneIndex + 1);
+    const back = () => this.#goTo(this.#sceneIndex - 1);
     const acts: Readonly<Record<string, () => void>> = {
       ArrowRight: next,
       PageDown: next,
@@ -96,18 +99,23 @@ class TourPlayer {
     return partOf(this.#root, `.tour-${name}`);
   }
 
+  /** Whether the run on the screen is that of the attendee's code. */
   get #isOwn(): boolean {
     return this.#played !== this.#host.tour.recording;
   }
 
   #goTo(place: number): void {
     if (!(place in scenesOf(this.#played))) return;
-    const isForward = place === this.#place + 1 || place === this.#place;
-    this.#place = place;
-    lastPlaces.set(this.#host.id, Math.min(place, this.#host.tour.recording.scenes.length - 1));
+    const isForward = place === this.#sceneIndex + 1 || place === this.#sceneIndex;
+    this.#sceneIndex = place;
+    lastSceneIndexes.set(
+      this.#host.id,
+      Math.min(place, this.#host.tour.recording.scenes.length - 1),
+    );
     this.#draw(isForward && mayAnimate());
   }
 
+  /** Switches between our solution's run and the attendee's, and stays at the same scene if the other run has it. */
   async #switchCode(): Promise<void> {
     const { tour, attempt } = this.#host;
     this.#root.ariaBusy = 'true';
@@ -115,7 +123,7 @@ class TourPlayer {
     this.#root.ariaBusy = 'false';
     if (typeof played === 'string') return fill(this.#part('notice'), played);
     this.#played = played;
-    this.#goTo(Math.min(this.#place, scenesOf(played).length - 1));
+    this.#goTo(Math.min(this.#sceneIndex, scenesOf(played).length - 1));
   }
 
   #toggleAllEvents(): void {
@@ -126,7 +134,7 @@ class TourPlayer {
 
   #draw(isAnimated = false): void {
     const { trace, scenes, clients, timers } = this.#played;
-    const scene = scenesOf(this.#played)[this.#place] as Scene;
+    const scene = scenesOf(this.#played)[this.#sceneIndex] as Scene;
     const { caption, first, last, endMs: nowMs, chart } = scene;
     this.#drawWords();
     this.#drawButtons();
@@ -144,6 +152,7 @@ class TourPlayer {
     );
   }
 
+  /** Animates the cluster through these entries of the trace, one every `FRAME_MS`, and stays at the last one. */
   #drawFrames(trace: TraceData, [cursor = 0, ...later]: readonly number[], extras: Extras): void {
     clearTimeout(this.#nextFrame);
     this.#cluster.show(trace, cursor, later.length > 0 ? { ...extras, nowMs: undefined } : extras);
@@ -152,7 +161,7 @@ class TourPlayer {
   }
 
   #drawWords(): void {
-    const [place, scenes] = [this.#place, scenesOf(this.#played)];
+    const [place, scenes] = [this.#sceneIndex, scenesOf(this.#played)];
     const total = this.#host.tour.recording.scenes.length;
     const isStopped = place === this.#played.scenes.length;
     const whose = isStopped ? ', where your code stops' : this.#isOwn ? ', with your code' : '';
@@ -167,12 +176,13 @@ class TourPlayer {
         ${scenes[place]?.caption ?? ''}`,
     );
     this.#part('caption').classList.toggle('stopped', isStopped);
-    const isLucky = this.#isOwn && !this.#host.attempt.isGreen && !isStopped && place === total - 1;
-    fill(this.#part('notice'), isLucky ? ONLY_ONE_RUN : '');
+    const passesOnlyThisRun =
+      this.#isOwn && !this.#host.attempt.isGreen && !isStopped && place === total - 1;
+    fill(this.#part('notice'), passesOnlyThisRun ? ONLY_ONE_RUN : '');
   }
 
   #drawButtons(): void {
-    const [place, scenes] = [this.#place, scenesOf(this.#played)];
+    const [place, scenes] = [this.#sceneIndex, scenesOf(this.#played)];
     fill(
       this.#part('scenes'),
       scenes.map(
@@ -195,7 +205,8 @@ class TourPlayer {
     fill(this.#part('code'), this.#isOwn ? 'Show our solution' : 'Run my code');
     const { recording } = this.#host.tour;
     if (recording.challenge === undefined) return;
-    // After the last scene, all is decided, so whoever takes over there goes on from the first.
+    // The link starts a free game of "Break it" from this scene. After the last scene, nothing is left to decide, so
+    // there the game starts from the first scene.
     const isOver = place === recording.scenes.length - 1;
     const afterScenes = isOver ? 1 : Math.min(place + 1, this.#played.scenes.length);
     const address = this.#host.gameAddress(freeGameName({ afterScenes, isOwn: this.#isOwn }));
@@ -208,7 +219,10 @@ class TourPlayer {
   }
 }
 
-/** If the code didn't get through the tour, one more scene has the rest of its run and says what went wrong. */
+/**
+ * The scenes to show. If the code didn't get through the tour, an extra scene has the rest of its run and says what
+ * went wrong.
+ */
 function scenesOf({ scenes, trouble, trace: { entries } }: PlayedTour): readonly Scene[] {
   if (trouble === undefined) return scenes;
   const [first, last] = [(scenes.at(-1)?.last ?? -1) + 1, entries.length - 1];
@@ -218,7 +232,7 @@ function scenesOf({ scenes, trouble, trace: { entries } }: PlayedTour): readonly
   ];
 }
 
-/** The moments that lead up to a scene's end: the last entry of each earlier ms. */
+/** The entries to animate on the way to a scene's end: the last entry of each earlier instant of virtual time. */
 function framesBefore({ entries }: TraceData, first: number, last: number): readonly number[] {
   const ends = entries.slice(first, last).filter(({ at, index }) => entries[index + 1]?.at !== at);
   return ends.slice(-MAX_FRAMES).map(({ index }) => index);
@@ -229,7 +243,7 @@ const FRAME_MS = 800;
 const MAX_FRAMES = 6;
 const ONLY_ONE_RUN = "Your code gets through this one run, but its tests aren't green yet.";
 
-const FRAME = html`<div class="tour-figure" role="group" aria-label="An example run">
+const PLAYER_HTML = html`<div class="tour-figure" role="group" aria-label="An example run">
     <div class="tour-picture">
       <div class="tour-chart"></div>
       <cluster-view></cluster-view>

@@ -1,4 +1,5 @@
-// Plays tours in a worker, so that an endless loop in an attempt can't freeze the page.
+// Plays tours and the moves of "Break it" in a web worker, so that an endless loop in an attempt can't freeze the page.
+// The worker starts with the first job, and is replaced if it crashes or hangs.
 import type { TourJob, TourResult } from '../../../attempt/load-tour.ts';
 import { timeLimit } from '../../../attempt/time-limit.ts';
 import type { TourHost } from './host.ts';
@@ -40,6 +41,8 @@ async function askWorker(host: TourHost, job: TourJob): Promise<TourResult | und
   });
 }
 
-/** Loops are counted, so this is only for code that can't be, such as a regular expression. */
+/**
+ * The instrumented code stops its own endless loops. This limit is for other hangs, such as a slow regular expression.
+ */
 const TIMEOUT_MS = 20_000;
 const HANGS = "The code didn't finish this run. Its tests show where it hangs.";

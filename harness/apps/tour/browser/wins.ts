@@ -1,4 +1,5 @@
-// The rules that people have broken in this browser. Each is stored with the moves of its latest win.
+// Stores the visitor's wins in "Break it" in the browser. For each exercise, it maps the slug of every rule that was
+// broken to the path of its latest win, which has the moves (game-path.ts).
 import { kataStore } from '../../../web/storage.ts';
 
 /** The slugs of an exercise's broken rules. */

@@ -1,4 +1,5 @@
-// The script of the trace page.
+// The script of the page that `npm run trace` writes (trace-page.ts). It reads the run from the page, opens the diagram
+// at the violation, and keeps the picture of the cluster at the diagram's cursor.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
@@ -17,6 +18,7 @@ run.addEventListener('moved', () =>
   element<ClusterView>('cluster').show(data, picture().cursor, extras),
 );
 showRun(data, askedFor ?? opening);
+// Marks are the entries that show the violation. At one of them, fade all events that can't have caused it.
 if (marks.includes(picture().cursor)) run.togglePast();
 
 document.addEventListener('keydown', pressInRun);

@@ -1,4 +1,5 @@
-// The diagram of a run, with its filter, its keys, and the panels for the event at its cursor.
+// Connects the trace page's space-time diagram to the rest of the page: the checkboxes that filter it, the keys,
+// printing, and the panels that show the event, the processes' state and the attendee's code at the cursor.
 import type { TraceData } from '../../../engine/story/trace-data.ts';
 import { callsAt } from '../../../web/calls-at.ts';
 import { closest, element, fill } from '../../../web/dom.ts';
@@ -12,7 +13,7 @@ import { callRows } from '../../../web/turns.ts';
 
 customElements.define('space-time', SpaceTime);
 export const run = element<SpaceTime>('run');
-/** Each call of `showRun` makes a new picture. */
+/** The diagram's current picture. This is a function because each call of `showRun` makes a new one. */
 export const picture = (): Picture => run.picture as Picture;
 
 // The playground shows this page in a frame, below a bar that already has the kata's name.
@@ -34,7 +35,7 @@ const PAPER_HEIGHT_TO_WIDTH = 1.15;
 
 // ── What is shown ──────────────────────────────────────────────────────────────────────────────────
 
-function chosen(): Filter {
+function chosenFilter(): Filter {
   const hidden = (group: string) =>
     new Set(
       [...element('filters').querySelectorAll<HTMLInputElement>(`input[data-${group}]`)]
@@ -65,7 +66,7 @@ export function showRun(data: TraceData, cursor: number): void {
   }
   shownLast = [data, cursor];
   run.show(data, {
-    filter: chosen(),
+    filter: chosenFilter(),
     cursor,
     label: `${data.processes.length} processes, ${entries.length} entries`,
     scale: isLarge ? LARGE : 1,
@@ -99,7 +100,7 @@ function drawMoment({ data, causes, cursor }: Picture): void {
   element('entry').innerHTML = entryPanel(data, causes, cursor);
   const now = element('now');
   now.innerHTML = momentPanel(data, moments.after(cursor), cursor);
-  // That would scroll the page away from the turns, or on a phone from the picture.
+  // Scroll to the active process, unless that would move the page away from the turns, or on a phone from the picture.
   if (document.activeElement?.closest('.turns') || now.scrollHeight <= now.clientHeight) return;
   for (const card of now.querySelectorAll('.active')) card.scrollIntoView({ block: 'nearest' });
 }
@@ -118,16 +119,15 @@ export function pressInRun(event: KeyboardEvent): void {
   if (key === 'l') return toggleLarge();
   if (closest(event, '.turns')) return;
   const isInPanel = closest(event, '#moment, #ran, details') !== null;
-  const page = isInPanel ? undefined : PAGES[key];
+  const page = isInPanel ? undefined : ENTRIES_BY_PAGE_KEY[key];
   if (page !== undefined) run.goBy(page);
   else if (target !== document.body && !(isInPanel && SIDEWAYS.has(key))) return;
   else if (!run.press(key)) return;
   event.preventDefault();
 }
 
-/** In entries. */
-const PAGES: Readonly<Record<string, number>> = { PageUp: -20, PageDown: 20 };
-/** Up and down scroll a panel. */
+const ENTRIES_BY_PAGE_KEY: Readonly<Record<string, number>> = { PageUp: -20, PageDown: 20 };
+/** The keys that move the cursor even inside a panel. Up and down scroll the panel instead. */
 const SIDEWAYS = new Set(['ArrowLeft', 'ArrowRight']);
 
 run.addEventListener('moved', () => drawMoment(picture()));
@@ -146,7 +146,7 @@ for (const type of ['mouseleave', 'focusout']) {
 }
 element('filters').addEventListener('change', () => {
   run.showWhole(true);
-  picture().show(chosen());
+  picture().show(chosenFilter());
 });
 window.addEventListener('beforeprint', () => drawOnPaper(picture()));
 window.addEventListener('afterprint', () => {

@@ -13,7 +13,7 @@ import { tourHost } from './tour-host.ts';
 import { showWarmUp } from './warm-up.ts';
 import { withCode } from './with-code.ts';
 
-/** Returns the function that stops the tour, if there is one. */
+/** Shows an exercise's lesson. If it has a tour, this returns a function that removes the tour. */
 export function mountLearn(
   screen: HTMLElement,
   exercise: PageExercise,

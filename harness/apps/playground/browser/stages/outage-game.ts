@@ -1,4 +1,6 @@
-// The stage "Break it" of an outage. It always plays the faulty code, whatever is in the editor.
+// The stage "Break it" of an outage, in which the player orders the events of a small model until the real incident
+// happens again. It always plays the faulty code, whatever is in the editor. walk-game.ts runs the game, and this file
+// gives it its words and buttons.
 import { plural } from '../../../../engine/text/plural.ts';
 import { copyLink } from '../../../../web/copy-link.ts';
 import type { GameEnding } from '../../../../web/game/game-view.ts';
@@ -11,7 +13,7 @@ import { markMilestone } from '../site/progress.ts';
 import { takeToWorkbench } from '../workbench.ts';
 import { WalkGame, type WalkSetup } from './walk-game.ts';
 
-/** Returns the function that ends the game's worker. */
+/** Shows the game, after the moves that `run` encodes. Returns a function that ends the game's worker. */
 export function mountOutageGame(
   screen: HTMLElement,
   exercise: PageExercise,

@@ -1,5 +1,6 @@
 // A game on one of the model checker's small systems, in which the player chooses the order of events. Outages and
-// "What if…?" are both played this way.
+// "What if…?" are both played this way. For each move, a worker plays the whole route (the list of chosen steps) again
+// from the start, and the game draws the position that it reports.
 import type { Route } from '../../../../engine/guarantee/searching/walk-through.ts';
 import { mayAnimate } from '../../../../web/dom.ts';
 import { GameScreen } from '../../../../web/game/game-screen.ts';
@@ -28,6 +29,7 @@ export interface WalkSetup {
 }
 
 export class WalkGame {
+  /** The model checker's shortest counterexample, if the setup has asked for it. */
   shortest: Route | undefined;
   /** The id of the model-checked guarantee. */
   guarantee: string | undefined;
@@ -37,9 +39,12 @@ export class WalkGame {
   readonly #container: HTMLElement;
   readonly #screen: GameScreen;
   readonly #thread = new Tests((report) => this.#receive(report));
-  /** Undefined while the worker plays, because a move would then refer to an outdated board. */
+  /**
+   * The run on the board. It's undefined while the worker plays, because a move would then refer to an outdated board.
+   */
   #shown: ManualRun | undefined;
-  #walked: ManualRun | undefined;
+  /** The run that the worker has reported for the current job. It's shown when that job ends. */
+  #reported: ManualRun | undefined;
   #warning: string | undefined;
   #nextMove: ReturnType<typeof setTimeout> | undefined;
 
@@ -55,6 +60,7 @@ export class WalkGame {
     this.#thread.close();
   }
 
+  /** Has a route played, and shows the position at its end. */
   follow(route: Route | undefined, origin: WalkGame['origin'] = 'player'): void {
     if (route === undefined) return;
     clearTimeout(this.#nextMove);
@@ -94,13 +100,17 @@ export class WalkGame {
     if (this.#container.isConnected) this.#ask(route ?? firstRoute(exercise), findsShortest);
   }
 
+  /**
+   * Sends a route to the worker. With `judges`, the worker also runs the tests, which finds the shortest
+   * counterexample.
+   */
   #ask(chosen: Route, judges: boolean): void {
     const {
       exercise: { tests, file },
       code,
     } = this.#setup;
     this.#shown = undefined;
-    this.#walked = undefined;
+    this.#reported = undefined;
     this.#container.ariaBusy = 'true';
     const job = { tests, attempt: { code, path: file }, first: undefined, ask: undefined, chosen };
     this.#thread.run(judges ? job : { ...job, again: {} }, TIMEOUT_MS);
@@ -108,18 +118,18 @@ export class WalkGame {
 
   #receive(report: ThreadMessage): void {
     if (report.kind === 'walked') {
-      this.#walked = new ManualRun(report.run);
+      this.#reported = new ManualRun(report.run);
       this.guarantee = report.guarantee;
     } else if (report.kind === 'judged') {
       this.shortest ??= report.shortest;
       this.#warning ??= report.note;
-    } else if (report.kind !== 'judging') void this.#show(this.#walked);
+    } else if (report.kind !== 'judging') void this.#show(this.#reported);
   }
 
   async #show(play: ManualRun | undefined): Promise<void> {
     const { exercise } = this.#setup;
     const run = await encodeLink({ tests: exercise.version, route: play?.route });
-    if (!this.#container.isConnected || play !== this.#walked) return;
+    if (!this.#container.isConnected || play !== this.#reported) return;
     this.#container.ariaBusy = 'false';
     if (play === undefined) {
       const build = addressOf(numberOf(exercise), 'build');

@@ -10,7 +10,7 @@ import { addressOf, WHAT_IF } from '../../address.ts';
 import { takeToWorkbench } from '../workbench.ts';
 import { WalkGame, type WalkSetup } from './walk-game.ts';
 
-/** Returns the function that ends the game's worker. */
+/** Shows the game, after the moves that `run` encodes. Returns a function that ends the game's worker. */
 export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: string): () => void {
   const [name, code] = [numberOf(exercise), new AttemptDraft(exercise).text];
 
