@@ -1,4 +1,5 @@
 /// <reference types="vite/client" />
-// Where the built folder begins; the server begins at index.html, which links the style by itself.
+// The entry point of `npm run slides -- --build`, which has to import the style sheet so that Vite bundles it. The
+// development server begins at index.html instead, which links the style sheet itself.
 import '../style.css';
 import './main.ts';

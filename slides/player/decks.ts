@@ -2,4 +2,5 @@
 import texts from 'kata:decks';
 import { deck } from '../../harness/apps/slides/deck.ts';
 
+/** The course's decks in their order, each parsed into its title and its slides. */
 export const decks = (texts as [string, string][]).map(([name, text]) => ({ name, ...deck(text) }));

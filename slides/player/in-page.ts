@@ -1,4 +1,8 @@
-/** A script that tests inject into a page. Its functions find overflow, low contrast and small text. */
+/**
+ * The source of a script that browser tests inject into a page, such as decks.browser.test.ts. Its functions find
+ * elements that overflow a slide, text with low contrast, and text that's too small for a projector. They run in the
+ * browser, where main.ts has defined the globals `reveal` and `shown`.
+ */
 export const IN_PAGE = `
 const everyOf = (root) => [...root.querySelectorAll('*')].flatMap((e) => [e, ...(e.shadowRoot ? everyOf(e.shadowRoot) : [])]);
 const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => resolve()));

@@ -1,5 +1,8 @@
-// The parts of a whole run that the page of a trace doesn't have, and their style.
+// HTML and CSS for the fault controls of a slide's simulation, with which a presenter crashes processes, cuts links and
+// changes the network. live-scene.ts adds these pieces to the shadow tree of the space-time diagram
+// (harness/web/space-time/space-time.ts), and finds the elements in them by their ids.
 
+/** Styles the three pieces below in a size for a projector, and hides the diagram's own playback buttons. */
 export const STYLE = `
 <style>
 :host { gap: 8px; font: 24px/1.15 var(--prose, system-ui); }
@@ -25,15 +28,24 @@ button, select { flex: none; min-height: 40px; }
 </style>
 `;
 
+/** Goes above the diagram: the sentence that says why the code didn't load, or why its run ended early. */
 export const BEFORE = `
 <p id="trouble" role="status" hidden></p>
 `;
 
+/**
+ * Goes right below the diagram. `#standing` shows each process's fields below its lifeline, and `#told` describes the
+ * event at the cursor to screen readers.
+ */
 export const UNDER = `
 <div id="standing" aria-label="What the processes keep at the cursor" role="group"></div>
 <p id="told" aria-live="polite"></p>
 `;
 
+/**
+ * Goes at the bottom: the fault controls. The buttons of the first row act on the process chosen in `#who`, and "cut"
+ * separates it from `#whom`. The second row has the network's sliders, and a button that removes each current fault.
+ */
 export const AFTER = `
 <div id="meddle" role="group" aria-label="Network and faults">
 <div class="row">

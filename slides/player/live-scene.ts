@@ -1,3 +1,7 @@
+// The interactive simulation on a slide, which opens when the presenter clicks "whole run" below a scene
+// (space-time-story.ts). It's the trace page's space-time diagram with controls for faults, latency and message loss,
+// whose markup is in live-scene-page.ts. The simulator is deterministic, so a fault is injected by adding it to the
+// plan just after the cursor and running the scene again: the run stays the same up to that moment.
 import { describeFault, type Fault } from '../../harness/engine/faults/plan.ts';
 import { closest } from '../../harness/web/dom.ts';
 import { spoken, xOf } from '../../harness/web/space-time/draw.ts';
@@ -23,8 +27,8 @@ import { isMine } from './space-time-story.ts';
 import { NOTHING_HAPPENED } from '../../harness/web/stage/storyboard.ts';
 import { AFTER, BEFORE, STYLE, UNDER } from './live-scene-page.ts';
 
-/** In px, as live-scene-page.ts has it. */
-const STANDING_LINE = 28;
+/** The height of a line in the list of a process's fields. It has to match the `line-height` in live-scene-page.ts. */
+const FIELD_LINE_PX = 28;
 
 /**
  * The whole run of a scene: `<space-time scene="raft-split-vote" at="188">` starts at 188 ms. After a change
@@ -32,6 +36,7 @@ const STANDING_LINE = 28;
  */
 class LiveScene extends SpaceTime {
   #scene: Scene | undefined;
+  /** The exports that the scene runs: the solution's, or the attendee's. Undefined if their file can't be loaded. */
   #code: unknown;
   #setting!: Setting;
   #run: SceneRun | undefined;
@@ -65,7 +70,7 @@ class LiveScene extends SpaceTime {
   async #open(): Promise<void> {
     const name = this.getAttribute('scene') ?? '';
     const scene = scenes.get(name);
-    if (scene === undefined) return this.#say(noSuchScene(name));
+    if (scene === undefined) return this.#showTrouble(noSuchScene(name));
     this.#scene = scene;
     this.#hiddenTypes = new Set(scene.hidden);
     this.#setting = untouched(scene);
@@ -83,7 +88,7 @@ class LiveScene extends SpaceTime {
     const { code, sentence } = await loadMine(scene);
     this.#code = code;
     if (sentence === undefined) this.#runAgain();
-    else this.#say(sentence);
+    else this.#showTrouble(sentence);
   }
 
   /** Runs the scene from the beginning. The cursor stays at its entry if the run is the same up to there. */
@@ -92,15 +97,15 @@ class LiveScene extends SpaceTime {
     const before = this.picture?.data.entries[this.picture.cursor];
     const run = runScene(scene, this.#code, this.#setting);
     this.#run = run;
-    if (run.data.entries.length === 0) return this.#say(run.trouble ?? NOTHING_HAPPENED);
-    this.#say(run.trouble);
+    if (run.data.entries.length === 0) return this.#showTrouble(run.trouble ?? NOTHING_HAPPENED);
+    this.#showTrouble(run.trouble);
     this.#moments = new Moments(run.data);
     const end = [...this.#moments.after(run.data.entries.length - 1).processes.values()];
     const lines = Math.max(
       1,
-      ...end.map((now) => scene.fields.flatMap((f) => fieldOf(now, f)).length),
+      ...end.map((now) => scene.fields.flatMap((f) => fieldHtml(now, f)).length),
     );
-    this.byId('standing').style.setProperty('height', `${lines * STANDING_LINE}px`);
+    this.byId('standing').style.setProperty('height', `${lines * FIELD_LINE_PX}px`);
     this.#offerProcesses(run.data.processes);
     this.show(run.data, {
       filter: {
@@ -118,7 +123,7 @@ class LiveScene extends SpaceTime {
   }
 
   /** Shows why the run failed: in the place of the picture, or over it if a part of the run exists. */
-  #say(sentence: string | undefined): void {
+  #showTrouble(sentence: string | undefined): void {
     const { entries } = this.#run?.data ?? { entries: [] };
     const trouble = this.byId('trouble');
     trouble.textContent = sentence ?? '';
@@ -138,12 +143,12 @@ class LiveScene extends SpaceTime {
     const told = this.byId('told');
     told.textContent = spoken(picture.data.entries[picture.cursor] as EntryData, []);
     told.setAttribute('aria-live', this.isPlaying ? 'off' : 'polite');
-    this.#showStanding(picture);
+    this.#showFields(picture);
     this.#showButtons();
   }
 
   /** Shows each process's fields at the cursor, below its lifeline. */
-  #showStanding({ cursor, layout, width }: Picture): void {
+  #showFields({ cursor, layout, width }: Picture): void {
     const scene = this.#scene as Scene;
     const { processes } = this.#moments.after(cursor);
     const left = (column: number) => (xOf({ layout, width }, column) - 8) * SCALE;
@@ -151,7 +156,7 @@ class LiveScene extends SpaceTime {
     this.byId('standing').innerHTML = layout.columns
       .map((id, column) => {
         const now = processes.get(id) as ProcessNow;
-        const fields = scene.fields.flatMap((field) => fieldOf(now, field, scene.short));
+        const fields = scene.fields.flatMap((field) => fieldHtml(now, field, scene.short));
         const life = now.life === 'up' ? '' : `<b>${LIVES[now.life]}</b>`;
         const place = `left:${left(column)}px;width:${gap - 8}px`;
         return `<dl class="${now.life}" style="${place}">${life}${fields.join('')}</dl>`;
@@ -169,8 +174,8 @@ class LiveScene extends SpaceTime {
         `<button type="button" data-remove="${i}" aria-label="Take away: ${escape(describeFault(fault))}">${escape(describeFault(fault))} <span aria-hidden="true">×</span></button>`,
     );
     this.byId('faults').innerHTML = chips.join('');
-    // What was added last is at the end of the line.
-    this.byId('faults').scrollLeft = faults.length > own ? LAST : 0;
+    // The fault that was added last is at the end of the list, so scroll there.
+    this.byId('faults').scrollLeft = faults.length > own ? SCROLL_TO_END_PX : 0;
     this.#showButtons();
   }
 
@@ -190,9 +195,9 @@ class LiveScene extends SpaceTime {
     if (now === undefined) return;
     this.control('crash').disabled = now.life === 'down';
     this.control('pause').disabled = now.life !== 'up';
-    this.control('restart').disabled = this.#lasting(who, 'life').length === 0;
+    this.control('restart').disabled = this.#activeFaults(who, 'life').length === 0;
     this.control('cut').disabled = who === whom;
-    this.control('heal').disabled = this.#lasting(who, 'links').length === 0;
+    this.control('heal').disabled = this.#activeFaults(who, 'links').length === 0;
   }
 
   // ── What people do ───────────────────────────────────────────────────────────────────────────────
@@ -218,22 +223,22 @@ class LiveScene extends SpaceTime {
   }
 
   readonly #acts: Readonly<Record<string, () => void>> = {
-    crash: () => this.#add({ kind: 'crash', process: this.#who, atMs: this.#afterCursor }),
+    crash: () => this.#addFault({ kind: 'crash', process: this.#who, atMs: this.#afterCursor }),
     pause: () =>
-      this.#add({
+      this.#addFault({
         kind: 'pause',
         process: this.#who,
         atMs: this.#afterCursor,
         forMs: (this.#scene as Scene).untilMs,
       }),
-    restart: () => this.#end('life'),
+    restart: () => this.#endFaults('life'),
     cut: () => {
       const whom = this.control('whom').value;
       const ids = this.#run?.data.processes ?? [];
       const others = whom === '' ? ids.filter((id) => id !== this.#who) : [whom];
-      this.#add({ kind: 'partition', groups: [[this.#who], others], atMs: this.#afterCursor });
+      this.#addFault({ kind: 'partition', groups: [[this.#who], others], atMs: this.#afterCursor });
     },
-    heal: () => this.#end('links'),
+    heal: () => this.#endFaults('links'),
     reset: () => {
       const setting = untouched(this.#scene as Scene);
       this.control('latency').value = String(setting.latencyMs);
@@ -247,13 +252,13 @@ class LiveScene extends SpaceTime {
     if (this.#code !== undefined) this.#runAgain();
   }
 
-  #add(fault: Fault): void {
+  #addFault(fault: Fault): void {
     this.#change({ faults: [...this.#setting.faults, fault] });
   }
 
   /** Ends the chosen process's crashes and pauses, or its partitions, right after the cursor. */
-  #end(what: 'life' | 'links'): void {
-    const lasting = new Set(this.#lasting(this.#who, what));
+  #endFaults(what: 'life' | 'links'): void {
+    const lasting = new Set(this.#activeFaults(this.#who, what));
     const atMs = this.#afterCursor;
     this.#change({
       faults: this.#setting.faults.map((fault) =>
@@ -262,7 +267,8 @@ class LiveScene extends SpaceTime {
     });
   }
 
-  #lasting(who: ProcessId, what: 'life' | 'links'): readonly Fault[] {
+  /** The faults that still affect a process at the cursor: its crashes and pauses (`life`), or its cut `links`. */
+  #activeFaults(who: ProcessId, what: 'life' | 'links'): readonly Fault[] {
     const atMs = this.#afterCursor;
     return this.#setting.faults.filter(
       (fault) => concerns(fault, who, what) && ended(fault, atMs) !== undefined,
@@ -273,6 +279,7 @@ class LiveScene extends SpaceTime {
     return this.control('who').value;
   }
 
+  /** The virtual time, in ms, at which a fault begins or ends if the presenter clicks now. */
   get #afterCursor(): number {
     const { data, cursor } = this.picture as Picture;
     return justAfter(data.entries[cursor]?.at ?? 0);
@@ -291,7 +298,8 @@ function cursorAt(
   );
 }
 
-function fieldOf(
+/** One field of a process as HTML, or nothing if it has no value. The name `disk x` means the disk's key x. */
+function fieldHtml(
   { fields, disk }: ProcessNow,
   name: string,
   short = (text: string) => text,
@@ -305,7 +313,7 @@ function fieldOf(
 
 /** The zoom factor on a slide, so that the back of the room can read it. */
 const SCALE = 2;
-const LAST = 1_000_000;
+const SCROLL_TO_END_PX = 1_000_000;
 const LIVES = { down: 'down', still: 'stands still' } as const;
 const SLIDERS = [
   ['latency', 'latencyMs'],

@@ -1,3 +1,5 @@
+// The script of the slides' page. It shows the deck that `?deck=` names with reveal.js, or else the list of all decks.
+// The imports without a name define the custom elements that a deck's Markdown may use.
 import Reveal from 'reveal.js';
 import Highlight from 'reveal.js/plugin/highlight';
 import Markdown from 'reveal.js/plugin/markdown';
@@ -13,7 +15,8 @@ import './stall-map.ts';
 import './still-picture.ts';
 import { storyLanguage } from './story-language.ts';
 
-// Up to here, a browser that lacks something has failed, and keeps the plain text.
+// The page also has all decks as plain HTML (plain.ts). A browser that's too old for the imports above never gets here,
+// and so keeps showing that.
 element('plain').remove();
 const parameters = new URLSearchParams(location.search);
 const asked = parameters.get('deck');
@@ -44,13 +47,13 @@ if (shown === undefined) {
   const laidOut = new Promise<void>((resolve) => {
     reveal.on(isPrint ? 'pdf-ready' : 'ready', () => resolve());
   });
-  // For tests, and for printing.
+  // Tests and `--pdf` use these two globals. `shown` resolves once the visible slides are drawn.
   Object.assign(globalThis, { reveal, shown: laidOut.then(nextFrame).then(nextFrame) });
   // Not awaited: a classic script, as the built folder has it, cannot wait.
   void reveal.initialize();
 }
 
-/** A scene runs when its slide has a size; after two frames all that are to be seen have run. */
+/** A scene runs as soon as its slide has a size, so after two animation frames all visible scenes have run. */
 function nextFrame(): Promise<void> {
   return new Promise((resolve) => {
     requestAnimationFrame(() => resolve());

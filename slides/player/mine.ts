@@ -1,3 +1,5 @@
+// Loads an attendee's own exercise file into a slide's scene, in place of the solution, and reports when that file is
+// saved. This is the browser's side of the Vite plugin in harness/apps/slides/mine.ts.
 /// <reference types="vite/types/importMeta.d.ts" />
 import type { Scene } from '../scenes/scene.ts';
 
@@ -18,7 +20,7 @@ export async function loadMine(scene: Scene): Promise<Mine> {
   const file = fileOf(scene);
   let mine: object;
   try {
-    // A browser keeps what it has imported under an address for good.
+    // A browser never imports the same address twice, so each load gets a new query.
     mine = (await import(/* @vite-ignore */ `/mine/${exercise}.ts?t=${++loads}`)) as object;
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
@@ -39,7 +41,7 @@ export function whenSaved(exercise: string, act: () => void): () => void {
 }
 
 let loads = 0;
-/** The same in harness/apps/slides/mine.ts. */
+/** The name of the event that announces a saved file. It has to match the one in harness/apps/slides/mine.ts. */
 const SAVED = 'kata:mine';
 /** Matches the browsers' errors for a failed import, which don't give the server's reason. */
 const FETCH_FAILED = /dynamically imported module|Importing a module script failed/;

@@ -1,3 +1,5 @@
+// Renders all decks as static HTML, with the scenes as pictures. It runs in Node while the slides are built, and the
+// result goes into the page as a fallback, which main.ts removes once it's running.
 /// <reference types="vite/types/importMeta.d.ts" />
 import { marked } from 'marked';
 import { escape } from '../../harness/engine/text/escape.ts';
@@ -30,6 +32,7 @@ function plainSlide(text: string): string {
   );
 }
 
+/** The static replacement for each custom element of the slides. It gets the value of the element's attribute. */
 const ELEMENTS: Readonly<Record<string, (name: string) => string>> = {
   'still-picture': (name) => picture(pictures[name] ?? ''),
   'stall-map': () => stallTable().replaceAll(/<svg[^]*?<\/svg>/g, ''),
@@ -41,12 +44,12 @@ const ELEMENTS: Readonly<Record<string, (name: string) => string>> = {
 function plainStory(name: string): string {
   const scene = scenes.get(name);
   if (scene === undefined) return '';
-  const telling = tell(
+  const retelling = tell(
     scene.storyboard,
     runScene(scene, scene.code, untouched(scene)).trace as Trace,
   );
-  return telling.stops
-    .map(({ caption }, i) => `<h3>${escape(caption)}</h3>${picture(draw(telling, i))}`)
+  return retelling.stops
+    .map(({ caption }, i) => `<h3>${escape(caption)}</h3>${picture(draw(retelling, i))}`)
     .join('');
 }
 

@@ -1,3 +1,6 @@
+// The element that shows a simulated run on a slide, as a few pictures with captions. It runs a scene (slides/scenes/)
+// with the solution or with the attendee's code, and finds the moments at which the scene's storyboard stops.
+// harness/web/stage/ draws each of these stops, and the messages that move from one to the next.
 import { fileOf, loadMine, whenSaved } from './mine.ts';
 import { runScene, type Scene, sentenceOf, untouched } from '../scenes/scene.ts';
 import { noSuchScene, scenes } from '../scenes/scenes.ts';
@@ -13,12 +16,12 @@ import { tell, type Retelling } from '../../harness/web/stage/storyboard.ts';
  */
 class SpaceTimeStory extends HTMLElement {
   #root: ShadowRoot | undefined;
-  #telling: Retelling | undefined;
-  #shown = -1;
+  #retelling: Retelling | undefined;
+  #shownStop = -1;
   #frame = 0;
 
   connectedCallback(): void {
-    // On paper, reveal.js takes each slide out and puts it in again.
+    // For printing, reveal.js takes each slide out and puts it in again.
     if (this.#root !== undefined) return;
     this.#root = this.attachShadow({ mode: 'open' });
     this.#root.innerHTML = INSIDE;
@@ -50,17 +53,17 @@ class SpaceTimeStory extends HTMLElement {
     const { trace, trouble } = runScene(scene, code, untouched(scene));
     if (trace === undefined) return this.#fail(trouble ?? '');
     try {
-      this.#telling = tell(scene.storyboard, trace, trouble);
+      this.#retelling = tell(scene.storyboard, trace, trouble);
     } catch (error) {
       // An attendee's code may send and store what no story expects.
       return this.#fail(`This run can't be told: ${sentenceOf(error)}`);
     }
-    this.#showStops(this.#telling.stops.length);
+    this.#showStops(this.#retelling.stops.length);
   }
 
   /** Clears the stage, and shows why there's no run. */
   #fail(reason: string): void {
-    this.#telling = undefined;
+    this.#retelling = undefined;
     this.innerHTML = '';
     this.#part('stage').innerHTML = '';
     this.#part('stops').innerHTML = '';
@@ -78,45 +81,51 @@ class SpaceTimeStory extends HTMLElement {
       ).join('');
     }
     this.#part('stops').innerHTML = '<i></i>'.repeat(count);
-    this.#shown = -1;
+    this.#shownStop = -1;
     this.#follow();
   }
 
+  /**
+   * Shows the stop that matches the number of fragments that reveal.js has revealed. Only a step forward is animated.
+   */
   #follow(): void {
     const stop = [...this.querySelectorAll('.fragment.visible')].length;
-    if (this.#telling === undefined || stop === this.#shown) return;
-    const isNext = stop === this.#shown + 1 && this.#shown >= 0;
-    this.#shown = stop;
+    if (this.#retelling === undefined || stop === this.#shownStop) return;
+    const isNext = stop === this.#shownStop + 1 && this.#shownStop >= 0;
+    this.#shownStop = stop;
     if (!this.#part('run').hidden) this.#toggleWhole();
     [...this.#part('stops').querySelectorAll('i')].forEach((dot, i) =>
       dot.classList.toggle('on', i <= stop),
     );
     cancelAnimationFrame(this.#frame);
     const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (isNext && !isStill) this.#play(this.#telling, stop);
-    else this.#draw(this.#telling, stop);
+    if (isNext && !isStill) this.#play(this.#retelling, stop);
+    else this.#draw(this.#retelling, stop);
   }
 
-  /** Each leg of a message takes equally long, and waiting takes no time. */
-  #play(telling: Retelling, stop: number): void {
-    const legs = legsTo(telling, stop);
+  /**
+   * Animates the way to a stop. A leg is a stretch of virtual time in which some message is seen moving. All legs take
+   * equally long on the screen, and the waits between them are skipped.
+   */
+  #play(retelling: Retelling, stop: number): void {
+    const legs = legsTo(retelling, stop);
     const legMs = Math.min(LONGEST_LEG_MS, LONGEST_MS / legs.length);
     let begun: number | undefined;
     const frame = (ms: number): void => {
       const passed = (ms - (begun ??= ms)) / legMs;
       const leg = legs[Math.floor(passed)];
-      if (leg === undefined) return this.#draw(telling, stop);
-      this.#draw(telling, stop, leg[0] + (leg[1] - leg[0]) * (passed % 1));
+      if (leg === undefined) return this.#draw(retelling, stop);
+      this.#draw(retelling, stop, leg[0] + (leg[1] - leg[0]) * (passed % 1));
       this.#frame = requestAnimationFrame(frame);
     };
     this.#frame = requestAnimationFrame(frame);
   }
 
-  /** The stage on the way to a stop, or at it if no time is given. */
-  #draw(telling: Retelling, which: number, ms?: number): void {
-    this.#part('stage').innerHTML = draw(telling, which, ms);
-    const { say, caption = '' } = telling.stops[which] ?? {};
-    // An outcome is only said once it's there.
+  /** Draws the stop with the index `which`, or the moment `ms` (in virtual time) on the way to it. */
+  #draw(retelling: Retelling, which: number, ms?: number): void {
+    this.#part('stage').innerHTML = draw(retelling, which, ms);
+    const { say, caption = '' } = retelling.stops[which] ?? {};
+    // A caption that's computed from the run tells its outcome, so it only appears once the stop is reached.
     if (ms === undefined || typeof say === 'string') this.#say(caption);
   }
 
@@ -136,7 +145,7 @@ class SpaceTimeStory extends HTMLElement {
     for (const id of ['say', 'stage']) this.#part(id).classList.toggle('away', !isOpen);
     this.#part('whole').textContent = isOpen ? 'whole run' : 'back to the story';
     this.#part('whole').blur();
-    const at = this.#telling?.stops[this.#shown]?.at ?? 0;
+    const at = this.#retelling?.stops[this.#shownStop]?.at ?? 0;
     const [scene, code] = ['scene', 'code'].map((name) => this.getAttribute(name) ?? '');
     box.innerHTML = isOpen
       ? ''
@@ -154,6 +163,7 @@ export function isMine(element: HTMLElement): boolean {
   return element.getAttribute('code') === 'mine' || parameters.has('mine');
 }
 
+/** The longest that the animation of one leg takes. `LONGEST_MS` limits all legs between two stops together. */
 const LONGEST_LEG_MS = 700;
 const LONGEST_MS = 2400;
 /** In letters: what fits into two lines of 44 px. */

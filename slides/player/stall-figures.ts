@@ -1,3 +1,6 @@
+// The measurements behind the slide on Raft's liveness in partly connected networks (exercise 07). They're copied from
+// the lab's output, and stall-table.ts draws them.
+
 /** The time with a usable leader in percent, and how often the leader changed in a minute. */
 export type Figures = readonly [usable: number, changes: number];
 

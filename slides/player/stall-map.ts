@@ -1,11 +1,14 @@
 import { stallTable } from './stall-table.ts';
 
-/** `<stall-map>`: which remedy keeps which cluster going. */
+/**
+ * `<stall-map>`: a slide's table of which additions to Raft, such as PreVote, keep a leader in which partly connected
+ * network. stall-table.ts writes the table, and this element gives it its style.
+ */
 class StallMap extends HTMLElement {
   #isDrawn = false;
 
   connectedCallback(): void {
-    // On paper, reveal.js takes each slide out and puts it in again.
+    // For printing, reveal.js takes each slide out and puts it in again.
     if (this.#isDrawn) return;
     this.#isDrawn = true;
     this.attachShadow({ mode: 'open' }).innerHTML = `<style>${STYLE}</style>${stallTable()}`;

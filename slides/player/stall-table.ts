@@ -1,5 +1,9 @@
+// Draws the measurements of stall-figures.ts as an HTML table for a slide. Each row is a partly connected network, with
+// a small drawing of its links. Each column is a remedy for stalled Raft elections, such as PreVote, and a cell says
+// whether the cluster has a steady leader with it.
 import { type Figures, MEASURED, REMEDIES } from './stall-figures.ts';
 
+/** Where each server stands in a network's drawing, by its number. */
 type Places = Readonly<Record<string, readonly [x: number, y: number]>>;
 
 const LINE: Places = { 1: [20, 30], 2: [70, 30], 3: [120, 30] };
@@ -36,6 +40,7 @@ export function stallTable(): string {
   return `<table><thead><tr><td></td>${names.join('')}</tr></thead><tbody>${body.join('')}</tbody></table>${LEGEND}`;
 }
 
+/** A callback for `map` over a row, whose first cell is plain Raft. "Lost" means that only the remedy has no leader. */
 function cell([usable, changes]: Figures, _: number, [plain]: readonly Figures[]): string {
   if (usable < 1 && plain !== undefined && plain[0] > 1)
     return '<td class="lost"><b>✗</b><i>lost its leader</i></td>';

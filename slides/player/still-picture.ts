@@ -2,12 +2,15 @@ import { pictures } from '../pictures/pictures.ts';
 import { STILL_STYLE, STORY_STYLE } from '../../harness/web/stage/style.ts';
 import { HEIGHT, WIDTH } from '../../harness/web/stage/view.ts';
 
-/** `<still-picture name="half-of-four">`: a picture without stops. The slide's words say the same. */
+/**
+ * `<still-picture name="half-of-four">`: shows one of the static drawings in slides/pictures/. It's hidden from screen
+ * readers, because the slide's text says the same.
+ */
 class StillPicture extends HTMLElement {
   #isDrawn = false;
 
   connectedCallback(): void {
-    // On paper, reveal.js takes each slide out and puts it in again.
+    // For printing, reveal.js takes each slide out and puts it in again.
     if (this.#isDrawn) return;
     this.#isDrawn = true;
     const name = this.getAttribute('name') ?? '';

@@ -1,10 +1,11 @@
-// The colours of a failure in a ```story block: what broke stands out, times step back. Without
-// them a projected diagram is a grey wall in which the one red mark is hard to find.
+// Syntax highlighting for a counterexample that a slide quotes in a ```story block. What broke stands out, and the
+// times step back. Without these colours, the one mark that matters is hard to find in a projected diagram.
 
 interface Highlighter {
   registerLanguage(name: string, definition: () => object): void;
 }
 
+/** Registers the language `story` with highlight.js, which reveal.js uses for blocks of code. */
 export function storyLanguage(highlighter: Highlighter): void {
   highlighter.registerLanguage('story', () => ({
     contains: [

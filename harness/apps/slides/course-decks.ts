@@ -18,6 +18,7 @@ export function courseDecks(): Plugin {
     },
     transform(code, id) {
       if (!id.endsWith('/scenes/scenes.ts')) return undefined;
+      // Find the imported scenes whose solution is gone, and delete every line that names one of them.
       const lost = [...code.matchAll(/^import \{ (\w+) \} from '(.*)'/gm)]
         .filter(([, , file = '']) => lacksSolution(join(dirname(id), file)))
         .map(([, name]) => new RegExp(`.*\\b${name}\\b.*`, 'g'));
@@ -36,5 +37,5 @@ function lacksSolution(scene: string): boolean {
   return solutions.some((file) => !existsSync(join(dirname(scene), file)));
 }
 
-/** slides/player/decks.ts imports it. */
+/** The name of the virtual module with the decks, which slides/player/decks.ts imports. */
 const DECKS = 'kata:decks';

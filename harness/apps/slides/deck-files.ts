@@ -1,3 +1,4 @@
+// Finds the decks' Markdown files in slides/, and matches them to the exercises of the instructor's course.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { digitsOf, exercises } from '../../workspace/exercises/catalog.ts';
@@ -18,7 +19,9 @@ export function deckNameOf(id: string): string | undefined {
   return alike.includes(id) ? id : alike.find((name) => !existsSync(join(ROOT, 'exercises', name)));
 }
 
-/** A deck's Markdown, with the course's minutes. */
+/**
+ * A deck's Markdown. If the course plans other minutes for its exercise than the brief does, its times are adjusted.
+ */
 export function deckText(name: string): string {
   const text = readFileSync(join(SLIDES, `${name}.md`), 'utf8');
   const [usual, planned] = [exercises(), course().modules].map(

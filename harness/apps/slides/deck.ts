@@ -14,7 +14,7 @@ export interface Deck {
   readonly markdown: string;
 }
 
-/** As regular expressions in text, which is how reveal.js takes them. */
+/** What separates two slides, and a slide from its notes. reveal.js takes these regular expressions as strings. */
 export const separators = {
   separator: '\\n---\\n',
   verticalSeparator: '\\n--\\n',
@@ -27,6 +27,7 @@ const BEFORE_AN_ANSWER = / (?=\*\*\d+\*\* \()/g;
 /** An editor doesn't show a space after `---`, and it would make one slide of two. */
 const AFTER_A_SEPARATOR = /(?<=^---?)[ \t]+$/gm;
 
+/** Parses a deck's Markdown into its title and its slides. */
 export function deck(text: string): Deck {
   const markdown = text
     .replaceAll('\r\n', '\n')
@@ -46,7 +47,10 @@ export function spanOf(
   return { from: Number(from), to: to === undefined ? undefined : Number(to) };
 }
 
-/** A deck's text for an exercise that has `more` minutes than its brief says. People get them for writing, and later slides move. */
+/**
+ * Adjusts the times in a deck for an exercise that has `more` minutes than its brief says, or fewer if that's negative.
+ * The difference goes to the time for writing code, and all later slides move by as much.
+ */
 export function retimed(text: string, more: number): string {
   const writing = /^## Exercise \d\d.*write for (\d+) minutes/m.exec(text);
   if (writing === null || more === 0) return text;

@@ -54,5 +54,5 @@ function throwing(sentence: string): string {
   return `throw new Error(${JSON.stringify(sentence)});`;
 }
 
-/** The same in slides/player/mine.ts. */
+/** The name of the event that announces a saved file. It has to match the one in slides/player/mine.ts. */
 const SAVED = 'kata:mine';

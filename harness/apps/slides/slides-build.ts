@@ -1,3 +1,5 @@
+// Builds the slides with Vite, for `npm run slides -- --build` and for printing. The development server
+// (slides-server.ts) shares its settings.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,4 @@
+// `npm run slides -- --pdf`: builds the slides into a temporary folder, and prints each deck with a headless Chromium.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';

@@ -1,3 +1,5 @@
+// The Vite development server behind `npm run slides`. Unlike the built slides, it can run attendees' own files in the
+// scenes (mine.ts).
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
 import { createServer } from 'vite';
@@ -37,9 +39,15 @@ export async function serveSlides({
   return { url: `http://localhost:${own}/`, port: own, close: () => server.close() };
 }
 
-/** What decks and scenes load. Other folders may have compiled private guarantees, or people's feedback. */
+/**
+ * The only folders that are served, because decks and scenes load from them. Others may have compiled private
+ * guarantees, or people's feedback.
+ */
 const SERVED = ['slides', 'harness', 'exercises', 'solutions', 'node_modules'];
-/** This replaces Vite's own list, so it repeats that. The stars cover an editor's backups. */
+/**
+ * The files that are never served. This replaces Vite's default list, and so repeats it. The stars around the private
+ * file also cover an editor's backups.
+ */
 const DENIED = [
   `*${PRIVATE_FILE}*`,
   '.env',
