@@ -1,6 +1,9 @@
+// Reads a room's address, such as `192.168.1.7:38255/k5m2xp`. People copy it from the projector, so capitals and stray
+// punctuation are forgiven. Its last part is the secret word, which keeps out those who can't see the projector.
+
 /**
- * A room's address as it's printed, from what somebody has typed or pasted: in capitals, with or without a scheme, or
- * that of the projector's page. Undefined if it's none.
+ * Normalizes what somebody has typed or pasted to `http://host:port/word`. The text may be in capitals, lack the
+ * scheme, or be the address of the projector's page. Returns undefined if it isn't the address of a room.
  */
 export function roomAddress(typed: string): string | undefined {
   const [, host, port = '80', word] =
@@ -14,7 +17,10 @@ export function roomAddress(typed: string): string | undefined {
   return word !== undefined && URL.canParse(address) ? address : undefined;
 }
 
-/** A request as the routes spell it, if its path begins with the secret word. Others stay as they are. */
+/**
+ * Normalizes a request such as `GET /K5M2XP/.` to the spelling of the routes, `GET /k5m2xp`. A request whose path
+ * doesn't begin with the secret word stays as it is.
+ */
 export function asRouted(asked: string, word: string): string {
   const [method, path = ''] = asked.split(' ');
   const parts = path
@@ -30,8 +36,9 @@ export function isBlocked(port: number): boolean {
   return BAD_PORTS.has(port);
 }
 
+/** Its groups are the host, the port and the secret word. */
 const TYPED = /^(?:https?:?\/+|\/\/)?([\w.-]+)(?::(\d+))?\/+(\w+)(?:\/+screen)?[/.,]*(?:[?#].*)?$/;
-/** From https://fetch.spec.whatwg.org/#port-blocking. It also has 0, which means any port here. */
+/** The list at https://fetch.spec.whatwg.org/#port-blocking, without 0, which means "any free port" here. */
 const BAD_PORTS = new Set([
   1, 7, 9, 11, 13, 15, 17, 19, 20, 21, 22, 23, 25, 37, 42, 43, 53, 69, 77, 79, 87, 95, 101, 102,
   103, 104, 109, 110, 111, 113, 115, 117, 119, 123, 135, 137, 139, 143, 161, 179, 389, 427, 465,

@@ -1,3 +1,6 @@
+// Reads a workshop's agendas, which are Markdown tables with the minutes of each item. `npm run room -- --prepare`
+// prints them for the instructor, and `npm run verify` keeps their sums up to date. Instructors write their own tables,
+// so the parser accepts several spellings.
 import { posix } from 'node:path';
 import { marked, type Tokens } from 'marked';
 import { type Exercise, exercises, fitting, headingOf } from '../../workspace/exercises/catalog.ts';
@@ -14,9 +17,9 @@ export interface AgendaRow {
   /** The time since the start, such as `1:05`. */
   readonly from: string;
   readonly minutes: number;
-  /** In Markdown. */
+  /** What happens in these minutes, in Markdown. */
   readonly what: string;
-  /** The id of the exercise that it teaches. */
+  /** The id of the exercise that this row teaches, if any. */
   readonly exercise: string | undefined;
 }
 
@@ -36,13 +39,13 @@ export function agendasIn(workshop: string): readonly Agenda[] {
   return agendas;
 }
 
-/** `A first session` is `first-session`. */
+/** The name that `--agenda` takes for a title: `A first session` becomes `first-session`. */
 export function nameOf(title: string): string {
   const words = title.normalize().toLowerCase().replace(/^a /, '');
   return (words.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join('-');
 }
 
-/** Gives each row its start. */
+/** Sets each row's `from` to the sum of the minutes of the rows before it. */
 export function addedUp(rows: readonly AgendaRow[]): readonly AgendaRow[] {
   return rows.map((row, i) => {
     const now = minutesOf(rows.slice(0, i));
@@ -54,7 +57,10 @@ export function minutesOf(rows: readonly AgendaRow[]): number {
   return rows.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
-/** The minutes are the first column that has only whole numbers, whatever it's called. What happens is in the next. */
+/**
+ * The rows of a table, or none if it isn't an agenda. The minutes are in the second or else the first column, whichever
+ * has only whole numbers, whatever its title. The next column says what happens, and the one before has the start.
+ */
 function rowsIn({ rows: cells }: Tokens.Table): readonly AgendaRow[] {
   const table = cells.map((row) => row.map(({ text }) => text));
   const isMinutes = (at: number) =>
@@ -68,7 +74,7 @@ function rowsIn({ rows: cells }: Tokens.Table): readonly AgendaRow[] {
   return rows.every(({ from }) => from === '') ? addedUp(rows) : rows;
 }
 
-/** By a link to its folder, or by the number that the row begins with. */
+/** The id of the exercise that a row names, by a link to its folder or by the number that the row begins with. */
 function exerciseIn(what: string): string | undefined {
   const [, linked] = /\]\([./]*exercises[\\/](\d\d-[\w-]+)/.exec(what) ?? [];
   const [, number] = /^\W*(?:exercise )?(\d\d)\b/i.exec(what) ?? [];
@@ -81,6 +87,6 @@ export function briefLink(exercise: Exercise, page: string): string {
   return `[${headingOf(exercise)}](${href})`;
 }
 
-/** The end of a heading: `: 90 minutes`, or `(90 min)`. */
+/** The sum at the end of an agenda's heading: `: 90 minutes`, or `(90 min)`. */
 const SUM = /\s*[:(,–-]\s*\d+\s*min\w*\W*$/i;
 const MINUTES = /^(\d+\s*(min\w*\.?)?)?$/i;

@@ -1,8 +1,8 @@
+// A program that builds one group of a room's pages into a folder. pages.ts starts it as a child process, because
+// building takes seconds and much memory: this way the server answers meanwhile, and gets the memory back afterwards.
+// Its arguments are a key of `BUILDS`, the folder, and the hand-out's folder if there is one.
 import { join } from 'node:path';
 import { save } from '../../workspace/system/save.ts';
-
-// The program of a process that builds some pages of a room into a folder. Building takes seconds and much memory. This
-// way, the room answers meanwhile, and gets the memory back.
 
 export type Pages = keyof typeof BUILDS;
 

@@ -1,3 +1,4 @@
+// Finds the agenda that `npm run room -- --prepare --agenda <name>` asks for.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { savedText } from '../../attempt/saved-text.ts';
@@ -18,8 +19,9 @@ import {
 import { discussionOf } from './writing-time.ts';
 
 /**
- * The days that `--agenda` names, and the text that they're in. `course` stands for all of its days, and `course-day-2`
- * for one. Without a name, it's the course file's exercises, or the one day.
+ * The days that `--agenda` names, and the Markdown page that they're in. `course` stands for all days of that agenda,
+ * and `course-day-2` for one. Without a name, the agenda is made from the exercises in the instructor's course file, or
+ * else it's `one-day`.
  *
  * @throws UserError if there's no such agenda
  */
@@ -30,7 +32,7 @@ export function chosenAgenda(typed: string | undefined): {
   const now = textOf(join(ROOT, WORKSHOP_PAGE));
   // The four days link to sections of WORKSHOP.md, which are printed with them.
   const withFourDays = `${now}\n${textOf(join(ROOT, FOUR_DAYS_PAGE))}`;
-  // An update that brings a new WORKSHOP.md moves an instructor's to the copies.
+  // An update that brings a new WORKSHOP.md sets an edited one aside, so the instructor's agenda may be in a copy.
   const earlier = copyNumbers(ROOT)
     .toReversed()
     .map((number) => textOf(join(ROOT, COPIES, number, WORKSHOP_PAGE)));
@@ -53,7 +55,7 @@ function textOf(file: string): string {
   return existsSync(file) ? savedText(readFileSync(file)) : '';
 }
 
-/** A course without an agenda of its own: each exercise, and then its deck's discussion. */
+/** Makes an agenda for a course that has none: each exercise, followed by the discussion in its deck. */
 function agendaOf(modules: readonly Exercise[]): Agenda {
   const rows = modules.flatMap((each) => {
     const { from = 0, to = 0 } = discussionOf(each.id) ?? {};
@@ -65,7 +67,10 @@ function agendaOf(modules: readonly Exercise[]): Agenda {
   return { title: 'Your course', name: 'your-course', rows: addedUp(rows) };
 }
 
-/** The name of all its days, its own, and how older releases spell that: with a dash for each letter outside ASCII. */
+/**
+ * The names that select an agenda: the one shared by all days of its course, its own, and its own as older releases
+ * spell it, with a dash for each letter outside ASCII.
+ */
 function namesOf({ name }: Agenda): readonly string[] {
   return [name.replace(/-day-\d+$/, ''), name, nameOf(name.replaceAll(/\W/g, '-'))];
 }

@@ -1,3 +1,6 @@
+// Stores the attempts that people hand in after the instructor has pressed Collect. Each person gets a folder that
+// `npm run grade` can read. Beside those, room.json lists who has handed in and who hasn't, so that collecting goes on
+// after a crash, and room.csv has everybody's points for a spreadsheet.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,21 +22,21 @@ export interface Collection {
 type Absent = Pick<Collected, 'who' | 'name' | 'points'>;
 
 interface Collected {
-  /** A digest of their key. The folder may be passed on. */
+  /** A digest of the person's secret key. The key itself isn't stored, because the folder may be passed on. */
   readonly who: string;
   readonly name: string;
   readonly folder: string;
   readonly points: Person['points'];
   /** Whether they've handed in since the instructor last asked. */
   readonly isDone: boolean;
-  /** The files that were too long, the last time. */
+  /** The files that were too long to send when this person last handed in. */
   readonly tooLong?: readonly string[];
 }
 
 export const COLLECTION = 'room.json';
 export const TABLE = 'room.csv';
 
-/** Undefined if the folder has none, or a damaged one. */
+/** Reads a folder's room.json. Returns undefined if that file is missing or damaged. */
 export function collectionIn(folder: string): Collection | undefined {
   try {
     const read = JSON.parse(readFileSync(join(folder, COLLECTION), 'utf8')) as Collection;
@@ -51,7 +54,7 @@ export function collectionIn(folder: string): Collection | undefined {
   }
 }
 
-/** Older rooms name these people only in their table, without a folder. */
+/** The people who handed in nothing. Older releases list them only in room.csv, as rows without a folder. */
 function absentInTable(folder: string): readonly Absent[] {
   const path = join(folder, TABLE);
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
@@ -67,10 +70,10 @@ export class Attempts {
   readonly folder: string;
   readonly #room: Room;
   readonly #people: Map<string, Collected>;
-  /** They stay in it if they leave, or if the room crashes. */
+  /** Who hasn't handed in anything, by digest. People stay listed if they leave, or if the room crashes. */
   readonly #absent: Map<string, Absent>;
 
-  /** If the folder has some already, it goes on with those. */
+  /** If the folder has attempts from earlier, the collection goes on with those. */
   constructor(room: Room, folder = join(STATE_DIR, 'room', stamp())) {
     [this.#room, this.folder] = [room, folder];
     const { people = [], absent = [] } = collectionIn(folder) ?? {};
@@ -78,6 +81,7 @@ export class Attempts {
     this.#absent = new Map(absent.flatMap((each) => (each.who ? [[each.who, each]] : [])));
   }
 
+  /** How many people have handed in everything since the instructor last asked. */
   get count(): number {
     return [...this.#people.values()].filter(({ isDone }) => isDone).length;
   }
@@ -91,18 +95,19 @@ export class Attempts {
     return [...names, ...[...this.#absent.values()].map(({ name }) => name)].toSorted();
   }
 
-  /** Puts somebody on the lists who came after the instructor asked. */
+  /** Lists a person as missing if they came after the instructor asked. */
   expect(key: string): void {
     const who = digestOf(key);
     const isListed = this.#people.has(who) || this.#absent.has(who);
     if (!isListed && this.#absent.size < MAX_PEOPLE) this.saveLists();
   }
 
+  /** Whether this person has handed in everything since the instructor last asked. */
   has(key: string): boolean {
     return this.#people.get(digestOf(key))?.isDone === true;
   }
 
-  /** Their files stay, until they hand in newer ones. */
+  /** Asks everybody to hand in, even those who did before. Their files stay until they hand in newer ones. */
   askEverybody(): void {
     for (const [who, each] of this.#people) this.#people.set(who, { ...each, isDone: false });
     this.saveLists();
@@ -111,7 +116,7 @@ export class Attempts {
   /**
    * Saves somebody's files as `npm run grade` takes them.
    *
-   * @returns whether there's room for them
+   * @returns false if the collection is full
    */
   save({ key, files, tooLong }: HandedIn, person: Person): boolean {
     const who = digestOf(key);
@@ -132,6 +137,7 @@ export class Attempts {
     return true;
   }
 
+  /** Writes room.json and room.csv. Everybody in the room who has handed in nothing is listed as absent. */
   saveLists(): void {
     const people = [...this.#people.values()];
     for (const { name, points, report } of this.#room.people) {
@@ -148,7 +154,10 @@ export class Attempts {
     save(join(this.folder, TABLE), spreadsheet([['name', 'folder', ...ids], ...rows]));
   }
 
-  /** The folder is such as `p07-ada`. It can't begin with a number, because then it would look like an exercise. */
+  /**
+   * Makes the folder for a person's first hand-in, such as `p07-ada`. Its name can't begin with a number, because it
+   * would then look like an exercise.
+   */
   #newcomer(who: string, name: string): Collected {
     const words = name
       .normalize('NFKD')
@@ -164,7 +173,7 @@ export class Attempts {
     return { who, name: isTaken ? `${name} (${number})` : name, folder, points: {}, isDone: false };
   }
 
-  /** Atomic: a kill leaves the old text or the new one. */
+  /** Writes a file atomically, so that a crash leaves either the old text or the new one. */
   #write(name: string, text: string): void {
     save(join(this.folder, name), text, 'atomic');
   }

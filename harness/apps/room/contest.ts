@@ -4,7 +4,10 @@ import type { ContestScore } from './overview.ts';
 import type { Taken } from './report.ts';
 import { readCaught } from './read-report.ts';
 
-/** A room's round of "Catch the bugs", and its best run. */
+/**
+ * A room's round of "Catch the bugs", the game in which people draw a run that exposes as many buggy versions of an
+ * exercise as possible. The contest keeps the best run: the one with most bugs, and of those the one with fewest rows.
+ */
 export class Contest {
   readonly #case: Case;
   #best: Required<ContestScore>['best'] | undefined;
@@ -13,7 +16,10 @@ export class Contest {
     this.#case = data;
   }
 
-  /** Validates a run, so no free text reaches the projector. */
+  /**
+   * Takes a player's run as JSON, and keeps it if it's the best so far. The run is parsed and drawn again, so that no
+   * free text reaches the projector. The count of bugs is the player's own.
+   */
   take(sent: string): Taken {
     const { number, bugs, run } = readCaught(sent);
     if (number !== this.#case.number) return refused(`The room plays ${this.#case.number} now.`);
@@ -32,6 +38,7 @@ export class Contest {
     return { isTaken: true, sentence: `With ${bugs}, your run leads on the projector!` };
   }
 
+  /** The score for the projector. The best run's text is left out until the time is up, or others would copy it. */
   standing(isOver: boolean): ContestScore {
     const record = this.#case.best.records.at(-1)?.bugs ?? 0;
     if (this.#best === undefined) return { record };

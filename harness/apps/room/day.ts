@@ -1,3 +1,6 @@
+// What the instructor controls during a workshop: the exercise's clock, breaks, and what the projector shows. There are
+// two kinds of time here. Wall-clock time is `Date.now()`, and working time is that minus all breaks so far, so it
+// stands still during a break. A break is called `rest` in the code, because `break` is a keyword.
 import type { Shown } from './overview.ts';
 
 /** All that the instructor has decided, as plain data. With it, a room that starts again goes on where it was. */
@@ -5,12 +8,13 @@ export interface Decided {
   readonly shown: Shown;
   /** The exercise that everybody does, and when its time is up, in working time. */
   readonly timer?: Timer;
-  /** The same for its game, while that's played instead. */
+  /** The timer of the game "Catch the bugs", while the room plays that instead. */
   readonly game?: Timer | undefined;
+  /** The ids of the exercises whose clock was started. */
   readonly taught: readonly string[];
-  /** The last break, in true time, and how long those before it took. */
+  /** The start and the end of the last break in wall-clock time, and the total length of the breaks before it. */
   readonly rest: { readonly from: number; readonly until: number; readonly earlierMs: number };
-  /** Where attempts are collected. */
+  /** The folder in which attempts are collected, once the instructor has asked for them. */
   readonly collectsIn?: string;
 }
 
@@ -25,6 +29,7 @@ export class Day {
   #decided: Decided;
   readonly #keep: (decided: Decided) => void;
 
+  /** `keep` is called with the whole state after each change, so that the state can be saved. */
   constructor(now = Date.now, decided = NOTHING, keep: (decided: Decided) => void = () => {}) {
     [this.now, this.#decided, this.#keep] = [now, decided, keep];
   }
@@ -41,11 +46,12 @@ export class Day {
     return this.#decided.collectsIn;
   }
 
-  /** It doesn't move during a break, so nobody gets stuck over lunch, and the exercise's clock waits. */
+  /** The working time. It stands still during a break, so the exercise's clock waits, and lunch makes nobody stuck. */
   get workingMs(): number {
     return this.now() - this.#restedMs();
   }
 
+  /** The current game or else the current exercise, with the seconds that are left for it. */
   get timer():
     | { readonly id: string; readonly seconds: number; readonly isGame: boolean }
     | undefined {
@@ -56,7 +62,7 @@ export class Day {
     );
   }
 
-  /** The same object for as long as the same game goes on. */
+  /** Identifies the current game: it stays the same object until that game ends or another begins. */
   get game(): object | undefined {
     return this.#decided.game;
   }
@@ -74,16 +80,17 @@ export class Day {
     this.#decide({ timer, game: undefined, taught: [...new Set([...this.taught, id])] });
   }
 
-  /** The exercise's clock has gone on meanwhile. */
+  /** Ends a game or a break, and shows the room. The exercise's clock has kept running during a game. */
   endGame(): void {
     this.#decide({ game: undefined, shown: { kind: 'room' }, rest: this.#restFor(0) });
   }
 
+  /** Starts a break. */
   rest(minutes: number): void {
     this.#decide({ shown: { kind: 'break' }, rest: this.#restFor(minutes) });
   }
 
-  /** It ends a break. */
+  /** Changes what the projector shows, which also ends a break. */
   show(shown: Shown): void {
     this.#decide({ shown, rest: this.#restFor(0) });
   }

@@ -1,3 +1,5 @@
+// The small HTTP layer below both servers of a room (see room-server.ts). A route gets its request as a string such as
+// `GET /path`, and returns an `HttpReply`. This file finds a port, sets the headers, and turns errors into replies.
 import { once } from 'node:events';
 import { createReadStream, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -8,16 +10,17 @@ import { UserError } from '../../base/user-error.js';
 import { bodyOf, TooLong } from '../../workspace/system/request-body.ts';
 import { listen } from '../../workspace/system/localhost.ts';
 
-/** What a request gets. */
+/** The response to a request. */
 export interface HttpReply {
   readonly status?: number;
   readonly type: string;
   /** A text, or the path of a file if it's long. */
   readonly body: string | { readonly path: string };
-  /** Where the browser goes instead. It keeps its query. */
+  /** The path of a redirect. The request's query is appended to it. */
   readonly location?: string;
+  /** The body in gzip, for clients that accept that. */
   readonly zipped?: Buffer;
-  /** For pages that show what others wrote: they run our scripts, and no others. */
+  /** Sends a content security policy that only lets our own scripts run. It's for pages that show what others wrote. */
   readonly isStrict?: boolean;
 }
 
@@ -34,7 +37,10 @@ export function text(status: number, body: string): HttpReply {
   return { status, type: 'text/plain', body: `${body}\n` };
 }
 
-/** A page, if it was asked for by its exact path. Its script and its drafts depend on that, so others are sent there. */
+/**
+ * Replies with a page if the request (`typed`) has exactly the route's spelling (`asked`), and otherwise redirects
+ * there. The page's script and its stored drafts depend on the exact path.
+ */
 export function page(reply: HttpReply, typed: string, asked: string): HttpReply {
   return typed === asked ? reply : { ...text(302, ''), location: asked.replace('GET ', '') };
 }
@@ -46,8 +52,9 @@ export interface Listening {
 }
 
 /**
- * Serves at an address of this machine, and at the first of these ports that's free, and that browsers don't block. 0 is any port. `answer` gets
- * requests as `GET /path`, and reads what was sent only if it wants to.
+ * Starts a server at an address of this machine, on the first of `ports` that's free and that browsers don't block.
+ * Port 0 means any free port. `answer` gets each request as `GET /path`, and a function that reads the body up to a
+ * number of bytes. If it returns undefined, the reply is a 404.
  *
  * @throws UserError if it can't listen there
  */
@@ -123,5 +130,5 @@ function write(request: IncomingMessage, response: ServerResponse, reply: HttpRe
 const STRICT =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 const TIMEOUT_MS = 10_000;
-/** A browser opens up to six. */
+/** Enough for a full room, in which each browser opens up to six connections. */
 const MAX_CONNECTIONS = 4_000;

@@ -1,3 +1,6 @@
+// Lets the instructor's laptop stand in for the git host and the npm registry, in a room without internet. Git clones
+// from a bare copy of the repository over its "dumb" HTTP protocol, which only needs static files. npm gets the
+// packages of the lockfile from this machine's npm cache.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commitNamed, distrustOf, gitKnows } from '../../base/git.js';
@@ -8,13 +11,13 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { hasPrivateHistory } from '../../base/private-file.js';
 import { UserError } from '../../base/user-error.js';
 
-/** Answers a request of git or npm, and no other. */
+/** Answers a request from git or npm, such as `GET /kata.git/HEAD`. Returns undefined for any other request. */
 export type KataFiles = (asked: string, host: string) => HttpReply | undefined;
 
 /**
- * Everything that a laptop needs to install the kata, for a room without internet: `/kata.git` has the commits of this
- * branch, also later ones, and `/npm/` the packages, as far as npm's cache on this machine has them. Nothing else can be asked for.
- * `root` may be a hand-out. Undefined if it doesn't have all its commits, or git distrusts it.
+ * Serves everything that a laptop needs to install the kata, and nothing else. `/kata.git` has the commits of this
+ * branch, including those that are made later, and `/npm/` has the packages, as far as npm's cache has them. `root` may
+ * be a hand-out. Returns undefined if `root` is a shallow clone, or if git distrusts the folder.
  *
  * @throws UserError if its history has private guarantees
  */
@@ -27,7 +30,7 @@ export function kataFiles(root = ROOT): KataFiles | undefined {
       'npm run update -- --hand-out ../a-new-folder, then npm run room',
     );
   const refresh = follow(repository, root);
-  // npm names it to the scripts that it runs.
+  // npm passes the path of its cache to the scripts that it runs.
   const cache = join(process.env['npm_config_cache'] ?? '', '_cacache', 'content-v2');
   const locked = lockedPackages();
   return (asked, host) => {
@@ -44,7 +47,10 @@ export function kataFiles(root = ROOT): KataFiles | undefined {
   };
 }
 
-/** Git can clone it from any server for files, unless some commits are missing. */
+/**
+ * Makes the bare copy that's served. Returns undefined if git fails, or if the copy is shallow, because git can't clone
+ * a shallow repository from static files.
+ */
 function bareRepository(root: string): string | undefined {
   const folder = join(makeTemporaryFolder(), 'kata.git');
   // A local clone would copy all objects, also those of other branches and of stashes.
@@ -55,7 +61,10 @@ function bareRepository(root: string): string | undefined {
   return existsSync(join(folder, 'shallow')) ? undefined : folder;
 }
 
-/** Returns what brings the served copy up to date. It follows the branch that the room began on, as long as that exists. */
+/**
+ * Returns a function that brings the served copy up to date. The copy follows the branch that was checked out when the
+ * room began, for as long as that branch exists.
+ */
 function follow(repository: string, root: string): () => void {
   const branch = gitKnows(root, 'symbolic-ref', '--quiet', 'HEAD');
   const name = branch ?? 'refs/heads/main';
@@ -98,7 +107,7 @@ function lockedPackages(): readonly Locked[] {
   }));
 }
 
-/** What a registry says of a package. */
+/** A package's metadata as a registry would send it, with the versions in the lockfile. */
 function aboutPackage(versions: readonly Locked[], address: string): object {
   const all = versions.map((each) => {
     const { version, integrity } = each;
@@ -107,7 +116,7 @@ function aboutPackage(versions: readonly Locked[], address: string): object {
   return { name: versions[0]?.name, versions: Object.fromEntries(all) };
 }
 
-/** npm's cache names a file by its digest. */
+/** The path of a package's tarball within npm's cache, which names each file by its digest. */
 function placeOf(integrity: string): readonly string[] {
   const [algorithm = '', digest = ''] = integrity.split('-');
   const hex = Buffer.from(digest, 'base64').toString('hex');

@@ -1,3 +1,6 @@
+// The attendee's end of the connection to a room. It posts the attendee's whole state every ten seconds, and soon after
+// each change, and the server's answer says what the room is doing. room-link.ts uses it in the terminal, and
+// browser/attendee.ts in the browser.
 import { sentenceIn } from '../../engine/story/report.ts';
 import {
   type RoomAnswer,
@@ -44,7 +47,7 @@ export class Member {
     return this.#wishes;
   }
 
-  /** Says how far somebody is. Before the first time, the room hears nothing of them. */
+  /** Reports the result of the latest run. The room doesn't hear of an attendee before the first call. */
   tell(attempt: LatestRun): void {
     this.#attempt = attempt;
     this.#changed();
@@ -57,11 +60,15 @@ export class Member {
     return this.#wishes[wish];
   }
 
-  /** @returns the exercises whose files are too long. The room has all others. Undefined if it took none. */
+  /**
+   * Sends the attendee's files, by exercise.
+   *
+   * @returns the exercises whose files were too long to send, or undefined if the room took no files at all
+   */
   async handIn(all: HandedIn['files']): Promise<readonly string[] | undefined> {
     const files: Record<string, string> = {};
     const tooLong: string[] = [];
-    // The short ones first, so that a long one takes nobody's place.
+    // Short files go first, so that one long file can't use up the limit for the others.
     for (const [id, code] of Object.entries(all).toSorted((a, b) => a[1].length - b[1].length)) {
       const total = bytesIn(JSON.stringify({ ...files, [id]: code }));
       if (bytesIn(code) > MAX_FILE || total > MAX_FILES) tooLong.push(id);
@@ -72,7 +79,7 @@ export class Member {
     return answer === undefined ? undefined : tooLong;
   }
 
-  /** Lets the room forget them. */
+  /** Stops reporting, and asks the room to forget this attendee. */
   async leave(): Promise<void> {
     this.end();
     const { address, key } = this.#joined;
@@ -85,7 +92,7 @@ export class Member {
     this.#ended.abort();
   }
 
-  /** A few changes at once make one report. */
+  /** Schedules a report after a short delay, so that several changes in a row make only one. */
   #changed(): void {
     if (this.#attempt === undefined) return;
     if (!this.#isSending && !this.#hasNews) this.#sendIn(SOON_MS);
@@ -97,7 +104,7 @@ export class Member {
     this.#timer = setTimeout(() => void this.#send(), ms);
   }
 
-  /** One at a time, so none can overtake another. */
+  /** Sends a report, and schedules the next. Only one is in flight at a time, so none can overtake another. */
   async #send(): Promise<void> {
     [this.#isSending, this.#hasNews] = [true, false];
     const { signal } = this.#ended;
@@ -110,12 +117,12 @@ export class Member {
     this.#sendIn(this.#hasNews ? SOON_MS : BEAT_MS);
   }
 
-  /** Only what somebody agreed to leaves their laptop. */
+  /** Builds the report. The code and the story only leave the laptop if the attendee has agreed to show them. */
   #report(): RoomReport {
     const { exercise, verdicts, points, story, code } = this.#attempt as LatestRun;
     const { name, key } = this.#joined;
     const { needsHelp, showsCode } = this.#wishes;
-    // The room would refuse the whole report.
+    // Both texts are cut, because the room would refuse a report that's too long.
     const shown = showsCode
       ? { code: code.slice(0, MAX_TEXT), story: story.slice(0, MAX_TEXT) }
       : undefined;
@@ -132,7 +139,10 @@ export class Member {
   }
 }
 
-/** Undefined if there's no answer. A network that's gone for a while is nothing special. `full` stands for a 503. */
+/**
+ * Posts JSON, and returns the parsed answer. Returns undefined on any failure instead of throwing, because a workshop's
+ * network is often gone for a while. For a 503, which means that the room is full, it returns `full`.
+ */
 export async function post(
   url: string,
   body: object,

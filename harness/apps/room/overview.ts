@@ -1,3 +1,5 @@
+// The data that the room's server sends to its two screens. The projector gets an `Overview`, which only has sums. The
+// instructor's page gets a `Desk`, which adds a `Seat` for each person.
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 
 /** The room as a whole. Nobody can be recognised in it, so it's for everybody. */
@@ -14,7 +16,7 @@ export interface Overview {
   readonly done: number;
   readonly elsewhere: number;
   readonly guarantees: readonly GuaranteeTally[];
-  /** While the room catches the bugs of that exercise. */
+  /** The score, while the room plays "Catch the bugs" for this exercise. */
   readonly contest?: ContestScore | undefined;
 }
 
@@ -24,18 +26,18 @@ export type Shown =
   | { readonly kind: 'deck'; readonly name: string };
 
 export interface ContestScore {
-  /** What our own best run catches. */
+  /** The number of bugs that the kata's own best run catches. */
   readonly record: number;
-  /** Its text comes when the time is up. Until then, others would copy it. */
+  /** The room's best run. Its text is only sent once the time is up, because others would copy it. */
   readonly best?: { readonly bugs: number; readonly rows: number; readonly run?: string };
 }
 
 export interface GuaranteeTally {
   readonly id: string;
   readonly promise: string;
-  /** For how many people it holds. */
+  /** The number of people for whom the guarantee holds. */
   readonly green: number;
-  /** How many are stuck at it. It's 0 for one or two, who'd feel pointed at. */
+  /** The number of people who are stuck at the guarantee. One or two count as 0, because they'd feel pointed at. */
   readonly stuck: number;
 }
 
@@ -46,7 +48,7 @@ export interface Desk extends Overview {
   /** Games run the solutions, so a room with a hand-out has none. */
   readonly hasGames: boolean;
   readonly people: readonly Seat[];
-  /** What several people are stuck at, and the command that shows it on stage. */
+  /** Each guarantee at which several people are stuck, with a command that demonstrates their likely mistake. */
   readonly common: readonly {
     readonly id: string;
     readonly stuck: number;
@@ -56,7 +58,7 @@ export interface Desk extends Overview {
   readonly collected?:
     | { readonly count: number; readonly missing: readonly string[]; readonly next: string }
     | undefined;
-  /** With the minutes for writing, which the clock counts. */
+  /** The course's exercises, each with the minutes that its clock gives people for writing. */
   readonly exercises: readonly { readonly id: string; readonly minutes: number }[];
 }
 
@@ -75,5 +77,6 @@ export interface Seat {
   readonly isStuck: boolean;
   /** Nothing was heard for a while: a closed laptop, or a network that's gone. */
   readonly isAway: boolean;
+  /** The person's code and its counterexample, if they have agreed to show them. */
   readonly shown?: { readonly code: string; readonly story: string } | undefined;
 }

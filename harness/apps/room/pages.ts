@@ -1,3 +1,5 @@
+// The HTML of a room's three pages (attendee, projector and instructor), and the scripts, styles and embedded pages
+// that they load. Those are built in the background by build-pages.ts, and a request waits until its file is ready.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
@@ -28,7 +30,7 @@ ${body}
     true,
   );
 
-/** If a frame filled the screen by itself, it would cover what the instructor shows next. */
+/** An iframe of the projector. It may not go fullscreen, because it would cover what the instructor shows next. */
 const frame = (id: string) =>
   `<iframe id="${id}" title="The ${id}" allow="fullscreen 'none'" hidden></iframe>`;
 
@@ -70,14 +72,20 @@ export const PAGES = {
   ),
 };
 
-/** What each build makes. Those that people need first come first. The kata may run code, but reaches nothing. */
+/**
+ * The files that each build makes, in the order in which people need them. The kata's pages may run people's code, but
+ * can't reach any server.
+ */
 const FILES: Readonly<Record<Pages, readonly string[]>> = {
   scripts: Object.keys(PAGES).map((name) => `${name}.js`),
   kata: ['playground.html', 'playground-types.js', 'catch.html', 'outages.html'],
   decks: ['index.html', 'slides.js', 'slides.css'],
 };
 
-/** Builds everything that the pages load, one after the other, by how it's asked for: `GET /style.css`. */
+/**
+ * Starts building everything that the pages load, one build after the other. Returns the future reply to each request,
+ * under keys such as `GET /style.css`.
+ */
 export function buildAssets(
   ended: AbortSignal,
   handOut: string | undefined,
@@ -111,7 +119,7 @@ async function build(args: readonly [string, string, string], ended: AbortSignal
   if (ended.aborted) return;
   const child = spawn(process.execPath, ['--max-semi-space-size=2', program, ...args], {
     stdio: ['ignore', 'ignore', 'inherit'],
-    // What it leaves behind goes with our folder.
+    // The child's temporary files go into our folder, so that they're removed with it.
     env: { ...process.env, ...FRUGAL, TMPDIR: folder, TEMP: folder },
   });
   const stop = () => child.kill('SIGKILL');

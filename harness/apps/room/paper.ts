@@ -1,3 +1,6 @@
+// What an instructor sends and prints before a workshop, for `npm run room -- --prepare`: the invitation email, a page
+// for each seat, and the instructor's notes for a day. In this file, `address` is the URL of the repository that people
+// clone, or '' if it has none.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marked } from 'marked';
@@ -9,8 +12,6 @@ import { outageIn } from '../../workspace/exercises/outage.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import type { Agenda, AgendaRow } from './agenda.ts';
 import { deckOf, writingIn } from './writing-time.ts';
-
-// What an instructor sends and prints before the day. `address` is the repository's, or '' if it has none.
 
 /** The invitation, with what to install at home. */
 export function mail(address: string): string {
@@ -95,7 +96,10 @@ const STUCK = [
   ['Nothing works', 'npm run doctor'],
 ] as const;
 
-/** The running order of one day, and what it links to: sections of `workshop` (the agenda's page), an outage, and decks. */
+/**
+ * The instructor's notes for one day, as HTML. They have the agenda, and everything that it links to: sections of
+ * `workshop` (the Markdown page with the agenda), outages, and the speaker notes of decks.
+ */
 export function notes({ title, rows }: Agenda, workshop: string): string {
   const linked = (link: RegExp) => [...new Set(rows.flatMap(({ what }) => what.match(link) ?? []))];
   const anchors = ['how-to-run-each-module', ...linked(/(?<=\]\((?:[./]*WORKSHOP\.md)?#)[\w-]+/g)];
@@ -125,7 +129,10 @@ export function notes({ title, rows }: Agenda, workshop: string): string {
   ]);
 }
 
-/** The notes of a deck, with today's plan among them. If nobody writes its exercise today, only those of its live scenes. */
+/**
+ * The speaker notes of a deck, with the agenda's "Discuss" and "Finish" rows at the slides that they belong to. If
+ * nobody writes the deck's exercise today, only the notes of its live scenes are printed.
+ */
 function moduleOf(id: string, rows: readonly AgendaRow[]): Html | '' {
   const deck = deckOf(id);
   if (deck === undefined) return '';
@@ -154,6 +161,7 @@ function adviceOf(exercise: string): readonly Html[] {
   return sectionsOf(text, (anchor) => /mistakes-to-look-for|^if-time-is-short$/.test(anchor));
 }
 
+/** The `##` sections of a Markdown document whose anchors are wanted, as HTML. */
 function sectionsOf(document: string, isWanted: (anchor: string) => boolean): readonly Html[] {
   // A link such as [a guide][guide] may be defined in another section.
   const definitions = document.match(/^\[.+\]: .+/gm)?.join('\n') ?? '';
@@ -163,7 +171,7 @@ function sectionsOf(document: string, isWanted: (anchor: string) => boolean): re
     .map((section) => markdown(`${section}\n\n${definitions}`));
 }
 
-/** The time of day is filled in with a pen. */
+/** A row of the agenda. Its first cell stays empty, so that the instructor can write in the time of day. */
 function rowOf(row: AgendaRow): Html {
   return html`<tr>
     <td></td>
@@ -174,7 +182,7 @@ function rowOf(row: AgendaRow): Html {
   </tr>`;
 }
 
-/** An answer follows its question. */
+/** The speaker notes of one slide. Where they answer a numbered question of the slide, the question is added. */
 function notesOf({ text, notes: said = '' }: Slide, i: number): Html {
   const [, heading = ''] = /^#+ (.+)$/m.exec(text) ?? [];
   const asked = (all: string, number: string, minutes: string) => {
@@ -198,7 +206,7 @@ function clone(address: string): string {
   return `git clone ${address === '' ? NO_ADDRESS : address} kata`;
 }
 
-/** With the colon or the full stop before it. */
+/** A counterexample that's quoted in an exercise's notes, with the colon or the full stop before it. */
 const QUOTED_STORY = /[:.]?\s*<!-- story:[^`]*```[^]*?```/g;
 const DECK_LINK = /(?<=\]\([./]*slides\/)\d\d-[\w-]+/;
 export const NO_ADDRESS = '<the address of the kata>';

@@ -1,3 +1,5 @@
+// What `npm run room` keeps on disk so that a room survives a crash: its secret paths, its ports, and the state of the
+// instructor's day. A room that starts again has the same address, so the attendees' laptops reconnect by themselves.
 import { randomInt } from 'node:crypto';
 import { newKey } from './report.ts';
 import type { Decided } from './day.ts';
@@ -7,15 +9,15 @@ import { forget, remember, rememberedJson } from '../../workspace/system/state-d
 export interface RoomAddress {
   /** Stands at the end of the room's address, so that only people who see the projector get in. */
   readonly word: string;
-  /** The same for the instructor's page. */
+  /** The secret path of the instructor's page. */
   readonly secret: string;
-  /** The ports of the two. 0 is any. */
+  /** The ports of the room's server and of the instructor's. 0 means any free port. */
   readonly ports: readonly [room: number, desk: number];
 }
 
 /**
- * The place for the next room. If the last one crashed, as when a battery is empty, it's the same, and everybody comes
- * back by themselves.
+ * The address for a room that's starting. If the last room crashed, as when a battery runs out, this is its address.
+ * Otherwise the secrets are fresh.
  */
 export function nextPlace(): RoomAddress {
   return { word: newWord(), secret: newKey(), ports: [0, 0], ...rememberedJson<RoomAddress>(FILE) };
@@ -35,13 +37,16 @@ export function rememberDecided(decided: Decided): void {
   remember(DAY, JSON.stringify({ date: new Date().toDateString(), decided }));
 }
 
-/** The next room has other words, but the same ports: browsers keep drafts for an address with its port. */
+/**
+ * Forgets the secrets and the day when Ctrl-C ends a room. The ports are kept, because browsers store people's drafts
+ * by host and port.
+ */
 export function forgetWords(): void {
   remember(FILE, JSON.stringify({ ports: rememberedJson<RoomAddress>(FILE)?.ports }));
   forget(DAY);
 }
 
-/** Easy to read from the last row, and to type. There are 387 million. */
+/** A random secret word that's easy to read from the last row, and to type. There are 387 million such words. */
 function newWord(): string {
   return Array.from({ length: 6 }, () => LETTERS[randomInt(LETTERS.length)]).join('');
 }

@@ -1,3 +1,5 @@
+// Parses and validates the JSON that attendees' laptops post to the room. Anybody who knows the address can send
+// anything, so each function builds a fresh object from the fields that it knows. The types are in report.ts.
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import {
   bytesIn,
@@ -41,7 +43,10 @@ export function readReport(text: string, tasks: Exercises): RoomReport | undefin
   };
 }
 
-/** Reads what somebody hands in. Files of unknown exercises are left out. `isUnaware`: an older laptop sent one that's too long. */
+/**
+ * Reads the files that somebody hands in, leaving out those of unknown exercises. `isUnaware` means that a file is too
+ * long and the sender doesn't know, because older releases don't check the size before they send.
+ */
 export function readHandedIn(
   text: string,
   tasks: Exercises,
@@ -61,7 +66,7 @@ export function readHandedIn(
   };
 }
 
-/** Reads a run for the projector. What isn't there is empty. */
+/** Reads a run of the game "Catch the bugs". A field that's missing or invalid becomes '' or 0. */
 export function readCaught(text: string): Caught {
   const { number, bugs, run } = parse(text);
   return {
@@ -71,7 +76,7 @@ export function readCaught(text: string): Caught {
   };
 }
 
-/** Reads who leaves. */
+/** Reads the key of a person who leaves the room. Returns '' if there's no valid key. */
 export function readKey(text: string): string {
   const { key } = parse(text);
   return isKey(key) ? key : '';

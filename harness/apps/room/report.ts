@@ -1,3 +1,5 @@
+// The messages between an attendee's laptop and the room's server, and their limits. Both ends import this file, also
+// in the browser. member.ts sends the messages, and read-report.ts validates them.
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 
 /**
@@ -13,9 +15,9 @@ export interface RoomReport {
   /** The id of the exercise, and the verdicts on its guarantees. */
   readonly exercise: string;
   readonly verdicts: Readonly<Record<string, Verdict>>;
-  /** Its mark. Older laptops don't send it. */
+  /** The points for this exercise. Older releases don't send them. */
   readonly points?: number | undefined;
-  /** The fingerprint of the sentence on the screen. It only tells whether it's about a known mistake. */
+  /** The `fingerprint` of the failure's first sentence. It lets the room recognise a known mistake without the text. */
   readonly told: string;
   /** The attempt and its story, from people who agreed to show them. */
   readonly shown?: { readonly code: string; readonly story: string } | undefined;
@@ -50,11 +52,11 @@ export const FULL =
 export interface HandedIn {
   readonly key: string;
   readonly files: Readonly<Record<string, string>>;
-  /** The exercises whose files had to stay behind. */
+  /** The exercises whose files were too long to send. */
   readonly tooLong: readonly string[];
 }
 
-/** In bytes. `npm run grade` reads no longer file either. */
+/** The largest file that can be handed in, in bytes. `npm run grade` has the same limit. */
 export const MAX_FILE = 1_000_000;
 /** In bytes of JSON, for all files of a person. */
 export const MAX_FILES = 4_000_000;
@@ -65,21 +67,24 @@ export function bytesIn(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** What an attendee hears about the files that stayed behind. */
+/** The message for an attendee whose files for these exercises were too long to send. */
 export function tooLongToHandIn(exercises: readonly string[]): string {
   const files = exercises.map((id) => `${id.slice(3)}.ts`).join(' and ');
   return `Too long to hand in: ${files}. Your instructor has the rest. Shorten it, and hand in again.`;
 }
 
-/** A run of the game, on its way to the projector. It has no name, and their own browser has counted. */
+/**
+ * A run of the game "Catch the bugs", on its way to the projector. It's anonymous, and the player's own browser has
+ * counted the bugs.
+ */
 export interface Caught {
-  /** `05` */
+  /** The number of the exercise, such as `05`. */
   readonly number: string;
   readonly bugs: number;
   readonly run: string;
 }
 
-/** What the room says to that. */
+/** The room's answer to a `Caught`: whether it accepts the run, and a sentence for the player. */
 export interface Taken {
   readonly isTaken: boolean;
   readonly sentence: string;
@@ -90,7 +95,7 @@ export function gamePath(exercise: string): string {
   return `?${exercise.slice(0, 2)}`;
 }
 
-/** A hash of a sentence that ignores the numbers in it. */
+/** A hash (FNV-1a) of a sentence. It ignores numbers, so that one mistake has the same hash in different runs. */
 export function fingerprint(sentence: string): string {
   let hash = 0x811c9dc5;
   for (const character of sentence.replaceAll(/\d+/g, '#'))
@@ -98,7 +103,7 @@ export function fingerprint(sentence: string): string {
   return (hash >>> 0).toString(36);
 }
 
-/** Nobody can guess it. `randomUUID` is missing where there's no HTTPS. */
+/** A random key of 128 bits. It doesn't use `randomUUID`, which browsers only offer with HTTPS. */
 export function newKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -106,7 +111,7 @@ export function newKey(): string {
 
 export const KEY = /^[\da-f]{32}$/;
 
-/** What's left of a text as a name. It may be nothing, and then somebody stays anonymous. */
+/** Reduces typed text to a name that `NAME` allows. The result may be empty, and then the person stays anonymous. */
 export function nameIn(text: string): string {
   const allowed =
     text
@@ -117,5 +122,5 @@ export function nameIn(text: string): string {
   return name.trim();
 }
 
-/** Letters in any language, so that a name can be no markup, no formula and no path. */
+/** A valid name. It may have letters of any language, but nothing that would make it markup, a formula or a path. */
 export const NAME = /^(?:[\p{L}\p{N}][\p{L}\p{M}\p{N} .,&'’-]{0,29})?$/u;

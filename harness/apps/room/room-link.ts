@@ -1,3 +1,5 @@
+// Connects `npm start -- --room <address>` to the instructor's room. It passes each test result to a `Member`, which
+// does the sending, handles the room's keys, and puts the room's answers into words for the terminal.
 import { existsSync, readFileSync } from 'node:fs';
 import { savedText } from '../../attempt/saved-text.ts';
 import { isBlocked, roomAddress } from './address.ts';
@@ -19,12 +21,13 @@ export type RoomKey = keyof typeof ROOM_KEYS;
 type Say = (sentence: string) => void;
 
 interface JoinedToday extends Joined {
-  /** It's forgotten tomorrow, when somebody else may have this address. */
+  /** The date of joining. A room is only rejoined on that day, because later somebody else may have its address. */
   readonly day: string;
 }
 
 /**
- * Joins a room, or the one that this checkout joined today. Undefined if there's none.
+ * Joins the room at `address`, or without an address the room that this checkout joined today. The address `none`
+ * leaves the room. Returns undefined if the attendee isn't in a room afterwards.
  *
  * @throws UserError if that's no address of a room
  */
@@ -44,7 +47,7 @@ export async function joinRoom(
   }
   const place = roomAddress(address);
   if (place === undefined || isBlocked(Number(new URL(place).port)))
-    throw new UserError(NO_ADDRESS(address), `npm start -- --room ${SUCH}`);
+    throw new UserError(NO_ADDRESS(address), `npm start -- --room ${EXAMPLE_ADDRESS}`);
   const key = known?.key ?? newKey();
   const joined = { address: place, name: await askName(), key, day };
   remember(FILE, JSON.stringify(joined));
@@ -107,7 +110,7 @@ export class RoomLink {
     this.#member.end();
   }
 
-  /** Says only what's new. */
+  /** Takes the room's latest answer, and tells the attendee what has changed since the one before. */
   #heard(answer: RoomAnswer | undefined): void {
     const before = this.#answer;
     this.#answer = answer;
@@ -119,13 +122,13 @@ export class RoomLink {
   }
 }
 
-/** Undefined if somebody has deleted the file. */
+/** The attendee's code for an exercise. Undefined if they have deleted the file. */
 function codeOf({ stub }: Exercise): string | undefined {
   return existsSync(stub) ? savedText(readFileSync(stub)) : undefined;
 }
 
 const FILE = 'room.json';
-const SUCH = '192.168.1.7:38255/k5m2xp';
+const EXAMPLE_ADDRESS = '192.168.1.7:38255/k5m2xp';
 const NO_ADDRESS = (typed: string) =>
   `${typed} isn't the address of a room. The projector shows the right one.`;
 const WHO = 'Your name, or where you sit (or just Enter): ';

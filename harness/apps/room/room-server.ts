@@ -1,3 +1,6 @@
+// The routes of `npm run room`. The public server takes the attendees' reports and files, and serves their page and the
+// projector's. A second server, which only this machine can reach, serves the instructor's page (the "desk") and takes
+// its buttons. Both share the people in a `Room`, the clock in a `Day`, and what was collected in `Attempts`.
 import { relative } from 'node:path';
 import type { Desk } from './overview.ts';
 import { type RoomAnswer, MAX_FILES } from './report.ts';
@@ -51,8 +54,8 @@ export interface RoomOptions extends RoomAddress {
 }
 
 /**
- * Two servers: the room's listens where the instructor says, and the instructor's only on this machine. So the public
- * one has no route to private data.
+ * Starts both servers. The room's listens at `address`, and the instructor's only on this machine, so the public server
+ * has no route to private data.
  *
  * @throws UserError if it can't listen there
  */
@@ -79,6 +82,7 @@ export async function serveRoom({
     ...room.overview(entrance),
     contest: contest?.standing(day.timer?.seconds === 0),
   });
+  // The minutes that each exercise's clock runs by default.
   const clocks = new Map(
     modules.map(({ id, minutes }) => [id, writingMinutes(id) ?? minutes] as const),
   );
@@ -125,7 +129,7 @@ export async function serveRoom({
     return json({ task, restSeconds, collects, isHelped } satisfies RoomAnswer);
   }
 
-  /** Only while the instructor collects, and only from people in the room. */
+  /** Saves somebody's files, but only while the instructor collects, and only if that person is in the room. */
   function handIn(sent: string): HttpReply {
     const read = readHandedIn(sent, room.tasks);
     const person = room.person(read?.key ?? '');
@@ -136,7 +140,7 @@ export async function serveRoom({
     return read.isUnaware ? text(413, 'A file is too long.') : json({});
   }
 
-  async function overDesk(): Promise<Desk> {
+  async function deskOverview(): Promise<Desk> {
     return {
       ...overview(),
       screen,
@@ -162,7 +166,10 @@ export async function serveRoom({
     day.show({ kind: 'deck', name });
   }
 
-  /** The buttons of the instructor's page. One that can't work says why there, and not on the projector. */
+  /**
+   * What each button of the instructor's page does. A button that can't work throws a `UserError`, so that the reason
+   * appears on that page and not on the projector.
+   */
   const buttons: Readonly<Record<string, (task: CheckedExercise, minutes?: number) => void>> = {
     begin: ({ id }, minutes = clocks.get(id) ?? 0) => day.begin(id, minutes),
     catch(task, minutes = GAME_MINUTES) {
@@ -186,7 +193,7 @@ export async function serveRoom({
     const asked = asRouted(typed, secret);
     if (asked === `GET /${secret}`) return page(PAGES.instructor, typed, asked);
     if (asked === `GET /${secret}/screen`) return page(PAGES.projector, typed, asked);
-    if (asked === `GET /${secret}/overview`) return json(await overDesk());
+    if (asked === `GET /${secret}/overview`) return json(await deskOverview());
     if (asked === `POST /${secret}/helped`) {
       room.helped((JSON.parse(await body(MAX_REPORT)) as { name: string }).name);
       return json({});
@@ -221,12 +228,13 @@ export async function serveRoom({
   };
 }
 
+/** What the instructor's page sends with each button: the chosen exercise, and the minutes as they were typed. */
 interface Pressed {
   readonly exercise?: string;
   readonly minutes?: string;
 }
 
-/** In bytes. */
+/** The largest body of a request, in bytes. Handing in files may take `MAX_FILES` more. */
 const MAX_REPORT = 128_000;
 const GAME_MINUTES = 10;
 const BREAK_MINUTES = 15;

@@ -1,3 +1,6 @@
+// The server's view of the people in a workshop. It keeps each person's latest report, and works out who is stuck, who
+// is away, and who should get help first. Somebody is stuck if the same guarantee has kept them for some minutes of
+// working time, which is the clock of day.ts that stands still during breaks.
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
 import type { Overview, Seat } from './overview.ts';
 import type { RoomReport } from './report.ts';
@@ -15,13 +18,15 @@ export interface CheckedExercise extends Exercise {
 export interface Person {
   readonly name: string;
   readonly report: RoomReport;
+  /** When their last report arrived, in ms of wall-clock time. */
   readonly seenAt: number;
-  /** The same in working time, like the times below. */
+  /** When their last report arrived, in working time. The times below are in working time, too. */
   readonly workedAt: number;
-  /** The guarantee that doesn't hold yet, and since when it's that one. */
+  /** The guarantee that their screen shows as failing or to do, and since when. Undefined if all hold. */
   readonly at:
     | { readonly id: string; readonly verdict: Verdict; readonly since: number }
     | undefined;
+  /** When they asked for help, if they're still waiting for it. */
   readonly askedAt: number | undefined;
   /** The instructor has been there, but their laptop still asks for help. */
   readonly isHelped?: boolean;
@@ -31,6 +36,7 @@ export interface Person {
 
 /** Everybody who's in the room. It's only in memory, so it's gone when the command ends. */
 export class Room {
+  /** The exercises that people may report on, by id. */
   readonly tasks: ReadonlyMap<string, CheckedExercise>;
   readonly #people = new Map<string, Person>();
   readonly day: Day;
@@ -63,12 +69,12 @@ export class Room {
     this.#people.set(person.report.key, { ...person, at, askedAt: undefined, isHelped });
   }
 
-  /** @returns whether there's room for them */
+  /** Records somebody's latest report. @returns false if they're new, and the room is full */
   take(report: RoomReport): boolean {
     const before = this.#people.get(report.key);
     if (before === undefined && this.#people.size >= MAX_PEOPLE && !this.#forgetOne()) return false;
     const now = this.day.workingMs;
-    // A laptop that slept wasn't stuck meanwhile.
+    // The time for which a laptop was away doesn't count as being stuck.
     const gap = before !== undefined && this.#isAway(before) ? now - before.workedAt : 0;
     const task = this.tasks.get(report.exercise) as CheckedExercise;
     const focus = focusOf(judged(task, report));
@@ -123,12 +129,12 @@ export class Room {
       guarantees: task.guarantees.map(({ id, promise }) => {
         const stuck = this.stuckAt(task, id).length;
         const green = here.filter(({ report }) => report.verdicts[id] === 'holds').length;
-        return { id, promise, green, stuck: stuck < FEWEST ? 0 : stuck };
+        return { id, promise, green, stuck: stuck < MIN_STUCK_SHOWN ? 0 : stuck };
       }),
     };
   }
 
-  /** For the instructor: who needs help most comes first. */
+  /** Everybody, for the instructor's page. People who asked for help come first, then those who are stuck longest. */
   seats(): readonly Seat[] {
     const secondsSince = (ms: number) => Math.round((this.day.workingMs - ms) / 1000);
     const seats = this.people.map((person): Seat => {
@@ -162,14 +168,14 @@ export class Room {
     return this.day.now() - seenAt > AWAY_MS;
   }
 
-  /** Reading the brief and thinking take longer than a first look at something red. */
+  /** A step that's still to do gets more time than a failure, because people first have to read the brief and think. */
   #isStuck({ at }: Person): boolean {
     if (at === undefined) return false;
     const timeout = at.verdict === 'to do' ? THINKING_MS : RED_MS;
     return this.day.workingMs - at.since >= timeout;
   }
 
-  /** Two people can have the same name, and nobody can take over somebody else's. */
+  /** A name that nobody else in the room has: a second Ada becomes `Ada 2`, and so can't pass for the first. */
   #nameFor({ key, name }: RoomReport): string {
     const others = new Set(
       this.people.flatMap((each) => (each.report.key === key ? [] : each.name)),
@@ -180,19 +186,21 @@ export class Room {
     return free;
   }
 
-  /** Makes room if somebody has been away for long. */
+  /**
+   * Frees a place in a full room by forgetting the person who has been away longest. Returns false if nobody is away.
+   */
   #forgetOne(): boolean {
     const [last] = this.people.toSorted((a, b) => a.seenAt - b.seenAt);
     return last !== undefined && this.#isAway(last) && this.#people.delete(last.report.key);
   }
 }
 
-/** The guarantees in the exercise's order, whatever the report says of them. */
+/** A verdict for each guarantee, in the exercise's order. A guarantee that the report lacks counts as to do. */
 function judged({ guarantees }: CheckedExercise, { verdicts }: RoomReport) {
   return guarantees.map(({ id }) => ({ id, verdict: verdicts[id] ?? ('to do' as const) }));
 }
 
-/** For laptops that don't report their mark. */
+/** Adds up the points of the guarantees that hold, for older releases, which don't report their points. */
 function pointsOf({ guarantees }: CheckedExercise, { verdicts }: RoomReport): number {
   return guarantees.reduce(
     (sum, { id, points }) => sum + (verdicts[id] === 'holds' ? points : 0),
@@ -201,10 +209,11 @@ function pointsOf({ guarantees }: CheckedExercise, { verdicts }: RoomReport): nu
 }
 
 /** With fewer people than this, "somebody is stuck" would point at them. */
-const FEWEST = 3;
+const MIN_STUCK_SHOWN = 3;
 export const MAX_PEOPLE = 500;
-/** Browsers let a page in the background speak only once a minute. */
+/** After this much silence, a person counts as away. Browsers only let a background page report once a minute. */
 const AWAY_MS = 90_000;
+/** How long somebody may spend on a failing guarantee, or on one that's still to do, before they count as stuck. */
 const RED_MS = 4 * 60_000;
 const THINKING_MS = 10 * 60_000;
 /** In seconds: who asked for help comes before everybody who's only stuck. */

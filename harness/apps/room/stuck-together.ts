@@ -1,3 +1,6 @@
+// Finds the guarantees at which several people are stuck, and suggests a known mistake that the instructor can show to
+// all of them. The room doesn't have people's code, but each report has a fingerprint of the failure's first sentence,
+// which is compared with the sentences of the exercise's known mistakes.
 import type { Desk } from './overview.ts';
 import { fingerprint } from './report.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -10,7 +13,7 @@ import {
 } from '../../workspace/exercises/known-mistakes.ts';
 import type { Person, Room } from './room.ts';
 
-/** What several people are stuck at, and the commands that show it on stage. */
+/** Each guarantee at which two or more people are stuck, the most common first, with a command that demonstrates it. */
 export async function stuckTogether(room: Room): Promise<Desk['common']> {
   const { task } = room;
   const common = task.guarantees
@@ -24,7 +27,10 @@ export async function stuckTogether(room: Room): Promise<Desk['common']> {
   );
 }
 
-/** Shows what most of them did. If their screens say nothing that's known, it's a classic for that guarantee. */
+/**
+ * The command that shows the known mistake which matches most of these people's failures. If none matches, it shows a
+ * classic mistake for that guarantee.
+ */
 async function demoCommand(
   task: Exercise,
   guarantee: string,
@@ -43,4 +49,5 @@ async function demoCommand(
   return shows(task, typeable(most?.title ?? '')).trim();
 }
 
+/** Caches the known mistakes of each exercise, by its id. */
 const loaded = new Map<string, Promise<readonly TitledMistake[]>>();

@@ -1,3 +1,5 @@
+// Works out how many minutes of an exercise are for writing code, and how many for discussion. The source is the
+// exercise's deck, in which the speaker notes of a slide begin with its place in the session, such as `Minutes 5–20.`
 import { type Deck, deck, spanOf } from '../slides/deck.ts';
 import { deckNameOf, deckText } from '../slides/deck-files.ts';
 import type { AgendaRow } from './agenda.ts';
@@ -8,13 +10,16 @@ export function deckOf(id: string): Deck | undefined {
   return name === undefined ? undefined : deck(deckText(name));
 }
 
-/** How long people write: as long as the notes leave the slide "Exercise NN" up. Undefined without that slide. */
+/** The minutes for writing: as long as the notes leave the slide "Exercise NN" up. Undefined without that slide. */
 export function writingMinutes(id: string): number | undefined {
   const span = spanOf(deckOf(id)?.slides.find(({ text }) => /^## Exercise \d\d/m.test(text)));
   return span?.to === undefined ? undefined : span.to - span.from;
 }
 
-/** How many minutes of a row of an agenda are for writing. If the row is longer than the deck, people get the rest. */
+/**
+ * How many minutes of an agenda's row are for writing. If the row is longer than the deck plans, people get the extra
+ * minutes, and if it's shorter, they lose the difference.
+ */
 export function writingIn({ exercise, minutes, what }: AgendaRow): number {
   if (exercise === undefined) return /^Finish \d/i.test(what) ? minutes : 0;
   const discussion = discussionOf(exercise);
@@ -22,7 +27,7 @@ export function writingIn({ exercise, minutes, what }: AgendaRow): number {
   return Math.max(0, (writingMinutes(exercise) ?? 0) + minutes - planned);
 }
 
-/** The minutes of a deck from its slide "Questions" to its end. */
+/** When a deck's discussion begins and ends, in minutes: from its slide "Questions" to its last slide. */
 export function discussionOf(
   id: string,
 ): { readonly from: number; readonly to: number } | undefined {
@@ -31,7 +36,7 @@ export function discussionOf(
   return first && { from: first.from, to: spanOf(slides.at(-1))?.to ?? first.to ?? first.from };
 }
 
-/** Deck 00 begins with the welcome, which is no part of the exercise. */
+/** The minutes of a deck before its exercise begins. Only deck 00 has any, for the welcome. */
 export function minutesBefore({ id }: { readonly id: string }): number {
   return id.startsWith('00-') ? 10 : 0;
 }

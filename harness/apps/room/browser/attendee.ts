@@ -1,3 +1,7 @@
+// The script of the page that attendees open at a room's address. The page has the browser version of the kata in an
+// iframe, and above it a bar for joining the room, asking for help and handing in code. The iframe posts its results to
+// this script. Only the bar talks to the room's server, and only if somebody has joined or came for the game "Catch the
+// bugs": the kata itself, and the code in it, can't reach any server.
 import { closest, element, fill } from '../../../web/dom.ts';
 import { clock } from './clock.ts';
 import { type Html, html } from '../../../web/html.ts';
@@ -15,57 +19,60 @@ import {
   tooLongToHandIn,
 } from '../report.ts';
 
-// The browser kata with a line above it. Only that line speaks to the room, and only if somebody joins or came for the
-// game: the kata itself, and the code in it, can't reach any server.
-
 const { origin, pathname, search } = location;
+/** An address that ends like `?05` opens the game of that exercise. */
 const isForGame = /^\?\d\d$/.test(search);
 /** Keeps the attendee's name, key and raised hand, so that they stay the same person after a reload. */
 const store = new PrefixedStorage('room:');
-/** What the kata said last. */
+/** The latest result that the kata's iframe has posted. */
 let attempt: LatestRun | undefined;
 let member: Member | undefined;
 /** What the room said last. Undefined if it doesn't answer. */
 let answer: RoomAnswer | undefined = { collects: false };
+/** When the break or the exercise's time ends, in ms of `Date.now()`. */
 let endsAt = 0;
-/** What became of the code or the run that somebody sent. */
-let handedIn = '';
+/** The status line that says whether the code or the run that the attendee sent has arrived. */
+let sendStatus = '';
 
 function join(name: string, key: string): void {
   member = new Member({ address: origin + pathname, name, key }, (heard) => {
     const wasCollecting = answer?.collects;
     answer = heard;
-    if (heard?.collects && !wasCollecting) handedIn = '';
+    if (heard?.collects && !wasCollecting) sendStatus = '';
     endsAt = Date.now() + (heard?.restSeconds || heard?.task?.seconds || 0) * 1000;
     show();
   });
   if (attempt !== undefined) member.tell(attempt);
 }
 
-/** All texts that the kata keeps in this browser, or at least the one on the screen. */
+/** Hands in the attendee's code for each exercise that this browser has stored, or at least the code on the screen. */
 async function handIn(): Promise<void> {
   const now = attempt && { [attempt.exercise]: attempt.code };
   const ids = kataStore.names().filter((name) => /^\d\d-[\w-]+$/.test(name));
   const texts = ids.map((id) => [id, kataStore.get(id) ?? ''] as const);
   const tooLong = await member?.handIn({ ...now, ...Object.fromEntries(texts) });
-  handedIn = tooLong === undefined ? AGAIN : tooLong.length > 0 ? tooLongToHandIn(tooLong) : THANKS;
-  if (handedIn === THANKS) answer = { ...answer, collects: false };
+  sendStatus =
+    tooLong === undefined ? AGAIN : tooLong.length > 0 ? tooLongToHandIn(tooLong) : THANKS;
+  if (sendStatus === THANKS) answer = { ...answer, collects: false };
   show();
 }
 
-/** The run that the room has. */
+/** The last run of the game that the room has accepted, so that it isn't sent twice. */
 let sentRun = '';
 
-/** Sends the best run to the room, if the attendee came for the game. A run has no name, so nobody needs to join. */
+/**
+ * Sends the attendee's best run of the game to the room, if they came for the game or the room is playing it. A run is
+ * anonymous, so nobody needs to join for this.
+ */
 async function send(caught: Caught): Promise<void> {
   if (caught.run === sentRun || !(isForGame || answer?.task?.isGame)) return;
   const said = (await post(`${origin}${pathname}/caught`, caught)) as Taken | undefined;
   if (said?.isTaken) sentRun = caught.run;
-  handedIn = said?.sentence ?? NOT_SENT;
+  sendStatus = said?.sentence ?? NOT_SENT;
   show();
 }
 
-// ── What's in the line ───────────────────────────────────────────────────────────────────────────
+// ── What's in the bar ────────────────────────────────────────────────────────────────────────────
 
 function show(): void {
   fill('bar', member === undefined ? invitation() : membership(member));
@@ -83,7 +90,7 @@ function invitation(): Html {
   return html`<label for="name">${INVITATION}</label>
     <input id="name" maxlength="30" placeholder="Name or seat, if you like" autocomplete="off" />
     <button type="button" id="join" class="main">Join</button>
-    <strong role="status">${handedIn}</strong>`;
+    <strong role="status">${sendStatus}</strong>`;
 }
 
 function membership({ name, wishes: { needsHelp, showsCode } }: Member): Html {
@@ -95,7 +102,7 @@ function membership({ name, wishes: { needsHelp, showsCode } }: Member): Html {
     ${answer?.collects === true ? HAND_IN : ''}
     <button type="button" id="leave">Leave</button> <small>Code isn't encrypted on its way.</small>
     <strong role="status"
-      >${answer === undefined ? NO_ROOM : answer.isFull ? FULL : needsHelp && name === '' ? RAISE : handedIn}</strong
+      >${answer === undefined ? NO_ROOM : answer.isFull ? FULL : needsHelp && name === '' ? RAISE : sendStatus}</strong
     >
     ${answer?.task === undefined ? '' : linkTo(answer.task)}`;
 }
@@ -109,9 +116,10 @@ function linkTo({ exercise, isGame }: NonNullable<RoomAnswer['task']>): Html {
 
 // ── What people do ───────────────────────────────────────────────────────────────────────────────
 
+/** What each button of the bar does, by the button's id. */
 const acts: Readonly<Record<string, () => void>> = {
   join() {
-    // Somebody who comes back with another name has the same folder.
+    // The key outlasts leaving, so somebody who comes back with another name hands in to the same folder.
     const key = store.getJson<string>(KEY) ?? newKey();
     const me = [nameIn(element<HTMLInputElement>('name').value), key] as const;
     store.setJson(ME, me);
@@ -131,7 +139,7 @@ const acts: Readonly<Record<string, () => void>> = {
 function act(id: string): void {
   acts[id]?.();
   show();
-  // A button that says something else now is a new one.
+  // Redrawing the bar may have replaced the button, which then loses the focus.
   document.getElementById(id)?.focus();
 }
 
@@ -150,6 +158,7 @@ window.addEventListener('message', ({ origin: from, data }) => {
 });
 setInterval(tick, 1000);
 
+/** The names under which `store` keeps the membership, the key, and whether the hand is raised. */
 const [ME, KEY, HAND] = [pathname, `${pathname}:key`, `${pathname}:hand`];
 const INVITATION =
   "Join the room? Your instructor sees where you are and what's green, but not your code.";

@@ -1,4 +1,4 @@
-/** Such as `12:05`. */
+/** Formats seconds as a countdown, such as `12:05`. It stops at `0:00`. */
 export function clock(seconds: number): string {
   const whole = Math.max(0, Math.round(seconds));
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;

@@ -1,20 +1,20 @@
 /**
- * Shows what the server says now, and again every second, because there is a clock in it. While it doesn't answer,
- * `miss` is called instead. Returns a function that looks at once.
+ * Polls a URL for JSON, and passes each answer to `show`. It asks every second, because the pages show a clock. While
+ * the server doesn't answer, `miss` is called instead. Returns a function that polls at once, out of turn.
  */
 export function follow<Value>(
   url: string,
   show: (value: Value) => void,
   miss = () => {},
 ): () => Promise<void> {
-  const look = async () => {
+  const poll = async () => {
     const response = await fetch(url).catch(() => undefined);
     if (response?.ok) show((await response.json()) as Value);
     else miss();
   };
-  void look();
-  setInterval(() => void look(), LOOK_MS);
-  return look;
+  void poll();
+  setInterval(() => void poll(), POLL_MS);
+  return poll;
 }
 
-const LOOK_MS = 1_000;
+const POLL_MS = 1_000;

@@ -1,13 +1,14 @@
+// The script of the instructor's page. It polls the server for the state of the room (a `Desk`), draws it, and posts
+// the buttons that are pressed. The instructor has about ten seconds for a look, so the page begins with what to do
+// next, then lists who is waiting for help, and only then shows everybody.
 import { closest, element, fill } from '../../../web/dom.ts';
 import { clock, lasted } from './clock.ts';
 import { follow } from './follow.ts';
 import { type Html, html } from '../../../web/html.ts';
 import type { Desk, Seat } from '../overview.ts';
 
-// For somebody with ten seconds: first what to do now, then who waits, then everybody.
-
 const { pathname } = location;
-/** The person whose code is shown. */
+/** The name of the person whose code is shown, or '' for nobody. */
 let chosen = '';
 /** Why the server didn't do what it was asked for last, such as a full disk. */
 let refused = '';
@@ -25,6 +26,7 @@ function show(desk: Desk): void {
   for (const id of SHOWING) element(id).setAttribute('aria-pressed', String(id === pressed));
 }
 
+/** Fills in the controls that never change, such as the list of exercises, from the first answer. */
 function fillIn({ exercises, exercise, screen, hasGames }: Desk): void {
   element('catch').hidden = !hasGames;
   element('screen').setAttribute('href', screen);
@@ -47,7 +49,7 @@ function page({ people, common, exercise, here, done }: Desk): Html {
   const [most] = common;
   const isForAll = most !== undefined && most.stuck >= MANY;
   const others = isForAll ? common.slice(1) : common;
-  // Who's stuck where everybody is gets help from the stage.
+  // People who are stuck at the common problem get help from the front of the room, so they need no visit.
   const waiting = present.filter(
     ({ isStuck, waits, at }) =>
       waits !== undefined || (isStuck && !(isForAll && at?.id === most.id)),
@@ -78,10 +80,11 @@ function page({ people, common, exercise, here, done }: Desk): Html {
     </div>`;
 }
 
+/** The page's headline: whom to help next. */
 function goTo(seat: Seat | undefined): string {
   if (seat === undefined) return 'Nobody needs you now';
   if (!seat.isAnonymous) return `Go to ${seat.name}`;
-  // Their page told them to raise it.
+  // The page of an anonymous person who asks for help tells them to raise their hand.
   if (seat.waits !== undefined) return 'Look for a raised hand';
   return `Somebody is stuck at ${seat.at?.id}: tell all`;
 }
@@ -123,11 +126,12 @@ function code(name: string, { code, story }: NonNullable<Seat['shown']>): Html {
   </dialog>`;
 }
 
+/** Posts a button's command to the server, and then refreshes the page. */
 async function ask(what: string, body: object): Promise<void> {
   const sent = { method: 'POST', body: JSON.stringify(body) };
   const response = await fetch(`${pathname}/${what}`, sent).catch(() => undefined);
   refused = response?.ok === false ? await response.text() : '';
-  await look();
+  await refresh();
 }
 
 document.addEventListener('click', (event) => {
@@ -135,12 +139,12 @@ document.addEventListener('click', (event) => {
   if (helped !== undefined) void ask('helped', { name: helped });
   if (name === undefined) return;
   chosen = name;
-  void look();
+  void refresh();
 });
 document.addEventListener('keydown', ({ key }) => {
   if (key === 'Escape') chosen = '';
 });
-/** The buttons that say what's on the projector. */
+/** The ids of the buttons that choose what the projector shows. */
 const SHOWING = ['deck', 'break', 'room', 'outages', 'between'];
 for (const what of [...SHOWING, 'begin', 'catch', 'collect']) {
   element(what).addEventListener('click', () => {
@@ -152,8 +156,8 @@ for (const what of [...SHOWING, 'begin', 'catch', 'collect']) {
     element<HTMLInputElement>('minutes').value = '';
   });
 }
-// Old news would say that nobody needs you.
-const look = follow(`${pathname}/overview`, show, () => fill('page', GONE));
+// Without a connection the page is replaced, because stale data could say that nobody needs help.
+const refresh = follow(`${pathname}/overview`, show, () => fill('page', GONE));
 const GONE = html`<h1>The room doesn't answer</h1>
   <p>
     What was collected is safe. If it crashed, type the same command, and everybody comes back.
@@ -161,5 +165,5 @@ const GONE = html`<h1>The room doesn't answer</h1>
 
 /** The longest list that can be read at a glance. */
 const MAX_WAITING = 5;
-/** If so many are stuck at the same place, going from one to the next takes too long. */
+/** If this many people are stuck at one guarantee, visiting each takes too long, and the page says to stop the room. */
 const MANY = 5;

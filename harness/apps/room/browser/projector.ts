@@ -1,3 +1,6 @@
+// The script of the projector's page. It polls the server for the `Overview`, and shows what the instructor has chosen:
+// the room's progress, the score of the game, a break, a deck or the outages. It has to be readable from the last row.
+// Everybody sees it, so it shows no names, and nothing in which one or two people would recognise themselves.
 import { renderSVG } from 'uqr';
 import { element } from '../../../web/dom.ts';
 import { plural } from '../../../engine/text/plural.ts';
@@ -7,19 +10,22 @@ import { Html, html } from '../../../web/html.ts';
 import type { Overview, ContestScore, GuaranteeTally } from '../overview.ts';
 import { gamePath } from '../report.ts';
 
-// The room as a whole, for the last row. It has no names, and nothing that one or two people would recognise as them.
-
 function show(overview: Overview): void {
   const { shown, seconds = 0, restSeconds } = overview;
   const isFramed = shown.kind === 'deck' || shown.kind === 'outages';
   element('page').hidden = isFramed;
-  element('page').innerHTML = (restSeconds === undefined ? page(overview) : rest(restSeconds)).text;
+  element('page').innerHTML = (
+    restSeconds === undefined ? page(overview) : breakPage(restSeconds)
+  ).text;
   element('left').textContent = isFramed && seconds > 0 ? clock(seconds) : '';
   frame('deck', shown.kind === 'deck' ? `/index.html?deck=${shown.name}` : undefined);
   frame('outages', shown.kind === 'outages' ? '/outages.html#outages' : undefined);
 }
 
-/** Shows an address in an iframe, or hides it. A hidden one stays at its slide, and one that appears gets the focus. */
+/**
+ * Shows an address in an iframe, or hides the iframe if there's no address. A hidden deck stays at its slide, and an
+ * iframe that appears gets the focus.
+ */
 function frame(id: string, address: string | undefined): void {
   const it = element(id);
   const isNew = address !== undefined && address !== it.getAttribute('src');
@@ -29,9 +35,9 @@ function frame(id: string, address: string | undefined): void {
   if (appears) it.focus();
 }
 
-function rest(seconds: number): Html {
+function breakPage(seconds: number): Html {
   const ends = Date.now() + seconds * 1000;
-  // Otherwise it could flicker between two minutes.
+  // `seconds` is rounded, so small changes are ignored. Otherwise the end could flicker between two minutes.
   if (Math.abs(ends - restEnds) > 5_000) restEnds = ends;
   const end = new Date(restEnds).toLocaleTimeString([], { timeStyle: 'short' });
   return html`<div id="break">
@@ -41,6 +47,7 @@ function rest(seconds: number): Html {
   </div>`;
 }
 
+/** The end of the break that's on the screen, in ms of `Date.now()`. */
 let restEnds = 0;
 
 function page(overview: Overview): Html {
@@ -62,6 +69,7 @@ function page(overview: Overview): Html {
     </footer>`;
 }
 
+/** A bar chart with one bar for each guarantee, and below it the guarantee at which most people are stuck. */
 function skyline({ here, done, guarantees }: Overview): Html {
   const [most] = guarantees.toSorted((a, b) => b.stuck - a.stuck);
   const stuck = most?.stuck === 0 ? undefined : most;
@@ -74,7 +82,10 @@ function skyline({ here, done, guarantees }: Overview): Html {
     </section>`;
 }
 
-/** The best run is a link to the game, which counts it again, and says who gave themselves away. */
+/**
+ * The score of "Catch the bugs". Once the best run is shown, it links to the game, which plays it again and shows which
+ * bugs it catches.
+ */
 function standing({ best, record }: ContestScore, id: string): Html {
   const game = `/catch.html${gamePath(id)}#${encodeURIComponent(best?.run ?? '')}`;
   const middle =
@@ -98,7 +109,7 @@ function numbered(run: string): string {
     .join('\n');
 }
 
-/** The part of the room for which a guarantee holds, and the part that's stuck there. */
+/** A guarantee's bar: the share of the people for whom it holds, and the share that's stuck at it. */
 function bar({ id, green, stuck }: GuaranteeTally, here: number): Html {
   const part = (from: number, count: number, look: string) => {
     const [x, width] = [(100 * from) / here, (100 * count) / here];
