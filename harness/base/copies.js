@@ -1,18 +1,20 @@
 // @ts-check
+// Where replaced work is kept. Before a command such as `reset` or `update` overwrites a file that somebody has edited,
+// it copies the file into a numbered folder, such as `.kata/attempts/003/`. This file names and numbers those folders.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Work that a command has replaced is kept here, in folders with numbers. From the root of a checkout. */
+/** The folder that has the numbered folders of copies, from the root of a checkout. */
 export const COPIES = '.kata/attempts';
 
-/** A file in such a folder: what people had added to our files has been carried over from there. */
+/** Marks a folder of copies whose additions to our files, such as people's own tests, have been carried over. */
 export const CARRIED = '.carried';
-/** A file in such a folder: its pages are back in `docs/`. */
+/** Marks a folder of copies whose pages have been put back into `docs/`. */
 export const PAGES_BACK = '.pages-back';
-/** A file in such a folder: what couldn't be carried over. Each command prints it. */
+/** A file in a folder of copies that says what couldn't be carried over. Each command prints it. */
 export const LEFT_OUT = 'left-out.txt';
 
-/** The names of those folders, the oldest first. */
+/** The names of the folders of copies, such as `003`, the oldest first. */
 export function copyNumbers(/** @type {string} */ root) {
   try {
     return readdirSync(join(root, COPIES), { withFileTypes: true })
@@ -29,7 +31,7 @@ export function nextNumber(/** @type {string} */ root) {
   return Number(copyNumbers(root).at(-1) ?? 0) + 1;
 }
 
-/** From the root of a checkout. */
+/** The path of the folder of copies with this number, from the root of a checkout. */
 export function folderOf(/** @type {number} */ number) {
   return `${COPIES}/${String(number).padStart(3, '0')}`;
 }

@@ -1,3 +1,6 @@
+// A hand-out is a copy of the kata without the solutions, which an instructor gives to a class. These constants are
+// shared by the code that makes a hand-out and by the updater, which must never bring the solutions into one.
+
 /**
  * What a hand-out lacks: the solutions, the instructors' manuals, the slides, which run the solutions, the tests of the
  * harness, which quote them, and two workflows that need those.

@@ -1,7 +1,7 @@
 // @ts-check
 import { UserError } from './user-error.js';
 
-/** @throws UserError if the packages don't run on this Node */
+/** @throws UserError if this is Bun, Deno, or a version of Node on which the kata's packages don't run */
 export function checkNode(versions = process.versions) {
   const [major = 0, minor = 0] = versions.node.split('.').map(Number);
   const isOther = 'bun' in versions || 'deno' in versions;

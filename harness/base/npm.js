@@ -1,4 +1,6 @@
 // @ts-check
+// Runs npm for the installer and the updater, and turns its failures into advice that an attendee can follow, such as
+// what to do without a connection or behind a company's proxy.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,7 +13,7 @@ import { UserError } from './user-error.js';
  * @param {string} folder
  * @param {readonly string[]} args
  * @param {string} next the command to try again
- * @param {(code: string) => UserError} [refused] our words if the network works, and npm fails all the same
+ * @param {(code: string) => UserError} [refused] makes the error if the network works, but npm fails
  * @throws UserError if it fails
  */
 export function npm(folder, args, next, refused) {
@@ -26,7 +28,7 @@ export function npm(folder, args, next, refused) {
     cwd: folder,
     env,
     encoding: 'utf8',
-    // What it prints isn't ours, and a command's output may be read by a program.
+    // npm's stdout is dropped, because a program may be reading the output of our command.
     stdio: ['ignore', 'ignore', 'pipe'],
     // On Windows npm is a script.
     shell: script === undefined && process.platform === 'win32',
@@ -34,13 +36,13 @@ export function npm(folder, args, next, refused) {
   if (status === 0) return;
   if (error !== undefined) throw new UserError(NO_NPM, `install Node again, then ${next}`);
   if (signal !== null) throw new UserError('Stopped before the packages were there.', next);
-  // If downloads fail, npm 11.13 may crash without a reason. A single request tells it.
+  // If downloads fail, npm 11.13 may crash without giving a reason. A ping then fails with the real one.
   if (stderr.includes('Exit handler never called') && args[0] !== 'ping')
     npm(folder, ['ping'], next);
   throw explainNpmError(stderr, next, refused);
 }
 
-/** Our words for what npm said. */
+/** Turns npm's stderr into an error with advice. `next` and `refused` are as for `npm`. */
 export function explainNpmError(
   /** @type {string} */ said,
   /** @type {string} */ next,
@@ -70,6 +72,7 @@ export function explainNpmError(
   return new UserError(`The packages can't be installed:\n${said.trim()}`, 'npm ci');
 }
 
+/** The path of npm's own script, from the environment or from beside Node. Undefined if it isn't found there. */
 function npmScript() {
   const beside = dirname(process.execPath);
   return [
@@ -79,7 +82,10 @@ function npmScript() {
   ].find((path) => /[\\/]npm-cli\.js$/.test(path) && existsSync(path));
 }
 
-/** npm tries again even after a bad certificate, and would say nothing for over a minute. */
+/**
+ * The waits between retries are short, because npm retries even after a bad certificate, and would be silent for over a
+ * minute.
+ */
 const OPTIONS = [
   '--no-audit',
   '--no-fund',
@@ -87,7 +93,7 @@ const OPTIONS = [
   '--fetch-retry-mintimeout=1000',
   '--fetch-retry-maxtimeout=3000',
 ];
-/** The start of errors that go away with a better connection, or if you try again later. */
+/** The error codes of npm that go away with a better connection, or if you try again later. */
 const REACHES_NOBODY =
   /^E(NOTFOUND|AI_AGAIN|CONN|TIMEDOUT|HOSTUNREACH|NETUNREACH|IDLETIMEOUT|SOCKETTIMEOUT|5\d\d)/;
 const NO_NPM =

@@ -1,4 +1,6 @@
 // @ts-check
+// Installs the kata's packages when they're missing, so that nobody has to type `npm install`. Commands check this when
+// they start, by comparing package-lock.json with npm's record of what it has installed.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withProgress } from './install-progress.js';
@@ -16,7 +18,7 @@ export function install(/** @type {string} */ root, next = 'npm start') {
   process.stderr.write(`Installing the ${isNew ? '' : 'missing '}packages first${how}.\n`);
   // npm ci begins by removing everything, which would leave nothing if the network is down.
   const command = isNew ? ['ci'] : ['install', '--no-save'];
-  // NODE_ENV=production would leave all of them out.
+  // Without these options, NODE_ENV=production would leave out all our packages, which are dev dependencies.
   const args = [...command, '--include=dev', '--include=optional'];
   const wanted = requiredIn(lockIn(join(root, 'package-lock.json')) ?? {});
   const folders = wanted.map((path) => join(root, path));
@@ -28,14 +30,15 @@ export function otherInstaller() {
   return /^(pnpm|yarn|bun)\//.exec(process.env['npm_config_user_agent'] ?? '')?.[1];
 }
 
-/** Whether npm has ever finished here. It writes this file last. */
+/** Whether an install has ever finished in this checkout. npm writes the file `INSTALLED` last. */
 export function hasPackages(/** @type {string} */ root) {
   return existsSync(join(root, INSTALLED));
 }
 
 /**
- * The names of the packages that aren't installed in the version of the lockfile. Undefined if that can't be read.
- * A folder that Windows shares with WSL or Docker has the compilers of only one of them.
+ * The names of the packages that aren't installed in the version that the lockfile names. Undefined if the lockfile
+ * can't be read. This includes rolldown's native binary for this platform, because a folder that Windows shares with
+ * WSL or Docker only has the binaries of the system that installed them.
  */
 export function missingPackages(/** @type {string} */ root) {
   const wanted = lockIn(join(root, 'package-lock.json'));
@@ -43,7 +46,7 @@ export function missingPackages(/** @type {string} */ root) {
   const installed = lockIn(join(root, INSTALLED)) ?? {};
   const isThere = (/** @type {string} */ path) =>
     installed[path]?.version === wanted[path]?.version && existsSync(join(root, path));
-  // Linux has one for each C library, and npm installs only one of them.
+  // For Linux there's a binary for each C library, and npm installs only one of them.
   const compilers = Object.keys(wanted).filter((path) => path.startsWith(COMPILER));
   return [
     ...requiredIn(wanted).filter((path) => !isThere(path)),
@@ -51,7 +54,7 @@ export function missingPackages(/** @type {string} */ root) {
   ].map((path) => path.replace(/^.*node_modules\//, ''));
 }
 
-/** How many there are, as npm counts them. */
+/** The number of installed packages, as npm counts them. */
 export function countPackages(/** @type {string} */ root) {
   return Object.keys(lockIn(join(root, INSTALLED)) ?? {}).length;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 import { git } from './git.js';
 
-/** A lecturer's private guarantees, beside a solution. */
+/** The name of the file beside a solution that has a lecturer's private guarantees, which students must not see. */
 export const PRIVATE_FILE = 'private.test.ts';
 
 /** Whether a clone of this commit would have private guarantees, even deleted ones. */

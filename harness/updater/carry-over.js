@@ -1,4 +1,6 @@
 // @ts-check
+// The last step of an update. If people had added to one of our files, such as a test of their own, the update has
+// replaced that file and kept a copy (see base/copies.js). This step moves their additions into the new file.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,16 +14,17 @@ import { upgradeNotice } from './upgrade-notice.js';
  * updaters only keep a copy of such a file, so every command calls this first. Merging code needs packages and the new
  * version's code, so it has its own process.
  *
- * @returns {string} what to tell them, as a command's last lines
+ * @returns {string} what to tell people, as a command's last lines
  */
 export function carryOver(/** @type {string} */ root) {
   const folders = copyNumbers(root).map((number) => `${COPIES}/${number}`);
   const having = (/** @type {string} */ name) => (/** @type {string} */ folder) =>
     existsSync(join(root, folder, name));
+  // The folders of copies that may have additions, and haven't been handled yet.
   const due = folders.filter(
     (each) => (having('exercises')(each) || having('solutions')(each)) && !having(CARRIED)(each),
   );
-  // Of two versions of one test, the newer one gets the place.
+  // The newest copy goes first, so that of two versions of one test, the newer one is kept.
   const news = due.length > 0 && existsSync(join(root, PROGRAM)) ? run(root, due.toReversed()) : '';
   const reminders = folders
     .filter(having(LEFT_OUT))
@@ -30,6 +33,7 @@ export function carryOver(/** @type {string} */ root) {
   return news + (notices.length > 0 ? `${inLines(notices)}\n` : '') + reminders.join('');
 }
 
+/** Runs the program that merges the additions in these folders, and returns what to tell people. */
 function run(/** @type {string} */ root, /** @type {readonly string[]} */ folders) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...folders], {
     cwd: root,

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
-// What npx runs: it makes a folder with the kata. In one that exists, it updates that, also if it's too old to know how.
+// The program that npx runs. It makes a folder with the kata, installs the packages, and shows the exercises. In a kata
+// that exists, it runs an update instead, which also helps checkouts that are too old to have `npm run update`.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -32,7 +33,7 @@ try {
 function createOrUpdate(/** @type {string | undefined} */ asked) {
   const root = (asked === undefined && kataAround(process.cwd())) || resolve(asked ?? 'kata');
   const source = ownSource();
-  // The second is a kata that was killed while we made it.
+  // A folder that only has an update's journal is a kata whose creation was interrupted.
   if (isKata(root) || existsSync(join(root, '.kata', 'update'))) return update(root, source);
   if (existsSync(root) && readdirSync(root).some((name) => name !== '.git' && name !== '.kata'))
     throw new UserError(
@@ -62,7 +63,10 @@ function createOrUpdate(/** @type {string | undefined} */ asked) {
   process.stdout.write(`\n Next: ${next}\n`);
 }
 
-/** What was typed after npx, as git or npm can fetch it. npx writes it into a package.json above this package. */
+/**
+ * Where this package came from, in a form that git or npm can fetch. npx records what was typed in a package.json two
+ * folders above this package. If that is neither a repository nor a tarball, the package's own git bundle is used.
+ */
 function ownSource() {
   if (existsSync(join(PACKAGE, '.git'))) return PACKAGE;
   const above = resolve(PACKAGE, '../..');
@@ -74,13 +78,17 @@ function ownSource() {
   return isPacked(source) ? source : join(PACKAGE, BUNDLE);
 }
 
-/** @returns {string | undefined} */
+/**
+ * The root of the kata that contains this folder, if there is one.
+ *
+ * @returns {string | undefined}
+ */
 function kataAround(/** @type {string} */ folder) {
   if (isKata(folder)) return folder;
   return dirname(folder) === folder ? undefined : kataAround(dirname(folder));
 }
 
-/** Its package.json may have conflict markers. */
+/** Whether a folder is the root of a kata. Its package.json isn't parsed, because it may have conflict markers. */
 function isKata(/** @type {string} */ folder) {
   const file = join(folder, 'package.json');
   return existsSync(file) && readFileSync(file, 'utf8').includes(`"name": "${NAME}"`);

@@ -1,4 +1,8 @@
 // @ts-check
+// Makes an update safe against crashes, with a write-ahead journal in `.kata/update/`. After `begin`, plan.js puts all
+// new files into the journal. `commit` then writes the plan, and only after that does `carryOut` touch the checkout.
+// Each of its steps is a rename that can be repeated, so if the update is killed, the next command finds the plan and
+// finishes it. `end` removes the journal.
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -20,17 +24,14 @@ import { inExercises, isAttempt } from './news.js';
 import { forgetPull, gitFolder } from './stuck.js';
 import { copy, remove, removeFile } from '../base/platform/files.js';
 
-// An update is written down before it's done, with all new files. Then each step is a rename, and can be repeated.
-// So if it's killed, the next command finishes it.
-
 /**
- * @typedef {object} Change
+ * @typedef {object} Change What an update does to one file
  * @property {string} path
  * @property {string} was The digest of the file when the plan was made
  * @property {boolean} keeps Whether it's somebody's work, and has to be kept as a copy
- * @property {boolean} removes
+ * @property {boolean} removes Whether the file is deleted, and not replaced
  *
- * @typedef {object} Plan
+ * @typedef {object} Plan All that an update will do, and what to tell people about it
  * @property {string} branch
  * @property {string | undefined} head Where the branch was
  * @property {string} commit Where the branch ends up
@@ -43,7 +44,7 @@ import { copy, remove, removeFile } from '../base/platform/files.js';
  * @property {string | undefined} copy The remote that was asked, if it's only a copy of the kata
  */
 
-/** In the journal: the new files, by their paths in the checkout. */
+/** The folder in the journal that has the new files, under their paths in the checkout. */
 export const FILES = 'files';
 
 /** Begins the journal of an update, and returns its folder. @throws UserError if another one is running */
@@ -53,10 +54,10 @@ export function begin(/** @type {string} */ root) {
   return journal;
 }
 
-/** From here on, the update will happen. */
+/** Writes the plan atomically. This is the commit point: from here on, the update is finished even after a crash. */
 export function commit(/** @type {string} */ root, /** @type {Plan} */ plan) {
   const journal = journalOf(root);
-  // The checkout's own copy of this code is about to change. launch.js runs this one if it finds a plan.
+  // The checkout's updater is about to be replaced, so the journal gets a copy. launch.js runs that if it finds a plan.
   copy(dirname(fileURLToPath(import.meta.url)), join(journal, 'setup'));
   copy(fileURLToPath(new URL('../base', import.meta.url)), join(journal, 'base'));
   const copies = folderOf(nextNumber(root));
@@ -69,9 +70,10 @@ export function hasPlan(/** @type {string} */ root) {
 }
 
 /**
- * Does what's left of the plan.
+ * Carries out the steps of the plan that aren't done yet, and moves the branch to the new commit.
  *
- * @returns {Plan & { readonly copies: string, readonly kept: readonly string[] }} and the files that are in `copies` now
+ * @returns {Plan & { readonly copies: string, readonly kept: readonly string[] }} the plan, the folder of copies, and
+ *   the files that were kept there
  * @throws UserError if the plan is out of date
  */
 export function carryOut(/** @type {string} */ root) {
@@ -88,11 +90,13 @@ export function carryOut(/** @type {string} */ root) {
   }
   const copyOf = (/** @type {string} */ path) =>
     join(root, plan.copies, isAttempt(path) ? inExercises(path) : path);
-  // With these two, every later command finds the plan. Old files go before new ones, which may need their names.
+  // The entry points go first, so that every later command finds the plan. Then come the removals, because new files
+  // may need the names of old ones.
   const rank = (/** @type {Change} */ { path, removes }) =>
-    ENTRANCES.includes(path) ? ENTRANCES.indexOf(path) : removes ? 2 : 3;
+    ENTRY_POINTS.includes(path) ? ENTRY_POINTS.indexOf(path) : removes ? 2 : 3;
   for (const { path, was, keeps, removes } of plan.changes.toSorted((a, b) => rank(a) - rank(b))) {
     const [file, next] = [join(root, path), join(journal, FILES, path)];
+    // An earlier, interrupted run has moved this file already.
     if (!removes && !existsSync(next)) continue;
     const now = digestOf(file);
     // Somebody has begun this exercise since the plan was made.
@@ -118,17 +122,24 @@ export function carryOut(/** @type {string} */ root) {
   return { ...plan, kept };
 }
 
+/** Removes the journal. The plan goes first, so that a crash can't leave a plan without its files. */
 export function end(/** @type {string} */ root) {
   removeFile(join(journalOf(root), PLAN));
   remove(journalOf(root));
 }
 
+/** A hash of a file's contents, or `NONE` if there's no such file. */
 export function digestOf(/** @type {string} */ file) {
   if (!existsSync(file) || !statSync(file).isFile()) return NONE;
   return createHash('sha256').update(readFileSync(file)).digest('hex');
 }
 
-/** Makes the journal ours, and removes the locks that git had when an earlier update was killed. */
+/**
+ * Makes this process the journal's owner, and returns the journal's folder. If an earlier update was killed, this also
+ * removes the lock files that git left behind.
+ *
+ * @throws UserError if the earlier owner is still running
+ */
 function takeOver(/** @type {string} */ root) {
   const journal = journalOf(root);
   const owner = join(journal, OWNER);
@@ -152,7 +163,7 @@ function takeOver(/** @type {string} */ root) {
 
 let isOurs = false;
 
-/** Also the folders that are empty now. */
+/** Removes a file, and the folders above it that this leaves empty. */
 function removeWithFolders(/** @type {string} */ file) {
   removeFile(file);
   for (let folder = dirname(file); readdirSync(folder).length === 0; folder = dirname(folder))
@@ -166,6 +177,6 @@ function journalOf(/** @type {string} */ root) {
 const PLAN = 'plan.json';
 const OWNER = 'pid';
 const NONE = 'no file';
-const ENTRANCES = ['harness/cli/launch.js', 'package.json'];
-/** After this time, a process with the owner's number is some other program. */
+const ENTRY_POINTS = ['harness/cli/launch.js', 'package.json'];
+/** No update takes this long. So after this time, a process with the owner's id is some other program. */
 const LONGEST_MS = 600_000;

@@ -1,4 +1,8 @@
 // @ts-check
+// Finds out which version of the kata a checkout has. An update needs that as the base of a three-way comparison, to
+// tell the attendee's edits from our changes. Usually the base is git's merge base. The harder cases are a version that
+// a force push has withdrawn, a repository that shares no commit with ours, and a hand-out, which must not get the
+// solutions.
 import { commitTree, git, gitKnows, isAncestor, linesOf, treeOf } from '../base/git.js';
 import { ANSWERS } from '../base/hand-out.js';
 import { isAttempt } from './news.js';
@@ -20,7 +24,7 @@ import { isAttempt } from './news.js';
  * @param {string} root
  * @param {string | undefined} head
  * @param {string} fetched
- * @param {readonly string[]} tips what the source has offered earlier
+ * @param {readonly string[]} tips the commits that earlier fetches from this source have brought
  * @param {Asking} index an index to build commits in
  * @returns {Lineage}
  */
@@ -38,19 +42,24 @@ export function lineageOf(root, head, fetched, tips, index) {
   return { newest: fetched, common, old, withdrawn };
 }
 
-/** Whether the last commit has this version, or that version without its answers. */
+/** Whether HEAD includes this commit of the kata, or the copy of it without solutions that a hand-out gets. */
 export function hasVersion(/** @type {string} */ root, /** @type {string} */ commit) {
-  return isAncestor(root, commit, 'HEAD') || noted(root, 'HEAD', WITHOUT_ANSWERS).has(commit);
+  return (
+    isAncestor(root, commit, 'HEAD') || readTrailers(root, 'HEAD', WITHOUT_ANSWERS).has(commit)
+  );
 }
 
-/** The newest commit of theirs that came from the source, and isn't there any more. */
+/**
+ * The newest commit in the checkout's history that came from the source, but that the source no longer has. Commits
+ * that an earlier update has recorded as withdrawn don't count.
+ */
 function withdrawnFrom(
   /** @type {string} */ root,
   /** @type {string} */ head,
   /** @type {string} */ newest,
   /** @type {readonly string[]} */ tips,
 ) {
-  const settled = [...noted(root, head, WITHDRAWN).keys()].map((commit) => `^${commit}`);
+  const settled = [...readTrailers(root, head, WITHDRAWN).keys()].map((commit) => `^${commit}`);
   const input = `${[...tips, `^${newest}`, ...settled].join('\n')}\n`;
   const gone = new Set(linesOf(git(root, ['rev-list', '--ignore-missing', '--stdin'], { input })));
   return linesOf(git(root, ['rev-list', '--topo-order', head])).find((each) => gone.has(each));
@@ -66,6 +75,7 @@ function nearestVersion(
   const options = ['--first-parent', '-m', '--root', '--raw', '--no-abbrev', '--no-renames', '-z'];
   const log = git(root, ['log', '--reverse', '--format=%x01%H', ...options, newest]);
   const commits = log.split('\x01').slice(1);
+  // `distance` is the number of files that differ from the checkout's, up to a constant. Each commit's diff adjusts it.
   let [distance, least, nearest] = [0, Infinity, ''];
   for (const commit of commits) {
     for (const [, from, to, path = ''] of commit.matchAll(/ (\w+) (\w+) \w\0([^\0]+)/g)) {
@@ -77,7 +87,8 @@ function nearestVersion(
   }
   const tree = treeOf(root, /^\w+/.exec(nearest)?.[0]);
   if (nearest !== commits[0]) return tree;
-  // The history may begin after their version. So a file that was never this one counts as changed by both.
+  // The oldest commit is nearest, so the checkout may be older than this whole history. A file that it never had in
+  // this version is left out of the base, and so counts as changed by both sides.
   const first = treeOf(root, linesOf(git(root, ['rev-list', '--max-parents=0', head])).at(-1));
   const isKnown = (/** @type {string} */ path, /** @type {string} */ blob) =>
     [own, first].some((each) => (isAttempt(path) ? each.has(path) : each.get(path)?.blob === blob));
@@ -85,8 +96,8 @@ function nearestVersion(
 }
 
 /**
- * A kata that came without solutions gets none, not even in its history: it merges a commit without parents that has
- * only the other files.
+ * The lineage for a hand-out. A kata that came without solutions must get none, not even in its history. So instead of
+ * the fetched commit, it merges a commit without parents that has all files but the answers.
  *
  * @returns {Lineage}
  */
@@ -96,7 +107,7 @@ function forHandOut(
   /** @type {string} */ fetched,
   /** @type {Asking} */ index,
 ) {
-  const earlier = noted(root, head, WITHOUT_ANSWERS);
+  const earlier = readTrailers(root, head, WITHOUT_ANSWERS);
   const [last] = earlier.values();
   const old = last === undefined ? nearestVersion(root, head, fetched) : treeOf(root, last);
   const same = earlier.get(fetched);
@@ -112,7 +123,10 @@ function forHandOut(
   return { newest, common: undefined, old, withdrawn: undefined };
 }
 
-/** An instructor may have committed an answer. The stub is the newest version in which each step is still to do. */
+/**
+ * The blob of an exercise's stub. An instructor may have committed an answer over it, so this takes the newest version
+ * of the file in which each step is still to do.
+ */
 function stubOf(
   /** @type {string} */ root,
   /** @type {string} */ commit,
@@ -129,15 +143,26 @@ function stubOf(
   return stub && git(root, ['rev-parse', `${stub}:${path}`]);
 }
 
-/** The commits that a trailer names in a history, each with the commit that has the trailer. The newest first. */
-function noted(/** @type {string} */ root, /** @type {string} */ head, /** @type {string} */ key) {
+/**
+ * Reads a trailer such as `Kata-Withdrawn: <commit>` from the messages in a history. Maps each commit that's named to
+ * the commit whose message names it, the newest first.
+ */
+function readTrailers(
+  /** @type {string} */ root,
+  /** @type {string} */ head,
+  /** @type {string} */ key,
+) {
   const log = git(root, ['log', '--topo-order', `--grep=^${key}: `, '--format=%H %B', head]);
   const found = log.matchAll(new RegExp(`^(\\w{40,}) [^]*?^${key}: (\\w+)`, 'gm'));
   return new Map([...found].map(([, commit = '', named = '']) => [named, commit]));
 }
 
-/** A trailer of an update's merge. The commit stays in the history, and mustn't be the base again. */
+/**
+ * The trailer with which an update's merge names a withdrawn commit. That commit stays in the history, and mustn't be
+ * the base again.
+ */
 export const WITHDRAWN = 'Kata-Withdrawn';
+/** The trailer with which a commit for a hand-out names the full version that it was made from. */
 const WITHOUT_ANSWERS = 'Kata-Without-Answers';
 /** The subject of an update's merge, in every release. */
 export const MERGE_SUBJECT = 'Update the kata';

@@ -1,4 +1,7 @@
 // @ts-check
+// Works out what an update tells people: which exercises and commands are new, and which of the exercises that they
+// have edited got new tests. It also has the updater's functions for reading the path of an exercise's file.
+
 /** @import { Tree } from '../base/git.js' */
 
 /** @typedef {{ readonly exercises: string[], readonly commands: string[], readonly tests: string[] }} News */
@@ -23,7 +26,8 @@ function idOf(/** @type {string} */ path) {
 }
 
 /**
- * What a new version means for somebody who has edited these files, and has the `present` folders in exercises/.
+ * Compares the files of the old version with those of the new one (`wanted`). `edited` has the paths of the attempts
+ * that somebody has worked on, and `present` the names in their exercises/ folder.
  *
  * @returns {News} new exercises and commands, and their own exercises whose tests have changed
  */
@@ -41,6 +45,7 @@ export function newsBetween(
   );
   const added = old.size === 0 ? [] : changed.filter((path) => !before.has(inExercises(path)));
   const tested = new Set(changed.filter((path) => TESTS.test(path)).map(idOf));
+  // If two folders have the same number, the number alone doesn't name an exercise.
   const isShared = (/** @type {string} */ path) =>
     folders.filter((name) => name.startsWith(`${exerciseOf(path)}-`)).length > 1;
   // Early versions kept their commands elsewhere.
@@ -55,7 +60,7 @@ export function newsBetween(
   };
 }
 
-/** Paragraphs for a screen of 80 columns. */
+/** Wraps and indents paragraphs for a screen of 80 columns. */
 export function inLines(/** @type {readonly string[]} */ paragraphs) {
   return paragraphs.map((each) => each.replace(LINE, ' $1\n')).join('');
 }

@@ -1,5 +1,7 @@
 // @ts-check
-// The script `prepare`. It's the only one that npm runs both for npm pack and for a project that installs from git.
+// The npm script `prepare`, which builds the library, and for `npm pack` also bundles git's history. It's the only
+// script that npm runs both for `npm pack` and for a project that installs the kata from git. npm also runs it when
+// nothing needs building, so the environment has to tell the cases apart.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { git } from '../base/git.js';
@@ -24,7 +26,10 @@ try {
   reportError(error);
 }
 
-/** A package can't have a lockfile or a history, and a kata that's made from it needs both. */
+/**
+ * Writes all commits into a git bundle. A kata that's made from the package needs the lockfile and the history, and an
+ * npm package can have neither.
+ */
 function bundleHistory() {
   if (git('.', ['rev-parse', '--is-shallow-repository']) === 'true')
     throw new UserError("This clone doesn't have all commits.", 'git fetch --unshallow');
@@ -37,7 +42,7 @@ function bundleHistory() {
   git('.', ['bundle', 'create', BUNDLE, 'HEAD']);
 }
 
-/** In a process of its own, because it needs packages, and the updater has none. */
+/** Builds the library in a process of its own, because the build needs packages, and the updater may import none. */
 function buildLibrary() {
   const script = 'harness/dev/package/build.js';
   process.exitCode = spawnSync(process.execPath, [script], { stdio: 'inherit' }).status ?? 1;

@@ -1,4 +1,8 @@
 // @ts-check
+// Plans an update by a three-way comparison of whole files: the version that the checkout began with (`old`), the new
+// version (`wanted`), and what's on disk. A file that the attendee hasn't touched is replaced, and an edited exercise
+// stays as it is. Any other file that both sides changed is replaced, and theirs is kept as a copy. An exercise that
+// `git pull` has mixed with our lines is "healed", which means that it gets the attendee's code back.
 import {
   existsSync,
   lstatSync,
@@ -33,7 +37,7 @@ export function planUpdate(root, journal, { branch, head, pulled, before, isHalf
   const index = { env: { GIT_INDEX_FILE: join(journal, 'index') } };
   const lineage = lineageOf(root, head, fetched.commit, fetched.tips, index);
   const { newest, common, old, withdrawn } = lineage;
-  // Its history has the solutions.
+  // A hand-out takes a commit without solutions instead of the fetched one, whose history has them.
   if (newest !== fetched.commit) forgetFetched(root);
   const [wanted, shared] = [treeOf(root, newest), treeOf(root, common)];
   // After a pull that has stopped: what it brought, their files before it, and what they had made those from.
@@ -64,14 +68,17 @@ export function planUpdate(root, journal, { branch, head, pulled, before, isHalf
   for (const path of paths) {
     const blob = present.get(path);
     const isIn = (/** @type {Tree} */ tree) => tree.get(path)?.blob === blob;
+    // The file is missing, or is one of our versions, so it has no work of the attendee's.
     const isOurs =
       blob === undefined || [old, shared, wanted].some(isIn) || (pulled !== head && isIn(halfway));
     const text = isOurs ? '' : readFileSync(join(root, path), 'latin1');
     const isBroken = hasConflict(text);
     const isNew = old.get(path)?.blob !== wanted.get(path)?.blob;
+    // The attendee had edited the file before the pull.
     const hadWork = own.has(path) && own.get(path)?.blob !== origin.get(path)?.blob;
-    const isGits = isBroken || staged.includes(`${blob} 0\t${path}\0`);
-    const isRestored = isAttempt(path) && hadWork && isGits && !isIn(own);
+    // What's on disk is the result of git's merge, with or without conflict markers.
+    const isMergedByGit = isBroken || staged.includes(`${blob} 0\t${path}\0`);
+    const isRestored = isAttempt(path) && hadWork && isMergedByGit && !isIn(own);
     if (isRestored && !hasNewLines(root, ownSide(text), path, [own, old, halfway, wanted])) {
       change(path, own, !isOurs);
       healed.push(path);
@@ -95,6 +102,7 @@ export function planUpdate(root, journal, { branch, head, pulled, before, isHalf
     git(root, ['update-ref', `refs/kata/withdrawn/${withdrawn}`, withdrawn]);
   // A second remote, their own, may have the withdrawn commit, and would refuse a push without it.
   const isDropped = head === withdrawn && linesOf(git(root, ['remote'])).length < 2;
+  // The branch moves to the new version if it has no commits of its own, stays if it has that version, or gets a merge.
   const commit =
     head === undefined || isDropped || (head === common && withdrawn === undefined)
       ? newest
@@ -136,7 +144,10 @@ function hasNewLines(
   return asciiLines(text).some((line) => line !== '' && !known.has(line));
 }
 
-/** The new version with what somebody has committed, as far as it stays in the checkout. */
+/**
+ * Makes the merge commit of an update. It has the new version's files, except where the attendee's committed version
+ * stays: in exercises that they edited, and in files that only they have changed.
+ */
 function commitMerge(
   /** @type {string} */ root,
   /** @type {string} */ head,
@@ -157,7 +168,7 @@ function commitMerge(
   return commitTree(root, files, [head, newest], `${MERGE_SUBJECT}${trailer}`, index);
 }
 
-/** What git would call each of these files as they are now. Line ends don't count. */
+/** The blob id that git would give each of these files as it is on disk. Line ends don't count. */
 function blobsIn(/** @type {string} */ root, /** @type {readonly string[]} */ paths) {
   const there = paths.filter((path) =>
     lstatSync(join(root, path), { throwIfNoEntry: false })?.isFile(),

@@ -1,12 +1,13 @@
 // @ts-check
+// What git remembers of the places that a checkout has fetched from. The updater reads refs and their reflogs to learn
+// which versions a source has offered before, which reveals a force push, and whether a remote is only somebody's copy
+// of the kata.
 import { createHash } from 'node:crypto';
 import { commitNamed, gitKnows, linesOf } from '../base/git.js';
 
-// What git remembers of the places that a checkout has fetched from.
-
 /** @typedef {readonly [source: string, branch: string]} Source A remote, an address or a packed kata, and a branch there */
 
-/** Undefined if git has no remote of that name. */
+/** The URL of a remote. Undefined if git has no remote of that name. */
 export function addressOf(/** @type {string} */ root, /** @type {string} */ remote) {
   return gitKnows(root, 'config', '--get', `remote.${remote}.url`);
 }
@@ -18,12 +19,15 @@ export function refOf(/** @type {string} */ root, /** @type {Source} */ [source,
   return `refs/kata/sources/${digest.slice(0, 12)}`;
 }
 
-/** git's own ref for it, if it's a remote. */
+/** git's remote-tracking ref for a source. It only exists if the source is a remote. */
 export function trackingRef(/** @type {Source} */ [source, branch]) {
   return `refs/remotes/${source}/${branch.replace('refs/heads/', '')}`;
 }
 
-/** The versions that a source has offered so far. None if it's the attendee's, whose work is in them. */
+/**
+ * The commits that a source has offered so far. A source that the attendee pushes to gives none, because its commits
+ * have their own work.
+ */
 export function tipsOf(/** @type {string} */ root, /** @type {Source} */ from) {
   if (wasPushedTo(root, from[0])) return [];
   return [refOf(root, from), trackingRef(from)].flatMap((ref) => {

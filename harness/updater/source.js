@@ -1,4 +1,7 @@
 // @ts-check
+// Chooses where a checkout gets new versions from, and fetches the newest one. A source is a git remote, a URL or a
+// path of a repository, or a "packed kata": a tarball from `npm pack`, which has the history as a git bundle. A source
+// that somebody names on the command line is remembered in git's config.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../base/user-error.js';
@@ -41,12 +44,15 @@ export function sourceOf(/** @type {string} */ root) {
   return remembered === undefined ? undefined : [remembered, 'HEAD'];
 }
 
-/** The next update comes from here, too, unless a remote has the kata. */
+/** Remembers a source for later updates. A remote that has the kata still comes first: see `sourceOf`. */
 export function rememberSource(/** @type {string} */ root, /** @type {string} */ source) {
   git(root, ['config', SETTING, source]);
 }
 
-/** The source that's named next comes before this remote. That ends if the remote gets another address. */
+/**
+ * Marks a remote as unusable, so that the next source that somebody names takes its place. The mark ends if the remote
+ * gets another address.
+ */
 export function passOver(/** @type {string} */ root, /** @type {string} */ remote) {
   const address = addressOf(root, remote);
   if (address === undefined) return;
@@ -93,7 +99,7 @@ export function fetchNewest(root, from, scratch) {
     throw new UserError(`What ${source} has isn't a version of this kata.`, NAME_IT);
   }
   if (addressOf(root, source)) askGit(root, ['config', '--unset', INSTEAD_OF]);
-  // This morning's USB stick takes nothing back.
+  // A packed kata that's older than an earlier one, as on this morning's USB stick, withdraws no version.
   const isOlder = isPacked(source) && tips.some((tip) => isAncestor(root, commit, tip));
   return { commit, tips: isOlder ? [] : tips, ...(isCopy(root, source) && { copy: source }) };
 }
@@ -109,7 +115,7 @@ export function isKata(/** @type {string} */ root, /** @type {string} */ commit)
   return Boolean(gitKnows(root, 'ls-tree', commit, 'harness/cli/launch.js'));
 }
 
-/** No ref leads to what was fetched any more. */
+/** Deletes the updater's refs to the fetched commit, so that a hand-out keeps no path to the solutions. */
 export function forgetFetched(/** @type {string} */ root) {
   const input = git(root, [
     'for-each-ref',
@@ -121,7 +127,9 @@ export function forgetFetched(/** @type {string} */ root) {
   git(root, ['update-ref', '--stdin'], { input: `${input}\n` });
 }
 
-/** For a branch that was renamed or deleted. A server's HEAD may still name the old one. */
+/**
+ * Guesses a source's main branch, if the usual one was renamed or deleted. A server's HEAD may still name the old one.
+ */
 function mainBranchOf(/** @type {string} */ root, /** @type {string} */ address) {
   const listed = linesOf(gitKnows(root, 'ls-remote', '--', address, 'HEAD', 'refs/heads/*'));
   const names = listed.map((line) => line.replace(/^\w+\s/, ''));
@@ -131,14 +139,14 @@ function mainBranchOf(/** @type {string} */ root, /** @type {string} */ address)
   return usual ?? (names.length === 1 ? String(names[0]) : 'HEAD');
 }
 
-/** The bundle of a packed kata. npm knows how to get it, also through a proxy. */
+/** Unpacks a packed kata, and returns the path of its git bundle. npm does the download, also through a proxy. */
 function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder) {
   if (!source.includes('://') && !existsSync(source))
     throw new UserError(`The packed kata isn't there: ${source}`, NAME_IT);
   const dependencies = { kata: source.includes('://') ? source : `file:${source}` };
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
   remove(join(folder, 'node_modules'));
-  // npm 12 fetches no address unless it's allowed to. root is only the one in this package.json.
+  // npm 12 fetches no URL unless it's allowed to. `root` only allows the one in this package.json.
   const options = ['--no-package-lock', '--ignore-scripts', '--allow-remote=root'];
   npm(
     folder,
@@ -154,6 +162,7 @@ function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder
 /** The newest version that was ever fetched. */
 export const NEWEST = 'refs/kata/newest';
 export const NAME_IT = "name the kata's address or its new file, as in npm run update ../kata.tgz";
+/** The keys in git's config for the remembered source, and for the address of the remote that it replaces. */
 const SETTING = 'kata.source';
 const INSTEAD_OF = 'kata.insteadOf';
 const GONE = /not appear to be a git repository|not found|couldn't find remote ref/i;

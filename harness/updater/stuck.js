@@ -1,4 +1,7 @@
 // @ts-check
+// Reads the state of a checkout in which `git pull` may have stopped halfway: in a merge, in a rebase, or with an
+// autostash that didn't apply. That happens when an attendee has edited an exercise whose stub has changed. The updater
+// uses this to find their files as they were before the pull, and to remove conflict markers.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commitNamed, git, gitKnows } from '../base/git.js';
@@ -37,7 +40,7 @@ export function readGitState(/** @type {string} */ root) {
   return { branch, head, pulled: isHalfway ? head : undefined, before, isHalfway };
 }
 
-/** Only `isHalfway`, for commands that don't update. It starts two git processes instead of six. */
+/** The `isHalfway` of `readGitState`, for commands that don't update. It starts two git processes instead of six. */
 export function isPullHalfway(/** @type {string} */ root) {
   const folder = gitFolder(root);
   const notes = ['MERGE_HEAD', ...REBASES.map((name) => `${name}/orig-head`)];
@@ -48,7 +51,7 @@ function hasUnmerged(/** @type {string} */ root) {
   return git(root, ['ls-files', '--unmerged']) !== '';
 }
 
-/** Lets git forget the pull that has stopped. It puts an autostash on its list of stashes. */
+/** Ends a rebase that has stopped, and leaves the files alone. git moves an autostash to its list of stashes. */
 export function forgetPull(/** @type {string} */ root) {
   const folder = gitFolder(root);
   if (REBASES.some((name) => existsSync(join(folder, name)))) git(root, ['rebase', '--quit']);
@@ -62,7 +65,10 @@ export function hasConflict(/** @type {string} */ text) {
   return text.search(CONFLICT) >= 0;
 }
 
-/** A text with only the attendee's side of each conflict. That's the second one, except after a merge. */
+/**
+ * Resolves each conflict in a text to the attendee's side. That's the first side after a merge, and the second after a
+ * rebase or a stash, which the label of the last marker tells apart.
+ */
 export function ownSide(/** @type {string} */ text) {
   return text.replaceAll(CONFLICT, (_, first, second, label) =>
     /^Stashed changes|\(/.test(label) ? second : first,

@@ -1,4 +1,7 @@
 // @ts-check
+// `npm run update`. It fetches the newest version (source.js), decides what becomes of each file (plan.js), carries
+// that plan out through a journal that survives a crash (journal.js), and then says what has changed. It takes the
+// place of `git pull`, which would merge our changes into the exercises that people have edited.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UserError, reportError } from '../base/user-error.js';
@@ -64,8 +67,8 @@ export function bring(/** @type {string} */ root, /** @type {string | undefined}
 }
 
 /**
- * Whether a remote has another history, as from a template, and so won't have the next version either. A hand-out has
- * one, too, but that's where its instructor publishes.
+ * Whether a remote shares no history with the new version, like a repository made from a template, and so won't have
+ * the next version either. A hand-out shares none, too, but doesn't count, because its instructor publishes there.
  */
 function isForeign(
   /** @type {string} */ root,
@@ -77,7 +80,12 @@ function isForeign(
   return !linesOf(git(root, ['log', '--max-parents=0', '--format=%s', tip])).includes(HAND_OUT);
 }
 
-/** The usual source knows what it has offered before, also if somebody types its address. @returns {Source} */
+/**
+ * The source for a name that somebody typed. If that's the usual source's name or address, this returns the usual
+ * source, for which git knows the earlier versions.
+ *
+ * @returns {Source}
+ */
 function sourceNamed(
   /** @type {string} */ root,
   /** @type {string} */ named,
@@ -87,7 +95,12 @@ function sourceNamed(
   return usual && [usual[0], address].includes(named) ? usual : [named, 'HEAD'];
 }
 
-/** Without a network, a pull that has stopped can still be healed. @returns {import('./source.js').Fetched} */
+/**
+ * Fetches the version to update to. If that fails after a pull has stopped halfway, it takes the pulled commit, so that
+ * the checkout can be healed without a network.
+ *
+ * @returns {import('./source.js').Fetched}
+ */
 function newestFor(
   /** @type {string} */ root,
   /** @type {Source | undefined} */ from,
@@ -97,7 +110,7 @@ function newestFor(
   try {
     if (from === undefined) throw new UserError(NO_SOURCE, NAME_IT);
     const fetched = fetchNewest(root, from, scratch);
-    // This morning's USB stick is older than this afternoon's pull.
+    // The source may be older than what git has pulled, like a USB stick from this morning. Then the pull wins.
     const isOlder = pulled && pulled !== fetched.commit && isAncestor(root, fetched.commit, pulled);
     return isOlder ? { commit: pulled, tips: [] } : fetched;
   } catch (error) {
@@ -107,7 +120,10 @@ function newestFor(
   }
 }
 
-/** For launch.js, before any command. What that command prints may be read by a program. */
+/**
+ * Finishes an interrupted update, and returns whether that worked. launch.js calls this before any command. It prints
+ * to stderr, because a program may read that command's output.
+ */
 export function resume(/** @type {string} */ root) {
   try {
     process.stderr.write('An update has stopped halfway, so this finishes it first.\n');

@@ -34,7 +34,7 @@ function textOf(/** @type {string} */ file) {
   return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
 
-/** Its group is the commit before the update. */
+/** An update's line in the reflog. The group captures the commit before the update. */
 const UPDATE_IN_REFLOG = /^(\w+) .*\tnpm run update$/gm;
-/** Has the version for which the notice was last given. */
+/** The file with the version for which the notice was last given. */
 const NOTICED = '.kata/noticed-version';

@@ -1,5 +1,6 @@
 // @ts-check
-// Node's own rmSync, cpSync and ftruncateSync fail on Windows, each in its own way.
+// File operations that work the same on Linux, macOS and Windows. The harness uses these instead of Node's own rmSync,
+// cpSync and ftruncateSync, which fail on Windows, each in its own way.
 import {
   closeSync,
   copyFileSync,

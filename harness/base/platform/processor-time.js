@@ -1,3 +1,5 @@
+// Asks the operating system how much CPU time another process has used: through /proc on Linux, PowerShell on Windows,
+// and ps elsewhere. Unlike the time on the clock, that tells a process that hangs from one on a busy machine.
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -27,12 +29,13 @@ function fromProc(/** @type {number} */ root) {
   return family.length === 0 ? NaN : family.reduce((sum, { ms }) => sum + ms, 0);
 }
 
-/** Empty if the process has ended meanwhile. */
+/** A list with the parent and the CPU time of a process, from /proc. It's empty if the process has ended meanwhile. */
 function statOf(/** @type {number} */ pid) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     // The program's name stands in parentheses, and may contain any character.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    // These fields are utime and stime: see proc(5).
     const ticks = Number(fields[11]) + Number(fields[12]);
     return [{ pid, parent: Number(fields[1]), ms: ticks * TICK_MS }];
   } catch {
@@ -62,5 +65,5 @@ function outputOf(/** @type {string} */ program, /** @type {string[]} */ ...args
 
 /** The unit of times in /proc. */
 const TICK_MS = 10;
-/** The caller stands still while it waits for ps or PowerShell. */
+/** The time limit for ps and PowerShell, because the caller is blocked while it waits for them. */
 const ANSWER_MS = 5_000;

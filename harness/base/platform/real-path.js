@@ -2,11 +2,11 @@
 import { realpathSync } from 'node:fs';
 
 /**
- * The one spelling of a path: without links, such as /tmp on a Mac, and with the system's own slashes and capitals.
- * If nothing is there, it's the path as given.
+ * The canonical spelling of a path: without symbolic links (such as /tmp on a Mac), and with the system's own slashes
+ * and capitals. If no file is there, the path is returned as given.
  */
 export function realPath(/** @type {string} */ path) {
-  // The second only resolves links. It's for drives on which the system has no answer.
+  // The native version fails on some drives. The fallback works there, but only resolves links.
   for (const resolve of [realpathSync.native, realpathSync]) {
     try {
       return resolve(path);
