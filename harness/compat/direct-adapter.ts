@@ -1,3 +1,5 @@
+// Lets `npm run live` serve exercises whose `door` has the shape of version 0.1.0 (release 35043ce). Such a door turns
+// a get or a put directly into a message to the exercise's server, and reads the answer from the server's reply.
 import type { Socket } from 'node:net';
 import type { DirectProtocol, DoorAnswer } from '../engine/contracts/live.ts';
 import type { ProcessId } from '../engine/simulator/process.ts';
@@ -5,7 +7,7 @@ import { urlOf } from '../workspace/system/localhost.ts';
 import { GrpcError } from '../apps/etcd/grpc-error.ts';
 import { type KeyValueService, NotLeader } from '../apps/live/gateway/gateway.ts';
 
-/** For a `door` in the shape of release 35043ce: the exercise's own server answers curl, and there's no etcd. */
+/** Answers the HTTP gateway's gets and puts through an old `door`. Only curl works with it, not etcd's clients. */
 export class DirectAdapter implements KeyValueService {
   #gateways: Readonly<Record<ProcessId, number>> = {};
   readonly #protocol: DirectProtocol;
@@ -13,7 +15,7 @@ export class DirectAdapter implements KeyValueService {
   readonly #waiting = new Map<number, (answer: DoorAnswer) => void>();
   #nextId: number;
 
-  /** `firstId` keeps the requests of different servers and lives apart. */
+  /** Request ids count up from `firstId`, which keeps them apart between servers, and between restarts of one. */
   constructor(protocol: DirectProtocol, firstId: number, deliver: (message: unknown) => void) {
     [this.#protocol, this.#nextId, this.#deliver] = [protocol, firstId, deliver];
   }
@@ -26,7 +28,7 @@ export class DirectAdapter implements KeyValueService {
     await this.#ask(key, value);
   }
 
-  /** Where each server's gateway is. */
+  /** Takes the port of each server's gateway, so that a client can be redirected to the leader. */
   knows(gateways: Readonly<Record<ProcessId, number>>): void {
     this.#gateways = gateways;
   }
@@ -37,6 +39,7 @@ export class DirectAdapter implements KeyValueService {
     if (answer !== undefined) this.#waiting.get(answer.id)?.(answer);
   }
 
+  /** Refuses a connection from one of etcd's clients. */
   connect(socket: Socket): void {
     socket.destroy();
   }

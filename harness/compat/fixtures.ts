@@ -1,3 +1,5 @@
+// How older releases play a schedule. An exercise wrote a fixture, which has a function for each verb, and `play` calls
+// those row by row. Our exercises use a `Protocol` instead, so this is only kept for people's own.
 import type { ProcessId } from '../engine/simulator/process.ts';
 import { BadSchedule, type Row } from '../engine/scripted/schedule.ts';
 import { playSideBySide, type RowPlayer } from '../engine/scripted/side-by-side.ts';
@@ -38,7 +40,8 @@ export function play(rows: readonly Row[], fixtures: readonly (() => Fixture)[])
     play: (row) => playRow(fixture, row),
     end: () => fixture.end?.(),
   });
-  // A fixture that's passed twice has to stay the same function, because that makes the two twins.
+  // A fixture that's passed twice has to stay the same function. That's how `playSideBySide` knows that the two are
+  // twins, and can say that the attempt got a row right once, but not twice.
   const builders = fixtures.map((build) => () => playerOf(build()));
   playSideBySide(
     rows,

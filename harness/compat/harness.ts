@@ -9,6 +9,9 @@ export const safety = takingLaws(current.safety);
 export const liveness = takingLaws(current.liveness);
 export const exhaustive = takingLaws(current.exhaustive);
 
+/**
+ * Wraps a function that declares a guarantee, so that it also takes the option `laws`, the old name of `invariants`.
+ */
 function takingLaws<Declare extends (...args: never[]) => void>(declare: Declare): Declare {
   return new Proxy(declare, {
     apply: (_, self, [id, promise, options, ...rest]) =>
@@ -21,6 +24,7 @@ function takingLaws<Declare extends (...args: never[]) => void>(declare: Declare
   });
 }
 
+// In older releases, a violation's `invariant` is called `law`.
 Object.defineProperty(Broken.prototype, 'law', {
   configurable: true,
   get(this: Broken) {

@@ -1,3 +1,5 @@
+// Older releases call invariants "laws", and actions "deeds". This class takes a specification in those words, and
+// passes it on to `Invariants`. A law could also be left open as 'in the test file', which then had to state it.
 import {
   type Action,
   type Invariant,

@@ -1,8 +1,8 @@
+// The deprecated exports of `#harness`. Earlier releases had these names, so people's own exercises may import them,
+// although ours don't. Most are aliases of something that was renamed, or that has moved to exercises/shared/.
 import type { ProcessId } from '../engine/simulator/process.ts';
 import type { Row } from '../engine/scripted/schedule.ts';
 import type { Quorum } from '../../exercises/shared/quorum-invariants.ts';
-
-// Released names of `#harness` that our own exercises don't import from there. Other people's may.
 
 export {
   /** @deprecated Use `violates`. */

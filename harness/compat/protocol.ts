@@ -40,7 +40,8 @@ export class Protocol<
     const definition = { ...given, rules: [...rules, ...marked], verbs: isOld ? [] : verbs };
     const { isStrict } = ruleNames;
     super(definition, isOld ? new LenientInterpreter(definition, verbs as Verbs<M, S>) : undefined);
-    // With undeclared verbs, an unknown name in a guarantee's options was no error.
+    // The engine's constructor makes unknown names in a guarantee's options an error. With undeclared verbs they were
+    // none, so that setting is restored.
     if (isOld) ruleNames.isStrict = isStrict;
   }
 }
@@ -51,4 +52,5 @@ export function asRule<R extends (...args: never[]) => unknown>(invariant: R): R
   return invariant;
 }
 
+/** The invariants that were passed to `asRule`. The constructor of `Protocol` adds them to the rules. */
 const markedRules = new WeakSet<object>();

@@ -1,12 +1,18 @@
+// Every published release of the kata. The tests of compatibility check that what people wrote and stored with each of
+// these still works.
+
 export interface Release {
   readonly commit: string;
   /** What its `package.json` says. */
   readonly version: string;
-  /** What only came later: `npm run update`, pages with links, `yourRuns`, `exercises/shared/`, `exercises/outages/`. */
+  /**
+   * The features that this release doesn't have: `npm run update`, pages with links, `yourRuns`, `exercises/shared/` or
+   * `exercises/outages/`.
+   */
   readonly lacks?: readonly ('updater' | 'links' | 'pasted runs' | 'shared/' | 'outages/')[];
 }
 
-/** The oldest first. The tests of what people wrote and stored run for each, and fail for one that has no fixtures. */
+/** The releases, the oldest first. The tests of compatibility fail for a release that has no fixtures. */
 export const RELEASES: readonly Release[] = [
   {
     commit: '35043ce',

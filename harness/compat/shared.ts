@@ -1,2 +1,3 @@
-// Compiled tests get this for each path in exercises/shared/, so it has to take the options of every release.
+// Compiled tests get this module for each import from exercises/shared/. So what it exports has to accept the options
+// of every release.
 export * as shared from '../../exercises/shared/index.ts';

@@ -1,4 +1,6 @@
-// Up to d500612b, a verb was a plain function under its word, which parsed the rest of its row itself.
+// Plays the schedules of exercises that don't declare their verbs. Up to version 0.2.0 (release d500612b), a verb was a
+// plain function, stored under its word, that parsed the rest of its row itself. This file wraps such functions in a
+// `Grammar`, and relaxes the checks of the engine's interpreter that those exercises would fail.
 import { BadSchedule } from '../engine/guarantee/verdict.ts';
 import { LEAP_MS } from '../engine/scripted/leap.ts';
 import type { Line } from './fixtures.ts';
@@ -60,7 +62,7 @@ export class LenientInterpreter<M extends Typed, S, C> extends Interpreter<M, S,
     return super.crashPointsIn(run).filter(({ loss }) => loss !== 'torn-tail');
   }
 
-  /** A verb gets any first word that doesn't look like a server's name as it's drawn, even a role. */
+  /** Passes a row's first word to the verb exactly as it's drawn, even a role, unless it looks like a server's name. */
   protected override parseDrawn(run: Run<M, S, C>, deed: string) {
     const parsed = this.parse(deed);
     const isServer = /^[a-z]+\d+$/.test(this.absentFrom(run, parsed, deed) ?? '');
@@ -73,7 +75,7 @@ export class LenientInterpreter<M extends Typed, S, C> extends Interpreter<M, S,
   }
 }
 
-/** The verb is a row's first or second word, and any cell is allowed. */
+/** A grammar in which the verb is a row's first or second word, and any cell is allowed. */
 function undeclaredGrammar<M extends Typed, S>(own: Verbs<M, S>): Grammar<Run<M, S>> {
   const verbs = { ...commonVerbs<M, S>(), ...own };
   const known = new Map<string, ParsedRow<Run<M, S>>>();

@@ -1,7 +1,11 @@
 import { basename } from 'node:path';
 import type { Plugin } from 'rolldown';
 
-/** Runs the test file before a game or a live run, because it may state one of their laws with `Laws.invariant`. */
+/**
+ * A bundler plugin that imports an exercise's test file before its `figures.ts` or `live.ts`, which older releases use
+ * for the game and for live runs. Their invariants may include one that only the test file states, with
+ * `Laws.invariant`. Returns undefined for any other input.
+ */
 export function withTests(input: string, test: string): Plugin | undefined {
   if (!JUDGES.includes(basename(input))) return undefined;
   const code = `import ${JSON.stringify(test)};\nexport * from ${JSON.stringify(input)};`;

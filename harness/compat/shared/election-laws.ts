@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/election-laws.ts working for people's own exercises.
+
 export * from '../../../exercises/shared/election-invariants.ts';
 export {
   /** @deprecated Use `ElectionAction`. */

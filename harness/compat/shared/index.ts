@@ -1,4 +1,5 @@
-// The releases exported every name of these files.
+// All that older releases export from exercises/shared/. They exported every name of these files, so each of those
+// names has to stay.
 export * from '../../../exercises/shared/client-operations.ts';
 export * from '../../../exercises/shared/client-requests.ts';
 export * from './election-laws.ts';

@@ -1,3 +1,4 @@
+// Keeps the old path exercises/shared/quorum-laws.ts working. Older releases call an invariant a "law".
 import { quorumInvariants } from '../../../exercises/shared/quorum-invariants.ts';
 import { Laws } from '../laws.ts';
 

@@ -1,3 +1,6 @@
+// The base class of the fixtures with which exercises of older releases play Raft schedules. Each schedule is played
+// three times, with the servers rotated through its columns and with its terms shifted, so that an attempt can't pass
+// by luck. Such a repetition is called a "turn" here, which isn't the turn of the glossary.
 import type { Schedule } from '../../engine/scripted/schedule.ts';
 import { type Variant, VARIANTS } from '../../engine/scripted/variants.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';

@@ -1,4 +1,7 @@
-// Only for exercises of older releases. Use exercises/shared/register/protocols.ts.
+// Plays schedules of a replicated register (quorum reads and writes) for exercises of older releases. Other exercises
+// use exercises/shared/register/protocols.ts. The network holds back every message. Each verb delivers those that its
+// row calls for, and fails if the attempt's replies differ from the cells. An operation has two halves: the client
+// fetches the replicas' versions, and then stores a value. The scripted client dora writes the initial values.
 import { violated } from '../../engine/guarantee/verdict.ts';
 import type { Process, ProcessId } from '../../engine/simulator/process.ts';
 import { show } from '../../engine/simulator/show.ts';
@@ -105,7 +108,7 @@ export class Register<P extends Process<never>> implements Fixture {
     },
     reads: (line) => {
       this.#asks(line, 'read');
-      // Once it has its value, the rest of its messages are late.
+      // Once the client has its value, the rest of its messages count as late.
       const isOpen = () => lastOf(this.#world.trace, line.who)?.end === undefined;
       const talks = (id: ProcessId) => isOpen() && this.#tells(line.who, [id]).length > 0;
       while ([...line.answers.keys()].filter(talks).length > 0);
@@ -185,7 +188,7 @@ export class Register<P extends Process<never>> implements Fixture {
     this.#hears(who, replicas);
   }
 
-  /** The second half: these replicas get its other messages. Returns the ones that got any. */
+  /** The second half of an operation: these replicas get the client's other messages. Returns those that got any. */
   #tells(id: ProcessId, replicas: readonly ProcessId[], isIt = any): readonly ProcessId[] {
     if (this.#options.repeats) this.#repeats(id);
     const told = replicas.filter((to) => this.#flow(id, to, isIt));
@@ -233,6 +236,7 @@ export class Register<P extends Process<never>> implements Fixture {
     return first !== undefined;
   }
 
+  /** The oldest held message on a link that isn't in `#past`, and that `isIt` picks. */
   #next(from: ProcessId, to: ProcessId, isIt = any): Message | undefined {
     const held = this.#world.held(from, to) as readonly Message[];
     return held.find((each) => !this.#past.has(each) && isIt(each));
@@ -297,7 +301,7 @@ export class Register<P extends Process<never>> implements Fixture {
     return [...new Set(own.filter((each) => isStore(each.message as Message)).map(({ to }) => to))];
   }
 
-  /** The replicas that have replied to it. */
+  /** The replicas that have replied to a client in its last operation, as words for a sentence. */
   #heard(id: ProcessId): string {
     const replies = this.#during(id, 'deliver').filter(({ process }) => process === id);
     return list([...new Set(replies.map(({ from }) => from))]);
@@ -348,7 +352,7 @@ const VERSIONS = [
   ['98.dora', '99.dora', '100.dora'],
 ].map((names) => names.map(versionOf));
 
-/** With and without repeats, in both directions. The walks try more values. */
+/** The default settings: with and without repeated replies, and in both directions. The walks try more values. */
 export const SETTINGS: readonly RegisterSetting[] = valuesFor('old', 'new', 'newer')
   .filter((_, i) => i < 3 || i === 4)
   .map((values, i) => {

@@ -1,4 +1,7 @@
-// Only for exercises of older releases. Use exercises/shared/register/protocols.ts.
+// Plays the runs that people draw in the game of a replicated register, for exercises of older releases. Other
+// exercises use exercises/shared/register/protocols.ts. The fixture tracks each operation as the rows describe it,
+// delivers the messages that they call for, and compares the program with them. A row that's impossible throws
+// `BadSchedule`, and a verb returns false if the program has taken another valid path, so that the rest doesn't apply.
 import { violated } from '../../engine/guarantee/verdict.ts';
 import { fails, hangs, neverReplied } from '../../engine/scripted/blame.ts';
 import type { ClientOperation } from '../../engine/scripted/client-notes.ts';
@@ -18,7 +21,7 @@ import { isAbove, versionOf } from '../../../exercises/shared/versions.ts';
 export interface RegisterGameOptions<P extends Process<never>> {
   /** Its client `dora` is an `Author`. Messages must take no time, or operations would time out unseen. */
   readonly world: Simulation<P>;
-  /** These two hold until a row says `use …`. */
+  /** The quorum and the key apply until a row says `use …`. */
   readonly quorum: Quorum;
   readonly key?: string;
   /** Whether a read has a second half, like a write. */
@@ -33,11 +36,12 @@ type Message = Copy & { readonly type: string };
 
 /** An operation as it's drawn. The rows decide what can happen next, whatever the program has made of them. */
 interface Drawn extends Request, Quorum {
-  /** Its place in the trace. */
+  /** The length of the trace when the operation began. */
   readonly since: number;
   /** The first R replies. */
   readonly replies: Map<ProcessId, Message | undefined>;
   readonly acks: Set<ProcessId>;
+  /** The time that's left until the operation times out. */
   leftMs: number;
 }
 
@@ -60,6 +64,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
   readonly #said = new Map<string, { readonly of: Drawn; readonly message: Message | undefined }>();
   readonly #arrived = new Set<unknown>();
   #next: Quorum & Pick<Request, 'key'>;
+  /** Whether no row has set the initial values or begun an operation yet. */
   #isFresh = true;
   /** The program has sent values to other replicas than drawn, as the invariants allow. So replicas may have other values. */
   #hasOwnWay = false;
@@ -89,7 +94,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     },
   };
 
-  /** A cell is a value and its version: `x 9.dan`. */
+  /** Plays the row `at first`, in which each cell is a replica's value and its version: `x 9.dan`. */
   #gives(line: Line): void {
     if (!this.#isFresh)
       throw new BadSchedule('at first', 'this row comes once, before all reads and writes');
@@ -113,6 +118,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     this.#options.judge();
   }
 
+  /** Plays the first half of an operation: the client asks the row's replicas, and they reply. */
   #asks(line: Line, request: Request): boolean {
     const { who, answers } = line;
     const world = this.#world;
@@ -158,6 +164,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     return this.#hears(line, inTime(line, 'reply'));
   }
 
+  /** Plays the second half of an operation: the client's value reaches the row's replicas. */
   #sends(line: Line): boolean {
     const { who, answers } = line;
     const drawn = this.#operationOf(who);
@@ -192,6 +199,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     return this.#hears(line, inTime(line, 'ack'));
   }
 
+  /** Plays a read repair: the client sends the value that it read to replicas that replied with an older one. */
   #repairs({ who, answers }: Line): boolean {
     const world = this.#world;
     const drawn = this.#operationOf(who);
@@ -231,7 +239,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     return true;
   }
 
-  /** These answers arrive. Then the operation is where the row says. */
+  /** Delivers these replies or acks to the client, and then checks the row's prediction, if it has one. */
   #hears({ who, what }: Line, answers: Line['answers']): boolean {
     const drawn = this.#operationOf(who);
     const since = this.#world.trace.length;
@@ -248,7 +256,10 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     return !what.startsWith(ARROW) || this.#check(who, what.slice(ARROW.length));
   }
 
-  /** Some right answers talk to the same replicas once more before they respond. */
+  /**
+   * Delivers a client's extra requests, because some correct solutions talk to the same replicas again before they
+   * respond.
+   */
   #finishes(id: ProcessId, since: number): void {
     const isOpen = () => lastOf(this.#world.trace, id)?.end === undefined;
     for (const to of Array.from({ length: MAX_ROUNDS }, () => this.#partners(id)).flat()) {
@@ -259,6 +270,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     }
   }
 
+  /** Checks the prediction after a row's arrow: `waits`, `gave up`, `done`, or the value that a read returns. */
   #check(id: ProcessId, word: string): boolean {
     const world = this.#world;
     const drawn = this.#operationOf(id);
@@ -328,7 +340,7 @@ export class RegisterGame<P extends Process<never>> implements Fixture {
     return reply() ?? violated(`${replica} never replied to ${client}.`, world.trace);
   }
 
-  /** The network keeps the message, because it may come again. */
+  /** Delivers a copy of a message. The network keeps the original, because a later row may deliver it again. */
   #deliver(from: ProcessId, to: ProcessId, message: Message): void {
     this.#arrived.add(message);
     this.#world.deliverCopy(from, to, (each: unknown) => each === message);

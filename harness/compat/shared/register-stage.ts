@@ -1,1 +1,3 @@
+// Keeps the old path exercises/shared/register-stage.ts working for people's own exercises.
+
 export * from './register-fixture.ts';

@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/election/deeds.ts working. Older releases call an action a "deed".
+
 export * from '../../../../exercises/shared/election/actions.ts';
 export {
   /** @deprecated Use `ServerAction`. */

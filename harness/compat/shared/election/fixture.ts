@@ -1,3 +1,5 @@
+// The base class with which exercises of older releases play schedules of Raft elections. A subclass adds a verb for
+// each kind of row, built from the protected methods here. Our own exercises use a `Protocol` instead.
 import { arrives } from '../../../engine/scripted/exchange.ts';
 import type { Schedule } from '../../../engine/scripted/schedule.ts';
 import type { Invariants } from '../../../engine/scripted/invariants.ts';
@@ -25,12 +27,15 @@ import { expectElectionTimer, sentByServer } from '../../../../exercises/shared/
 
 type Past = Elections<ServerAction>;
 
+/** What an exercise tells `ElectionFixture` about its cluster and its checks. */
 export interface ElectionStaging<Monitor extends ElectionMonitor> {
   /** Its servers add `POSTPONED_MS` to their election timers. */
   readonly election: Election<Monitor>;
+  /** Makes the function that checks the invariants on this trace, as far as it has got. */
   readonly judgeOf: (
     trace: Simulation['trace'],
   ) => ReturnType<Invariants<ServerAction, Past, never>['following']>;
+  /** The obligations that each server's monitor checks. */
   readonly duties: readonly ElectionObligation[];
   readonly latencyMs: number;
   /** Stub peers outside the cluster. */
@@ -41,9 +46,9 @@ export interface ElectionStaging<Monitor extends ElectionMonitor> {
 }
 
 /**
- * Servers on a network that holds everything back until a row lets it arrive. The invariants and a monitor for each server
- * judge all that happens, and they do the blaming. If a cell is still wrong, the sentence only gives the facts, because
- * a player may have drawn it.
+ * Servers on a network that holds back each message until a row lets it arrive. The invariants and a monitor for each
+ * server judge all that happens, and they say who is at fault. If a cell is wrong although they find nothing, the
+ * failure only states the facts, because a player of the game may have drawn that cell.
  */
 export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends RaftFixture<Past> {
   protected readonly world: Simulation;
@@ -81,12 +86,13 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
     };
   }
 
+  /** Also reads a long log that's written as its length and its term, such as `20 × 1`. */
   protected override termsIn(cell?: string): readonly number[] {
     const [, length, term] = /^(\d+) × (\d+)$/.exec(cell ?? '') ?? [];
     return super.termsIn(term ? Array<string>(Number(length)).fill(term).join(' ') : cell);
   }
 
-  /** What's known about a server. */
+  /** The monitor that has followed a server's state. */
   protected server(id: ProcessId): Monitor {
     return this.#monitors.get(id) as Monitor;
   }
@@ -97,6 +103,7 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
     return this.manner.isBackwards ? cells.toReversed() : cells;
   }
 
+  /** Fails unless the server has an election timer running. */
   protected checkWaits(id: ProcessId): void {
     expectElectionTimer(this.world, id);
   }
@@ -107,7 +114,7 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
     this.after(this.latencyMs);
   }
 
-  /** The last such message on a link arrives, if there is one. Returns the answer. */
+  /** Delivers the last message on a link that fits `pattern`, if there is one. Returns the receiver's answer. */
   protected arrives(
     from: ProcessId,
     to: ProcessId,
@@ -118,7 +125,10 @@ export abstract class ElectionFixture<Monitor extends ElectionMonitor> extends R
     return sent?.findLast((each) => each.to === from)?.message as ElectionMessage | undefined;
   }
 
-  /** All answers of a type that a server was ever sent arrive, old ones again. Or each arrives twice, and never again. */
+  /**
+   * Delivers all messages of a type that were ever sent to a server, including those that it got before. With `twice`,
+   * each arrives twice and then leaves the network.
+   */
   protected hearsAll(id: ProcessId, type: string, how?: 'twice'): void {
     for (const from of this.others(id)) {
       for (const message of this.world.held(from, id)) {

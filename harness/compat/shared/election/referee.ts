@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/election/referee.ts working. Older releases call a monitor a "referee".
+
 export * from '../../../../exercises/shared/election/monitor.ts';
 export {
   /** @deprecated Use `ELECTION_OBLIGATIONS`. */

@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/election/stage.ts working. Older releases call a fixture a "stage".
+
 export * from './fixture.ts';
 export {
   /** @deprecated Use `ElectionFixture`. */

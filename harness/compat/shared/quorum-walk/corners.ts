@@ -1,10 +1,11 @@
+// Corner cases for quorum reads and writes that random walks seldom reach. Each function returns a short list of moves
+// for three replicas, which the deprecated `strandValues` in walk.ts plays for exercises of older releases. A version
+// is a counter and the name of its writer. An operation has two halves: it fetches versions, and then stores a value.
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { LARGE } from '../../../engine/scripted/variants.ts';
 import type { Version } from '../../../../exercises/shared/versions.ts';
 import type { Stored, Task } from '../../../../exercises/shared/quorum-walk/moves.ts';
 import type { Move } from './play.ts';
-
-// Short stories that random walks seldom tell. All of them have three replicas.
 
 /** Writers whose names only differ in their digits. */
 export const NAMESAKES = ['c1', 'c11', 'c2'] as const;
@@ -25,6 +26,7 @@ export const LOOKALIKES: readonly (readonly [Version, Version])[] = [
 /** Writers whose order changes if it ignores capitals, as a dictionary does. */
 export const CAPITALS = ['Alice', 'Bob', 'alice'] as const;
 
+/** Pairs of an older and a newer version whose writers are in the wrong order if capitals are ignored. */
 export const CAPITALIZED: readonly (readonly [Version, Version])[] = [
   [version(1, 'Bob'), version(1, 'alice')],
   [version(10, 'Alice'), version(10, 'alice')],
@@ -127,6 +129,7 @@ function version(counter: number, writer: ProcessId): Version {
   return { counter, writer };
 }
 
+/** The moves of an operation that runs to its end. The replicas in `first` are the first to answer its fetch. */
 function succeeds<T extends Task>(
   task: T,
   value: Stored,
@@ -138,6 +141,7 @@ function succeeds<T extends Task>(
   ];
 }
 
+/** The moves that deliver the client's requests of this type to these replicas, and their replies to the client. */
 function reach<T extends Task>(
   type: 'fetch' | 'store',
   ids: readonly ProcessId[],
@@ -146,6 +150,7 @@ function reach<T extends Task>(
   return ids.map((to) => ({ does: 'reach', to, type, isHeard: true, onlyFirst }));
 }
 
+/** The moves with which another client stores a value at these replicas, `ahead` of the highest counter so far. */
 function rival<T extends Task>(
   { key }: T,
   ids: readonly ProcessId[],

@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/quorum-walk/ledger.ts working, with the names that it had.
+
 export * from '../../../../exercises/shared/quorum-walk/observations.ts';
 export {
   /** @deprecated Use `TracedMessage`. */

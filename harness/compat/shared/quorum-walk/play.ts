@@ -1,3 +1,5 @@
+// Plays a quorum walk (a list of moves that test a client's quorum reads and writes) in the format of release 811bf451.
+// It translates that release's options and moves for the `Walker` in exercises/shared/.
 import type { Move as CurrentMove, Task } from '../../../../exercises/shared/quorum-walk/moves.ts';
 import {
   LATENCY_MS,
@@ -17,7 +19,7 @@ export interface Stage<P extends Process<never>, T extends Task> extends Omit<
   readonly timesOut: boolean;
 }
 
-/** The moves of 811bf451. */
+/** The moves of release 811bf451: those of `Walker` with slightly different fields, and two more. */
 export type Move<T extends Task> =
   | Exclude<CurrentMove<T>, { does: 'give' | 'reach' }>
   | (Extract<CurrentMove<Task>, { does: 'give' }> & { readonly atLeast?: number })
@@ -31,6 +33,7 @@ function withNetwork<Options extends { readonly timesOut: boolean }>(options: Op
   return { ...options, network: options.timesOut ? 'lossy' : 'mild' } as const;
 }
 
+/** Plays the moves in a fresh simulation. @throws Broken if the attempt fails */
 export function play<P extends Process<never>, T extends Task>(
   stage: Stage<P, T>,
   moves: readonly Move<T>[],

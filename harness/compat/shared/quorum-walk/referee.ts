@@ -1,3 +1,4 @@
+// Keeps the old path exercises/shared/quorum-walk/referee.ts working, with the old names of `Monitor` and its members.
 import { Monitor } from '../../../../exercises/shared/quorum-walk/monitor.ts';
 
 export * from '../../../../exercises/shared/quorum-walk/monitor.ts';

@@ -1,8 +1,11 @@
+// Builds test scenarios in which a value is "stranded": a write has reached one replica, but no quorum. Other things
+// happen in between (the interludes), and the client must still handle that value correctly afterwards. The deprecated
+// `strandValues` in walk.ts plays these scenarios for exercises of older releases.
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { Task } from '../../../../exercises/shared/quorum-walk/moves.ts';
 import type { Move } from './play.ts';
 
-/** What can happen while a value is stranded: r1 has it, but a quorum doesn't. None of this changes that. */
+/** What can happen while r1 has a value that no quorum has. After each of these, the value is still stranded. */
 export const INTERLUDES = [
   'a read finds it, and times out',
   'a write finds it, and times out',
@@ -17,7 +20,7 @@ export type Interlude =
   | 'a write to another key times out'
   | { readonly quietMs: number };
 
-/** The operations of a story. R and W have to be a majority. */
+/** Makes a read or a write for a scenario, optionally of another key. R and W have to be a majority. */
 export type TaskOf<T extends Task> = (op: Task['op'], otherKey?: number) => T;
 
 /**
@@ -33,6 +36,7 @@ export function stranded<T extends Task>(
 ): Move<T>[] {
   const { key, quorum } = taskOf('read');
   const { replicas, R, W } = quorum;
+  // A read quorum that includes r1, one that doesn't, and too few replicas for a write quorum.
   const [finding, missing, few] = [
     replicas.slice(0, R),
     replicas.slice(-R),

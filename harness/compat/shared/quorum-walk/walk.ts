@@ -1,3 +1,6 @@
+// Keeps the old path exercises/shared/quorum-walk/walk.ts working. A quorum walk is a generated run that tests a
+// client's quorum reads and writes. These functions wrap those of exercises/shared/quorum-walk/walker.ts, so that they
+// also take the options of release 811bf451.
 import { movesOf, type Task } from '../../../../exercises/shared/quorum-walk/moves.ts';
 import {
   checkWalk,
@@ -27,14 +30,17 @@ import { type Interlude, INTERLUDES, stranded, type TaskOf } from './stranded.ts
 const CLUSTER_OPTIONS = ['network', 'replicas', 'Replica', 'Client', 'messages'] as const;
 type ClusterOption = (typeof CLUSTER_OPTIONS)[number];
 
-/** A walk has either `world` and `timesOut`, or all `CLUSTER_OPTIONS`. People couldn't extend a union of the two. */
+/**
+ * The options of a walk: either `world` and `timesOut`, or all `CLUSTER_OPTIONS`. This isn't a union of the two,
+ * because people's interfaces couldn't extend a union.
+ */
 export interface QuorumWalk<P extends Process<never>, T extends Task>
   extends
     Omit<CurrentWalk<P, T>, ClusterOption>,
     Partial<Pick<CurrentWalk<P, T>, ClusterOption>>,
     Partial<Pick<Stage<P, T>, 'world' | 'timesOut'>> {}
 
-/** Like the one in walker.ts, but it also takes the `world` and `timesOut` of 811bf451. */
+/** Plays random walks like `walkQuorums` in walker.ts, but also takes the `world` and `timesOut` of 811bf451. */
 export function walkQuorums<P extends Process<never>, T extends Task>(
   walks: number,
   setUp: (draw: Draw, nth: number) => QuorumWalk<P, T>,
@@ -52,7 +58,7 @@ export function walkQuorums<P extends Process<never>, T extends Task>(
   });
 }
 
-/** Like the one in walker.ts, for a set-up that has this file's type. */
+/** Calls `walkLong` in walker.ts with a set-up that has this file's `QuorumWalk` type. */
 export function walkLong<P extends Process<never>, T extends Task>(
   setUp: (operations: number) => QuorumWalk<P, T>,
 ): void {

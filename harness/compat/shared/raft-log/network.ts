@@ -1,3 +1,5 @@
+// Keeps the old path exercises/shared/raft-log/network.ts working. With `RaftNetwork`, the scripts of older releases
+// deliver or lose each message between Raft servers by hand.
 import { flow } from '../../../engine/scripted/exchange.ts';
 import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
 import type { Simulation } from '../../../engine/simulator/simulation.ts';
@@ -31,7 +33,7 @@ export abstract class RaftNetwork<P extends Process<never>, Message> {
     return (this.world.held(from, to) as readonly Message[]).filter(which);
   }
 
-  /** Some of them arrive in this order, each so many times. */
+  /** Delivers these held messages in the given order, each of them `times` times. */
   deliver(from: ProcessId, to: ProcessId, messages: readonly Message[], times = 1): void {
     for (const message of messages) {
       const isIt = (each: Message) => each === message;
@@ -44,7 +46,7 @@ export abstract class RaftNetwork<P extends Process<never>, Message> {
     while (this.world.holds(from, to, which)) this.world.lose(from, to, which);
   }
 
-  /** A server and some others talk until no such message is left between them. */
+  /** Delivers messages back and forth between a server and some others, until none that `which` picks is left. */
   exchange(id: ProcessId, others: readonly ProcessId[], which?: Which<Message>): void {
     const { world } = this;
     const talks = () =>
@@ -57,7 +59,7 @@ export abstract class RaftNetwork<P extends Process<never>, Message> {
     }
   }
 
-  /** Time passes. It ends early if a timer that ticks all day would fill the trace. */
+  /** Lets `ms` pass. It stops early if a timer that keeps firing would fill the trace. */
   rest(ms: number): void {
     const { world } = this;
     const [untilMs, most] = [world.nowMs + ms, world.trace.length + MAX_EVENTS_AT_REST];
