@@ -1,3 +1,5 @@
+// Loads an exercise's opening (the main property at the top of its test file) as if somebody had copied it into a file
+// of their own, without the grader below it. That shows what the opening finds by itself.
 import { readFileSync } from 'node:fs';
 import { type CompiledTests, testsOf } from '../../attempt/load.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
@@ -10,7 +12,10 @@ export function hasOpening({ test }: Exercise): boolean {
   return copiedOpening(readFileSync(test, 'utf8')) !== undefined;
 }
 
-/** Copies an exercise's opening as its comment says. Returns the function that gives the copy's guarantee for an answer. */
+/**
+ * Bundles a copy of an exercise's opening, with the guarantee in its last comment switched on. Returns a function that
+ * takes the code of an answer, and gives that guarantee for it.
+ */
 export async function copyOpening(
   exercise: Exercise,
   loaderOf = (tests: CompiledTests) => testsOf(tests, evaluate),

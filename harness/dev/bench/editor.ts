@@ -1,4 +1,4 @@
-// Measures how long the browser's editor takes to underline a type error, by the clock on the wall.
+// `npm run bench editor`: measures how long the browser's editor takes to underline a type error, in wall-clock time.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildPageOf } from '../../apps/playground/playground-build.ts';

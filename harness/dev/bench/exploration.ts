@@ -4,7 +4,10 @@ import { type Covered, explore } from '../../engine/model-checker/explore.ts';
 import { type Bench, row } from './bench.ts';
 import { cpuNs } from './cpu-time.ts';
 
-/** Exploration: single-decree Paxos as in Stateright's example, and two-phase commit as in TLA+. */
+/**
+ * Measures the model checker's speed and memory on two well-known models: single-decree Paxos as in Stateright's
+ * example, and two-phase commit as in TLA+.
+ */
 export const exploration: Bench = (print, effort) => {
   print(TITLE);
   print('');

@@ -1,3 +1,4 @@
+// Generates long histories of reads and writes, as input for measuring and testing the linearizability checker.
 import type { Operation } from '../../engine/linearizability/history.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 
@@ -47,6 +48,7 @@ interface Request {
   value: unknown;
 }
 
+/** Draws the clients, keys and times of all requests. Their values are filled in later. */
 function requestsOf({
   operations,
   keys,

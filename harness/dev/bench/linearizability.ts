@@ -5,7 +5,7 @@ import { type Bench, NODE, row } from './bench.ts';
 import { cpuNs } from './cpu-time.ts';
 import { registerHistory, type HistoryShape } from './histories.ts';
 
-/** The time that it takes to judge histories of registers. */
+/** Measures how long the linearizability checker takes for histories of registers, with and without a stale read. */
 export const linearizability: Bench = (print, effort) => {
   const { operations, rounds } = EFFORTS[effort];
   const cases = [
@@ -18,7 +18,7 @@ export const linearizability: Bench = (print, effort) => {
     caseOf({ operations: operations / 10, keys: 10 }),
     caseOf({ operations: operations / 10, keys: 1 }),
   ];
-  // In turns, so that a busy machine slows down all of them.
+  // The cases take turns, so that a busy machine slows them all down alike.
   for (let round = 0; round < rounds; round++) cases.forEach(measure);
 
   print(TITLE);

@@ -1,8 +1,10 @@
+// Measures the speed of the library's `fuzz` on the transactional outbox from its documentation. A shop stores each
+// order and resends it until billing confirms it, and billing must charge each order only once.
 import fc from 'fast-check';
 import { fuzz, Process, type System } from '../../library/index.ts';
 import { type Bench, NODE, row } from './bench.ts';
 
-/** The speed of the library: the outbox of its page, with timers and with `await`. */
+/** Prints the CPU time for two versions of the shop: one retries with timers, and the other with `await`. */
 export const outbox: Bench = async (print, effort) => {
   const runs = effort === 'full' ? 1_000 : 10;
   print(

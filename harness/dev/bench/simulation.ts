@@ -26,8 +26,8 @@ interface Effort {
 }
 
 /**
- * Measures both in turns, in short slices. So if the machine is busy, it slows down both. We take medians, because
- * some slices include compilation or garbage collection.
+ * Measures the simulation and the bare loop in turns, in short slices, so that a busy machine slows down both. We take
+ * medians, because some slices include compilation or garbage collection. Returns the cells of a row.
  */
 function measure(processes: number, effort: Effort): readonly string[] {
   const slices = Array.from({ length: effort.runs + 1 }, () => measureRun(processes, effort));

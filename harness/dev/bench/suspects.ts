@@ -1,3 +1,6 @@
+// `npm run bench suspects`: measures how often a failure's screen leads people to the faulty line. Beside a
+// counterexample, the screen shows "suspects", which are the calls of the attempt that probably caused it. For a known
+// mistake we know the faulty lines, so we can check whether they're on the screen.
 import { type Attempt, testsOf, withoutTypes } from '../../attempt/load.ts';
 import { withProbes } from '../../attempt/probes.ts';
 import { probed } from '../../attempt/record.ts';
@@ -14,9 +17,9 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 
 /**
- * What the red screen of `npm start` has for each known mistake, in the guarantee that has to catch it: how many of the
- * run's events, and whether it shows a changed line or only names its function. If a mistake only removes or moves lines
- * of a function, every line that ran in that function has to be shown.
+ * Prints, for each exercise, how the red screen of `npm start` does on the known mistakes, each in the guarantee that
+ * has to catch it: how many of the run's events fit, and whether it shows a changed line or only names its function. If
+ * a mistake only removes or moves lines of a function, every line that ran in that function has to be shown.
  */
 export async function suspects(
   print: (line: string) => void,
@@ -38,7 +41,11 @@ export async function suspects(
 }
 
 /** What a window of 100 by 30 leaves for a failure, beside the title, the counts and the keys. */
-const ROOM = { columns: 100, rows: 27 };
+const WINDOW = { columns: 100, rows: 27 };
+/**
+ * How people get to see the fault: its line is on the screen, its function is named there, it only shows when they step
+ * through the run, or it never shows.
+ */
 const KINDS = ['at once', 'by name', 'by stepping', 'not at all'] as const;
 
 interface Shown {
@@ -56,12 +63,12 @@ function summary(name: string, all: readonly Shown[]): string {
   return `${name}: ${counts.join(', ')}\n  ${cut.length} of ${all.length} runs are cut${median}`;
 }
 
-/** The window for a known mistake. */
+/** The screen for a known mistake, and how well it shows the fault. */
 export async function shownOf(exercise: Exercise, mistake: TitledMistake): Promise<Shown> {
   const { code, parts, recording } = await recorded(exercise, mistake);
   const { suspects: all = [], steps = [] } = recording ?? {};
-  const screen = fitStory(parts, ROOM, all).join('\n');
-  const { events } = layOut(parts, ROOM, all);
+  const screen = fitStory(parts, WINDOW, all).join('\n');
+  const { events } = layOut(parts, WINDOW, all);
   const shown = { screen, cutTo: events < (parts.run?.events ?? 0) ? events : undefined };
 
   const right = functionsIn(withMistake(exercise, { edit: [] }));

@@ -1,8 +1,9 @@
+// A setup file of vitest.config.ts, which lets editors run an exercise's guarantees as vitest tests.
 import { test } from 'vitest';
 import { registerWith } from '../../engine/guarantee/guarantee.ts';
 import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
 
-/** For editors: every guarantee that nobody collects becomes a vitest test. `npm test` needs no vitest. */
+/** Each guarantee becomes a vitest test, unless the harness itself is collecting it. `npm test` needs no vitest. */
 registerWith((guarantee) => {
   test(`${guarantee.id}`, () => {
     const outcome = judge(guarantee);

@@ -1,7 +1,10 @@
 import type { Plugin } from 'vite';
 import type { Reporter, Vitest } from 'vitest/node';
 
-/** Fails a run with a filter that matches no test. Vitest passes it if that's a `-t`, or if another file matches. */
+/**
+ * A vitest plugin that fails the run if a filter on the command line matches no test, as after a typo. By itself,
+ * vitest passes if a `-t` pattern matches nothing, or if only some of the file filters match.
+ */
 export function refuseIdleFilters(files: readonly string[]): Plugin {
   return {
     name: 'kata:idle-filters',

@@ -1,3 +1,6 @@
+// Makes an exercise's test file run in vitest, which is what an editor's test buttons use. The plugins here load the
+// attempt with the same guards as `npm test`, redirect the import paths of older releases, and rewrite the test file so
+// that editors recognise its guarantees as tests.
 import { existsSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,8 +53,9 @@ export function attempt(): Plugin[] {
     },
     { ...idleAssertions((id) => attempts.has(id)), enforce: 'pre' },
     {
+      // Leads the import paths of older releases to the files that have taken their place.
       name: 'kata:released-paths',
-      // Vite only asks for what it hasn't found.
+      // Without `enforce`, Vite only calls this for imports that it couldn't resolve.
       resolveId(source, importer = '') {
         const id = posix.join(posix.dirname(importer), source);
         const kept = id
@@ -85,13 +89,13 @@ interface TestFile {
   readonly name: string;
 }
 
-/** The exercise that a test file belongs to, or a file in its `checks/`. */
+/** The exercise that a file belongs to, if it's an exercise's test file or lies in its `checks/`. */
 function testIn(id: string): TestFile | undefined {
-  const [folder, name] = JUDGES.exec(id.replace(ROOT, ''))?.slice(1) ?? [];
+  const [folder, name] = TEST_OR_CHECK.exec(id.replace(ROOT, ''))?.slice(1) ?? [];
   return folder === undefined || name === undefined ? undefined : { folder: ROOT + folder, name };
 }
 
-const JUDGES = /^(exercises\/(?:\d\d-|outages\/)([^/]+))\/(?:\2\.test|checks\/.+)\.ts$/;
+const TEST_OR_CHECK = /^(exercises\/(?:\d\d-|outages\/)([^/]+))\/(?:\2\.test|checks\/.+)\.ts$/;
 
 /** With forward slashes, as the bundler names files. */
 function normalizePath(path: string): string {
@@ -100,7 +104,10 @@ function normalizePath(path: string): string {
 
 // ── What is changed in a test file ───────────────────────────────────────────────────────────────
 
-/** `import { A } from './a.ts'` → `const { A } = await …`: if it fails, each guarantee says so. */
+/**
+ * Rewrites the import of the attempt to `const { A } = await …`. If the attempt doesn't load, each guarantee then fails
+ * with the reason, instead of the whole file.
+ */
 function importLazily(text: MagicString, node: Node, file: string): void {
   if (node.type !== 'ImportDeclaration') return;
   const source = (node.source as Node).value as string;
@@ -116,13 +123,17 @@ function importLazily(text: MagicString, node: Node, file: string): void {
   );
 }
 
-/** Editors find tests by the names of calls, and know only those that end in `Test`. */
+/**
+ * Renames a call such as `safety(…)` to `safetyTest(…)`. Editors find tests by the names of calls, and only know those
+ * that end in `Test`.
+ */
 function nameForEditors(text: MagicString, node: Node): void {
   const callee = node.type === 'CallExpression' ? (node.callee as Node) : undefined;
   if (callee?.type !== 'Identifier' || !KINDS.includes(callee.name as string)) return;
   text.appendLeft(callee.end, 'Test');
 }
 
+/** The code that defines those names, for the top of a test file. */
 const EDITOR_NAMES = [
   `import { ${KINDS.map((kind) => `${kind} as $${kind}`).join(', ')} } from ${JSON.stringify(HARNESS)};`,
   ...KINDS.map((kind) => `const ${kind}Test = $${kind};`),

@@ -1,3 +1,6 @@
+// The program that runs the tests which attendees write themselves. workspace/runner/own-tests.ts forks it, with an
+// `OwnTask` in the environment. It runs each file in vitest, and sends the parent process the results in the harness's
+// terms. Meanwhile it passes on which test is running (see runner.ts), so that the parent can name one that hangs.
 import { symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -15,8 +18,6 @@ import type { Began, OwnResult, OwnTask } from '../../workspace/runner/own-tests
 import { ROOT } from '../../workspace/system/paths.js';
 import { attempt } from '../editor/vitest-plugin.ts';
 
-// The program that runs people's own tests in vitest.
-
 const task = JSON.parse(process.env['KATA_OWN_TESTS'] as string) as OwnTask;
 /** The compiled harness under a plain name. vitest imports paths as if they were URLs, which fails with a % in them. */
 const link = normalizePath(join(tmpdir(), 'compiled'));
@@ -25,8 +26,9 @@ const compiled = (path: string) => `${link}/${path.replace(/\.ts$/, '.js')}`;
 const stub = normalizePath(task.stub);
 const given = normalizePath(task.test);
 const shared = indexedSharedFiles();
+/** The last lines that each test has printed, by the test's id. */
 const printed = new Map<string | undefined, readonly string[]>();
-/** The output shares a screen with the failure. */
+/** How many printed lines are kept for each test. They have to share a screen with the failure. */
 const MAX_LINES = 8;
 /** For a test or a hook that names no time limit of its own. */
 const TIMEOUT_MS = 10_000;
@@ -52,6 +54,7 @@ const modules: Plugin = {
   load: (id) => (id === stub ? attemptFile(task.attempt) : undefined),
 };
 
+/** A result for each test of a file, after one for each error outside of a test, as in a hook or an import. */
 function resultsOf(file: TestModule): readonly OwnResult[] {
   const outside = [file, ...file.children.allSuites()].flatMap((suite) => {
     const title = suite.type === 'module' ? undefined : suite.name;
@@ -90,7 +93,7 @@ function resultOf(test: TestCase): OwnResult {
   return { ...result, verdict, ...described(errors), ...told };
 }
 
-/** The messages, and the first place in the exercise's folder. */
+/** The messages of these errors as one sentence, and the first place of the stack that's in the exercise's folder. */
 function described(errors: readonly SerializedError[]): Pick<OwnResult, 'sentence' | 'where'> {
   const at = errors[0]?.stacks?.find(({ file }) => file.startsWith(dirname(stub)));
   const file = at?.file === stub ? resolve(task.attempt) : at?.file;
@@ -101,7 +104,7 @@ function described(errors: readonly SerializedError[]): Pick<OwnResult, 'sentenc
 function messageOf({ name, message, cause, actual, expected }: SerializedError): string {
   const marked = markedIn(new Error(message));
   if (marked !== undefined) return marked.join(' at ');
-  // The compiler draws the line, which can't be wrapped.
+  // A compiler's error has a drawing of the faulty line, which can't be wrapped. Only its place is kept.
   const text = stripVTControlCharacters(String(message)).replace(/╭─\[(.*?) \][^]*/, 'at $1');
   if (name !== 'AssertionError' && actual !== expected)
     return `${text}: expected ${expected}, got ${actual}`;

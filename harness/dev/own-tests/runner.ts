@@ -1,3 +1,6 @@
+// The part of running attendees' own tests that lives in vitest's worker thread. program.ts sets this file as vitest's
+// test runner. It turns the guarantees that attendees declare into vitest tests, and attaches the harness's verdicts
+// and stories to each test's `meta`, where program.ts reads them.
 import inspector from 'node:inspector';
 import { join } from 'node:path';
 import { BroadcastChannel } from 'node:worker_threads';
@@ -18,12 +21,17 @@ const { given, hung, only, debugPort, options } = JSON.parse(
 fc.configureGlobal({ seed: options.seed });
 Object.assign(settings, { walkSeed: options.seed });
 
-/** vitest reports in batches, so it would never tell of a test that blocks its thread. */
+/**
+ * Tells program.ts what's running. vitest reports in batches, so it would never report a test that blocks its thread.
+ */
 const channel = new BroadcastChannel('kata:own-tests');
 channel.unref();
 const tell = (began: Began) => channel.postMessage(began);
 
-/** Each guarantee that `npm test` hasn't judged yet becomes a test. One that's declared in a test is a part of that. */
+/**
+ * Each guarantee that `npm test` hasn't judged yet becomes a test. A guarantee that's declared inside a test is judged
+ * at once, as a part of that test.
+ */
 registerWith((guarantee) => {
   const declaredAt = checkLineIn(new Error('declared').stack) ?? '';
   const current = TestRunner.getCurrentTest();
@@ -45,7 +53,10 @@ function isGiven({ id }: Guarantee, file: string): boolean {
 /** As long as a level of a project may take. */
 const GUARANTEE_TIMEOUT_MS = 90_000;
 
-/** vitest's own runner. It also says what's running, skips what has hung, and tells the story of the harness's errors. */
+/**
+ * Extends vitest's runner: it reports what's running, skips the tests that hung in an earlier try, and gives the
+ * harness's errors their story.
+ */
 export default class Runner extends TestRunner {
   override onCollectStart(file: RunnerTestFile): void {
     tell({ file: file.filepath });
@@ -87,7 +98,7 @@ export default class Runner extends TestRunner {
   }
 }
 
-/** Judges a guarantee, and gives a test the story of its failure. Returns whether there is one. */
+/** Judges a guarantee. If it fails, this attaches the story to the test, and returns true. */
 function explain(test: RunnerTestCase, guarantee: Guarantee): boolean {
   const { verdict, parts, picture } = judge(guarantee, options);
   if (verdict === 'holds') return false;

@@ -1,5 +1,6 @@
 // @ts-check
-// Plain JavaScript, because a fresh clone can be packed before it has its packages.
+// Installs the packages, and then builds the library with library.ts. updater/pack.js runs this. It's plain JavaScript,
+// because a fresh clone can be packed before it has the packages that run TypeScript.
 import { install } from '../../base/packages.js';
 import { reportError } from '../../base/user-error.js';
 import { ROOT } from '../../workspace/system/paths.js';

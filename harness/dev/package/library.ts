@@ -1,3 +1,5 @@
+// Builds the library that other projects install (`fuzz`, `modelCheck` and so on) into `.kata/library/`. That happens
+// for `npm pack`, and when a project installs the kata from git: see updater/pack.js.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -50,7 +52,10 @@ function licencesOf(files: readonly string[]): string {
     .join('\n\n');
 }
 
-/** tsc declares every file that the code imports. We keep those that the declarations import. */
+/**
+ * Writes the library's type declarations. tsc emits one for every file that the code imports, but only those that
+ * index.d.ts leads to are kept.
+ */
 function writeTypes(): void {
   const all = join(OUT, 'all-types');
   const config = join(OUT, 'tsconfig.json');
@@ -88,6 +93,9 @@ function writeTypes(): void {
   for (const path of [all, config]) remove(path);
 }
 
-/** Two folders below the package's root, as stack.ts is below `harness/`. That's how it knows its own lines in a stack. */
+/**
+ * The output lies two folders below the package's root, just as stack.ts lies two below `harness/`. stack.ts relies on
+ * that to recognise the library's own lines in a stack trace.
+ */
 const OUT = join(STATE_DIR, 'library');
 const IMPORT = /(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g;

@@ -9,7 +9,10 @@ import { read } from './files.ts';
 export interface Affected {
   /** The test files that depend on a change, from the root of the checkout. */
   readonly tests: ReadonlySet<string>;
-  /** The ids of the only exercises that the sweeps have to judge. Undefined if a change concerns them all. */
+  /**
+   * The ids of the exercises that sweeps (tests that go through all exercises) have to judge. Undefined means all of
+   * them.
+   */
   readonly exercises: readonly string[] | undefined;
   /** The changed files whose effect can't be followed to the tests. Any test may depend on those. */
   readonly unplaced: readonly string[];
@@ -35,6 +38,7 @@ export function findAffected(changed: readonly string[], dependents: Dependents)
     reachFrom([file], dependents).some((each) => isTest(each) || exerciseOf(each));
   const isSetting = (file: string) =>
     [file, ...(dependents.get(file) ?? [])].some((each) => SETTINGS.test(each));
+  // The sweeps import asked.ts. If a change reaches a sweep through its code, it may matter for any exercise.
   const concernsAll = tests.some((file) => read(file).includes("'./asked.ts'"));
   return {
     tests: new Set([...tests, ...readers]),
@@ -46,7 +50,7 @@ export function findAffected(changed: readonly string[], dependents: Dependents)
 /** These files, and all that depend on them, directly or through other code. */
 function reachFrom(files: readonly string[], dependents: Dependents): readonly string[] {
   const reached = new Set(files);
-  // A set goes on to what was added meanwhile.
+  // Iterating over a set also visits what's added on the way.
   for (const file of reached)
     if (!isTest(file) && !SETTINGS.test(file))
       for (const user of dependents.get(file) ?? []) reached.add(user);

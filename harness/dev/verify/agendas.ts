@@ -1,3 +1,5 @@
+// Keeps the workshop's agendas in step with the exercises. `npm run verify -- --fix` copies each exercise's title and
+// minutes from its brief into the agendas' tables, and works out the start times and the sums again.
 import {
   addedUp,
   type Agenda,
@@ -12,7 +14,7 @@ import { read } from './files.ts';
 
 export const AGENDA_PAGES = [WORKSHOP_PAGE, FOUR_DAYS_PAGE];
 
-/** Those that came with the kata. `--fix` and our tests leave an instructor's alone. */
+/** The agendas that came with the kata. `--fix` and our tests leave those that an instructor has added alone. */
 export function ourAgendas(text = AGENDA_PAGES.map(read).join('\n')): readonly Agenda[] {
   return agendasIn(text).filter(({ name }) => OURS.test(name));
 }
@@ -41,5 +43,5 @@ export function withSums(page: string, text: string, exercises: readonly Exercis
 }
 
 const OURS = /^(first-session|one-day|course-day-[1-4])$/;
-/** A heading with a sum of minutes, all below it up to the table's rows, and those. */
+/** An agenda: a heading with a sum of minutes, the text and the table's head below it (the group), and the rows. */
 const AGENDA = /^### .+: \d+ minutes\n((?:(?![#|]).*\n)*\|.*\n\|.*\n)(?:\|.*\n)+/gm;

@@ -1,3 +1,6 @@
+// Generates an exercise's blank class for `npm run verify -- --fix`. That's a harder starting point than the stub: it
+// has the messages and the methods that the tests call, but no steps, so attendees design the class themselves. The
+// solution is first cut down to its outline, and then goes through stub-of.ts like any solution.
 import MagicString from 'magic-string';
 import { parseSync } from 'rolldown/utils';
 import type { Node } from '../../attempt/syntax.ts';
@@ -37,6 +40,7 @@ export async function blankFrom(solution: string, outline: BlankOutline): Promis
   return formatted(`${HEAD}\n${blank}`);
 }
 
+/** The solution with each outlined class cut down. Each method to write has only a step's comment as its body. */
 function outlined(solution: string, outline: BlankOutline): string {
   const { program, comments } = parseSync('solution.ts', solution);
   const declared = (program.body as unknown as readonly Node[]).map(

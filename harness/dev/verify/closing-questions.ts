@@ -1,4 +1,5 @@
-// A brief ends with numbered questions, and each has its answer folded below it. The deck's notes get their answers from there.
+// Copies the answers to a brief's closing questions into the speaker notes of its deck, for `npm run verify -- --fix`.
+// A brief ends with numbered questions, and each has its answer in a fold (`<details>`) below it.
 
 export interface ClosingQuestion {
   readonly number: string;

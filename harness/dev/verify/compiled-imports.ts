@@ -21,6 +21,7 @@ export function compiledImports(): Plugin {
   };
 }
 
+/** The path of a source file's compiled version. Undefined if it has none. */
 async function findCompiled(file: string): Promise<string | undefined> {
   const path = normalizePath(relative(ROOT, file));
   if (!PRODUCT.test(path)) return undefined;
@@ -35,5 +36,5 @@ async function needsSources(importer: string): Promise<boolean> {
   return (await findCompiled(importer)) !== undefined;
 }
 
-/** The authors' tools import files that aren't compiled. */
+/** The sources that are replaced. The authors' tools in dev/ aren't, because they import files that aren't compiled. */
 const PRODUCT = /^(harness\/(?!dev\/)|exercises\/shared\/).*\.[jt]s$/;

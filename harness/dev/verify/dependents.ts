@@ -11,7 +11,8 @@ export function findDependents(files: readonly string[]): ReadonlyMap<string, re
     for (const named of new Set(pathsNamedIn(file)))
       if (named !== file) dependents.get(named)?.push(file);
   for (const [file, users] of dependents) {
-    // Code computes the paths of pages and of the files that nothing names. It's at the top of their part.
+    // Code computes the paths of browser files, and presumably of files that no string names. We assume that such code
+    // is at the top of the file's part of the tree (`PART`), so all files there count as dependents.
     const isComputed = users.length === 0 || file.includes('/browser/');
     if (!isComputed || isTest(file) || isManual(file)) continue;
     const [part] = PART.exec(file) ?? [];
@@ -50,9 +51,11 @@ function pathsNamedIn(file: string): readonly string[] {
   ];
 }
 
+/** The part of the tree that a file is in: an application, another folder of `harness/`, or the slides. */
 const PART = /^(harness\/(apps\/)?[^/]+|slides)(?=\/)/;
 /** A word that may be a command: a whole argument, or in a line for a shell. */
 const COMMAND = /(?<=')[a-z-]+(?='| [\d-])|(?<=launch\.js'? |npm |npm (-s )?run )[a-z-]+/g;
+/** The strings that stand for a file without being its path. */
 const ALIASES = new Map([
   ['#harness', 'compat/harness.ts'],
   ...Object.entries(PROGRAMS).map(([name, path]) => [name, `${path}.ts`] as const),

@@ -1,3 +1,4 @@
+// Names and reads files for `npm run verify` and its tests. All paths start at the root of the checkout.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deckNameOf } from '../../apps/slides/deck-files.ts';
@@ -31,7 +32,7 @@ export function pathsIn(...folders: readonly string[]): readonly string[] {
   );
 }
 
-/** A file's text, or none if it isn't there. */
+/** A file's text, or '' if the file doesn't exist. */
 export function read(file: string): string {
   const path = join(ROOT, file);
   return existsSync(path) ? readFileSync(path, 'utf8') : '';

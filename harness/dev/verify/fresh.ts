@@ -1,3 +1,5 @@
+// Checks that the generated parts of files, such as stubs and tables, are up to date with their sources.
+// `npm run verify` reports the stale ones, and rewrites them with `--fix`. generated.ts lists the parts.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Exercise } from '../../workspace/exercises/catalog.ts';
@@ -12,14 +14,15 @@ export interface Freshness {
   readonly stale: readonly string[];
   /** A sentence for each part that can't be written, with what to do about it. */
   readonly stuck: readonly string[];
-  /** What was written. */
+  /** A line for each part that was rewritten. */
   readonly written: readonly string[];
 }
 
 /**
- * Compares the written parts with their facts.
+ * Generates each part of these exercises and of the shared pages again, and compares the result with the file.
  *
- * @param command If it's given, stale parts are written. Somebody's attempt in a stub is kept.
+ * @param command The command that was typed, if stale parts are to be rewritten, or false to only report them. If a
+ *   stub has somebody's attempt in it, a copy of that is kept.
  */
 export async function checkGenerated(
   asked: readonly Exercise[],
@@ -68,7 +71,7 @@ function lineOfChange(now: string, due: string): number {
   return at < 0 ? lines.length : at + 1;
 }
 
-/** The formatter pads the cells of tables. */
+/** Collapses the spaces in Markdown tables, because the formatter pads their cells, and that's no difference. */
 function withoutPadding(text: string): string {
   return text.replaceAll(/^\|.*/gm, (row) => row.replaceAll(/ +/g, ' '));
 }

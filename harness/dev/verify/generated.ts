@@ -1,3 +1,6 @@
+// The list of everything that `npm run verify -- --fix` writes. Each fact has one source, such as the top of a brief, a
+// solution or a test file, and the stubs, tables, headings and sums that repeat it are generated. An entry here names a
+// file and a function that brings its text up to date. fresh.ts runs the entries.
 import { join } from 'node:path';
 import {
   type Exercise,
@@ -27,6 +30,7 @@ import { CORE, CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.t
 /** A part of a file that follows from a fact somewhere else. */
 export interface GeneratedPart {
   readonly file: string;
+  /** The part's name in messages, such as "the table of guarantees". */
   readonly what: string;
   /** Where the fact lives. */
   readonly from: string;
@@ -40,6 +44,7 @@ export function partsOf(exercise: Exercise): readonly GeneratedPart[] {
   const { title, question } = exercise;
   const number = digitsOf(exercise);
   const { brief, stub, test, solution, notes, deck, designs, figures } = filesOf(exercise);
+  // A part that copies `text` to the first match of the regular expression `place`.
   const copy = (file: string, what: string, place: string, text: string): GeneratedPart => ({
     file,
     what,
@@ -56,7 +61,7 @@ export function partsOf(exercise: Exercise): readonly GeneratedPart[] {
         return withMethods(withTable(text, 'What is checked', tableOfGuarantees(all, text)), all);
       },
     },
-    // With it, a new exercise counts. So its tests have to load first.
+    // A new exercise counts as soon as it has a stub. So this comes after the table, for which its tests have to load.
     { file: stub, what: 'the stub', from: solution, write: () => stubFor(exercise) },
     {
       file: blankFile(exercise),
@@ -189,6 +194,7 @@ function inGroup(name: string): readonly Module[] {
   return curriculum().modules.filter(({ group }) => group === name);
 }
 
+/** The stub's code. @throws Error if it has a member that only the answer uses, and that the brief doesn't name */
 async function stubFor(exercise: Exercise): Promise<string> {
   const { brief, solution } = filesOf(exercise);
   const { code, unused } = await stubOf(read(solution));
@@ -201,7 +207,10 @@ async function stubFor(exercise: Exercise): Promise<string> {
   );
 }
 
-/** The steps that each one needs stand only in the brief. A new guarantee needs all of them, until somebody knows better. */
+/**
+ * The brief's table of guarantees. The column of steps is written by hand, so it's taken from the present table. A new
+ * guarantee gets "all" there, until an author corrects that.
+ */
 function tableOfGuarantees(all: readonly Guarantee[], brief: string): Table {
   const stepsOf = (id: string) =>
     new RegExp(`^\\| \`${id}\` \\|.*\\| \\d+ \\| (.+) \\|$`, 'm').exec(brief)?.[1] ?? 'all';
@@ -231,7 +240,10 @@ function withMethods(brief: string, all: readonly Guarantee[]): string {
   return brief.replace(/(?<=^<!-- methods:.*\n\n)[^]*?(?=<\/details>)/m, paragraphs.join(''));
 }
 
-/** A pattern that has nothing to play keeps its row, which says why. */
+/**
+ * The table that lists the exercises and outages of each pattern. A pattern that has none keeps its hand-written row,
+ * which says why.
+ */
 function byPattern(text: string): Table {
   const rows = [...text.matchAll(/^\| ([A-Z].*?) +\| (.*?) +\|$/gm)];
   const reasons = new Map(

@@ -1,3 +1,6 @@
+// Decides how strictly `npm run verify` looks for vacuous checks, which are parts of an exercise's tests that no run
+// ever uses (see dev/checks/vacuity.ts). The terms come from probes.ts: a site is a place in a check, an objection is a
+// site that reports a failure, and a search is a site that looks for a text, such as a message's type.
 import { readFileSync } from 'node:fs';
 import type { Usage } from '../../engine/slips/usage.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -14,7 +17,11 @@ import type { SiteUsage, Visits } from './site-usage.ts';
  */
 export type Grain = 'lines' | 'names';
 
-/** Picks the sites of the grain `names`. A search counts if it's for a hidden fact, or for a text that stands nowhere else. */
+/**
+ * Returns a filter for the sites that have to be used at the grain `names`. A search counts if it looks for a fact that
+ * the protocol hides from its checks, or for a text that stands nowhere else and so may be misspelt. An objection
+ * counts if it's in a watch or a property in which no objection at all was used.
+ */
 export function byNames(exercise: Exercise, solution: string, usage: Usage, { visits }: SiteUsage) {
   const all = [solution, ...checkFiles(exercise).map((file) => readFileSync(file, 'utf8'))].join();
   const isAlone = (word: string) =>

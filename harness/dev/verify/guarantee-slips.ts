@@ -1,4 +1,5 @@
-// Slips that concern a guarantee as a whole.
+// Finds the slips (mistakes in an exercise's checks) that concern a guarantee as a whole, and not one line of it.
+// dev/checks/vacuity.ts calls these functions while it judges the solution for `npm run verify`.
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
@@ -8,7 +9,7 @@ import type { Grain } from './grain.ts';
 import type { SiteUsage } from './site-usage.ts';
 import { type PlacedSlip, locateSlip, placeOf, placeText } from './slip-places.ts';
 
-/** What a guarantee's head shows without any run. */
+/** The slips that show in the declarations, without any run: a coverage of 0%, or an id that's used twice. */
 export function idleOptions(
   exercise: Exercise,
   guarantees: readonly Guarantee[],
@@ -31,7 +32,10 @@ export function idleOptions(
   });
 }
 
-/** The invariants that a guarantee states and that its runs leave out. With the grain `names`, judging one of them is enough. */
+/**
+ * A slip for each invariant that a guarantee states, but that none of its runs checks. With the grain `names`, it's
+ * enough if one of the invariants is checked.
+ */
 export function unjudged(
   exercise: Exercise,
   { id, invariants = [] }: Guarantee,
@@ -51,7 +55,10 @@ export function unjudged(
     );
 }
 
-/** The place that objects to the solution, or has the name that the failure quotes. */
+/**
+ * The slip for a guarantee that the solution fails. It points to the line of the check that objected, or else to a line
+ * with the name that the failure quotes.
+ */
 export function whereItFails(
   exercise: Exercise,
   { id, verdict, story, runs, covered }: Outcome,

@@ -1,3 +1,5 @@
+// `npm run verify NN -- --runs` prints a kill matrix, as in mutation testing: for each guarantee, which of its runs
+// catch which known mistakes. It shows an author which runs are slow or redundant, and which alone catch a mistake.
 import { testsOf } from '../../attempt/load.ts';
 import type { Check } from '../../engine/guarantee/given.ts';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
@@ -36,7 +38,7 @@ export async function* killMatrices(exercise: Exercise): AsyncGenerator<KillMatr
   }
 }
 
-/** Each script and each small system as a guarantee of its own, with its name. */
+/** Splits a guarantee into one for each of its scripts or model-checked systems. Generated runs stay together. */
 function runsOf(guarantee: Guarantee): readonly (readonly [name: string, alone: Guarantee])[] {
   const { check } = guarantee;
   const only = (part: Check) => ({ ...guarantee, check: part, proof: undefined });
@@ -48,7 +50,7 @@ function runsOf(guarantee: Guarantee): readonly (readonly [name: string, alone: 
     .map((system) => [system.about ?? '', only({ ...check, explorations: () => [system] })]);
 }
 
-/** The runs with their counts, and below them a row for each mistake, with a column for each run. */
+/** A matrix as text: the runs with their counts, and below them a row for each mistake, with a column for each run. */
 export function shown({ id, runs, mistakes }: KillMatrix): string {
   const cell = (value: number | string, width: number) => String(value).padStart(width);
   const counts = runs.map(({ name, ms }, nth) => {

@@ -1,3 +1,5 @@
+// Guides the author of a new exercise or outage. `npm run verify` lists the files and the facts that it still lacks,
+// and `npm run verify NN -- --fix` starts the missing files from a working example.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { type Exercise, isOutage, numberOf, digitsOf } from '../../workspace/exercises/catalog.ts';
@@ -55,6 +57,7 @@ export function begin(exercise: Exercise): readonly string[] {
   });
 }
 
+/** The files that an exercise or an outage has to have, each with a description and the example to start it from. */
 function neededBy(exercise: Exercise): readonly { file: string; what: string; example: string }[] {
   const { brief, stub, test, solution, mistakes } = filesOf(exercise);
   if (isOutage(exercise)) {

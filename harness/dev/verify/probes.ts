@@ -1,3 +1,7 @@
+// Instruments the source of an exercise's checks, like a coverage tool, so that `npm run verify` can find vacuous
+// checks: those that pass only because a part of them never applies. This file recognises the interesting places
+// ("sites") by their syntax, and wraps each in a call of a global probe function. site-usage.ts records those calls
+// during the runs, and unused-sites.ts reports the sites that were never used.
 import MagicString from 'magic-string';
 import { parseSync } from 'rolldown/utils';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
@@ -43,6 +47,7 @@ export function withProbes(file: string, code: string, sites: CheckSite[]): stri
     const within = node.type.includes('Function')
       ? [...outer, { line: lineOf(node), name }]
       : outer;
+    // Registers a site, and returns the start of its probe's call, up to the second argument.
     const begin = (kind: CheckSite['kind'], at = node) => {
       const source = code.slice(at.start, at.end).replaceAll(/\s+/g, ' ');
       const site = { kind, file, line: lineOf(at), text: source, words: textsIn(at), within };
@@ -57,8 +62,10 @@ export function withProbes(file: string, code: string, sites: CheckSite[]): stri
     if (isTrueOrSentence(node, parent, within)) fallbacks.set(node.right, parent);
     const kind = fallbacks.has(node) ? 'objection' : kindOf(node, parent, within);
     const receiver = fallbacks.get(node) ?? parent;
+    // Nobody receives the value of a bare statement, or the result of a `forEach` callback.
     const isUnheard = receiver.type === 'ExpressionStatement' || unheard.has(within.at(-1));
     if (kind === 'objection' && node.type !== 'CallExpression' && isUnheard) begin('dropped');
+    // These may throw, so the probe gets them as a function, and is called before they run.
     else if (kind === 'objection' || kind === 'assertion') wrap(`${begin(kind)}() => `, ')()');
     else if (kind === 'search' && node.operator === '!==') wrap(`!${begin(kind)}!(`, '))');
     else if (kind) wrap(begin(kind));
@@ -93,10 +100,13 @@ export function withProbes(file: string, code: string, sites: CheckSite[]): stri
 
 /** Above a line, this comment says why no known run uses it. */
 export const EXCUSE = /^\s*\/\/ No slip: \S/;
-const OBJECTS =
+/** The functions with which a check reports a failure. */
+const OBJECTIONS =
   /^(violated|violates|stuck|owes|breaksRule|fails|hangs|neverReplied|failsWithChart)$/;
+/** The methods that count as a search if they're called with a text. */
 const SEARCHES = /^(all|last|causeOf|includes|startsWith|endsWith|has|holds)$/;
 
+/** The kind of site that an expression is, if any. `withProbes` itself finds conditions, cases and catches. */
 function kindOf(
   node: Node,
   parent: Node,
@@ -123,7 +133,7 @@ function kindOf(
   const callee = node.callee as Node;
   const name = nameOf(callee.property ?? callee) ?? '';
   const args = node.arguments as Node[];
-  if (OBJECTS.test(name)) return 'objection';
+  if (OBJECTIONS.test(name)) return 'objection';
   const isAssertion = name === 'expect' || /^(expect|assert)$/.test(rootOf(node));
   if (isAssertion) return isResult(node, parent) ? 'assertion' : undefined;
   if (name === 'simulate') return 'world';
@@ -183,7 +193,7 @@ function isText(node: unknown): boolean {
   return /\w/.test(textOf(node as Node));
 }
 
-/** Rows and labels are short, and have no full stop. */
+/** Whether a text reads like the sentence of a failure. Rows and labels don't: they're short, and have no full stop. */
 function isSentence(node: Node | undefined): boolean {
   return /\s.*[.!?]$|(\S+ ){4}/.test(textOf(node));
 }

@@ -1,10 +1,11 @@
+// Keeps the code that briefs and decks quote in step with its source file, for `npm run verify -- --fix`.
 import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
 import { read } from './files.ts';
 
 /** `<!-- code: file, from "…" to "…" -->` above a code block. */
 const CODE = /(<!-- code: (\S+), from "([^"]+)" to "([^"]+)" -->\s*```\w*\n).*?```/gs;
 
-/** A deck or a brief with the lines that its comments name. @throws Error if a file doesn't have them */
+/** Fills each such code block with the lines that its comment names. @throws Error if the file doesn't have them */
 export function withQuotedCode(text: string): string {
   return text.replaceAll(
     CODE,
@@ -13,7 +14,10 @@ export function withQuotedCode(text: string): string {
   );
 }
 
-/** From the first line that contains `from` to the next that is `to`, indented like the first or as it's given. */
+/**
+ * The quoted lines, without their common indentation. They begin with the first line that contains `from`, and end with
+ * the next line that equals `to`, either exactly or when `to` is indented like the first line.
+ */
 function linesOf(file: string, from: string, to: string): string {
   const lines = withoutMarks(read(file)).split('\n');
   const first = lines.findIndex((line) => line.includes(from));

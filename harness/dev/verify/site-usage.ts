@@ -1,3 +1,6 @@
+// Records what happens at the probes that probes.ts has put into an exercise's checks, while the solution and the known
+// mistakes are judged. For each site it notes whether a run has reached it, and whether it did its job there.
+// unused-sites.ts turns these records into reports of vacuous checks.
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 import type { Usage } from '../../engine/slips/usage.ts';
 import type { CheckSite } from './probes.ts';
@@ -5,9 +8,12 @@ import type { CheckSite } from './probes.ts';
 /** What the runs so far have done at one site. */
 export interface Visits {
   readonly site: CheckSite;
-  /** The guarantees whose runs came by. */
+  /** The ids of the guarantees whose runs reached the site. */
   readonly guarantees: Set<string>;
-  /** It did its job: it objected in a run that failed, found something, or was played. A condition was true, and a `catch` hid a violation. */
+  /**
+   * Whether the site did its job: an objection was raised in a run that failed, a search found something, a script or a
+   * simulation was played, an assertion ran, or a condition was true. For a `catch`, it means that it hid a violation.
+   */
   isUsed: boolean;
   /** A condition was false, or an assertion threw. */
   wasFalse: boolean;
@@ -21,6 +27,7 @@ export class SiteUsage {
   readonly #reached = new Set<Visits>();
   /** Sites that only count once the verdict is known. */
   readonly #pending = new Set<Visits>();
+  /** The latest simulation from each call of `simulate`. Whether it runs only shows later. */
   readonly #worlds = new Map<Visits, Simulation>();
 
   readonly #usage: Usage;
@@ -35,6 +42,7 @@ export class SiteUsage {
     }));
   }
 
+  /** The global function that probed code calls, with a site's index and its value. Returns the value to go on with. */
   readonly probe = (nth: number, value: unknown): unknown => {
     const visits = this.visits[nth]!;
     const { kind } = visits.site;
@@ -64,7 +72,7 @@ export class SiteUsage {
     return value;
   };
 
-  /** Judges one guarantee, and books what its runs have reached. */
+  /** Calls `judge` for one guarantee, and records the sites that its runs have reached and used. */
   during<T extends { readonly id: string; readonly verdict: string }>(judge: () => T): T {
     this.#reached.clear();
     this.#pending.clear();
@@ -72,6 +80,7 @@ export class SiteUsage {
     const outcome = judge();
     for (const { guarantees } of this.#reached) guarantees.add(outcome.id);
     for (const [visits, world] of this.#worlds) visits.isUsed ||= hasRun(world);
+    // An objection counts if the guarantee then failed. A `catch` has hidden a violation if the guarantee didn't.
     for (const visits of this.#pending)
       visits.isUsed ||= (outcome.verdict === 'violated') === (visits.site.kind === 'objection');
     return outcome;

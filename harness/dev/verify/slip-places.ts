@@ -1,3 +1,6 @@
+// Finds the file and the line of a slip (a mistake in an exercise's checks), so that `npm run verify` can point to it.
+// Compiled checks have no line numbers. So a slip carries quotes, which are texts from its line, and this file searches
+// the sources for them, beginning at the guarantee's declaration.
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
@@ -21,6 +24,7 @@ export function slipsOf(exercise: Exercise, outcomes: readonly Outcome[]): reado
   );
 }
 
+/** Finds the place of a slip in guarantee `id`. If a line nearby has the `related` text, the sentence names it, too. */
 export function locateSlip(
   exercise: Exercise,
   id: string,
@@ -43,7 +47,7 @@ export function locateSlip(
 const LINES_AFTER = 25;
 const LINES_BEFORE = 10;
 
-/** Each slip once: `exercises/…/runs.ts:19, in repair: A row names …`. */
+/** The lines to print, with each slip only once: `exercises/…/runs.ts:19, in repair: A row names …`. */
 export function slipLines(slips: readonly PlacedSlip[]): readonly string[] {
   const told = new Map<string, string>();
   for (const { place, ids, sentence } of slips) {
@@ -53,11 +57,12 @@ export function slipLines(slips: readonly PlacedSlip[]): readonly string[] {
   return [...told.values()];
 }
 
-/** An invariant is in the runs of nearly all guarantees. */
+/** The most guarantees that a line names. A slip in an invariant would otherwise list nearly all of them. */
 const MAX_IDS = 3;
 
 /**
- * Searches from the guarantee on, for a line with all quotes, or else with the first. Default: the guarantee's line.
+ * The `file:line` of the first line, from the guarantee's declaration on, that has all quotes, or else the first quote.
+ * If no line has that, it's the place of the declaration.
  *
  * @param nth which of the guarantees with this id, from 0
  */
@@ -91,7 +96,7 @@ export function placesWith(exercise: Exercise, pattern: RegExp): readonly string
     .map(placeText);
 }
 
-/** The lines with such a comment above them. */
+/** The places of the lines in an exercise's checks that have a matching comment right above them. */
 export function placesBelow(exercise: Exercise, comment: RegExp): readonly string[] {
   return linesOf(exercise)
     .filter(({ above }) => comment.test(above))

@@ -1,3 +1,6 @@
+// Generates the stub that attendees start from, for `npm run verify -- --fix`. Authors only write the solution, and
+// mark its steps with comments. This file collects the ranges of the solution's text that would give the answer away
+// (the "cuts"), and replaces each with a `todo` or with nothing.
 import { readFileSync } from 'node:fs';
 import MagicString from 'magic-string';
 import { format, type FormatOptions } from 'oxfmt';
@@ -10,7 +13,10 @@ type Range = Pick<Node, 'start' | 'end'>;
 
 export interface Stub {
   readonly code: string;
-  /** Members that only the steps use. They're a gift for attendees, or a part of the answer that lacks its `private`. */
+  /**
+   * The members left in the stub that only the steps use. Each is either a help for attendees, or a part of the answer
+   * that should have been `private`.
+   */
   readonly unused: readonly string[];
   readonly steps: StepFunctions;
 }
@@ -34,6 +40,7 @@ export async function stubOf(solution: string): Promise<Stub> {
 
   const cuts: (Range & { readonly text: string })[] = [];
   const isCut = (node: Range) => cuts.some((cut) => isIn(node, cut));
+  // Removes a range, together with the comments right above it.
   const cut = ({ start, end }: Range) => {
     const above = comments.findLast((each) => /^\n *$/.test(solution.slice(each.end, start)));
     if (above !== undefined && isAlone(solution, above)) cut({ start: above.start, end });
@@ -58,6 +65,7 @@ export async function stubOf(solution: string): Promise<Stub> {
   for (const line of solution.matchAll(/\S.* \/\/ private$/gm))
     cut({ start: line.index, end: line.index + line[0].length });
 
+  // Removing one declaration can leave another unused, so this repeats until none is left.
   const isLeftOver = (node: Node) =>
     !isCut(node) && namesOf(node).length > 0 && !namesOf(node).some((name) => isUsed(name, node));
   for (let node = top.find(isLeftOver); node !== undefined; node = top.find(isLeftOver)) cut(node);
@@ -65,6 +73,7 @@ export async function stubOf(solution: string): Promise<Stub> {
   const stub = new MagicString(solution);
   for (const each of cuts.filter((one) => !cuts.some((other) => other !== one && isIn(one, other))))
     stub.update(Math.max(each.start, 0), each.end, each.text);
+  // The imports of `#harness` become one line, with the names that are still used, and `todo`.
   const imports = top.filter(
     ({ type, source }) => type === 'ImportDeclaration' && (source as Node)['value'] === '#harness',
   );
@@ -106,7 +115,7 @@ function nameAround(comment: Range, nodes: readonly Node[]): string {
   return names.slice(0, around[0]?.type === 'ClassDeclaration' ? 2 : 1).join('.');
 }
 
-/** What a statement declares for its own file only. */
+/** The names that a statement declares. An export has none here, so it's never removed as unused. */
 function namesOf({ id, declarations = [{ id }] }: Node): readonly unknown[] {
   return (declarations as readonly Node[]).flatMap(({ id }) => (id as Node)?.['name'] ?? []);
 }
@@ -115,6 +124,7 @@ function isIn(inner: Range, outer: Range): boolean {
   return outer.start <= inner.start && inner.end <= outer.end;
 }
 
+/** Whether only spaces precede this range on its line. */
 function isAlone(text: string, { start }: Range): boolean {
   return /(^|\n) *$/.test(text.slice(0, start));
 }

@@ -1,3 +1,5 @@
+// Runs the type checker, the linter and the formatter for `npm run verify`. Where a function takes `only`, that's the
+// one exercise that was asked for, or undefined for the whole checkout.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +30,9 @@ export async function runTools(only: Exercise | undefined): Promise<readonly Che
   ];
 }
 
-/** Several checkers repeat each other's work, and the tests need the other cores. */
+/**
+ * Runs tsc with a single checker, because several would repeat each other's work, and the tests need the other cores.
+ */
 function checkTypes(name: string, project: string, cache: string): Promise<CheckResult> {
   const incremental = ['--incremental', '--tsBuildInfoFile', `.kata/${cache}.json`];
   return run(name, TSC, ['-p', project, '--checkers', '1', ...incremental]);

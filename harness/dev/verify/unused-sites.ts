@@ -1,3 +1,6 @@
+// Explains vacuous checks to an exercise's author. probes.ts marks the places ("sites") in the checks that some run has
+// to use, and site-usage.ts records what the runs of the solution and of the known mistakes did there. For each site
+// that stayed unused, this file writes a sentence with the likely cause and what to do about it.
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { CheckSite } from './probes.ts';
 import type { Visits } from './site-usage.ts';
@@ -15,6 +18,7 @@ export function unusedSites(
   });
 }
 
+/** What's wrong at a site, as a sentence. Undefined if nothing is. */
 function slipAt(
   exercise: Exercise,
   { site, isUsed, guarantees }: Visits,
@@ -80,7 +84,10 @@ function isBeside(site: CheckSite, other: CheckSite): boolean {
   return other.file === site.file && other.within.some((each) => each.line === line);
 }
 
-/** A check only sees the kinds and types that some lists have. */
+/**
+ * Advice for a search that never found anything. Its text may be misspelt, or it may be missing from a list such as
+ * `observes` or `messages`, which decide what a check gets to see.
+ */
 function adviceFor(exercise: Exercise, { text }: CheckSite): string {
   const lists = /\b(type|kind|history)\b/.test(text)
     ? placesWith(exercise, /\b(observes|kinds|messages):/)

@@ -1,3 +1,5 @@
+// A system for `npm run bench bugs`, which counts the planted bugs that `fuzz` finds. The code is correct unless one of
+// `BUGS` is switched on. Each order must be charged at most once, and a confirmed order must be charged.
 import { serve, Service } from '../../../library/index.ts';
 import { Hono } from 'hono';
 import ky from 'ky';

@@ -1,3 +1,7 @@
+// A system for `npm run bench bugs`, which counts the planted bugs that `fuzz` finds. The code is correct unless one of
+// `BUGS` is switched on. Writes enter at the head of a chain of replicas and travel to the tail, which answers reads
+// while it has a lease from the master. To add a replica, the master seals the tail, copies its log to the newcomer,
+// and publishes the longer chain under the next epoch. The clients' history must be linearizable.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -116,7 +120,7 @@ class Master extends Server {
 
 class Replica extends Server {
   log = this.disk.read<Log>('log') ?? [];
-  /** It serves nothing up to this epoch, so that a joiner's copy of its log stays complete. */
+  /** The replica refuses requests up to and including this epoch, so that a joiner's copy of its log stays complete. */
   sealed = this.disk.read<number>('sealed') ?? 0;
   leaseUntil = -Infinity;
 

@@ -1,3 +1,6 @@
+// A system for `npm run bench bugs`, which counts the planted bugs that `fuzz` finds. The standby echoes the time of
+// each heartbeat, which proves to the primary that it's being heard. The buggy primary ignores that time, so both
+// become active if a partition only cuts the link from the primary to the standby.
 import { Process } from '../../../library/index.ts';
 import { anySystem, type PlantedProtocol } from './protocol.ts';
 

@@ -1,3 +1,5 @@
+// The first table of `npm run bench bugs`. Each system in this folder has bugs that can be switched on one at a time.
+// This runs the library's `fuzz` on the correct version and on each buggy one, and prints what it finds and how fast.
 import { fuzz, type FuzzOptions, type KeptRun } from '../../../library/index.ts';
 import { NODE, row } from '../bench.ts';
 import { billing } from './billing.ts';

@@ -1,3 +1,4 @@
+// What the systems in this folder have in common. `npm run bench bugs` uses them to measure how well `fuzz` finds bugs.
 import type { AnySystem, Makers, System } from '../../../engine/guarantee/system.ts';
 
 /** A right protocol, with bugs that can be switched on one at a time. */
@@ -8,7 +9,7 @@ export interface PlantedProtocol<Bug extends string = string> {
   system(bug: Bug | undefined): AnySystem | Promise<AnySystem>;
 }
 
-/** Checks the types of a system, and then forgets them. */
+/** Type-checks a system, and erases its type parameters, so that different systems fit into one list. */
 export function anySystem<P extends Makers, C extends Makers = {}>(
   system: System<P, C>,
 ): AnySystem {

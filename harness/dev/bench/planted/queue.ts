@@ -1,3 +1,6 @@
+// A system for `npm run bench bugs`, which counts the planted bugs that `fuzz` finds. The code is correct unless one of
+// `BUGS` is switched on. A producer inserts jobs into a database, and two workers claim them with leases. The number of
+// the attempt is a fencing token, with which the database refuses a worker whose job was claimed again.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';

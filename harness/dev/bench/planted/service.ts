@@ -1,3 +1,4 @@
+// A minimal layer for remote procedure calls, which the benchmark's cache and job queue are built on.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Process, type ProcessId } from '../../../library/index.ts';

@@ -1,5 +1,7 @@
-// Deep bugs from the exercises' known mistakes. Each system has only what anybody could write: processes, calls, kinds of
-// faults, and one invariant. Some of the mistakes may not break that invariant at this size.
+// More systems for `npm run bench bugs`, made from the exercises' solutions. Their bugs are the known mistakes that are
+// hard to find, named by their titles. A system has none of its exercise's checks, only what any user of the library
+// could write: processes, calls, kinds of faults, and one invariant. Some of the mistakes may not break that invariant
+// in a cluster of this size.
 import fc from 'fast-check';
 import type { Noted } from '../../../engine/guarantee/system/observations.ts';
 import type { AnySystem, Makers } from '../../../engine/guarantee/system.ts';
@@ -56,6 +58,7 @@ export const SOLUTIONS: readonly PlantedProtocol[] = [
   solution('store of 5', '22', store(5), ['trusts the acks of its last time as leader']),
 ];
 
+/** A system whose classes come from the solution of exercise `number`, with one of the mistakes in `bugs` or none. */
 function solution(
   name: string,
   number: string,
@@ -75,6 +78,7 @@ function solution(
   return { name, bugs, system };
 }
 
+/** Agreement: all ballots that a majority has accepted have the same value. */
 function paxos({ Acceptor, Proposer }: Classes): Definition {
   return {
     processes: numbered('a', 5, Acceptor),
@@ -96,6 +100,7 @@ function paxos({ Acceptor, Proposer }: Classes): Definition {
   };
 }
 
+/** Election Safety: each term has at most one leader. */
 function election(size: number) {
   return ({ RaftServer }: Classes): Definition => ({
     processes: numbered('s', size, RaftServer),
@@ -107,6 +112,7 @@ function election(size: number) {
   });
 }
 
+/** The clients' reads and writes are linearizable. */
 function abdRegister({ Replica, AbdRegister }: Classes): Definition {
   type About = { invoked: { op: string; value: unknown }; responded: unknown; value: unknown };
   return {
@@ -154,7 +160,10 @@ function log({ RaftServer }: Classes): Definition {
   };
 }
 
-/** Each append adds a letter of its own, so the answers have to be prefixes of each other. */
+/**
+ * A replicated store with one key. Each append adds a letter of its own, so the answers have to be prefixes of each
+ * other.
+ */
 function store(size: number) {
   const request = fc.record({
     type: fc.constantFrom('append', 'append', 'get'),

@@ -1,4 +1,6 @@
-// Lets each tactic of the search look for each bug by itself, so that its share of the runs rests on what it finds.
+// The second table of `npm run bench bugs`. The search of `fuzz` divides its runs among several tactics, which are ways
+// to generate a run. Here each tactic looks for each planted bug alone, so that its share of the runs can be chosen by
+// what it finds.
 import { SearchPlan } from '../../../engine/fuzzing/plan.ts';
 import {
   type RunLimits,
@@ -55,7 +57,10 @@ export async function compareTactics(
   );
 }
 
-/** Searches until a run fails, or the time is up. */
+/**
+ * Searches with one tactic, or with all, until a run fails or `maxSeconds` of CPU time are used. In the result, `fits`
+ * is false if the tactic has no runs for this system.
+ */
 export function findBug(system: AnySystem, column: Column, seed: number, maxSeconds: number) {
   const limits = Object.entries(runLimitsFor(system, {})).map(([tactic, runs]) => [
     tactic,
